@@ -6,15 +6,16 @@
 // CHROMIUM names the browser (default /usr/bin/chromium). Prints a TAP line for
 // each step, then "N passed, N failed"; a failed step leaves pictures of all pages,
 // and with PICTURES=DIR every step does.
+//
+// Each file in scenes/ exports more steps as `scenes`. They need nothing but the first
+// sign-in and leave all lines up, so SCENES=NAME plays scenes/NAME.mjs alone.
 import { Buffer } from 'node:buffer'
-import { mkdir } from 'node:fs/promises'
+import { mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { AxeBuilder } from '@axe-core/playwright'
 import { chromium } from 'playwright-core'
+import { accessible } from './accessible.mjs'
 import { startDemo } from './demo.mjs'
-import { joinByLetter } from './joining.mjs'
 import * as as from './officer.mjs'
-import { addMachine } from './secondmachine.mjs'
 
 const binary = process.env.VUNGXA
 if (!binary) {
@@ -31,7 +32,13 @@ const values = { laptop: 'Sửa Trên Máy Xách Tay', box: 'Sửa Trên Hộp C
 /** What one step leaves for the next. */
 const known = {}
 
-const steps = [
+const only = process.env.SCENES
+const scenes = []
+for (const file of only ? [`${only}.mjs`] : (await readdir(join(import.meta.dirname, 'scenes'))).sort()) {
+  scenes.push(...(await import(`./scenes/${file}`)).scenes)
+}
+
+const story = [
   ['sign in on the box, the laptop and the province by one-time links', async ({ box, laptop, province }) => {
     for (const office of [box, laptop, province]) await as.signInByLink(office)
   }],
@@ -438,8 +445,7 @@ const steps = [
     await accessible(page, 'sign-in')
   }],
 
-  ['another office joins the province by its letter, and one passphrase lets it in', ({ province }) => joinByLetter(binary, province, accessible)],
-  ['an office is founded on one machine, and another joins it by a code and four words', ({ laptop }) => addMachine(laptop.page.context().browser(), binary, accessible)],
+  ...scenes,
 
   ['the laptop is lost: the province cuts it off with a reason, and the office hears of it', async ({ province, box, laptop }) => {
     const { page } = province
@@ -462,6 +468,7 @@ const steps = [
     if (faults.length > 0) throw new Error(faults.join('\n'))
   }],
 ]
+const steps = only ? [story[0], ...scenes, story.at(-1)] : story
 
 /** Without accents, as people search. */
 const plain = (text) => text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').replace(/[đĐ]/g, 'd').toLowerCase()
@@ -481,12 +488,6 @@ async function signInByPassword({ page }) {
   await page.locator('input[name="password"]').fill(password)
   await page.keyboard.press('Enter')
   await page.getByRole('button', { name: 'Cán bộ: Cán bộ hộ tịch' }).waitFor()
-}
-
-async function accessible(page, name) {
-  const { violations } = await new AxeBuilder({ page }).withTags(['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa']).analyze()
-  const told = violations.map(({ id, help, nodes }) => `${name}: ${id}: ${help}: ${nodes.map(({ html }) => html.slice(0, 160)).join(' | ')}`)
-  if (told.length > 0) throw new Error(told.join('\n'))
 }
 
 async function takePictures(offices, number, folder) {
