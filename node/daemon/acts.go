@@ -19,7 +19,7 @@ import (
 
 // acts is where this machine notes what administrators do.
 func (d *Daemon) acts() *acts.Log {
-	return &acts.Log{Engine: d.engine, Where: d.self.claims.Name + ", " + d.self.claims.Issuer}
+	return &acts.Log{Engine: d.engine, Where: d.self.Claims.Name + ", " + d.self.Claims.Issuer}
 }
 
 // jobActs are the jobs of the command line that go into the log of administration.

@@ -131,8 +131,8 @@ func (i *invitation) differ(ctx context.Context, c *join.Conn, there <-chan erro
 
 // officeFor is what a new machine is told of the office.
 func (d *Daemon) officeFor() join.Office {
-	o := join.Office{Format: join.MachineFormat, NowMS: d.opts.Now().UnixMilli(), Authority: d.self.authority}
-	if commune := d.self.config.Commune; commune != nil {
+	o := join.Office{Format: join.MachineFormat, NowMS: d.opts.Now().UnixMilli(), Authority: d.self.Authority}
+	if commune := d.self.Config.Commune; commune != nil {
 		o.Commune, o.Name = commune.Code, commune.Name
 	}
 	return o
@@ -157,7 +157,7 @@ func (d *Daemon) admit(ctx context.Context, officer string, claims identity.Clai
 	if d.wasCut(claims.Device) {
 		return nil, errWasCut
 	}
-	office := Office{Key: d.self.keys.Office, Commune: *d.self.config.Commune}
+	office := Office{Key: d.self.Keys.Office, Commune: *d.self.Config.Commune}
 	cert, err := office.certify(claims, claims.Name, identity.RoleLaptop, d.opts.Rand)
 	if err != nil {
 		return nil, err
@@ -169,13 +169,13 @@ func (d *Daemon) admit(ctx context.Context, officer string, claims identity.Clai
 	if err := d.engine.StoreCertificate(cert); err != nil {
 		return nil, err
 	}
-	if err := d.self.directory.Learn(cert); err != nil {
+	if err := d.self.Directory.Learn(cert); err != nil {
 		return nil, err
 	}
 	if err := d.giveFreeDigit(ctx, officer, claims.Device); err != nil {
 		return nil, err
 	}
-	a := &join.MachineAnswer{Office: d.officeFor(), Certificate: cert, Others: [][]byte{d.self.certificate}, Port: uint64(portOf(d.host.Addr()))}
+	a := &join.MachineAnswer{Office: d.officeFor(), Certificate: cert, Others: [][]byte{d.self.Certificate}, Port: uint64(portOf(d.host.Addr()))}
 	a.Entries, err = d.held()
 	return a, err
 }

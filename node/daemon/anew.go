@@ -1,36 +1,15 @@
 package daemon
 
 import (
-	"crypto/ecdh"
-	"crypto/ed25519"
-	"errors"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
 
-	"github.com/vungxa/vungxa/node/store/durable"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 )
-
-// Introduce makes further machines known, by their certificates, to a node that isn't
-// running.
-func Introduce(dir string, certs ...[]byte) error {
-	known, err := filepath.Glob(filepath.Join(dir, dirCertificates, allCertificates))
-	for i, cert := range certs {
-		if err == nil {
-			err = durable.WriteFile(filepath.Join(dir, certificateFile(len(known)+i)), cert)
-		}
-	}
-	return err
-}
-
-// certificateFile is where the certificate of another machine lies.
-func certificateFile(i int) string {
-	return filepath.Join(dirCertificates, fmt.Sprintf("%02d.cose", i))
-}
 
 // Machine is a machine of an office, by the directory of its node.
 type Machine struct {
@@ -63,7 +42,7 @@ func CertifyAnew(founder Machine, others []Machine, opts Options) error {
 	}
 	first := all[len(all)-1]
 	done := func(m *machine) bool { return m.config.Authority == first.config.Authority }
-	if isThere(founder.Dir, fileOfficeKey) && !slices.ContainsFunc(all, func(m *machine) bool { return !done(m) }) {
+	if home.IsThere(founder.Dir, home.FileOfficeKey) && !slices.ContainsFunc(all, func(m *machine) bool { return !done(m) }) {
 		return nil
 	}
 	key, err := identity.NewKey(opts.Rand)
@@ -104,7 +83,7 @@ func (m *machine) certifyAnew(o Office, opts Options) error {
 		return err
 	}
 	m.store = ring.Keys()
-	if m.keys, err = keysThere(m.Dir, m.store); err != nil {
+	if m.keys, err = home.KeysThere(m.Dir, m.store); err != nil {
 		return err
 	}
 	m.certificate, err = o.Certify(m.keys, m.Name, m.Role, opts.Rand)
@@ -113,24 +92,8 @@ func (m *machine) certifyAnew(o Office, opts Options) error {
 
 func (m *machine) write(o Office, known [][]byte) error {
 	m.config.Authority = o.Authority()
-	if err := os.RemoveAll(filepath.Join(m.Dir, dirCertificates)); err != nil {
+	if err := os.RemoveAll(filepath.Join(m.Dir, home.DirCertificates)); err != nil {
 		return fmt.Errorf("remove the old certificates: %w", err)
 	}
 	return Enrol(m.Dir, m.config, m.keys, m.store, m.certificate, known...)
-}
-
-// keysThere reads a device's keys by their files, where no certificate says which it has.
-func keysThere(dir string, store keyring.Keys) (k Keys, err error) {
-	if k.Seal, err = readKey[ed25519.PrivateKey](dir, fileSealKey, store); err != nil {
-		return k, err
-	}
-	if k.Peer, err = readKey[ed25519.PrivateKey](dir, filePeerKey, store); err != nil {
-		return k, err
-	}
-	for file, key := range map[string]**ecdh.PrivateKey{fileNoiseKey: &k.Noise, fileHPKEKey: &k.HPKE, fileNoiseBefore: &k.NoiseBefore} {
-		if *key, err = readKey[*ecdh.PrivateKey](dir, file, store); err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return k, err
-		}
-	}
-	return k, nil
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 )
 
@@ -59,7 +60,7 @@ func (d *Daemon) Audit(ctx context.Context, tell func(Noted) error) (out Audited
 	out.Changed += len(deleted.Items)
 	return out, d.engine.Verify(ctx, func(f engine.Finding) {
 		if concernsActs(f) {
-			out.Broken = append(out.Broken, ofRecords(f))
+			out.Broken = append(out.Broken, care.OfRecords(f))
 		}
 	})
 }

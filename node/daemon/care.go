@@ -5,13 +5,11 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 
 	"filippo.io/age"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -64,7 +62,7 @@ func (d *Daemon) Backups() (out api.Backups, err error) {
 
 // backupName is the folder of this node's backups on a stick, which may hold others'.
 func (d *Daemon) backupName() string {
-	return "vungxa-" + strings.Join(schema.Words(d.self.claims.Name), "-") + "-" + d.self.claims.Device.String()[:4]
+	return "vungxa-" + strings.Join(schema.Words(d.self.Claims.Name), "-") + "-" + d.self.Claims.Device.String()[:4]
 }
 
 // BackUp implements api.Care. With the first backup it returns a recovery key.
@@ -104,39 +102,4 @@ func (d *Daemon) recoverable(dir string) bool {
 	}
 	_, err = set.Manifests()
 	return errors.Join(err, set.Close()) == nil && len(set.Recipients()) > 0
-}
-
-// BackupPlace refuses a place for backups that would be lost together with the node, or
-// whose disk isn't there. It says whether the place is on the node's own disk.
-func BackupPlace(dir, to string) (sameDisk bool, err error) {
-	if !filepath.IsAbs(to) {
-		return false, node.Errorf(node.Invalid, "Hãy ghi đường dẫn đầy đủ của thư mục sao lưu, ví dụ /media/usb/sao-luu.", "give the whole path of the directory for backups, as /media/usb/backups")
-	}
-	if Inside(dir, to) {
-		return false, node.Errorf(node.Invalid,
-			"Bản sao lưu nằm trong chính thư mục của nút sẽ mất cùng nó. Hãy chọn nơi khác, tốt nhất là ổ đĩa khác.",
-			"a backup in the node's own directory is lost with it; choose another place, best another disk")
-	}
-	at := to
-	if _, err := os.Stat(at); errors.Is(err, os.ErrNotExist) {
-		at = filepath.Dir(at)
-		if _, err := os.Stat(at); err != nil {
-			return false, node.Errorf(node.NotFound,
-				"Chưa có thư mục %s để đặt bản sao lưu: có lẽ ổ đĩa hay USB chưa được cắm, và sao lưu sẽ rơi vào ổ hệ thống. Hãy cắm nó, hoặc tự tạo thư mục này trước.",
-				"there is no directory %s for the backups: perhaps the disk or stick isn't plugged in, and they would go to the system's disk; plug it in, or make that directory first", at)
-		}
-	}
-	return SameDisk(dir, at), nil
-}
-
-// Inside says whether a file lies below a directory, after following all links.
-func Inside(dir, file string) bool {
-	real := func(p string) string {
-		if r, err := filepath.EvalSymlinks(p); err == nil {
-			return r
-		}
-		return filepath.Clean(p)
-	}
-	rel, err := filepath.Rel(real(dir), filepath.Join(real(filepath.Dir(file)), filepath.Base(file)))
-	return err == nil && filepath.IsLocal(rel)
 }

@@ -30,39 +30,39 @@ const (
 
 // listenThin opens the thin link, where node.json names a port for it or a peer on it.
 func (d *Daemon) listenThin() (err error) {
-	wanted := d.self.config.Thin != ""
-	for _, p := range d.self.config.Peers {
+	wanted := d.self.Config.Thin != ""
+	for _, p := range d.self.Config.Peers {
 		wanted = wanted || p.Thin != ""
 	}
 	if !wanted {
 		return nil
 	}
-	if d.self.keys.Noise == nil {
+	if d.self.Keys.Noise == nil {
 		d.opts.Log.Warn("no thin link: this device's certificate has no key for it; certify the device anew")
 		return nil
 	}
-	keys := []*ecdh.PrivateKey{d.self.keys.Noise}
-	if d.self.keys.NoiseBefore != nil {
-		keys = append(keys, d.self.keys.NoiseBefore)
+	keys := []*ecdh.PrivateKey{d.self.Keys.Noise}
+	if d.self.Keys.NoiseBefore != nil {
+		keys = append(keys, d.self.Keys.NoiseBefore)
 	}
 	d.thin, err = thin.NewHost(thin.HostConfig{
-		Keys: keys, Directory: d.self.directory, Listen: d.self.config.Thin, MaxLines: maxPeers,
+		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
 		Now: d.opts.Now, Rand: d.opts.Rand,
 	})
 	if errors.Is(err, thin.ErrPortTaken) {
-		return PortTaken(d.self.config.Thin, "node.json: thin", err)
+		return PortTaken(d.self.Config.Thin, "node.json: thin", err)
 	}
 	if err != nil {
 		return node.Errorf(node.Invalid, "node.json: không mở được cổng cho đường truyền chậm (thin) %s: %w",
-			"node.json: the port for the thin link (thin) %s can't be opened: %w", d.self.config.Thin, err)
+			"node.json: the port for the thin link (thin) %s can't be opened: %w", d.self.Config.Thin, err)
 	}
 	d.onClose(d.thin.Close)
 	d.opts.Log.Info("the thin link is open", "address", d.thin.Addr())
 	return nil
 }
 
-// address is where the replica calls a peer; "": it calls.
-func (p Peer) address() string {
+// addressOf is where the replica calls a peer; "": it calls.
+func addressOf(p Peer) string {
 	if p.Address == "" && p.Thin != "" {
 		return onlyThin + p.Thin
 	}
@@ -80,7 +80,7 @@ func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 		fast: fast, thin: replica.Over(d.thin), at: map[string]string{}, rest: map[string]time.Time{}, now: d.opts.Now, log: d.opts.Log,
 		in: make(chan replica.Conn), pumps: make(chan struct{}, 1),
 	}
-	for i, p := range d.self.config.Peers {
+	for i, p := range d.self.Config.Peers {
 		if p.Thin != "" {
 			c.at[string(peers[i].PeerKey)] = p.Thin
 		}

@@ -12,7 +12,7 @@ import (
 // error is compacted, and no other; a province keeps everything.
 func (d *Daemon) compact(ctx context.Context) {
 	retention := engine.Retention
-	if days := d.self.config.RetentionDays; days > 0 {
+	if days := d.self.Config.RetentionDays; days > 0 {
 		retention = time.Duration(days) * 24 * time.Hour
 	}
 	dropped, err := d.engine.Compact(ctx, retention, func(ctx context.Context) { rest(ctx, compactRest) })

@@ -1,24 +1,16 @@
 // Package daemon runs a node: it reads the node's directory, opens its parts one after
 // the other, serves, and closes them in the opposite order.
-//
-// The directory has node.json (what the node is and whom it knows), the key file
-// (package keyring), the device's own keys, sealed with it, certificates, the store and a
-// mark that there is one, attachments, raft's log on a hub, and while the node runs
-// control.json, by which the command line finds it.
+// Package home knows the directory, and package care looks after what is stored there.
 package daemon
 
 import (
-	"bytes"
 	"context"
-	"crypto/ed25519"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"log/slog"
 	"net/http"
 	"path/filepath"
-	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -29,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
@@ -67,7 +60,7 @@ type Options struct {
 type Daemon struct {
 	dir  string
 	opts Options
-	self *self
+	self *home.Self
 	ring *keyring.Ring
 
 	pack      *schema.Pack
@@ -176,7 +169,7 @@ func (d *Daemon) lock() error {
 		return err
 	}
 	d.onClose(unlock)
-	return begun(d.dir)
+	return home.Finish(d.dir)
 }
 
 // readSelf reads what the node is; a certificate that is damaged ends it.
@@ -184,11 +177,11 @@ func (d *Daemon) readSelf() error {
 	if err := d.lookAtSelf(); err != nil {
 		return err
 	}
-	for _, bad := range d.self.bad {
+	for _, bad := range d.self.Bad {
 		return bad
 	}
-	for _, lacks := range d.self.lacking {
-		d.opts.Log.Warn("the node goes on without a file that is gone or damaged; `vungxa repair --from BACKUP` brings it back", "file", lacks.name)
+	for _, lacks := range d.self.Lacking {
+		d.opts.Log.Warn("the node goes on without a file that is gone or damaged; `vungxa repair --from BACKUP` brings it back", "file", lacks.Name)
 	}
 	return nil
 }
@@ -196,7 +189,7 @@ func (d *Daemon) readSelf() error {
 // lookAtSelf is readSelf for who tells of certificates that are damaged, or can do
 // without them.
 func (d *Daemon) lookAtSelf() (err error) {
-	d.self, err = readSelf(d.dir, d.ring.Keys())
+	d.self, err = home.ReadSelf(d.dir, d.ring.Keys())
 	return err
 }
 
@@ -211,61 +204,29 @@ func (d *Daemon) openStore() error {
 	if err := d.openStoreAlone(); err != nil {
 		return err
 	}
-	return d.addStored(d.self.directory)
-}
-
-// addStored lets a directory know the certificates that came over the lines. Those of an
-// authority that this node was under once, and isn't any more, are only not believed.
-func (d *Daemon) addStored(directory *identity.Directory) error {
-	var devices [][]byte
-	err := d.store.View(func(tx *store.Tx) error {
-		return tx.Locals("certificate", func(_ string, cert []byte) error {
-			devices = append(devices, bytes.Clone(cert))
-			return nil
-		})
-	})
-	for before := -1; err == nil && len(devices) != before; { // an authority's comes before what it has signed
-		before = len(devices)
-		devices = slices.DeleteFunc(devices, func(cert []byte) bool {
-			learnt := directory.Learn(cert)
-			if learnt != nil && !errors.Is(learnt, identity.ErrAuthority) {
-				err = errors.Join(err, fmt.Errorf("a stored certificate: %w", learnt))
-			}
-			return learnt == nil
-		})
-	}
-	if err != nil {
-		return err
-	}
-	return d.store.View(func(tx *store.Tx) error {
-		return tx.Locals(engine.KindGroup, func(name string, cert []byte) error {
-			if _, err := directory.AddGroup(cert); err != nil && !errors.Is(err, identity.ErrAuthority) {
-				return fmt.Errorf("stored certificate of a hub's group %s: %w", name, err)
-			}
-			return nil
-		})
-	})
+	return home.AddStored(d.store, d.self.Directory)
 }
 
 func (d *Daemon) openStoreAlone() (err error) {
-	if err := d.mayMake(); err != nil {
+	if err := home.MayMake(d.dir); err != nil {
 		return err
 	}
-	d.store, err = store.Open(filepath.Join(d.dir, dirStore), store.Options{
+	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{
 		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy, Room: d.opts.Room,
 	})
 	if err != nil {
 		return err
 	}
 	d.onClose(d.store.Close)
-	return d.orLater(func() error { return markMade(d.dir) })
+	return d.orLater(func() error { return home.MarkMade(d.dir) })
 }
 
 func (d *Daemon) openEngine() (err error) {
 	d.engine, err = engine.Open(engine.Config{
-		Store: d.store, Pack: d.pack, Device: d.self.claims.Device, Role: d.self.claims.Role,
-		Scopes: d.self.config.Scopes, Sign: d.sign, RoleOf: d.roleOf, CheckSeal: d.self.directory.VerifySeal, Now: d.opts.Now, Rand: d.opts.Rand,
-		Elsewhere: d.elsewhere, Forget: d.forget, Series: func() (engine.Series, error) { return d.numbers.Series() },
+		Store: d.store, Pack: d.pack, Device: d.self.Claims.Device, Role: d.self.Claims.Role,
+		Scopes: d.self.Config.Scopes, Sign: d.sign, RoleOf: d.roleOf, CheckSeal: d.self.Directory.VerifySeal, Now: d.opts.Now, Rand: d.opts.Rand,
+		Elsewhere: func(kept []byte) ([]byte, bool, error) { return home.Elsewhere(d.dir, kept) },
+		Forget:    d.forget, Series: func() (engine.Series, error) { return d.numbers.Series() },
 	})
 	if code := node.CodeOf(err); err != nil && (code == node.Damaged || code == node.ReadOnly || code == node.Unavailable) {
 		return err // a sentence that says what to do
@@ -276,9 +237,9 @@ func (d *Daemon) openEngine() (err error) {
 			"the data in %s can't be read; perhaps another version of the program wrote them: use that version, or another --dir: %w", d.dir, err)
 	}
 	d.onClose(d.engine.Close)
-	d.self.directory.ObeyCuts(d.wasCut)
-	d.numbers = &reception.Numbers{Engine: d.engine, Device: d.self.claims.Device.String(), Founder: d.self.keys.Office != nil}
-	if commune := d.self.config.Commune; commune != nil {
+	d.self.Directory.ObeyCuts(d.wasCut)
+	d.numbers = &reception.Numbers{Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil}
+	if commune := d.self.Config.Commune; commune != nil {
 		d.numbers.Commune = commune.Name
 	}
 	return nil
@@ -288,28 +249,28 @@ func (d *Daemon) openEngine() (err error) {
 func (d *Daemon) openNumbers() error { return d.orLater(d.takeDigit) }
 
 func (d *Daemon) takeDigit() error {
-	if d.self.claims.Role == identity.RoleHub {
+	if d.self.Claims.Role == identity.RoleHub {
 		return nil
 	}
 	return d.numbers.Take(context.Background())
 }
 
-func (d *Daemon) sign(message []byte) []byte { return ed25519.Sign(d.self.keys.Seal, message) }
+func (d *Daemon) sign(message []byte) []byte { return d.self.Sign(message) }
 
 func (d *Daemon) roleOf(device crdt.Device) (identity.Role, bool) {
-	c, ok := d.self.directory.ByDevice(device)
+	c, ok := d.self.Directory.ByDevice(device)
 	return c.Role, ok
 }
 
 // DeviceName is the name that people gave a device; empty if it has no certificate here.
 func (d *Daemon) DeviceName(device crdt.Device) string {
-	c, _ := d.self.directory.ByDevice(device)
+	c, _ := d.self.Directory.ByDevice(device)
 	return d.called(c)
 }
 
 // called is a machine's name. A province adds whose it is: many offices call theirs the same.
 func (d *Daemon) called(c identity.Claims) string {
-	if d.self.config.Province == nil || c.Role == identity.RoleHub || c.Issuer == "" {
+	if d.self.Config.Province == nil || c.Role == identity.RoleHub || c.Issuer == "" {
 		return c.Name
 	}
 	return c.Name + ", " + c.Issuer
@@ -365,3 +326,6 @@ func (d *Daemon) open(steps ...func() error) (*Daemon, error) {
 	}
 	return d, nil
 }
+
+// Store is the node's store.
+func (d *Daemon) Store() *store.Store { return d.store }

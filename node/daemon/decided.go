@@ -20,7 +20,7 @@ func (c decided) StoreGroup(cert []byte) error { return c.d.engine.StoreGroup(ce
 func (c decided) Believe(_ context.Context, b reconcile.Believe) error { return c.d.obey(b) }
 
 func (c decided) Chain(scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error) {
-	g, known := c.d.self.directory.Group(scope)
+	g, known := c.d.self.Directory.Group(scope)
 	if !known {
 		return nil, nil
 	}

@@ -38,12 +38,12 @@ func groupOf(key ed25519.PrivateKey, c *Config, k Keys, rand io.Reader) ([]byte,
 
 // decides says whether this machine signs checkpoints of a scope, and for which group.
 func (d *Daemon) decides(scope crdt.Scope) (g identity.Group, ok bool) {
-	g, ok = d.self.directory.Group(scope)
-	return g, ok && d.hub != nil && g.Member(d.self.claims.Device) != nil
+	g, ok = d.self.Directory.Group(scope)
+	return g, ok && d.hub != nil && g.Member(d.self.Claims.Device) != nil
 }
 
 func (d *Daemon) decidingEvery() time.Duration {
-	if minutes := d.self.config.CheckpointMinutes; minutes > 0 {
+	if minutes := d.self.Config.CheckpointMinutes; minutes > 0 {
 		return time.Duration(minutes) * time.Minute
 	}
 	return decideEvery
@@ -55,7 +55,7 @@ func (d *Daemon) keepDeciding(ctx context.Context) error {
 		return nil
 	}
 	for begins := true; ; begins = false {
-		for _, scope := range d.self.config.Scopes {
+		for _, scope := range d.self.Config.Scopes {
 			if ctx.Err() != nil {
 				return nil
 			}
@@ -112,7 +112,7 @@ func (d *Daemon) decide(scope crdt.Scope, cut func(heads map[crdt.LogID]crdt.Hea
 		return err
 	}
 	chain := &identity.Chain{Epoch: group.Epoch, Checkpoints: [][]byte{body}}
-	if err := chain.Sign(d.self.claims.Device, d.sign); err != nil {
+	if err := chain.Sign(d.self.Claims.Device, d.sign); err != nil {
 		return err
 	}
 	return d.obey(reconcile.Believe{Chain: chain, Checkpoints: []*crdt.Checkpoint{c}, Hashes: []crdt.Hash{wire.CheckpointHash(body)}})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/dump"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -50,7 +51,7 @@ func DumpSalvaged(ctx context.Context, dir string, opts Options, tell func(any) 
 		return done, err
 	}
 	defer func() { err = errors.Join(err, d.Close()) }()
-	disk, err := store.Salvage(ctx, filepath.Join(dir, dirStore), d.storeOptions())
+	disk, err := store.Salvage(ctx, filepath.Join(dir, home.DirStore), d.storeOptions())
 	if err != nil {
 		return done, err
 	}

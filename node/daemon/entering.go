@@ -32,10 +32,10 @@ func asksWhether(name string) node.Text {
 // offered reads which province has answered. One that isn't the commune's own in the
 // national list is refused.
 func (d *Daemon) offered(a *province.Answer) (name string, err error) {
-	if name, err = a.Signed(identity.Public(d.self.keys.Office)); err != nil {
+	if name, err = a.Signed(identity.Public(d.self.Keys.Office)); err != nil {
 		return "", err
 	}
-	own, listed := places.Find(d.self.config.Commune.Code)
+	own, listed := places.Find(d.self.Config.Commune.Code)
 	if listed && schema.Fold(own.Province.Name) != schema.Fold(name) {
 		return "", node.Errorf(node.Forbidden,
 			"Mã này dẫn tới %s, còn %s thuộc %s. Văn phòng không vào, và không có gì được gửi đi. Hãy gọi điện hỏi tỉnh mình về thư mời này.",
@@ -47,7 +47,7 @@ func (d *Daemon) offered(a *province.Answer) (name string, err error) {
 
 // mayEnter says whether somebody has agreed to a province, or the office is in it already.
 func (d *Daemon) mayEnter(a *asked, root []byte) bool {
-	return a.Agreed || slices.ContainsFunc(d.self.directory.Above(identity.AuthorityProvince), func(above identity.Authority) bool {
+	return a.Agreed || slices.ContainsFunc(d.self.Directory.Above(identity.AuthorityProvince), func(above identity.Authority) bool {
 		return string(above.Key) == string(root)
 	})
 }

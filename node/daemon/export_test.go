@@ -21,9 +21,9 @@ func WorthLeaving(own crdt.Device, held map[crdt.LogID]reconcile.Held, taken map
 // Misseal has what f seals sealed as by another device, as failing memory would. The node
 // doesn't run yet.
 func (d *Daemon) Misseal(f func()) {
-	right := d.self.keys.Seal
-	d.self.keys.Seal = ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
-	defer func() { d.self.keys.Seal = right }()
+	right := d.self.Keys.Seal
+	d.self.Keys.Seal = ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	defer func() { d.self.Keys.Seal = right }()
 	f()
 }
 
@@ -31,7 +31,7 @@ func (d *Daemon) Misseal(f func()) {
 func OnRotationStep(f func(string)) { rotationStep = f }
 
 // DeviceKeys are the node's keys in the clear.
-func (d *Daemon) DeviceKeys() Keys { return d.self.keys }
+func (d *Daemon) DeviceKeys() Keys { return d.self.Keys }
 
 // Compact is what is done behind each reading of the store, too.
 func (d *Daemon) Compact(ctx context.Context) { d.compact(ctx) }
@@ -54,7 +54,7 @@ func (d *Daemon) ReplicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 
 // Peer is the node as another one's peer.
 func (d *Daemon) Peer(address string) replica.Peer {
-	return replica.Peer{Device: d.self.claims.Device, PeerKey: d.self.claims.PeerKey, Address: address}
+	return replica.Peer{Device: d.self.Claims.Device, PeerKey: d.self.Claims.PeerKey, Address: address}
 }
 
 // TakeIn takes segments in, as they come from a peer: on a hub through raft.
@@ -82,7 +82,7 @@ func OnRenewalStep(f func(string)) { renewalStep = f }
 func (d *Daemon) ThinAddr() string { return d.thin.Addr() }
 
 // ClaimsOf are the node's own.
-func (d *Daemon) ClaimsOf() identity.Claims { return d.self.claims }
+func (d *Daemon) ClaimsOf() identity.Claims { return d.self.Claims }
 
 // Neighbours is of how many machines the node takes sign-in codes.
 func (d *Daemon) Neighbours() int { return len(d.pairs()) }
@@ -116,8 +116,8 @@ func (d *Daemon) AskProvince(ctx context.Context) error { return d.askProvince(c
 // Offered reads which province has answered, by an answer that key signs for this office.
 func (d *Daemon) Offered(key ed25519.PrivateKey, name string) (string, error) {
 	cert, err := identity.IssueAuthority(key, identity.Authority{
-		Issuer: name, Name: d.self.config.Commune.Name, Key: identity.Public(d.self.keys.Office),
-		Scopes: []crdt.Scope{crdt.Scope("c/" + d.self.config.Commune.Code)}, Role: identity.AuthorityOffice, ID: [16]byte{1},
+		Issuer: name, Name: d.self.Config.Commune.Name, Key: identity.Public(d.self.Keys.Office),
+		Scopes: []crdt.Scope{crdt.Scope("c/" + d.self.Config.Commune.Code)}, Role: identity.AuthorityOffice, ID: [16]byte{1},
 	})
 	if err != nil {
 		return "", err

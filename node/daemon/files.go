@@ -103,7 +103,7 @@ func (f *files) Append(hash [32]byte, offset, total uint64, b []byte) error {
 func (f *files) keep(hash attach.Hash, offset, total uint64, b []byte) (whole bool, err error) {
 	f.keeping.Lock()
 	defer f.keeping.Unlock()
-	points, err := f.d.engine.PointsTo(f.d.self.config.Scopes, hash)
+	points, err := f.d.engine.PointsTo(f.d.self.Config.Scopes, hash)
 	if err == nil && !points {
 		err = reconcile.Refuse(reconcile.Missing, "attachment %v: nothing here points to it any more", hash)
 	}

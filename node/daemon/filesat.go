@@ -9,7 +9,7 @@ import (
 // Where attachments have come: what lies in the province's own store is there, and every other
 // node knows what it was told.
 
-func (f *files) province() bool { return f.d.self.claims.Role == identity.RoleHub }
+func (f *files) province() bool { return f.d.self.Claims.Role == identity.RoleHub }
 
 // Unsure implements replica.Arrivals.
 func (f *files) Unsure(scopes []crdt.Scope, most int) (all [][32]byte, err error) {
@@ -59,5 +59,5 @@ func (f *files) Arrived(hashes [][32]byte) error {
 
 // AtProvince says whether the province is known to hold an attachment.
 func (d *Daemon) AtProvince(h attach.Hash) (bool, error) {
-	return d.travels.thereIs(d.self.config.Scopes, h)
+	return d.travels.thereIs(d.self.Config.Scopes, h)
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -71,7 +72,7 @@ func Found(ctx context.Context, dir string, f Founding, opts Options) (r Founded
 		return r, err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	if err := begin(dir, fileFounding); err != nil {
+	if err := home.Begin(dir, home.FileFounding); err != nil {
 		return r, err
 	}
 	config := &Config{
@@ -79,9 +80,9 @@ func Found(ctx context.Context, dir string, f Founding, opts Options) (r Founded
 		Officers: []Officer{{ID: handle, Name: f.Officer}},
 	}
 	if r, err = found(ctx, dir, config, f, opts); err != nil {
-		return Founded{}, errors.Join(err, clearAway(dir, ""))
+		return Founded{}, errors.Join(err, home.ClearAway(dir, ""))
 	}
-	return r, begun(dir)
+	return r, home.Finish(dir)
 }
 
 // checkMachine holds a machine's name to what certificates carry.
@@ -146,8 +147,8 @@ func beginOffice(ctx context.Context, dir string, c *Config, keys Keys, own []by
 	if err != nil {
 		return err
 	}
-	d := &Daemon{dir: dir, opts: opts, closing: make(chan struct{}), ring: ring, self: &self{
-		config: c, authority: root, keys: keys, claims: claims, certificate: own, directory: directory,
+	d := &Daemon{dir: dir, opts: opts, closing: make(chan struct{}), ring: ring, self: &home.Self{
+		Config: c, Authority: root, Keys: keys, Claims: claims, Certificate: own, Directory: directory,
 	}}
 	if _, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, d.openAuth); err != nil {
 		return err
@@ -158,7 +159,7 @@ func beginOffice(ctx context.Context, dir string, c *Config, keys Keys, own []by
 
 // setFirstPassword signs the first officer in, as the console's link would.
 func (d *Daemon) setFirstPassword(ctx context.Context, password string) error {
-	code, err := d.auth.NewCode(d.self.config.Officers[0].ID)
+	code, err := d.auth.NewCode(d.self.Config.Officers[0].ID)
 	if err != nil {
 		return err
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -65,7 +66,7 @@ func FoundProvince(ctx context.Context, dir string, f ProvinceFounding, opts Opt
 		Scopes: scopesOf(p, communes), Province: &Commune{Code: p.Code, Name: p.Name}, HTTP: f.HTTP, MDNSOff: true,
 		Officers: []Officer{{ID: handle, Name: f.Officer}},
 	}
-	if err := c.listenFor(f.Listen); err != nil {
+	if err := listenFor(c, f.Listen); err != nil {
 		return "", err
 	}
 	unlock, err := Lock(dir)
@@ -73,13 +74,13 @@ func FoundProvince(ctx context.Context, dir string, f ProvinceFounding, opts Opt
 		return "", err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	if err := begin(dir, fileFounding); err != nil {
+	if err := home.Begin(dir, home.FileFounding); err != nil {
 		return "", err
 	}
 	if err := foundProvince(ctx, dir, c, f, opts); err != nil {
-		return "", errors.Join(err, clearAway(dir, ""))
+		return "", errors.Join(err, home.ClearAway(dir, ""))
 	}
-	return handle, begun(dir)
+	return handle, home.Finish(dir)
 }
 
 // scopesOf are the province's own and those of its communes, its own first.
@@ -92,7 +93,7 @@ func scopesOf(p places.Province, communes []places.Commune) []crdt.Scope {
 }
 
 // listenFor chooses the ports of a hub, and sees to it that they are free.
-func (c *Config) listenFor(listen string) error {
+func listenFor(c *Config, listen string) error {
 	if listen == "" {
 		listen = net.JoinHostPort("0.0.0.0", strconv.Itoa(PortSync))
 	}

@@ -19,7 +19,7 @@ import (
 // openHealth reads how this machine and others were.
 func (d *Daemon) openHealth() (err error) {
 	d.health, err = health.Open(health.Config{
-		Own: d.self.claims.Device, Store: d.store, Sign: d.sign, Claims: d.self.directory.ByDevice, Now: d.opts.Now, Boot: bootID(), Log: d.opts.Log,
+		Own: d.self.Claims.Device, Store: d.store, Sign: d.sign, Claims: d.self.Directory.ByDevice, Now: d.opts.Now, Boot: bootID(), Log: d.opts.Log,
 	})
 	return err
 }
@@ -82,7 +82,7 @@ func (d *Daemon) sayHow(ctx context.Context) error {
 }
 
 func (d *Daemon) touch() {
-	there := []crdt.Device{d.self.claims.Device}
+	there := []crdt.Device{d.self.Claims.Device}
 	for _, p := range d.replica.Peers() {
 		if p.Connected {
 			there = append(there, p.Device)
@@ -144,7 +144,7 @@ func (d *Daemon) measure() (b fleet.Beat, err error) {
 	}
 	devices, err := d.engine.Devices()
 	for _, of := range devices {
-		if of.Device == d.self.claims.Device {
+		if of.Device == d.self.Claims.Device {
 			b.Saves = of.Entries
 		}
 	}

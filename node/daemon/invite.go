@@ -45,7 +45,7 @@ func (d *Daemon) Invite(ctx context.Context, officer string) (api.Invitation, er
 	if err := d.mayInvite(); err != nil {
 		return api.Invitation{}, err
 	}
-	if isAlone(d.self.config.Sync) {
+	if isAlone(d.self.Config.Sync) {
 		return api.Invitation{State: "opening"}, d.openToOffice(ctx)
 	}
 	d.invited.mu.Lock()
@@ -70,7 +70,7 @@ func (d *Daemon) Invite(ctx context.Context, officer string) (api.Invitation, er
 
 // mayInvite says why this machine takes no other one in.
 func (d *Daemon) mayInvite() error {
-	if d.self.keys.Office != nil && d.self.config.Commune != nil {
+	if d.self.Keys.Office != nil && d.self.Config.Commune != nil {
 		return nil
 	}
 	return node.Errorf(node.Unavailable,

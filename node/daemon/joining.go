@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -87,10 +88,10 @@ func (d *Daemon) keepAsked(a *asked) error {
 
 // provinceName is the province whose hub this is, or that the office has joined.
 func (d *Daemon) provinceName() string {
-	if d.self.config.Province != nil {
-		return d.self.config.Province.Name
+	if d.self.Config.Province != nil {
+		return d.self.Config.Province.Name
 	}
-	if above := d.self.directory.Above(identity.AuthorityProvince); len(above) > 0 {
+	if above := d.self.Directory.Above(identity.AuthorityProvince); len(above) > 0 {
 		return above[0].Name
 	}
 	return ""
@@ -99,7 +100,7 @@ func (d *Daemon) provinceName() string {
 // Joining implements api.Joining.
 func (d *Daemon) Joining() (out api.JoiningState, err error) {
 	out.Province = d.provinceName()
-	out.Can = d.self.keys.Office != nil
+	out.Can = d.self.Keys.Office != nil
 	a, err := d.askedFor()
 	if err != nil {
 		return out, err
@@ -147,9 +148,9 @@ func splitCode(typed string) (address string, c join.Code, err error) {
 // mayJoin says why this machine can't ask for its office.
 func (d *Daemon) mayJoin() error {
 	switch {
-	case d.self.config.Commune == nil || d.self.claims.Role == identity.RoleHub:
+	case d.self.Config.Commune == nil || d.self.Claims.Role == identity.RoleHub:
 		return node.Errorf(node.Conflict, "Đây là máy chủ của tỉnh; chỉ văn phòng xã mới vào tỉnh.", "this is a province's server; only offices of communes join a province")
-	case d.self.keys.Office == nil:
+	case d.self.Keys.Office == nil:
 		return node.Errorf(node.Forbidden,
 			"Khóa của văn phòng không ở máy này. Hãy gõ mã trên máy đầu tiên của văn phòng. Nếu máy đó đã mất, hãy xin tỉnh một thư mời mới, lập văn phòng trên một máy mới (vungxa new), rồi gõ mã ở đó: hồ sơ tự về từ tỉnh.",
 			"the office's key isn't on this machine; type the code on the office's first machine. If that is lost, ask the province for a new invitation, found the office on a new machine (vungxa new) and type the code there: the records come back from the province")
@@ -262,15 +263,15 @@ func (d *Daemon) askWith(ctx context.Context, a *asked) error {
 
 // request is what the office asks with: by its key, for all its machines.
 func (d *Daemon) request(c join.Code) ([]byte, error) {
-	o := Office{Key: d.self.keys.Office, Commune: *d.self.config.Commune}
-	certs := [][]byte{d.self.certificate}
+	o := Office{Key: d.self.Keys.Office, Commune: *d.self.Config.Commune}
+	certs := [][]byte{d.self.Certificate}
 	root, err := identity.New(identity.Public(o.Key))
 	if err != nil {
 		return nil, err
 	}
-	for _, claims := range d.self.directory.All() {
-		cert, _ := d.self.directory.Certificate(claims.Device)
-		if _, err := root.Verify(cert); err == nil && claims.Device != d.self.claims.Device {
+	for _, claims := range d.self.Directory.All() {
+		cert, _ := d.self.Directory.Certificate(claims.Device)
+		if _, err := root.Verify(cert); err == nil && claims.Device != d.self.Claims.Device {
 			certs = append(certs, cert)
 		}
 	}
@@ -378,12 +379,12 @@ func (d *Daemon) noteClock(theirsMS int64, stick bool) error {
 
 // enter makes the province's hub a peer, which the office's machines believe from now on.
 func (d *Daemon) enter(a *province.Answer) error {
-	for _, above := range d.self.directory.Above(identity.AuthorityProvince) {
+	for _, above := range d.self.Directory.Above(identity.AuthorityProvince) {
 		if string(above.Key) != string(a.Root) {
 			return node.Errorf(node.Conflict, "Văn phòng này đã vào %s rồi. Mã này là của %s.", "this office has joined %s already; this code is from %s", above.Name, a.Province)
 		}
 	}
-	certs, err := a.Believe(d.self.keys.Office, d.self.config.Commune.Name, d.opts.Rand)
+	certs, err := a.Believe(d.self.Keys.Office, d.self.Config.Commune.Name, d.opts.Rand)
 	if err != nil {
 		return err
 	}
@@ -401,7 +402,7 @@ func (d *Daemon) enter(a *province.Answer) error {
 // keepCertificates puts certificates beside node.json as well, so that the node knows its
 // province without its store.
 func (d *Daemon) keepCertificates(certs [][]byte) error {
-	names, err := filepath.Glob(filepath.Join(d.dir, dirCertificates, allCertificates))
+	names, err := filepath.Glob(filepath.Join(d.dir, home.DirCertificates, home.AllCertificates))
 	if err != nil {
 		return err
 	}
@@ -435,7 +436,7 @@ func (d *Daemon) addPeers(peers []province.Peer) error {
 		if err != nil {
 			return err
 		}
-		claims, ok := d.self.directory.ByDevice(device)
+		claims, ok := d.self.Directory.ByDevice(device)
 		if !ok {
 			return fmt.Errorf("the province names a machine %v without a certificate", device)
 		}

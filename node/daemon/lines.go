@@ -11,7 +11,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -27,9 +29,9 @@ const maxPeers = 4096
 // listenSync opens the port for other nodes. Only devices whose certificate is
 // known get past the handshake.
 func (d *Daemon) listenSync() (err error) {
-	address := d.self.config.Sync
+	address := d.self.Config.Sync
 	d.host, err = link.New(link.Config{
-		Key: d.self.keys.Peer, Listen: address, Allow: d.self.directory.Allows, MaxConns: maxPeers, Log: d.opts.Log,
+		Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log,
 	})
 	if errors.Is(err, link.ErrPortTaken) {
 		return PortTaken(address, "node.json: sync", err)
@@ -57,23 +59,23 @@ func PortTaken(address, where string, err error) error {
 
 // openHub opens raft where the node is a member of a hub.
 func (d *Daemon) openHub() (err error) {
-	if d.self.claims.Role != identity.RoleHub {
+	if d.self.Claims.Role != identity.RoleHub {
 		return nil
 	}
-	member, err := link.RaftAddress(d.self.claims.PeerKey)
+	member, err := link.RaftAddress(d.self.Claims.PeerKey)
 	if err != nil {
 		return err
 	}
 	var epoch uint64
 	err = d.store.View(func(tx *store.Tx) (err error) {
-		epoch, err = readEpoch(tx)
+		epoch, err = care.ReadEpoch(tx)
 		return err
 	})
 	if err != nil {
 		return err
 	}
 	d.hub, err = hub.Open(hub.Config{
-		Epoch: epoch, Dir: filepath.Join(d.dir, dirRaft), Member: string(member), Store: hubStore{d.engine}, Sealer: raftSealer{d.ring.Keys()}, Log: d.opts.Log,
+		Epoch: epoch, Dir: filepath.Join(d.dir, home.DirRaft), Member: string(member), Store: hubStore{d.engine}, Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Log: d.opts.Log,
 	})
 	if err != nil {
 		return err
@@ -101,8 +103,8 @@ func (d *Daemon) openReplica() error {
 
 func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {
 	return replica.Config{
-		Root: d.self.authority, Certificate: d.self.certificate, Directory: d.self.directory,
-		Scopes: d.self.config.Scopes, Peers: peers,
+		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
+		Scopes: d.self.Config.Scopes, Peers: peers,
 		Log: d.engine, Ingest: d.ingest, Sign: d.receipt, Hear: hearing{d}, Asides: d.health, Notes: d.engine, Files: d.travels, Checkpoints: decided{d}, Carrier: carrier, Meets: d.meets,
 		Incarnation: d.engine.Incarnation,
 
@@ -117,12 +119,12 @@ const cutLines = "cut"
 
 func (d *Daemon) peers() ([]replica.Peer, error) {
 	var peers []replica.Peer
-	for _, p := range d.self.config.Peers {
+	for _, p := range d.self.Config.Peers {
 		device, err := crdt.ParseDevice(p.Device)
 		if err != nil {
 			return nil, fmt.Errorf("node.json: peers: %w", err)
 		}
-		claims, ok := d.self.directory.ByDevice(device)
+		claims, ok := d.self.Directory.ByDevice(device)
 		if !ok {
 			return nil, node.Errorf(node.Invalid,
 				"node.json: máy %v chưa có chứng thư ở đây. Hãy chạy `vungxa repair --from BẢN_SAO_LƯU`, hoặc chép lại tệp chứng thư của nó từ nơi đã cấp vào thư mục certificates.",
@@ -132,12 +134,12 @@ func (d *Daemon) peers() ([]replica.Peer, error) {
 		if err != nil {
 			return nil, err
 		}
-		terms, err := p.Terms.terms()
+		terms, err := p.Terms.Parse()
 		if err != nil {
 			return nil, err
 		}
 		peers = append(peers, replica.Peer{
-			Device: device, PeerKey: claims.PeerKey, Address: p.address(), Cut: string(cut) == "cut" || d.wasCut(device), Terms: terms,
+			Device: device, PeerKey: claims.PeerKey, Address: addressOf(p), Cut: string(cut) == "cut" || d.wasCut(device), Terms: terms,
 		})
 	}
 	return peers, nil
@@ -198,7 +200,7 @@ var errNotApplied = errors.New("committed, and not yet applied here")
 // receipt signs what this node holds durably; on a hub with the raft index that
 // it had applied.
 func (d *Daemon) receipt(_ context.Context, scope crdt.Scope, heads []identity.LogHead) (*identity.Receipt, error) {
-	r := &identity.Receipt{Signer: d.self.claims.Device, Scope: scope, Heads: heads}
+	r := &identity.Receipt{Signer: d.self.Claims.Device, Scope: scope, Heads: heads}
 	if d.hub != nil {
 		index, err := d.engine.Applied()
 		if err != nil {

@@ -27,7 +27,7 @@ func (d *Daemon) InviteByStick(ctx context.Context, officer string, o api.StickI
 	if err := d.mayInvite(); err != nil {
 		return out, err
 	}
-	if isAlone(d.self.config.Sync) {
+	if isAlone(d.self.Config.Sync) {
 		return api.Invitation{State: "opening"}, d.openToOffice(ctx)
 	}
 	paths := []string{o.Path}

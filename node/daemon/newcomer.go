@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -229,7 +230,7 @@ func (n *Newcomer) write(c *Config, a *join.MachineAnswer) error {
 	if err != nil {
 		return err
 	}
-	if err := begin(n.Dir, fileFounding); err != nil {
+	if err := home.Begin(n.Dir, home.FileFounding); err != nil {
 		return errors.Join(err, unlock())
 	}
 	ring, err := keyring.Create(n.Dir, keyring.BesideSecret(), "", n.opts.Rand)
@@ -240,7 +241,7 @@ func (n *Newcomer) write(c *Config, a *join.MachineAnswer) error {
 		err = Enrol(n.Dir, c, n.keys, ring.Keys(), a.Certificate, a.Others...)
 	}
 	if err != nil {
-		return errors.Join(err, clearAway(n.Dir, ""), unlock())
+		return errors.Join(err, home.ClearAway(n.Dir, ""), unlock())
 	}
-	return errors.Join(begun(n.Dir), unlock())
+	return errors.Join(home.Finish(n.Dir), unlock())
 }

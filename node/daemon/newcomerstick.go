@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -44,7 +45,7 @@ func (n *Newcomer) recall() error {
 	if err != nil {
 		return err
 	}
-	if n.keys, err = keysThere(n.Dir, ring.Keys()); err == nil {
+	if n.keys, err = home.KeysThere(n.Dir, ring.Keys()); err == nil {
 		n.sent = &sent
 	}
 	return err
@@ -70,14 +71,14 @@ func (n *Newcomer) remember(machine string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	if err := begin(n.Dir, fileFounding); err != nil {
+	if err := home.Begin(n.Dir, home.FileFounding); err != nil {
 		return err
 	}
 	ring, err := keyring.Create(n.Dir, keyring.BesideSecret(), "", n.opts.Rand)
 	if err != nil {
 		return err
 	}
-	if err := writeKeys(n.Dir, n.keys, ring.Keys()); err != nil {
+	if err := home.WriteKeys(n.Dir, n.keys, ring.Keys()); err != nil {
 		return err
 	}
 	n.sent = &sent

@@ -11,7 +11,7 @@ import (
 )
 
 // findsOffice says whether this node looks for others on the local network.
-func (d *Daemon) findsOffice() bool { return announced(d.host.Addr(), d.self.config.MDNSOff) }
+func (d *Daemon) findsOffice() bool { return announced(d.host.Addr(), d.self.Config.MDNSOff) }
 
 // announced says whether a node that listens at an address is to be found: it can be
 // called from outside its machine, and nobody has turned that off.
@@ -30,7 +30,7 @@ func (d *Daemon) findOffice(ctx context.Context) error {
 		return fmt.Errorf("the address for other nodes: %w", err)
 	}
 	return mdns.Run(ctx, mdns.Config{
-		Key: d.self.claims.PeerKey, Port: at.Port(), Known: d.neighbours, Rand: d.opts.Rand, Log: d.opts.Log,
+		Key: d.self.Claims.PeerKey, Port: at.Port(), Known: d.neighbours, Rand: d.opts.Rand, Log: d.opts.Log,
 		Found: func(key ed25519.PublicKey, address string) {
 			if err := d.replica.Nearby(key, address); err != nil {
 				d.opts.Log.Debug("a device nearby was not accepted as a peer", "error", err)
@@ -41,7 +41,7 @@ func (d *Daemon) findOffice(ctx context.Context) error {
 
 // neighbours are the peer keys of the devices that may be met without having been named.
 func (d *Daemon) neighbours() (keys []ed25519.PublicKey) {
-	for _, c := range d.self.directory.All() {
+	for _, c := range d.self.Directory.All() {
 		if _, ok := d.meets(c.PeerKey); ok {
 			keys = append(keys, c.PeerKey)
 		}
@@ -53,12 +53,12 @@ func (d *Daemon) neighbours() (keys []ed25519.PublicKey) {
 // certified, for a scope that is kept here. A province meets all that its offices have. A line
 // that the demonstration has cut stays cut.
 func (d *Daemon) meets(key ed25519.PublicKey) (replica.Peer, bool) {
-	claims, ok := d.self.directory.ByPeerKey(key)
-	if !ok || claims.Device == d.self.claims.Device {
+	claims, ok := d.self.Directory.ByPeerKey(key)
+	if !ok || claims.Device == d.self.Claims.Device {
 		return replica.Peer{}, false
 	}
 	shares := false
-	for _, scope := range d.self.config.Scopes {
+	for _, scope := range d.self.Config.Scopes {
 		shares = shares || claims.Covers(scope)
 	}
 	cut, err := d.engine.Local(cutLines, claims.Device.String())

@@ -28,9 +28,9 @@ func (d *Daemon) openAuth() (err error) {
 	}
 	d.onClose(func() error { return unlessReadOnly(d.auth.Close()) })
 	d.office = &officers.Office{
-		Engine: d.engine, Pack: d.Pack, Auth: d.auth, Now: d.opts.Now, Province: d.self.claims.Role == identity.RoleHub, Pair: d.pairTo,
+		Engine: d.engine, Pack: d.Pack, Auth: d.auth, Now: d.opts.Now, Province: d.self.Claims.Role == identity.RoleHub, Pair: d.pairTo,
 	}
-	for _, o := range d.self.config.Officers {
+	for _, o := range d.self.Config.Officers {
 		if err := auth.CheckOfficer(o.ID, o.Name); err != nil {
 			return fmt.Errorf("node.json: officers: %w", err)
 		}
@@ -74,17 +74,17 @@ func (d *Daemon) pairTo(device string) (auth.Pair, error) {
 	if err != nil {
 		return auth.Pair{}, errNoMachine
 	}
-	claims, ok := d.self.directory.ByDevice(id)
+	claims, ok := d.self.Directory.ByDevice(id)
 	if !ok || !d.colleague(claims) {
 		return auth.Pair{}, errNoMachine
 	}
-	if claims.NoiseKey == nil || d.self.keys.Noise == nil {
+	if claims.NoiseKey == nil || d.self.Keys.Noise == nil {
 		return auth.Pair{}, node.Errorf(node.Unavailable,
 			"Một trong hai máy có chứng thư cũ, chưa có khóa cho việc này. Hãy lấy mã ngay tại máy kia.",
 			"one of the two machines has an old certificate, without a key for this; get a code at that machine itself")
 	}
-	shared, err := d.self.keys.Noise.ECDH(claims.NoiseKey)
-	return auth.Pair{From: d.self.claims.Device, To: id, Shared: shared}, err
+	shared, err := d.self.Keys.Noise.ECDH(claims.NoiseKey)
+	return auth.Pair{From: d.self.Claims.Device, To: id, Shared: shared}, err
 }
 
 var errNoMachine = node.Errorf(node.NotFound, "Văn phòng không có máy này.", "the office has no such machine")
@@ -92,10 +92,10 @@ var errNoMachine = node.Errorf(node.NotFound, "Văn phòng không có máy này.
 // colleague says whether a certificate is that of another machine of this office, which
 // nobody has cut off: who has found a lost one makes no codes by it.
 func (d *Daemon) colleague(c identity.Claims) bool {
-	if c.Role == identity.RoleHub || d.self.claims.Role == identity.RoleHub || c.Device == d.self.claims.Device {
+	if c.Role == identity.RoleHub || d.self.Claims.Role == identity.RoleHub || c.Device == d.self.Claims.Device {
 		return false
 	}
-	scope := d.self.config.Scopes[0]
+	scope := d.self.Config.Scopes[0]
 	_, cut := d.engine.Authority(scope).Cut(crdt.LogID{Device: c.Device, Scope: scope})
 	return !cut && c.Covers(scope)
 }
@@ -103,16 +103,16 @@ func (d *Daemon) colleague(c identity.Claims) bool {
 // pairs are the office's other machines and this one, for codes that they have made. One
 // that hasn't heard of this machine's newest key has made them with the one before.
 func (d *Daemon) pairs() (all []auth.Pair) {
-	for _, c := range d.self.directory.All() {
+	for _, c := range d.self.Directory.All() {
 		if !d.colleague(c) || c.NoiseKey == nil {
 			continue
 		}
-		for _, own := range []*ecdh.PrivateKey{d.self.keys.Noise, d.self.keys.NoiseBefore} {
+		for _, own := range []*ecdh.PrivateKey{d.self.Keys.Noise, d.self.Keys.NoiseBefore} {
 			if own == nil {
 				continue
 			}
 			if shared, err := own.ECDH(c.NoiseKey); err == nil { // a key of low order makes no codes
-				all = append(all, auth.Pair{From: c.Device, To: d.self.claims.Device, Shared: shared})
+				all = append(all, auth.Pair{From: c.Device, To: d.self.Claims.Device, Shared: shared})
 			}
 		}
 	}

@@ -47,7 +47,7 @@ func (d *Daemon) overview() (*overview, error) {
 		d: d, now: d.opts.Now().In(d.Pack().Zone()), machines: d.health.Machines(), connected: map[crdt.Device]bool{}, held: map[crdt.Device]uint64{},
 		claims: map[string][]identity.Claims{}, cut: map[crdt.Device]time.Time{},
 	}
-	o.on = o.machines[d.self.claims.Device].Touched
+	o.on = o.machines[d.self.Claims.Device].Touched
 	for _, p := range d.replica.Peers() {
 		o.connected[p.Device] = p.Connected
 	}
@@ -59,7 +59,7 @@ func (d *Daemon) overview() (*overview, error) {
 		o.held[of.Device] = of.Entries
 	}
 	done, err := d.acts().List()
-	for _, c := range d.self.directory.All() {
+	for _, c := range d.self.Directory.All() {
 		if d.wasCut(c.Device) {
 			o.cut[c.Device] = time.UnixMilli(1) // long ago, unless it is known
 			if i := slices.IndexFunc(done, func(a acts.Act) bool { return a.Kind == acts.Cut && a.Device == c.Device.String() }); i >= 0 {

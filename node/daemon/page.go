@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -30,7 +31,7 @@ import (
 func (d *Daemon) Changed() <-chan struct{} { return d.replica.Changed() }
 
 func (d *Daemon) listenHTTP() (err error) {
-	address, said := d.self.config.HTTP, "node.json: http"
+	address, said := d.self.Config.HTTP, "node.json: http"
 	if d.opts.Listen != "" {
 		address, said = d.opts.Listen, "--listen"
 	}
@@ -78,10 +79,10 @@ func (d *Daemon) apiConfig() api.Config {
 		Hosts: hosts(d.front.listener),
 		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Auth: d.auth, Office: d.office, Numbers: d.numbers, Node: d, Sticks: d, Care: d, Joining: d, Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
-		Visit:   d.Visit, Proxy: d.self.config.Proxy,
+		Visit:   d.Visit, Proxy: d.self.Config.Proxy,
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
-	if d.self.config.Demo {
+	if d.self.Config.Demo {
 		cfg.Lines = d
 	}
 	if d.desk != nil {
@@ -117,7 +118,7 @@ func (d *Daemon) writeControl() error {
 	if err != nil {
 		return err
 	}
-	name := filepath.Join(d.dir, fileControl)
+	name := filepath.Join(d.dir, home.FileControl)
 	d.onClose(func() error { return removed(name) })
 	if err := removed(name); err != nil { // a node that was killed left it
 		return err
@@ -128,7 +129,7 @@ func (d *Daemon) writeControl() error {
 // ReadControl finds the node that runs in a directory; nil if none does. A node that was
 // killed leaves the file behind: the caller notices when nothing answers.
 func ReadControl(dir string) (*Control, error) {
-	b, err := os.ReadFile(filepath.Join(dir, fileControl))
+	b, err := os.ReadFile(filepath.Join(dir, home.FileControl))
 	if errors.Is(err, os.ErrNotExist) {
 		return nil, nil
 	}
@@ -152,18 +153,18 @@ var roleNames = map[identity.Role]string{
 
 // Info describes the node and its lines as they are at the moment.
 func (d *Daemon) Info() api.Info {
-	c := d.self.claims
+	c := d.self.Claims
 	info := api.Info{
-		Name: c.Name, Role: roleNames[c.Role], Device: c.Device.String(), Scope: string(d.self.config.Scopes[0]),
+		Name: c.Name, Role: roleNames[c.Role], Device: c.Device.String(), Scope: string(d.self.Config.Scopes[0]),
 		Province: d.provinceName(), ReadOnly: c.Role == identity.RoleHub, Protection: d.protection(), Damage: d.damage(),
 	}
-	if commune := d.self.config.Commune; commune != nil {
+	if commune := d.self.Config.Commune; commune != nil {
 		info.Commune = &api.Commune{Code: commune.Code, Name: commune.Name}
 	}
 	info.Lost = d.cutAtMS(c) != 0
 	info.Checking.Left, info.Checking.Total = d.store.Checking()
 	for _, s := range d.replica.Peers() {
-		other, _ := d.self.directory.ByDevice(s.Device)
+		other, _ := d.self.Directory.ByDevice(s.Device)
 		peer := api.Peer{
 			Device: s.Device.String(), Name: d.called(other), Role: roleNames[other.Role],
 			Connected: s.Connected, Cut: s.Cut, LastContactMS: s.LastContactMS,
@@ -193,7 +194,7 @@ func (d *Daemon) Info() api.Info {
 // Certified lists the devices whose certificates are known here.
 func (d *Daemon) Certified() []api.Certified {
 	var out []api.Certified
-	for _, c := range d.self.directory.All() {
+	for _, c := range d.self.Directory.All() {
 		one := api.Certified{Device: c.Device.String(), Name: d.called(c), Role: roleNames[c.Role]}
 		if at := d.cutAtMS(c); at != 0 {
 			one.Lost = &api.Lost{AtMS: at, Reason: d.whyCut(c.Device)}

@@ -79,7 +79,7 @@ func (p *Past) Say(by crdt.Device, word []byte) error { return p.d.health.Read(b
 // Touch notes that a machine is in touch; no device: the province's own runs.
 func (p *Past) Touch(device crdt.Device) {
 	if device == (crdt.Device{}) {
-		device = p.d.self.claims.Device
+		device = p.d.self.Claims.Device
 	}
 	p.d.health.Touch(device)
 }

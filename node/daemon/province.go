@@ -36,7 +36,7 @@ const (
 
 // openDesk prepares it, where the node is a province's.
 func (d *Daemon) openDesk() error {
-	c := d.self.config
+	c := d.self.Config
 	d.joins.wake = make(chan struct{}, 1)
 	if c.Province == nil {
 		return nil
@@ -47,7 +47,7 @@ func (d *Daemon) openDesk() error {
 	}
 	d.desk = &provinceDesk{d: d}
 	d.desk.Desk = &province.Desk{
-		Province: p, Communes: communes, Root: d.self.authority, Hub: [][]byte{d.self.certificate}, Peers: d.desk.peers,
+		Province: p, Communes: communes, Root: d.self.Authority, Hub: [][]byte{d.self.Certificate}, Peers: d.desk.peers,
 		Items: invitations{d}, Believe: d.believe, IsCut: d.wasCut, Now: d.opts.Now, Rand: d.opts.Rand,
 	}
 	return nil
@@ -84,10 +84,10 @@ func atDesk[O, R any](d *Daemon, do func(api.Province, O) (R, error)) func(conte
 
 // listenJoin opens the port for offices that join.
 func (d *Daemon) listenJoin() (err error) {
-	if d.desk == nil || d.self.config.Join == "" {
+	if d.desk == nil || d.self.Config.Join == "" {
 		return nil
 	}
-	at := d.self.config.Join
+	at := d.self.Config.Join
 	d.desk.listener, err = net.Listen("tcp", at)
 	if errors.Is(err, syscall.EADDRINUSE) {
 		return PortTaken(at, "node.json: join", err)
@@ -121,7 +121,7 @@ func (d *Daemon) letOfficesIn(ctx context.Context) error {
 
 // believe takes a certificate for good. One that leads to no key that is believed is refused.
 func (d *Daemon) believe(cert []byte) error {
-	if err := d.self.directory.Learn(cert); err != nil {
+	if err := d.self.Directory.Learn(cert); err != nil {
 		return err
 	}
 	return d.engine.StoreCertificate(cert)
@@ -144,7 +144,7 @@ func (p *provinceDesk) host() string {
 	if err == nil && len(b) > 0 {
 		return string(b)
 	}
-	return ownAddress(p.d.self.config.Join)
+	return ownAddress(p.d.self.Config.Join)
 }
 
 // ownAddress is an address of this machine that others may reach: where it listens, or its
@@ -168,7 +168,7 @@ func ownAddress(listen string) string {
 
 // address is what a letter names: without the port where that is the usual one.
 func (p *provinceDesk) address() string {
-	_, port, err := net.SplitHostPort(p.d.self.config.Join)
+	_, port, err := net.SplitHostPort(p.d.self.Config.Join)
 	if err != nil || port == strconv.Itoa(PortJoin) {
 		return p.host()
 	}
@@ -182,7 +182,7 @@ func (p *provinceDesk) peers() []province.Peer {
 		}
 		return ""
 	}
-	return []province.Peer{{Device: p.d.self.claims.Device.String(), Address: at(p.d.self.config.Sync), Thin: at(p.d.self.config.Thin)}}
+	return []province.Peer{{Device: p.d.self.Claims.Device.String(), Address: at(p.d.self.Config.Sync), Thin: at(p.d.self.Config.Thin)}}
 }
 
 // keyPlaces are where the province's key may lie, sealed.
@@ -204,7 +204,7 @@ func (p *provinceDesk) Communes() (out api.ProvinceCommunes, err error) {
 		return out, err
 	}
 	out.Name, out.Address, out.Key = p.Province.Name, p.host(), "away"
-	out.Ports = Ports(p.d.self.config)
+	out.Ports = Ports(p.d.self.Config)
 	if slices.ContainsFunc(p.d.keyPlaces(""), province.HasKey) {
 		out.Key = "here"
 	}

@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -20,30 +21,30 @@ func Renew(dir string, opts Options, key *ecdh.PrivateKey, certificate []byte) (
 		return err
 	}
 	defer func() { err = errors.Join(err, d.Close()) }()
-	claims, err := d.self.directory.Verify(certificate)
+	claims, err := d.self.Directory.Verify(certificate)
 	if err != nil {
 		return err
 	}
-	next, old := d.self.keys, d.self.claims
+	next, old := d.self.Keys, d.self.Claims
 	next.Noise = key
 	if claims.Device != old.Device || claims.Epoch <= old.Epoch || !next.Fit(&claims) {
 		return node.Errorf(node.Invalid,
 			"Chứng thư mới không dùng được cho nút này: phải là của thiết bị này, có kỳ cao hơn và đúng khóa mới. Hãy xin cấp lại.",
 			"the new certificate doesn't fit this node: it must be this device's, of a higher epoch, and for the new key; have it issued again")
 	}
-	if d.self.keys.Noise != nil && key.Equal(d.self.keys.Noise) {
+	if d.self.Keys.Noise != nil && key.Equal(d.self.Keys.Noise) {
 		// The keys stay where they lie: after a renewal that stopped, this one lies as the one before.
-		return durable.WriteFile(filepath.Join(dir, fileCertificate), certificate)
+		return durable.WriteFile(filepath.Join(dir, home.FileCertificate), certificate)
 	}
-	next.NoiseBefore = d.self.keys.Noise
+	next.NoiseBefore = d.self.Keys.Noise
 	for _, k := range []struct {
 		file string
 		key  *ecdh.PrivateKey
-	}{{fileNoiseBefore, next.NoiseBefore}, {fileNoiseKey, next.Noise}} {
+	}{{home.FileNoiseBefore, next.NoiseBefore}, {home.FileNoiseKey, next.Noise}} {
 		if k.key == nil {
 			continue // there was none before
 		}
-		b, err := sealKey(d.ring.Keys(), k.file, k.key)
+		b, err := home.SealKey(d.ring.Keys(), k.file, k.key)
 		if err == nil {
 			err = durable.WriteFile(filepath.Join(dir, k.file), b)
 		}
@@ -52,7 +53,7 @@ func Renew(dir string, opts Options, key *ecdh.PrivateKey, certificate []byte) (
 		}
 		renewalStep(k.file)
 	}
-	return durable.WriteFile(filepath.Join(dir, fileCertificate), certificate)
+	return durable.WriteFile(filepath.Join(dir, home.FileCertificate), certificate)
 }
 
 // renewalStep is told of every step; tests look at the node in it.

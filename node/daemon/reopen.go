@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -55,7 +56,7 @@ func (d *Daemon) anew(change func(dir string) error) (next *Daemon, err error) {
 	if err := d.Close(); err != nil {
 		return nil, err
 	}
-	before, err := os.ReadFile(filepath.Join(d.dir, fileConfig))
+	before, err := os.ReadFile(filepath.Join(d.dir, home.FileConfig))
 	if err != nil {
 		return nil, err
 	}
@@ -65,7 +66,7 @@ func (d *Daemon) anew(change func(dir string) error) (next *Daemon, err error) {
 		}
 	}
 	d.opts.Log.Error("the node goes on as it was: it can't be changed as asked", "error", err)
-	if err := durable.WriteFile(filepath.Join(d.dir, fileConfig), before); err != nil {
+	if err := durable.WriteFile(filepath.Join(d.dir, home.FileConfig), before); err != nil {
 		return nil, err
 	}
 	return d.successor()

@@ -17,7 +17,7 @@ import (
 
 // wasCut says whether a device was cut off, by the checkpoints that are held here.
 func (d *Daemon) wasCut(device crdt.Device) bool {
-	for _, scope := range d.self.config.Scopes {
+	for _, scope := range d.self.Config.Scopes {
 		if _, cut := d.engine.Authority(scope).Cut(crdt.LogID{Device: device, Scope: scope}); cut {
 			return true
 		}
@@ -65,7 +65,7 @@ func (d *Daemon) obey(b reconcile.Believe) error {
 	}
 	for _, c := range b.Checkpoints {
 		for _, cut := range c.Cuts {
-			if claims, known := d.self.directory.ByDevice(cut.Subject.Device); known && d.host != nil {
+			if claims, known := d.self.Directory.ByDevice(cut.Subject.Device); known && d.host != nil {
 				go d.hangUp(claims)
 			}
 		}
@@ -114,7 +114,7 @@ func (d *Daemon) Revoke(ctx context.Context, by string, o api.RevokeOrder) (out 
 		return out, err
 	}
 	for _, scope := range claims.Scopes {
-		if !slices.Contains(d.self.config.Scopes, scope) {
+		if !slices.Contains(d.self.Config.Scopes, scope) {
 			continue
 		}
 		err := d.decide(scope, func(heads map[crdt.LogID]crdt.Head, epoch uint64) []crdt.Cut { return cutsOf(subjects, heads, epoch) })
@@ -140,7 +140,7 @@ func (d *Daemon) mayRevoke() error {
 // lost finds the machine that people mean.
 func (d *Daemon) lost(text string) (found identity.Claims, err error) {
 	var all []identity.Claims
-	for _, c := range d.self.directory.All() {
+	for _, c := range d.self.Directory.All() {
 		if c.Role != identity.RoleHub && (c.Device.String() == strings.TrimSpace(text) || named(text, c)) {
 			all = append(all, c)
 		}
@@ -185,7 +185,7 @@ func (d *Daemon) Machines() (out []api.ProvinceMachine, err error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, c := range d.self.directory.All() {
+	for _, c := range d.self.Directory.All() {
 		if c.Role == identity.RoleHub {
 			continue
 		}
@@ -221,7 +221,7 @@ func (d *Daemon) whoHeard(lost identity.Claims) (heard, waits []string, err erro
 	if err != nil {
 		return nil, nil, err
 	}
-	for _, c := range d.self.directory.All() {
+	for _, c := range d.self.Directory.All() {
 		if c.Role == identity.RoleHub || !c.Covers(scope) || d.wasCut(c.Device) {
 			continue
 		}

@@ -22,7 +22,7 @@ func (d *Daemon) SaveIn(ctx context.Context, saves []engine.Save) (ids [][]crdt.
 		return nil, node.Errorf(node.ReadOnly, "Chỉ máy chủ của tỉnh mới ghi được cho các xã.", "only the province's server writes for communes")
 	}
 	for _, s := range saves {
-		if !d.self.claims.Covers(s.Scope) {
+		if !d.self.Claims.Covers(s.Scope) {
 			return nil, node.Errorf(node.Forbidden, "Chứng thư của máy này không bao gồm phạm vi %q.", "this machine's certificate doesn't cover the scope %q", s.Scope)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/home"
 )
 
 // entering is how a machine joins an office on the page of its setup.
@@ -108,7 +109,7 @@ func (s *Setup) Entering() api.Entering {
 	if s.entering.shown.State != "" {
 		return s.entering.shown
 	}
-	if isThere(s.dir, fileNewcomer) && s.makeNewcomer() == nil && s.entering.newcomer.sent != nil { // before this start
+	if home.IsThere(s.dir, fileNewcomer) && s.makeNewcomer() == nil && s.entering.newcomer.sent != nil { // before this start
 		return api.Entering{State: "stick", Code: s.entering.newcomer.sent.Code}
 	}
 	return api.Entering{State: "none"}

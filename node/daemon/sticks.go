@@ -25,7 +25,7 @@ const dirWaiting = "waiting"
 // openSticks prepares what is carried where there is no line.
 func (d *Daemon) openSticks() (err error) {
 	d.sticks, err = bundle.New(bundle.Config{
-		Certificate: d.self.certificate, Key: d.self.keys.HPKE, Sign: d.sign, Directory: d.self.directory,
+		Certificate: d.self.Certificate, Key: d.self.Keys.HPKE, Sign: d.sign, Directory: d.self.Directory,
 		Exchange: couriers{d.replica, d}, Waiting: filepath.Join(d.dir, dirWaiting),
 	})
 	return err
@@ -72,14 +72,14 @@ type StickOrder struct {
 
 // Sticks implements api.Sticks.
 func (d *Daemon) Sticks() (p api.StickPlaces, err error) {
-	p.Ready = d.self.keys.HPKE != nil
+	p.Ready = d.self.Keys.HPKE != nil
 	p.Sticks = removable()
 	connected := map[crdt.Device]bool{}
 	for _, s := range d.replica.Peers() {
 		connected[s.Device] = s.Connected
 	}
-	for _, c := range d.self.directory.All() {
-		if c.Device == d.self.claims.Device || !d.shares(c) || d.cutAtMS(c) != 0 {
+	for _, c := range d.self.Directory.All() {
+		if c.Device == d.self.Claims.Device || !d.shares(c) || d.cutAtMS(c) != 0 {
 			continue
 		}
 		r := api.StickReader{Device: c.Device.String(), Name: d.called(c), Role: roleNames[c.Role], Connected: connected[c.Device], Key: c.HPKEKey != nil}
@@ -107,7 +107,7 @@ func (d *Daemon) Sticks() (p api.StickPlaces, err error) {
 }
 
 func (d *Daemon) shares(c identity.Claims) bool {
-	return slices.ContainsFunc(d.self.config.Scopes, c.Covers)
+	return slices.ContainsFunc(d.self.Config.Scopes, c.Covers)
 }
 
 // InspectStick implements api.Sticks.
@@ -240,15 +240,15 @@ func (d *Daemon) stickReaders(names []string) (to []crdt.Device, err error) {
 			}
 		}
 		if len(names) == 0 {
-			for _, p := range d.self.config.Peers {
+			for _, p := range d.self.Config.Peers {
 				names = append(names, p.Device)
 			}
 		}
 	}
 	for _, name := range names {
 		var found []crdt.Device
-		for _, c := range d.self.directory.All() {
-			if c.Device != d.self.claims.Device && (c.Device.String() == name || c.Name == name) {
+		for _, c := range d.self.Directory.All() {
+			if c.Device != d.self.Claims.Device && (c.Device.String() == name || c.Name == name) {
 				found = append(found, c.Device)
 			}
 		}

@@ -72,7 +72,7 @@ func (d *Daemon) leave() (bool, error) {
 // stuckLogs are the logs that a new name may help.
 func (d *Daemon) stuckLogs() (logs []crdt.LogID, err error) {
 	for _, s := range d.replica.Peers() {
-		peer, _ := d.self.directory.ByDevice(s.Device)
+		peer, _ := d.self.Directory.ByDevice(s.Device)
 		if peer.Role == identity.RoleLaptop || len(s.Held) == 0 {
 			continue // it isn't on the way to the province, or takes everything
 		}
@@ -80,7 +80,7 @@ func (d *Daemon) stuckLogs() (logs []crdt.LogID, err error) {
 		if err != nil {
 			return nil, err
 		}
-		logs = append(logs, worthLeaving(d.self.claims.Device, s.Held, taken)...)
+		logs = append(logs, worthLeaving(d.self.Claims.Device, s.Held, taken)...)
 	}
 	return logs, nil
 }
@@ -88,7 +88,7 @@ func (d *Daemon) stuckLogs() (logs []crdt.LogID, err error) {
 // takenBy are the logs of which a peer has signed for something.
 func (d *Daemon) takenBy(peer crdt.Device) (map[crdt.LogID]bool, error) {
 	taken := map[crdt.LogID]bool{}
-	for _, scope := range d.self.config.Scopes {
+	for _, scope := range d.self.Config.Scopes {
 		receipts, err := d.engine.Receipts(scope)
 		if err != nil {
 			return nil, fmt.Errorf("check what a peer accepts: %w", err)

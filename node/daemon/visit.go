@@ -44,7 +44,7 @@ const (
 func (d *Daemon) openVisits() (err error) {
 	d.visits.open = map[string]*http.Server{}
 	d.visits.lines, err = pages.New(pages.Config{
-		Host: d.host, Directory: d.self.directory, Certificate: d.self.certificate, Lines: d.visitLines, Named: named, Log: d.opts.Log,
+		Host: d.host, Directory: d.self.Directory, Certificate: d.self.Certificate, Lines: d.visitLines, Named: named, Log: d.opts.Log,
 	})
 	if err != nil {
 		return err
@@ -77,7 +77,7 @@ func (v *visits) close() error {
 func (d *Daemon) visited() func(http.ResponseWriter, *http.Request) {
 	page := sync.OnceValue(func() http.Handler {
 		c := d.apiConfig()
-		device := d.self.claims.Device.String()
+		device := d.self.Claims.Device.String()
 		c.Hosts, c.Cookies, c.Proxy, c.Control, c.Visit = []string{hostOf(device)}, device, "", api.Control{}, nil
 		return api.New(c)
 	})

@@ -1,4 +1,4 @@
-package daemon
+package home
 
 import (
 	"fmt"
@@ -23,8 +23,8 @@ type Terms struct {
 	RestMinutes uint16 `json:"rest_minutes,omitempty"`
 }
 
-// terms reads what the configuration says of a line.
-func (t *Terms) terms() (out replica.Terms, err error) {
+// Parse reads what the configuration says of a line.
+func (t *Terms) Parse() (out replica.Terms, err error) {
 	if t == nil {
 		return out, nil
 	}

@@ -1,4 +1,4 @@
-package daemon
+package care
 
 import (
 	"testing"
@@ -21,7 +21,7 @@ func TestARestoredHubsEpochIsALaterOne(t *testing.T) {
 			if err := beginEpoch(tx, seconds); err != nil {
 				return err
 			}
-			epoch, err := readEpoch(tx)
+			epoch, err := ReadEpoch(tx)
 			if epoch <= last || epoch < uint64(max(0, seconds)) {
 				t.Errorf("restored at %d: epoch %d after %d", seconds, epoch, last)
 			}

@@ -1,6 +1,6 @@
 //go:build !linux && !windows
 
-package daemon
+package home
 
 // placeOf knows nothing here.
 func placeOf(string) place { return place{} }

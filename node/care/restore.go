@@ -1,18 +1,10 @@
-package daemon
+package care
 
 import (
-	"bytes"
 	"context"
-	"crypto/ecdh"
 	"crypto/ed25519"
-	"encoding/hex"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"maps"
-	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"filippo.io/age"
@@ -22,12 +14,10 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
-	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // RestoreOrder says which backup to restore, and how to open it.
@@ -72,12 +62,12 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 	if err := set.Present(m); err != nil {
 		return r, err
 	}
-	unlock, err := Lock(dir)
+	unlock, err := home.Lock(dir)
 	if err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, unlock()) }()
-	if err := begin(dir, fileRestoring); err != nil {
+	if err := home.Begin(dir, home.FileRestoring); err != nil {
 		return r, err
 	}
 	ring, err := keyring.Create(dir, o.Secret, o.Label, opts.Rand)
@@ -95,7 +85,7 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 	if err := sealOwn(dir, ring.Keys(), claims.Device, own, opts); err != nil {
 		return r, err
 	}
-	if err := markMade(dir); err != nil {
+	if err := home.MarkMade(dir); err != nil {
 		return r, err
 	}
 	if err := files.enrol(dir, config, own, ring.Keys()); err != nil {
@@ -105,19 +95,18 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 		Number: m.Number, MadeMS: m.MadeMS, Device: claims.Device.String(), Name: claims.Name, Authority: config.Authority,
 		Items: m.Items, Bytes: m.Bytes, Dir: dir,
 	}
-	return r, begun(dir)
+	return r, home.Finish(dir)
 }
 
 // restoreStore fills the new store, and gives the files that lay beside the old one.
 func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backup.Set, m *backup.Manifest, opts Options) (files nodeFiles, err error) {
-	limitMemory() // also a hub's: it may be restored on whatever machine is there
-	s, err := store.OpenAs(filepath.Join(dir, dirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now, Busy: busy}, m.StoreFormat)
+	s, err := store.OpenAs(filepath.Join(dir, home.DirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now, Busy: opts.Busy}, m.StoreFormat)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
 	files = nodeFiles{}
-	there, err := attach.OpenStore(filepath.Join(dir, dirAttachments), attach.Options{Keys: keys})
+	there, err := attach.OpenStore(filepath.Join(dir, home.DirAttachments), attach.Options{Keys: keys})
 	if err != nil {
 		return nil, err
 	}
@@ -181,64 +170,11 @@ func obeyLater(ctx context.Context, s *store.Store, set *backup.Set, m *backup.M
 	return nil
 }
 
-// metaEpoch is the hub epoch that a restored hub begins; missing where none was.
-const metaEpoch = "hub/epoch"
-
-// beginEpoch sees to it that raft's new log on a restored hub is not taken for the
-// old one. Seconds are larger than any epoch before, and differ where one backup is
-// restored twice.
-func beginEpoch(tx *store.Tx, seconds int64) error {
-	last, err := readEpoch(tx)
-	if err != nil {
-		return err
-	}
-	b, err := wire.Marshal(max(last+1, uint64(max(0, seconds))))
-	if err != nil {
-		return err
-	}
-	return tx.PutMeta(metaEpoch, b)
-}
-
-func readEpoch(tx *store.Tx) (epoch uint64, err error) {
-	b, err := tx.Meta(metaEpoch)
-	if err != nil || b == nil {
-		return 0, err
-	}
-	if err := wire.Unmarshal(b, 16, &epoch); err != nil {
-		return 0, fmt.Errorf("the hub's epoch: %w", err)
-	}
-	return epoch, nil
-}
-
-// nodeFiles are the small files of a node, by name.
-type nodeFiles map[string][]byte
-
-// maxFiles bounds what is kept in memory, in bytes.
-const maxFiles = 16 << 20
-
-func (n nodeFiles) piece(name string, offset uint64, piece []byte) error {
-	if offset != uint64(len(n[name])) || offset+uint64(len(piece)) > maxFiles || len(n) > 4096 {
-		return fmt.Errorf("the file %s of the backup is not valid", name)
-	}
-	n[name] = append(n[name], piece...)
-	if n[name] == nil {
-		n[name] = []byte{}
-	}
-	return nil
-}
-
-func (n nodeFiles) list() (files []backup.File) {
-	for name, b := range n {
-		files = append(files, backup.Bytes(name, b))
-	}
-	return files
-}
-
 // sealOwn seals what the device had saved and not sealed when it was backed up:
 // under its new incarnation it never comes back to its old logs. What it sealed of
 // them later has the same beginning.
-func sealOwn(dir string, keys keyring.Keys, device crdt.Device, own Keys, opts Options) (err error) {
-	s, err := store.Open(filepath.Join(dir, dirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now})
+func sealOwn(dir string, keys keyring.Keys, device crdt.Device, own home.Keys, opts Options) (err error) {
+	s, err := store.Open(filepath.Join(dir, home.DirStore), store.Options{Log: opts.Log, Keys: keys, Now: opts.Now})
 	if err != nil {
 		return err
 	}
@@ -263,101 +199,4 @@ func sealLogs(s *store.Store, device crdt.Device, sign func([]byte) []byte) erro
 		}
 		return err
 	})
-}
-
-// enrol writes what makes the directory a node again, node.json last.
-func (n nodeFiles) enrol(dir string, config *Config, own Keys, keys keyring.Keys) error {
-	var peers [][]byte
-	for _, name := range slices.Sorted(maps.Keys(n)) {
-		switch path.Dir(name) {
-		case dirCertificates:
-			peers = append(peers, n[name])
-		case province.KeyFolder: // sealed by its passphrase
-			if err := durable.WriteFile(filepath.Join(dir, filepath.FromSlash(name)), n[name]); err != nil {
-				return err
-			}
-		}
-	}
-	return Enrol(dir, config, own, keys, n[fileCertificate], peers...)
-}
-
-// vouchedFor reads what the node was, and sees to it that the device, certified by
-// the authority, signed the backup. Without the authority's key from elsewhere, that
-// is the one which the backup itself names: who has a recovery key should compare it.
-func (n nodeFiles) vouchedFor(m *backup.Manifest, authority string) (claims identity.Claims, config *Config, own Keys, err error) {
-	config = &Config{}
-	d := json.NewDecoder(bytes.NewReader(n[fileConfig]))
-	d.DisallowUnknownFields()
-	if err := d.Decode(config); err != nil {
-		return claims, nil, own, node.Errorf(node.Invalid, "node.json trong bản sao lưu không đọc được: %w", "node.json in the backup can't be read: %w", err)
-	}
-	if own, err = n.keys(); err != nil {
-		return claims, nil, own, err
-	}
-	if authority != "" && !strings.EqualFold(authority, config.Authority) {
-		return claims, nil, own, node.Errorf(node.Forbidden, "Bản sao lưu thuộc về một hệ thống khác: khóa cơ quan cấp của nó là %s.",
-			"the backup belongs to another system: its authority's key is %s", config.Authority)
-	}
-	directory, err := n.directory(config.Authority)
-	if err != nil {
-		return claims, nil, own, err
-	}
-	if claims, err = directory.Add(n[fileCertificate]); err != nil {
-		return claims, nil, own, err
-	}
-	if !own.Fit(&claims) || !m.SignedBy(claims.SealKey) {
-		return claims, nil, own, node.Errorf(node.Forbidden,
-			"Bản sao lưu không do thiết bị ghi trong nó ký: có thể ai đó đã làm giả. Không có gì được khôi phục.",
-			"the backup is not signed by the device that it claims to come from: someone may have forged it. Nothing was restored")
-	}
-	return claims, config, own, nil
-}
-
-// directory believes, under an authority's key, what the files hold of others' certificates.
-func (n nodeFiles) directory(authority string) (*identity.Directory, error) {
-	root, err := hex.DecodeString(authority)
-	if err != nil {
-		return nil, fmt.Errorf("the authority's key: %w", err)
-	}
-	directory, err := identity.New(root)
-	if err != nil {
-		return nil, err
-	}
-	for _, name := range slices.Sorted(maps.Keys(n)) {
-		if path.Dir(name) == dirCertificates {
-			_ = directory.Learn(n[name]) // one that was damaged when it was backed up is told of by who needs it
-		}
-	}
-	return directory, nil
-}
-
-// keys are the device's own: the carriers' where the backup has them.
-func (n nodeFiles) keys() (k Keys, err error) {
-	if k.Seal, err = parseKey[ed25519.PrivateKey](n[backupSealKey]); err != nil {
-		return k, fmt.Errorf("the device's key for seals: %w", err)
-	}
-	if k.Peer, err = parseKey[ed25519.PrivateKey](n[backupPeerKey]); err != nil {
-		return k, fmt.Errorf("the device's key for connections: %w", err)
-	}
-	if der, ok := n[backupNoiseKey]; ok {
-		if k.Noise, err = parseKey[*ecdh.PrivateKey](der); err != nil {
-			return k, fmt.Errorf("the device's key for the thin link: %w", err)
-		}
-	}
-	if der, ok := n[backupNoiseBefore]; ok {
-		if k.NoiseBefore, err = parseKey[*ecdh.PrivateKey](der); err != nil {
-			return k, fmt.Errorf("the device's former key for the thin link: %w", err)
-		}
-	}
-	if der, ok := n[backupOfficeKey]; ok {
-		if k.Office, err = parseKey[ed25519.PrivateKey](der); err != nil {
-			return k, fmt.Errorf("the office's key: %w", err)
-		}
-	}
-	if der, ok := n[backupHPKEKey]; ok {
-		if k.HPKE, err = parseKey[*ecdh.PrivateKey](der); err != nil {
-			return k, fmt.Errorf("the device's key for bundles: %w", err)
-		}
-	}
-	return k, nil
 }

@@ -1,4 +1,4 @@
-package daemon
+package home
 
 import (
 	"path/filepath"

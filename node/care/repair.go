@@ -1,9 +1,10 @@
-package daemon
+package care
 
 import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 
@@ -13,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
@@ -56,24 +58,21 @@ type Span struct {
 	To   uint64 `json:"to"`
 }
 
+// Openers open what a repair needs beside the node's own files.
+type Openers struct {
+	Engine func(*store.Store) (*engine.Engine, error) // this node's engine, on the new store
+	Other  func(dir string) (*Node, io.Closer, error) // another node that isn't running
+}
+
 // Repair rebuilds the node's store from what can be believed: entries that can be read
 // from its files, and a backup or another node if there is one. Records and all else are
 // computed from the entries, as when they first came. The old store is put aside and
 // kept; after a crash either the old or the new one is in place. The device continues
 // under a new incarnation. Lost entries that others have received come back by syncing.
-func Repair(ctx context.Context, dir string, o RepairOrder, opts Options) (r Repaired, err error) {
-	d := &Daemon{dir: dir, opts: opts, closing: make(chan struct{})}
-	mend := func() (err error) {
-		r.Certificates, err = d.mendCertificates(ctx, o)
-		return err
-	}
-	if _, err := d.open(d.lock, d.openKeys, mend, d.lookAtSelf, d.limitMemory, d.loadPack, d.openAttachments); err != nil {
-		return r, err
-	}
-	defer func() { err = errors.Join(err, d.Close()) }()
-	m := mender{Daemon: d, ctx: ctx, report: &r}
-	at := filepath.Join(dir, dirStore)
-	if m.disk, err = store.Salvage(ctx, at, d.storeOptions()); err != nil {
+func (n *Node) Repair(ctx context.Context, o RepairOrder, open Openers) (r Repaired, err error) {
+	m := mender{Node: n, open: open, ctx: ctx, report: &r}
+	at := filepath.Join(n.Dir, home.DirStore)
+	if m.disk, err = store.Salvage(ctx, at, n.storeOptions()); err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, m.disk.Close()) }()
@@ -96,16 +95,13 @@ func nothingLeft(at string) error {
 		"there is nothing to read in the store %s: perhaps its disk isn't mounted. Mount it and try again; if it is lost, run again with --from (a backup, or another node's directory). Without either, --empty starts an empty store, and only what other devices have received comes back", at)
 }
 
-func (d *Daemon) storeOptions() store.Options {
-	return store.Options{Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy}
-}
-
 // mender builds the new store.
 type mender struct {
-	*Daemon
+	*Node
 	ctx    context.Context
 	disk   *store.Salvaged
-	fresh  *Daemon // on the new store
+	open   Openers
+	fresh  *engine.Engine // on the new store
 	report *Repaired
 	set    [16]byte              // of backups, from which more was taken
 	setMS  int64                 // when that backup was made
@@ -131,11 +127,10 @@ func (m *mender) build(next string, o RepairOrder) (err error) {
 	if err := m.loadSmall(s); err != nil {
 		return err
 	}
-	m.fresh = &Daemon{dir: m.dir, opts: m.opts, self: m.self, ring: m.ring, pack: m.pack, store: s, attached: m.attached}
-	if err := m.fresh.openEngine(); err != nil {
+	if m.fresh, err = m.open.Engine(s); err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, m.fresh.engine.Close()) }()
+	defer func() { err = errors.Join(err, m.fresh.Close()) }()
 	if err := m.takeCompacted(); err != nil {
 		return err
 	}
@@ -161,7 +156,7 @@ func kindOf(from string) (isSet, isNode bool, err error) {
 	if from == "" {
 		return false, false, nil
 	}
-	if _, err := os.Stat(filepath.Join(from, fileConfig)); err == nil {
+	if _, err := os.Stat(filepath.Join(from, home.FileConfig)); err == nil {
 		return false, true, nil
 	}
 	_, err = os.Stat(from)
@@ -169,10 +164,10 @@ func kindOf(from string) (isSet, isNode bool, err error) {
 }
 
 // openSet opens the set of backups to repair from, and its newest backup.
-func (d *Daemon) openSet(o RepairOrder) (*backup.Set, *backup.Manifest, error) {
+func (n *Node) openSet(o RepairOrder) (*backup.Set, *backup.Manifest, error) {
 	who := o.Who
 	if who == nil {
-		who = []age.Identity{backup.Own(d.ring.Keys())}
+		who = []age.Identity{backup.Own(n.Ring.Keys())}
 	}
 	set, err := backup.Open(o.From, who...)
 	if err != nil {
@@ -191,7 +186,7 @@ func (m *mender) loadBackup(s *store.Store, o RepairOrder) error {
 	if err != nil {
 		return err
 	}
-	if manifest.Device != m.self.claims.Device {
+	if manifest.Device != m.Self.Claims.Device {
 		err = node.Errorf(node.Invalid, "Bản sao lưu trong %s là của thiết bị khác.", "the backup in %s belongs to another device", o.From)
 	}
 	if err == nil && manifest.StoreFormat != store.Format {
@@ -207,7 +202,7 @@ func (m *mender) loadBackup(s *store.Store, o RepairOrder) error {
 		err = s.Forget()
 	}
 	if err == nil {
-		err = sealLogs(s, m.self.claims.Device, m.sign)
+		err = sealLogs(s, m.Self.Claims.Device, m.Self.Sign)
 	}
 	if err == nil {
 		m.report.Backup, m.set, m.setMS = manifest.Number, set.ID(), manifest.MadeMS
@@ -217,13 +212,13 @@ func (m *mender) loadBackup(s *store.Store, o RepairOrder) error {
 
 // takeNode takes in what another node has sealed.
 func (m *mender) takeNode(dir string) (err error) {
-	other, err := OpenStored(dir, m.opts)
+	other, closer, err := m.open.Other(dir)
 	if err != nil {
 		return fmt.Errorf("open the other node: %w", err)
 	}
-	defer func() { err = errors.Join(err, other.Close()) }()
-	return other.engine.Segments(func(s *wire.Segment) error {
-		claims, known := m.self.directory.ByDevice(s.Log.Device)
+	defer func() { err = errors.Join(err, closer.Close()) }()
+	return other.Engine.Segments(func(s *wire.Segment) error {
+		claims, known := m.Self.Directory.ByDevice(s.Log.Device)
 		if !known || !s.Seal.Verify(s.Log, claims.SealKey) {
 			return nil // of someone whom this node doesn't know: syncing will bring both
 		}
@@ -234,9 +229,9 @@ func (m *mender) takeNode(dir string) (err error) {
 
 // take takes a segment in, and says whether it fitted.
 func (m *mender) take(s *wire.Segment) (fits bool, err error) {
-	err = m.fresh.engine.Ingest(m.ctx, []*wire.Segment{s})
+	err = m.fresh.Ingest(m.ctx, []*wire.Segment{s})
 	if errors.Is(err, engine.ErrFork) {
-		return true, m.fresh.engine.SetAside(s)
+		return true, m.fresh.SetAside(s)
 	}
 	if errors.Is(err, engine.ErrGap) {
 		return false, nil
@@ -284,7 +279,7 @@ func (m *mender) takeRun(run *store.Piece, last bool) error {
 	}
 	if last && m.own(run.Log) && (len(run.Seals) == 0 || run.Seals[len(run.Seals)-1].Seq < run.Last()) {
 		head := crdt.Head{Seq: run.Last(), Hash: wire.ChainHash(run.Entries[len(run.Entries)-1])}
-		seal, err := wire.Sign(run.Log, head, m.sign)
+		seal, err := wire.Sign(run.Log, head, m.Self.Sign)
 		if err != nil {
 			return err
 		}
@@ -329,7 +324,7 @@ func (m *mender) cut(run *store.Piece) (n int) {
 	return n
 }
 
-func (m *mender) own(log crdt.LogID) bool { return log.Device == m.self.claims.Device }
+func (m *mender) own(log crdt.LogID) bool { return log.Device == m.Self.Claims.Device }
 
 func (m *mender) unused(log crdt.LogID, from, to uint64) {
 	u := m.report.Unused

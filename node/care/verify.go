@@ -1,4 +1,4 @@
-package daemon
+package care
 
 import (
 	"context"
@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
@@ -35,8 +36,8 @@ type Verified struct {
 // Verify reads everything that the node has stored, and calls tell with what is wrong:
 // first what has changed since it was written, then contradictions. The node may go on
 // working.
-func (d *Daemon) Verify(ctx context.Context, tell func(Finding) error) (v Verified, err error) {
-	scrubbed, err := d.store.Scrub(ctx, nil)
+func (n *Node) Verify(ctx context.Context, tell func(Finding) error) (v Verified, err error) {
+	scrubbed, err := n.Store.Scrub(ctx, nil)
 	v.Keys, v.Entries = scrubbed.Keys, scrubbed.Entries
 	if err != nil {
 		return v, err
@@ -51,14 +52,14 @@ func (d *Daemon) Verify(ctx context.Context, tell func(Finding) error) (v Verifi
 		count(ofStore(x))
 	}
 	beside := []func() error{func() (failed error) {
-		v.Attached, failed = verifyAttached(ctx, d.attached, d.engine, count)
+		v.Attached, failed = verifyAttached(ctx, n.Attached, n.Engine, count)
 		return failed
 	}}
-	if d.engine != nil {
+	if n.Engine != nil {
 		v.Records = true
 		beside = append(beside, func() error {
-			return d.engine.Verify(ctx, func(f engine.Finding) { count(ofRecords(f)) })
-		}, func() error { return d.verifyCertificates(count) }, func() error { return d.verifyErasures(count) }, func() error { return d.verifyLists(count) })
+			return n.Engine.Verify(ctx, func(f engine.Finding) { count(OfRecords(f)) })
+		}, func() error { return n.verifyCertificates(count) }, func() error { return n.verifyErasures(count) }, func() error { return n.verifyLists(count) })
 	}
 	for _, verify := range beside {
 		if err != nil {
@@ -76,8 +77,8 @@ func (d *Daemon) Verify(ctx context.Context, tell func(Finding) error) (v Verifi
 
 // verifyLists tells of lists that can't be shown because their index isn't made: what
 // is stored is well, and people see nothing of it.
-func (d *Daemon) verifyLists(count func(Finding)) error {
-	views, err := d.engine.Views()
+func (n *Node) verifyLists(count func(Finding)) error {
+	views, err := n.Engine.Views()
 	for _, v := range views {
 		if v.Ready || v.Err == nil {
 			continue
@@ -93,12 +94,12 @@ func (d *Daemon) verifyLists(count func(Finding)) error {
 }
 
 // verifyErasures tells of orders to erase that something here doesn't obey yet.
-func (d *Daemon) verifyErasures(count func(Finding)) error {
-	all, err := d.engine.Erasures()
+func (n *Node) verifyErasures(count func(Finding)) error {
+	all, err := n.Engine.Erasures()
 	if err != nil || len(all) == 0 {
 		return err
 	}
-	left, err := d.engine.Unobeyed()
+	left, err := n.Engine.Unobeyed()
 	if err != nil {
 		return err
 	}
@@ -110,7 +111,7 @@ func (d *Daemon) verifyErasures(count func(Finding)) error {
 			VI: "Khởi động lại nút: nó sẽ làm tiếp. Nếu kho hỏng, hãy sửa bằng `vungxa repair`.", EN: "Start the node again, and it continues. If the store is damaged, run `vungxa repair`.",
 		}})
 	}
-	aside, err := store.Aside(filepath.Join(d.dir, dirStore))
+	aside, err := store.Aside(filepath.Join(n.Dir, home.DirStore))
 	for _, name := range aside {
 		count(Finding{Part: "erasure", Kind: "aside", Place: filepath.Base(name), What: node.Text{
 			VI: "Kho cũ này có thể còn giữ dữ liệu đã có lệnh xóa.", EN: "This store that was put aside may hold what was ordered to be erased.",
@@ -157,15 +158,16 @@ var recordsWords = map[engine.FindingKind]node.Text{
 	engine.Unreadable:     {VI: "Không còn như lúc ghi.", EN: "It is damaged."},
 }
 
-func ofRecords(f engine.Finding) Finding {
+// OfRecords puts a finding of the engine into words for people.
+func OfRecords(f engine.Finding) Finding {
 	return Finding{Part: "records", Kind: string(f.Kind), Place: f.Place, What: recordsWords[f.Kind], Do: f.Do}
 }
 
 // Unopened turns the error of a node that can't be opened into a finding; nil if the
 // error isn't about damage.
 func Unopened(err error) *Finding {
-	if bad := (badFile{}); errors.As(err, &bad) {
-		finding := bad.finding()
+	if bad := (home.BadFile{}); errors.As(err, &bad) {
+		finding := ofFile(bad)
 		return &finding
 	}
 	if node.CodeOf(err) != node.Damaged {

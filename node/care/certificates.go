@@ -1,4 +1,4 @@
-package daemon
+package care
 
 import (
 	"context"
@@ -14,27 +14,19 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// badFile is a file of a node's directory that can't be read or believed.
-type badFile struct {
-	name string // relative to the directory
-	err  error  // with what to do
-}
-
-func (b badFile) Error() string { return b.err.Error() }
-func (b badFile) Unwrap() error { return b.err }
-
-func (b badFile) finding() Finding {
-	if b.name == fileOfficeKey {
-		return Finding{Part: "certificates", Kind: "damaged", Place: b.name, Do: certificateDo, What: node.Text{
+func ofFile(b home.BadFile) Finding {
+	if b.Name == home.FileOfficeKey {
+		return Finding{Part: "certificates", Kind: "damaged", Place: b.Name, Do: certificateDo, What: node.Text{
 			VI: "Khóa của văn phòng mất hoặc hỏng: mọi việc vẫn chạy, nhưng không thêm được máy mới.", EN: "The office's key is missing or damaged: everything goes on working, but no further machine can join.",
 		}}
 	}
-	return Finding{Part: "certificates", Kind: "damaged", Place: b.name, Do: certificateDo, What: node.Text{
+	return Finding{Part: "certificates", Kind: "damaged", Place: b.Name, Do: certificateDo, What: node.Text{
 		VI: "Chứng thư này mất hoặc hỏng nên không được tin.", EN: "This certificate is missing or damaged, so it isn't trusted.",
 	}}
 }
@@ -47,29 +39,29 @@ var certificateDo = node.Text{
 // verifyCertificates tells of certificates that are damaged, and of devices that this
 // node has none of: those that it calls, and those whose entries it holds. Without one
 // nobody here can tell that a seal is that device's own.
-func (d *Daemon) verifyCertificates(count func(Finding)) error {
-	now, err := readPublic(d.dir) // as the files are now, also of a node that runs
+func (n *Node) verifyCertificates(count func(Finding)) error {
+	now, err := home.ReadPublic(n.Dir) // as the files are now, also of a node that runs
 	if finding := Unopened(err); finding != nil {
 		count(*finding)
 		return nil
 	}
 	if err == nil {
-		err = d.addStored(now.directory)
+		err = home.AddStored(n.Store, now.Directory)
 	}
 	if err != nil {
 		return err
 	}
-	if _, err := now.readOffice(d.dir, d.ring.Keys()); err != nil {
+	if _, err := now.ReadOffice(n.Dir, n.Ring.Keys()); err != nil {
 		return err
 	}
-	for _, bad := range append(now.bad, now.lacking...) {
-		count(bad.finding())
+	for _, bad := range append(now.Bad, now.Lacking...) {
+		count(ofFile(bad))
 	}
-	wanted, err := d.named()
+	wanted, err := named(n.Self.Config)
 	if err != nil {
 		return err
 	}
-	err = d.store.View(func(tx *store.Tx) error {
+	err = n.Store.View(func(tx *store.Tx) error {
 		return tx.Logs(func(l store.Log) error {
 			wanted[l.ID.Device] = true
 			return nil
@@ -79,7 +71,7 @@ func (d *Daemon) verifyCertificates(count func(Finding)) error {
 		err = nil // on the store's list
 	}
 	for _, device := range slices.SortedFunc(maps.Keys(wanted), func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) }) {
-		if _, known := now.directory.ByDevice(device); !known {
+		if _, known := now.Directory.ByDevice(device); !known {
 			count(Finding{Part: "certificates", Kind: "missing", Place: device.String(), Do: certificateDo, What: node.Text{
 				VI: "Không có chứng thư của máy này, nên không kết nối được với nó và không kiểm được chữ ký niêm phong của nó.",
 				EN: "There is no certificate for this device, so no line to it opens and its seals can't be checked.",
@@ -90,9 +82,9 @@ func (d *Daemon) verifyCertificates(count func(Finding)) error {
 }
 
 // named are the devices that node.json names.
-func (d *Daemon) named() (map[crdt.Device]bool, error) {
+func named(c *home.Config) (map[crdt.Device]bool, error) {
 	all := map[crdt.Device]bool{}
-	for _, p := range d.self.config.Peers {
+	for _, p := range c.Peers {
 		device, err := crdt.ParseDevice(p.Device)
 		if err != nil {
 			return nil, err
@@ -102,30 +94,30 @@ func (d *Daemon) named() (map[crdt.Device]bool, error) {
 	return all, nil
 }
 
-// mendCertificates takes certificates that are damaged or gone from a backup, before
+// MendCertificates takes certificates that are damaged or gone from a backup, before
 // anything is opened that needs them. What it can't mend is told by who needs it.
-func (d *Daemon) mendCertificates(ctx context.Context, o RepairOrder) (mended []string, err error) {
+func (n *Node) MendCertificates(ctx context.Context, o RepairOrder) (mended []string, err error) {
 	isSet, _, err := kindOf(o.From)
-	if err != nil || !isSet || d.certificatesWhole() {
+	if err != nil || !isSet || n.certificatesWhole() {
 		return nil, err
 	}
-	config, err := ReadConfig(d.dir)
+	config, err := home.ReadConfig(n.Dir)
 	if err != nil {
 		return nil, err
 	}
-	set, manifest, err := d.openSet(o)
+	set, manifest, err := n.openSet(o)
 	if err != nil {
 		return nil, err
 	}
 	files := nodeFiles{}
 	err = set.Restore(ctx, manifest, backup.Sink{File: func(name string, offset uint64, piece []byte) error {
-		if name != fileCertificate && name != backupOfficeKey && path.Dir(name) != dirCertificates {
+		if name != home.FileCertificate && name != backupOfficeKey && path.Dir(name) != home.DirCertificates {
 			return nil
 		}
 		return files.piece(name, offset, piece)
 	}})
 	if err == nil {
-		mended, err = d.mendOffice(config, files)
+		mended, err = n.mendOffice(config, files)
 	}
 	directory, wrong := files.directory(config.Authority)
 	err = errors.Join(err, wrong)
@@ -133,7 +125,7 @@ func (d *Daemon) mendCertificates(ctx context.Context, o RepairOrder) (mended []
 		if err != nil {
 			break
 		}
-		at := filepath.Join(d.dir, filepath.FromSlash(name))
+		at := filepath.Join(n.Dir, filepath.FromSlash(name))
 		current, readErr := os.ReadFile(at)
 		if readErr != nil && !errors.Is(readErr, fs.ErrNotExist) {
 			err = readErr
@@ -150,36 +142,36 @@ func (d *Daemon) mendCertificates(ctx context.Context, o RepairOrder) (mended []
 
 // mendOffice puts the office's key back, where it belongs here and can't be read. It takes
 // it from the files.
-func (d *Daemon) mendOffice(config *Config, files nodeFiles) (mended []string, err error) {
+func (n *Node) mendOffice(config *home.Config, files nodeFiles) (mended []string, err error) {
 	der, has := files[backupOfficeKey]
 	delete(files, backupOfficeKey)
-	s := &self{config: config, founded: true}
-	if _, err := s.readOffice(d.dir, d.ring.Keys()); err != nil || !has || len(s.lacking) == 0 {
+	s := &home.Self{Config: config, Founded: true}
+	if _, err := s.ReadOffice(n.Dir, n.Ring.Keys()); err != nil || !has || len(s.Lacking) == 0 {
 		return nil, err
 	}
-	key, err := parseKey[ed25519.PrivateKey](der)
+	key, err := home.ParseKey[ed25519.PrivateKey](der)
 	if err != nil {
 		return nil, fmt.Errorf("the office's key in the backup: %w", err)
 	}
-	b, err := sealKey(d.ring.Keys(), fileOfficeKey, key)
+	b, err := home.SealKey(n.Ring.Keys(), home.FileOfficeKey, key)
 	if err == nil {
-		err = durable.WriteFile(filepath.Join(d.dir, fileOfficeKey), b)
+		err = durable.WriteFile(filepath.Join(n.Dir, home.FileOfficeKey), b)
 	}
-	return []string{fileOfficeKey}, err
+	return []string{home.FileOfficeKey}, err
 }
 
 // certificatesWhole says whether nothing about certificates is to be mended.
-func (d *Daemon) certificatesWhole() bool {
-	s, err := readPublic(d.dir)
-	if err != nil || len(s.bad) > 0 {
+func (n *Node) certificatesWhole() bool {
+	s, err := home.ReadPublic(n.Dir)
+	if err != nil || len(s.Bad) > 0 {
 		return false
 	}
-	if _, err := s.readOffice(d.dir, d.ring.Keys()); err != nil || len(s.lacking) > 0 {
+	if _, err := s.ReadOffice(n.Dir, n.Ring.Keys()); err != nil || len(s.Lacking) > 0 {
 		return false
 	}
-	named, err := (&Daemon{self: s}).named()
-	for device := range named {
-		if _, known := s.directory.ByDevice(device); !known {
+	peers, err := named(s.Config)
+	for device := range peers {
+		if _, known := s.Directory.ByDevice(device); !known {
 			return false
 		}
 	}

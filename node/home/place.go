@@ -1,4 +1,4 @@
-package daemon
+package home
 
 import (
 	"path/filepath"
@@ -19,16 +19,16 @@ type place struct {
 	Hardware string   // the machine's own number, as its maker gave it
 }
 
-// elsewhere is engine.Config's: it says whether a store lies in another place than it did,
+// Elsewhere says whether a store lies in another place than it did,
 // and what to keep for the next time.
-func (d *Daemon) elsewhere(kept []byte) (now []byte, moved bool, err error) {
+func Elsewhere(dir string, kept []byte) (now []byte, moved bool, err error) {
 	var was place
 	if kept != nil {
 		if err := wire.Unmarshal(kept, maxPlace, &was); err != nil {
 			return nil, false, node.Errorf(node.Damaged, "Ghi chú về nơi đặt kho dữ liệu bị hỏng: %w", "the note of where the store lies is damaged: %w", err)
 		}
 	}
-	is := placeOf(filepath.Join(d.dir, fileMade))
+	is := placeOf(filepath.Join(dir, fileMade))
 	for _, part := range [][2]*string{{&was.File, &is.File}, {&was.Born, &is.Born}, {&was.Hardware, &is.Hardware}} {
 		before, after := part[0], part[1]
 		moved = moved || *before != "" && *after != "" && *before != *after

@@ -1,9 +1,7 @@
-package daemon
+package home
 
 import (
 	"bytes"
-	"crypto/ed25519"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -77,40 +75,40 @@ type Officer struct {
 
 // ReadDevice reads the name of the device to which a directory belongs.
 func ReadDevice(dir string) (crdt.Device, error) {
-	s, err := readPublic(dir)
+	s, err := ReadPublic(dir)
 	if err != nil {
 		return crdt.Device{}, err
 	}
-	return s.claims.Device, nil
+	return s.Claims.Device, nil
 }
 
 // Files of a node's directory.
 const (
-	fileConfig      = "node.json"
-	fileControl     = "control.json"
-	fileCertificate = "certificate.cose"
-	fileSealKey     = "seal-key.sealed"
-	filePeerKey     = "peer-key.sealed"
-	fileNoiseKey    = "noise-key.sealed" // these two where the certificate has them
-	fileHPKEKey     = "hpke-key.sealed"
-	fileNoiseBefore = "noise-key-before.sealed" // once there was another
-	fileOfficeKey   = "office-key.sealed"       // where the office was founded
-	dirCertificates = "certificates"
-	dirStore        = "store"
-	dirRaft         = "raft"
-	dirAttachments  = "attachments" // package attach's
-	allCertificates = "*.cose"
+	FileConfig      = "node.json"
+	FileControl     = "control.json"
+	FileCertificate = "certificate.cose"
+	FileSealKey     = "seal-key.sealed"
+	FilePeerKey     = "peer-key.sealed"
+	FileNoiseKey    = "noise-key.sealed" // these two where the certificate has them
+	FileHPKEKey     = "hpke-key.sealed"
+	FileNoiseBefore = "noise-key-before.sealed" // once there was another
+	FileOfficeKey   = "office-key.sealed"       // where the office was founded
+	DirCertificates = "certificates"
+	DirStore        = "store"
+	DirRaft         = "raft"
+	DirAttachments  = "attachments" // package attach's
+	AllCertificates = "*.cose"
 )
 
 // ReadConfig reads the directory's node.json.
 func ReadConfig(dir string) (*Config, error) {
-	b, err := os.ReadFile(filepath.Join(dir, fileConfig))
+	b, err := os.ReadFile(filepath.Join(dir, FileConfig))
 	if within := nodesIn(dir); errors.Is(err, fs.ErrNotExist) && len(within) > 0 {
 		return nil, node.Errorf(node.NotFound,
 			"Thư mục %s không phải là một nút, nhưng chứa các nút: %s. Hãy chọn một trong số đó (--dir).",
 			"%s isn't a node but contains some: %s; choose one of them (--dir)", dir, strings.Join(within, ", "))
 	}
-	if errors.Is(err, fs.ErrNotExist) && isThere(dir, dirStore) && !isThere(dir, fileRestoring) && !isThere(dir, fileFounding) {
+	if errors.Is(err, fs.ErrNotExist) && IsThere(dir, DirStore) && !IsThere(dir, FileRestoring) && !IsThere(dir, FileFounding) {
 		return nil, node.Errorf(node.Damaged,
 			"Thư mục %s có kho dữ liệu nhưng thiếu node.json. Dữ liệu vẫn còn đó: đừng xóa gì. Hãy chép node.json trở lại từ một bản cất giữ, hoặc khôi phục bản sao lưu vào thư mục khác bằng vungxa restore.",
 			"%s has records but no node.json. They are still there: remove nothing. Put node.json back from a copy, or restore a backup to another directory with vungxa restore", dir)
@@ -138,16 +136,16 @@ func ReadConfig(dir string) (*Config, error) {
 }
 
 // IsNode says whether a directory is a node's.
-func IsNode(dir string) bool { return isThere(dir, fileConfig) }
+func IsNode(dir string) bool { return IsThere(dir, FileConfig) }
 
-func isThere(dir, name string) bool {
+func IsThere(dir, name string) bool {
 	_, err := os.Stat(filepath.Join(dir, name))
 	return err == nil
 }
 
 // nodesIn are the nodes' directories that lie in one.
 func nodesIn(dir string) (nodes []string) {
-	names, err := filepath.Glob(filepath.Join(dir, "*", fileConfig))
+	names, err := filepath.Glob(filepath.Join(dir, "*", FileConfig))
 	if err != nil {
 		return nil // the name is a bad pattern: nothing is told
 	}
@@ -164,7 +162,7 @@ func (c *Config) Write(dir string) error {
 	if err != nil {
 		return err
 	}
-	return durable.WriteFile(filepath.Join(dir, fileConfig), append(b, '\n'))
+	return durable.WriteFile(filepath.Join(dir, FileConfig), append(b, '\n'))
 }
 
 // Keys are a device's own keys.
@@ -174,11 +172,11 @@ type Keys = identity.Keys
 // with the store's, its own certificate and its peers'. The directory must already have
 // its key file (keyring.Create).
 func Enrol(dir string, c *Config, k Keys, store keyring.Keys, own []byte, peers ...[]byte) error {
-	files := map[string][]byte{fileCertificate: own}
+	files := map[string][]byte{FileCertificate: own}
 	for i, cert := range peers {
-		files[certificateFile(i)] = cert
+		files[CertificateFile(i)] = cert
 	}
-	if err := writeKeys(dir, k, store); err != nil {
+	if err := WriteKeys(dir, k, store); err != nil {
 		return err
 	}
 	for name, b := range files {
@@ -189,10 +187,10 @@ func Enrol(dir string, c *Config, k Keys, store keyring.Keys, own []byte, peers 
 	return c.Write(dir) // last: with it the directory is a node
 }
 
-// writeKeys writes a device's keys, sealed with the store's.
-func writeKeys(dir string, k Keys, store keyring.Keys) error {
-	for name, key := range keyFiles(k) {
-		sealed, err := sealKey(store, name, key)
+// WriteKeys writes a device's keys, sealed with the store's.
+func WriteKeys(dir string, k Keys, store keyring.Keys) error {
+	for name, key := range KeyFiles(k) {
+		sealed, err := SealKey(store, name, key)
 		if err == nil {
 			err = durable.WriteFile(filepath.Join(dir, name), sealed)
 		}
@@ -203,96 +201,19 @@ func writeKeys(dir string, k Keys, store keyring.Keys) error {
 	return nil
 }
 
-// self is what a node knows of itself and of other devices.
-type self struct {
-	config      *Config
-	authority   ed25519.PublicKey
-	keys        Keys
-	claims      identity.Claims
-	certificate []byte
-	directory   *identity.Directory
-	bad         []badFile // certificates of others
-	founded     bool      // the office was founded here, so its key is here
-	lacking     []badFile // what the day's work can do without
+// CertificateFile is where the certificate of another machine lies.
+func CertificateFile(i int) string {
+	return filepath.Join(DirCertificates, fmt.Sprintf("%02d.cose", i))
 }
 
-// readSelf reads all of a node's directory but its store.
-func readSelf(dir string, store keyring.Keys) (*self, error) {
-	s, err := readPublic(dir)
-	if err != nil {
-		return nil, err
-	}
-	if s.keys, err = readKeys(dir, &s.claims, store); err != nil {
-		return nil, err
-	}
-	if s.keys.Office, err = s.readOffice(dir, store); err != nil {
-		return nil, err
-	}
-	if !s.keys.Fit(&s.claims) {
-		return nil, node.Errorf(node.Invalid, "Chứng thư của nút không khớp với khóa của nó.", "the node's certificate is not for its keys")
-	}
-	return s, nil
-}
-
-// readPublic reads what needs no key.
-func readPublic(dir string) (*self, error) {
-	c, err := ReadConfig(dir)
-	if err != nil {
-		return nil, err
-	}
-	s := &self{config: c}
-	s.authority, err = hex.DecodeString(c.Authority)
-	if err != nil {
-		return nil, node.Errorf(node.Invalid, "node.json: khóa của cơ quan cấp (authority) không đọc được: %w", "node.json: the authority's key can't be read: %w", err)
-	}
-	if s.directory, err = identity.New(s.authority); err != nil {
-		return nil, err
-	}
-	return s, s.readCertificates(dir)
-}
-
-// readCertificates takes all in, those of others first, in the order of their names: that
-// of an authority lies before what it has signed. One of them that can't be read or
-// believed is noted; without its own the node is nobody.
-func (s *self) readCertificates(dir string) (err error) {
-	names, err := filepath.Glob(filepath.Join(dir, dirCertificates, allCertificates))
-	if err != nil {
-		return err
-	}
-	add := func(name string) error {
-		if s.certificate, err = os.ReadFile(name); err != nil {
-			return err
-		}
-		if identity.IsAuthority(s.certificate) {
-			a, err := s.directory.AddAuthority(s.certificate)
-			s.founded = s.founded || err == nil && a.Key.Equal(s.authority)
-			return err
-		}
-		if identity.IsGroup(s.certificate) {
-			_, err := s.directory.AddGroup(s.certificate)
-			return err
-		}
-		s.claims, err = s.directory.Add(s.certificate)
-		return err
-	}
-	for _, name := range names {
-		if err := add(name); err != nil {
-			s.bad = append(s.bad, badCertificate(dir, name, err))
+// Introduce makes further machines known, by their certificates, to a node that isn't
+// running.
+func Introduce(dir string, certs ...[]byte) error {
+	known, err := filepath.Glob(filepath.Join(dir, DirCertificates, AllCertificates))
+	for i, cert := range certs {
+		if err == nil {
+			err = durable.WriteFile(filepath.Join(dir, CertificateFile(len(known)+i)), cert)
 		}
 	}
-	own := filepath.Join(dir, fileCertificate)
-	if err := add(own); err != nil {
-		return badCertificate(dir, own, err)
-	}
-	return nil
-}
-
-// badCertificate says what to do about a certificate that can't be read or believed.
-func badCertificate(dir, name string, err error) badFile {
-	if relative, relErr := filepath.Rel(dir, name); relErr == nil {
-		name = filepath.ToSlash(relative)
-	}
-	return badFile{name, node.Errorf(node.Damaged,
-		"Chứng thư %s mất hoặc hỏng: %w. Hãy chạy `vungxa repair --from BẢN_SAO_LƯU`, chép lại tệp này từ nơi đã cấp, hoặc khôi phục nút vào thư mục mới (`vungxa restore`).",
-		"the certificate %s is missing or damaged: %w; run `vungxa repair --from BACKUP`, copy the file again from whoever issued it, or rebuild the node in another directory (`vungxa restore`)", name, err)}
+	return err
 }

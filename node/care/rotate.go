@@ -1,4 +1,4 @@
-package daemon
+package care
 
 import (
 	"context"
@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -35,44 +36,36 @@ const (
 )
 
 // underTheKey are the names in a node's directory whose content the data key opens.
-var underTheKey = []string{dirStore, dirAttachments, dirRaft, fileSealKey, filePeerKey, fileNoiseKey, fileNoiseBefore, fileHPKEKey, fileOfficeKey}
+var underTheKey = []string{home.DirStore, home.DirAttachments, home.DirRaft, home.FileSealKey, home.FilePeerKey, home.FileNoiseKey, home.FileNoiseBefore, home.FileHPKEKey, home.FileOfficeKey}
 
-// rotationStep is told of every step; tests are killed in it.
-var rotationStep = func(string) {}
-
-// Rotate changes the data key of a node that isn't running. opts.Secrets open the slots
+// Rotate changes the data key of a node that isn't running. Its Secrets open the slots
 // that stay; drop allows it to remove the others. Meanwhile the disk needs room for a
-// second copy of the node. begun is called once nothing prevents the change.
-func Rotate(ctx context.Context, dir string, opts Options, drop bool, begun func()) (p keyring.Protection, err error) {
-	d := &Daemon{dir: dir, opts: opts, closing: make(chan struct{})}
-	if _, err := d.open(d.lock, d.openKeys, d.readSelf); err != nil {
+// second copy of the node. started is called once nothing prevents the change.
+func (n *Node) Rotate(ctx context.Context, drop bool, started func()) (p keyring.Protection, err error) {
+	if err := n.mayDrop(drop); err != nil {
 		return p, err
 	}
-	defer func() { err = errors.Join(err, d.Close()) }()
-	if err := d.mayDrop(drop); err != nil {
-		return p, err
-	}
-	for _, lacks := range d.self.lacking {
+	for _, lacks := range n.Self.Lacking {
 		return p, lacks // nobody could read it under the new key, whatever is wrong with it
 	}
-	begun()
-	if _, err := d.ring.Begin(opts.Secrets...); err != nil {
+	started()
+	if _, err := n.Ring.Begin(n.Secrets...); err != nil {
 		return p, err
 	}
-	old, next, _ := d.ring.Rotating()
-	if err := d.makeNext(ctx, old, next); err != nil {
-		return p, errors.Join(err, d.giveUp())
+	old, next, _ := n.Ring.Rotating()
+	if err := n.makeNext(ctx, old, next); err != nil {
+		return p, errors.Join(err, n.giveUp())
 	}
-	if err := d.writeWhole(next); err != nil {
+	if err := n.writeWhole(next); err != nil {
 		return p, err // written or not: the next start looks
 	}
-	err = d.finishRotation()
-	return d.ring.Protection(), err
+	err = n.finishRotation()
+	return n.Ring.Protection(), err
 }
 
 // mayDrop refuses a change that would silently shut someone out.
-func (d *Daemon) mayDrop(drop bool) error {
-	lacking, err := d.ring.Lacking(d.opts.Secrets...)
+func (n *Node) mayDrop(drop bool) error {
+	lacking, err := n.Ring.Lacking(n.Secrets...)
 	if err != nil || len(lacking) == 0 || drop {
 		return err
 	}
@@ -89,64 +82,64 @@ func listed(numbers []int) string {
 	return strings.Join(words, ", ")
 }
 
-// settleRotation takes up a change that was cut short.
-func (d *Daemon) settleRotation() error {
-	_, next, rotating := d.ring.Rotating()
-	_, err := os.Stat(filepath.Join(d.dir, dirNext, fileWhole))
+// SettleRotation takes up a change that was cut short.
+func (n *Node) SettleRotation() error {
+	_, next, rotating := n.Ring.Rotating()
+	_, err := os.Stat(filepath.Join(n.Dir, dirNext, fileWhole))
 	whole := err == nil
 	switch {
-	case rotating && whole && d.isWhole(next):
-		d.opts.Log.Warn("finishing a change of the data key")
-		return d.finishRotation()
+	case rotating && whole && n.isWhole(next):
+		n.Log.Warn("finishing a change of the data key")
+		return n.finishRotation()
 	case rotating:
-		d.opts.Log.Warn("abandoning an unfinished change of the data key")
-		return d.giveUp()
-	case d.ring.Protection().Rotating && whole:
+		n.Log.Warn("abandoning an unfinished change of the data key")
+		return n.giveUp()
+	case n.Ring.Protection().Rotating && whole:
 		return node.Errorf(node.Unauthenticated,
 			"Khóa dữ liệu đã đổi, và cách mở này không có khóa mới. Hãy mở bằng một cách được giữ lại.",
 			"the data key was changed, and this slot doesn't have the new one; open with a slot that does")
-	case !d.ring.Protection().Rotating:
-		return d.removeNext()
+	case !n.Ring.Protection().Rotating:
+		return n.removeNext()
 	}
 	return nil
 }
 
-func (d *Daemon) isWhole(next keyring.Keys) bool {
-	b, err := os.ReadFile(filepath.Join(d.dir, dirNext, fileWhole))
+func (n *Node) isWhole(next keyring.Keys) bool {
+	b, err := os.ReadFile(filepath.Join(n.Dir, dirNext, fileWhole))
 	if err == nil {
 		_, err = sealed.Open(next, purposeWhole, b)
 	}
 	return err == nil
 }
 
-func (d *Daemon) writeWhole(next keyring.Keys) error {
+func (n *Node) writeWhole(next keyring.Keys) error {
 	b, err := sealed.Seal(next, purposeWhole, nil)
 	if err != nil {
 		return err
 	}
-	return durable.WriteFile(filepath.Join(d.dir, dirNext, fileWhole), b)
+	return durable.WriteFile(filepath.Join(n.Dir, dirNext, fileWhole), b)
 }
 
-func (d *Daemon) giveUp() error {
-	return errors.Join(d.removeNext(), d.ring.Settle(false))
+func (n *Node) giveUp() error {
+	return errors.Join(n.removeNext(), n.Ring.Settle(false))
 }
 
-func (d *Daemon) removeNext() error {
-	return os.RemoveAll(filepath.Join(d.dir, dirNext))
+func (n *Node) removeNext() error {
+	return os.RemoveAll(filepath.Join(n.Dir, dirNext))
 }
 
 // makeNext makes everything anew under the new key.
-func (d *Daemon) makeNext(ctx context.Context, old, next keyring.Keys) error {
-	rotationStep("before next")
-	if err := d.removeNext(); err != nil {
+func (n *Node) makeNext(ctx context.Context, old, next keyring.Keys) error {
+	n.OnRotation("before next")
+	if err := n.removeNext(); err != nil {
 		return err
 	}
-	at := filepath.Join(d.dir, dirNext)
+	at := filepath.Join(n.Dir, dirNext)
 	if err := os.Mkdir(at, 0o700); err != nil {
 		return fmt.Errorf("change the data key: %w", err)
 	}
-	for name, key := range keyFiles(d.self.keys) {
-		b, err := sealKey(next, name, key)
+	for name, key := range home.KeyFiles(n.Self.Keys) {
+		b, err := home.SealKey(next, name, key)
 		if err == nil {
 			err = durable.WriteFile(filepath.Join(at, name), b)
 		}
@@ -154,41 +147,41 @@ func (d *Daemon) makeNext(ctx context.Context, old, next keyring.Keys) error {
 			return fmt.Errorf("change the data key: %w", err)
 		}
 	}
-	rotationStep("keys")
-	if err := d.copyStore(ctx, old, next); err != nil {
+	n.OnRotation("keys")
+	if err := n.copyStore(ctx, old, next); err != nil {
 		return fmt.Errorf("change the data key: %w", err)
 	}
-	rotationStep("store")
-	if err := d.copyAttachments(ctx, old, next); err != nil {
+	n.OnRotation("store")
+	if err := n.copyAttachments(ctx, old, next); err != nil {
 		return fmt.Errorf("change the data key: %w", err)
 	}
-	err := hub.Reseal(filepath.Join(d.dir, dirRaft), filepath.Join(at, dirRaft), raftSealer{old}, raftSealer{next}, d.opts.Log)
+	err := hub.Reseal(filepath.Join(n.Dir, home.DirRaft), filepath.Join(at, home.DirRaft), home.RaftSealer{Keys: old}, home.RaftSealer{Keys: next}, n.Log)
 	if err != nil {
 		return fmt.Errorf("change the data key: %w", err)
 	}
-	rotationStep("raft")
+	n.OnRotation("raft")
 	return durable.SyncDir(at)
 }
 
-func (d *Daemon) copyStore(ctx context.Context, old, next keyring.Keys) (err error) {
-	if err := d.mayMake(); err != nil {
+func (n *Node) copyStore(ctx context.Context, old, next keyring.Keys) (err error) {
+	if err := home.MayMake(n.Dir); err != nil {
 		return err
 	}
-	if _, err := os.Stat(filepath.Join(d.dir, dirStore)); errors.Is(err, fs.ErrNotExist) {
+	if _, err := os.Stat(filepath.Join(n.Dir, home.DirStore)); errors.Is(err, fs.ErrNotExist) {
 		return nil // a node that has never run
 	}
 	open := func(dir string, keys keyring.Keys) (*store.Store, error) {
-		return store.Open(dir, store.Options{Log: d.opts.Log, Keys: keys, Now: d.opts.Now})
+		return store.Open(dir, store.Options{Log: n.Log, Keys: keys, Now: n.Now})
 	}
-	from, err := open(filepath.Join(d.dir, dirStore), old)
+	from, err := open(filepath.Join(n.Dir, home.DirStore), old)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, from.Close()) }()
-	if err := errors.Join(wholeStore(from), d.nothingAside()); err != nil {
+	if err := errors.Join(wholeStore(from), n.nothingAside()); err != nil {
 		return err
 	}
-	to, err := open(filepath.Join(d.dir, dirNext, dirStore), next)
+	to, err := open(filepath.Join(n.Dir, dirNext, home.DirStore), next)
 	if err != nil {
 		return err
 	}
@@ -211,8 +204,8 @@ func wholeStore(s *store.Store) error {
 
 // nothingAside refuses while stores that were put aside lie there (store.was-N): the
 // new key wouldn't open them, and whoever has the old one would still read them.
-func (d *Daemon) nothingAside() error {
-	aside, err := filepath.Glob(filepath.Join(d.dir, dirStore+".was-*"))
+func (n *Node) nothingAside() error {
+	aside, err := filepath.Glob(filepath.Join(n.Dir, home.DirStore+".was-*"))
 	if err != nil || len(aside) == 0 {
 		return err
 	}
@@ -222,17 +215,17 @@ func (d *Daemon) nothingAside() error {
 }
 
 // removeScratch takes away what unfinished work on the store left under the old key.
-func (d *Daemon) removeScratch() error {
+func (n *Node) removeScratch() error {
 	var errs []error
 	for _, suffix := range []string{".next", ".salvage"} {
-		errs = append(errs, os.RemoveAll(filepath.Join(d.dir, dirStore+suffix)))
+		errs = append(errs, os.RemoveAll(filepath.Join(n.Dir, home.DirStore+suffix)))
 	}
 	return errors.Join(errs...)
 }
 
 // copyAttachments does nothing at a node that has none.
-func (d *Daemon) copyAttachments(ctx context.Context, old, next keyring.Keys) error {
-	at := filepath.Join(d.dir, dirAttachments)
+func (n *Node) copyAttachments(ctx context.Context, old, next keyring.Keys) error {
+	at := filepath.Join(n.Dir, home.DirAttachments)
 	if _, err := os.Stat(at); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -240,7 +233,7 @@ func (d *Daemon) copyAttachments(ctx context.Context, old, next keyring.Keys) er
 	if err != nil {
 		return err
 	}
-	to, err := attach.OpenStore(filepath.Join(d.dir, dirNext, dirAttachments), attach.Options{Keys: next})
+	to, err := attach.OpenStore(filepath.Join(n.Dir, dirNext, home.DirAttachments), attach.Options{Keys: next})
 	if err != nil {
 		return err
 	}
@@ -248,28 +241,28 @@ func (d *Daemon) copyAttachments(ctx context.Context, old, next keyring.Keys) er
 }
 
 // finishRotation puts what is in next/ in its place. Each step may be repeated.
-func (d *Daemon) finishRotation() error {
+func (n *Node) finishRotation() error {
 	for _, name := range underTheKey {
-		rotationStep("placing " + name)
-		made, place := filepath.Join(d.dir, dirNext, name), filepath.Join(d.dir, name)
+		n.OnRotation("placing " + name)
+		made, place := filepath.Join(n.Dir, dirNext, name), filepath.Join(n.Dir, name)
 		if _, err := os.Stat(made); errors.Is(err, fs.ErrNotExist) {
 			continue // in its place already, or this node has none
 		}
 		if err := os.RemoveAll(place); err != nil {
 			return fmt.Errorf("change the data key: %w", err)
 		}
-		rotationStep("between " + name)
+		n.OnRotation("between " + name)
 		if err := os.Rename(made, place); err != nil {
 			return fmt.Errorf("change the data key: %w", err)
 		}
 	}
-	if err := errors.Join(d.removeScratch(), durable.SyncDir(d.dir)); err != nil {
+	if err := errors.Join(n.removeScratch(), durable.SyncDir(n.Dir)); err != nil {
 		return err
 	}
-	rotationStep("placed")
-	if err := d.ring.Settle(true); err != nil {
+	n.OnRotation("placed")
+	if err := n.Ring.Settle(true); err != nil {
 		return err
 	}
-	rotationStep("settled")
-	return d.removeNext()
+	n.OnRotation("settled")
+	return n.removeNext()
 }

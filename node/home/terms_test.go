@@ -1,4 +1,4 @@
-package daemon
+package home
 
 import (
 	"encoding/json"
@@ -16,16 +16,16 @@ func TestTermsOfALine(t *testing.T) {
 	if err := json.Unmarshal([]byte(said), &p); err != nil {
 		t.Fatal(err)
 	}
-	got, err := p.Terms.terms()
+	got, err := p.Terms.Parse()
 	if err != nil || len(got.Hours) != 2 || got.Hours[0] != (replica.Hours{From: 22 * time.Hour, To: 5*time.Hour + 30*time.Minute}) || got.Hours[1].To != 24*time.Hour ||
 		got.Budget != (reconcile.Allowance{Bytes: 300 << 10, Hard: 600 << 10}) || got.Time != 10*time.Minute || got.Rest != time.Hour {
 		t.Errorf("%+v, %v", got, err)
 	}
-	if none, err := (*Terms)(nil).terms(); err != nil || len(none.Hours) > 0 {
+	if none, err := (*Terms)(nil).Parse(); err != nil || len(none.Hours) > 0 {
 		t.Errorf("no terms: %+v, %v", none, err)
 	}
 	for _, wrong := range []string{"", "22:00", "25:00-26:00", "mười giờ-sáu giờ"} {
-		if _, err := (&Terms{Hours: []string{wrong}}).terms(); node.CodeOf(err) != node.Invalid {
+		if _, err := (&Terms{Hours: []string{wrong}}).Parse(); node.CodeOf(err) != node.Invalid {
 			t.Errorf("%q: %v", wrong, err)
 		}
 	}

@@ -1,4 +1,4 @@
-package daemon
+package home
 
 import (
 	"errors"
@@ -15,15 +15,15 @@ import (
 // One of these marks lies in a directory while a node is made there. node.json is written
 // last; without it, what lies beside the mark is half made and goes with the next try.
 const (
-	fileRestoring = "restore.begun"
-	fileFounding  = "founding.begun"
+	FileRestoring = "restore.begun"
+	FileFounding  = "founding.begun"
 )
 
-// begun takes the marks away, where node.json says that the node was finished: the next
+// Finish takes the marks away, where node.json says that the node was finished: the next
 // one to be made would take it away.
-func begun(dir string) error {
+func Finish(dir string) error {
 	gone := false
-	for _, mark := range []string{fileRestoring, fileFounding} {
+	for _, mark := range []string{FileRestoring, FileFounding} {
 		err := os.Remove(filepath.Join(dir, mark))
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return fmt.Errorf("remove the mark of an unfinished node: %w", err)
@@ -36,16 +36,16 @@ func begun(dir string) error {
 	return durable.SyncDir(dir)
 }
 
-// mayBegin says why no node can be made in a directory; nil: it isn't there, is empty, or
+// MayBegin says why no node can be made in a directory; nil: it isn't there, is empty, or
 // the same was begun in it and not finished.
-func mayBegin(dir, mark string) error {
+func MayBegin(dir, mark string) error {
 	if IsNode(dir) {
 		return node.Errorf(node.Conflict,
 			"Trong thư mục %[1]s đã có một nút (chạy nó: vungxa run --dir %[1]s). Hãy chọn một thư mục mới: không có gì bị ghi đè.",
 			"there is a node in %[1]s (run it: vungxa run --dir %[1]s); choose a new directory: nothing is overwritten", dir)
 	}
 	empty, err := isEmpty(dir)
-	if errors.Is(err, fs.ErrNotExist) || empty || isThere(dir, mark) {
+	if errors.Is(err, fs.ErrNotExist) || empty || IsThere(dir, mark) {
 		return nil
 	}
 	if err != nil {
@@ -57,17 +57,17 @@ func mayBegin(dir, mark string) error {
 }
 
 // MayFound says why no office can be founded in a directory; nil if one can.
-func MayFound(dir string) error { return mayBegin(dir, fileFounding) }
+func MayFound(dir string) error { return MayBegin(dir, FileFounding) }
 
-// begin takes a directory in which a node may be made, and marks it.
-func begin(dir, mark string) error {
-	if err := mayBegin(dir, mark); err != nil {
+// Begin takes a directory in which a node may be made, and marks it.
+func Begin(dir, mark string) error {
+	if err := MayBegin(dir, mark); err != nil {
 		if IsNode(dir) {
-			err = errors.Join(err, begun(dir))
+			err = errors.Join(err, Finish(dir))
 		}
 		return err
 	}
-	if err := clearAway(dir, mark); err != nil {
+	if err := ClearAway(dir, mark); err != nil {
 		return err
 	}
 	return durable.WriteFile(filepath.Join(dir, mark), []byte("vungxa\n"))
@@ -82,8 +82,8 @@ func isEmpty(dir string) (bool, error) {
 	}), err
 }
 
-// clearAway takes away what was half made, all but the mark that says so.
-func clearAway(dir, mark string) error {
+// ClearAway takes away what was half made, all but the mark that says so.
+func ClearAway(dir, mark string) error {
 	entries, err := os.ReadDir(dir)
 	for _, e := range entries {
 		if err == nil && e.Name() != fileLock && e.Name() != mark {

@@ -1,4 +1,4 @@
-package daemon
+package home
 
 import (
 	"errors"
@@ -18,8 +18,8 @@ import (
 // before there was such a file get it when their store is opened next.
 const fileMade = "store.made"
 
-// markMade durably notes that the directory has a store.
-func markMade(dir string) error {
+// MarkMade durably notes that the directory has a store.
+func MarkMade(dir string) error {
 	name := filepath.Join(dir, fileMade)
 	_, err := os.Stat(name)
 	if errors.Is(err, fs.ErrNotExist) {
@@ -31,17 +31,17 @@ func markMade(dir string) error {
 	return nil
 }
 
-// mayMake refuses to create a store where one has disappeared: only a node that never had one
+// MayMake refuses to create a store where one has disappeared: only a node that never had one
 // gets one by being opened.
-func (d *Daemon) mayMake() error {
-	_, err := os.Stat(filepath.Join(d.dir, fileMade))
+func MayMake(dir string) error {
+	_, err := os.Stat(filepath.Join(dir, fileMade))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
 	if err != nil {
 		return fmt.Errorf("check whether a store was made: %w", err)
 	}
-	at := filepath.Join(d.dir, dirStore)
+	at := filepath.Join(dir, DirStore)
 	if store.There(at) {
 		return nil
 	}
@@ -50,19 +50,13 @@ func (d *Daemon) mayMake() error {
 		"the store %s has disappeared, or has lost both CURRENT and heads; perhaps its disk isn't mounted: mount it and try again. If it is lost, run `vungxa repair --from BACKUP`, or `vungxa restore` to another directory", at)
 }
 
-// hasStored is for what only reads: it never makes a store, at a new node either.
-func (d *Daemon) hasStored() error {
-	at := filepath.Join(d.dir, dirStore)
-	if err := d.mayMake(); err != nil || store.There(at) {
+// HasStored refuses a node without a store, for commands that only read and must not create one.
+func HasStored(dir string) error {
+	at := filepath.Join(dir, DirStore)
+	if err := MayMake(dir); err != nil || store.There(at) {
 		return err
 	}
 	return node.Errorf(node.NotFound,
 		"Nút trong %s chưa lưu gì: chưa có kho dữ liệu %s. Nếu lẽ ra phải có, hãy xem ổ đĩa của nó đã được gắn chưa.",
-		"the node in %s has stored nothing yet: there is no store %s; if there should be one, check whether its disk is mounted", d.dir, at)
-}
-
-// OpenStored is OpenOffice for a node that has a store: it never makes one.
-func OpenStored(dir string, opts Options) (*Daemon, error) {
-	d := &Daemon{dir: dir, opts: opts, closing: make(chan struct{})}
-	return d.open(d.lock, d.openKeys, d.lookAtSelf, d.hasStored, d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine)
+		"the node in %s has stored nothing yet: there is no store %s; if there should be one, check whether its disk is mounted", dir, at)
 }

@@ -1,4 +1,4 @@
-package daemon
+package care
 
 import (
 	"context"
@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -32,53 +33,43 @@ type BackupReport struct {
 	LeftOut    []Finding `json:"left_out"`   // what can't be read: attachments, the office's key
 }
 
-// OpenStore opens only the store of a node that isn't running, for commands that treat it
-// as a whole. It never makes one.
-func OpenStore(dir string, opts Options) (*Daemon, error) {
-	d := &Daemon{dir: dir, opts: opts, closing: make(chan struct{})}
-	return d.open(d.lock, d.openKeys, d.readSelf, d.hasStored, d.limitMemory, d.openStoreAlone, d.openAttachments)
-}
-
-// Store is the node's store.
-func (d *Daemon) Store() *store.Store { return d.store }
-
 // Backup adds a backup of the node to a set. The node may go on working: the backup shows
 // the moment at which it began.
-func (d *Daemon) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err error) {
-	keys := d.ring.Keys()
-	set, err := backup.Writable(o.To, keys, o.Recipients, d.opts.Rand)
+func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err error) {
+	keys := n.Ring.Keys()
+	set, err := backup.Writable(o.To, keys, o.Recipients, n.Rand)
 	if err != nil {
 		return r, err
 	}
 	defer func() { err = errors.Join(err, set.Close()) }()
-	files, err := d.files()
+	files, err := n.files()
 	if err != nil {
 		return r, err
 	}
-	attached, left, err := attachments(ctx, d.attached)
+	attached, left, err := attachments(ctx, n.Attached)
 	if err != nil {
 		return r, fmt.Errorf("back up: %w", err)
 	}
 	files = append(files, attached...)
 	about := backup.About{
-		MadeMS: d.opts.Now().UnixMilli(), Program: o.Program, Device: d.self.claims.Device,
-		StoreID: keys.StoreID, StoreFormat: store.Format, Certificate: d.self.certificate, Sign: d.sign,
+		MadeMS: n.Now().UnixMilli(), Program: o.Program, Device: n.Self.Claims.Device,
+		StoreID: keys.StoreID, StoreFormat: store.Format, Certificate: n.Self.Certificate, Sign: n.Self.Sign,
 	}
 	mark := func(tx *store.Tx) error { return tx.MarkBackup(set.ID(), about.MadeMS) }
-	if err := d.store.Update(mark); err != nil && node.CodeOf(err) != node.ReadOnly { // a full disk is backed up without
+	if err := n.Store.Update(mark); err != nil && node.CodeOf(err) != node.ReadOnly { // a full disk is backed up without
 		return r, err
 	}
-	for _, lacks := range d.self.lacking {
-		left = append(left, lacks.finding())
+	for _, lacks := range n.Self.Lacking {
+		left = append(left, ofFile(lacks))
 	}
 	r.To, r.Recipients, r.LeftOut = o.To, set.Recipients(), left
-	if r.Report, err = set.Add(ctx, about, backup.Node(files, d.store.Export)); err != nil {
+	if r.Report, err = set.Add(ctx, about, backup.Node(files, n.Store.Export)); err != nil {
 		return r, err
 	}
 	if o.Keep > 0 {
 		r.Expired, err = set.Expire(o.Keep)
 	}
-	return r, errors.Join(err, d.noteBackup(r))
+	return r, err
 }
 
 // Names of what a backup holds beside the store. Keys are carried as PKCS #8: the
@@ -94,28 +85,28 @@ const (
 )
 
 // files are the files that make a directory this node.
-func (d *Daemon) files() (files []backup.File, err error) {
-	for file, key := range keyFiles(d.self.keys) {
+func (n *Node) files() (files []backup.File, err error) {
+	for file, key := range home.KeyFiles(n.Self.Keys) {
 		der, err := x509.MarshalPKCS8PrivateKey(key)
 		if err != nil {
 			return nil, err
 		}
 		files = append(files, backup.Bytes(strings.TrimSuffix(file, ".sealed"), der))
 	}
-	names, err := filepath.Glob(filepath.Join(d.dir, dirCertificates, allCertificates))
+	names, err := filepath.Glob(filepath.Join(n.Dir, home.DirCertificates, home.AllCertificates))
 	if err != nil {
 		return nil, err
 	}
-	names = append(names, filepath.Join(d.dir, fileConfig), filepath.Join(d.dir, fileCertificate))
-	for _, name := range province.KeyFiles(d.dir) {
-		names = append(names, filepath.Join(d.dir, name))
+	names = append(names, filepath.Join(n.Dir, home.FileConfig), filepath.Join(n.Dir, home.FileCertificate))
+	for _, name := range province.KeyFiles(n.Dir) {
+		names = append(names, filepath.Join(n.Dir, name))
 	}
 	for _, name := range names {
 		b, err := os.ReadFile(name)
 		if err != nil {
 			return nil, fmt.Errorf("back up: %w", err)
 		}
-		relative, err := filepath.Rel(d.dir, name)
+		relative, err := filepath.Rel(n.Dir, name)
 		if err != nil {
 			return nil, err
 		}

@@ -1,4 +1,4 @@
-package daemon
+package care
 
 import (
 	"bytes"
@@ -20,14 +20,14 @@ import (
 // checkpoints what is read depends on them.
 var smallKinds = map[string]bool{
 	"officers": true, "receipt": true, "heard": true, "certificate": true, "salt": true, "checkpoint": true,
-	cutLines: true, engine.KindGroup: true, engine.KindSigned: true, engine.KindTwoFaced: true, engine.KindErasure: true, engine.KindLate: true, engine.KindFloor: true, engine.KindGivenUp: true, kindAside: true,
-	kindExpected: true,
+	"cut": true, engine.KindGroup: true, engine.KindSigned: true, engine.KindTwoFaced: true, engine.KindErasure: true, engine.KindLate: true, engine.KindFloor: true, engine.KindGivenUp: true, kindAside: true,
+	"expected": true,
 }
 
 // changing are those of them of which a later one takes the place of the one before:
 // where the newest can't be read any more, an older one comes back, and nothing in it
 // says so.
-var changing = map[string]bool{"officers": true, cutLines: true, kindExpected: true}
+var changing = map[string]bool{"officers": true, "cut": true, "expected": true}
 
 type localItem struct {
 	kind, name string
@@ -151,7 +151,7 @@ func (m *mender) takeCompacted() error {
 	if !whole {
 		m.report.Older = append(m.report.Older, olderRecords)
 	}
-	return m.fresh.engine.InstallSnapshot(m.ctx, m.disk.Records(m.ctx), floor)
+	return m.fresh.InstallSnapshot(m.ctx, m.disk.Records(m.ctx), floor)
 }
 
 // takeAfter takes in, behind the logs, what was written down and not wholly applied,
@@ -171,7 +171,7 @@ func (m *mender) takeAfter() error {
 		if item.kind != engine.KindLate {
 			continue
 		}
-		if err := m.fresh.engine.CheckLate(item.name, item.value); err != nil {
+		if err := m.fresh.CheckLate(item.name, item.value); err != nil {
 			return fmt.Errorf("look at %s: %w", item.name, err)
 		}
 	}
@@ -181,7 +181,7 @@ func (m *mender) takeAfter() error {
 // takeStaged takes in what was written down. What doesn't fit (entries before it are
 // lost) counts as lost with them.
 func (m *mender) takeStaged(item localItem) error {
-	s, err := engine.StagedSegment(item.value, m.sign)
+	s, err := engine.StagedSegment(item.value, m.Self.Sign)
 	if err != nil { // of a good MAC, so a fault of the program's: no reason to mend nothing
 		m.report.Lost = append(m.report.Lost, Span{Log: item.name})
 		return nil
@@ -204,7 +204,7 @@ func (m *mender) takeStaged(item localItem) error {
 func OlderSays(kind string) node.Text {
 	return map[string]node.Text{
 		"officers": {VI: "danh sách cán bộ và mật khẩu", EN: "the officers and their passwords"},
-		cutLines:   {VI: "các đường truyền đã ngắt", EN: "the lines that were cut"},
+		"cut":      {VI: "các đường truyền đã ngắt", EN: "the lines that were cut"},
 		olderRecords: {
 			VI: "hồ sơ có phần nhật ký đã được nén (hãy đồng bộ với tỉnh, hoặc sửa lại với --from BẢN_SAO_LƯU nếu có)",
 			EN: "records of which part of the log was compacted (sync with the province, or repair with --from BACKUP if there is one)",
@@ -221,7 +221,7 @@ const olderRecords = "records"
 func (m *mender) mendAttached(o RepairOrder, isSet, isNode bool) (err error) {
 	wrong := map[string]bool{}
 	look := func(f func(Finding)) error {
-		_, err := verifyAttached(m.ctx, m.attached, m.fresh.engine, f)
+		_, err := verifyAttached(m.ctx, m.Attached, m.fresh, f)
 		return err
 	}
 	err = look(func(f Finding) {
@@ -232,7 +232,7 @@ func (m *mender) mendAttached(o RepairOrder, isSet, isNode bool) (err error) {
 	if err != nil || len(wrong) == 0 {
 		return err
 	}
-	wants := func(h attach.Hash) bool { return wrong[m.attached.FileOf(h)] }
+	wants := func(h attach.Hash) bool { return wrong[m.Attached.FileOf(h)] }
 	switch {
 	case isSet:
 		err = m.attachedOfSet(o, wants)
@@ -258,7 +258,7 @@ func (m *mender) attachedOfSet(o RepairOrder, wants func(attach.Hash) bool) erro
 	if err != nil {
 		return err
 	}
-	sink := &attachSink{ctx: m.ctx, store: m.attached, wants: wants}
+	sink := &attachSink{ctx: m.ctx, store: m.Attached, wants: wants}
 	err = set.Restore(m.ctx, manifest, backup.Sink{File: func(name string, offset uint64, piece []byte) error {
 		if !strings.HasPrefix(name, backupAttach) {
 			return nil
@@ -269,16 +269,16 @@ func (m *mender) attachedOfSet(o RepairOrder, wants func(attach.Hash) bool) erro
 }
 
 func (m *mender) attachedOfNode(dir string, wants func(attach.Hash) bool) (err error) {
-	other, err := OpenStored(dir, m.opts)
+	other, closer, err := m.open.Other(dir)
 	if err != nil {
 		return fmt.Errorf("open the other node: %w", err)
 	}
-	defer func() { err = errors.Join(err, other.Close()) }()
-	return other.attached.Each(m.ctx, func(h attach.Hash) error {
+	defer func() { err = errors.Join(err, closer.Close()) }()
+	return other.Attached.Each(m.ctx, func(h attach.Hash) error {
 		if !wants(h) {
 			return nil
 		}
-		return copyAttachment(m.ctx, m.attached, other.attached, h)
+		return copyAttachment(m.ctx, m.Attached, other.Attached, h)
 	}, func(attach.Finding) {}) // what the other lacks stays told of here
 }
 

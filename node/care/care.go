@@ -1,0 +1,41 @@
+// Package care looks after what a node has stored: it verifies, backs up, restores and
+// repairs it, and changes its data key. It knows nothing of lines or pages. The caller
+// opens as much of a node as the work needs, and hands it over as a [Node].
+package care
+
+import (
+	"io"
+	"log/slog"
+	"time"
+
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// Options are what the program gives to all work on a node.
+type Options struct {
+	Secrets    []keyring.Secret // open the key file
+	Now        func() time.Time
+	Rand       io.Reader
+	Log        *slog.Logger
+	Busy       func() bool       // whether heavy writers should wait for memory
+	OnRotation func(step string) // told of each step of a change of the data key
+}
+
+// Node is the open parts of a node whose directory is locked.
+type Node struct {
+	Options
+	Dir      string
+	Ring     *keyring.Ring
+	Self     *home.Self     // all work but SettleRotation and MendCertificates needs it
+	Attached *attach.Store  // for Backup, Verify and Repair
+	Store    *store.Store   // for Backup and Verify; Repair and Rotate need it closed
+	Engine   *engine.Engine // without it, Verify doesn't compare records with logs
+}
+
+func (n *Node) storeOptions() store.Options {
+	return store.Options{Log: n.Log, Keys: n.Ring.Keys(), Now: n.Now, Busy: n.Busy}
+}

@@ -1,0 +1,105 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// rotationStep is told of every step of a change of the data key; tests are killed in it.
+var rotationStep = func(string) {}
+
+func (o Options) forCare(busy func() bool) care.Options {
+	return care.Options{Secrets: o.Secrets, Now: o.Now, Rand: o.Rand, Log: o.Log, Busy: busy, OnRotation: rotationStep}
+}
+
+// cared hands the parts that are open to package care.
+func (d *Daemon) cared() *care.Node {
+	return &care.Node{Options: d.opts.forCare(d.memoryBusy), Dir: d.dir, Ring: d.ring, Self: d.self, Attached: d.attached, Store: d.store, Engine: d.engine}
+}
+
+// OpenStore opens only the store of a node that isn't running, for commands that treat it
+// as a whole. It never makes one.
+func OpenStore(dir string, opts Options) (*Daemon, error) {
+	d := unopened(dir, opts)
+	return d.open(d.lock, d.openKeys, d.readSelf, d.hasStored, d.limitMemory, d.openStoreAlone, d.openAttachments)
+}
+
+// OpenStored is OpenOffice for a node that has a store: it never makes one.
+func OpenStored(dir string, opts Options) (*Daemon, error) {
+	d := unopened(dir, opts)
+	return d.open(d.lock, d.openKeys, d.lookAtSelf, d.hasStored, d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine)
+}
+
+func (d *Daemon) hasStored() error { return home.HasStored(d.dir) }
+
+func (d *Daemon) storeOptions() store.Options {
+	return store.Options{Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy}
+}
+
+// Verify is [care.Node.Verify].
+func (d *Daemon) Verify(ctx context.Context, tell func(Finding) error) (Verified, error) {
+	return d.cared().Verify(ctx, tell)
+}
+
+// Backup is [care.Node.Backup], and remembers the backup for the page.
+func (d *Daemon) Backup(ctx context.Context, o BackupOrder) (BackupReport, error) {
+	r, err := d.cared().Backup(ctx, o)
+	if err != nil {
+		return r, err
+	}
+	return r, d.noteBackup(r)
+}
+
+// Restore is [care.Restore], within an office's memory: even a hub may be restored on a small machine.
+func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Restored, error) {
+	limitMemory()
+	return care.Restore(ctx, dir, o, opts.forCare(busy))
+}
+
+// Rotate opens a stopped node for [care.Node.Rotate].
+func Rotate(ctx context.Context, dir string, opts Options, drop bool, started func()) (p keyring.Protection, err error) {
+	d := unopened(dir, opts)
+	if _, err := d.open(d.lock, d.openKeys, d.readSelf); err != nil {
+		return p, err
+	}
+	p, err = d.cared().Rotate(ctx, drop, started)
+	return p, errors.Join(err, d.Close())
+}
+
+// Repair opens a stopped node for [care.Node.Repair], mending its certificates on the way.
+func Repair(ctx context.Context, dir string, o RepairOrder, opts Options) (Repaired, error) {
+	d := unopened(dir, opts)
+	var mended []string
+	mend := func() (err error) {
+		mended, err = d.cared().MendCertificates(ctx, o)
+		return err
+	}
+	if _, err := d.open(d.lock, d.openKeys, mend, d.lookAtSelf, d.limitMemory, d.loadPack, d.openAttachments); err != nil {
+		return Repaired{Certificates: mended}, err
+	}
+	r, err := d.cared().Repair(ctx, o, care.Openers{Engine: d.engineOn, Other: d.openOther})
+	r.Certificates = mended
+	return r, errors.Join(err, d.Close())
+}
+
+func (d *Daemon) engineOn(s *store.Store) (*engine.Engine, error) {
+	fresh := &Daemon{dir: d.dir, opts: d.opts, self: d.self, ring: d.ring, pack: d.pack, store: s, attached: d.attached}
+	fresh.travels = &files{d: fresh}
+	err := fresh.openEngine()
+	return fresh.engine, err
+}
+
+func (d *Daemon) openOther(dir string) (*care.Node, io.Closer, error) {
+	other, err := OpenStored(dir, d.opts)
+	if err != nil {
+		return nil, nil, err
+	}
+	return other.cared(), other, nil
+}
