@@ -367,7 +367,7 @@ type field struct {
 	Source     *string         `json:"source"`
 	Confidence confidence      `json:"confidence"`
 	Hint       optional[label] `json:"hint"`
-	Form       string          `json:"form,omitempty" enum:"time" doc:"time: an hour of the day, as 07:30."`
+	Form       string          `json:"form,omitempty" enum:"time,hours" doc:"time: an hour of the day, as 07:30; hours: a number of working hours."`
 	Max        int             `json:"max" doc:"Longest text in characters; 0 where it doesn't apply."`
 }
 

@@ -157,6 +157,12 @@ func (p *Pack) resolve() {
 		switch l.Fill {
 		case FillOpenLists:
 			l.Items = p.openLists()
+		case FillRegisters:
+			for _, c := range p.Collections {
+				if c.Work != nil && c.KPI != nil {
+					l.Items = append(l.Items, Item{Code: c.ID, Label: c.Label})
+				}
+			}
 		case FillRoles:
 			for _, r := range p.RolesAt(false) {
 				l.Items = append(l.Items, Item{Code: r.ID, Label: r.Label})
@@ -178,7 +184,7 @@ func (p *Pack) resolve() {
 func (p *Pack) openLists() []Item {
 	var items []Item
 	for id, l := range p.CodeLists {
-		if l.Open {
+		if l.Open && l.Records == "" {
 			items = append(items, Item{Code: id, Label: l.Label})
 		}
 	}

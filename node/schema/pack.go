@@ -44,6 +44,7 @@ type Role struct {
 	Hint     node.Text `yaml:"hint"`
 	Rights   []Right   `yaml:"rights"`
 	Province bool      `yaml:"province"` // at a province; else at a commune
+	Oversees bool      `yaml:"oversees"` // leads the office: approves, and is the last to be told of what is late
 }
 
 // RolesAt are the roles of a province's officers, or of a commune's.
@@ -136,6 +137,10 @@ type Collection struct {
 	Clock  *ClockFields  `yaml:"clock"`  // nil: no due date is worked out
 	Moves  []*Move       `yaml:"moves"`  // steps that an officer is offered
 
+	Work    *WorkFields `yaml:"work"`    // nil: no terms and no reminders
+	Secret  *Secret     `yaml:"secret"`  // nil: whoever reads the collection sees all of it
+	Printed *Printed    `yaml:"printed"` // nil: it prints as on screen
+
 	Copies *CopiesFields `yaml:"copies"` // nil: these are no certified copies
 
 	// Slips names the field behind each value that the forms of package slips ask for; nil:
@@ -225,13 +230,16 @@ type Move struct {
 	Sets   []string  `yaml:"sets"`   // moments that are now, unless they are said
 	Clock  string    `yaml:"clock"`  // what it does to the due date: one of the following, or nothing
 	Slip   string    `yaml:"slip"`   // the form that is printed with it
+
+	Approves bool       `yaml:"approves"` // only for who gave the work, the department's head and leaders
+	When     *Condition `yaml:"when"`     // a save that meets it takes the move by itself
 }
 
 // What a move does to the due date.
 const (
 	ClockPause  = "pause"
 	ClockResume = "resume"
-	ClockExtend = "extend" // once
+	ClockExtend = "extend" // only once for a collection with a Clock
 )
 
 // Who keeps the slips that were printed, and the files of a record.
@@ -285,6 +293,12 @@ type Confidence string
 // FormTime is a text that says an hour of the day, as "07:30".
 const FormTime = "time"
 
+// FormHours is an integer that counts working hours, from 0 to MaxHours.
+const (
+	FormHours = "hours"
+	MaxHours  = 1000
+)
+
 // Merge kinds, fixed for ever per field.
 const (
 	KindAssign = "assign" // one value; writes that don't know each other stand side by side
@@ -334,7 +348,10 @@ type Field struct {
 	// chosen; what a person has written there stays. Empty: none.
 	LabelOf string `yaml:"label_of"`
 
-	Form      string `yaml:"form"`      // "" or FormTime, of a text
+	// Link is left out of JSON, from which views take their digests: it changes no index row.
+	Link *Link `yaml:"link" json:"-"`
+
+	Form      string `yaml:"form"`      // "", FormTime or FormHours
 	Generated string `yaml:"generated"` // "", GeneratedTemporary, GeneratedNumber or GeneratedYearly
 	Kind      string `yaml:"kind"`      // KindAssign or KindSet
 	Policy    string `yaml:"policy"`    // one of the policies; of a set, none
@@ -412,12 +429,16 @@ type CodeList struct {
 	Items      []Item     `yaml:"items"`
 	// Fill names a list that the program makes, or nothing.
 	Fill string `yaml:"fill"`
+	// Records names the collection whose records are the items of this open list, or nothing.
+	Records string `yaml:"records"`
 }
 
-// What fills a code list: ids and labels of all open lists, or of a commune's roles.
+// What fills a code list: ids and labels of all open lists, of a commune's roles, or of the
+// registers that have terms.
 const (
 	FillOpenLists = "open_lists"
 	FillRoles     = "roles"
+	FillRegisters = "registers"
 )
 
 // Item is one code. From and To are the first and last day of its use

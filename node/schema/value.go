@@ -153,6 +153,9 @@ func (f *Field) parseBool(v any) (any, *node.FieldError) {
 
 func (f *Field) parseInteger(v any) (any, *node.FieldError) {
 	n, ok := integer(v)
+	if f.Form == FormHours && (!ok || n < 0 || n > MaxHours) {
+		return nil, f.fault("cần số giờ làm việc từ 0 đến %d", "this must be 0 to %d working hours", MaxHours)
+	}
 	if !ok || n > maxInteger || n < -maxInteger {
 		return nil, f.fault("cần một số nguyên, tối đa 15 chữ số", "this must be a whole number of at most 15 digits")
 	}

@@ -84,7 +84,11 @@ func (v *verifier) codeList(key, id string, l *CodeList) {
 	v.want(nameForm.MatchString(id), key, "want letters and digits as a list's id, beginning with a letter, not %q", id)
 	v.label(l.Label, key+".label")
 	v.founded(l.Source, l.Confidence, key)
-	v.want(slices.Contains([]string{"", FillOpenLists, FillRoles}, l.Fill), key+".fill", "want %s, %s or nothing, not %q", FillOpenLists, FillRoles, l.Fill)
+	v.want(slices.Contains([]string{"", FillOpenLists, FillRoles, FillRegisters}, l.Fill), key+".fill", "want %s, %s, %s or nothing, not %q", FillOpenLists, FillRoles, FillRegisters, l.Fill)
+	if l.Records != "" {
+		v.find(l.Records, key+".records")
+		v.want(l.Open, key+".records", "records come and go, so their list takes any code; say open: true")
+	}
 	v.want(l.Fill == "" || (!l.Open && len(l.Items) == 0), key+".fill", "a list that the program fills is closed and has no items of its own; delete open and items")
 	v.want(l.Open || l.Fill != "" || len(l.Items) > 0, key, "a closed list without items takes nothing; add items, or say open: true")
 	seen := map[string]bool{}
@@ -130,6 +134,9 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.next(key, c, fields)
 	v.moves(key, c, fields)
 	v.checks(key, c, fields)
+	v.work(key+".work", c, fields)
+	v.secret(key+".secret", c.Secret, fields)
+	v.printed(key+".printed", c.Printed, fields)
 	v.want(c.Place == "" || c.Place == PlaceSettings, key+".place", "want %s or nothing, not %q", PlaceSettings, c.Place)
 	v.from(key, c)
 	v.defaults(key, c, fields)
@@ -199,11 +206,7 @@ func (v *verifier) named(fields map[string]*Field, name, key string, types ...Ty
 // roles are the fields with a part to play.
 func (v *verifier) roles(key string, c *Collection, fields map[string]*Field) {
 	v.named(fields, c.TitleField, key+".title", Text, Multiline, Code)
-	optional := func(name, part string, types ...Type) {
-		if name != "" {
-			v.named(fields, name, key+"."+part, types...)
-		}
-	}
+	optional := func(name, part string, types ...Type) { v.optional(fields, name, key+"."+part, types...) }
 	optional(c.CodeField, "code", Text, Code)
 	optional(c.StatusField, "status", Code)
 	optional(c.KeyField, "key", Text)
@@ -211,7 +214,7 @@ func (v *verifier) roles(key string, c *Collection, fields map[string]*Field) {
 	if f := fields[c.OfficialField]; f != nil {
 		v.want(f.Sortable, key+".official", "an import looks it up by its order; make the field %s sortable", f.Name)
 	}
-	optional(c.AssignedField, "assigned", Text)
+	optional(c.AssignedField, "assigned", Text, Code)
 	if f := fields[c.AssignedField]; f != nil {
 		v.want(f.Filter, key+".assigned", "an officer's work is found by it; say filter: true at the field %s", f.Name)
 	}
@@ -280,7 +283,7 @@ func (v *verifier) sections(key string, c *Collection, fields map[string]*Field)
 		}
 	}
 	for i, f := range c.Fields {
-		v.want(f == nil || f.KeptBy != "" || placed[f.Name], fmt.Sprintf("%s.fields[%d]", key, i), "the field stands in no section; add it to one, or nobody can fill it")
+		v.want(f == nil || f.KeptBy != "" || f.Link != nil || placed[f.Name], fmt.Sprintf("%s.fields[%d]", key, i), "the field stands in no section; add it to one, or nobody can fill it")
 		v.want(f == nil || f.KeptBy == "" || !placed[f.Name], fmt.Sprintf("%s.fields[%d].kept_by", key, i), "the program alone writes this field; take it out of its section")
 	}
 }
@@ -329,6 +332,9 @@ func (v *verifier) moves(key string, c *Collection, fields map[string]*Field) {
 			v.named(fields, name, at+".sets", Datetime)
 		}
 		v.want(slices.Contains([]string{"", ClockPause, ClockResume, ClockExtend}, m.Clock), at+".clock", "want %s, %s, %s or nothing, not %q", ClockPause, ClockResume, ClockExtend, m.Clock)
-		v.want(m.Clock == "" || c.Clock != nil && c.KPI != nil && c.KPI.Due != "" && c.KPI.Waits != "" && c.KPI.Complete != "", at+".clock", "a due date that stops needs the keys clock, kpi.due, kpi.waits and kpi.complete")
+		if m.When != nil {
+			v.condition(at+".when", m.When, fields)
+		}
+		v.want(m.Clock == "" || m.Clock == ClockExtend && c.Working().First != "" || c.Clock != nil && c.KPI != nil && c.KPI.Due != "" && c.KPI.Waits != "" && c.KPI.Complete != "", at+".clock", "a due date that stops needs the keys clock, kpi.due, kpi.waits and kpi.complete")
 	}
 }

@@ -27,6 +27,9 @@ func (v *verifier) fields(key string, c *Collection) map[string]*Field {
 		v.field(at, f)
 	}
 	for i, f := range c.Fields {
+		if f != nil && f.Link != nil {
+			v.link(fmt.Sprintf("%s.fields[%d].link", key, i), c, f, byName)
+		}
 		if f != nil && f.LabelOf != "" {
 			at := fmt.Sprintf("%s.fields[%d].label_of", key, i)
 			v.want(f.Type == Text, at, "only a text takes a label, not a %s; delete this key", f.Type)
@@ -74,8 +77,9 @@ func (v *verifier) fieldMerge(key string, f *Field) {
 func (v *verifier) fieldList(key string, f *Field) {
 	switch {
 	case f.List != "":
-		v.want(f.Type == Code || f.Type == List, key+".list", "a %s has no code list; make the type code or list, or delete this key", f.Type)
-		v.want(v.pack.CodeLists[f.List] != nil, key+".list", "no code list is called %q; add it under code_lists, open: true if no official text is known", f.List)
+		list := v.pack.CodeLists[f.List]
+		v.want(f.Type == Code || f.Type == List || f.Type == Text && list != nil && list.Records != "", key+".list", "a %s has no code list; make the type code or list, or delete this key", f.Type)
+		v.want(list != nil, key+".list", "no code list is called %q; add it under code_lists, open: true if no official text is known", f.List)
 	case f.Type == Code:
 		v.want(false, key+".list", "a code needs a code list; name one, or make the type text")
 	}
@@ -90,7 +94,7 @@ func (v *verifier) fieldUse(key string, f *Field) {
 	v.want(!f.Filter || is(orderedTypes...), key+".filter", "a %s can't be filtered; use search", f.Type)
 	v.want(!f.Search || is(textTypes...), key+".search", "a %s has no words; use filter", f.Type)
 	v.want(!f.Person || is(Text), key+".person", "only a text holds a person's name")
-	v.want(f.Form == "" || (f.Form == FormTime && is(Text)), key+".form", "want %s, at a text, or nothing, not %q", FormTime, f.Form)
+	v.want(f.Form == "" || (f.Form == FormTime && is(Text)) || (f.Form == FormHours && is(Integer)), key+".form", "want %s, at a text, %s, at an integer, or nothing, not %q", FormTime, FormHours, f.Form)
 	v.want(f.Generated == "" || slices.Contains([]string{GeneratedTemporary, GeneratedNumber, GeneratedYearly}, f.Generated) && is(Text), key+".generated", "want %s, %s or %s, at a text, or nothing, not %q", GeneratedTemporary, GeneratedNumber, GeneratedYearly, f.Generated)
 }
 

@@ -96,6 +96,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))
 	add(nil, indexDeleted)
+	add([]any{c.AssignedField, c.Work, c.Secret}, indexTag)
 	add([]any{c.Checks, views.Fields(c, checked(c)...)}, indexFlag)
 	if c.KPI != nil {
 		add(views.Dates(c), indexOpen)

@@ -76,6 +76,9 @@ func addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 	for _, word := range c.Tokens(r.Values) {
 		add(indexToken, wordKey(word), []byte{0})
 	}
+	for _, tag := range c.Tags(r.Values) {
+		add(indexTag, tagKey(tag))
+	}
 	if len(r.Flags) > 0 {
 		add(indexFlag)
 	}

@@ -20,11 +20,13 @@ type Query struct {
 	Collection string
 	Text       string // every word of it, the last as far as it goes, without diacritics
 	Filters    []Filter
-	Flagged    bool       // only records that a check marks
-	Conflicted bool       // only records in which a person has to settle something
-	Tick       *node.Tick // only records that have got just so far; Province: at least
-	Open       bool       // only records received and not resolved
-	Overdue    bool       // of these, only those past their due moment
+	Flagged    bool           // only records that a check marks
+	Conflicted bool           // only records in which a person has to settle something
+	Tick       *node.Tick     // only records that have got just so far; Province: at least
+	Open       bool           // only records received and not resolved
+	Overdue    bool           // of these, only those past their due moment
+	Tags       []schema.Tag   // unless nil, only records that have one of them
+	Viewer     *schema.Viewer // only records that this officer may see
 	SortField  string
 	Desc       bool
 	Cursor     string // Page.Next of the page before
@@ -158,7 +160,7 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 	if o.cursor, err = s.cursor(); err != nil {
 		return nil, err
 	}
-	sets, without, err := s.sets()
+	sets, without, err := s.setsFor()
 	if err != nil {
 		return nil, err
 	}

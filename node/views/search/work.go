@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -30,8 +31,10 @@ const MaxCounted = 10_000
 type Work struct {
 	Collections []string
 	Heap        Heap
-	Whose       []string // of HeapAssigned: names that mean one officer, however they are written
-	From, To    int64    // only what has its moment from one on and before another, in Unix milliseconds
+	Whose       []string       // of HeapAssigned: names that mean one officer, however they are written
+	From, To    int64          // only what has its moment from one on and before another, in Unix milliseconds
+	Tags        []schema.Tag   // as in Query
+	Viewer      *schema.Viewer // likewise
 	Limit       int
 }
 
@@ -48,11 +51,15 @@ func (x *Index) Work(tx *store.Tx, w Work) (out Found, err error) {
 		if err != nil {
 			return out, err
 		}
+		wanted, err := s.wanted(w)
+		if err != nil {
+			return out, err
+		}
 		for _, part := range s.parts(w) {
 			if err := s.current(part.prefix); err != nil {
 				return out, err
 			}
-			first, n, err := s.first(part, w.Limit)
+			first, n, err := s.first(part, w.Limit, wanted)
 			if err != nil {
 				return out, err
 			}
@@ -92,17 +99,20 @@ func (s *search) parts(w Work) (all []band) {
 }
 
 // first is a band's first rows, and how many there are.
-func (s *search) first(of band, limit int) (rows []heapRow, total int, err error) {
+func (s *search) first(of band, limit int, wanted func(crdt.RecordID) bool) (rows []heapRow, total int, err error) {
 	err = s.tx.ScanRows(store.Scan{Prefix: of.prefix, From: of.from}, func(row []byte) (bool, error) {
 		if bytes.Compare(row, of.to) >= 0 {
 			return false, nil
 		}
+		id, err := store.IDOf(row)
+		if err != nil || !wanted(id) {
+			return err == nil, err
+		}
 		if total++; len(rows) >= limit {
 			return total < MaxCounted, nil
 		}
-		id, err := store.IDOf(row)
 		rows = append(rows, heapRow{bytes.Clone(row[len(of.prefix) : len(row)-len(id)]), Hit{s.c.ID, id}})
-		return true, err
+		return true, nil
 	})
 	return rows, total, err
 }

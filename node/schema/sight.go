@@ -1,0 +1,97 @@
+package schema
+
+import "slices"
+
+// Secret says which records of a collection only a few may see: officers with one of the
+// roles, and those whom a record names as its holder, giver or helper.
+type Secret struct {
+	Flag  string      `yaml:"flag"`  // a bool by which an officer makes a record secret
+	About string      `yaml:"about"` // the officer complained of, who never sees it; may be empty
+	When  []Condition `yaml:"when"`  // any of these makes it secret too
+	Roles []string    `yaml:"roles"`
+}
+
+// IsSecret reports whether only a few may see the record.
+func (c *Collection) IsSecret(values map[string]any) bool {
+	s := c.Secret
+	return s != nil && (values[s.Flag] == true || values[s.About] != nil ||
+		slices.ContainsFunc(s.When, func(q Condition) bool { return q.met(values) }))
+}
+
+// Tag says whose a record is: a letter and a folded name. The search index stores tags, so
+// lists and single records are judged by the same rule.
+type Tag string
+
+// The kinds of tag.
+const (
+	TagSecret     Tag = "s"
+	tagHolder     Tag = "h"
+	tagNamed      Tag = "n"
+	tagAbout      Tag = "a"
+	tagDepartment Tag = "d"
+	tagHamlet     Tag = "t"
+)
+
+// of returns the tags of this kind for a name or a list of names.
+func (kind Tag) of(value any) (tags []Tag) {
+	names, _ := value.([]string)
+	if name, ok := value.(string); ok {
+		names = []string{name}
+	}
+	for _, name := range names {
+		tags = append(tags, kind+Tag(Fold(name)))
+	}
+	return tags
+}
+
+// Tags returns a record's tags.
+func (c *Collection) Tags(values map[string]any) []Tag {
+	w := c.Working()
+	tags := slices.Concat(tagHolder.of(values[c.AssignedField]), tagNamed.of(values[w.By]), tagNamed.of(values[w.With]),
+		tagDepartment.of(values[w.Department]), tagHamlet.of(values[w.Hamlet]))
+	if c.IsSecret(values) {
+		tags = append(append(tags, TagSecret), tagAbout.of(values[c.Secret.About])...)
+	}
+	return tags
+}
+
+// Viewer is an officer who looks at records. A nil Viewer is the program, which sees all.
+type Viewer struct {
+	Names []string // the sign-in name, and the full name unless a colleague shares it
+	Roles []string
+}
+
+// Held returns the tags of what is given to the viewer.
+func (v *Viewer) Held() []Tag { return tagHolder.of(v.Names) }
+
+// Named returns the tags of what the viewer holds, has given or helps with.
+func (v *Viewer) Named() []Tag { return append(v.Held(), tagNamed.of(v.Names)...) }
+
+// Concerned is Named with all that belongs to some departments and hamlets.
+func (v *Viewer) Concerned(departments, hamlets []string) []Tag {
+	return slices.Concat(v.Named(), tagDepartment.of(departments), tagHamlet.of(hamlets))
+}
+
+// Barred returns the tags of complaints about the viewer.
+func (v *Viewer) Barred() []Tag { return tagAbout.of(v.Names) }
+
+// Cleared reports whether a role lets the viewer see secret records.
+func (v *Viewer) Cleared(s *Secret) bool { return share(v.Roles, s.Roles) }
+
+// Sees reports whether the viewer may see a record.
+func (v *Viewer) Sees(c *Collection, values map[string]any) bool {
+	if v == nil || !c.IsSecret(values) {
+		return true
+	}
+	tags := c.Tags(values)
+	return !share(tags, v.Barred()) && (v.Cleared(c.Secret) || share(tags, v.Named()))
+}
+
+// Oversees reports whether one of the roles leads the whole office.
+func (p *Pack) Oversees(roles []string) bool {
+	return slices.ContainsFunc(p.Roles, func(r *Role) bool { return r.Oversees && slices.Contains(roles, r.ID) })
+}
+
+func share[T comparable](a, b []T) bool {
+	return slices.ContainsFunc(a, func(x T) bool { return slices.Contains(b, x) })
+}

@@ -1,0 +1,101 @@
+package schema
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// WorkFields names the fields of a register whose records are given to somebody. Any may be
+// empty. Who holds a record is Collection.AssignedField.
+type WorkFields struct {
+	Department string   `yaml:"department"`
+	Hamlet     string   `yaml:"hamlet"`
+	Kind       string   `yaml:"kind"`     // terms may differ by its code
+	By         string   `yaml:"by"`       // who gave or entered the record
+	With       string   `yaml:"with"`     // a list of further officers whom it concerns
+	First      string   `yaml:"first"`    // the first deadline, once it has been put off
+	Approval   []string `yaml:"approval"` // statuses in which it waits for approval
+}
+
+// Link makes a text field hold the id of the record that this one came from, its origin.
+type Link struct {
+	To     string            `yaml:"to"`      // the origin's collection
+	Label  node.Text         `yaml:"label"`   // of the button on the origin's page
+	Asks   []string          `yaml:"asks"`    // fields that the button's form shows
+	Copies map[string]string `yaml:"copies"`  // fields here, each with the origin's field that it starts as
+	DateIn string            `yaml:"date_in"` // a text of the origin; a date in it is offered as the deadline
+	Counts string            `yaml:"counts"`  // an integer here, which numbers the records of one origin
+	Marks  string            `yaml:"marks"`   // the status that an untouched origin moves to
+}
+
+// Printed is a register as the office prints it.
+type Printed struct {
+	Title   node.Text       `yaml:"title"`
+	Columns []PrintedColumn `yaml:"columns"`
+}
+
+// PrintedColumn is a field under its heading on paper.
+type PrintedColumn struct {
+	Field string    `yaml:"field"`
+	Label node.Text `yaml:"label"`
+}
+
+// PrintedColumns returns the columns on paper, or those on screen if the pack names none.
+func (c *Collection) PrintedColumns() (columns []PrintedColumn) {
+	if c.Printed != nil {
+		columns = slices.Clone(c.Printed.Columns)
+	} else {
+		for _, name := range c.Columns {
+			columns = append(columns, PrintedColumn{Field: name})
+		}
+	}
+	for i, column := range columns {
+		columns[i].Label = cmp.Or(column.Label, c.byName[column.Field].Label)
+	}
+	return columns
+}
+
+// Working returns the work fields, all empty for a collection that has none.
+func (c *Collection) Working() WorkFields {
+	if c.Work == nil {
+		return WorkFields{}
+	}
+	return *c.Work
+}
+
+// FirstDueField names the field that keeps the first deadline of an extended record, if any.
+func (c *Collection) FirstDueField() string {
+	if c.Clock != nil {
+		return c.Clock.First
+	}
+	return c.Working().First
+}
+
+// Done reports whether a record is finished, by its date or by its status.
+func (c *Collection) Done(values map[string]any) bool {
+	_, resolved, _ := c.Fact(values)
+	return resolved != nil || c.Closed(values)
+}
+
+// Backlink is a link as its origin sees it.
+type Backlink struct {
+	Collection *Collection
+	Field      *Field
+}
+
+// LinksTo returns the links that point at a collection.
+func (p *Pack) LinksTo(id string) (links []Backlink) {
+	for _, c := range p.Collections {
+		for _, f := range c.Fields {
+			if f.Link != nil && f.Link.To == id {
+				links = append(links, Backlink{c, f})
+			}
+		}
+	}
+	return links
+}
+
+// Triggered reports whether saving these values takes the move by itself.
+func (m *Move) Triggered(said map[string]any) bool { return m.When != nil && m.When.met(said) }

@@ -1,0 +1,72 @@
+package search
+
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// indexTag rows say whose a record is and who may see it: a schema.Tag and 0.
+const indexTag = 'g'
+
+func tagKey(tag schema.Tag) []byte { return append(wordKey(string(tag)), 0) }
+
+// tagged returns the sorted ids of the records that have any of the tags.
+func (s *search) tagged(tags ...schema.Tag) (all []crdt.RecordID, err error) {
+	for _, tag := range tags {
+		rows := s.exact(indexTag, tagKey(tag))
+		if err := s.current(rows.prefix); err != nil {
+			return nil, err
+		}
+		ids, _, err := s.all([]band{rows})
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, ids...)
+	}
+	return sorted(all), nil
+}
+
+// unseen returns the sorted ids of the records for which schema.Viewer.Sees is false.
+func (s *search) unseen(v *schema.Viewer) ([]crdt.RecordID, error) {
+	if v == nil || s.c.Secret == nil {
+		return nil, nil
+	}
+	barred, err := s.tagged(v.Barred()...)
+	if err != nil || v.Cleared(s.c.Secret) {
+		return barred, err
+	}
+	secret, err := s.tagged(schema.TagSecret)
+	if err != nil || len(secret) == 0 {
+		return nil, err
+	}
+	own, err := s.tagged(v.Named()...)
+	return sorted(slices.Concat(barred, those(secret, own, false))), err
+}
+
+// setsFor is sets, narrowed to the query's tags and to what its viewer may see.
+func (s *search) setsFor() (sets [][]crdt.RecordID, without []crdt.RecordID, err error) {
+	if sets, without, err = s.sets(); err != nil {
+		return nil, nil, err
+	}
+	if s.q.Tags != nil {
+		ids, err := s.tagged(s.q.Tags...)
+		if err != nil {
+			return nil, nil, err
+		}
+		sets = append(sets, ids)
+	}
+	unseen, err := s.unseen(s.q.Viewer)
+	return sets, sorted(slices.Concat(without, unseen)), err
+}
+
+// wanted returns a test for the records that a heap is narrowed to.
+func (s *search) wanted(w Work) (func(crdt.RecordID) bool, error) {
+	unseen, err := s.unseen(w.Viewer)
+	if err != nil {
+		return nil, err
+	}
+	tagged, err := s.tagged(w.Tags...)
+	return func(id crdt.RecordID) bool { return !holds(unseen, id) && (w.Tags == nil || holds(tagged, id)) }, err
+}
