@@ -83,7 +83,7 @@ func TestNothingIsInvented(t *testing.T) {
 			t.Errorf("%s: open is %v and its source is %q", id, l.Open, l.Source)
 		}
 	}
-	for _, id := range []string{"LinhVuc", "DonViTiepNhan", "KenhPhanAnh", "LinhVucPhanAnh", "MucDoHaiLong"} {
+	for _, id := range []string{"LinhVuc", "DonViTiepNhan"} {
 		if l := commune(t).CodeLists[id]; l == nil || len(l.Items) > 0 {
 			t.Errorf("%s: want a list with nothing in it, got %+v", id, l)
 		}

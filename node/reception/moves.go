@@ -52,7 +52,7 @@ func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]a
 	if f, ok := c.Field(c.StatusField); ok && status == "" && len(d.Pack().CodeLists[f.List].Items) > 0 {
 		status = d.Pack().CodeLists[f.List].Items[0].Code
 	}
-	extendable := m.Clock != schema.ClockExtend || values[c.KPI.Due] != nil && values[c.Clock.First] == nil
+	extendable := m.Clock != schema.ClockExtend || values[c.KPI.Due] != nil && (c.Clock == nil || values[c.Clock.First] == nil)
 	return slices.Contains(m.From, status) && extendable
 }
 
@@ -250,6 +250,9 @@ func (d *Desk) extend(c *schema.Collection, before, out map[string]any) error {
 	if until <= was || until <= d.Now().UnixMilli() {
 		return &node.Error{Code: node.Invalid, Message: node.Text{VI: "Chưa gia hạn được: hãy xem lại ngày hẹn mới.", EN: "not extended: look at the new date"},
 			Fields: []node.FieldError{{Field: c.KPI.Due, Message: node.Text{VI: "phải sau ngày hẹn cũ và sau lúc này", EN: "must be after the old date, and after now"}}}}
+	}
+	if c.Clock == nil {
+		return nil // package registers keeps the first deadline, however it is put off
 	}
 	out[c.Clock.First] = was
 	d.explain(c, before, out, fmt.Sprintf("Gia hạn: trước %s, thay cho %s", d.moment(until), d.moment(was)))

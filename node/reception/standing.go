@@ -17,6 +17,9 @@ type Standing struct {
 // Standing says how a record stands now; nil where nothing is due.
 func (d *Desk) Standing(c *schema.Collection, values map[string]any) *Standing {
 	_, resolved, until := c.Fact(values)
+	if first := c.Moment(c.Working().First, values); first != nil && resolved != nil {
+		until = first // an extension doesn't make work punctual
+	}
 	switch {
 	case c.KPI == nil:
 		return nil

@@ -31,6 +31,7 @@ var Kinds = []Kind{
 	{Collection: "own_procedures", Same: []string{"Ma"}, From: "TuNgay", Basis: "CanCu"},
 	{Collection: "office_days", Same: []string{"Ngay"}, From: "Ngay", Basis: "CanCu"},
 	{Collection: "office_hours", From: "TuNgay"},
+	{Collection: "terms", Same: []string{"So", "LinhVuc"}, From: "TuNgay", Basis: "CanCu"},
 	{Collection: "copy_fees", From: "TuNgay", Basis: "CanCu"},
 	{Collection: "slip_forms", Same: []string{"Phieu"}, From: "TuNgay"},
 	{Collection: "code_items", Same: []string{"DanhSach", "Ma"}, From: "TuNgay", Until: "DenNgay", Basis: "CanCu"},

@@ -26,6 +26,7 @@ roles:
   - id: lanh-dao
     label: {vi: Lãnh đạo, en: Leader}
     hint: {vi: "Xem tình hình, duyệt và giao việc", en: "Sees how things stand, approves and assigns"}
+    oversees: true
     rights: [read, write, figures]
   - id: quan-tri
     label: {vi: Quản trị, en: Administrator}

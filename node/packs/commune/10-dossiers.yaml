@@ -114,6 +114,7 @@ collections:
     sort: {field: NgayTiepNhan, desc: true}
     kpi: {received: NgayTiepNhan, resolved: NgayKetThucXuLy, due: NgayHenTra, closed: ["3", "7", "8", "9", "10"], waits: NgayYeuCauBoSung, complete: NgayDuGiayTo}
     starts: "2"
+    work: {department: BoPhan, hamlet: Thon}
     person: {name: ChuHoSo, number: MaDoiTuong, phone: SoDienThoai, address: DiaChi, email: Email, born: NgaySinh}
     clock: {procedure: MaTTHC, elsewhere: NgayDenCoQuanGiaiQuyet, term: ThoiHan, steps: CachTinhHan, first: HenTraLanDau}
 
@@ -224,13 +225,14 @@ collections:
       - {id: 33, name: NoiTiepNhan, label: {vi: Nơi tiếp nhận khác, en: Received at another office}, type: text, max: 200, policy: lww,
          hint: {vi: "Nơi người dân đã nộp, nếu không phải ở đây", en: "Where the citizen handed it in, if it wasn't here"}}
       - {id: 34, name: NgayDenCoQuanGiaiQuyet, label: {vi: Đến cơ quan giải quyết ngày, en: Came to the competent office}, type: datetime, policy: review}
-      - {id: 35, name: GiaoCho, label: {vi: Giao cho, en: Given to}, type: text, max: 64, filter: true, policy: lww,
-         hint: {vi: "Tên đăng nhập của cán bộ", en: "An officer's sign-in name"}}
+      - {id: 35, name: GiaoCho, label: {vi: Giao cho, en: Given to}, type: text, list: CanBo, max: 64, filter: true, policy: lww}
       - {id: 36, name: Phi, label: {vi: "Phí, lệ phí (đồng)", en: Fee (đồng)}, type: integer, policy: lww,
          hint: {vi: "0 là miễn phí", en: "0: free of charge"}}
       - {id: 37, name: ThoiHan, label: {vi: Thời hạn theo quy định, en: Term}, type: text, max: 100, policy: lww,
          hint: {vi: "Như quy định lúc tiếp nhận, ví dụ 3 ngày làm việc", en: "As it was at the receipt, in Vietnamese"}}
       - {id: 38, name: NgaySinh, label: {vi: Ngày sinh, en: Date of birth}, type: date, policy: review}
+      - {id: 45, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan}
+      - {id: 46, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon}
       - {id: 39, name: NoiDungKhai, label: {vi: Nội dung khai, en: What was asked}, type: list, max: 500, search: true, policy: lww,
          hint: {vi: "Điều thủ tục cần hỏi và người dân trả lời", en: "What the procedure has to know, and what the citizen said"}}
       - {id: 60, name: PhieuDaIn, label: {vi: Phiếu đã in, en: Slips printed}, type: list, max: 8000, kept_by: slips}
@@ -238,9 +240,9 @@ collections:
 
     sections:
       - label: {vi: Hồ sơ, en: Dossier}
-        fields: [MaHoSo, MaTrenCong, MaTTHC, TenTTHC, NoiDungKhai, MaLinhVuc, KenhThucHien, TrangThaiHoSo, LyDo, GiaoCho]
+        fields: [MaHoSo, MaTrenCong, MaTTHC, TenTTHC, NoiDungKhai, MaLinhVuc, KenhThucHien, TrangThaiHoSo, LyDo, BoPhan, GiaoCho]
       - label: {vi: Người nộp, en: Applicant}
-        fields: [ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, SoDienThoai, Email, DiaChi]
+        fields: [ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, SoDienThoai, Email, DiaChi, Thon]
       - label: {vi: Thời hạn, en: Dates}
         fields: [MaDonViTiepNhan, NoiTiepNhan, NgayNop, NgayTiepNhan, NgayDenCoQuanGiaiQuyet, ThoiHan, NgayHenTra, CachTinhHan, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, NguoiNhan]
       - label: {vi: Giấy tờ và kết quả, en: Papers and result}

@@ -11,27 +11,53 @@ code_lists:
     open: true
     items:
       - {code: received, label: {vi: Đã tiếp nhận, en: Received}}
+      - {code: sorting, label: {vi: Đang phân loại, en: Being sorted}}
+      - {code: assigned, label: {vi: Đã chuyển bộ phận, en: Passed to a department}}
       - {code: processing, label: {vi: Đang xử lý, en: In progress}}
       - {code: supplement, label: {vi: Yêu cầu bổ sung, en: Supplement asked for}}
       - {code: forwarded, label: {vi: Đã chuyển nơi có thẩm quyền, en: Forwarded}}
       - {code: refused, label: {vi: Từ chối tiếp nhận, en: Refused}}
       - {code: resolved, label: {vi: Đã giải quyết, en: Resolved}}
+      - {code: confirming, label: {vi: Chờ người dân xác nhận, en: To be confirmed}}
+      - {code: closed, label: {vi: Đã đóng, en: Closed}}
       - {code: published, label: {vi: Đã công khai trả lời, en: Answer published}}
 
   KenhPhanAnh:
     label: {vi: Kênh tiếp nhận phản ánh, en: Petition channel}
     confidence: "?"
     open: true
+    items:
+      - {code: Trực tiếp, label: {vi: Trực tiếp, en: At the counter}, source: nguồn thứ cấp, confidence: S}
+      - {code: Điện thoại, label: {vi: Điện thoại, en: By telephone}, source: nguồn thứ cấp, confidence: S}
+      - {code: Qua trưởng thôn, label: {vi: Qua trưởng thôn, en: By a hamlet's head}, source: nguồn thứ cấp, confidence: S}
+      - {code: Trực tuyến, label: {vi: Trực tuyến, en: Online}, source: nguồn thứ cấp, confidence: S}
 
   LinhVucPhanAnh:
     label: {vi: Lĩnh vực phản ánh, en: Petition category}
     confidence: "?"
     open: true
+    items:
+      - {code: waste, label: {vi: Rác thải, en: Waste}, source: nguồn thứ cấp, confidence: S}
+      - {code: roads, label: {vi: Đường giao thông, en: Roads}, source: nguồn thứ cấp, confidence: S}
+      - {code: water, label: {vi: "Cấp, thoát nước", en: Water}, source: nguồn thứ cấp, confidence: S}
+      - {code: electricity, label: {vi: Điện, en: Electricity}, source: nguồn thứ cấp, confidence: S}
+      - {code: order, label: {vi: Trật tự đường phố, en: Street order}, source: nguồn thứ cấp, confidence: S}
+      - {code: security, label: {vi: An ninh, en: Security}, source: nguồn thứ cấp, confidence: S}
+      - {code: building, label: {vi: Xây dựng không phép, en: Building without permit}, source: nguồn thứ cấp, confidence: S}
+      - {code: pollution, label: {vi: Ô nhiễm, en: Pollution}, source: nguồn thứ cấp, confidence: S}
+      - {code: health, label: {vi: "Y tế, trường học", en: Health and schools}, source: nguồn thứ cấp, confidence: S}
+      - {code: conduct, label: {vi: Thái độ cán bộ, en: Officers' conduct}, source: nguồn thứ cấp, confidence: S}
+      - {code: food, label: {vi: An toàn thực phẩm, en: Food safety}, source: nguồn thứ cấp, confidence: S}
+      - {code: other, label: {vi: Khác, en: Other}, source: nguồn thứ cấp, confidence: S}
 
   MucDoHaiLong:
     label: {vi: Mức độ hài lòng, en: Satisfaction}
     confidence: "?"
     open: true
+    items:
+      - {code: good, label: {vi: Hài lòng, en: Satisfied}}
+      - {code: fair, label: {vi: Bình thường, en: Neutral}}
+      - {code: poor, label: {vi: Không hài lòng, en: Not satisfied}}
 
 collections:
   - id: petitions
@@ -48,39 +74,60 @@ collections:
     assigned: CanBoXuLy
     columns: [MaPhanAnh, NoiDung, LinhVuc, DiaDiem, NgayTiepNhan, HanGiaiQuyet, TrangThai]
     sort: {field: NgayTiepNhan, desc: true}
-    kpi: {received: NgayTiepNhan, resolved: NgayGiaiQuyet, due: HanGiaiQuyet, closed: [refused, forwarded, resolved, published]}
+    kpi: {received: NgayTiepNhan, resolved: NgayGiaiQuyet, due: HanGiaiQuyet, closed: [refused, forwarded, resolved, confirming, closed, published]}
     starts: received
     person: {name: NguoiGui, phone: SoDienThoai, address: DiaChi}
+    work: {department: BoPhan, hamlet: Thon, kind: LinhVuc, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
+    secret: {flag: HanChe, about: VeCanBo, when: [{field: LinhVuc, in: [conduct]}], roles: [lanh-dao, tinh-giam-sat]}
+    printed:
+      title: {vi: "Sổ theo dõi phản ánh, kiến nghị", en: Register of petitions}
+      columns:
+        - {field: MaPhanAnh}
+        - {field: NgayTiepNhan}
+        - {field: NguoiGui}
+        - {field: DiaDiem}
+        - {field: LinhVuc}
+        - {field: NoiDung}
+        - {field: CanBoXuLy}
+        - {field: HanGiaiQuyet}
+        - {field: NgayGiaiQuyet}
+        - {field: TrangThai}
     moves:
       - id: accept
         label: {vi: Tiếp nhận xử lý, en: Accept}
-        from: [received, supplement]
+        from: [received, sorting, assigned, supplement]
         to: processing
         offers: [CanBoXuLy]
         sets: [NgayChuyen]
       - id: resolve
         label: {vi: Đã giải quyết, en: Resolve}
-        from: [received, processing, supplement]
+        from: [received, sorting, assigned, processing, supplement]
         to: resolved
         asks: [TraLoi]
         sets: [NgayGiaiQuyet]
       - id: publish
         label: {vi: Công khai trả lời, en: Publish the answer}
-        from: [resolved]
+        from: [resolved, closed]
         to: published
         sets: [NgayGiaiQuyet]
       - id: forward
         label: {vi: Chuyển nơi có thẩm quyền, en: Forward}
-        from: [received, processing]
+        from: [received, sorting, assigned, processing]
         to: forwarded
         asks: [TraLoi]
         sets: [NgayChuyen, NgayGiaiQuyet]
       - id: refuse
         label: {vi: Từ chối, en: Refuse}
-        from: [received]
+        from: [received, sorting]
         to: refused
         asks: [TraLoi]
         sets: [NgayGiaiQuyet]
+      - {id: sort, label: {vi: Phân loại, en: Sort}, from: [received], to: sorting, offers: [LinhVuc, Thon]}
+      - {id: assign, label: {vi: Chuyển bộ phận, en: Pass to a department}, from: [received, sorting, assigned, processing], to: assigned, asks: [BoPhan], offers: [CanBoXuLy], sets: [NgayChuyen]}
+      - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [assigned, processing, supplement], asks: [HanGiaiQuyet, LyDo], clock: extend}
+      - {id: confirm, label: {vi: Hỏi lại người dân, en: Ask the citizen}, from: [resolved], to: confirming, sets: [NgayGiaiQuyet]}
+      - {id: close, label: {vi: Ghi đánh giá, en: Note the rating}, from: [resolved, confirming], to: closed, asks: [HaiLong], sets: [NgayGiaiQuyet]}
+      - {id: reopen, label: {vi: Mở lại, en: Reopen}, from: [resolved, confirming, closed, published], to: processing, sets: [NgayChuyen], when: {field: HaiLong, in: [poor]}}
 
     # Policies as for dossiers: review for who, the dates that bind, the status and
     # what the office answers in its own name; lww for the rest.
@@ -101,20 +148,33 @@ collections:
       - {id: 10, name: HanGiaiQuyet, label: {vi: Hạn giải quyết, en: Due}, type: datetime, filter: true, sortable: true, policy: review}
       - {id: 11, name: NgayGiaiQuyet, label: {vi: Ngày giải quyết, en: Resolved}, type: datetime, filter: true, sortable: true, policy: review,
          hint: {vi: "Ngày giải quyết, từ chối hoặc chuyển hẳn nơi khác; để trống khi chưa biết", en: "When it was resolved, refused or handed to another place for good; empty while unknown"}}
-      - {id: 12, name: CanBoXuLy, label: {vi: Cán bộ xử lý, en: Handler}, type: text, max: 200, person: true, filter: true, sortable: true, search: true, policy: lww}
+      - {id: 12, name: CanBoXuLy, label: {vi: Cán bộ xử lý, en: Handler}, type: text, list: CanBo, max: 200, person: true, filter: true, sortable: true, search: true, policy: lww}
       - {id: 13, name: TraLoi, label: {vi: Trả lời, en: Answer}, type: multiline, max: 4000, search: true, policy: review}
       - {id: 14, name: CongKhai, label: {vi: Công khai, en: Public}, type: bool, filter: true, sortable: true, policy: review}
       - {id: 15, name: HaiLong, label: {vi: Mức độ hài lòng, en: Satisfaction}, type: code, list: MucDoHaiLong, filter: true, sortable: true, policy: lww}
       - {id: 16, name: TrangThai, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiPhanAnh, filter: true, sortable: true, policy: review}
       - {id: 17, name: SoDienThoai, label: {vi: Số điện thoại người gửi, en: Sender's telephone}, type: text, max: 32, search: true, policy: lww}
       - {id: 18, name: DiaChi, label: {vi: Địa chỉ người gửi, en: Sender's address}, type: text, max: 300, search: true, policy: lww}
+      - {id: 19, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan, filter: true}
+      - {id: 20, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, filter: true}
+      - {id: 21, name: HanDau, label: {vi: Hạn ban đầu, en: First deadline}, type: datetime, policy: min,
+         hint: {vi: Máy tự giữ khi lùi hạn; đúng hạn hay không tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
+      - {id: 22, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500,
+         hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}
+      - {id: 23, name: NguoiVaoSo, label: {vi: Người vào sổ, en: Entered by}, type: code, list: CanBo,
+         hint: {vi: Để trống khi ghi mới là chính bạn, en: "Left empty in a new record, it is you"}}
+      - {id: 24, name: PhoiHop, label: {vi: Người phối hợp, en: Helping}, type: list, list: CanBo, max: 64, kind: set}
+      - {id: 25, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
+         hint: {vi: Chỉ lãnh đạo và những người được ghi tên xử lý mới thấy, en: Only leaders and those named to work on it see it}}
+      - {id: 26, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
+         hint: {vi: "Người này không được xem, dù giữ vai trò nào", en: "This officer never sees it, whatever their role"}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
 
     sections:
       - label: {vi: Phản ánh, en: Petition}
-        fields: [MaPhanAnh, MaNguon, Kenh, NguoiGui, SoDienThoai, DiaChi, LinhVuc, NoiDung, DiaDiem]
+        fields: [MaPhanAnh, MaNguon, Kenh, NguoiGui, SoDienThoai, DiaChi, LinhVuc, NoiDung, DiaDiem, Thon, HanChe, VeCanBo]
       - label: {vi: Xử lý, en: Handling}
-        fields: [TrangThai, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, NgayGiaiQuyet, CanBoXuLy]
+        fields: [TrangThai, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, HanDau, NgayGiaiQuyet, BoPhan, CanBoXuLy, NguoiVaoSo, LyDo, PhoiHop]
       - label: {vi: Trả lời, en: Answer}
         fields: [TraLoi, CongKhai, HaiLong]
 
@@ -133,7 +193,7 @@ collections:
         message: {vi: "Hạn giải quyết trước ngày tiếp nhận; hãy xem lại hạn", en: "Due before it was received; look at the due date"}
       - id: resolved-not-marked
         when: {field: NgayGiaiQuyet, set: true}
-        then: {field: TrangThai, in: [resolved, published, refused, forwarded]}
+        then: {field: TrangThai, in: [resolved, confirming, closed, published, refused, forwarded]}
         severity: flag
         message: {vi: "Có ngày giải quyết nhưng trạng thái chưa kết thúc; hãy xem lại trạng thái", en: "Has a date of resolving but its status is not closed; look at the status"}
       - id: marked-not-resolved

@@ -1,0 +1,102 @@
+# Incoming documents (văn bản đến). A record's history is the trace of who passed it to whom.
+
+code_lists:
+  LoaiVanBan:
+    label: {vi: Loại văn bản, en: Kind of document}
+    confidence: "?"
+    open: true
+    items:
+      - {code: Công văn, label: {vi: Công văn, en: Official letter}}
+      - {code: Quyết định, label: {vi: Quyết định, en: Decision}}
+      - {code: Kế hoạch, label: {vi: Kế hoạch, en: Plan}}
+      - {code: Thông báo, label: {vi: Thông báo, en: Notice}}
+      - {code: Công điện, label: {vi: Công điện, en: Dispatch}}
+      - {code: Giấy mời, label: {vi: Giấy mời, en: Invitation}}
+
+  DoKhan:
+    label: {vi: Độ khẩn, en: Urgency}
+    confidence: "?"
+    open: true
+    items:
+      - {code: Thường, label: {vi: Thường, en: Normal}}
+      - {code: Khẩn, label: {vi: Khẩn, en: Urgent}}
+      - {code: Thượng khẩn, label: {vi: Thượng khẩn, en: Very urgent}}
+      - {code: Hỏa tốc, label: {vi: Hỏa tốc, en: Immediate}}
+
+  TrangThaiVanBan:
+    label: {vi: Trạng thái văn bản, en: Document status}
+    confidence: "?"
+    open: true
+    items:
+      - {code: new, label: {vi: Mới đến, en: New}}
+      - {code: assigned, label: {vi: Đã chuyển xử lý, en: Passed on}}
+      - {code: done, label: {vi: Đã xử lý, en: Done}}
+      - {code: kept, label: {vi: Lưu để biết, en: Filed}}
+
+collections:
+  - id: documents
+    label: {vi: Văn bản đến, en: Incoming documents}
+    title: TrichYeu
+    code: So
+    status: TrangThai
+    assigned: NguoiLam
+    columns: [So, SoVanBan, TrichYeu, CoQuan, Han, TrangThai]
+    sort: {field: NgayDen, desc: true}
+    kpi: {received: NgayDen, resolved: NgayXong, due: Han, closed: [done, kept]}
+    starts: new
+    work: {department: BoPhan, kind: DoKhan, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
+    printed:
+      title: {vi: Sổ đăng ký văn bản đến, en: Register of incoming documents}
+      columns:
+        - {field: NgayDen}
+        - {field: So}
+        - {field: CoQuan, label: {vi: Tác giả, en: Issuer}}
+        - {field: SoVanBan}
+        - {field: NgayVanBan}
+        - {field: Loai, label: {vi: Tên loại, en: Kind}}
+        - {field: TrichYeu, label: {vi: Trích yếu nội dung, en: Summary}}
+        - {field: BoPhan, label: {vi: Đơn vị nhận, en: Department}}
+        - {field: NguoiLam, label: {vi: Người nhận, en: Passed to}}
+        - {field: NgayChuyen}
+        - {field: YKien, label: {vi: Ghi chú, en: Note}}
+    moves:
+      - {id: finish, label: {vi: Đã xử lý, en: Finish}, from: [assigned], to: done, sets: [NgayXong]}
+      - {id: assign, label: {vi: Chuyển xử lý, en: Pass on}, from: [new, assigned], to: assigned, offers: [BoPhan, NguoiLam, YKien], sets: [NgayChuyen]}
+      - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, assigned], asks: [Han, LyDo], clock: extend}
+      - {id: keep, label: {vi: Lưu để biết, en: File}, from: [new, assigned], to: kept, sets: [NgayXong]}
+    fields:
+      - {id: 1, name: So, label: {vi: Số đến, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
+         hint: {vi: "Máy tự đặt: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
+      - {id: 2, name: SoVanBan, label: {vi: "Số, ký hiệu", en: Its own number}, type: text, max: 64, sortable: true, search: true, policy: review}
+      - {id: 3, name: NgayVanBan, label: {vi: Ngày văn bản, en: Dated}, type: date, filter: true, sortable: true}
+      - {id: 4, name: CoQuan, label: {vi: Cơ quan ban hành, en: Issuer}, type: text, filter: true, sortable: true, search: true}
+      - {id: 5, name: Loai, label: {vi: Loại văn bản, en: Kind}, type: code, list: LoaiVanBan, filter: true, sortable: true}
+      - {id: 6, name: TrichYeu, label: {vi: Trích yếu, en: Summary}, type: multiline, required: true, search: true, policy: review}
+      - {id: 7, name: DoKhan, label: {vi: Độ khẩn, en: Urgency}, type: code, list: DoKhan, filter: true, sortable: true}
+      - {id: 8, name: NgayDen, label: {vi: Ngày đến, en: Received}, type: datetime, filter: true, sortable: true, policy: review}
+      - {id: 9, name: Han, label: {vi: Hạn, en: Due}, type: datetime, filter: true, sortable: true, policy: review,
+         hint: {vi: "Để trống khi ghi mới: tính theo thời hạn trong Cài đặt", en: "Left empty in a new record, it follows from the terms in the settings"}}
+      - {id: 10, name: HanDau, label: {vi: Hạn ban đầu, en: First deadline}, type: datetime, policy: min,
+         hint: {vi: Máy tự giữ khi lùi hạn; đúng hạn hay không tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
+      - {id: 11, name: NgayXong, label: {vi: Ngày xử lý xong, en: Done}, type: datetime, filter: true, sortable: true, policy: review}
+      - {id: 12, name: TrangThai, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiVanBan, filter: true, sortable: true, policy: review}
+      - {id: 13, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan, filter: true, sortable: true}
+      - {id: 14, name: NguoiLam, label: {vi: Người xử lý, en: Given to}, type: code, list: CanBo, filter: true, sortable: true, policy: review}
+      - {id: 15, name: PhoiHop, label: {vi: Người phối hợp, en: Helping}, type: list, list: CanBo, max: 64, kind: set}
+      - {id: 16, name: NguoiVaoSo, label: {vi: Người vào sổ, en: Entered by}, type: code, list: CanBo, filter: true,
+         hint: {vi: Để trống khi ghi mới là chính bạn, en: "Left empty in a new record, it is you"}}
+      - {id: 17, name: YKien, label: {vi: Ý kiến chỉ đạo, en: Instruction}, type: text, max: 500, search: true}
+      - {id: 18, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500,
+         hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}
+      - {id: 19, name: NgayChuyen, label: {vi: Ngày chuyển, en: Passed on}, type: datetime}
+      - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+    sections:
+      - label: {vi: Văn bản, en: Document}
+        fields: [SoVanBan, NgayVanBan, CoQuan, Loai, DoKhan, Han, TrichYeu]
+      - label: {vi: Xử lý, en: Handling}
+        fields: [So, TrangThai, NgayDen, BoPhan, NguoiLam, YKien, NgayChuyen, NguoiVaoSo, HanDau, NgayXong, LyDo, PhoiHop]
+    checks:
+      - id: due-before-received
+        order: [NgayDen, Han]
+        severity: flag
+        message: {vi: "Hạn trước ngày bắt đầu; hãy xem lại hạn", en: "Due before it began; look at the deadline"}

@@ -1,0 +1,47 @@
+# Hamlets and departments. Their records, like those of officers, are the items of code lists.
+
+code_lists:
+  Thon: {label: {vi: "Thôn, tổ dân phố", en: Hamlets}, open: true, records: hamlets}
+  BoPhan: {label: {vi: Bộ phận, en: Departments}, open: true, records: departments}
+  CanBo: {label: {vi: Cán bộ, en: Officers}, open: true, records: officers}
+
+collections:
+  - id: hamlets
+    label: {vi: "Thôn, tổ dân phố", en: Hamlets}
+    title: Ten
+    code: Ma
+    columns: [Ten, TruongThon, SoDienThoai, SoHo, SoKhau, PhuTrach]
+    sort: {field: Ten}
+    assigned: PhuTrach
+    fields:
+      - {id: 1, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 64, required: true, sortable: true, search: true, policy: review}
+      - {id: 2, name: Ma, label: {vi: Tên ban đầu, en: First name}, type: text, max: 64, search: true,
+         hint: {vi: "Máy tự giữ khi đổi tên, để việc cũ vẫn thuộc về đây", en: "Kept at a renaming, so that older records still belong here"}}
+      - {id: 3, name: TruongThon, label: {vi: "Trưởng thôn, tổ trưởng", en: Head}, type: text, person: true, sortable: true, search: true}
+      - {id: 4, name: SoDienThoai, label: {vi: Số điện thoại, en: Telephone}, type: text, max: 32, search: true}
+      - {id: 5, name: SoHo, label: {vi: Số hộ, en: Households}, type: integer, sortable: true}
+      - {id: 6, name: SoKhau, label: {vi: Số nhân khẩu, en: Inhabitants}, type: integer, sortable: true}
+      - {id: 7, name: PhuTrach, label: {vi: Cán bộ phụ trách, en: Officer in charge}, type: code, list: CanBo, filter: true, sortable: true}
+    sections:
+      - label: {vi: "Thôn, tổ dân phố", en: Hamlet}
+        fields: [Ten, TruongThon, SoDienThoai, SoHo, SoKhau, PhuTrach, Ma]
+
+  - id: departments
+    label: {vi: Bộ phận, en: Departments}
+    place: settings
+    title: Ten
+    code: Ma
+    columns: [Ten, Thuoc, Truong, ThanhVien]
+    sort: {field: Ten}
+    assigned: Truong
+    work: {department: Thuoc, with: ThanhVien}
+    fields:
+      - {id: 1, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 64, required: true, sortable: true, search: true, policy: review}
+      - {id: 2, name: Ma, label: {vi: Tên ban đầu, en: First name}, type: text, max: 64, search: true,
+         hint: {vi: "Máy tự giữ khi đổi tên, để việc cũ vẫn thuộc về đây", en: "Kept at a renaming, so that older records still belong here"}}
+      - {id: 3, name: Thuoc, label: {vi: Trực thuộc, en: Part of}, type: code, list: BoPhan, filter: true, sortable: true}
+      - {id: 4, name: Truong, label: {vi: Trưởng bộ phận, en: Head}, type: code, list: CanBo, filter: true, sortable: true}
+      - {id: 5, name: ThanhVien, label: {vi: Cán bộ, en: Members}, type: list, list: CanBo, max: 64, kind: set}
+    sections:
+      - label: {vi: Bộ phận, en: Department}
+        fields: [Ten, Thuoc, Truong, ThanhVien, Ma]
