@@ -58,10 +58,10 @@ export function useSwapStick() {
 }
 
 /** What the signed-in officer may do; nothing until the node has said it. */
-export function useRights(): { may: (right: Right) => boolean; known: boolean } {
+export function useRights(): { may: (right: Right) => boolean; roles: string[]; known: boolean } {
   const api = useApi()
   const { data } = useQuery({ queryKey: ['session'], queryFn: api.session })
-  return { may: (right) => data?.rights.includes(right) === true, known: data !== undefined }
+  return { may: (right) => data?.rights.includes(right) === true, roles: data?.roles ?? [], known: data !== undefined }
 }
 
 /** Whether this officer may only look at a register: by the node, by their roles, or since it has a page of its own. */

@@ -11,15 +11,15 @@ function Menu() {
   return <p>{`${menu.map(({ label }) => label).join(', ')} / ${others.map(({ label }) => label).join(', ')}`}</p>
 }
 
-const collections = ['A', 'B', 'C', 'D'].map((id) => ({ ...boats, id, label: { vi: id, en: id } }))
+const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C', tasks: 'D' }).map(([id, name]) => ({ ...boats, id, label: { vi: name, en: name } }))
 const may = (...rights: Right[]): Partial<Api> => ({ session: () => Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles: [], rights }) })
 const stick = { sticks: [{ path: '/media/usb', label: 'USB', free: 1 }], readers: [], ready: true }
 
 it.each([
   ['an officer', may('read', 'write', 'figures'), 'Hôm nay, A, B, C, Chỉ số, Sổ khác / Việc cần xem, D, Máy này'],
-  ['an officer with a stick', { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) }, 'Hôm nay, A, B, Chỉ số, Mang bằng USB, Sổ khác / Việc cần xem, C, D, Máy này'],
+  ['an officer with a stick', { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) }, 'Hôm nay, A, B, C, Mang bằng USB, Sổ khác / Việc cần xem, D, Chỉ số, Máy này'],
   ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác / Máy này'],
-  ['a province', { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) }, 'A, B, C, D, Chỉ số, Sổ khác / Máy này'],
+  ['a province', { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) }, 'Chỉ số, A, B, C, D, Sổ khác / Máy này'],
 ])('has at most six entries for %s', async (_, answers, want) => {
   await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), ...answers }) })
   expect(await screen.findByText(want)).toBeDefined()

@@ -1,5 +1,6 @@
-// What stands in the menu, at most six entries by what the officer may do; everything else is found under "other registers".
+// What stands in the menu, at most six entries by the officer's seat and rights; everything else is found under "other registers".
 import { useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api/queries'
+import type { Collection } from '../api/types'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
 import { needsHand } from '../offices/search'
@@ -8,7 +9,19 @@ import { paths, type Route } from './router'
 
 export type Entry = { to: string; label: string; current: boolean; count?: string; hint?: string }
 
+/** A pinned row is in the menu whatever the seat. */
+type Row = Entry & { id: string; shown: boolean; pinned?: boolean }
+
+type Seat = 'officer' | 'leader' | 'province'
+
 const entries = 6
+
+/** The rows that each seat wants in its menu, as far as there is room. Further registers fill what is left. */
+const menus: Record<Seat, string[]> = {
+  officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'reports', 'overview'],
+  leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today'],
+  province: ['offices', 'reports', 'directives', 'rules', 'overview'],
+}
 
 /** Whether the first page is what the officer has to do: not at a province, nor for who sees no records. Null: not known yet. */
 export function useHasToday(): boolean | null {
@@ -24,40 +37,55 @@ export function useHasOffices(): boolean {
   return node?.role === 'province' && node.province !== '' && may('manage')
 }
 
-export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; inSettings: boolean } {
+/** A leader who also works at the counter has an officer's menu. */
+export function useSeat(): Seat {
+  const { roles } = useRights()
+  if (useNode().data?.role === 'province') return 'province'
+  return roles.includes('lanh-dao') && !roles.includes('mot-cua') ? 'leader' : 'officer'
+}
+
+/** Every place that this officer can go to, in the order of "other registers". */
+function useRows(route: Route): Row[] {
   const { t, label, language } = useWords()
   const { may } = useRights()
-  const all = useSchema().data?.collections ?? []
-  const collections = all.filter((c) => c.place === undefined)
+  const seat = useSeat()
+  const registers = (useSchema().data?.collections ?? []).filter((c) => c.place === undefined)
   const node = useNode().data
   const hasToday = useHasToday() === true
   const hasOffices = useHasOffices()
-  const offices = useOffices(hasOffices).data?.offices ?? []
-  const needy = offices.filter(needsHand).length
+  const needy = (useOffices(hasOffices).data?.offices ?? []).filter(needsHand).length
   const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
-  const counts = useInboxCounts().data
-  const waiting = counts === undefined || total(counts).count === 0 ? {} : { count: countText(total(counts), language) }
-  const shown = 'collection' in route ? route.collection : route.page === 'home' && !hasToday && !hasOffices ? collections[0]?.id : undefined
-  const inSettings = route.page === 'settings' || all.some((c) => c.id === shown && c.place === 'settings')
-  const registers = collections.map((c) => ({ to: paths.list(c.id), label: label(c.label), current: route.page !== 'person' && c.id === shown }))
-  const tool = (page: 'inbox' | 'stick' | 'machine' | 'settings' | 'demo') => ({ to: paths[page], label: t(`other.${page}`), hint: t(`other.${page}Hint`), current: route.page === page })
-  const when = (shown: boolean, ...some: Entry[]) => (shown ? some : [])
-  const first = when(hasToday, { to: paths.home, label: t('today.title'), current: route.page === 'home' || route.page === 'person' })
-  const province = when(hasOffices, {
-    to: paths.home,
-    label: t('offices.title'),
-    current: route.page === 'home' || route.page === 'office' || route.page === 'communes',
-    ...(needy > 0 ? { count: countText({ count: needy, more: false }, language) } : {}),
-  })
-  const last = [...when(may('figures'), { to: paths.kpi, label: t('app.kpi'), current: route.page === 'kpi' }), ...when(may('write') && plugged, tool('stick')), ...when(!may('read') && may('manage'), tool('settings'))]
-  const room = entries - first.length - province.length - last.length - 1
-  const others = [
-    ...when(may('write'), { ...tool('inbox'), ...waiting }),
-    ...registers.slice(room),
-    tool('machine'),
-    ...when(may('read') && may('manage'), tool('settings')),
-    ...when(node?.demo === true && may('write'), tool('demo')),
+  const inbox = useInboxCounts().data
+  const at = (...pages: Route['page'][]) => pages.includes(route.page)
+  const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
+  const tool = (id: 'inbox' | 'stick' | 'machine' | 'settings' | 'demo') => ({ id, to: paths[id], label: t(`other.${id}`), hint: t(`other.${id}Hint`), current: at(id) })
+  const open = 'collection' in route ? route.collection : at('home') && !hasToday && !hasOffices ? registers[0]?.id : undefined
+  const register = ({ id, label: name }: Collection) => ({ id: `c/${id}`, to: paths.list(id), label: seat === 'leader' && id === 'tasks' ? t('other.given') : label(name), current: !at('person') && id === open })
+  const rows: Row[] = [
+    { id: 'today', shown: hasToday, to: seat === 'leader' ? paths.today : paths.home, label: t('today.title'), current: at('home', 'person') },
+    { id: 'offices', shown: hasOffices, to: paths.home, label: t('offices.title'), current: at('home', 'office', 'communes'), ...counted(needy) },
+    { ...tool('inbox'), shown: may('write'), ...(inbox === undefined ? {} : counted(total(inbox).count, total(inbox).more)) },
+    ...registers.map((c) => ({ ...register(c), shown: true })),
+    { id: 'overview', shown: may('figures'), to: paths.kpi, label: t('app.kpi'), current: at('kpi') },
+    { ...tool('stick'), shown: may('write') && plugged, pinned: true },
+    { ...tool('machine'), shown: true },
+    { ...tool('settings'), shown: may('manage'), pinned: !may('read') },
+    { ...tool('demo'), shown: node?.demo === true && may('write') },
   ]
-  const other = { to: paths.other, label: t('app.other'), current: route.page === 'other' || others.some(({ current, to }) => current && to !== paths.settings), ...waiting }
-  return { menu: [...first, ...province, ...registers.slice(0, room), ...last, other], others, inSettings }
+  return rows.filter(({ shown }) => shown)
+}
+
+export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; inSettings: boolean } {
+  const { t } = useWords()
+  const rows = useRows(route)
+  const collections = useSchema().data?.collections ?? []
+  const pinned = rows.filter((row) => row.pinned === true)
+  const wanted = menus[useSeat()].flatMap((id) => rows.filter((row) => row.id === id))
+  const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))
+  const menu = [...[...wanted, ...spare].slice(0, entries - 1 - pinned.length), ...pinned]
+  const others = rows.filter((row) => !menu.includes(row))
+  const count = others.find(({ id }) => id === 'inbox')?.count
+  const current = route.page === 'other' || others.some((row) => row.current && row.id !== 'settings')
+  const inSettings = route.page === 'settings' || ('collection' in route && collections.some((c) => c.id === route.collection && c.place === 'settings'))
+  return { menu: [...menu, { to: paths.other, label: t('app.other'), current, ...(count === undefined ? {} : { count }) }], others, inSettings }
 }

@@ -24,6 +24,7 @@ export type Route =
 
 export const paths = {
   home: '/',
+  today: '/today',
   heap: (heap: Heap) => `/today/${heap}`,
   /** Whom one of their records names. */
   person: (collection: string, id: string) => `/people/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,

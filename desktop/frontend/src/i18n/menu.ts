@@ -7,6 +7,7 @@ export const menuVi = {
     keeping: 'Giữ dữ liệu',
   },
   other: {
+    given: 'Việc đã giao',
     inbox: 'Việc cần xem',
     inboxHint: 'Chỗ hai máy ghi khác nhau, hoặc việc đến muộn, cần người quyết định.',
     stick: 'Mang bằng USB',
@@ -28,6 +29,7 @@ export const menuEn = {
     keeping: 'How the data are kept',
   },
   other: {
+    given: 'Tasks given',
     inbox: 'Needs a decision',
     inboxHint: 'Where two machines wrote different things, or something came late, a person decides.',
     stick: 'Carry by USB',
