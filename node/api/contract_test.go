@@ -136,7 +136,7 @@ func TestSchema(t *testing.T) {
 	if !slices.Contains(got, "petitions") || !slices.Contains(got, "dossiers") {
 		t.Errorf("collections %v", got)
 	}
-	channel := s["code_lists"].(map[string]any)["KenhPhanAnh"].(map[string]any)
+	channel := s["code_lists"].(map[string]any)["LinhVuc"].(map[string]any)
 	if channel["open"] != true || channel["source"] != nil || channel["confidence"] != "?" || channel["items"] == nil {
 		t.Errorf("an open list is shown as %v", channel)
 	}
@@ -145,9 +145,9 @@ func TestSchema(t *testing.T) {
 func TestTheSchemaFollowsImportedItems(t *testing.T) {
 	o := newOffice(t)
 	b := o.signIn("lan")
-	o.pack = o.pack.WithItems([]schema.ListItem{{List: "KenhPhanAnh", Item: schema.Item{Code: "web", Label: node.Text{VI: "Trang web", EN: "Web"}}}})
+	o.pack = o.pack.WithItems([]schema.ListItem{{List: "LinhVuc", Item: schema.Item{Code: "web", Label: node.Text{VI: "Trang web", EN: "Web"}}}})
 	lists := b.ask("GET", "/api/v0/schema", nil).is(200).json["code_lists"].(map[string]any)
-	if items := lists["KenhPhanAnh"].(map[string]any)["items"].([]any); len(items) != 1 {
+	if items := lists["LinhVuc"].(map[string]any)["items"].([]any); len(items) != 1 {
 		t.Errorf("items %v; want the imported one", items)
 	}
 }

@@ -1910,10 +1910,10 @@ export interface components {
             confidence: "V" | "S" | "?" | null;
             filter: boolean;
             /**
-             * @description time: an hour of the day, as 07:30.
+             * @description time: an hour of the day, as 07:30; hours: a number of working hours.
              * @enum {string}
              */
-            form?: "time";
+            form?: "time" | "hours";
             /**
              * @description The program fills it: with a temporary code, or where this machine has a digit with a number of the office, counted by the day or by the year.
              * @enum {string}
