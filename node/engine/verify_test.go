@@ -84,6 +84,8 @@ func TestVerifyFindsEveryFault(t *testing.T) {
 			}
 			return a.tx.PutRow(slices.Concat(a.row[:len(a.row)-len(a.id)-1], []byte("x"), a.id[:]))
 		}},
+		{"a word is gone", []FindingKind{RowMissing}, func(a at) error { return a.tx.PutIndexItem("bits/cases\x00tdang\x00\x00\x00\x00\x00", nil) }},
+		{"a word too many", []FindingKind{RowExtra}, func(a at) error { return a.tx.PutIndexItem("bits/cases\x00txyz\x00\x00\x00\x00\x00", []byte{0, 1}) }},
 		{"a wrong count", []FindingKind{CountWrong}, func(a at) error { return a.tx.PutIndexItem("count/cases", []byte{7}) }},
 		{"an entry is gone", []FindingKind{EntryMissing, HistoryExtra}, func(a at) error {
 			return a.tx.Delete(seqKey('e', a.log.Number(), 3))
@@ -189,8 +191,8 @@ func TestVerifyFindsEveryFault(t *testing.T) {
 				if a.log, err = tx.Log(p.ownLog(crdt.ClassRecords)); err != nil {
 					return err
 				}
-				word := store.Scan{Prefix: store.Row("cases", []byte("tdang"))}
-				err = tx.ScanRows(word, func(row []byte) (bool, error) {
+				order := store.Scan{Prefix: store.Row("cases", []byte("s"))}
+				err = tx.ScanRows(order, func(row []byte) (bool, error) {
 					if bytes.HasSuffix(row, id[:]) {
 						a.row = bytes.Clone(row)
 					}

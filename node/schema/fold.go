@@ -4,7 +4,9 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 )
@@ -19,6 +21,35 @@ const (
 // diacritics (đ becomes d), compatibility forms made plain, runs of space
 // collapsed to one. Folding twice changes nothing.
 func Fold(s string) string {
+	table, out := foldedLatin(), make([]byte, 0, len(s))
+	for _, r := range s {
+		switch {
+		case r == ' ' && len(out) > 0 && out[len(out)-1] != ' ':
+			out = append(out, ' ')
+		case int(r) < len(table) && table[r] != 0:
+			out = append(out, table[r])
+		default:
+			return foldAny(s)
+		}
+	}
+	return strings.TrimSuffix(string(out), " ")
+}
+
+// foldedLatin has the ASCII character that each character of Vietnamese text folds to; 0 for
+// others. Looking it up is several times quicker than normalizing.
+var foldedLatin = sync.OnceValue(func() []byte {
+	table := make([]byte, 'ỹ'+1)
+	for _, span := range [][2]rune{{'!', '~'}, {'À', 'ư'}, {'Ạ', 'ỹ'}} {
+		for r := span[0]; r <= span[1]; r++ {
+			if folded := foldAny(string(r)); len(folded) == 1 {
+				table[r] = folded[0]
+			}
+		}
+	}
+	return table
+})
+
+func foldAny(s string) string {
 	s = strings.Map(foldRune, norm.NFKD.String(s))
 	if !norm.NFKD.IsNormalString(s) { // a lower-case letter may be composed where its capital was not
 		s = strings.Map(foldRune, norm.NFKD.String(s))
@@ -41,8 +72,8 @@ func foldRune(r rune) rune {
 func Words(s string) []string {
 	words := strings.FieldsFunc(Fold(s), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
 	for i, w := range words {
-		if r := []rune(w); len(r) > maxTokenRunes {
-			words[i] = string(r[:maxTokenRunes])
+		if utf8.RuneCountInString(w) > maxTokenRunes {
+			words[i] = string([]rune(w)[:maxTokenRunes])
 		}
 	}
 	return words

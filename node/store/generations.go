@@ -110,7 +110,8 @@ func (t *Tx) recordsKey(rest []byte) ([]byte, error) {
 
 func (t *Tx) rowKey(rest []byte) ([]byte, error) {
 	p, err := t.generation()
-	return append(numberKey(keyIndex, p.index), rest...), err
+	k := append(make([]byte, 0, generationKey+len(rest)), keyIndex)
+	return append(binary.BigEndian.AppendUint32(k, p.index), rest...), err
 }
 
 // generationKey is how many bytes of a key come before what is the same in every
@@ -196,13 +197,28 @@ func (t *Tx) IndexItem(name string) ([]byte, error) {
 	return t.Get(k)
 }
 
-// PutIndexItem writes a single item of the index.
+// PutIndexItem writes a single item of the index; nil removes it.
 func (t *Tx) PutIndexItem(name string, value []byte) error {
 	k, err := t.rowKey(itemRow(name))
 	if err != nil {
 		return err
 	}
+	if value == nil {
+		return t.Delete(k)
+	}
 	return t.Put(k, value)
+}
+
+// IndexItems calls f with the items of the index whose names begin with prefix, in order.
+// The name is f's only until it returns.
+func (t *Tx) IndexItems(prefix string, f func(name, value []byte) error) error {
+	k, err := t.rowKey(itemRow(prefix))
+	if err != nil {
+		return err
+	}
+	return t.Scan(Scan{Prefix: k, Values: true}, func(key, value []byte) (bool, error) {
+		return true, f(key[generationKey+1:], value)
+	})
 }
 
 // itemRow lies before all rows: no collection's name is empty.

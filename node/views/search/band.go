@@ -3,6 +3,7 @@ package search
 import (
 	"bytes"
 	"cmp"
+	"encoding/binary"
 	"math"
 	"slices"
 
@@ -71,7 +72,7 @@ func (r band) bounded() bool {
 	return !bytes.Equal(r.from, r.prefix) || !bytes.Equal(r.to, after(r.prefix))
 }
 
-// count is how many rows a band has, of which no record has two.
+// count is how many rows an unpacked band has, of which no record has two.
 func (s *search) count(r band) (int, error) {
 	f := look(r)
 	for n := manyRows; !f.known(); n *= 2 {
@@ -152,8 +153,20 @@ func (s *search) all(bands []band, sets ...[]crdt.RecordID) (ids []crdt.RecordID
 	for _, ids := range sets {
 		of = append(of, &found{ids: ids, done: true})
 	}
+	var packed []band
 	for _, r := range bands {
-		of = append(of, look(r))
+		if isPacked(r.prefix) {
+			packed = append(packed, r)
+		} else {
+			of = append(of, look(r))
+		}
+	}
+	if len(packed) > 0 {
+		f, err := s.packed(packed)
+		if err != nil {
+			return nil, false, err
+		}
+		of = append(of, f)
 	}
 	done, unknown := func(f *found) bool { return f.done }, func(f *found) bool { return !f.known() }
 	for n := firstLook; !slices.ContainsFunc(of, done) && slices.ContainsFunc(of, unknown); n = max(manyRows, 2*n) {
@@ -220,10 +233,15 @@ func those(ids, set []crdt.RecordID, in bool) (out []crdt.RecordID) {
 	return out
 }
 
-func compareIDs(a, b crdt.RecordID) int { return bytes.Compare(a[:], b[:]) }
+func compareIDs(a, b crdt.RecordID) int {
+	if c := cmp.Compare(binary.BigEndian.Uint64(a[:]), binary.BigEndian.Uint64(b[:])); c != 0 {
+		return c
+	}
+	return bytes.Compare(a[:], b[:])
+}
 
 func sorted(ids []crdt.RecordID) []crdt.RecordID {
-	slices.SortFunc(ids, compareIDs) // the rows of one word or value lie so already
+	slices.SortFunc(ids, compareIDs)
 	return slices.Compact(ids)
 }
 

@@ -9,7 +9,7 @@ import (
 // What one transaction of a build does at most: officers' saves wait for it.
 const (
 	buildRecords = 64
-	buildRows    = 1500
+	buildRows    = 1200
 )
 
 // itemMade is the index's item that says what it was made of, itemCount how many
@@ -138,22 +138,18 @@ func (x *Index) build(tx *store.Tx, g store.Generations) (switched bool, err err
 	if len(places) == 0 {
 		return true, tx.PutGenerations(g.Switched())
 	}
-	counts := map[string]int{}
-	to := tx.In(g.Records, g.Build.Number)
+	var changes []rowChange
 	for n := 0; len(places) > 0 && n < buildRows; places = places[1:] {
 		read, err := x.readAt(tx, places[0])
 		if err != nil {
 			return false, err
 		}
-		rows := rowsOf(read)
-		if err := putRows(to, nil, rows); err != nil {
-			return false, err
+		for _, c := range rowChanges([]views.Change{{Before: &views.Record{}, After: read}}) {
+			changes, n = append(changes, c), n+len(c.after)
 		}
-		n += len(rows)
-		counts[store.CollectionOf(places[0])] += shown(read)
 		g.Build.At, g.Build.Done = places[0], g.Build.Done+1
 	}
-	if err := addCounts(to, counts); err != nil {
+	if err := x.put(tx.In(g.Records, g.Build.Number), x.today, changes); err != nil {
 		return false, err
 	}
 	return false, tx.PutGenerations(g)

@@ -7,6 +7,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -32,6 +33,7 @@ type Check struct {
 	made   *parts            // what the index is of; nil: there is none
 	rows   map[string]uint64 // that are there and should be, by collection
 	shown  map[string]int
+	pages  map[string][]byte // of ids, as far as they were read
 }
 
 // Check begins a comparison, which reports where something is wrong.
@@ -41,7 +43,7 @@ func (x *Index) Check(tx *store.Tx, report func(fault Fault, place string)) (*Ch
 		return nil, err
 	}
 	made, err := x.madeOf(tx, g.Index)
-	return &Check{index: x, tx: tx, report: report, made: made, rows: map[string]uint64{}, shown: map[string]int{}}, err
+	return &Check{index: x, tx: tx, report: report, made: made, rows: map[string]uint64{}, shown: map[string]int{}, pages: map[string][]byte{}}, err
 }
 
 // Record looks for the index rows that a record should have.
@@ -53,7 +55,7 @@ func (k *Check) Record(r *views.Record) error {
 	k.shown[collection] += shown(r)
 	missing := false
 	for _, row := range k.made.shared(k.index.today, rowsOf(r)) {
-		has, err := k.tx.HasRow(row)
+		has, err := k.has(Hit{collection, r.ID}, row)
 		if err != nil && node.CodeOf(err) != node.Damaged {
 			return err
 		}
@@ -100,12 +102,63 @@ func (k *Check) eachRow(ctx context.Context, f func(row []byte) error) error {
 		k.report(Unreadable, "index")
 		return true
 	}
-	return k.tx.ScanRows(store.Scan{Damaged: unreadable}, func(row []byte) (bool, error) {
+	err := k.tx.ScanRows(store.Scan{Damaged: unreadable}, func(row []byte) (bool, error) {
 		if store.IsItem(row) || !k.made.has(k.index.today, row) {
 			return true, ctx.Err()
 		}
 		return true, f(row)
 	})
+	if err != nil {
+		return err
+	}
+	if err = k.eachPacked(ctx, f); node.CodeOf(err) == node.Damaged {
+		return nil // the scan above has reported it
+	}
+	return err
+}
+
+// eachPacked is eachRow for packed rows.
+func (k *Check) eachPacked(ctx context.Context, f func(row []byte) error) error {
+	return eachBlock(k.tx, nil, func(term []byte, first uint32, stored []byte) error {
+		m := make(bitmap, blockSlots/8)
+		if err := m.add(0, stored); err != nil || !k.made.has(k.index.today, term) {
+			return err
+		}
+		for slot := range m.slots() {
+			id, err := k.idAt(store.CollectionOf(term), first+slot)
+			if err != nil {
+				return err
+			}
+			if err := f(slices.Concat(term, id[:])); err != nil {
+				return err
+			}
+		}
+		return ctx.Err()
+	})
+}
+
+// has says whether a row of a record is there, packed or not.
+func (k *Check) has(h Hit, row []byte) (bool, error) {
+	if !isPacked(row) {
+		return k.tx.HasRow(row)
+	}
+	slot, has, err := readNumber(k.tx, slotName(h))
+	if err != nil || !has {
+		return false, err
+	}
+	if id, err := k.idAt(h.Collection, slot); err != nil || id != h.ID {
+		return false, err
+	}
+	m, err := readBlock(k.tx, blockName(termOf(row), slot))
+	return err == nil && m.has(slot%blockSlots), err
+}
+
+func (k *Check) idAt(collection string, slot uint32) (id crdt.RecordID, err error) {
+	name := pageName(collection, slot)
+	if k.pages[name] == nil {
+		k.pages[name], err = k.tx.IndexItem(name)
+	}
+	return idIn(k.pages[name], slot), err
 }
 
 func (k *Check) extraRows(ctx context.Context, collection string) error {

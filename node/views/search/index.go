@@ -8,7 +8,8 @@
 // generation of rows built beside the one that is read, which answers meanwhile what both
 // packs make alike (parts.go, build.go).
 //
-// The form of the rows (rows.go) is that of the disk.
+// The form of the rows (rows.go) is that of the disk, except that rows which many records
+// share are stored as bits (packed.go).
 package search
 
 import (

@@ -46,12 +46,12 @@ func (x *Index) Deleted(tx *store.Tx, c *schema.Collection, cursor string, limit
 	return found, err
 }
 
-// WithWord calls f with the records in which a word stands. It is false, and no record was
-// told, where the index doesn't have the words yet.
+// WithWord calls f with the records that contain a word which begins with a digit. It returns
+// false for other words, and where the index doesn't have the words yet.
 func (x *Index) WithWord(tx *store.Tx, c *schema.Collection, word string, f func(crdt.RecordID) error) (known bool, err error) {
 	prefix := store.Row(c.ID, []byte{indexToken}, wordKey(word), []byte{0})
 	s, err := x.search(tx, c)
-	if err != nil || s.made == nil || !s.made.has(x.today, prefix) {
+	if err != nil || isPacked(prefix) || s.made == nil || !s.made.has(x.today, prefix) {
 		return false, err
 	}
 	return true, tx.ScanRows(store.Scan{Prefix: prefix}, func(row []byte) (bool, error) {

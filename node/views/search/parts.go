@@ -85,13 +85,13 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 			add(form, indexSort, fieldBytes(f))
 		}
 		if f.Filter && !sortTells(f) {
-			add(form, indexEqual, fieldBytes(f))
+			add([]any{form, packing}, indexEqual, fieldBytes(f))
 		}
 		if f.Search {
 			searched = append(searched, form)
 		}
 	}
-	add(searched, indexToken)
+	add([]any{searched, packing}, indexToken)
 	add(all, byte(Conflict))
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))

@@ -1,6 +1,7 @@
 package search
 
 import (
+	"bytes"
 	"crypto/sha256"
 	"encoding/binary"
 	"slices"
@@ -43,9 +44,18 @@ func rowsOf(r *views.Record) (rows [][]byte) {
 	if c == nil {
 		return nil
 	}
+	var buf []byte
+	if r.Shown() { // room for a usual dossier
+		buf, rows = make([]byte, 0, 3<<10), make([][]byte, 0, 80)
+	}
 	add := func(kind byte, parts ...[]byte) {
-		parts = append(append([][]byte{{kind}}, parts...), r.ID[:])
-		rows = append(rows, store.Row(c.ID, parts...))
+		start := len(buf)
+		buf = append(append(buf, c.ID...), 0, kind) // as store.Row begins
+		for _, part := range parts {
+			buf = append(buf, part...)
+		}
+		buf = append(buf, r.ID[:]...)
+		rows = append(rows, slices.Clip(buf[start:]))
 	}
 	if r.Hides && (r.Shown() || r.Existence == crdt.Unknown) {
 		add(byte(Hidden))
@@ -58,8 +68,8 @@ func rowsOf(r *views.Record) (rows [][]byte) {
 	case crdt.Deleted:
 		add(indexDeleted, momentBytes(r.DeletedMS))
 	}
-	slices.SortFunc(rows, slices.Compare)
-	return slices.CompactFunc(rows, slices.Equal)
+	slices.SortFunc(rows, bytes.Compare)
+	return slices.CompactFunc(rows, bytes.Equal)
 }
 
 // addShown adds the rows by which lists find a record.

@@ -48,7 +48,8 @@ func (x *Index) Load(tx *store.Tx, changes []views.Change) error {
 type rowChange struct {
 	Hit
 	before, after [][]byte
-	shown         int // how many records more are
+	shown         int  // how many records more are
+	visible       bool // the record is shown afterwards
 }
 
 func rowChanges(changes []views.Change) []rowChange {
@@ -61,7 +62,7 @@ func rowChanges(changes []views.Change) []rowChange {
 		if r.Collection == nil {
 			continue
 		}
-		all = append(all, rowChange{Hit{r.Collection.ID, r.ID}, rowsOf(c.Before), rowsOf(c.After), shown(c.After) - shown(c.Before)})
+		all = append(all, rowChange{Hit{r.Collection.ID, r.ID}, rowsOf(c.Before), rowsOf(c.After), shown(c.After) - shown(c.Before), c.After.Shown()})
 	}
 	return all
 }
@@ -75,33 +76,18 @@ func shown(r *views.Record) int {
 
 // put writes changes into an index, as far as what it was made of is today's.
 func (x *Index) put(tx *store.Tx, made *parts, changes []rowChange) error {
-	counts := map[string]int{}
+	counts, p := map[string]int{}, newPacker(tx)
 	for _, c := range changes {
-		if err := putRows(tx, made.shared(x.today, c.before), made.shared(x.today, c.after)); err != nil {
+		c.before, c.after = made.shared(x.today, c.before), made.shared(x.today, c.after)
+		if err := p.put(c); err != nil {
 			return err
 		}
 		counts[c.Collection] += c.shown
 	}
+	if err := p.flush(); err != nil {
+		return err
+	}
 	return addCounts(tx, counts)
-}
-
-// putRows turns the rows of before into those of after. Both are sorted.
-func putRows(tx *store.Tx, before, after [][]byte) error {
-	for _, k := range before {
-		if !containsKey(after, k) {
-			if err := tx.DeleteRow(k); err != nil {
-				return err
-			}
-		}
-	}
-	for _, k := range after {
-		if !containsKey(before, k) {
-			if err := tx.PutRow(k); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
 }
 
 // addCounts keeps how many records of each collection are shown.
@@ -136,6 +122,6 @@ func count(tx *store.Tx, collection string) (int, error) {
 
 // containsKey looks in keys, which are sorted.
 func containsKey(keys [][]byte, k []byte) bool {
-	_, ok := slices.BinarySearchFunc(keys, k, slices.Compare)
+	_, ok := slices.BinarySearchFunc(keys, k, bytes.Compare)
 	return ok
 }

@@ -1,0 +1,190 @@
+package search
+
+import (
+	"bytes"
+	"encoding/binary"
+	"fmt"
+	"iter"
+	"math/bits"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Thousands of records share a word, or a value of a filter. Such rows are stored packed:
+// each record has a slot, a number counted up within its collection, and the row without
+// its id (the term) has one bit for each slot. That takes a bit instead of some 40 bytes,
+// and conditions are combined without reading any id.
+//
+// These items of the index hold it all. Numbers take four bytes.
+const (
+	itemSlots = "slots/" // collection -> how many slots were given
+	itemSlot  = "slot/"  // collection 0 id -> the record's slot, for ever
+	itemIDs   = "ids/"   // collection 0 page -> the id in each slot; zero while it isn't shown
+	itemBits  = "bits/"  // term block -> count of leading zero bytes (1), the bytes up to the last bit
+
+	pageSlots  = 128
+	blockSlots = 2048
+	idBytes    = len(crdt.RecordID{})
+)
+
+// packing is part of what packed parts are made of, so that an index without it is rebuilt.
+const packing = "packed 1"
+
+// isPacked says whether the rows that begin like this are packed. Words that begin with a
+// digit are not: most belong to one record.
+func isPacked(row []byte) bool {
+	_, rest, _ := bytes.Cut(row, []byte{0})
+	return len(rest) > 1 && (rest[0] == indexEqual || rest[0] == indexToken && rest[1] > '9')
+}
+
+func termOf(row []byte) []byte { return row[:len(row)-idBytes] }
+
+func number(n uint32) []byte { return binary.BigEndian.AppendUint32(nil, n) }
+
+func slotName(h Hit) string { return itemSlot + h.Collection + "\x00" + string(h.ID[:]) }
+
+func pageName(collection string, slot uint32) string {
+	return itemIDs + collection + "\x00" + string(number(slot/pageSlots))
+}
+
+func blockName(term []byte, slot uint32) string {
+	return itemBits + string(term) + string(number(slot/blockSlots))
+}
+
+// readNumber reads an item that holds a number; false where there is none.
+func readNumber(tx *store.Tx, name string) (uint32, bool, error) {
+	b, err := tx.IndexItem(name)
+	if err != nil || b == nil {
+		return 0, false, err
+	}
+	if len(b) != 4 {
+		return 0, false, fmt.Errorf("a number of the index has %d bytes; want 4", len(b))
+	}
+	return binary.BigEndian.Uint32(b), true, nil
+}
+
+// bitmap has a bit for each slot, the lowest bit of a byte first.
+type bitmap []byte
+
+// add sets the bits of a stored block that begins at a slot.
+func (m bitmap) add(first uint32, stored []byte) error {
+	if len(stored) == 0 {
+		return nil
+	}
+	at := int(first/8) + int(stored[0])
+	if at+len(stored)-1 > len(m) {
+		return fmt.Errorf("the index has bits beyond its %d slots", 8*len(m))
+	}
+	for i, b := range stored[1:] {
+		m[at+i] |= b
+	}
+	return nil
+}
+
+// stored is a block as it is stored; nil if no bit is set.
+func (m bitmap) stored() []byte {
+	rest := bytes.TrimLeft(m, "\x00")
+	if len(rest) == 0 {
+		return nil
+	}
+	return append([]byte{byte(len(m) - len(rest))}, bytes.TrimRight(rest, "\x00")...)
+}
+
+func (m bitmap) has(slot uint32) bool { return m[slot/8]&(1<<(slot%8)) != 0 }
+
+func (m bitmap) set(slot uint32, on bool) {
+	if m.has(slot) != on {
+		m[slot/8] ^= 1 << (slot % 8)
+	}
+}
+
+func (m bitmap) count() (n int) {
+	for _, b := range m {
+		n += bits.OnesCount8(b)
+	}
+	return n
+}
+
+// slots are those whose bit is set, in order.
+func (m bitmap) slots() iter.Seq[uint32] {
+	return func(yield func(uint32) bool) {
+		for i, b := range m {
+			for ; b != 0; b &= b - 1 {
+				if !yield(uint32(8*i + bits.TrailingZeros8(b))) {
+					return
+				}
+			}
+		}
+	}
+}
+
+func readBlock(tx *store.Tx, name string) (bitmap, error) {
+	stored, err := tx.IndexItem(name)
+	if err != nil {
+		return nil, err
+	}
+	m := make(bitmap, blockSlots/8)
+	return m, m.add(0, stored)
+}
+
+// eachBlock calls f with the stored blocks of all terms that begin with prefix.
+func eachBlock(tx *store.Tx, prefix []byte, f func(term []byte, first uint32, stored []byte) error) error {
+	return tx.IndexItems(itemBits+string(prefix), func(name, stored []byte) error {
+		end := len(name) - 4
+		return f(name[len(itemBits):end], binary.BigEndian.Uint32(name[end:])*blockSlots, stored)
+	})
+}
+
+// idIn is the id that a page has in a slot; zero where it has none.
+func idIn(page []byte, slot uint32) (id crdt.RecordID) {
+	copy(id[:], page[min(len(page), int(slot%pageSlots)*idBytes):])
+	return id
+}
+
+// packed finds the records that lie in all of some packed bands. Where most do, it names
+// the others.
+func (s *search) packed(bands []band) (*found, error) {
+	slots, _, err := readNumber(s.tx, itemSlots+s.c.ID)
+	if err != nil {
+		return nil, err
+	}
+	var all bitmap
+	for _, r := range bands {
+		m := make(bitmap, (slots+7)/8)
+		if err := eachBlock(s.tx, r.prefix, func(_ []byte, first uint32, stored []byte) error { return m.add(first, stored) }); err != nil {
+			return nil, err
+		}
+		for i := range all {
+			m[i] &= all[i]
+		}
+		all = m
+	}
+	if all.count() <= int(slots)/2 {
+		return s.inSlots(all)
+	}
+	for i := range all {
+		all[i] = ^all[i]
+	}
+	others, err := s.inSlots(all)
+	return &found{others: others}, err
+}
+
+// inSlots finds the shown records of some slots.
+func (s *search) inSlots(m bitmap) (f *found, err error) {
+	f = &found{ids: make([]crdt.RecordID, 0, m.count()), done: true}
+	var page []byte
+	var next uint32 // the first slot behind page
+	for slot := range m.slots() {
+		if slot >= next {
+			next = (slot/pageSlots + 1) * pageSlots
+			if page, err = s.tx.IndexItem(pageName(s.c.ID, slot)); err != nil {
+				return nil, err
+			}
+		}
+		if id := idIn(page, slot); id != (crdt.RecordID{}) {
+			f.ids = append(f.ids, id)
+		}
+	}
+	return f, nil
+}
