@@ -21,7 +21,7 @@ help: ## list the targets
 
 # ---- build and run
 
-.PHONY: tools run build page clean
+.PHONY: tools run build page models clean
 tools:
 	@sh $(WORKSHOP)/check-tools.sh
 
@@ -48,6 +48,9 @@ $(UI)/dist/index.html: $(UI)/node_modules/.stamp $(UI_SOURCES)
 
 page: build ## renew the built page that the repository keeps for `go install`
 	@go run ./$(UI)/cmd/keeppage $(UI)
+
+models: ## train the on-device models again from CORPUS=DIR, bit for bit (ONLY=TASK: one of them)
+	@go run ./node/cmd/makemodels "$(CORPUS)" node/infer/models $(ONLY)
 
 clean: ## remove what was built, not var/ (that is data)
 	@rm -rf bin $(UI)/node_modules

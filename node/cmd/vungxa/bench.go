@@ -12,6 +12,7 @@ import (
 type benchCmd struct {
 	Save  benchSave  `cmd:"" help:"A durable save, beside the disk's own fsync." vi:"Một lần lưu bền, bên cạnh fsync của đĩa."`
 	KPI   benchKPI   `cmd:"" name:"kpi" help:"One change of one record at 10^3 and 10^5 records." vi:"Một thay đổi của một hồ sơ, khi có 10^3 và 10^5 hồ sơ."`
+	AI    benchAI    `cmd:"" name:"ai" help:"Suggestions: accuracy on what training never saw, memory, time on one core." vi:"Gợi ý: độ đúng trên dữ liệu chưa từng học, bộ nhớ, thời gian trên một lõi."`
 	Start benchStart `cmd:"" help:"From the start of the program to the first page of a list." vi:"Từ lúc khởi động đến trang đầu của danh sách."`
 	Store benchStore `cmd:"" help:"A whole node with a million records: memory, disk, rates." vi:"Cả một nút với một triệu hồ sơ: bộ nhớ, đĩa, tốc độ."`
 	Sync  benchSync  `cmd:"" help:"What meeting costs over lines of several kinds: bytes, round trips, time. Needs root." vi:"Chi phí đồng bộ qua các loại đường truyền: byte, số lượt, thời gian. Cần quyền root."`

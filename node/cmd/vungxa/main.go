@@ -48,6 +48,7 @@ type cli struct {
 	Repair   repairCmd   `cmd:"" help:"Rebuild a damaged store from what can be read of it, a backup, or another node." vi:"Dựng lại kho hỏng từ phần còn đọc được, bản sao lưu, hoặc một nút khác."`
 	Audit    auditCmd    `cmd:"" help:"List what administrators have done, and verify that nobody has changed the list." vi:"Liệt kê việc quản trị đã làm, và kiểm rằng không ai sửa nhật ký."`
 	Dump     dumpCmd     `cmd:"" help:"Write what a node has stored as lines of JSON. Not encrypted." vi:"Ghi những gì nút lưu ra các dòng JSON. Không mã hóa."`
+	AI       aiCmd       `cmd:"" name:"ai" help:"Suggest something for each line of standard input, as one JSON object a line." vi:"Gợi ý cho từng dòng của đầu vào chuẩn, mỗi dòng một đối tượng JSON."`
 	Openapi  openapiCmd  `cmd:"" help:"Print the OpenAPI description of a node's HTTP interface." vi:"In mô tả OpenAPI của giao diện HTTP."`
 	Bench    benchCmd    `cmd:"" help:"Measure something on this machine." vi:"Đo máy này."`
 	Version  versionCmd  `cmd:"" help:"Print the version." vi:"In số phiên bản."`

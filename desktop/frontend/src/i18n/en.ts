@@ -1,5 +1,6 @@
 // English words of the page, key by key as in vi.ts.
 import { addMachineEn } from './addmachine'
+import { aiEn } from './ai'
 import { copiesEn } from './copies'
 import { cuttingEn } from './cutting'
 import { filesEn } from './files'
@@ -378,6 +379,7 @@ export const en: typeof vi = {
     later: 'Later',
     done: 'The password was set.',
   },
+  ai: aiEn,
   help: {
     title: 'Shortcuts',
     notTyping: 'Letter keys work only while you are not typing in a field.',

@@ -4,6 +4,8 @@ export const officeVi = {
   settings: {
     title: 'Cài đặt',
     back: 'Cài đặt',
+    suggestions: 'Gợi ý của máy',
+    suggestionsHint: 'Máy chỉ gợi ý, cán bộ quyết định. Chạy ngay trên máy này, không cần mạng.',
     officers: 'Cán bộ',
     officersHint: 'Ai làm việc ở đây, được làm gì, và mã đăng nhập khi quên mật khẩu.',
     machines: 'Các máy',
@@ -116,6 +118,8 @@ export const officeEn = {
   settings: {
     title: 'Settings',
     back: 'Settings',
+    suggestions: 'Suggestions',
+    suggestionsHint: 'The machine suggests, an officer decides. It all runs here, without a line.',
     officers: 'Officers',
     officersHint: 'Who works here, what they may do, and a code for a forgotten password.',
     machines: 'Machines',

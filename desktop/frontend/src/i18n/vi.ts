@@ -1,5 +1,6 @@
 // Vietnamese words of the page. en.ts holds the same keys; a test compares them.
 import { addMachineVi } from './addmachine'
+import { aiVi } from './ai'
 import { copiesVi } from './copies'
 import { cuttingVi } from './cutting'
 import { filesVi } from './files'
@@ -376,6 +377,7 @@ export const vi = {
     later: 'Để sau',
     done: 'Đã đặt mật khẩu.',
   },
+  ai: aiVi,
   help: {
     title: 'Phím tắt',
     notTyping: 'Phím chữ chỉ có tác dụng khi không gõ trong ô nhập.',

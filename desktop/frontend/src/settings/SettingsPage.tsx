@@ -1,4 +1,5 @@
 // What the office is set up with. Each part says in a sentence what it is for.
+import { SwitchesPage } from '../ai/SwitchesPage'
 import { useNode, useRights, useSearchPage } from '../api/queries'
 import type { ReactNode } from 'react'
 import type { Collection, Schema } from '../api/types'
@@ -33,6 +34,7 @@ const parts = [
   { part: 'machines', page: MachinesPage },
   { part: 'calendar', page: CalendarPage },
   { part: 'portal', page: OrderPage },
+  { part: 'suggestions', page: SwitchesPage },
   { part: 'keys', page: KeysPage },
   { part: 'backup', page: BackupPage },
   { part: 'province', page: JoinPage },
@@ -41,12 +43,12 @@ const parts = [
 ] as const
 
 /** Parts that only an office has, or only a province. */
-const only = { province: 'office', lost: 'province' } as const
+const only = { province: 'office', suggestions: 'office', lost: 'province' } as const
 
 const belongs = (part: string, atProvince: boolean) => (part in only ? (only[part as keyof typeof only] === 'province') === atProvince : true)
 
 /** Registers that have their place on one of the pages above. */
-const onPages = ['portal_form', 'portal_words']
+const onPages = ['portal_form', 'portal_words', 'suggestions']
 
 const hinted = ['office', 'office_hours', 'office_days', 'code_items'] as const
 

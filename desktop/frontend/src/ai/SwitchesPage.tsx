@@ -1,0 +1,40 @@
+// The settings' switch for each kind of suggestion. They hold for the whole office.
+import { Checkbox } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useApi } from '../api/queries'
+import { useWords } from '../i18n'
+import { Part } from '../settings/Part'
+import { ProblemNote } from '../ui/ProblemNote'
+import css from './ai.module.css'
+import { switchesRegister, useSwitches } from './switches'
+
+export function SwitchesPage() {
+  const { t, label } = useWords()
+  const api = useApi()
+  const client = useQueryClient()
+  const { register, record, error, isOn } = useSwitches()
+  const turn = useMutation({
+    mutationFn: (values: Record<string, boolean>) => (record === undefined ? api.create(switchesRegister, values) : api.change(switchesRegister, record.id, { version: record.version, values })),
+    onSettled: () => client.invalidateQueries(),
+  })
+  const problem = turn.error ?? error
+  return (
+    <Part title={t('settings.suggestions')} hint={t('settings.suggestionsHint')}>
+      {problem !== null && <ProblemNote error={problem} />}
+      <div className={css.switches}>
+        {register?.fields.filter(({ type }) => type === 'bool').map((field) => (
+          <Checkbox
+            key={field.name}
+            role="switch"
+            label={label(field.label)}
+            description={field.hint === null ? undefined : label(field.hint)}
+            checked={isOn(field.name)}
+            onChange={(event) => {
+              if (!turn.isPending) turn.mutate({ [field.name]: event.currentTarget.checked })
+            }}
+          />
+        ))}
+      </div>
+    </Part>
+  )
+}

@@ -1,0 +1,56 @@
+package main
+
+import (
+	"bufio"
+	"encoding/json"
+	"errors"
+	"io"
+	"os"
+	"os/signal"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/bench"
+)
+
+type aiCmd struct {
+}
+
+// maxLine is the longest line that `vungxa ai` reads, in bytes.
+const maxLine = 1 << 20
+
+// answerLines writes one JSON object for each line of standard input, as soon as it is read.
+func (c *console) answerLines(answer func(line string) (any, error)) error {
+	signal.Reset() // there is nothing to clean up, and Ctrl-C must end a wait for input
+	return answerEach(os.Stdin, c.out, answer)
+}
+
+func answerEach(in io.Reader, out io.Writer, answer func(line string) (any, error)) error {
+	lines, objects := bufio.NewScanner(in), json.NewEncoder(out)
+	lines.Buffer(nil, maxLine)
+	objects.SetEscapeHTML(false)
+	n := 1
+	for ; lines.Scan(); n++ {
+		if !utf8.Valid(lines.Bytes()) {
+			return node.Errorf(node.Invalid, "Dòng %d không phải UTF-8; hãy lưu lại tệp bằng UTF-8.", "line %d is not UTF-8; save the file as UTF-8", n)
+		}
+		object, err := answer(strings.TrimPrefix(lines.Text(), "\ufeff"))
+		if err != nil {
+			return err
+		}
+		if err := objects.Encode(object); err != nil {
+			return err
+		}
+	}
+	if errors.Is(lines.Err(), bufio.ErrTooLong) {
+		return node.Errorf(node.TooLarge, "Dòng %d dài hơn 1 MiB; hãy chia nhỏ.", "line %d is longer than 1 MiB; split it", n)
+	}
+	return lines.Err()
+}
+
+type benchAI struct{ benchOutput }
+
+// Run measures the suggestions.
+func (b benchAI) Run(c *console) error { return bench.AI(time.Now, b.report(c)) }
