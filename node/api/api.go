@@ -133,6 +133,7 @@ type Config struct {
 	Province Province
 	Cutting  Cutting   // likewise
 	Offices  Offices   // likewise
+	Communes Communes  // likewise
 	Acts     *acts.Log // nil: nothing is noted
 	// Inviting lets further machines into the office.
 	Inviting Inviting
@@ -257,6 +258,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerCare(api)
 	s.registerJoining(api)
 	s.registerProvince(api)
+	s.registerCommunes(api)
 	s.registerOffices(api)
 	s.registerCutting(api)
 	s.registerActs(api)

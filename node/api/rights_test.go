@@ -64,6 +64,8 @@ var needs = map[string]schema.Right{
 	"POST /api/v0/visits":                                    anyone,
 	"POST /api/v0/demo/lines/{device}":                       schema.Write,
 
+	"GET /api/v0/province/joined": anyone,
+
 	"GET /api/v0/kpis": schema.Figures,
 
 	"GET /api/v0/office/officers":            schema.Manage,

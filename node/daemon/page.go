@@ -87,6 +87,7 @@ func (d *Daemon) apiConfig() api.Config {
 	}
 	if d.desk != nil {
 		cfg.Province, cfg.Cutting, cfg.Offices = d.desk, d, d
+		cfg.Communes = communes{d}
 	}
 	return cfg
 }

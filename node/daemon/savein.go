@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/places"
 )
 
 // composeTries is how often a save is composed anew where another entry took its place in
@@ -80,4 +81,21 @@ func (d *Daemon) saveSome(ctx context.Context, saves []engine.Save, ids [][]crdt
 		}
 	}
 	return nil
+}
+
+// communes implements api.Communes.
+type communes struct{ *Daemon }
+
+func (c communes) Joined() (joined []places.Commune, err error) {
+	all, err := c.desk.List()
+	for _, s := range all {
+		if s.JoinedMS != 0 {
+			joined = append(joined, s.Commune)
+		}
+	}
+	return joined, err
+}
+
+func (c communes) EachPlaced(collection string, f func(engine.Placed) error) error {
+	return c.engine.EachPlaced(collection, f)
 }

@@ -163,6 +163,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     backups: () => run<Backups>(client.GET('/api/v0/office/backup')),
     backUp: (to: string) => run<BackupMade>(client.POST('/api/v0/office/backup', { body: { to } })),
     province: () => run<ProvinceCommunes>(client.GET('/api/v0/province')),
+    joinedCommunes: () => run<{ code: string; name: string }[]>(client.GET('/api/v0/province/joined')),
     offices: () => run<ProvinceOffices>(client.GET('/api/v0/province/offices')),
     office: (commune: string) => run<OfficeHistory>(client.GET('/api/v0/province/offices/{commune}', { params: { path: { commune } } })),
     expectOffice: (commune: string, body: Expected) => run<undefined>(client.PUT('/api/v0/province/offices/{commune}', { params: { path: { commune } }, body })),

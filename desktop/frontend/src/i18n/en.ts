@@ -4,6 +4,7 @@ import { aiEn } from './ai'
 import { copiesEn } from './copies'
 import { cuttingEn } from './cutting'
 import { filesEn } from './files'
+import { pickerEn } from './picker'
 import { inboxEn } from './inbox'
 import { receptionEn } from './reception'
 import { menuEn } from './menu'
@@ -346,6 +347,7 @@ export const en: typeof vi = {
   copies: copiesEn,
   reception: receptionEn,
   files: filesEn,
+  picker: pickerEn,
   signIn: {
     title: 'Sign in',
     officer: 'Officer',

@@ -4,6 +4,7 @@ import { aiVi } from './ai'
 import { copiesVi } from './copies'
 import { cuttingVi } from './cutting'
 import { filesVi } from './files'
+import { pickerVi } from './picker'
 import { inboxVi } from './inbox'
 import { receptionVi } from './reception'
 import { menuVi } from './menu'
@@ -344,6 +345,7 @@ export const vi = {
   copies: copiesVi,
   reception: receptionVi,
   files: filesVi,
+  picker: pickerVi,
   signIn: {
     title: 'Đăng nhập',
     officer: 'Cán bộ',

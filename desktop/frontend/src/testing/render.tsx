@@ -44,6 +44,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     provinces: vi.fn(() => Promise.resolve([])),
     foundProvince: vi.fn(refuse),
     province: vi.fn(refuse),
+    joinedCommunes: vi.fn(refuse),
     offices: vi.fn(refuse),
     office: vi.fn(refuse),
     expectOffice: vi.fn(refuse),

@@ -1,0 +1,55 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/places"
+)
+
+// Communes is how a province writes to its offices and reads what they answer.
+type Communes interface {
+	// Joined lists the communes whose offices have joined, in the order of the national list.
+	Joined() ([]places.Commune, error)
+	// SaveIn commits saves, each in the scope of one commune, and returns their records' ids.
+	SaveIn(context.Context, []engine.Save) ([][]crdt.RecordID, error)
+	// EachPlaced calls f with every commune's records of a collection.
+	EachPlaced(collection string, f func(engine.Placed) error) error
+}
+
+type joinedOutput struct{ Body list[Commune] }
+
+func (s *server) registerCommunes(api huma.API) {
+	add(s, api, s.signedIn(anyone, http.MethodGet, "/province/joined", "joined-communes", "The communes that the province can write to."),
+		func(context.Context, *struct{}) (*joinedOutput, error) {
+			all, err := s.chosen(nil)
+			out := &joinedOutput{}
+			for _, c := range all {
+				out.Body = append(out.Body, Commune{Code: c.Code, Name: c.Name})
+			}
+			return out, err
+		})
+}
+
+// chosen finds joined communes by their codes, each once. No codes mean all of them.
+func (s *server) chosen(codes []string) ([]places.Commune, error) {
+	if s.Communes == nil {
+		return nil, errNoProvince
+	}
+	all, err := s.Communes.Joined()
+	if err != nil || len(codes) == 0 {
+		return all, err
+	}
+	for _, code := range codes {
+		if !slices.ContainsFunc(all, func(c places.Commune) bool { return c.Code == code }) {
+			return nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %q đã vào tỉnh.", "no office with the code %q has joined the province", code)
+		}
+	}
+	return slices.DeleteFunc(all, func(c places.Commune) bool { return !slices.Contains(codes, c.Code) }), nil
+}
