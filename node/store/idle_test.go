@@ -169,20 +169,7 @@ func TestAStoreThatIsKilledWhileItIsOpenedAnewTellsNoDamage(t *testing.T) {
 // The same, where Badger has written its MANIFEST anew just before the end, so that
 // nothing says any more what was flushed since the last save.
 func TestAMANIFESTWrittenAnewBeforeTheEndTellsNoDamage(t *testing.T) {
-	dir := t.TempDir()
-	work, killed := filepath.Join(dir, "work"), filepath.Join(dir, "killed")
-	s := open(t, work)
-	log := ""
-	for i := 0; log == "" || exists(log); i++ { // until a log has become a table behind the newest save
-		update(t, s, func(tx *Tx) error {
-			return tx.PutMeta(fmt.Sprint("item ", i%20), bytes.Repeat([]byte{byte(i)}, 100_000))
-		})
-		if len(s.wals) > 1 {
-			log = walName(s.gen, s.wals[0].ID)
-			until(t, "a log is gone", func() bool { return !exists(log) })
-		}
-	}
-	copyDir(t, work, killed)
+	killed, _ := killedAfterAFlush(t)
 	gen := filepath.Join(killed, firstGen)
 	m, _, err := readManifest(gen, 0)
 	if err != nil {
@@ -203,4 +190,36 @@ func TestAMANIFESTWrittenAnewBeforeTheEndTellsNoDamage(t *testing.T) {
 	for _, d := range again.Damage() {
 		t.Errorf("told of %s %s", d.Kind, d.Place)
 	}
+}
+
+// Badger empties a log that has become a table before it removes it, and may be ended in between.
+func TestALogThatWasHalfRemovedTellsNoDamage(t *testing.T) {
+	killed, log := killedAfterAFlush(t)
+	if err := os.WriteFile(filepath.Join(killed, firstGen, log), nil, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	for _, d := range open(t, killed).Damage() {
+		t.Errorf("told of %s %s", d.Kind, d.Place)
+	}
+}
+
+// killedAfterAFlush returns a store whose heads file still names a log that has become a
+// table, and that log's name.
+func killedAfterAFlush(t *testing.T) (string, string) {
+	t.Helper()
+	dir := t.TempDir()
+	work, killed := filepath.Join(dir, "work"), filepath.Join(dir, "killed")
+	s := open(t, work)
+	log := ""
+	for i := 0; log == "" || exists(log); i++ { // until a log has become a table behind the newest save
+		update(t, s, func(tx *Tx) error {
+			return tx.PutMeta(fmt.Sprint("item ", i%20), bytes.Repeat([]byte{byte(i)}, 100_000))
+		})
+		if len(s.wals) > 1 {
+			log = walName(s.gen, s.wals[0].ID)
+			until(t, "a log is gone", func() bool { return !exists(log) })
+		}
+	}
+	copyDir(t, work, killed)
+	return killed, filepath.Base(log)
 }

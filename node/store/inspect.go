@@ -235,7 +235,7 @@ func (i *inspection) checkWALs() error {
 	gone := 0
 	for n, said := range i.known.WALs {
 		name := walName(i.gen, said.ID)
-		if !exists(name) {
+		if info, err := os.Lstat(name); err != nil || info.Size() == 0 { // Badger empties a log before it removes it
 			gone++
 			continue
 		}
