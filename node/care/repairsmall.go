@@ -2,6 +2,7 @@ package care
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,19 +16,6 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
 )
-
-// smallKinds are the local items that are worth saving: they are in no log, and by the
-// checkpoints what is read depends on them.
-var smallKinds = map[string]bool{
-	"officers": true, "receipt": true, "heard": true, "certificate": true, "salt": true, "checkpoint": true,
-	"cut": true, engine.KindGroup: true, engine.KindSigned: true, engine.KindTwoFaced: true, engine.KindErasure: true, engine.KindLate: true, engine.KindFloor: true, engine.KindGivenUp: true, kindAside: true,
-	"expected": true,
-}
-
-// changing are those of them of which a later one takes the place of the one before:
-// where the newest can't be read any more, an older one comes back, and nothing in it
-// says so.
-var changing = map[string]bool{"officers": true, "cut": true, "expected": true}
 
 type localItem struct {
 	kind, name string
@@ -46,7 +34,7 @@ func (m *mender) loadSmall(s *store.Store) error {
 	var items []localItem
 	err = m.disk.Locals(func(kind, name string, value []byte) error {
 		item := m.readable(localItem{kind, name, bytes.Clone(value)})
-		if smallKinds[item.kind] {
+		if k, _ := store.LocalKindOf(item.kind); k.Repair != store.Dropped {
 			items = append(items, item)
 		}
 		if kind == engine.KindStaged || item.kind == engine.KindLate {
@@ -114,7 +102,7 @@ func (m *mender) takeSmall(tx *store.Tx, item localItem, whole bool) error {
 	if item.kind == engine.KindErasure {
 		value = engine.Reorder(value)
 	}
-	if !changing[item.kind] || whole {
+	if k, _ := store.LocalKindOf(item.kind); k.Repair != store.Newest || whole {
 		return tx.PutLocal(item.kind, item.name, value)
 	}
 	backed, err := tx.Local(item.kind, item.name)
@@ -202,14 +190,18 @@ func (m *mender) takeStaged(item localItem) error {
 
 // OlderSays names a kind from Repaired.Older for people.
 func OlderSays(kind string) node.Text {
-	return map[string]node.Text{
-		"officers": {VI: "danh sách cán bộ và mật khẩu", EN: "the officers and their passwords"},
-		"cut":      {VI: "các đường truyền đã ngắt", EN: "the lines that were cut"},
-		olderRecords: {
-			VI: "hồ sơ có phần nhật ký đã được nén (hãy đồng bộ với tỉnh, hoặc sửa lại với --from BẢN_SAO_LƯU nếu có)",
-			EN: "records of which part of the log was compacted (sync with the province, or repair with --from BACKUP if there is one)",
-		},
-	}[kind]
+	return cmp.Or(olderWords[kind], node.Text{VI: "các thiết lập của máy này (" + kind + ")", EN: "this machine's settings (" + kind + ")"})
+}
+
+var olderWords = map[string]node.Text{
+	"officers":   {VI: "danh sách cán bộ và mật khẩu", EN: "the officers and their passwords"},
+	"cut":        {VI: "các đường truyền đã ngắt", EN: "the lines that were cut"},
+	"expected":   {VI: "lịch liên lạc của các xã", EN: "the times when communes are expected"},
+	"invitation": {VI: "thư mời các xã", EN: "the invitations to communes"},
+	olderRecords: {
+		VI: "hồ sơ có phần nhật ký đã được nén (hãy đồng bộ với tỉnh, hoặc sửa lại với --from BẢN_SAO_LƯU nếu có)",
+		EN: "records of which part of the log was compacted (sync with the province, or repair with --from BACKUP if there is one)",
+	},
 }
 
 // olderRecords stands in Repaired.Older for records of which compaction has dropped

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // harms are ways in which a store gets damaged, each on a closed store.
@@ -254,5 +255,37 @@ func TestARepairTellsWhatMayBeOlder(t *testing.T) {
 		if err := os.Remove(filepath.Join(dir, "store", "tables")); err != nil {
 			t.Fatal(err)
 		}
+	}
+}
+
+// What people have entered beside the records is in no log, and survives a repair. Every
+// kind of local item that a node at work has is in the store's table.
+func TestRepairKeepsWhatIsInNoLog(t *testing.T) {
+	dir := filepath.Join(provision(t), "box")
+	d := open(t, dir)
+	saveText(t, d, "Cần giữ")
+	if err := errors.Join(d.Engine().PutDraft("hoa", "new", []byte("typed")), d.Engine().StoreLocal("invitation", "03646", []byte("sent"))); err != nil {
+		t.Fatal(err)
+	}
+	err := d.Store().Loaded(func(key, _ []byte) error {
+		kind, _, local := store.LocalOf(key)
+		if _, listed := store.LocalKindOf(kind); local && !listed {
+			t.Errorf("local items of kind %q aren't in the table", kind)
+		}
+		return nil
+	})
+	if closed(t, d); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := daemon.Repair(t.Context(), dir, daemon.RepairOrder{}, options()); err != nil {
+		t.Fatal(err)
+	}
+	d = open(t, dir)
+	defer closed(t, d)
+	if form, _, err := d.Engine().Draft("hoa", "new"); err != nil || string(form) != "typed" {
+		t.Errorf("the draft is %q, %v", form, err)
+	}
+	if b, err := d.Engine().Local("invitation", "03646"); err != nil || string(b) != "sent" {
+		t.Errorf("the invitation is %q, %v", b, err)
 	}
 }

@@ -17,13 +17,11 @@ const localSecret = "secret"
 // for itself (index rows, counts, its format), and what a restored device must not
 // go on with. It draws a new incarnation, since what it wrote since is elsewhere,
 // begins raft's log anew, and finds out again what its peers hold.
-var notExported = [][]byte{
+var notExported = append([][]byte{
 	{keyIndex}, metaKey("format"), metaKey("commit"), metaKey(metaGenerations), metaKey("incarnation"), metaKey("place"), metaKey("raft/"),
 	metaKey(metaBackup),
 	append([]byte{keyLocal}, localSecret...),
-	localKey("peer", ""), // of the engine: what it remembers of its peers, and what has come from them in part
-	localKey("view", ""), // of the engine: what it computed, to compute less at its next start
-}
+}, localsNotBackedUp()...)
 
 // exportedGeneration is the generation of records in a backup, whichever is read.
 const exportedGeneration = 1

@@ -45,7 +45,7 @@ func LocalOf(key []byte) (kind, name string, ok bool) {
 // receipts, when a device was last heard from. nil where there is none.
 func (t *Tx) Local(kind, name string) ([]byte, error) { return t.Get(localKey(kind, name)) }
 
-// PutLocal writes a local item.
+// PutLocal writes a local item. Its kind belongs in the table in locals.go.
 func (t *Tx) PutLocal(kind, name string, value []byte) error {
 	return t.Put(localKey(kind, name), value)
 }

@@ -1,0 +1,116 @@
+package store
+
+import "strings"
+
+// LocalKind says what backup, repair and erasure do with the local items of one kind.
+type LocalKind struct {
+	Backup  bool // backups carry them
+	Repair  OnRepair
+	Erasure OnErasure
+}
+
+// OnRepair is what a repair does with the items that it finds in a damaged store.
+type OnRepair int
+
+// What a repair does.
+const (
+	Dropped OnRepair = iota // the logs or the peers give them again
+	Kept                    // nothing else has them
+	Newest                  // kept, with a warning where an older version may have come back
+)
+
+// OnErasure is what becomes of values of records in the items when they are ordered to be erased.
+type OnErasure int
+
+// What an order to erase does. The owner of a kind sees to it.
+const (
+	NoValues OnErasure = iota // the items hold no value of a record, or only its number
+	Obeys                     // the order reaches them
+	Expires                   // it doesn't, but they go by themselves
+	Stays                     // it doesn't
+)
+
+// localKinds lists the kinds of local items. One that ends in a slash stands for all that
+// begin with it.
+var localKinds = map[string]LocalKind{
+	// Whom the node trusts, and what they have signed.
+	"certificate":      {true, Kept, NoValues},
+	"group":            {true, Kept, NoValues},
+	"receipt":          {true, Kept, NoValues},
+	"checkpoint":       {true, Kept, NoValues},
+	"checkpointsigned": {true, Kept, NoValues},
+	"checkpointother":  {true, Kept, NoValues},
+	"erasure":          {true, Kept, NoValues},
+	"floor":            {true, Kept, NoValues},
+
+	// What the logs need beside their entries.
+	"salt":    {true, Kept, Obeys},
+	"late":    {true, Kept, NoValues},
+	"givenup": {true, Kept, Stays},
+	"aside":   {true, Kept, NoValues},
+	"fork":    {true, Dropped, Stays},
+
+	// Unfinished work. A repair applies what is staged, and needs none of the rest.
+	"staged":      {true, Dropped, Obeys},
+	"flip":        {true, Dropped, NoValues},
+	"parting":     {true, Dropped, NoValues},
+	"anew":        {true, Dropped, NoValues},
+	"joined":      {true, Dropped, NoValues},
+	"erasedfile":  {true, Dropped, NoValues},
+	"fileindexed": {true, Dropped, NoValues},
+
+	// What follows from the entries.
+	"ahead":        {true, Dropped, NoValues},
+	"cited":        {true, Dropped, NoValues},
+	"equal-number": {true, Dropped, NoValues},
+	"number":       {true, Dropped, NoValues},
+	"overfull":     {true, Dropped, NoValues},
+	"file":         {true, Dropped, NoValues},
+	"filelacked":   {true, Dropped, NoValues},
+	"fileunsure":   {true, Dropped, NoValues},
+	"view":         {false, Dropped, Expires},
+
+	// What is known of other machines.
+	"heard":   {true, Kept, NoValues},
+	"peer":    {false, Dropped, Expires},
+	"carried": {true, Dropped, NoValues},
+	"machine": {true, Dropped, NoValues},
+	"beat":    {true, Dropped, NoValues},
+	"beats/":  {true, Dropped, NoValues},
+
+	// What people have entered on this machine.
+	"officers":   {true, Newest, NoValues},
+	"cut":        {true, Newest, NoValues},
+	"expected":   {true, Newest, NoValues},
+	"invitation": {true, Newest, NoValues},
+	"province":   {true, Newest, NoValues},
+	"joining":    {true, Kept, NoValues},
+	"refused":    {true, Kept, NoValues},
+	"draft":      {true, Kept, Expires},
+	"draft-at":   {true, Kept, NoValues},
+	"act":        {true, Kept, NoValues},
+	"noted":      {true, Kept, NoValues},
+	"backup":     {true, Kept, NoValues},
+}
+
+// LocalKindOf looks a kind up. Items of a kind that isn't listed are backed up and kept,
+// since nobody knows whether they could be made again.
+func LocalKindOf(kind string) (k LocalKind, listed bool) {
+	if slash := strings.IndexByte(kind, '/'); slash >= 0 {
+		kind = kind[:slash+1]
+	}
+	if k, listed = localKinds[kind]; !listed {
+		k = LocalKind{true, Kept, Stays}
+	}
+	return k, listed
+}
+
+// localsNotBackedUp are the key prefixes of the kinds that backups leave out.
+func localsNotBackedUp() (prefixes [][]byte) {
+	for kind, k := range localKinds {
+		if !k.Backup {
+			prefixes = append(prefixes, localKey(kind, ""))
+		}
+	}
+	return prefixes
+}
