@@ -1,0 +1,108 @@
+package tally
+
+import (
+	"math"
+
+	"github.com/vungxa/vungxa/kpi/formula"
+)
+
+// Dimensions are the ways in which a figure can be split, one at a time.
+var Dimensions = [...]string{"hamlet", "department", "kind", "officer"}
+
+// Register is a kind of record, and what is counted of it.
+type Register struct {
+	ID       string
+	Measures []*Measure
+}
+
+// Measure counts records, or adds up a number of each. A flow counts a record once, at its
+// date. A stock counts it for as long as it lasts, and is read at the end of a range.
+type Measure struct {
+	Register *Register
+	Index    int // among the register's measures
+	Stock    bool
+	Date     formula.Formula // when a flow happens; the earliest that a stock begins
+	// The following may be nil.
+	Where formula.Formula
+	After formula.Formula // a stock begins only after this moment, and never if it is missing
+	Until formula.Formula // a stock ends at this moment, and never if it is missing
+	Sum   formula.Formula
+}
+
+// Row is a record as figures see it.
+type Row struct {
+	Register *Register
+	Scope    string
+	Keys     [len(Dimensions)]string // empty where the record doesn't say
+	Values   []formula.Value         // by the slots of the register's formulas
+}
+
+// MaxAmount is the most that one record adds to a sum. A larger number counts as missing.
+const MaxAmount = 1e12
+
+const (
+	always = math.MinInt64 / 2
+	never  = math.MaxInt64 / 2
+)
+
+// span is what a record adds to a measure during [from, until). The zero span adds nothing.
+type span struct{ date, from, until, amount int64 }
+
+func moment(f formula.Formula, r *Row, missing int64) int64 {
+	if f == nil {
+		return missing
+	}
+	if v := f(r.Values); v.State == formula.Known {
+		return int64(max(always, min(v.N, never)))
+	}
+	return missing
+}
+
+func (m *Measure) span(r *Row) span {
+	if r == nil || m.Where != nil && !m.Where(r.Values).Holds() {
+		return span{}
+	}
+	date := moment(m.Date, r, always)
+	s := span{date, date, moment(m.Until, r, never), 1}
+	if m.After != nil {
+		s.from = max(date, moment(m.After, r, never)+1)
+	}
+	if m.Sum != nil {
+		n := m.Sum(r.Values).N
+		if math.Abs(n) > MaxAmount {
+			return span{}
+		}
+		s.amount = int64(math.Round(n))
+	}
+	if s.from >= s.until || !m.Stock && date == always {
+		return span{}
+	}
+	return s
+}
+
+// Clock is a moment, and the zone in which days are counted.
+type Clock struct {
+	NowMS         int64
+	OffsetMinutes int
+}
+
+func (c Clock) day(ms int64) Day {
+	return Day(max(0, min((ms+int64(c.OffsetMinutes)*60_000+unixDay*dayMS)/dayMS, int64(lastDay))))
+}
+
+// Today returns the day of the clock's moment.
+func (c Clock) Today() Day { return c.day(c.NowMS) }
+
+// AsOf returns the moment that a range's figures describe: its last, or now if it isn't over.
+func (c Clock) AsOf(r Range) int64 {
+	return min(c.NowMS, int64(r.To+1-unixDay)*dayMS-int64(c.OffsetMinutes)*60_000-1)
+}
+
+// Amount returns what one record adds to the measure in a range; 0 if it isn't counted.
+func (m *Measure) Amount(row *Row, r Range, c Clock) int64 {
+	s, asOf := m.span(row), c.AsOf(r)
+	if s.from > asOf || s.until <= asOf || !m.Stock && c.day(s.from) < r.From {
+		return 0
+	}
+	return s.amount
+}

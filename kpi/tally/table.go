@@ -1,0 +1,231 @@
+// Package tally keeps the sums behind figures that are defined as data: by day, by scope and by
+// one dimension at a time.
+//
+// A record adds to a measure during a span of time, so it is at most two steps: up where the
+// span begins, down where it ends. Steps up to the table's clock are summed by day, and later
+// ones wait until the clock passes them. Nothing is kept per record: the caller hands in what a
+// record was and what it is, and the cost doesn't depend on how many others there are.
+//
+// The package is pure. A Table is not safe for concurrent use.
+package tally
+
+import (
+	"math/bits"
+	"slices"
+)
+
+// Table holds the sums of any number of registers and scopes.
+type Table struct {
+	clock   Clock
+	split   bool // sums are kept by dimension too
+	books   map[bookKey]*book
+	waiting map[Day]map[step]int64
+}
+
+type bookKey struct{ scope, register string }
+
+// book is one register in one scope. Each []series has a series for each measure.
+type book struct {
+	Total []series
+	By    [len(Dimensions)]map[string][]series // records without a key are in Total only
+	// Places counts the records of stocks and sums by their date and by how long they last. It
+	// tells on which days to look for the records behind a figure.
+	Places []series
+}
+
+type step struct {
+	atMS int64
+	in   *series
+}
+
+// New returns an empty table. Without split, it keeps no sums by dimension.
+func New(c Clock, split bool) *Table {
+	return &Table{clock: c, split: split, books: map[bookKey]*book{}, waiting: map[Day]map[step]int64{}}
+}
+
+// Clock returns the moment up to which the table has counted.
+func (t *Table) Clock() Clock { return t.clock }
+
+// Splits reports whether sums are kept by dimension.
+func (t *Table) Splits() bool { return t.split }
+
+// Apply takes in a change of one record. Before is nil for a new record and after for a deleted
+// one. Before must equal the after of the record's previous change.
+func (t *Table) Apply(before, after *Row) {
+	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope && before.Keys == after.Keys {
+		t.move(after, before, after)
+		return
+	}
+	if before != nil {
+		t.move(before, before, nil)
+	}
+	if after != nil {
+		t.move(after, nil, after)
+	}
+}
+
+// move replaces the steps of before by those of after, in the sums that a row belongs to.
+func (t *Table) move(of, before, after *Row) {
+	b := t.book(of)
+	groups := append(make([][]series, 0, 1+len(Dimensions)), b.Total)
+	for d, key := range of.Keys {
+		if key != "" && t.split {
+			groups = append(groups, b.group(d, key))
+		}
+	}
+	for _, m := range of.Register.Measures {
+		if was, is := m.span(before), m.span(after); was != is {
+			t.add(b, groups, m, was, -1)
+			t.add(b, groups, m, is, +1)
+		}
+	}
+}
+
+func (t *Table) book(r *Row) *book {
+	key := bookKey{r.Scope, r.Register.ID}
+	b := t.books[key]
+	if b == nil {
+		n := len(r.Register.Measures)
+		b = &book{Total: make([]series, n), Places: make([]series, n)}
+		t.books[key] = b
+	}
+	return b
+}
+
+func (b *book) group(dimension int, key string) []series {
+	group := b.By[dimension][key]
+	if group == nil {
+		if b.By[dimension] == nil {
+			b.By[dimension] = map[string][]series{}
+		}
+		group = make([]series, len(b.Total))
+		b.By[dimension][key] = group
+	}
+	return group
+}
+
+// lengthBits is the room, in a key of Places, for the binary length of a span's days.
+const lengthBits = 5
+
+// placed reports whether the measure's own sums fail to tell on which days its records are.
+func (m *Measure) placed() bool { return m.Stock || m.Sum != nil }
+
+func (t *Table) add(b *book, groups [][]series, m *Measure, s span, sign int64) {
+	if s.amount == 0 {
+		return
+	}
+	for _, group := range groups {
+		t.step(step{s.from, &group[m.Index]}, sign*s.amount)
+		if s.until < never {
+			t.step(step{s.until, &group[m.Index]}, -sign*s.amount)
+		}
+	}
+	if m.placed() {
+		day := t.clock.day(s.date)
+		b.Places[m.Index].add(int32(day)<<lengthBits|int32(bits.Len32(uint32(t.clock.day(s.until)-day))), sign)
+	}
+}
+
+func (t *Table) step(s step, n int64) {
+	day := t.clock.day(s.atMS)
+	if s.atMS <= t.clock.NowMS {
+		s.in.add(int32(day), n)
+		return
+	}
+	steps := t.waiting[day]
+	if steps == nil {
+		steps = map[step]int64{}
+		t.waiting[day] = steps
+	}
+	if steps[s] += n; steps[s] == 0 {
+		delete(steps, s)
+	}
+}
+
+// Advance moves the clock forward, never back, and counts the steps that it passes.
+func (t *Table) Advance(nowMS int64) {
+	if nowMS <= t.clock.NowMS {
+		return
+	}
+	t.clock.NowMS = nowMS
+	for day, steps := range t.waiting {
+		if day > t.clock.Today() {
+			continue
+		}
+		for s, n := range steps {
+			if s.atMS <= nowMS {
+				s.in.add(int32(day), n)
+				delete(steps, s)
+			}
+		}
+		if len(steps) == 0 {
+			delete(t.waiting, day)
+		}
+	}
+}
+
+// Scopes returns the scopes that have had records, in order.
+func (t *Table) Scopes() (scopes []string) {
+	for key := range t.books {
+		scopes = append(scopes, key.scope)
+	}
+	slices.Sort(scopes)
+	return slices.Compact(scopes)
+}
+
+// read returns the days whose steps make up the measure's value for a range.
+func (m *Measure) read(r Range) Range {
+	if m.Stock {
+		r.From = Undated
+	}
+	return r
+}
+
+// Sum returns a measure for a range, over some scopes.
+func (t *Table) Sum(m *Measure, r Range, scopes []string) (sum int64) {
+	for _, scope := range scopes {
+		if b := t.books[bookKey{scope, m.Register.ID}]; b != nil {
+			sum += b.Total[m.Index].sum(m.read(r))
+		}
+	}
+	return sum
+}
+
+// SumBy is Sum for each key of a dimension. Records without a key are under the empty one.
+func (t *Table) SumBy(m *Measure, r Range, scopes []string, dimension int) map[string]int64 {
+	sums := map[string]int64{"": t.Sum(m, r, scopes)}
+	for _, scope := range scopes {
+		if b := t.books[bookKey{scope, m.Register.ID}]; b != nil {
+			for key, group := range b.By[dimension] {
+				n := group[m.Index].sum(m.read(r))
+				sums[key] += n
+				sums[""] -= n
+			}
+		}
+	}
+	return sums
+}
+
+// Days returns, in order, days among which is the Date of every record that Sum counts.
+func (t *Table) Days(m *Measure, r Range, scopes []string) (days []Day) {
+	last := min(r.To, t.clock.Today())
+	for _, scope := range scopes {
+		b := t.books[bookKey{scope, m.Register.ID}]
+		if b == nil {
+			continue
+		}
+		if !m.placed() {
+			for _, e := range b.Total[m.Index].within(r) {
+				days = append(days, Day(keyOf(e)))
+			}
+		}
+		for _, e := range b.Places[m.Index] {
+			day, lasts := Day(keyOf(e)>>lengthBits), Day(1)<<(keyOf(e)%(1<<lengthBits))
+			if day >= m.read(r).From && day <= last && day+lasts > last {
+				days = append(days, day)
+			}
+		}
+	}
+	slices.Sort(days)
+	return slices.Compact(days)
+}
