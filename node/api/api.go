@@ -50,6 +50,7 @@ import (
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 // Engine is what this package needs of the records; *engine.Engine implements it.
@@ -77,6 +78,7 @@ type Engine interface {
 	Draft(officer, key string) (form []byte, atMS int64, err error)
 	PutDraft(officer, key string, form []byte) error
 	KPIs(kpi.Month) (engine.KPIs, error)
+	Figures() *figures.Figures
 	Views() ([]engine.ViewState, error)
 	Devices() ([]engine.Device, error)
 	Unsent() (n int, oldestMS *int64, err error)

@@ -35,6 +35,7 @@ func (e *Engine) openViews() (err error) {
 	if e.figures, err = figures.Open(e.source()); err != nil {
 		return err
 	}
+	e.figures.UseIndex(e.search)
 	e.views = []views.View{e.figures, e.search}
 	for _, open := range e.cfg.Views {
 		v, err := open(e.source())
@@ -107,11 +108,14 @@ func (e *Engine) renewMended() error {
 }
 
 // KPIs answers for a month; the zero month is the current one.
-func (e *Engine) KPIs(month kpi.Month) (KPIs, error) {
+func (e *Engine) KPIs(month kpi.Month) (KPIs, error) { return e.Figures().Answer(month) }
+
+// Figures returns the view that counts. It counts anew if the clock was set back.
+func (e *Engine) Figures() *figures.Figures {
 	e.write.Lock()
 	if e.figures.Ahead() {
 		e.figures.Renew()
 	}
 	e.write.Unlock()
-	return e.figures.Answer(month)
+	return e.figures
 }

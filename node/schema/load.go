@@ -20,6 +20,8 @@ type document struct {
 	Collections []*Collection        `yaml:"collections"`
 	Roles       []*Role              `yaml:"roles"`
 	Days        []Day                `yaml:"days"`
+	Figures     []FigureDefinition   `yaml:"figures"`
+	FigureSets  []FigureSet          `yaml:"figure_sets"`
 }
 
 type head struct {
@@ -63,6 +65,9 @@ func Load(base fs.FS, overlays ...fs.FS) (*Pack, error) {
 		return nil, loadError(problems)
 	}
 	p.resolve()
+	if problems := compileFigures(p, files); len(problems) > 0 {
+		return nil, loadError(problems)
+	}
 	return p, nil
 }
 

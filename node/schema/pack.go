@@ -22,6 +22,10 @@ type Pack struct {
 	CodeLists     map[string]*CodeList
 	Roles         []*Role
 	Days          []Day // by day
+
+	Figures    []*Figure
+	FigureSets []FigureSet
+	Counted    map[string]*Counted // the collections that figures count, by id
 }
 
 // Right is what a role may do. One is enough for each route of the API.

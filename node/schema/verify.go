@@ -84,7 +84,7 @@ func (v *verifier) codeList(key, id string, l *CodeList) {
 	v.want(nameForm.MatchString(id), key, "want letters and digits as a list's id, beginning with a letter, not %q", id)
 	v.label(l.Label, key+".label")
 	v.founded(l.Source, l.Confidence, key)
-	v.want(slices.Contains([]string{"", FillOpenLists, FillRoles, FillRegisters}, l.Fill), key+".fill", "want %s, %s, %s or nothing, not %q", FillOpenLists, FillRoles, FillRegisters, l.Fill)
+	v.want(slices.Contains([]string{"", FillOpenLists, FillRoles, FillRegisters, FillFigures}, l.Fill), key+".fill", "want %s, %s, %s, %s or nothing, not %q", FillOpenLists, FillRoles, FillRegisters, FillFigures, l.Fill)
 	if l.Records != "" {
 		v.find(l.Records, key+".records")
 		v.want(l.Open, key+".records", "records come and go, so their list takes any code; say open: true")

@@ -1,5 +1,5 @@
-// Package figures is the view that counts: the KPIs of each month, and what is open and
-// overdue now.
+// Package figures is the view that counts: the figures that the pack defines (values.go), the
+// records behind them (rows.go), and the fixed monthly KPIs of the route /kpis.
 //
 // They are computed from the records behind the first answers, and from then on by what
 // changes: changes add up (package kpi), so those that come while the records are read are
@@ -13,16 +13,19 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
 
 // Figures is a views.View.
 type Figures struct {
-	of views.Source
+	of    views.Source
+	index Index
 
 	mu       sync.Mutex // guards what follows
 	kpi      *kpi.Engine
+	table    *tally.Table
 	ready    bool
 	position uint64 // of the store, up to which the changes are in
 	read     uint64 // records, while they are being read
@@ -37,21 +40,24 @@ type Figures struct {
 // clock never goes back, to be computed anew.
 const leap = 60_000 // ms
 
+// lag is how far the table's clock may fall behind while nobody asks it: what happened since
+// waits in it, and takes more memory than a sum.
+const lag = 3_600_000 // ms
+
 var errStopped = errors.New("the figures are closing")
 
 // Open takes up the figures that were kept, or begins to compute them.
 func Open(of views.Source) (*Figures, error) {
 	f := &Figures{of: of, quit: make(chan struct{})}
-	kept, position, err := f.kept()
+	err := f.resume()
 	if err != nil {
 		return nil, err
 	}
-	f.position = position
-	if kept == nil {
+	if f.kpi == nil {
 		f.Renew()
 		return f, nil
 	}
-	f.kpi, f.ready, f.done = kept, true, make(chan struct{})
+	f.ready, f.done = true, make(chan struct{})
 	close(f.done)
 	return f, nil
 }
@@ -64,6 +70,7 @@ func (f *Figures) Renew() {
 	done := make(chan struct{})
 	f.mu.Lock()
 	before := f.done
+	f.table = f.newTable()
 	f.kpi, f.ready, f.done, f.read, f.unread, f.err = fresh, false, done, 0, 0, nil
 	f.mu.Unlock()
 	began := make(chan struct{})
@@ -106,7 +113,7 @@ func (f *Figures) calendar() kpi.Calendar {
 
 func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
 	for _, c := range f.of.Pack.Collections {
-		if c.KPI == nil {
+		if c.KPI == nil && f.of.Pack.Counted[c.ID] == nil {
 			continue
 		}
 		err := tx.Sound(c.ID, func(r *crdt.Record) error {
@@ -119,7 +126,7 @@ func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
 			if err != nil {
 				return err
 			}
-			return f.take(into, factOf(&read))
+			return f.take(into, factOf(&read), f.rowOf(&read))
 		}, f.skip)
 		if err != nil {
 			return err
@@ -128,13 +135,14 @@ func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
 	return nil
 }
 
-func (f *Figures) take(into *kpi.Engine, fact *kpi.Fact) error {
+func (f *Figures) take(into *kpi.Engine, fact *kpi.Fact, row *tally.Row) error {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.kpi != into {
 		return errStopped // another start has begun since
 	}
 	f.read++
+	f.table.Apply(nil, row)
 	if fact != nil {
 		into.Apply(nil, fact)
 	}
@@ -162,7 +170,11 @@ func (f *Figures) Write(*store.Tx, []views.Change) error { return nil }
 func (f *Figures) Publish(changes []views.Change, position uint64) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
+	if now := f.of.NowMS(); now > f.table.Clock().NowMS+lag {
+		f.table.Advance(now)
+	}
 	for _, c := range changes {
+		f.table.Apply(f.rowOf(c.Before), f.rowOf(c.After))
 		if before, after := factOf(c.Before), factOf(c.After); before != nil || after != nil {
 			f.kpi.Apply(before, after)
 		}
@@ -200,7 +212,7 @@ func (f *Figures) Ahead() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	at, known := f.kpi.Now().MS()
-	return f.ready && known && at > f.of.NowMS()+leap
+	return f.ready && known && max(at, f.table.Clock().NowMS) > f.of.NowMS()+leap
 }
 
 // Answer answers for a month; the zero month is the current one.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -19,7 +20,7 @@ const (
 	keptKind  = "view"
 	keptHead  = "kpi"
 	keptPiece = 256 << 10
-	keptMax   = 16 << 20
+	keptMax   = 64 << 20
 )
 
 // keptView is the head. It is written last, so that it never names pieces that
@@ -46,33 +47,67 @@ func (f *Figures) digest() ([]byte, error) {
 		}
 		h.Write(d[:])
 	}
-	return h.Sum(nil), nil
+	d, err := views.DigestOf(f.of.Pack, f.counting())
+	return h.Sum(d[:]), err
 }
 
-// kept is the view that was kept, and the store's position; nil if it was
-// computed at another position, by another pack, or under a clock that was ahead of
-// today's.
-func (f *Figures) kept() (view *kpi.Engine, at uint64, err error) {
-	err = f.of.Store.View(func(tx *store.Tx) error {
-		if at, err = views.Position(tx); err != nil {
+// counting is all that decides what the table holds. Labels, targets and arithmetic don't.
+func (f *Figures) counting() []any {
+	all := []any{f.splits()}
+	for _, figure := range f.of.Pack.Figures {
+		if figure.Counted != nil {
+			all = append(all, figure.ID, figure.Clauses())
+		}
+	}
+	for _, c := range f.of.Pack.Collections {
+		if counted := f.of.Pack.Counted[c.ID]; counted != nil {
+			all = append(all, counted.Dimensions, c.StatusField, c.Working().First, c.Checks)
+			for _, field := range c.Fields {
+				all = append(all, field.ID, field.Policy)
+			}
+		}
+	}
+	return all
+}
+
+// state is what the pieces hold together.
+type state struct {
+	_     struct{} `cbor:",toarray"`
+	KPI   kpi.State
+	Table []byte
+}
+
+// resume notes the store's position and takes up what was kept. It leaves f.kpi nil if that
+// was computed at another position, by another pack or version, or under a clock ahead of today's.
+func (f *Figures) resume() error {
+	return f.of.Store.View(func(tx *store.Tx) (err error) {
+		if f.position, err = views.Position(tx); err != nil {
 			return err
 		}
-		state, err := f.keptState(tx, at)
-		if node.CodeOf(err) == node.Damaged || (err == nil && state == nil) {
-			return nil // it is computed anew
-		}
-		if err != nil || state.NowMS > f.of.NowMS()+leap {
+		kept, err := f.keptState(tx, f.position)
+		if err != nil && node.CodeOf(err) != node.Damaged {
 			return err
 		}
-		if view, err = kpi.Resume(f.calendar(), *state); err != nil {
-			view = nil // another version's: it is computed anew
+		if kept != nil {
+			f.takeUp(kept)
 		}
 		return nil
 	})
-	return view, at, err
 }
 
-func (f *Figures) keptState(tx *store.Tx, at uint64) (*kpi.State, error) {
+func (f *Figures) takeUp(kept *state) {
+	var registers []*tally.Register
+	for _, c := range f.of.Pack.Counted {
+		registers = append(registers, &c.Register)
+	}
+	table := f.newTable()
+	monthly, err := kpi.Resume(f.calendar(), kept.KPI)
+	if err == nil && table.Resume(kept.Table, registers) == nil && max(kept.KPI.NowMS, table.Clock().NowMS) <= f.of.NowMS()+leap {
+		f.kpi, f.table = monthly, table
+	}
+}
+
+func (f *Figures) keptState(tx *store.Tx, at uint64) (*state, error) {
 	b, err := tx.Local(keptKind, keptHead)
 	if err != nil || b == nil {
 		return nil, err
@@ -98,11 +133,11 @@ func (f *Figures) keptState(tx *store.Tx, at uint64) (*kpi.State, error) {
 	if sha256.Sum256(all) != head.Digest {
 		return nil, nil // from two different ends: a crash cut the second off
 	}
-	state := &kpi.State{}
-	if err := wire.Unmarshal(all, keptMax, state); err != nil {
+	kept := &state{}
+	if err := wire.Unmarshal(all, keptMax, kept); err != nil {
 		return nil, node.Errorf(node.Damaged, "Số liệu đã lưu không đọc được: %w", "the figures that were kept can't be read: %w", err)
 	}
-	return state, nil
+	return kept, nil
 }
 
 func pieceName(i uint32) string { return keptHead + "/" + strconv.FormatUint(uint64(i), 10) }
@@ -123,7 +158,9 @@ func (f *Figures) keep() error {
 	if err != nil {
 		return err
 	}
-	all, err := wire.Marshal(f.Kept())
+	f.mu.Lock()
+	all, err := wire.Marshal(state{KPI: f.kpi.State(), Table: f.table.State()})
+	f.mu.Unlock()
 	if err != nil || len(all) > keptMax {
 		return err
 	}

@@ -1,0 +1,94 @@
+# The office's operations. These are the program's own figures, and no decree's. The keys are
+# explained in kpi/FORMAT.md. Targets are proposals, which an office replaces in its settings.
+
+figures:
+  - {id: received, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: tiếp nhận, en: received}, at: received}
+  - {id: resolved, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: đã giải quyết, en: resolved}, at: resolved}
+  - id: in_time
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: xong trong hạn, en: resolved in time}
+    at: resolved
+    where: resolved <= first_due
+  - id: late
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: xong trễ hạn, en: resolved late}
+    at: resolved
+    where: resolved > first_due
+    better: low
+  - id: open
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: đang giải quyết, en: open}
+    where: has(received) && (has(resolved) || !closed)
+    until: resolved
+  - id: overdue
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: đang quá hạn, en: overdue}
+    where: has(received) && (has(resolved) || !closed)
+    after: due
+    until: resolved
+    better: low
+    target: 0
+  - id: on_time
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: tỷ lệ đúng hạn, en: on time}
+    note:
+      vi: Trong số việc có hạn và đã xong trong kỳ. Hồ sơ tính theo ngày hẹn trả hiện có; các sổ khác theo hạn ban đầu.
+      en: Of what had a deadline and was resolved in the period. Dossiers go by their current due date, other registers by their first.
+    value: share(in_time, in_time + late)
+    rows: late
+    unit: percent
+    better: high
+    target: 95
+    bands: [75, 90]
+  - {id: untimed, of: [dossiers, petitions], label: {vi: xong mà không tính được thời gian, en: resolved without a known duration}, at: resolved, where: "!(resolved >= received)"}
+  - {id: minutes, of: [dossiers, petitions], label: {vi: tổng thời gian giải quyết, en: total time taken}, at: resolved, where: resolved >= received, sum: "minutes(received, resolved)", unit: minutes}
+  - id: days
+    of: [dossiers, petitions]
+    label: {vi: thời gian trung bình, en: average time}
+    note: {vi: "Ngày theo lịch, kể cả lúc chờ bổ sung.", en: "Calendar days, including any wait for papers."}
+    value: minutes / (resolved - untimed) / 1440
+    rows: resolved
+    unit: days
+    better: low
+  - {id: online, of: [dossiers], label: {vi: nộp trực tuyến, en: submitted online}, at: received, where: KenhThucHien == "2"}
+  - {id: online_share, of: [dossiers], label: {vi: tỷ lệ trực tuyến, en: share online}, value: "share(online, received)", rows: online, unit: percent, better: high}
+  - {id: supplemented, of: [dossiers], label: {vi: phải bổ sung, en: asked for more papers}, at: received, where: has(NgayYeuCauBoSung)}
+  - {id: supplement_share, of: [dossiers], label: {vi: tỷ lệ phải bổ sung, en: share asked for more papers}, value: "share(supplemented, received)", rows: supplemented, unit: percent, better: low}
+  - {id: rated, of: [petitions], label: {vi: có đánh giá, en: rated}, at: resolved, where: has(HaiLong)}
+  - {id: satisfied, of: [petitions], label: {vi: được đánh giá hài lòng, en: rated satisfied}, at: resolved, where: HaiLong == "good"}
+  - {id: satisfaction, of: [petitions], label: {vi: tỷ lệ hài lòng, en: satisfaction}, value: "share(satisfied, rated)", rows: rated, unit: percent, better: high}
+  - {id: received, of: [copies], label: {vi: số việc, en: requests}, at: received}
+  - {id: made, of: [copies], label: {vi: số bản sao, en: copies made}, at: received, sum: SoBan}
+  - {id: fees, of: [copies], label: {vi: phí đã thu, en: fees}, at: received, sum: Phi, unit: dong}
+
+figure_sets:
+  - id: operations
+    label: {vi: Công việc, en: Operations}
+    figures: [all.received, all.open, all.overdue, all.on_time]
+    groups:
+      - label: {vi: Hồ sơ, en: Dossiers}
+        figures: [dossiers.received, dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.days, dossiers.online_share, dossiers.supplement_share]
+      - label: {vi: Phản ánh, en: Petitions}
+        figures: [petitions.received, petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.days, petitions.satisfaction]
+      - {label: {vi: Nhiệm vụ, en: Tasks}, figures: [tasks.received, tasks.open, tasks.overdue, tasks.on_time]}
+      - {label: {vi: Đơn thư, en: Letters}, figures: [letters.received, letters.open, letters.overdue, letters.on_time]}
+      - {label: {vi: Văn bản đến, en: Incoming documents}, figures: [documents.received, documents.open, documents.overdue, documents.on_time]}
+      - {label: {vi: Chứng thực, en: Certified copies}, figures: [copies.received, copies.made, copies.fees]}
+
+code_lists:
+  ChiSo: {label: {vi: Chỉ số, en: Figure}, fill: figures}
+
+collections:
+  - id: targets
+    label: {vi: Mục tiêu của các chỉ số, en: Targets of figures}
+    place: settings
+    title: ChiSo
+    columns: [ChiSo, MucTieu, TuNgay, CanCu]
+    sort: {field: TuNgay, desc: true}
+    fields:
+      - {id: 1, name: ChiSo, label: {vi: Chỉ số, en: Figure}, type: code, list: ChiSo, required: true}
+      - {id: 2, name: MucTieu, label: {vi: Mục tiêu, en: Target}, type: integer, hint: {vi: "Để trống: không đặt mục tiêu", en: "Empty: no target"}}
+      - {id: 3, name: TuNgay, label: {vi: Áp dụng từ ngày, en: From}, type: date, required: true, sortable: true}
+      - {id: 4, name: CanCu, label: {vi: Căn cứ, en: Basis}, type: text, max: 300}
+    sections:
+      - {label: {vi: Mục tiêu, en: Target}, fields: [ChiSo, MucTieu, TuNgay, CanCu]}

@@ -1,0 +1,62 @@
+# Data quality: đúng, đủ, sạch, sống. Each rule counts the records that fail it, so that they can
+# be listed and mended. The scoring and the bands are from a secondary source; the rules are ours.
+
+figures:
+  - {id: records, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: số dòng, en: records}}
+  - id: wrong
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: ngày hoặc trạng thái không khớp, en: dates or status don't fit}
+    where: flagged
+    mend: [flagged]
+  - id: incomplete
+    of: [dossiers, petitions, tasks, letters, all]
+    label: {vi: "thiếu ngày nhận, hạn hoặc trạng thái", en: "no date, deadline or status"}
+    where: "!has(received) || !has(status) || !(has(due) || waiting || closed)"
+    mend: [received, due, status]
+  - {id: incomplete, of: [documents], label: {vi: "thiếu ngày đến, số hoặc cơ quan gửi", en: "no date, number or sender"}, where: "!has(received) || !has(SoVanBan) || !has(CoQuan)", mend: [received, SoVanBan, CoQuan]}
+  - {id: conflicting, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: hai giá trị chưa chọn, en: two values to choose from}, where: conflicted}
+  - id: bad_phone
+    of: [dossiers, petitions, letters, all]
+    label: {vi: số điện thoại sai dạng, en: malformed telephone number}
+    where: has(SoDienThoai) && !matches(SoDienThoai, "[(]?[+0]([ .()-]*[0-9]){9,14}")
+    mend: [SoDienThoai]
+  - id: bad_number
+    of: [dossiers]
+    label: {vi: số định danh không đủ 12 chữ số, en: identity number not of 12 digits}
+    where: has(MaDoiTuong) && !in(LoaiDoiTuong, "1", "2") && !matches(MaDoiTuong, "([ .]?[0-9]){12}")
+    mend: [MaDoiTuong, LoaiDoiTuong]
+    better: low
+    target: 0
+    bands: [0, 0]
+  - id: stale
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: để lâu chưa cập nhật, en: left open for long}
+    note: {vi: "Còn mở 30 ngày sau hạn, hoặc 90 ngày sau khi nhận nếu không có hạn.", en: "Still open 30 days after its deadline, or 90 days after receipt if it has none."}
+    where: has(received) && (has(resolved) || !closed)
+    after: first(plus_days(due, 30), plus_days(received, 90))
+    until: resolved
+    mend: [status, resolved, due]
+
+  - {id: quality.lacking, label: {vi: Dòng còn thiếu, en: Incomplete records}, value: all.incomplete + documents.incomplete}
+  - {id: quality.unclean, label: {vi: Chỗ chưa sạch, en: Unclean values}, value: all.conflicting + all.bad_phone + dossiers.bad_number}
+  - {id: quality.failing, label: {vi: chỗ cần sửa, en: things to mend}, value: all.wrong + quality.lacking + quality.unclean + all.stale}
+  - {id: quality.right, label: {vi: Dữ liệu đúng, en: Correct data}, value: "100 - share(all.wrong, all.records)", rows: all.wrong, unit: percent, better: high, target: 90, bands: [75, 90]}
+  - {id: quality.complete, label: {vi: Dữ liệu đủ, en: Complete data}, value: "100 - share(quality.lacking, all.records)", rows: quality.lacking, unit: percent, better: high, target: 90, bands: [75, 90]}
+  - {id: quality.clean, label: {vi: Dữ liệu sạch, en: Clean data}, value: "max(0, 100 - share(quality.unclean, all.records))", rows: quality.unclean, unit: percent, better: high, target: 90, bands: [75, 90]}
+  - {id: quality.live, label: {vi: Dữ liệu sống, en: Live data}, value: "100 - share(all.stale, all.open)", rows: all.stale, unit: percent, better: high, target: 90, bands: [75, 90]}
+  - {id: quality.score, label: {vi: "Dữ liệu đúng, đủ, sạch, sống", en: Data quality}, value: "mean(quality.right, quality.complete, quality.clean, quality.live)", rows: quality.failing, unit: percent, better: high, target: 90, bands: [75, 90]}
+
+figure_sets:
+  - id: quality
+    label: {vi: Chất lượng dữ liệu, en: Data quality}
+    note:
+      vi: Xét mọi dòng nhận đến cuối kỳ, theo nội dung hôm nay. Bấm vào một số để sửa các dòng chưa đạt.
+      en: Of all records received by the period's end, as they read today. Open a figure to mend the records that fail.
+    source: Cách chấm và các ngưỡng 75, 90 theo nguồn thứ cấp; các quy tắc là của chương trình
+    confidence: S
+    figures: [quality.score, quality.right, quality.complete, quality.clean, quality.live]
+    groups:
+      - {label: {vi: Chỗ cần sửa, en: Things to mend}, figures: [all.wrong, all.incomplete, documents.incomplete, all.conflicting, all.bad_phone, dossiers.bad_number, all.stale]}
+  - id: morning
+    label: {vi: Sáng nay, en: This morning}
+    figures: [dossiers.on_time, dossiers.open, petitions.on_time, all.overdue, quality.score]

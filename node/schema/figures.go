@@ -1,0 +1,120 @@
+package schema
+
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/kpi/formula"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+)
+
+// FigureDefinition is a figure as a pack writes it (kpi/FORMAT.md). With Value it is worked
+// out from earlier figures; otherwise it counts records.
+type FigureDefinition struct {
+	ID    string    `yaml:"id"`
+	Of    []string  `yaml:"of"` // it is defined once for each of these collections, or AllRegisters
+	Label node.Text `yaml:"label"`
+	Note  node.Text `yaml:"note"`
+
+	Where string   `yaml:"where"`
+	At    string   `yaml:"at"`
+	After string   `yaml:"after"`
+	Until string   `yaml:"until"`
+	Sum   string   `yaml:"sum"`
+	Mend  []string `yaml:"mend"` // fields in which a listed record is corrected
+
+	Value string `yaml:"value"`
+	Rows  string `yaml:"rows"` // the figure whose records are listed behind this one
+
+	Unit   string    `yaml:"unit"`
+	Better string    `yaml:"better"` // "high", "low", or neither
+	Target *float64  `yaml:"target"`
+	Bands  []float64 `yaml:"bands"` // the two ends of the middle band
+	Max    *float64  `yaml:"max"`   // the most points there are
+}
+
+// AllRegisters, last in a figure's Of, defines it for the collections before it together.
+const AllRegisters = "all"
+
+// FillFigures fills a code list with the figures for which higher or lower is better.
+const FillFigures = "figures"
+
+// Figure is a definition made ready for one collection. Its ID and Label name the collection.
+type Figure struct {
+	FigureDefinition
+	Name node.Text // the label without the collection
+	File string
+
+	Counted *Counted // nil if it is worked out
+	Measure *tally.Measure
+	Date    *Field // by which its records are found
+
+	Formula formula.Formula // on the values of Inputs
+	Inputs  []*Figure
+	// Disjoint says that it adds up counts of different collections.
+	Disjoint bool
+	Listed   *Figure // the one that Rows names, or itself
+}
+
+// FigureSet is figures that are shown together.
+type FigureSet struct {
+	ID         string        `yaml:"id"`
+	Label      node.Text     `yaml:"label"`
+	Note       node.Text     `yaml:"note"`
+	Source     string        `yaml:"source"`
+	Confidence Confidence    `yaml:"confidence"`
+	Figures    []string      `yaml:"figures"` // the headline
+	Groups     []FigureGroup `yaml:"groups"`
+}
+
+// FigureGroup is a table of further figures.
+type FigureGroup struct {
+	Label   node.Text `yaml:"label"`
+	Figures []string  `yaml:"figures"`
+}
+
+// Figure finds a figure by its id.
+func (p *Pack) Figure(id string) (*Figure, bool) {
+	i := slices.IndexFunc(p.Figures, func(f *Figure) bool { return f.ID == id })
+	if i < 0 {
+		return nil, false
+	}
+	return p.Figures[i], true
+}
+
+// Parts returns the figure and all that it is made of, each once and after its own inputs.
+func (f *Figure) Parts() []*Figure { return f.appendParts(nil) }
+
+func (f *Figure) appendParts(parts []*Figure) []*Figure {
+	if slices.Contains(parts, f) {
+		return parts
+	}
+	for _, input := range f.Inputs {
+		parts = input.appendParts(parts)
+	}
+	return append(parts, f)
+}
+
+// Counts returns the parts that count records.
+func (f *Figure) Counts() []*Figure {
+	return slices.DeleteFunc(f.Parts(), func(part *Figure) bool { return part.Counted == nil })
+}
+
+// Band returns "good", "fair" or "poor", or nothing for a figure without bands.
+func (f *Figure) Band(n float64) string {
+	switch high := f.Better == "high"; {
+	case len(f.Bands) == 0:
+		return ""
+	case high && n >= f.Bands[1], !high && n <= f.Bands[0]:
+		return "good"
+	case n >= f.Bands[0] && n <= f.Bands[1]:
+		return "fair"
+	}
+	return "poor"
+}
+
+// Clauses returns the keys of the definition that decide the value, each with its formula.
+func (f *Figure) Clauses() [][2]string {
+	all := [][2]string{{"value", f.Value}, {"sum", f.Sum}, {"where", f.Where}, {"at", f.At}, {"after", f.After}, {"until", f.Until}}
+	return slices.DeleteFunc(all, func(clause [2]string) bool { return clause[1] == "" })
+}

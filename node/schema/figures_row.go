@@ -1,0 +1,134 @@
+package schema
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/kpi/formula"
+	"github.com/vungxa/vungxa/kpi/tally"
+)
+
+// Counted is a collection as its figures read it.
+type Counted struct {
+	tally.Register
+	Collection *Collection
+	Dimensions [len(tally.Dimensions)]string // names of fields; empty where there is none
+	Names      []string                      // that its formulas use, by slot
+	readers    []func(Standing) formula.Value
+}
+
+// Standing is what a formula may know of a record.
+type Standing struct {
+	Values              map[string]any
+	Flagged, Conflicted bool
+}
+
+func newCounted(c *Collection) *Counted {
+	work, officer := c.Working(), c.AssignedField
+	if c.Clock != nil {
+		work.Kind = cmp.Or(work.Kind, c.Clock.Procedure)
+	}
+	if c.Copies != nil {
+		work.Kind, officer = c.Copies.Paper, c.Copies.Officer
+	}
+	return &Counted{Register: tally.Register{ID: c.ID}, Collection: c, Dimensions: [...]string{work.Hamlet, work.Department, work.Kind, officer}}
+}
+
+// Row reads what the figures need of a record.
+func (c *Counted) Row(scope string, s Standing) *tally.Row {
+	row := &tally.Row{Register: &c.Register, Scope: scope, Values: make([]formula.Value, len(c.readers))}
+	for i, read := range c.readers {
+		row.Values[i] = read(s)
+	}
+	for i, field := range c.Dimensions {
+		row.Keys[i], _ = s.Values[field].(string)
+	}
+	return row
+}
+
+// FieldFor finds a field by its own name or by the part that it plays.
+func (c *Counted) FieldFor(name string) (*Field, bool) {
+	dates := cmp.Or(c.Collection.KPI, &KPIFields{})
+	parts := map[string]string{"received": dates.Received, "resolved": dates.Resolved, "due": dates.Due, "status": c.Collection.StatusField}
+	for i, dimension := range tally.Dimensions {
+		parts[dimension] = c.Dimensions[i]
+	}
+	return c.Collection.Field(cmp.Or(parts[name], name))
+}
+
+// name gives a name its slot in the collection's rows.
+func (c *Counted) name(name string) (formula.Name, error) {
+	n, read := c.reader(name)
+	if read == nil {
+		return n, fmt.Errorf("%s has no field %s", c.ID, name)
+	}
+	if n.Slot = slices.Index(c.Names, name); n.Slot < 0 {
+		n.Slot, c.Names, c.readers = len(c.Names), append(c.Names, name), append(c.readers, read)
+	}
+	return n, nil
+}
+
+func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Value) {
+	of := c.Collection
+	conditions := map[string]func(Standing) bool{
+		"closed":     func(s Standing) bool { return of.Closed(s.Values) },
+		"waiting":    func(s Standing) bool { return of.Waiting(s.Values) },
+		"flagged":    func(s Standing) bool { return s.Flagged },
+		"conflicted": func(s Standing) bool { return s.Conflicted },
+	}
+	if holds := conditions[name]; holds != nil {
+		return formula.Name{Type: formula.Condition}, func(s Standing) formula.Value { return formula.Whether(holds(s)) }
+	}
+	if of.KPI != nil && (name == "due" || name == "first_due") {
+		first := map[string]string{"first_due": of.Working().First}[name]
+		return formula.Name{Type: formula.Moment}, func(s Standing) formula.Value {
+			if of.Waiting(s.Values) {
+				return formula.Value{}
+			}
+			return momentValue(cmp.Or(of.Moment(first, s.Values), of.Moment(of.KPI.Due, s.Values)))
+		}
+	}
+	f, ok := c.FieldFor(name)
+	if !ok {
+		return formula.Name{}, nil
+	}
+	n := formula.Name{Type: formulaTypes[f.Type]}
+	if f.codes != nil && !f.codes.Open {
+		n.Takes = f.codes.Has
+	}
+	if f.Type == Date {
+		return n, func(s Standing) formula.Value {
+			first, _ := of.span(f.Name, s.Values)
+			return momentValue(first)
+		}
+	}
+	return n, func(s Standing) formula.Value { return formulaValue(s.Values[f.Name]) }
+}
+
+// formulaTypes says what a field is in a formula. A list is the number of its items.
+var formulaTypes = map[Type]formula.Type{
+	Text: formula.Text, Multiline: formula.Text, Code: formula.Text, Date: formula.Moment, Datetime: formula.Moment,
+	Bool: formula.Condition, Integer: formula.Number, List: formula.Number, Files: formula.Number,
+}
+
+func momentValue(ms *int64) formula.Value {
+	if ms == nil {
+		return formula.Value{}
+	}
+	return formula.Exactly(float64(*ms))
+}
+
+func formulaValue(v any) formula.Value {
+	switch v := v.(type) {
+	case string:
+		return formula.Saying(v)
+	case int64:
+		return formula.Exactly(float64(v))
+	case bool:
+		return formula.Whether(v)
+	case []string:
+		return formula.Exactly(float64(len(v)))
+	}
+	return formula.Value{}
+}

@@ -1,0 +1,111 @@
+package figures
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views"
+)
+
+// Index finds records by a date; *search.Index is one.
+type Index interface {
+	Between(tx *store.Tx, c *schema.Collection, f *schema.Field, from, to any) ([]crdt.RecordID, error)
+}
+
+// UseIndex gives the figures what they need to list records. Call it before asking them anything.
+func (f *Figures) UseIndex(x Index) { f.index = x }
+
+// Hit is a record and what it adds to a figure that counts it.
+type Hit struct {
+	*views.Record
+	In     *schema.Figure
+	Amount int64
+	keys   [len(tally.Dimensions)]string
+}
+
+// Rows is Hits for a caller that needs only the records.
+func (f *Figures) Rows(ctx context.Context, q Query, id string, yield func(*views.Record) (more bool)) error {
+	return f.Hits(ctx, q, id, func(hit Hit) bool { return yield(hit.Record) })
+}
+
+// Hits yields the records behind a figure, count by count and the oldest first, whoever may see
+// them. It reads only the days on which the table knows of any.
+func (f *Figures) Hits(ctx context.Context, q Query, id string, yield func(Hit) (more bool)) error {
+	figure, err := f.Find(id)
+	if err != nil {
+		return err
+	}
+	for _, count := range figure.Listed.Counts() {
+		more := true
+		err := f.each(ctx, q, count, func(hit Hit) bool {
+			more = yield(hit)
+			return more
+		})
+		if err != nil || !more {
+			return err
+		}
+	}
+	return nil
+}
+
+func (f *Figures) each(ctx context.Context, q Query, count *schema.Figure, yield func(Hit) bool) error {
+	var days []tally.Day
+	var clock tally.Clock
+	err := f.withTable(q, func(t *tally.Table, scopes []string) { days, clock = t.Days(count.Measure, q.Range, scopes), t.Clock() })
+	if err != nil || q.Range.From > clock.Today() {
+		return err
+	}
+	return f.of.Store.View(func(tx *store.Tx) error {
+		for _, day := range days {
+			from, to := f.ends(day, count.Date)
+			ids, err := f.index.Between(tx, count.Counted.Collection, count.Date, from, to)
+			if err != nil {
+				return err
+			}
+			for _, id := range ids {
+				if err := ctx.Err(); err != nil {
+					return err
+				}
+				hit, err := f.hit(tx, q, clock, count, id)
+				if err != nil || hit.Amount != 0 && !yield(hit) {
+					return err
+				}
+			}
+		}
+		return nil
+	})
+}
+
+// ends returns the first and the last value that a field has on a day.
+func (f *Figures) ends(day tally.Day, field *schema.Field) (from, to any) {
+	switch zone := f.of.Pack.Zone(); {
+	case day == tally.Undated:
+		return nil, nil
+	case field.Type == schema.Date:
+		return day.String(), day.String()
+	default:
+		return day.Start(zone).UnixMilli(), (day + 1).Start(zone).UnixMilli() - 1
+	}
+}
+
+// hit has no amount for a record that the query doesn't count, or that is damaged.
+func (f *Figures) hit(tx *store.Tx, q Query, clock tally.Clock, count *schema.Figure, id crdt.RecordID) (Hit, error) {
+	stored, err := tx.Record(count.Counted.ID, id)
+	if node.CodeOf(err) == node.Damaged {
+		return Hit{}, nil
+	}
+	if err != nil || stored == nil || q.Scopes != nil && !slices.Contains(q.Scopes, string(stored.Scope)) {
+		return Hit{}, err
+	}
+	record, err := f.of.Read(tx, stored)
+	row := f.rowOf(&record)
+	if err != nil || row == nil || q.By != "" && !q.takes(row.Keys[q.dimension()]) {
+		return Hit{}, err
+	}
+	return Hit{&record, count, count.Measure.Amount(row, q.Range, clock), row.Keys}, nil
+}

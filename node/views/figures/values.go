@@ -1,0 +1,229 @@
+package figures
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/kpi/formula"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views"
+)
+
+// Query says which records the pack's figures are asked of.
+type Query struct {
+	Range  tally.Range
+	Scopes []string // as "c/03646"; nil means all that are here
+	By     string   // one of tally.Dimensions, or empty
+	Keys   []string // only records with one of these values of By; "" stands for none
+	Except bool     // all records but those of Keys
+	// Unsent is how many saves are known to be missing here. It gives values their bounds, on
+	// the assumption that a save makes, changes or deletes one record.
+	Unsent int
+}
+
+// Part is a figure for one value of a dimension.
+type Part struct {
+	Key   string
+	Value formula.Value
+}
+
+func (q Query) dimension() int { return slices.Index(tally.Dimensions[:], q.By) }
+
+func (q Query) takes(key string) bool {
+	return len(q.Keys) == 0 || slices.Contains(q.Keys, key) != q.Except
+}
+
+func (f *Figures) newTable() *tally.Table {
+	// Sums by hamlet and officer for all of a province's communes would take hundreds of
+	// megabytes, so a province reads the records when it is asked for them.
+	return tally.New(tally.Clock{NowMS: f.of.NowMS(), OffsetMinutes: f.of.Pack.OffsetMinutes}, f.splits())
+}
+
+func (f *Figures) splits() bool {
+	communes := 0
+	for _, scope := range f.of.Scopes {
+		if strings.HasPrefix(string(scope), "c/") {
+			communes++
+		}
+	}
+	return communes <= 1
+}
+
+// rowOf returns nil for a record that no figure counts.
+func (f *Figures) rowOf(r *views.Record) *tally.Row {
+	if !r.Shown() || f.of.Pack.Counted[r.Collection.ID] == nil {
+		return nil
+	}
+	return f.of.Pack.Counted[r.Collection.ID].Row(string(r.Scope), schema.Standing{Values: r.Values, Flagged: len(r.Flags) > 0, Conflicted: len(r.Conflicts) > 0})
+}
+
+// ErrCounting is the answer until all records have been read.
+var ErrCounting = node.Errorf(node.Unavailable, "Máy đang đếm lại các hồ sơ; số liệu sẽ có sau ít phút.", "the records are being counted; the figures will be there shortly")
+
+// withTable calls use with the table as of now, and with the query's scopes.
+func (f *Figures) withTable(q Query, use func(t *tally.Table, scopes []string)) error {
+	if q.dimension() < 0 && (q.By != "" || len(q.Keys) > 0) {
+		return errDimension
+	}
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if f.err != nil {
+		return f.err
+	}
+	if !f.ready {
+		return ErrCounting
+	}
+	f.table.Advance(f.of.NowMS())
+	if q.Scopes == nil {
+		q.Scopes = f.table.Scopes()
+	}
+	use(f.table, q.Scopes)
+	return nil
+}
+
+var errDimension = node.Errorf(node.Invalid, "Chỉ chia được theo một trong: %s.", "a figure is split by one of %s", strings.Join(tally.Dimensions[:], ", "))
+
+// Clock returns the moment that the figures have reached.
+func (f *Figures) Clock() (c tally.Clock, err error) {
+	err = f.withTable(Query{Scopes: []string{}}, func(t *tally.Table, _ []string) { c = t.Clock() })
+	return c, err
+}
+
+// Find returns a figure of the pack.
+func (f *Figures) Find(id string) (*schema.Figure, error) {
+	figure, ok := f.of.Pack.Figure(id)
+	if !ok {
+		return nil, node.Errorf(node.NotFound, "Không có chỉ số %q.", "there is no figure %q", id)
+	}
+	return figure, nil
+}
+
+// sums are the counts that some figures are made of, by key, all as of one moment.
+type sums struct {
+	Query
+	begun bool
+	of    map[*schema.Figure]map[string]int64
+}
+
+func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*sums, error) {
+	s := &sums{Query: q, of: map[*schema.Figure]map[string]int64{}}
+	for _, figure := range figures {
+		for _, count := range figure.Counts() {
+			s.of[count] = nil
+		}
+	}
+	err := f.withTable(q, func(t *tally.Table, scopes []string) {
+		s.begun = q.Range.From <= t.Clock().Today()
+		for count := range s.of {
+			if q.By == "" {
+				s.of[count] = map[string]int64{"": t.Sum(count.Measure, q.Range, scopes)}
+			} else if t.Splits() {
+				s.of[count] = t.SumBy(count.Measure, q.Range, scopes, q.dimension())
+			}
+		}
+	})
+	for count, byKey := range s.of {
+		if err == nil && byKey == nil {
+			s.of[count] = map[string]int64{}
+			err = f.each(ctx, q, count, func(hit Hit) bool {
+				s.of[count][hit.keys[q.dimension()]] += hit.Amount
+				return true
+			})
+		}
+	}
+	return s, err
+}
+
+// value works a figure out from the sums of the keys that are taken.
+func (s *sums) value(figure *schema.Figure, takes func(string) bool, done map[*schema.Figure]formula.Value) formula.Value {
+	v, ok := done[figure]
+	if ok || !s.begun {
+		return v
+	}
+	if figure.Counted != nil {
+		v = s.count(figure, takes)
+	} else {
+		inputs := make([]formula.Value, len(figure.Inputs))
+		for i, input := range figure.Inputs {
+			inputs[i] = s.value(input, takes, done)
+		}
+		v = figure.Formula(inputs)
+	}
+	if figure.Disjoint { // a save is in one register, not in each
+		v.Low, v.High = max(v.Low, v.N-float64(s.Unsent)), min(v.High, v.N+float64(s.Unsent))
+	}
+	done[figure] = v
+	return v
+}
+
+func (s *sums) count(figure *schema.Figure, takes func(string) bool) formula.Value {
+	var sum int64
+	for key, n := range s.of[figure] {
+		if takes(key) {
+			sum += n
+		}
+	}
+	n, doubt := float64(sum), float64(s.Unsent)
+	switch {
+	case doubt == 0:
+		return formula.Exactly(n)
+	case figure.Sum != "":
+		return formula.Unbounded(n)
+	}
+	return formula.Between(n, max(0, n-doubt), n+doubt)
+}
+
+// Values returns figures by their ids. Those of a range that hasn't begun are unknown.
+func (f *Figures) Values(ctx context.Context, q Query, ids ...string) (values []formula.Value, err error) {
+	figures := make([]*schema.Figure, len(ids))
+	for i, id := range ids {
+		if figures[i], err = f.Find(id); err != nil {
+			return nil, err
+		}
+	}
+	if len(q.Keys) == 0 && q.dimension() >= 0 {
+		q.By = ""
+	}
+	s, err := f.sum(ctx, q, figures)
+	if err != nil {
+		return nil, err
+	}
+	done := map[*schema.Figure]formula.Value{}
+	for _, figure := range figures {
+		values = append(values, s.value(figure, q.takes, done))
+	}
+	return values, nil
+}
+
+// Split returns a figure for each value of q.By that has records in it, in the order of the keys.
+func (f *Figures) Split(ctx context.Context, q Query, id string) (parts []Part, err error) {
+	figure, err := f.Find(id)
+	if err != nil {
+		return nil, err
+	}
+	s, err := f.sum(ctx, q, []*schema.Figure{figure})
+	if err != nil {
+		return nil, err
+	}
+	byKey := map[string]map[*schema.Figure]map[string]int64{}
+	for count, keys := range s.of {
+		for key, n := range keys {
+			if n == 0 || !q.takes(key) {
+				continue
+			}
+			if byKey[key] == nil {
+				byKey[key] = map[*schema.Figure]map[string]int64{}
+			}
+			byKey[key][count] = map[string]int64{key: n}
+		}
+	}
+	for _, key := range slices.Sorted(maps.Keys(byKey)) {
+		s.of = byKey[key]
+		parts = append(parts, Part{key, s.value(figure, q.takes, map[*schema.Figure]formula.Value{})})
+	}
+	return parts, nil
+}
