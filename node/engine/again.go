@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -16,7 +17,7 @@ import (
 // of its dot in a log that nobody can write (crdt.BranchName).
 
 // again is the places of this device's entries that are aside.
-type again map[crdt.Pos][]*aside
+type again map[crdt.Pos][]*ledger.Aside
 
 // saveAsideAgain saves them, in their order, each once.
 func (e *Engine) saveAsideAgain() error {
@@ -24,13 +25,13 @@ func (e *Engine) saveAsideAgain() error {
 		return nil
 	}
 	places := again{}
-	var due []*aside
+	var due []*ledger.Aside
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
-		return asides(tx, func(a *aside) error {
+		return ledger.EachAside(tx, func(a *ledger.Aside) error {
 			if a.Log.Device != e.cfg.Device {
 				return nil
 			}
-			at := crdt.Pos{Log: a.log(), Seq: a.Seq}
+			at := crdt.Pos{Log: a.LogID(), Seq: a.Seq}
 			if places[at] = append(places[at], a); len(a.Entry) > 0 {
 				due = append(due, a)
 			}
@@ -49,7 +50,7 @@ func (e *Engine) saveAsideAgain() error {
 	return nil
 }
 
-func (e *Engine) saveAgain(places again, a *aside) error {
+func (e *Engine) saveAgain(places again, a *ledger.Aside) error {
 	entry, err := wire.DecodeEntry(a.Entry)
 	if err != nil {
 		return err
@@ -66,17 +67,17 @@ func (e *Engine) saveAgain(places again, a *aside) error {
 				return err
 			}
 		}
-		return done.put(w.tx)
+		return done.Put(w.tx)
 	})
 	if err == nil { // a long one was composed in a transaction that wasn't kept
-		err = e.cfg.Store.Update(done.put)
+		err = e.cfg.Store.Update(done.Put)
 	}
 	*a = done
 	return err
 }
 
 // ops are the operations of an entry as they are saved again. What was erased by law isn't.
-func (places again) ops(entry *crdt.Entry, of *aside) (ops []crdt.Op) {
+func (places again) ops(entry *crdt.Entry, of *ledger.Aside) (ops []crdt.Op) {
 	for _, op := range entry.Ops {
 		if op.Erased != (crdt.Hash{}) {
 			continue
@@ -88,7 +89,7 @@ func (places again) ops(entry *crdt.Entry, of *aside) (ops []crdt.Op) {
 			}
 		}
 		if a := places.at(op.Made, of); a != nil {
-			op.Made = a.into()
+			op.Made = a.SavedAt()
 		}
 		op.Over = places.today(op.Over, of)
 		ops = append(ops, op)
@@ -97,28 +98,20 @@ func (places again) ops(entry *crdt.Entry, of *aside) (ops []crdt.Op) {
 }
 
 // at is what is aside at a place: of the same history, if there are several.
-func (places again) at(p crdt.Pos, of *aside) *aside {
+func (places again) at(p crdt.Pos, of *ledger.Aside) *ledger.Aside {
 	all := places[p]
-	if i := slices.IndexFunc(all, func(a *aside) bool { return a.First == of.First }); i >= 0 {
+	if i := slices.IndexFunc(all, func(a *ledger.Aside) bool { return a.First == of.First }); i >= 0 {
 		return all[i]
 	}
-	if len(all) == 0 || p.Log == of.log() {
+	if len(all) == 0 || p.Log == of.LogID() {
 		return nil
 	}
 	return all[0]
 }
 
-// into is where an entry was saved again; zero: nowhere yet.
-func (a *aside) into() (p crdt.Pos) {
-	if at, err := wire.DecodePositions(a.Into); err == nil && len(at) == 1 {
-		p = at[0]
-	}
-	return p
-}
-
 // today is positions as they are after saving again: one past where the histories parted is up
 // to there, and up to where its entry was saved.
-func (places again) today(over []crdt.Pos, of *aside) (all []crdt.Pos) {
+func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
 	furthest := map[crdt.LogID]uint64{}
 	for _, p := range over {
 		a := places.at(p, of)
@@ -127,7 +120,7 @@ func (places again) today(over []crdt.Pos, of *aside) (all []crdt.Pos) {
 			continue
 		}
 		furthest[p.Log] = max(furthest[p.Log], a.After)
-		into := a.into() // of what isn't saved yet nothing: it stays beside
+		into := a.SavedAt() // of what isn't saved yet nothing: it stays beside
 		furthest[into.Log] = max(furthest[into.Log], into.Seq)
 	}
 	for _, log := range slices.SortedFunc(maps.Keys(furthest), crdt.LogID.Compare) {

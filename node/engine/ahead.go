@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -25,7 +26,7 @@ func (b *batch) noteClaims(r *crdt.Record) error {
 		return nil
 	}
 	ahead := int64(0)
-	eachCell(r, func(c crdt.Cell) {
+	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
 			if ms := w.Stamp.Millis(); ms > a.TimeMS+crdt.MaxClaimAhead && (ahead == 0 || ms < ahead) {
 				ahead = ms
@@ -61,7 +62,7 @@ func citedName(c crdt.Cite, scope crdt.Scope, place string) string {
 }
 
 // noteCite notes a record that an entry wrote, if the checkpoint cited isn't held.
-func (b *batch) noteCite(entry *crdt.Entry, name recordName) error {
+func (b *batch) noteCite(entry *crdt.Entry, name ledger.RecordName) error {
 	var newest crdt.Cite
 	if a := b.now.of(entry.Log.Scope); a != nil {
 		newest = a.Newest
@@ -69,7 +70,7 @@ func (b *batch) noteCite(entry *crdt.Entry, name recordName) error {
 	if entry.Cites.Compare(newest) <= 0 {
 		return nil
 	}
-	place := string(store.Place(name.collection, name.id))
+	place := string(name.Place())
 	return b.tx.PutLocal(localCited, citedName(entry.Cites, entry.Log.Scope, place), []byte{})
 }
 

@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -14,7 +15,7 @@ type batch struct {
 	engine   *Engine
 	tx       *store.Tx
 	logs     map[crdt.LogID]*store.Log
-	lookup   map[recordName]*touched
+	lookup   map[ledger.RecordName]*touched
 	order    []*touched
 	moved    bool                  // a log's head or seal has moved
 	changes  []views.Change        // what it makes of records
@@ -30,11 +31,6 @@ type batch struct {
 	failed   error                 // of held, whose callers can't return it
 }
 
-type recordName struct {
-	collection string
-	id         crdt.RecordID
-}
-
 type touched struct {
 	record        *crdt.Record
 	before, after reading
@@ -46,7 +42,7 @@ type touched struct {
 func (e *Engine) newBatch(tx *store.Tx, old, now authorities) *batch {
 	return &batch{
 		engine: e, tx: tx, old: old, now: now,
-		logs: map[crdt.LogID]*store.Log{}, from: map[crdt.LogID]uint64{}, lookup: map[recordName]*touched{},
+		logs: map[crdt.LogID]*store.Log{}, from: map[crdt.LogID]uint64{}, lookup: map[ledger.RecordName]*touched{},
 	}
 }
 
@@ -110,13 +106,13 @@ func (b *batch) log(id crdt.LogID) (*store.Log, error) {
 
 // record is a record as the transaction sees it; ref names it if it is new.
 func (b *batch) record(scope crdt.Scope, collection string, ref crdt.Ref) (*touched, error) {
-	name := recordName{collection, ref.ID()}
+	name := ledger.RecordName{Collection: collection, ID: ref.ID()}
 	if t := b.lookup[name]; t != nil {
 		return t, nil
 	}
-	stored, err := b.tx.Record(collection, name.id)
+	stored, err := b.tx.Record(collection, name.ID)
 	if node.CodeOf(err) == node.Damaged {
-		stored, err = b.mended(collection, name.id, err)
+		stored, err = b.mended(collection, name.ID, err)
 	}
 	if err != nil {
 		return nil, err
@@ -133,7 +129,7 @@ func (b *batch) at(place []byte) (*touched, error) {
 	if err != nil || r == nil {
 		return nil, err
 	}
-	if t := b.lookup[recordName{r.Collection, r.Ref.ID()}]; t != nil {
+	if t := b.lookup[ledger.NameOf(r)]; t != nil {
 		return t, nil
 	}
 	return b.touch(r)
@@ -145,7 +141,7 @@ func (b *batch) touch(r *crdt.Record) (*touched, error) {
 		return nil, err
 	}
 	t := &touched{record: r, before: before, waits: waitsOf(r)}
-	b.lookup[recordName{r.Collection, r.Ref.ID()}] = t
+	b.lookup[ledger.NameOf(r)] = t
 	b.order = append(b.order, t)
 	return t, nil
 }
@@ -188,7 +184,7 @@ func (b *batch) append(entry *crdt.Entry, raw []byte, hash crdt.Hash) error {
 // of which it is made anew with the others, or which is merged into the record of a
 // snapshot. The history row comes with the record and not with the entry: what a
 // record was before is read from its history.
-func (b *batch) take(entry *crdt.Entry, only *recordName) error {
+func (b *batch) take(entry *crdt.Entry, only *ledger.RecordName) error {
 	l, err := b.log(entry.Log)
 	if err != nil {
 		return err
@@ -198,11 +194,11 @@ func (b *batch) take(entry *crdt.Entry, only *recordName) error {
 	if err := b.merge(entry, only); err != nil {
 		return err
 	}
-	for _, name := range recordsOf(entry) {
+	for _, name := range ledger.RecordsOf(entry) {
 		if only != nil && *only != name {
 			continue
 		}
-		if err := b.tx.PutHistory(name.id, *l, entry.Seq); err != nil {
+		if err := b.tx.PutHistory(name.ID, *l, entry.Seq); err != nil {
 			return err
 		}
 		if err := b.noteCite(entry, name); err != nil {
@@ -213,10 +209,10 @@ func (b *batch) take(entry *crdt.Entry, only *recordName) error {
 }
 
 // merge merges the operations of an entry, or only those on one record.
-func (b *batch) merge(entry *crdt.Entry, only *recordName) error {
+func (b *batch) merge(entry *crdt.Entry, only *ledger.RecordName) error {
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
-		if only != nil && *only != (recordName{op.Collection, op.Record.ID()}) {
+		if only != nil && *only != ledger.RecordOf(op) {
 			continue
 		}
 		t, err := b.record(entry.Log.Scope, op.Collection, op.Record)

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -19,7 +19,7 @@ func (b *batch) held(log crdt.LogID, seq uint64) (crdt.Hash, bool) {
 		b.failed = err
 		return crdt.Hash{}, false
 	}
-	hash, ok, err := hashHeld(b.tx, *l, seq)
+	hash, ok, err := ledger.HashHeld(b.tx, *l, seq)
 	if err != nil {
 		b.failed = err
 	}
@@ -57,7 +57,7 @@ func (b *batch) arrivals() error {
 func waitsOf(r *crdt.Record) []store.Wait {
 	var waits []store.Wait
 	place := string(store.Place(r.Collection, r.Ref.ID()))
-	eachCell(r, func(c crdt.Cell) {
+	r.EachCell(func(c crdt.Cell) {
 		for _, p := range c.Pending {
 			waits = append(waits, store.Wait{For: crdt.Pos{Log: p.Over.Log, Seq: max(p.Over.Seq, p.Pin.Seq)}, Place: place})
 		}
@@ -71,18 +71,6 @@ func compareWaits(a, b store.Wait) int {
 		return c
 	}
 	return int(min(max(int64(a.For.Seq)-int64(b.For.Seq), -1), 1))
-}
-
-// eachCell calls f with every cell of a record.
-func eachCell(r *crdt.Record, f func(crdt.Cell)) {
-	for _, c := range r.Cells {
-		f(c)
-	}
-	for _, set := range r.Sets {
-		for _, c := range set {
-			f(c)
-		}
-	}
 }
 
 // putWaits writes which entries a record waits for, where that has changed.
@@ -102,18 +90,4 @@ func (b *batch) putWaits(before, after []store.Wait) error {
 		}
 	}
 	return nil
-}
-
-// entry is an entry that is held, with what it cites filled in.
-func (e *Engine) entry(tx *store.Tx, l store.Log, seq uint64) (*crdt.Entry, error) {
-	s, err := tx.Stored(l, seq)
-	if err != nil {
-		return nil, err
-	}
-	entry, err := wire.DecodeEntry(s.Raw)
-	if err != nil {
-		return nil, err
-	}
-	entry.Cites = s.Cite
-	return entry, nil
 }

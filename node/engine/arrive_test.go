@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -133,11 +134,11 @@ func TestEntriesCommitByASaltOfTheirSpan(t *testing.T) {
 			return err
 		}
 		for seq := uint64(1); seq <= 2; seq++ {
-			salt, err := box.salt(tx, l.ID, seq)
+			salt, err := ledger.SaltAt(tx, l.ID, seq)
 			if err != nil {
 				return err
 			}
-			entry, err := box.entry(tx, l, seq)
+			entry, err := ledger.Read(tx, l, seq)
 			if err != nil {
 				return err
 			}
@@ -177,7 +178,7 @@ func TestSaltsGoOnWithTheirEntries(t *testing.T) {
 		t.Errorf("%d salts are sent on; want 1", len(got.Salts))
 	}
 	lost := testEngine(t, "other", identity.RoleLaptop, map[crdt.Device]identity.Role{})
-	err = lost.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(localSalt, saltName(log, 0), []byte{}) })
+	err = lost.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(ledger.KindSalt, ledger.SaltName(log, 0), []byte{}) })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -194,7 +195,7 @@ func (p *peer) citesNewest(want crdt.Cite) func(*store.Tx) error {
 		if err != nil {
 			return err
 		}
-		entry, err := p.entry(tx, l, l.Head.Seq)
+		entry, err := ledger.Read(tx, l, l.Head.Seq)
 		if err == nil && entry.Cites != want {
 			p.t.Errorf("the newest entry cites %v; want %v", entry.Cites, want)
 		}

@@ -1,14 +1,12 @@
 package engine
 
 import (
-	"errors"
 	"fmt"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
 // A log has one history. Two come about where an old image of a disk was put back, or a
@@ -17,62 +15,6 @@ import (
 // parting on are taken off the log and kept aside, and the records that they wrote are made
 // anew. The device that wrote them saves them again (again.go); others keep them for a person.
 
-const (
-	// localParting is the kind of the items that say that a log is giving way, by its name. A
-	// crash in between is taken up where it was.
-	localParting = "parting"
-	// KindGivenUp is the kind of the items that keep entries aside.
-	KindGivenUp = "givenup"
-	// localAnew is the kind of the items that name records to be made anew, by their place.
-	localAnew = "anew"
-)
-
-// parting is a log whose entries past a seq don't stand.
-type parting struct {
-	_     struct{} `cbor:",toarray"`
-	Scope string
-	Log   stagedLog
-	At    uint64    // the last entry that stands
-	First crdt.Hash // of the next one, which names what is given up
-}
-
-// aside is an entry of a history that doesn't stand.
-type aside struct {
-	_     struct{}  `cbor:",toarray"`
-	Log   stagedLog // under which it was written
-	Scope string
-	Seq   uint64
-	After uint64    // the last entry before that history left the one that stands
-	First crdt.Hash // of the one after it, which names the history
-	Entry []byte    // in its carried form; empty: it was saved again
-	Into  []byte    // where that was, as wire.EncodePositions gives it
-	Cite  [2]uint64 // epoch and index of the checkpoint that it cites, or inherits
-	AtMS  int64     // when it was put aside
-}
-
-func (a *aside) log() crdt.LogID {
-	return crdt.LogID{Device: a.Log.Device, Incarnation: a.Log.Incarnation, Scope: crdt.Scope(a.Scope), Class: crdt.Class(a.Log.Class)}
-}
-
-func (a *aside) put(tx *store.Tx) error {
-	b, err := wire.Marshal(a)
-	if err != nil {
-		return err
-	}
-	return tx.PutLocal(KindGivenUp, fmt.Sprintf("%v/%x/%016x", a.log(), a.First[:4], a.Seq), b)
-}
-
-// asides calls f with what is kept aside.
-func asides(tx *store.Tx, f func(*aside) error) error {
-	return tx.Locals(KindGivenUp, func(name string, b []byte) error {
-		a := &aside{}
-		if err := wire.Unmarshal(b, store.MaxValue, a); err != nil {
-			return node.Errorf(node.Damaged, "Mục để riêng %s bị hỏng: %w", "the entry kept aside as %s is damaged: %w", name, err)
-		}
-		return f(a)
-	})
-}
-
 // GiveWay is replica.Log's.
 func (e *Engine) GiveWay(s *wire.Segment) error {
 	e.write.Lock()
@@ -80,7 +22,7 @@ func (e *Engine) GiveWay(s *wire.Segment) error {
 	if err := e.payOwed(); err != nil {
 		return err
 	}
-	p, err := e.leaves(s)
+	p, err := e.ledger.Leaves(s)
 	if err != nil || p == nil {
 		return err
 	}
@@ -91,7 +33,7 @@ func (e *Engine) GiveWay(s *wire.Segment) error {
 				return err
 			}
 		}
-		return putParting(tx, s.Log, *p)
+		return ledger.PutParting(tx, s.Log, *p)
 	})
 	if err != nil {
 		undo()
@@ -101,161 +43,26 @@ func (e *Engine) GiveWay(s *wire.Segment) error {
 	return e.payOwed()
 }
 
-func putParting(tx *store.Tx, log crdt.LogID, p parting) error {
-	b, err := wire.Marshal(p)
-	if err != nil {
-		return err
-	}
-	return tx.PutLocal(localParting, log.String(), b)
-}
-
-func partingOf(log crdt.LogID, at uint64, first crdt.Hash) parting {
-	return parting{
-		Scope: string(log.Scope), Log: stagedLog{Device: log.Device, Incarnation: log.Incarnation, Class: uint8(log.Class)}, At: at, First: first,
-	}
-}
-
-func (p parting) log() crdt.LogID {
-	return crdt.LogID{Device: p.Log.Device, Incarnation: p.Log.Incarnation, Scope: crdt.Scope(p.Scope), Class: crdt.Class(p.Log.Class)}
-}
-
-// leaves is where a segment leaves what is held of its log; nil where that has nothing past it.
-// Where something can't be read or was compacted, records couldn't be made anew: then the log
-// stays as it is.
-func (e *Engine) leaves(s *wire.Segment) (p *parting, err error) {
-	if len(e.cfg.Store.Damage()) > 0 {
-		return nil, reconcile.Refuse(reconcile.Fork, "log %v: this node has damage to mend first", s.Log)
-	}
-	err = e.cfg.Store.View(func(tx *store.Tx) error {
-		l, err := tx.Log(s.Log)
-		if err != nil {
-			return err
-		}
-		at := s.First - 1
-		for ; at < min(l.Head.Seq, s.Last()); at++ {
-			if held, known, err := hashHeld(tx, l, at+1); err != nil || !known || held != wire.ChainHash(s.Entries[at+1-s.First]) {
-				break
-			}
-		}
-		if at >= l.Head.Seq {
-			return nil
-		}
-		first, err := tx.HashAt(l, at+1)
-		if err != nil {
-			return err
-		}
-		is := partingOf(s.Log, at, first)
-		p = &is
-		return tx.Logs(func(l store.Log) error {
-			if l.Dropped.Seq > 0 {
-				return reconcile.Refuse(reconcile.Fork, "log %v: this node has compacted what records would be made anew of", s.Log)
-			}
-			return nil
-		})
-	})
-	return p, err
-}
-
 // settlePartings finishes what logs have begun that gave way.
 func (e *Engine) settlePartings() error {
 	for len(e.owed.partings) > 0 {
 		p := e.owed.partings[0]
-		if err := e.takeOff(p); err != nil {
-			return fmt.Errorf("take back log %v to entry %d: %w", p.log(), p.At, err)
+		if err := e.ledger.TakeOff(p); err != nil {
+			return fmt.Errorf("take back log %v to entry %d: %w", p.LogID(), p.At, err)
+		}
+		if err := e.forgetReceipts(p.LogID(), p.At); err != nil {
+			return err
 		}
 		if err := e.makeAnew(); err != nil {
 			return err
 		}
-		if err := e.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(localParting, p.log().String()) }); err != nil {
+		if err := e.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(ledger.KindParting, p.LogID().String()) }); err != nil {
 			return err
 		}
 		e.owed.partings = e.owed.partings[1:]
 		e.owed.aside = e.owed.aside || p.Log.Device == e.cfg.Device
 	}
 	return e.saveAsideAgain()
-}
-
-// loadPartings reads what a crash interrupted.
-func (e *Engine) loadPartings() error {
-	return e.cfg.Store.View(func(tx *store.Tx) error {
-		err := asides(tx, func(a *aside) error {
-			e.owed.aside = e.owed.aside || a.Log.Device == e.cfg.Device && len(a.Entry) > 0
-			return nil
-		})
-		if err != nil {
-			return err
-		}
-		return tx.Locals(localParting, func(name string, b []byte) error {
-			var p parting
-			if err := wire.Unmarshal(b, store.MaxValue, &p); err != nil {
-				return node.Errorf(node.Damaged, "Ghi chú về nhật ký %s bị hỏng: %w", "the note of how log %s gives way is damaged: %w", name, err)
-			}
-			e.owed.partings = append(e.owed.partings, p)
-			return nil
-		})
-	})
-}
-
-// offEntries is how many entries one transaction takes off a log.
-const offEntries = 16
-
-// takeOff takes the entries past a seq off a log, the last first, and keeps them aside. The
-// records that they wrote are noted, and what was signed for them is forgotten.
-func (e *Engine) takeOff(p parting) error {
-	for n, done := offEntries, false; !done; {
-		err := e.cfg.Store.Update(func(tx *store.Tx) error {
-			l, err := tx.Log(p.log())
-			for i := 0; i < n && err == nil && l.Head.Seq > p.At; i++ {
-				err = e.takeOffLast(tx, &l, p)
-			}
-			done = l.Head.Seq <= p.At
-			return err
-		})
-		if errors.Is(err, store.ErrTooBig) && n > 1 {
-			n, done = 1, false
-			continue
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return e.forgetReceipts(p.log(), p.At)
-}
-
-func (e *Engine) takeOffLast(tx *store.Tx, l *store.Log, p parting) error {
-	entry, err := e.entry(tx, *l, l.Head.Seq)
-	if err != nil {
-		return err
-	}
-	if err := e.putAside(tx, *l, entry.Seq, p); err != nil {
-		return err
-	}
-	for _, name := range recordsOf(entry) {
-		if err := tx.DeleteHistory(name.id, *l, entry.Seq); err != nil {
-			return err
-		}
-		if err := tx.PutLocal(localAnew, string(store.Place(name.collection, name.id)), []byte{}); err != nil {
-			return err
-		}
-	}
-	if err := e.newBatch(tx, e.authorities(), e.authorities()).dropLates(entry); err != nil {
-		return err
-	}
-	if wire.Span(entry.Seq) != wire.Span(entry.Seq-1) || entry.Seq == 1 { // the other history has its own
-		if err := tx.DeleteLocal(localSalt, saltName(l.ID, wire.Span(entry.Seq))); err != nil {
-			return err
-		}
-	}
-	return tx.TakeOff(l)
-}
-
-func (e *Engine) putAside(tx *store.Tx, l store.Log, seq uint64, p parting) error {
-	s, err := tx.Stored(l, seq)
-	if err != nil {
-		return err
-	}
-	a := &aside{Log: p.Log, Scope: p.Scope, Seq: seq, After: p.At, First: p.First, Entry: s.Raw, Cite: [2]uint64{s.Cite.Epoch, s.Cite.Index}, AtMS: e.nowMS()}
-	return a.put(tx)
 }
 
 // forgetReceipts forgets what was signed for entries that a log doesn't have any more. Their
@@ -284,7 +91,7 @@ func (e *Engine) forgetReceipts(log crdt.LogID, past uint64) error {
 func (e *Engine) makeAnew() error {
 	var places []string
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(localAnew, func(place string, _ []byte) error {
+		return tx.Locals(ledger.KindAnew, func(place string, _ []byte) error {
 			places = append(places, place)
 			return nil
 		})
@@ -297,7 +104,7 @@ func (e *Engine) makeAnew() error {
 			if err := b.remake([]byte(place)); err != nil {
 				return err
 			}
-			return b.tx.DeleteLocal(localAnew, place)
+			return b.tx.DeleteLocal(ledger.KindAnew, place)
 		})
 	}
 	if err != nil {
@@ -346,12 +153,27 @@ func (b *batch) lateNow(w written) (late bool, err error) {
 		b.lates = append(b.lates, w)
 		return true, nil
 	}
-	noted, err := b.notedLate(w.entry, w.index)
+	noted, err := ledger.IsLate(b.tx, w.entry, w.index)
 	if err != nil || !noted {
 		return false, err
 	}
 	if late, err = b.comesLate(w.entry, w.index); late || err != nil {
 		return late, err
 	}
-	return false, b.tx.DeleteLocal(localLate, lateName(w.entry, w.index))
+	return false, ledger.DropLate(b.tx, w.entry, w.index)
+}
+
+// SetAside keeps the entries of a segment that belong to another history of its log, so that
+// nothing read from an old disk or a backup is lost. This device saves its own again.
+func (e *Engine) SetAside(s *wire.Segment) error {
+	e.write.Lock()
+	defer e.write.Unlock()
+	e.owed.aside = e.owed.aside || s.Log.Device == e.cfg.Device
+	return e.ledger.SetAside(s)
+}
+
+func (e *Engine) loadPartings() (err error) {
+	e.owed.aside = true
+	e.owed.partings, err = e.ledger.Partings()
+	return err
 }

@@ -2,13 +2,13 @@ package engine
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -38,7 +38,7 @@ func (e *Engine) Asides(_ context.Context, cursor string, limit int) (items []Re
 
 func (e *Engine) eachAside(tx *store.Tx, f func(Refused) (bool, error)) error {
 	more := true
-	return asides(tx, func(a *aside) error {
+	return ledger.EachAside(tx, func(a *ledger.Aside) error {
 		if !more || len(a.Entry) == 0 || a.Log.Device == e.cfg.Device || e.nowMS()-a.AtMS < asideFor.Milliseconds() {
 			return nil
 		}
@@ -63,7 +63,7 @@ func (e *Engine) eachAside(tx *store.Tx, f func(Refused) (bool, error)) error {
 
 // asideRecord is what an entry that is aside says of a record; nil where its device has saved
 // that again, or a person has seen it.
-func (e *Engine) asideRecord(tx *store.Tx, a *aside, entry *crdt.Entry, ref refusedRef) (*Refused, error) {
+func (e *Engine) asideRecord(tx *store.Tx, a *ledger.Aside, entry *crdt.Entry, ref refusedRef) (*Refused, error) {
 	c, known := e.cfg.Pack.Collection(ref.collection)
 	if !known {
 		return nil, nil
@@ -90,7 +90,7 @@ func (e *Engine) asideRecord(tx *store.Tx, a *aside, entry *crdt.Entry, ref refu
 		if l.ID.Device != entry.Log.Device {
 			return true, nil
 		}
-		held, err := e.entry(tx, l, seq)
+		held, err := ledger.Read(tx, l, seq)
 		if node.CodeOf(err) == node.Damaged {
 			return true, nil
 		}
@@ -102,61 +102,4 @@ func (e *Engine) asideRecord(tx *store.Tx, a *aside, entry *crdt.Entry, ref refu
 	}
 	sortSaid(out.Wrote)
 	return e.unlessSeen(tx, out, dots)
-}
-
-// HasAside says whether a save of an officer's is kept aside.
-func (e *Engine) HasAside(officer string) (has bool, err error) {
-	err = e.cfg.Store.View(func(tx *store.Tx) error {
-		return asides(tx, func(a *aside) error {
-			if len(a.Entry) == 0 {
-				return nil
-			}
-			entry, err := wire.DecodeEntry(a.Entry)
-			has = has || err == nil && entry.Officer == officer
-			return err
-		})
-	})
-	return has, err
-}
-
-// SetAside keeps aside what a segment has that isn't held, where it is of another history of its
-// log: what was read of an old disk or a backup isn't lost. What this device wrote it saves again.
-func (e *Engine) SetAside(s *wire.Segment) error {
-	e.write.Lock()
-	defer e.write.Unlock()
-	return e.cfg.Store.Update(func(tx *store.Tx) error {
-		l, err := tx.Log(s.Log)
-		if err != nil {
-			return err
-		}
-		p := partingOf(s.Log, s.First-1, wire.ChainHash(s.Entries[0]))
-		prev, err := hashIn(s, s.First-1)
-		if err != nil {
-			return err
-		}
-		err = asides(tx, func(a *aside) error { // it goes on from what came before
-			if a.log() == s.Log && a.Seq == s.First-1 && len(a.Entry) > 0 && wire.ChainHash(a.Entry) == prev {
-				p.At, p.First = a.After, a.First
-			}
-			return nil
-		})
-		for i, raw := range s.Entries {
-			if err != nil {
-				break
-			}
-			seq := s.First + uint64(i)
-			held, known, herr := hashHeld(tx, l, seq)
-			if err = herr; known && held == wire.ChainHash(raw) {
-				p.At, p.First = seq, crdt.Hash{}
-				continue
-			}
-			if p.First == (crdt.Hash{}) {
-				p.First = wire.ChainHash(raw)
-			}
-			a := &aside{Log: p.Log, Scope: p.Scope, Seq: seq, After: p.At, First: p.First, Entry: raw, AtMS: e.nowMS()}
-			err = errors.Join(err, a.put(tx))
-		}
-		e.owed.aside = e.owed.aside || s.Log.Device == e.cfg.Device
-		return err
-	})
 }

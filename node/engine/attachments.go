@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -92,7 +93,7 @@ func (p *pointing) record(r *crdt.Record) (err error) {
 			err = p.each(r.Scope, value)
 		}
 	}
-	eachCell(r, func(c crdt.Cell) {
+	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
 			each(w.Value)
 		}
@@ -117,7 +118,7 @@ func (p *pointing) entries() error {
 						more = true
 						return nil
 					}
-					entry, err := p.engine.entry(tx, l, seq)
+					entry, err := ledger.Read(tx, l, seq)
 					if err != nil {
 						return err
 					}

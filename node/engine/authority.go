@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -242,7 +243,7 @@ func (e *Engine) flipSome(old, now authorities, c *crdt.Checkpoint, reach crdt.R
 func (e *Engine) mayFlip(r *crdt.Record, c *crdt.Checkpoint, reach crdt.Reach) bool {
 	hides := len(c.Cuts)+len(c.Verdicts) > 0
 	may := false
-	eachCell(r, func(cell crdt.Cell) {
+	r.EachCell(func(cell crdt.Cell) {
 		several := len(cell.Writes) > 1 || len(cell.Over) > 0
 		may = may || (hides || several) && reach.Cell(cell)
 	})
@@ -310,15 +311,15 @@ func ranges(l store.Log, reach crdt.Reach) []crdt.Range {
 
 func (e *Engine) reachedBy(tx *store.Tx, l store.Log, r crdt.Range, places map[string]bool) error {
 	for seq := max(r.From, l.Dropped.Seq+1); seq <= min(r.To, l.Head.Seq); seq++ {
-		entry, err := e.entry(tx, l, seq)
+		entry, err := ledger.Read(tx, l, seq)
 		if node.CodeOf(err) == node.Damaged {
 			continue
 		}
 		if err != nil {
 			return err
 		}
-		for _, name := range recordsOf(entry) {
-			places[string(store.Place(name.collection, name.id))] = true
+		for _, name := range ledger.RecordsOf(entry) {
+			places[string(name.Place())] = true
 		}
 	}
 	return nil

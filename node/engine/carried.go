@@ -174,7 +174,7 @@ func (e *Engine) loadsOf(r *crdt.Record) (loads []Load) {
 	if len(carriers) == 0 {
 		return nil
 	}
-	stands(r, func(_ uint32, _ string, w crdt.Write) {
+	r.EachWrite(func(_ uint32, _ string, w crdt.Write) {
 		if e.tickLocked(w.Pos()) >= Province {
 			return
 		}

@@ -1,7 +1,6 @@
 package engine
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -10,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -164,7 +164,7 @@ func (b *batch) compactSome(a *crdt.Authority, floor crdt.Pos, until int64) (n i
 		if seq > upTo || len(touched) > crdt.MaxRecords {
 			break
 		}
-		entry, err := b.engine.entry(b.tx, *l, seq)
+		entry, err := ledger.Read(b.tx, *l, seq)
 		if node.CodeOf(err) == node.Damaged { // it is filled first
 			return n, true, b.compactRecords(touched)
 		}
@@ -181,13 +181,13 @@ func (b *batch) compactSome(a *crdt.Authority, floor crdt.Pos, until int64) (n i
 		if entryTime(a, entry) > until || keep || err != nil {
 			return n, true, errors.Join(err, b.compactRecords(touched))
 		}
-		for _, name := range recordsOf(entry) {
-			touched[string(store.Place(name.collection, name.id))] = true
-			if err := b.tx.DeleteHistory(name.id, *l, seq); err != nil {
+		for _, name := range ledger.RecordsOf(entry) {
+			touched[string(name.Place())] = true
+			if err := b.tx.DeleteHistory(name.ID, *l, seq); err != nil {
 				return n, false, err
 			}
 		}
-		if err := b.dropLates(entry); err != nil {
+		if err := ledger.DropLates(b.tx, entry); err != nil {
 			return n, false, err
 		}
 		if err := b.tx.DropNext(l); err != nil {
@@ -204,12 +204,11 @@ func (b *batch) keeps(l store.Log, entry *crdt.Entry) (bool, error) {
 		return keep, err
 	}
 	for i := range entry.Ops {
-		item, err := b.lateItem(entry, i)
-		if err != nil || len(item) > 0 && !bytes.HasPrefix(item, dismissed) {
+		if waits, err := ledger.LateUnseen(b.tx, entry, i); waits || err != nil {
 			return true, err
 		}
 	}
-	for _, name := range recordsOf(entry) {
+	for _, name := range ledger.RecordsOf(entry) {
 		note, err := overfullName(crdt.Pos{Log: l.ID, Seq: entry.Seq}, name)
 		if err != nil {
 			return true, err
@@ -257,8 +256,8 @@ func entryTime(a *crdt.Authority, entry *crdt.Entry) int64 {
 
 // touchAll reads the records of an entry as they are before it goes.
 func (b *batch) touchAll(entry *crdt.Entry) error {
-	for _, name := range recordsOf(entry) {
-		if _, err := b.at(store.Place(name.collection, name.id)); err != nil {
+	for _, name := range ledger.RecordsOf(entry) {
+		if _, err := b.at(name.Place()); err != nil {
 			return err
 		}
 	}
@@ -304,7 +303,7 @@ func (b *batch) dropped(r *crdt.Record) ([]crdt.Pos, error) {
 	for _, p := range r.Known() {
 		add(p.Log)
 	}
-	eachCell(r, func(c crdt.Cell) {
+	r.EachCell(func(c crdt.Cell) {
 		for _, p := range c.Pending {
 			add(p.Over.Log)
 		}

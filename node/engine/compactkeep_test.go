@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -67,7 +68,7 @@ func TestCompactionKeepsWhatNobodyHasLookedAt(t *testing.T) {
 	}
 	box.sound()
 	err = box.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(localLate, func(name string, _ []byte) error {
+		return tx.Locals(ledger.KindLate, func(name string, _ []byte) error {
 			t.Errorf("the item %s outlives its entry", name)
 			return nil
 		})
@@ -82,7 +83,7 @@ func TestCompactionKeepsWhatNobodyHasLookedAt(t *testing.T) {
 func TestCompactionKeepsWhatARecordCouldNotHold(t *testing.T) {
 	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	id := box.create(map[string]any{"subject": "Một"})
-	if err := box.overfull(crdt.Pos{Log: box.ownLog(crdt.ClassRecords), Seq: 1}, recordName{"cases", id}); err != nil {
+	if err := box.overfull(crdt.Pos{Log: box.ownLog(crdt.ClassRecords), Seq: 1}, ledger.RecordName{Collection: "cases", ID: id}); err != nil {
 		t.Fatal(err)
 	}
 	box.checkpoint((&province{}).floor(box))

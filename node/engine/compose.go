@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -34,7 +35,7 @@ func (e *Engine) Compose(ctx context.Context, s Save) (segment *wire.Segment, id
 	}
 	log := e.ownLog(s.Class)
 	log.Scope = s.Scope
-	if err := e.drawSalt(log); err != nil {
+	if err := e.ledger.DrawSalt(log); err != nil {
 		return nil, nil, err
 	}
 	var clock crdt.Clock
@@ -91,7 +92,7 @@ func (w *writer) sealed() (*wire.Segment, error) {
 	if s.Seal, err = wire.Sign(s.Log, crdt.Head{Seq: s.First, Hash: wire.ChainHash(raw)}, w.engine.cfg.Sign); err != nil {
 		return nil, err
 	}
-	s.Salts, err = salts(w.tx, s)
+	s.Salts, err = ledger.Salts(w.tx, s)
 	return s, err
 }
 
@@ -145,7 +146,7 @@ func (e *Engine) arrived(r *crdt.Record) bool {
 	e.state.Lock()
 	defer e.state.Unlock()
 	all := true
-	eachCell(r, func(c crdt.Cell) {
+	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
 			log, seq := w.Dot.Log, w.Dot.Seq
 			all = all && (log.Device != e.cfg.Device || max(e.received(identity.RoleBox, log), e.received(identity.RoleLaptop, log)) >= seq)

@@ -27,6 +27,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -76,6 +77,8 @@ type Config struct {
 type Engine struct {
 	cfg Config
 
+	ledger *ledger.Ledger
+
 	write    sync.Mutex // held by whoever writes the store; guards clock
 	clock    crdt.Clock
 	erased   erasedOps // guarded by write
@@ -108,6 +111,7 @@ func Open(cfg Config) (*Engine, error) {
 		covered: map[identity.Role]map[crdt.LogID]uint64{}, heard: map[crdt.Device]int64{},
 		couriers: map[string]courier{}, unwritten: map[crdt.Device]bool{}, revisions: map[string]uint64{},
 	}
+	e.connect()
 	if err := e.begin(); err != nil {
 		return nil, fmt.Errorf("open the engine: %w", err)
 	}
@@ -129,6 +133,12 @@ func Open(cfg Config) (*Engine, error) {
 		return nil, fmt.Errorf("open the engine: %w", err)
 	}
 	return e, nil
+}
+
+// connect gives the packages below the engine what they share with it.
+func (e *Engine) connect() {
+	cfg := e.cfg
+	e.ledger = &ledger.Ledger{Store: cfg.Store, Device: cfg.Device, Sign: cfg.Sign, Rand: cfg.Rand, NowMS: e.nowMS, Write: &e.write, Tell: e.announce}
 }
 
 // Close waits for what is under way. The store is its owner's to close.

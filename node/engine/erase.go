@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -44,7 +45,9 @@ func (o ErasedOp) pos() crdt.Pos { return crdt.Pos{Log: o.log(), Seq: o.Seq} }
 
 func (o ErasedOp) dot() crdt.Dot { return crdt.Dot{Log: o.log(), Seq: o.Seq, Index: o.Index} }
 
-func (o ErasedOp) record() recordName { return recordName{o.Collection, o.Record} }
+func (o ErasedOp) record() ledger.RecordName {
+	return ledger.RecordName{Collection: o.Collection, ID: o.Record}
+}
 
 // localErasure is the kind of the items that keep the orders: their bytes behind a
 // byte that says whether they were carried out.
@@ -206,7 +209,7 @@ func (e *Engine) eraseEntry(ops []ErasedOp) (damage, err error) {
 	if node.CodeOf(err) != node.Damaged {
 		return nil, err
 	}
-	for _, f := range append(all, func(b *batch) error { return b.dropSalt(ops[0].pos()) }) {
+	for _, f := range append(all, func(b *batch) error { return ledger.DropSalt(b.tx, ops[0].pos()) }) {
 		err := e.update(f)
 		if err != nil && node.CodeOf(err) != node.Damaged {
 			return nil, err
@@ -277,7 +280,7 @@ func (b *batch) eraseInLog(ops []ErasedOp) error {
 		return err
 	}
 	if !held || o.Seq <= l.Dropped.Seq { // still to come, or compacted
-		return b.dropSalt(o.pos())
+		return ledger.DropSalt(b.tx, o.pos())
 	}
 	s, err := b.tx.Stored(*l, o.Seq)
 	if err != nil {
@@ -296,14 +299,14 @@ func (b *batch) eraseInLog(ops []ErasedOp) error {
 	if err := b.tx.PutEntry(*l, o.Seq, s); err != nil {
 		return err
 	}
-	return b.dropSalt(o.pos())
+	return ledger.DropSalt(b.tx, o.pos())
 }
 
 // eraseAside takes payloads out of what is kept aside of an entry's place.
 func (b *batch) eraseAside(o ErasedOp) error {
-	var all []*aside
-	err := asides(b.tx, func(a *aside) error {
-		if a.log() == o.log() && a.Seq == o.Seq && len(a.Entry) > 0 {
+	var all []*ledger.Aside
+	err := ledger.EachAside(b.tx, func(a *ledger.Aside) error {
+		if a.LogID() == o.log() && a.Seq == o.Seq && len(a.Entry) > 0 {
 			all = append(all, a)
 		}
 		return nil
@@ -317,7 +320,7 @@ func (b *batch) eraseAside(o ErasedOp) error {
 			_, a.Entry, err = b.engine.erased.obey(entry, a.Entry)
 		}
 		if err == nil {
-			err = a.put(b.tx)
+			err = a.Put(b.tx)
 		}
 	}
 	return err
@@ -327,7 +330,7 @@ func (b *batch) eraseAside(o ErasedOp) error {
 // have heard of the orders.
 func (b *batch) obey(r *crdt.Record) (err error) {
 	var dots []crdt.Dot
-	eachCell(r, func(c crdt.Cell) {
+	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
 			erased, wErr := b.isErased(w.Dot)
 			if err = errors.Join(err, wErr); erased {
@@ -377,12 +380,6 @@ func (s *snapshot) obey() error {
 		}
 	}
 	return err
-}
-
-// dropSalt takes the salt of an entry's span away. An empty item in its place keeps it
-// from coming back with a segment.
-func (b *batch) dropSalt(p crdt.Pos) error {
-	return b.tx.PutLocal(localSalt, saltName(p.Log, wire.Span(p.Seq)), []byte{})
 }
 
 // eraseWrite takes the payload of one write out of a record, and gives it; was says

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -138,7 +139,7 @@ func TestBruteForceOfAnErasedNumber(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			entry, err = p.entry(tx, l, 1)
+			entry, err = ledger.Read(tx, l, 1)
 			return err
 		})
 		if err != nil {
@@ -245,7 +246,7 @@ func TestASaltErasedBeforeItComes(t *testing.T) {
 func (p *peer) saltOf(log crdt.LogID) (salt []byte) {
 	p.t.Helper()
 	err := p.Store.View(func(tx *store.Tx) (err error) {
-		salt, err = tx.Local(localSalt, saltName(log, 0))
+		salt, err = tx.Local(ledger.KindSalt, ledger.SaltName(log, 0))
 		return err
 	})
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -137,10 +138,10 @@ func (e *Engine) holdsOp(tx *store.Tx, o ErasedOp) (held bool, err error) {
 		return true, nil
 	}
 	if o.Entry == (crdt.Hash{}) {
-		entry, err := e.entry(tx, l, o.Seq)
+		entry, err := ledger.Read(tx, l, o.Seq)
 		return err == nil && o.may(entry), err
 	}
-	hash, known, err := knownHash(tx, l, o.Seq)
+	hash, known, err := ledger.KnownHash(tx, l, o.Seq)
 	if err == nil && !known {
 		err = node.Errorf(node.Damaged, "Mục %d của nhật ký %v bị hỏng.", "entry %d of log %v is damaged", o.Seq, l.ID)
 	}
@@ -169,7 +170,9 @@ func (e *Engine) ErasureOf(_ context.Context, number, collection string, id crdt
 	asked := func(field uint32) bool {
 		return field != crdt.FieldExistence && (len(fields) == 0 || ids[field])
 	}
-	err := e.cfg.Store.View(func(tx *store.Tx) error { return e.nameAll(tx, &er, recordName{collection, id}, asked) })
+	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		return e.nameAll(tx, &er, ledger.RecordName{Collection: collection, ID: id}, asked)
+	})
 	if err == nil && len(er.Ops) == 0 {
 		err = notFound()
 	}
@@ -181,7 +184,7 @@ func (e *Engine) ErasureOf(_ context.Context, number, collection string, id crdt
 
 // nameAll adds to an order what wrote fields of a record: by its entries, and where
 // they were compacted, by what stands in it.
-func (e *Engine) nameAll(tx *store.Tx, er *Erasure, name recordName, asked func(field uint32) bool) error {
+func (e *Engine) nameAll(tx *store.Tx, er *Erasure, name ledger.RecordName, asked func(field uint32) bool) error {
 	ops, damaged, err := e.operations(tx, name)
 	if err == nil && damaged {
 		err = node.Errorf(node.Unavailable,
@@ -198,7 +201,7 @@ func (e *Engine) nameAll(tx *store.Tx, er *Erasure, name recordName, asked func(
 			er.Ops = append(er.Ops, w.erased(name))
 		}
 	}
-	r, err := tx.Record(name.collection, name.id)
+	r, err := tx.Record(name.Collection, name.ID)
 	if err != nil || r == nil {
 		return err
 	}
@@ -206,7 +209,7 @@ func (e *Engine) nameAll(tx *store.Tx, er *Erasure, name recordName, asked func(
 		for _, w := range c.Writes {
 			if asked(field) && !named[w.Dot] {
 				o := opAt(w.Pos(), w.Dot.Index, crdt.Hash{}) // its entry isn't held
-				o.Collection, o.Record = name.collection, name.id
+				o.Collection, o.Record = name.Collection, name.ID
 				er.Ops = append(er.Ops, o)
 			}
 		}
@@ -230,17 +233,17 @@ type operation struct {
 
 func (o operation) dot() crdt.Dot { return o.entry.Dot(o.index) }
 
-func (o operation) erased(name recordName) ErasedOp {
+func (o operation) erased(name ledger.RecordName) ErasedOp {
 	out := opAt(o.entry.Pos(), uint16(o.index), o.hash)
-	out.Collection, out.Record = name.collection, name.id
+	out.Collection, out.Record = name.Collection, name.ID
 	return out
 }
 
 // operations are those of all entries held that write a record; damaged says that some
 // can't be read.
-func (e *Engine) operations(tx *store.Tx, name recordName) (ops []operation, damaged bool, err error) {
-	err = tx.History(name.id, func(l store.Log, seq uint64) (bool, error) {
-		entry, err := e.entry(tx, l, seq)
+func (e *Engine) operations(tx *store.Tx, name ledger.RecordName) (ops []operation, damaged bool, err error) {
+	err = tx.History(name.ID, func(l store.Log, seq uint64) (bool, error) {
+		entry, err := ledger.Read(tx, l, seq)
 		if errors.Is(err, store.ErrDropped) {
 			return true, nil // what is dropped is about to be swept
 		}
@@ -256,7 +259,7 @@ func (e *Engine) operations(tx *store.Tx, name recordName) (ops []operation, dam
 			return false, err
 		}
 		for i := range entry.Ops {
-			if op := &entry.Ops[i]; op.Collection == name.collection && op.Record.ID() == name.id {
+			if op := &entry.Ops[i]; op.Collection == name.Collection && op.Record.ID() == name.ID {
 				ops = append(ops, operation{written{entry, i}, hash})
 			}
 		}
@@ -271,7 +274,7 @@ func (e *Engine) operations(tx *store.Tx, name recordName) (ops []operation, dam
 func (e *Engine) widen(er Erasure) (Erasure, error) {
 	var missing []crdt.Pos
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
-		orders := map[recordName][]crdt.Dot{}
+		orders := map[ledger.RecordName][]crdt.Dot{}
 		for _, o := range er.Ops {
 			held, err := e.holdsOp(tx, o)
 			if err != nil && node.CodeOf(err) != node.Damaged {
@@ -299,7 +302,7 @@ func (e *Engine) widen(er Erasure) (Erasure, error) {
 }
 
 // widenIn widens an order by what is held of one record; order is what it names there.
-func (e *Engine) widenIn(tx *store.Tx, er *Erasure, name recordName, order []crdt.Dot) (missing []crdt.Pos, err error) {
+func (e *Engine) widenIn(tx *store.Tx, er *Erasure, name ledger.RecordName, order []crdt.Dot) (missing []crdt.Pos, err error) {
 	ops, _, err := e.operations(tx, name)
 	if err != nil {
 		return nil, err
@@ -311,7 +314,7 @@ func (e *Engine) widenIn(tx *store.Tx, er *Erasure, name recordName, order []crd
 		}
 	}
 	var failed error
-	all, missing := e.authorities().of(order[0].Log.Scope).Widen(entries, order, heldIn(tx, &failed))
+	all, missing := e.authorities().of(order[0].Log.Scope).Widen(entries, order, ledger.HeldIn(tx, &failed))
 	for _, dot := range all {
 		if slices.Contains(order, dot) {
 			continue

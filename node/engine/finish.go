@@ -3,6 +3,7 @@ package engine
 import (
 	"slices"
 
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/views"
 )
 
@@ -29,7 +30,7 @@ func (b *batch) remakeDoubted() error {
 
 func (b *batch) noteLates() error {
 	for _, op := range b.lates {
-		if err := b.noteLate(op.entry, op.index); err != nil {
+		if err := ledger.NoteLate(b.tx, op.entry, op.index); err != nil {
 			return err
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -253,7 +254,7 @@ func later(a, b *crdt.Entry) bool {
 
 // read is an entry; nil where it is damaged or about to be swept.
 func (h *history) read(t *track, seq uint64) (*crdt.Entry, error) {
-	entry, err := h.engine.entry(h.tx, t.log, seq)
+	entry, err := ledger.Read(h.tx, t.log, seq)
 	if node.CodeOf(err) == node.Damaged || errors.Is(err, store.ErrDropped) {
 		return nil, nil
 	}
@@ -263,7 +264,7 @@ func (h *history) read(t *track, seq uint64) (*crdt.Entry, error) {
 // stand notes what stands in the record, and what of it differs or is hidden.
 func (h *history) stand() error {
 	h.standing = map[crdt.Dot]stance{}
-	eachCell(h.record, func(c crdt.Cell) {
+	h.record.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
 			h.standing[w.Dot] = stance{}
 		}

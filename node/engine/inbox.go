@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
 )
@@ -178,7 +179,7 @@ func (e *Engine) Dismiss(id string) error {
 		})
 		for _, name := range done.names {
 			if err == nil {
-				err = dismiss(tx, name)
+				err = ledger.DismissLate(tx, name)
 			}
 		}
 		return err

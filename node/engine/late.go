@@ -1,35 +1,17 @@
 package engine
 
 import (
-	"bytes"
 	"encoding/base64"
 	"errors"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
-
-// localLate is the kind of the items that name operations which came too late.
-const localLate = "late"
-
-// lateItem is an operation on a record that was deleted and forgotten below the
-// floor.
-type lateItem struct {
-	_          struct{} `cbor:",toarray"`
-	Collection string
-	Record     crdt.RecordID
-	Entry      []byte // its position, as wire.EncodePositions gives it
-	Index      uint16
-}
-
-// dismissed stands before an item that a person has taken off the list. The item stays
-// as long as its entry: what came too late doesn't count when it is merged again.
-var dismissed = []byte{0} // no item begins so
 
 // late says whether an operation comes too late to create its record, or is about one of
 // another history than the one that stands. What was noted
@@ -40,7 +22,7 @@ func (b *batch) late(r *crdt.Record, entry *crdt.Entry, i int) (bool, error) {
 		return false, nil
 	}
 	if b.floor == nil {
-		noted, err := b.notedLate(entry, i)
+		noted, err := ledger.IsLate(b.tx, entry, i)
 		if noted || b.again || err != nil {
 			return noted, err
 		}
@@ -104,73 +86,6 @@ func (b *batch) tellsMaker(entry *crdt.Entry, i int) (bool, error) {
 	return !held || hash == pin.Hash || hash == (crdt.Hash{}), b.failed // what hasn't come is taken for the same history
 }
 
-// lateName is what the item of an operation is called: by its entry's place.
-func lateName(entry *crdt.Entry, i int) string {
-	return fmt.Sprintf("%v/%016x/%04x", entry.Log, entry.Seq, i)
-}
-
-func (b *batch) notedLate(entry *crdt.Entry, i int) (bool, error) {
-	item, err := b.lateItem(entry, i)
-	return item != nil, err
-}
-
-// lateItem is the item of an operation, also one that was dismissed; nil where there
-// is none.
-func (b *batch) lateItem(entry *crdt.Entry, i int) ([]byte, error) {
-	return lateItemAt(b.tx, entry, i)
-}
-
-func lateItemAt(tx *store.Tx, entry *crdt.Entry, i int) ([]byte, error) {
-	if entry.Makes(i) {
-		return nil, nil
-	}
-	return tx.Local(localLate, lateName(entry, i))
-}
-
-// dropLates takes the items of an entry away that goes itself.
-func (b *batch) dropLates(entry *crdt.Entry) error {
-	for i := range entry.Ops {
-		item, err := b.lateItem(entry, i)
-		if err != nil {
-			return err
-		}
-		if item == nil {
-			continue
-		}
-		if err := b.tx.DeleteLocal(localLate, lateName(entry, i)); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// noteLate shows an operation to a person, unless someone has looked at it before.
-func (b *batch) noteLate(entry *crdt.Entry, i int) error {
-	if noted, err := b.notedLate(entry, i); noted || err != nil {
-		return err
-	}
-	pos, err := wire.EncodePositions([]crdt.Pos{entry.Pos()})
-	if err != nil {
-		return err
-	}
-	op := &entry.Ops[i]
-	raw, err := wire.Marshal(lateItem{Collection: op.Collection, Record: op.Record.ID(), Entry: pos, Index: uint16(i)})
-	if err != nil {
-		return err
-	}
-	return b.tx.PutLocal(localLate, lateName(entry, i), raw)
-}
-
-// lateItems calls f with the items that nobody has looked at yet.
-func lateItems(tx *store.Tx, f func(name string, b []byte) error) error {
-	return tx.Locals(localLate, func(name string, b []byte) error {
-		if bytes.HasPrefix(b, dismissed) {
-			return nil
-		}
-		return f(name, b)
-	})
-}
-
 // noteLates notes what came too late for the snapshot's records, and strikes off what
 // was noted of records that are there: it is in them.
 func (s *snapshot) noteLates(tx *store.Tx) error {
@@ -181,39 +96,17 @@ func (s *snapshot) noteLates(tx *store.Tx) error {
 	if err != nil {
 		return err
 	}
-	var gone []string
-	err = tx.Locals(localLate, func(name string, raw []byte) error {
-		var item lateItem
-		if err := wire.Unmarshal(bytes.TrimPrefix(raw, dismissed), store.MaxValue, &item); err != nil {
-			return fmt.Errorf("a late operation: %w", err)
-		}
-		there, err := b.tx.HasRecord(item.Collection, item.Record)
-		if there {
-			gone = append(gone, name)
-		}
-		return err
-	})
-	for _, name := range gone {
-		err = errors.Join(err, tx.DeleteLocal(localLate, name))
-	}
+	err = ledger.DropLatesInRecords(b.tx)
 	for _, op := range s.lates {
-		err = errors.Join(err, b.noteLate(op.entry, op.index))
+		err = errors.Join(err, ledger.NoteLate(b.tx, op.entry, op.index))
 	}
 	return err
-}
-
-func dismiss(tx *store.Tx, name string) error {
-	item, err := tx.Local(localLate, name)
-	if err != nil {
-		return err
-	}
-	return tx.PutLocal(localLate, name, append(bytes.Clone(dismissed), item...))
 }
 
 // lateSave is the items of one Save about one record.
 type lateSave struct {
 	entry string // what their names begin with
-	item  lateItem
+	item  ledger.Late
 	names []string
 	ops   []uint16
 }
@@ -251,16 +144,12 @@ func (e *Engine) lates(tx *store.Tx, after string, f func(lateSave) (bool, error
 		of = nil
 		return nil
 	}
-	err = lateItems(tx, func(name string, b []byte) error {
+	err = ledger.EachLate(tx, func(name string, item ledger.Late) error {
 		entry := name[:max(0, strings.LastIndexByte(name, '/'))]
 		if len(of) > 0 && of[0].entry != entry {
 			if err := tell(); err != nil {
 				return err
 			}
-		}
-		var item lateItem
-		if err := wire.Unmarshal(b, store.MaxValue, &item); err != nil {
-			return err
 		}
 		of = joinLate(of, entry, name, item)
 		return nil
@@ -274,7 +163,7 @@ func (e *Engine) lates(tx *store.Tx, after string, f func(lateSave) (bool, error
 	return err
 }
 
-func joinLate(of []lateSave, entry, name string, item lateItem) []lateSave {
+func joinLate(of []lateSave, entry, name string, item ledger.Late) []lateSave {
 	for i := range of {
 		if of[i].item.Record == item.Record && of[i].item.Collection == item.Collection {
 			of[i].names, of[i].ops = append(of[i].names, name), append(of[i].ops, item.Index)
@@ -306,7 +195,7 @@ func (e *Engine) lateSave(tx *store.Tx, s lateSave) (InboxItem, error) {
 	if err != nil {
 		return out, err
 	}
-	entry, err := e.entry(tx, l, at[0].Seq)
+	entry, err := ledger.Read(tx, l, at[0].Seq)
 	if errors.Is(err, store.ErrDropped) || node.CodeOf(err) == node.Damaged {
 		return out, nil
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -32,7 +33,7 @@ func (b *batch) mended(collection string, id crdt.RecordID, damage error) (*crdt
 func (e *Engine) allWritten(tx *store.Tx, collection string, id crdt.RecordID, lates bool) (ops []written, whole bool, err error) {
 	whole = true
 	err = tx.History(id, func(l store.Log, seq uint64) (bool, error) {
-		entry, err := e.entry(tx, l, seq)
+		entry, err := ledger.Read(tx, l, seq)
 		if node.CodeOf(err) == node.Damaged || errors.Is(err, store.ErrDropped) {
 			whole = false
 			return true, nil
@@ -44,11 +45,11 @@ func (e *Engine) allWritten(tx *store.Tx, collection string, id crdt.RecordID, l
 			if op.Collection != collection || op.Record.ID() != id {
 				continue
 			}
-			late, err := lateItemAt(tx, entry, i)
+			late, err := ledger.IsLate(tx, entry, i)
 			if err != nil {
 				return false, err
 			}
-			if late == nil || lates {
+			if !late || lates {
 				ops = append(ops, written{entry, i})
 			}
 		}

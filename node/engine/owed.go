@@ -6,6 +6,7 @@ import (
 	"sync/atomic"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 )
 
 // owed is what a crash or a write that failed has left undone. Where the store can't be
@@ -15,9 +16,9 @@ import (
 // Engine.write, but for some.
 type owed struct {
 	checkpoints []lateCheckpoint // kept, and not yet obeyed: none counts before it is
-	partings    []parting        // logs that give way to another history
+	partings    []ledger.Parting // logs that give way to another history
 	aside       bool             // entries of this device are aside that are to be saved again
-	staged      []*staged        // written down, and not wholly applied
+	staged      []*ledger.Staged // written down, and not wholly applied
 	orders      bool             // to erase, which were given and may not be carried out
 	paying      bool             // it is being done
 	some        atomic.Bool      // any of it
@@ -112,8 +113,8 @@ func (e *Engine) obeyCheckpoints() error {
 func (e *Engine) completeStaged() error {
 	for len(e.owed.staged) > 0 {
 		s := e.owed.staged[0]
-		if err := e.complete(&taking{staged: s, down: true}); err != nil {
-			return fmt.Errorf("complete entries %d to %d of %v: %w", s.First, s.last(), s.log(), err)
+		if err := e.complete(&taking{Staged: s, down: true}); err != nil {
+			return fmt.Errorf("complete entries %d to %d of %v: %w", s.First, s.Last(), s.LogID(), err)
 		}
 		e.owed.staged = e.owed.staged[1:]
 	}

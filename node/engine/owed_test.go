@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -93,7 +94,7 @@ func TestAStartOnAFullDiskOwesWhatWasCutOff(t *testing.T) {
 			id := laptop.create(map[string]any{"subject": "Chung"})
 			laptop.receipt()
 			twin := laptop.twin()
-			for i := range offEntries {
+			for i := range ledger.OffEntries {
 				laptop.create(map[string]any{"subject": fmt.Sprint("Nhánh một ", i), "received": testNow.UnixMilli()})
 				twin.create(map[string]any{"subject": fmt.Sprint("Nhánh hai ", i), "received": testNow.UnixMilli()})
 			}

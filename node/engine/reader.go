@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/normal"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -36,7 +37,7 @@ func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under authorities) *reader
 
 // prior is the writes of a cell whose entries are held.
 func (x *reader) prior(field uint32, elem string) []crdt.Write {
-	return x.Authority.History(x.entries(), heldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem)
+	return x.Authority.History(x.entries(), ledger.HeldIn(x.tx, &x.err), x.record.Ref.ID(), field, elem)
 }
 
 func (x *reader) entries() []*crdt.Entry {
@@ -45,7 +46,7 @@ func (x *reader) entries() []*crdt.Entry {
 	}
 	x.read = true
 	err := x.tx.History(x.record.Ref.ID(), func(l store.Log, seq uint64) (bool, error) {
-		entry, err := x.engine.entry(x.tx, l, seq)
+		entry, err := ledger.Read(x.tx, l, seq)
 		if node.CodeOf(err) == node.Damaged {
 			return true, nil // the store has noted it
 		}
@@ -64,38 +65,6 @@ func (x *reader) entries() []*crdt.Entry {
 		x.err, x.past = err, nil
 	}
 	return x.past
-}
-
-// heldIn is crdt.Held of a transaction; what goes wrong is left in fail.
-func heldIn(tx *store.Tx, fail *error) crdt.Held {
-	return func(log crdt.LogID, seq uint64) (crdt.Hash, bool) {
-		l, err := tx.Log(log)
-		if err != nil {
-			*fail = err
-			return crdt.Hash{}, false
-		}
-		hash, ok, err := hashHeld(tx, l, seq)
-		if err != nil {
-			*fail = err
-		}
-		return hash, ok
-	}
-}
-
-// hashHeld is the chain hash that is held of a log at a seq; of what compaction took
-// away, the zero Hash.
-func hashHeld(tx *store.Tx, l store.Log, seq uint64) (crdt.Hash, bool, error) {
-	switch {
-	case seq == 0 || seq > l.Head.Seq:
-		return crdt.Hash{}, false, nil
-	case seq <= l.Dropped.Seq:
-		return crdt.Hash{}, true, nil
-	}
-	hash, err := tx.HashAt(l, seq)
-	if node.CodeOf(err) == node.Damaged {
-		return crdt.Hash{}, false, nil // until the hole is filled
-	}
-	return hash, err == nil, err
 }
 
 // existence reads whether the record is, and what was written after its deletion.

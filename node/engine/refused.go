@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
@@ -112,7 +113,7 @@ func (s stuckLog) wrote(w crdt.Write) bool { return w.Dot.Log == s.ID && w.Dot.S
 
 // refusedAt tells of the records of which an entry wrote the newest that is stuck.
 func (e *Engine) refusedAt(tx *store.Tx, s stuckLog, seq uint64, after string, f func(Refused, string) (bool, error)) (bool, error) {
-	entry, err := e.entry(tx, s.Log, seq)
+	entry, err := ledger.Read(tx, s.Log, seq)
 	if errors.Is(err, store.ErrDropped) || node.CodeOf(err) == node.Damaged {
 		return true, nil
 	}
@@ -167,7 +168,7 @@ func (e *Engine) refusedRecord(tx *store.Tx, ref refusedRef, s stuckLog, newest 
 	out := &Refused{InboxItem: InboxItem{Collection: ref.collection, Record: ref.id}}
 	var dots []crdt.Dot
 	last := uint64(0)
-	stands(r, func(field uint32, elem string, w crdt.Write) {
+	r.EachWrite(func(field uint32, elem string, w crdt.Write) {
 		if s.wrote(w) {
 			dots, last = append(dots, w.Dot), max(last, w.Dot.Seq)
 			out.Wrote = append(out.Wrote, saidOf(c, field, elem, w))
@@ -208,22 +209,6 @@ func refusedID(collection string, id crdt.RecordID, dots []crdt.Dot) string {
 		fmt.Fprintln(h, d.Log, d.Seq, d.Index)
 	}
 	return fmt.Sprintf("refused.%s.%v.%s", collection, id, base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:9]))
-}
-
-// stands calls f with the writes that stand in a record, hidden ones too.
-func stands(r *crdt.Record, f func(field uint32, elem string, w crdt.Write)) {
-	for field, c := range r.Cells {
-		for _, w := range c.Writes {
-			f(field, "", w)
-		}
-	}
-	for field, set := range r.Sets {
-		for elem, c := range set {
-			for _, w := range c.Writes {
-				f(field, elem, w)
-			}
-		}
-	}
 }
 
 func saidOf(c *schema.Collection, field uint32, elem string, w crdt.Write) Said {
@@ -335,7 +320,7 @@ func (e *Engine) hidden(r *crdt.Record, under authorities) (all []hiddenWrite) {
 	if a == nil {
 		return nil
 	}
-	stands(r, func(field uint32, elem string, w crdt.Write) {
+	r.EachWrite(func(field uint32, elem string, w crdt.Write) {
 		if why := a.Hides(w); why != crdt.Visible {
 			all = append(all, hiddenWrite{crdt.Hidden{Write: w, Why: why}, field, elem})
 		}
@@ -361,7 +346,7 @@ func (e *Engine) WaitingRefused(stuck []Stuck, limit int) (n int, err error) {
 // dismissRefused takes something refused off the list of this device: until more of its
 // record is refused.
 func (e *Engine) dismissRefused(id string) error {
-	err := e.StoreLocal(localRefused, id, dismissed)
+	err := e.StoreLocal(localRefused, id, []byte{0})
 	if err == nil {
 		e.announce()
 	}

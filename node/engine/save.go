@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -133,7 +134,7 @@ func (b *batch) begin(officer string, log crdt.LogID) (*writer, error) {
 // compose makes one entry of this device's own log by build and applies it, in one
 // transaction if the store can take it. The caller holds e.write.
 func (e *Engine) compose(officer string, class crdt.Class, build func(*writer) error) error {
-	if err := e.drawSalt(e.ownLog(class)); err != nil {
+	if err := e.ledger.DrawSalt(e.ownLog(class)); err != nil {
 		return err
 	}
 	err := e.update(func(b *batch) error {
@@ -155,7 +156,7 @@ func (e *Engine) compose(officer string, class crdt.Class, build func(*writer) e
 // composeLong makes the entry without storing it, and then applies it in as many
 // transactions as it needs.
 func (e *Engine) composeLong(officer string, class crdt.Class, build func(*writer) error) error {
-	var s *staged
+	var s *ledger.Staged
 	var numbers []givenNumber
 	err := e.update(func(b *batch) error {
 		w, err := b.begin(officer, e.ownLog(class))
@@ -173,7 +174,7 @@ func (e *Engine) composeLong(officer string, class crdt.Class, build func(*write
 		if err := w.recordsFit(); err != nil {
 			return err
 		}
-		s = stage(w.entry.Log, w.entry.Seq, [][]byte{raw})
+		s = ledger.Stage(w.entry.Log, w.entry.Seq, [][]byte{raw})
 		return errDry
 	})
 	if !errors.Is(err, errDry) {
@@ -182,7 +183,7 @@ func (e *Engine) composeLong(officer string, class crdt.Class, build func(*write
 	if err := e.keepNumbers(numbers); err != nil {
 		return err
 	}
-	return e.applyStaged(&taking{staged: s})
+	return e.applyStaged(&taking{Staged: s})
 }
 
 // recordsFit refuses a save after which a record would be larger than any value
@@ -217,7 +218,7 @@ func (w *writer) finish() error {
 	if err := w.apply(w.entry, raw); err != nil {
 		return err
 	}
-	return w.sealIfLong()
+	return w.engine.ledger.SealIfLong(w.tx, w.log)
 }
 
 // encode gives the entry its pins and its key, and its bytes.
@@ -226,7 +227,7 @@ func (w *writer) encode() ([]byte, error) {
 	if w.failed != nil {
 		return nil, w.failed
 	}
-	salt, err := w.engine.salt(w.tx, w.entry.Log, w.entry.Seq)
+	salt, err := ledger.SaltAt(w.tx, w.entry.Log, w.entry.Seq)
 	if err != nil {
 		return nil, err
 	}
@@ -239,13 +240,6 @@ func (w *writer) encode() ([]byte, error) {
 		}}
 	}
 	return raw, err
-}
-
-func (w *writer) sealIfLong() error {
-	if w.log.Head.Seq-w.log.Sealed.Seq < sealEntries && w.log.Unsealed < sealBytes {
-		return nil
-	}
-	return w.engine.sealAt(w.tx, w.log)
 }
 
 func (w *writer) change(c Change) (crdt.RecordID, error) {

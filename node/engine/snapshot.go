@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -61,7 +62,7 @@ type snapshot struct {
 	number  uint32 // of the generation that is loaded; 0: none is
 	floor   map[crdt.LogID]Base
 	done    map[crdt.LogID]uint64 // up to which entries are merged
-	waiting []recordName          // records that wait for entries, to be looked at in the end
+	waiting []ledger.RecordName   // records that wait for entries, to be looked at in the end
 	newest  crdt.Stamp            // of what the snapshot holds
 	erased  int                   // how many operations orders named when it began
 	lates   []written             // what comes too late for its records
@@ -176,7 +177,7 @@ func (s *snapshot) put(ctx context.Context, records []*crdt.Record) error {
 			if err := look.record(r); err != nil {
 				return err
 			}
-			eachCell(r, func(c crdt.Cell) {
+			r.EachCell(func(c crdt.Cell) {
 				for _, w := range c.Writes {
 					s.newest = max(s.newest, w.Stamp)
 				}
@@ -236,7 +237,7 @@ func (s *snapshot) write(b *batch) error {
 		t.after = after
 		b.changes = append(b.changes, views.Change{Before: &t.before, After: &t.after})
 		if len(waitsOf(t.record)) > 0 {
-			s.waiting = append(s.waiting, recordName{t.record.Collection, t.record.Ref.ID()})
+			s.waiting = append(s.waiting, ledger.NameOf(t.record))
 		}
 	}
 	return s.engine.search.Load(b.tx, b.changes)
@@ -287,14 +288,14 @@ func (s *snapshot) mergeNext(p piece, in func(func(*store.Tx) error) error) (nex
 	err = s.engine.cfg.Store.View(func(tx *store.Tx) error {
 		l, err := tx.Log(p.log)
 		if err == nil {
-			entry, err = s.engine.entry(tx, l, p.from)
+			entry, err = ledger.Read(tx, l, p.from)
 		}
 		return err
 	})
 	if err != nil {
 		return 0, err
 	}
-	for _, name := range recordsOf(entry) {
+	for _, name := range ledger.RecordsOf(entry) {
 		err := in(func(tx *store.Tx) error {
 			_, err := s.merge(tx, p, 0, &name)
 			return err
@@ -308,7 +309,7 @@ func (s *snapshot) mergeNext(p piece, in func(func(*store.Tx) error) error) (nex
 
 // merge merges entries from the beginning of a piece, on at most so many records,
 // or just one entry; or of that only what it says of one record.
-func (s *snapshot) merge(tx *store.Tx, p piece, records int, only *recordName) (next uint64, err error) {
+func (s *snapshot) merge(tx *store.Tx, p piece, records int, only *ledger.RecordName) (next uint64, err error) {
 	l, err := tx.Log(p.log)
 	if err != nil {
 		return 0, err
@@ -318,7 +319,7 @@ func (s *snapshot) merge(tx *store.Tx, p piece, records int, only *recordName) (
 		return 0, err
 	}
 	for next = p.from; next <= p.to; next++ {
-		entry, err := s.engine.entry(tx, l, next)
+		entry, err := ledger.Read(tx, l, next)
 		if err != nil {
 			return 0, err
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -106,7 +107,7 @@ func (s *snapshot) finish(ctx context.Context) error {
 // arrivals looks again at the records that waited for entries, now that all are
 // known that are held, and notes what they still wait for.
 func (s *snapshot) arrivals() error {
-	slices.SortFunc(s.waiting, func(a, b recordName) int { return slices.Compare(a.id[:], b.id[:]) })
+	slices.SortFunc(s.waiting, func(a, b ledger.RecordName) int { return slices.Compare(a.ID[:], b.ID[:]) })
 	s.waiting = slices.Compact(s.waiting)
 	for block := range slices.Chunk(s.waiting, maxBlock) {
 		err := s.engine.cfg.Store.Update(func(tx *store.Tx) error {
@@ -131,8 +132,8 @@ func (s *snapshot) arrivals() error {
 	return nil
 }
 
-func (s *snapshot) arrived(b *batch, name recordName) error {
-	r, err := b.tx.Record(name.collection, name.id)
+func (s *snapshot) arrived(b *batch, name ledger.RecordName) error {
+	r, err := b.tx.Record(name.Collection, name.ID)
 	if err != nil || r == nil {
 		return err
 	}

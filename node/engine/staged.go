@@ -4,56 +4,17 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// staged is entries that are too much for one transaction of the store. They are
-// written down whole with the first of them, and taken away with the last: what a
-// crash leaves is completed when the engine opens, so that an entry is never half
-// there, and none is dropped for its size. Merging an operation
-// again changes nothing, so all of them are merged again.
-type staged struct {
-	_       struct{} `cbor:",toarray"`
-	Scope   string
-	Log     stagedLog
-	First   uint64
-	Entries [][]byte
-	Seals   []wire.Seal // of the last entry, if it has one yet
-}
-
-type stagedLog struct {
-	_           struct{} `cbor:",toarray"`
-	Device      crdt.Device
-	Incarnation crdt.Incarnation
-	Class       uint8
-}
-
-const localStaged = "staged"
-
-// maxStaged bounds what is read back: a segment, with all that stands around it.
-const maxStaged = store.MaxValue
-
-func (s *staged) log() crdt.LogID {
-	return crdt.LogID{Device: s.Log.Device, Incarnation: s.Log.Incarnation, Scope: crdt.Scope(s.Scope), Class: crdt.Class(s.Log.Class)}
-}
-
-func (s *staged) last() uint64 { return s.First + uint64(len(s.Entries)) - 1 }
-
-func stage(log crdt.LogID, first uint64, raw [][]byte, seals ...wire.Seal) *staged {
-	return &staged{
-		Scope: string(log.Scope), Log: stagedLog{Device: log.Device, Incarnation: log.Incarnation, Class: uint8(log.Class)},
-		First: first, Entries: raw, Seals: seals,
-	}
-}
-
 // taking is entries on their way into the store.
 type taking struct {
-	*staged
+	*ledger.Staged
 	decoded []*crdt.Entry         // nil: they are decoded as they are taken
 	at      int                   // the next of them
 	down    bool                  // they are written down
@@ -71,7 +32,7 @@ func (e *Engine) applyStaged(t *taking) error {
 	if err == nil || !t.down {
 		return err
 	}
-	e.owed.staged = append(e.owed.staged, t.staged)
+	e.owed.staged = append(e.owed.staged, t.Staged)
 	e.owed.note()
 	return node.Errorf(node.Unavailable,
 		"Đã ghi lại; phần còn dở sẽ tự hoàn tất ngay khi kho ghi được tiếp, xin đừng nhập lại: %w",
@@ -143,19 +104,15 @@ func (t *taking) begin(tx *store.Tx, more bool) error {
 	if t.down || !more {
 		return nil
 	}
-	b, err := wire.Marshal(t.staged)
-	if err != nil {
-		return err
-	}
-	return tx.PutLocal(localStaged, t.log().String(), b)
+	return t.Put(tx)
 }
 
 // end writes what comes with the last entry.
 func (b *batch) end(t *taking) error {
-	if err := b.engine.meetOwn(b.tx, t.staged); err != nil {
+	if err := b.engine.meetOwn(b.tx, t.Staged); err != nil {
 		return err
 	}
-	l, err := b.log(t.log())
+	l, err := b.log(t.LogID())
 	if err != nil {
 		return err
 	}
@@ -166,7 +123,7 @@ func (b *batch) end(t *taking) error {
 		}
 	}
 	if t.down {
-		if err := b.tx.DeleteLocal(localStaged, l.ID.String()); err != nil {
+		if err := b.tx.DeleteLocal(ledger.KindStaged, l.ID.String()); err != nil {
 			return err
 		}
 	}
@@ -202,18 +159,18 @@ func (b *batch) appendOnce(t *taking, i int) (*crdt.Entry, error) {
 	if err != nil {
 		return nil, err
 	}
-	l, err := b.log(t.log())
+	l, err := b.log(t.LogID())
 	if err != nil {
 		return nil, err
 	}
 	if l.Head.Seq >= entry.Seq {
-		return e.entry(b.tx, *l, entry.Seq)
+		return ledger.Read(b.tx, *l, entry.Seq)
 	}
 	entry, raw, err := e.erased.obey(entry, t.Entries[i])
 	if err != nil {
 		return nil, err
 	}
-	if err := e.meetOwn(b.tx, t.staged); err != nil {
+	if err := e.meetOwn(b.tx, t.Staged); err != nil {
 		return nil, err
 	}
 	e.clock.Absorb(entry.Stamp, e.nowMS())
@@ -240,10 +197,10 @@ func (e *Engine) applyLong(t *taking) error {
 	if err != nil {
 		return err
 	}
-	for _, id := range recordsOf(entry) {
+	for _, id := range ledger.RecordsOf(entry) {
 		err := e.transact(func(b *batch) error { return b.take(entry, &id) })
 		if errors.Is(err, store.ErrTooBig) {
-			err = e.overfull(crdt.Pos{Log: t.log(), Seq: entry.Seq}, id)
+			err = e.overfull(crdt.Pos{Log: t.LogID(), Seq: entry.Seq}, id)
 		}
 		if err != nil {
 			return err
@@ -274,21 +231,10 @@ func sizeOf(entries [][]byte) (size int) {
 	return size
 }
 
-// recordsOf is the ids of the records that an entry touches, each once.
-func recordsOf(entry *crdt.Entry) []recordName {
-	var names []recordName
-	for _, op := range entry.Ops {
-		if name := (recordName{op.Collection, op.Record.ID()}); !slices.Contains(names, name) {
-			names = append(names, name)
-		}
-	}
-	return names
-}
-
 // overfull notes that a record can't hold what an entry writes into it: with it
 // the record would be larger than any value of the store. The entry itself is
 // held, counted and passed on like any other.
-func (e *Engine) overfull(at crdt.Pos, name recordName) error {
+func (e *Engine) overfull(at crdt.Pos, name ledger.RecordName) error {
 	note, err := overfullName(at, name)
 	if err != nil {
 		return err
@@ -302,30 +248,21 @@ func (e *Engine) overfull(at crdt.Pos, name recordName) error {
 		if err != nil {
 			return err
 		}
-		if err := tx.PutHistory(name.id, l, at.Seq); err != nil {
+		if err := tx.PutHistory(name.ID, l, at.Seq); err != nil {
 			return err
 		}
 		return tx.PutLocal(localOverfull, note, pos)
 	})
 }
 
-func overfullName(at crdt.Pos, name recordName) (string, error) {
+func overfullName(at crdt.Pos, name ledger.RecordName) (string, error) {
 	pos, err := wire.EncodePositions([]crdt.Pos{at})
-	return fmt.Sprintf("%s/%v/%x", name.collection, name.id, pos), err
+	return fmt.Sprintf("%s/%v/%x", name.Collection, name.ID, pos), err
 }
 
 const localOverfull = "overfull"
 
-// loadStaged reads what a crash interrupted.
-func (e *Engine) loadStaged() error {
-	return e.cfg.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(localStaged, func(name string, b []byte) error {
-			s := &staged{}
-			if err := wire.Unmarshal(b, maxStaged, s); err != nil {
-				return node.Errorf(node.Damaged, "Phần đang nhập dở của nhật ký %s bị hỏng: %w", "the data being received for log %s are damaged: %w", name, err)
-			}
-			e.owed.staged = append(e.owed.staged, s)
-			return nil
-		})
-	})
+func (e *Engine) loadStaged() (err error) {
+	e.owed.staged, err = e.ledger.Staged()
+	return err
 }

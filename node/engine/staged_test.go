@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -58,7 +59,7 @@ func TestACrashLeavesNoPartOfASegment(t *testing.T) {
 			if heads, err := laptop.Heads(testScope); err != nil || heads[f.log] != f.head {
 				t.Errorf("head %v, %v; want the seal's", heads[f.log], err)
 			}
-			if left := laptop.locals(localStaged); left != 0 {
+			if left := laptop.locals(ledger.KindStaged); left != 0 {
 				t.Errorf("%d items are still staged", left)
 			}
 		})
@@ -70,7 +71,7 @@ func TestManySavesComeInFewTransactions(t *testing.T) {
 	box := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
 	f := newForger(t, testScope)
 	var raws [][]byte
-	for i := range sealEntries {
+	for i := range ledger.SealEntries {
 		ref := crdt.RefByKey(testScope, "cases", fmt.Sprint(i))
 		raws = append(raws, f.raw(testNow.UnixMilli(), exist(ref), write(ref, 2, "Việc")))
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -188,7 +189,7 @@ func (e *Engine) recordTick(r *crdt.Record) Tick {
 	e.state.Lock()
 	defer e.state.Unlock()
 	least := Covered
-	eachCell(r, func(c crdt.Cell) {
+	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
 			least = min(least, e.tickLocked(w.Pos()))
 		}
@@ -216,7 +217,7 @@ func (e *Engine) below(tx *store.Tx, collection string, tick Tick, f func(crdt.R
 	lost := map[crdt.Pos]bool{}
 	err := tx.Logs(func(l store.Log) error {
 		for seq := l.Head.Seq; seq > 0 && e.tick(crdt.Pos{Log: l.ID, Seq: seq}) < tick; seq-- {
-			entry, err := e.entry(tx, l, seq)
+			entry, err := ledger.Read(tx, l, seq)
 			if node.CodeOf(err) == node.Damaged {
 				lost[crdt.Pos{Log: l.ID, Seq: seq}] = true
 				continue
@@ -270,7 +271,7 @@ func (e *Engine) Unsent() (n int, oldestMS *int64, err error) {
 				return nil
 			}
 			n += int(l.Head.Seq - received)
-			first, err := e.entry(tx, l, received+1)
+			first, err := ledger.Read(tx, l, received+1)
 			if node.CodeOf(err) == node.Damaged {
 				return nil // when it was made isn't known
 			}
@@ -363,7 +364,7 @@ func (e *Engine) Devices() ([]Device, error) {
 		return tx.Logs(func(l store.Log) error {
 			d := get(l.ID.Device)
 			d.Entries += l.Head.Seq
-			entry, err := e.entry(tx, l, l.Head.Seq)
+			entry, err := ledger.Read(tx, l, l.Head.Seq)
 			if errors.Is(err, store.ErrDropped) || node.CodeOf(err) == node.Damaged {
 				return nil // when it was made is known no more
 			}

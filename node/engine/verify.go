@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -221,7 +222,7 @@ func (c *chain) entry(seq uint64, stored store.Stored) (bool, error) {
 	if err := c.seal(seq); err != nil {
 		return false, err
 	}
-	named, err := c.engine.entry(c.tx, c.l, seq)
+	named, err := ledger.Read(c.tx, c.l, seq)
 	if err != nil {
 		return false, err
 	}
@@ -287,8 +288,8 @@ func (c *chain) signed(s wire.Seal) bool {
 
 // writes looks for what an entry has written: its records, and their history.
 func (c *chain) writes(entry *crdt.Entry) error {
-	for _, name := range recordsOf(entry) {
-		noted, err := c.tx.HasHistory(name.id, c.l, entry.Seq)
+	for _, name := range ledger.RecordsOf(entry) {
+		noted, err := c.tx.HasHistory(name.ID, c.l, entry.Seq)
 		if err != nil {
 			return err
 		}
@@ -297,7 +298,7 @@ func (c *chain) writes(entry *crdt.Entry) error {
 		} else {
 			c.report(Finding{Kind: HistoryMissing, Place: placeOf(name), Log: c.l.ID, From: entry.Seq, To: entry.Seq, Do: doRecompute})
 		}
-		if has, err := c.tx.HasRecord(name.collection, name.id); err != nil || has {
+		if has, err := c.tx.HasRecord(name.Collection, name.ID); err != nil || has {
 			if err != nil {
 				return err
 			}
@@ -319,9 +320,9 @@ func (c *chain) writes(entry *crdt.Entry) error {
 
 // first says whether the entry is the first that a record's history names, so that
 // what is missing is reported once.
-func (c *chain) first(name recordName, seq uint64) (first bool, err error) {
+func (c *chain) first(name ledger.RecordName, seq uint64) (first bool, err error) {
 	first = true
-	err = c.tx.History(name.id, func(l store.Log, at uint64) (bool, error) {
+	err = c.tx.History(name.ID, func(l store.Log, at uint64) (bool, error) {
 		first = l.Number() == c.l.Number() && at == seq
 		return false, nil
 	})
@@ -330,14 +331,12 @@ func (c *chain) first(name recordName, seq uint64) (first bool, err error) {
 
 // wanted says whether a record that isn't there should be: not if all that writes it
 // came too late.
-func (c *chain) wanted(name recordName, first bool) (wanted bool, err error) {
+func (c *chain) wanted(name ledger.RecordName, first bool) (wanted bool, err error) {
 	if !first {
 		return false, nil
 	}
-	under := c.engine.authorities()
-	b := c.engine.newBatch(c.tx, under, under)
-	err = c.tx.History(name.id, func(l store.Log, seq uint64) (bool, error) {
-		entry, err := c.engine.entry(c.tx, l, seq)
+	err = c.tx.History(name.ID, func(l store.Log, seq uint64) (bool, error) {
+		entry, err := ledger.Read(c.tx, l, seq)
 		if node.CodeOf(err) == node.Damaged || errors.Is(err, store.ErrDropped) {
 			return true, nil
 		}
@@ -345,10 +344,10 @@ func (c *chain) wanted(name recordName, first bool) (wanted bool, err error) {
 			return false, err
 		}
 		for i, op := range entry.Ops {
-			if (recordName{op.Collection, op.Record.ID()}) != name {
+			if ledger.RecordOf(&op) != name {
 				continue
 			}
-			noted, err := b.notedLate(entry, i)
+			noted, err := ledger.IsLate(c.tx, entry, i)
 			if err != nil {
 				return false, err
 			}
@@ -359,7 +358,7 @@ func (c *chain) wanted(name recordName, first bool) (wanted bool, err error) {
 	return wanted, err
 }
 
-func placeOf(name recordName) string { return fmt.Sprintf("%s %v", name.collection, name.id) }
+func placeOf(name ledger.RecordName) string { return fmt.Sprintf("%s %v", name.Collection, name.ID) }
 
 func (v *verifier) strays() error {
 	numbers, err := v.tx.Strays()
@@ -386,7 +385,7 @@ func (v *verifier) generations(g store.Generations) error {
 // merged is what the entries that wrote a record make of it; nil where there are
 // none. Where compaction took entries away, what they said stands in the record
 // alone: then it is what the other entries make of the record as it is.
-func (v *verifier) merged(name recordName, r *crdt.Record) (*crdt.Record, error) {
+func (v *verifier) merged(name ledger.RecordName, r *crdt.Record) (*crdt.Record, error) {
 	under := v.engine.authorities()
 	b := v.engine.newBatch(v.tx, under, under)
 	b.again = true
@@ -395,12 +394,12 @@ func (v *verifier) merged(name recordName, r *crdt.Record) (*crdt.Record, error)
 		fresh = r.Clone()
 	}
 	b.lookup[name] = &touched{record: fresh}
-	err := v.tx.History(name.id, func(l store.Log, seq uint64) (bool, error) {
-		entry, err := v.engine.entry(v.tx, l, seq)
+	err := v.tx.History(name.ID, func(l store.Log, seq uint64) (bool, error) {
+		entry, err := ledger.Read(v.tx, l, seq)
 		if err != nil {
 			return false, err
 		}
-		written = written || slices.Contains(recordsOf(entry), name)
+		written = written || slices.Contains(ledger.RecordsOf(entry), name)
 		return true, b.merge(entry, &name)
 	})
 	if err != nil || !written {

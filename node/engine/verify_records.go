@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
 )
@@ -17,12 +18,12 @@ func (v *verifier) records() error {
 		if err != nil {
 			return false, err
 		}
-		return true, firstError(v.ctx.Err, func() error { return v.record(recordName{store.CollectionOf(place), id}) })
+		return true, firstError(v.ctx.Err, func() error { return v.record(ledger.RecordName{Collection: store.CollectionOf(place), ID: id}) })
 	})
 }
 
-func (v *verifier) record(name recordName) error {
-	r, err := v.tx.Record(name.collection, name.id)
+func (v *verifier) record(name ledger.RecordName) error {
+	r, err := v.tx.Record(name.Collection, name.ID)
 	if node.CodeOf(err) == node.Damaged {
 		v.report(Finding{Kind: Unreadable, Place: placeOf(name), Do: doRecompute})
 		return nil
@@ -73,14 +74,14 @@ func (v *verifier) histories() error {
 		if seq != 0 && seq <= l.Dropped.Seq {
 			return nil // it is swept with its entry
 		}
-		entry, err := v.engine.entry(v.tx, l, seq)
+		entry, err := ledger.Read(v.tx, l, seq)
 		if node.CodeOf(err) == node.Damaged {
 			entry, err = nil, nil
 		}
 		if err != nil {
 			return err
 		}
-		if entry == nil || !slices.ContainsFunc(recordsOf(entry), func(name recordName) bool { return name.id == id }) {
+		if entry == nil || !slices.ContainsFunc(ledger.RecordsOf(entry), func(name ledger.RecordName) bool { return name.ID == id }) {
 			v.report(Finding{Kind: HistoryExtra, Place: fmt.Sprintf("history of %v, log %d entry %d", id, l.Number(), seq), Do: doRecompute})
 		}
 		return nil

@@ -162,7 +162,7 @@ func (v *View) readDeleted(x *reader, c *schema.Collection) {
 // dates says when the record was made, and by whom and when it was last written.
 func (v *View) dates(r *crdt.Record) {
 	var newest crdt.Stamp
-	eachCell(r, func(c crdt.Cell) {
+	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
 			if w.Stamp >= newest {
 				newest, v.UpdatedMS, v.UpdatedBy = w.Stamp, w.Stamp.Millis(), w.Officer

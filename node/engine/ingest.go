@@ -1,0 +1,119 @@
+package engine
+
+import (
+	"context"
+	"errors"
+	"fmt"
+
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Ingest takes in segments whose seals have been verified. They are durable
+// when it returns. Entries that are held already are passed over; a segment that
+// doesn't fit what is held is an error, and changes nothing.
+func (e *Engine) Ingest(ctx context.Context, segments []*wire.Segment) error {
+	e.write.Lock()
+	defer e.write.Unlock()
+	for _, s := range segments {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if err := e.ingest(s, nil); err != nil {
+			return fmt.Errorf("take in %v from %d: %w", s.Log, s.First, err)
+		}
+	}
+	return e.ledger.Regained()
+}
+
+// Applied is the raft index whose effect is durable here; 0 at first.
+func (e *Engine) Applied() (uint64, error) {
+	var index uint64
+	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		b, err := tx.Meta("raft/applied")
+		if err != nil || b == nil {
+			return err
+		}
+		return wire.Unmarshal(b, 16, &index)
+	})
+	return index, err
+}
+
+// ApplySegments takes in what raft has committed at an index, and the index. It
+// judges nothing: what was verified before it was proposed and fits no more is
+// dropped, in the same way on every member.
+func (e *Engine) ApplySegments(index uint64, segments []*wire.Segment) error {
+	e.write.Lock()
+	defer e.write.Unlock()
+	applied, err := wire.Marshal(index)
+	if err != nil {
+		return err
+	}
+	// The index goes with the last of the segments, so that no one sees their
+	// heads under an older index.
+	noted := false
+	note := func(tx *store.Tx) error {
+		noted = true
+		return tx.PutMeta("raft/applied", applied)
+	}
+	for i, s := range segments {
+		var last func(*store.Tx) error
+		if i == len(segments)-1 {
+			last = note
+		}
+		if err := e.ingest(s, last); err != nil {
+			noted = false
+			if !misfit(err) {
+				return fmt.Errorf("apply raft index %d: %w", index, err)
+			}
+		}
+	}
+	if !noted {
+		if err := e.cfg.Store.Update(note); err != nil {
+			return err
+		}
+	}
+	return e.ledger.Regained()
+}
+
+// misfit says whether a segment is passed over because it doesn't continue what
+// is held. Every member finds the same.
+func misfit(err error) bool { return errors.Is(err, ErrGap) || errors.Is(err, ErrFork) }
+
+// ingest applies what a segment has beyond what is held, and its seal, in one
+// transaction if the store takes that, together with what last writes, if set. A
+// longer one is staged, so that a crash leaves no entry without its seal.
+func (e *Engine) ingest(s *wire.Segment, last func(*store.Tx) error) error {
+	if err := e.payOwed(); err != nil {
+		return err
+	}
+	all, err := s.Open()
+	if err != nil {
+		return err
+	}
+	if _, err := e.heal(s, all); err != nil && !errors.Is(err, ErrFork) {
+		return err
+	}
+	held, err := e.ledger.Fit(s)
+	if err != nil || held.Sealed.Seq >= s.Last() {
+		return err
+	}
+	salts, err := e.ledger.NewSalts(s, all)
+	if err != nil {
+		return err
+	}
+	from := min(uint64(len(all)), held.Head.Seq+1-s.First)
+	rest := ledger.Stage(s.Log, s.First+from, s.Entries[from:], s.Seal)
+	return e.applyStaged(&taking{Staged: rest, decoded: all[from:], with: salts, last: last})
+}
+
+// meetOwn begins a new incarnation when this device meets its own log ahead of
+// itself: its store was rolled back, and what it writes under the old name would
+// be a second history of it. What it is just writing itself has no seal yet.
+func (e *Engine) meetOwn(tx *store.Tx, s *ledger.Staged) error {
+	if len(s.Seals) == 0 || !e.writes(s.LogID()) || e.composed[s.LogID()] == s.Seals[0].Head() {
+		return nil
+	}
+	return e.newIncarnation(tx)
+}

@@ -1,0 +1,76 @@
+package engine
+
+import (
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/ledger"
+)
+
+// The engine is the one door to a node's data. This file passes on what the packages below it
+// answer by themselves.
+
+// Errors of Ingest about segments that don't fit what is held.
+var (
+	ErrGap  = ledger.ErrGap
+	ErrFork = ledger.ErrFork
+)
+
+// Kinds of the ledger's local items.
+const (
+	KindStaged  = ledger.KindStaged
+	KindLate    = ledger.KindLate
+	KindGivenUp = ledger.KindGivenUp
+)
+
+// StagedSegment calls [ledger.StagedSegment].
+func StagedSegment(value []byte, sign func([]byte) []byte) (*wire.Segment, error) {
+	return ledger.StagedSegment(value, sign)
+}
+
+// ReadableLate calls [ledger.ReadableLate].
+func ReadableLate(name string, value []byte) []byte { return ledger.ReadableLate(name, value) }
+
+// Entry calls [ledger.Ledger.Entry].
+func (e *Engine) Entry(id crdt.LogID, seq uint64) (raw []byte, err error) {
+	return e.ledger.Entry(id, seq)
+}
+
+// Cited calls [ledger.Ledger.Cited].
+func (e *Engine) Cited(scope crdt.Scope) (map[crdt.Device]crdt.Cite, error) {
+	return e.ledger.Cited(scope)
+}
+
+// Fits calls [ledger.Ledger.Fits].
+func (e *Engine) Fits(s *wire.Segment) error { return e.ledger.Fits(s) }
+
+// Holds calls [ledger.Ledger.Holds].
+func (e *Engine) Holds(s *wire.Segment) (held bool, err error) { return e.ledger.Holds(s) }
+
+// HashAt calls [ledger.Ledger.HashAt].
+func (e *Engine) HashAt(id crdt.LogID, seq uint64) (hash crdt.Hash, held bool, err error) {
+	return e.ledger.HashAt(id, seq)
+}
+
+// Heads calls [ledger.Ledger.Heads].
+func (e *Engine) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
+	return e.ledger.Heads(scope)
+}
+
+// Segment calls [ledger.Ledger.Segment].
+func (e *Engine) Segment(id crdt.LogID, after, upTo uint64) (*wire.Segment, error) {
+	return e.ledger.Segment(id, after, upTo)
+}
+
+// Segments calls [ledger.Ledger.Segments].
+func (e *Engine) Segments(yield func(*wire.Segment) error) error { return e.ledger.Segments(yield) }
+
+// Salt calls [ledger.Ledger.Salt].
+func (e *Engine) Salt(id crdt.LogID, span uint64) (salt *wire.Salt, err error) {
+	return e.ledger.Salt(id, span)
+}
+
+// HasAside calls [ledger.Ledger.HasAside].
+func (e *Engine) HasAside(officer string) (has bool, err error) { return e.ledger.HasAside(officer) }
+
+// CheckLate calls [ledger.Ledger.CheckLate].
+func (e *Engine) CheckLate(name string, value []byte) error { return e.ledger.CheckLate(name, value) }

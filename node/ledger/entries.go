@@ -1,0 +1,121 @@
+package ledger
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// RecordName identifies a record: the same id in another collection is another record.
+type RecordName struct {
+	Collection string
+	ID         crdt.RecordID
+}
+
+// RecordOf names the record that an operation writes.
+func RecordOf(op *crdt.Op) RecordName { return RecordName{op.Collection, op.Record.ID()} }
+
+// NameOf names a record.
+func NameOf(r *crdt.Record) RecordName { return RecordName{r.Collection, r.Ref.ID()} }
+
+// Place is where the store keeps the record.
+func (n RecordName) Place() []byte { return store.Place(n.Collection, n.ID) }
+
+// RecordsOf is the ids of the records that an entry touches, each once.
+func RecordsOf(entry *crdt.Entry) []RecordName {
+	var names []RecordName
+	for _, op := range entry.Ops {
+		if name := RecordOf(&op); !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// Read is an entry that is held, with what it cites filled in.
+func Read(tx *store.Tx, l store.Log, seq uint64) (*crdt.Entry, error) {
+	s, err := tx.Stored(l, seq)
+	if err != nil {
+		return nil, err
+	}
+	entry, err := wire.DecodeEntry(s.Raw)
+	if err != nil {
+		return nil, err
+	}
+	entry.Cites = s.Cite
+	return entry, nil
+}
+
+// Entry is an entry in its carried form; nil where it isn't held.
+func (led *Ledger) Entry(id crdt.LogID, seq uint64) (raw []byte, err error) {
+	err = led.Store.View(func(tx *store.Tx) error {
+		l, err := tx.Log(id)
+		if err != nil || seq <= l.Dropped.Seq || seq > l.Head.Seq {
+			return err
+		}
+		raw, err = tx.Entry(l, seq)
+		return err
+	})
+	return raw, led.noticed(err)
+}
+
+// Cited is the newest checkpoint of a scope that each device is known to have held, by what
+// it has written there.
+func (led *Ledger) Cited(scope crdt.Scope) (map[crdt.Device]crdt.Cite, error) {
+	all := map[crdt.Device]crdt.Cite{}
+	err := led.Store.View(func(tx *store.Tx) error {
+		return tx.Logs(func(l store.Log) error {
+			if l.ID.Scope == scope && l.Cite.Compare(all[l.ID.Device]) >= 0 {
+				all[l.ID.Device] = l.Cite
+			}
+			return nil
+		})
+	})
+	return all, err
+}
+
+// SweepSome takes away entries that lie before what a snapshot let their log go on
+// from, with what names them.
+func SweepSome(tx *store.Tx) (more bool, err error) {
+	err = tx.Logs(func(l store.Log) error {
+		if more {
+			return nil
+		}
+		seq, err := tx.NextEntry(l, 0)
+		if err != nil || seq == 0 || seq > l.Dropped.Seq {
+			return err
+		}
+		more = true
+		return sweep(tx, l)
+	})
+	return more, err
+}
+
+func sweep(tx *store.Tx, l store.Log) error {
+	type old struct {
+		seq uint64
+		raw []byte
+	}
+	var some []old
+	err := tx.Entries(l, 0, func(seq uint64, s store.Stored) (bool, error) {
+		if seq <= l.Dropped.Seq {
+			some = append(some, old{seq, s.Raw})
+		}
+		return seq < l.Dropped.Seq && len(some) < crdt.MaxRecords, nil
+	})
+	for _, o := range some {
+		if err != nil {
+			return err
+		}
+		if entry, decodeErr := wire.DecodeEntry(o.raw); decodeErr == nil { // one that is damaged names nothing
+			for _, name := range RecordsOf(entry) {
+				err = errors.Join(err, tx.DeleteHistory(name.ID, l, o.seq))
+			}
+		}
+		err = errors.Join(err, tx.Sweep(l, o.seq))
+	}
+	return err
+}

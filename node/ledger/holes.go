@@ -1,0 +1,126 @@
+package ledger
+
+import (
+	"errors"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Head is a log's head and the first entry that is missing from it; 0 if none is.
+func (led *Ledger) Head(log crdt.LogID) (head crdt.Head, gap uint64, err error) {
+	err = led.Store.View(func(tx *store.Tx) error {
+		l, err := tx.Log(log)
+		if err != nil {
+			return err
+		}
+		gaps, err := tx.Gaps()
+		head, gap = l.Head, gaps[log]
+		return err
+	})
+	return head, gap, err
+}
+
+// Vouched is what is held of a segment's log, and how many of the segment's entries are that
+// log's: up to the last one whose hash is known here. ErrFork says that it has another hash.
+func (led *Ledger) Vouched(s *wire.Segment) (l store.Log, n int, err error) {
+	err = led.Store.View(func(tx *store.Tx) error {
+		if l, err = tx.Log(s.Log); err != nil {
+			return err
+		}
+		for seq := min(s.Last(), l.Head.Seq); seq >= s.First && seq > l.Dropped.Seq; seq-- {
+			hash, known, err := KnownHash(tx, l, seq)
+			if err != nil {
+				return err
+			}
+			if !known {
+				continue
+			}
+			if n = int(seq - s.First + 1); hash != wire.ChainHash(s.Entries[n-1]) {
+				return ErrFork
+			}
+			return nil
+		}
+		return nil
+	})
+	return l, n, err
+}
+
+// FillEntry writes an entry again if what is stored of it can't be read, and the one
+// before it can.
+func (led *Ledger) FillEntry(l store.Log, entry *crdt.Entry, raw []byte) (filled bool, err error) {
+	damaged := func(err error) bool { return node.CodeOf(err) == node.Damaged }
+	missing := false
+	err = led.Store.View(func(tx *store.Tx) error {
+		if entry.Seq > l.Head.Seq || entry.Seq <= l.Dropped.Seq {
+			return nil
+		}
+		if _, err = tx.Stored(l, entry.Seq); !damaged(err) {
+			return err
+		}
+		missing = true
+		return nil
+	})
+	if err != nil || !missing {
+		return false, err
+	}
+	err = led.Store.Update(func(tx *store.Tx) error {
+		before := store.Stored{Hash: l.Dropped.Hash}
+		if entry.Seq > l.Dropped.Seq+1 {
+			if before, err = tx.Stored(l, entry.Seq-1); damaged(err) {
+				return nil // it is filled from its first entry on
+			}
+		}
+		if err != nil {
+			return err
+		}
+		if before.Hash != entry.Prev {
+			return ErrFork
+		}
+		if entry.Citing(before.Cite) != nil {
+			entry.Cites = before.Cite
+		}
+		filled = true
+		return tx.PutEntry(l, entry.Seq, store.Stored{Raw: raw, Hash: wire.ChainHash(raw), Cite: entry.Cites})
+	})
+	return filled, err
+}
+
+// FillSeal writes a segment's seal again if that is the newest of its log, and can't
+// be read.
+func (led *Ledger) FillSeal(s *wire.Segment) (filled bool, err error) {
+	var l store.Log
+	err = led.Store.View(func(tx *store.Tx) error {
+		if l, err = tx.Log(s.Log); err != nil || l.Sealed != s.Seal.Head() {
+			return err
+		}
+		_, err := tx.SealAt(l, s.Seal.Seq)
+		if filled = errors.Is(err, store.ErrNoSeal) || node.CodeOf(err) == node.Damaged; filled {
+			return nil
+		}
+		return err
+	})
+	if err != nil || !filled {
+		return false, err
+	}
+	return true, led.Store.Update(func(tx *store.Tx) error { return tx.Seal(&l, s.Seal) })
+}
+
+// Regained looks at the list of damage again where a log that had lost its newest
+// entries has them once more.
+func (led *Ledger) Regained() error {
+	again := false
+	for _, w := range led.Store.Wants() {
+		held, gap, err := led.Head(w.Log)
+		if err != nil {
+			return err
+		}
+		again = again || gap == 0 && held.Seq >= w.To
+	}
+	if !again {
+		return nil
+	}
+	return led.Store.Recheck()
+}

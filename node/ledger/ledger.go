@@ -1,0 +1,43 @@
+// Package ledger keeps a node's logs: hash chains, seals and salts, the segments in which
+// entries travel, the holes that damage leaves, and entries that were set aside.
+//
+// It never merges an entry or reads what a record says; package engine does. Functions work
+// inside the caller's transaction. Methods of Ledger open their own unless they are given one.
+package ledger
+
+import (
+	"io"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Ledger is the logs of one store, as seen by the device that owns it.
+type Ledger struct {
+	Store  *store.Store
+	Device crdt.Device
+	Sign   func(message []byte) []byte // under the device's seal key
+	Rand   io.Reader                   // for salts
+	NowMS  func() int64
+	// Write is the lock that all writers of the store share. Heads and CheckLate take it;
+	// callers of the other methods that write must hold it.
+	Write sync.Locker
+	Tell  func() // wakes whoever waits for a change
+}
+
+// storedLog is a log's name in local items, which keep the scope beside it.
+type storedLog struct {
+	_           struct{} `cbor:",toarray"`
+	Device      crdt.Device
+	Incarnation crdt.Incarnation
+	Class       uint8
+}
+
+func stored(log crdt.LogID) storedLog {
+	return storedLog{Device: log.Device, Incarnation: log.Incarnation, Class: uint8(log.Class)}
+}
+
+func (l storedLog) in(scope string) crdt.LogID {
+	return crdt.LogID{Device: l.Device, Incarnation: l.Incarnation, Scope: crdt.Scope(scope), Class: crdt.Class(l.Class)}
+}

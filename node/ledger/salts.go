@@ -1,0 +1,137 @@
+package ledger
+
+import (
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// KindSalt is the kind of the items that hold the salts of spans, from which the
+// keys of their entries' commitments are derived: those of this device's logs, and
+// of others' as they come, so that a segment that goes on needs no key for each
+// entry. An erasure puts nothing in the place of its span's, so that it doesn't come
+// again.
+const KindSalt = "salt"
+
+// SaltName names the item with the salt of a span.
+func SaltName(log crdt.LogID, span uint64) string { return fmt.Sprintf("%v/%d", log, span) }
+
+// DrawSalt makes sure that the span of the next entry of an own log has a salt, which
+// is durable before the span's first entry. Where an erasure took it in the middle of
+// the span, the rest gets another. The caller holds Write.
+func (led *Ledger) DrawSalt(log crdt.LogID) error {
+	var name string
+	var have []byte
+	err := led.Store.View(func(tx *store.Tx) error {
+		l, err := tx.Log(log)
+		if err != nil {
+			return err
+		}
+		name = SaltName(log, wire.Span(l.Head.Seq+1))
+		have, err = tx.Local(KindSalt, name)
+		return err
+	})
+	if err != nil || len(have) > 0 {
+		return err
+	}
+	salt := make([]byte, len(wire.Salt{}))
+	if _, err := io.ReadFull(led.Rand, salt); err != nil {
+		return fmt.Errorf("draw a salt: %w", err)
+	}
+	return led.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(KindSalt, name, salt) })
+}
+
+var errNoSalt = errors.New("the span's salt is not stored")
+
+// SaltAt is the salt of the span in which an own entry lies.
+func SaltAt(tx *store.Tx, log crdt.LogID, seq uint64) (salt wire.Salt, err error) {
+	b, err := tx.Local(KindSalt, SaltName(log, wire.Span(seq)))
+	if err == nil && len(b) != len(salt) {
+		err = errNoSalt
+	}
+	copy(salt[:], b)
+	return salt, err
+}
+
+// Salt is the salt of a span of a log; nil where it isn't held.
+func (led *Ledger) Salt(id crdt.LogID, span uint64) (salt *wire.Salt, err error) {
+	err = led.Store.View(func(tx *store.Tx) error {
+		b, err := tx.Local(KindSalt, SaltName(id, span))
+		if err == nil && len(b) == len(wire.Salt{}) {
+			s := wire.Salt(b)
+			salt = &s
+		}
+		return err
+	})
+	return salt, err
+}
+
+// Salts are those of a segment's spans that are stored.
+func Salts(tx *store.Tx, s *wire.Segment) (map[uint64]wire.Salt, error) {
+	have := map[uint64]wire.Salt{}
+	for span := wire.Span(s.First); span <= wire.Span(s.Last()); span++ {
+		b, err := tx.Local(KindSalt, SaltName(s.Log, span))
+		if err != nil {
+			return nil, err
+		}
+		if len(b) == len(wire.Salt{}) {
+			have[span] = wire.Salt(b)
+		}
+	}
+	return have, nil
+}
+
+// NewSalts gives what stores the salts that a segment brings, if its entries' keys are
+// theirs and the span's isn't known; nil where there is none. Most often it is.
+func (led *Ledger) NewSalts(s *wire.Segment, entries []*crdt.Entry) (put func(*store.Tx) error, err error) {
+	news := map[string]wire.Salt{}
+	err = led.Store.View(func(tx *store.Tx) error {
+		for span, salt := range s.Salts {
+			name := SaltName(s.Log, span)
+			have, err := tx.Local(KindSalt, name)
+			if err != nil {
+				return err
+			}
+			if have == nil && opens(salt, span, entries) {
+				news[name] = salt
+			}
+		}
+		return nil
+	})
+	if err != nil || len(news) == 0 {
+		return nil, err
+	}
+	return func(tx *store.Tx) error {
+		for name, salt := range news {
+			if err := tx.PutLocal(KindSalt, name, salt[:]); err != nil {
+				return err
+			}
+		}
+		return nil
+	}, nil
+}
+
+// opens says whether a salt gives the keys of all entries of its span.
+func opens(salt wire.Salt, span uint64, entries []*crdt.Entry) bool {
+	any := false
+	for _, entry := range entries {
+		if wire.Span(entry.Seq) != span {
+			continue
+		}
+		if entry.Key != wire.EntryKey(salt, entry.Seq) {
+			return false
+		}
+		any = true
+	}
+	return any
+}
+
+// DropSalt removes the salt of an entry's span. An empty item in its place keeps it from
+// coming back with a segment.
+func DropSalt(tx *store.Tx, p crdt.Pos) error {
+	return tx.PutLocal(KindSalt, SaltName(p.Log, wire.Span(p.Seq)), []byte{})
+}

@@ -1,0 +1,150 @@
+package ledger
+
+import (
+	"fmt"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Limits of a segment. A seal is made at the latest when so much is unsealed, so
+// that every segment that ends at a seal can be sent.
+const (
+	SealEntries = 256
+	sealBytes   = 128 << 10
+	sendBytes   = 192 << 10
+)
+
+// Heads are the sealed heads of a scope's logs. It first seals what this device wrote and had
+// not sealed, under an earlier incarnation too.
+func (led *Ledger) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
+	heads := map[crdt.LogID]crdt.Head{}
+	var unsealed []crdt.LogID
+	err := led.Store.View(func(tx *store.Tx) error {
+		gaps, err := tx.Gaps()
+		if err != nil {
+			return err
+		}
+		return tx.Logs(func(l store.Log) error {
+			if l.ID.Scope != scope {
+				return nil
+			}
+			head, gap := l.Sealed, gaps[l.ID]
+			if gap > 0 {
+				if head, err = tx.SealedBelow(l, gap); err != nil {
+					return err
+				}
+			}
+			if head.Seq > 0 {
+				heads[l.ID] = head
+			}
+			if gap == 0 && l.Sealed != l.Head && l.ID.Device == led.Device {
+				unsealed = append(unsealed, l.ID)
+			}
+			return nil
+		})
+	})
+	for _, id := range unsealed {
+		if err == nil {
+			heads[id], err = led.seal(id)
+		}
+	}
+	return heads, err
+}
+
+func (led *Ledger) seal(id crdt.LogID) (crdt.Head, error) {
+	led.Write.Lock()
+	defer led.Write.Unlock()
+	var head crdt.Head
+	err := led.Store.Update(func(tx *store.Tx) error {
+		l, err := tx.Log(id)
+		if err != nil {
+			return err
+		}
+		head = l.Head
+		return led.sealAt(tx, &l)
+	})
+	return head, err
+}
+
+func (led *Ledger) sealAt(tx *store.Tx, l *store.Log) error {
+	seal, err := wire.Sign(l.ID, l.Head, led.Sign)
+	if err != nil {
+		return fmt.Errorf("seal a log: %w", err)
+	}
+	return tx.Seal(l, seal)
+}
+
+// SealIfLong seals a log of this device once a segment's worth of it is unsealed.
+func (led *Ledger) SealIfLong(tx *store.Tx, l *store.Log) error {
+	if l.Head.Seq-l.Sealed.Seq < SealEntries && l.Unsealed < sealBytes {
+		return nil
+	}
+	return led.sealAt(tx, l)
+}
+
+// MendSeals seals anew where seals of this device can't be read, and takes those of
+// others away that a newer one covers: nobody misses them.
+func (led *Ledger) MendSeals() error {
+	var seals []crdt.Pos
+	err := led.Store.View(func(tx *store.Tx) (err error) {
+		seals, err = tx.DamagedSeals()
+		return err
+	})
+	for _, at := range seals {
+		if err == nil {
+			err = led.Store.Update(func(tx *store.Tx) error { return led.mendSeal(tx, at) })
+		}
+	}
+	return err
+}
+
+func (led *Ledger) mendSeal(tx *store.Tx, at crdt.Pos) error {
+	l, err := tx.Log(at.Log)
+	if err != nil {
+		return err
+	}
+	head, known := l.Sealed, true
+	if at.Seq < l.Sealed.Seq {
+		head.Seq = at.Seq
+		if head.Hash, known, err = sealedHash(tx, l, at.Seq); err != nil {
+			return err
+		}
+	}
+	switch {
+	case known && at.Log.Device == led.Device:
+		seal, err := wire.Sign(at.Log, head, led.Sign)
+		if err != nil {
+			return fmt.Errorf("seal a log: %w", err)
+		}
+		return tx.Seal(&l, seal)
+	case at.Seq < l.Sealed.Seq:
+		return tx.DropSeal(l, at.Seq)
+	}
+	return nil // a peer has it
+}
+
+// SealBelow seals a log of this device just below a hole, so that what lies before it
+// can be sent.
+func (led *Ledger) SealBelow(log crdt.LogID, hole uint64) error {
+	return led.Store.Update(func(tx *store.Tx) error {
+		l, err := tx.Log(log)
+		if err != nil {
+			return err
+		}
+		below, err := tx.SealedBelow(l, hole)
+		if err != nil || below.Seq+1 >= hole {
+			return err
+		}
+		hash, known, err := sealedHash(tx, l, hole-1)
+		if err != nil || !known {
+			return err
+		}
+		seal, err := wire.Sign(log, crdt.Head{Seq: hole - 1, Hash: hash}, led.Sign)
+		if err != nil {
+			return fmt.Errorf("seal a log: %w", err)
+		}
+		return tx.Seal(&l, seal)
+	})
+}

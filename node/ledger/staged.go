@@ -1,0 +1,90 @@
+package ledger
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Staged is entries that are too much for one transaction of the store. They are
+// written down whole with the first of them, and taken away with the last: what a
+// crash leaves is completed when the engine opens, so that an entry is never half
+// there, and none is dropped for its size. Merging an operation
+// again changes nothing, so all of them are merged again.
+type Staged struct {
+	_       struct{} `cbor:",toarray"`
+	Scope   string
+	Log     storedLog
+	First   uint64
+	Entries [][]byte
+	Seals   []wire.Seal // of the last entry, if it has one yet
+}
+
+// KindStaged is the kind of the items that hold Staged entries, by log.
+const KindStaged = "staged"
+
+// maxStaged bounds what is read back: a segment, with all that stands around it.
+const maxStaged = store.MaxValue
+
+// Stage gathers consecutive entries of a log, from seq first on.
+func Stage(log crdt.LogID, first uint64, raw [][]byte, seals ...wire.Seal) *Staged {
+	return &Staged{
+		Scope: string(log.Scope), Log: stored(log),
+		First: first, Entries: raw, Seals: seals,
+	}
+}
+
+// LogID is the log that the entries belong to.
+func (s *Staged) LogID() crdt.LogID { return s.Log.in(s.Scope) }
+
+// Last is the seq of the last entry.
+func (s *Staged) Last() uint64 { return s.First + uint64(len(s.Entries)) - 1 }
+
+// StagedSegment is what an item of KindStaged says, as a segment. Of a seal it had one only if others
+// made it: an own Save's is made by sign.
+func StagedSegment(value []byte, sign func([]byte) []byte) (*wire.Segment, error) {
+	var s Staged
+	if err := wire.Unmarshal(value, maxStaged, &s); err != nil || len(s.Entries) == 0 {
+		return nil, fmt.Errorf("what was being taken in can't be read: %w", errors.Join(err, wire.ErrFormat))
+	}
+	entry, err := wire.DecodeEntry(s.Entries[0])
+	if err != nil {
+		return nil, err
+	}
+	out := &wire.Segment{Log: entry.Log, First: s.First, Entries: s.Entries}
+	if len(s.Seals) > 0 {
+		out.Seal = s.Seals[len(s.Seals)-1]
+		return out, nil
+	}
+	head := crdt.Head{Seq: s.Last(), Hash: wire.ChainHash(s.Entries[len(s.Entries)-1])}
+	out.Seal, err = wire.Sign(out.Log, head, sign)
+	return out, err
+}
+
+// Put writes the entries down, to be completed after a crash.
+func (s *Staged) Put(tx *store.Tx) error {
+	b, err := wire.Marshal(s)
+	if err != nil {
+		return err
+	}
+	return tx.PutLocal(KindStaged, s.LogID().String(), b)
+}
+
+// Staged lists what was written down and not wholly applied.
+func (led *Ledger) Staged() (all []*Staged, err error) {
+	err = led.Store.View(func(tx *store.Tx) error {
+		return tx.Locals(KindStaged, func(name string, b []byte) error {
+			s := &Staged{}
+			if err := wire.Unmarshal(b, maxStaged, s); err != nil {
+				return node.Errorf(node.Damaged, "Phần đang nhập dở của nhật ký %s bị hỏng: %w", "the data being received for log %s are damaged: %w", name, err)
+			}
+			all = append(all, s)
+			return nil
+		})
+	})
+	return all, err
+}
