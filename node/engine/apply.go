@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -21,7 +22,7 @@ type batch struct {
 	changes  []views.Change        // what it makes of records
 	position uint64                // of the store after it, if it changes records
 	from     map[crdt.LogID]uint64 // how far the logs went before
-	old, now authorities           // under which records are read before and after
+	old, now decisions.Authorities // under which records are read before and after
 	lates    []written             // to be noted
 	again    bool                  // what is held is merged again: what came late was noted when it came
 	aside    bool                  // records that can't be read are left aside
@@ -39,7 +40,7 @@ type touched struct {
 	dirty         bool
 }
 
-func (e *Engine) newBatch(tx *store.Tx, old, now authorities) *batch {
+func (e *Engine) newBatch(tx *store.Tx, old, now decisions.Authorities) *batch {
 	return &batch{
 		engine: e, tx: tx, old: old, now: now,
 		logs: map[crdt.LogID]*store.Log{}, from: map[crdt.LogID]uint64{}, lookup: map[ledger.RecordName]*touched{},
@@ -63,7 +64,7 @@ func (e *Engine) transact(f func(*batch) error) error {
 
 // updateUnder is transact where records are read by other checkpoints after it than
 // before.
-func (e *Engine) updateUnder(old, now authorities, f func(*batch) error) error {
+func (e *Engine) updateUnder(old, now decisions.Authorities, f func(*batch) error) error {
 	b := e.newBatch(nil, old, now)
 	undo := e.remember()
 	err := e.cfg.Store.Update(func(tx *store.Tx) error {
@@ -153,7 +154,7 @@ func (b *batch) apply(entry *crdt.Entry, raw []byte) error {
 	if err != nil {
 		return err
 	}
-	entry, raw, err = b.engine.erased.obey(entry, raw)
+	entry, raw, err = b.engine.erased.Obey(entry, raw)
 	if err != nil {
 		return err
 	}
@@ -189,7 +190,7 @@ func (b *batch) take(entry *crdt.Entry, only *ledger.RecordName) error {
 	if err != nil {
 		return err
 	}
-	b.now.of(entry.Log.Scope).Complete(entry)
+	b.now[entry.Log.Scope].Complete(entry)
 	b.aside = true
 	if err := b.merge(entry, only); err != nil {
 		return err
@@ -201,7 +202,7 @@ func (b *batch) take(entry *crdt.Entry, only *ledger.RecordName) error {
 		if err := b.tx.PutHistory(name.ID, *l, entry.Seq); err != nil {
 			return err
 		}
-		if err := b.noteCite(entry, name); err != nil {
+		if err := b.now.NoteCite(b.tx, entry, name); err != nil {
 			return err
 		}
 	}
@@ -231,7 +232,7 @@ func (b *batch) merge(entry *crdt.Entry, only *ledger.RecordName) error {
 			}
 			continue
 		}
-		t.record.Apply(entry, i, b.now.of(entry.Log.Scope).Past(entry.Pos(), b.held))
+		t.record.Apply(entry, i, b.now[entry.Log.Scope].Past(entry.Pos(), b.held))
 		t.dirty = true
 	}
 	return b.failed

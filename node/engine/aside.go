@@ -126,13 +126,13 @@ func (b *batch) remake(place []byte) error {
 	}
 	t.record, t.dirty = crdt.NewRecord(t.record.Scope, t.record.Collection, t.record.Ref), true
 	for _, w := range ops {
-		b.now.of(w.entry.Log.Scope).Complete(w.entry)
+		b.now[w.entry.Log.Scope].Complete(w.entry)
 		late, err := b.lateNow(w)
 		if err != nil {
 			return err
 		}
 		if !late {
-			t.record.Apply(w.entry, w.index, b.now.of(w.entry.Log.Scope).Past(w.entry.Pos(), b.held))
+			t.record.Apply(w.entry, w.index, b.now[w.entry.Log.Scope].Past(w.entry.Pos(), b.held))
 		}
 	}
 	t.gone = len(t.record.Cells) == 0 && len(t.record.Sets) == 0

@@ -212,7 +212,7 @@ func (b *batch) pointedToIn(raw []byte, ops []ErasedOp) error {
 	}
 	for _, o := range ops {
 		if int(o.Index) >= len(entry.Ops) {
-			continue // eraseRaw says so
+			continue // erasure.FromEntry says so
 		}
 		op := entry.Ops[o.Index]
 		if err := errors.Join(b.pointedTo(op.Value), b.pointedTo(op.Elem)); err != nil {

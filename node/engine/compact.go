@@ -42,7 +42,7 @@ func (e *Engine) compactUntil(ctx context.Context, rest func(context.Context), u
 	if damaged, err := e.damagedRecords(); err != nil || len(damaged) > 0 {
 		return 0, err
 	}
-	for scope, a := range e.authorities().said {
+	for scope, a := range e.authorities() {
 		if a == nil {
 			continue
 		}

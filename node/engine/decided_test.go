@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -43,7 +44,7 @@ func TestATwoFacedCheckpointIsKeptAsEvidence(t *testing.T) {
 		t.Fatal(err)
 	}
 	others := 0
-	for i := range maxTwoFaced + 2 {
+	for i := range decisions.MaxTwoFaced + 2 {
 		other := *first
 		other.TimeMS += int64(i + 1)
 		b := provable(t, member, &other)
@@ -53,7 +54,7 @@ func TestATwoFacedCheckpointIsKeptAsEvidence(t *testing.T) {
 				t.Fatalf("another checkpoint at the same place: %v; want it refused as a fork", err)
 			}
 		}
-		kept, err := box.Local(KindTwoFaced, fmt.Sprintf("%s/%x", checkpointName(&other), b.Hashes[0]))
+		kept, err := box.Local(KindTwoFaced, fmt.Sprintf("%s/%x", decisions.Name(&other), b.Hashes[0]))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -61,8 +62,8 @@ func TestATwoFacedCheckpointIsKeptAsEvidence(t *testing.T) {
 			others++
 		}
 	}
-	if others != maxTwoFaced {
-		t.Errorf("%d other checkpoints are kept with their signatures; want the first %d", others, maxTwoFaced)
+	if others != decisions.MaxTwoFaced {
+		t.Errorf("%d other checkpoints are kept with their signatures; want the first %d", others, decisions.MaxTwoFaced)
 	}
 	chain, err := box.Chain(&group, testScope, reconcile.Named{}, identity.MaxChain)
 	if err != nil || chain == nil || group.Signed(chain, testScope) != nil {
@@ -92,7 +93,7 @@ func TestAHeldCheckpointTakesLaterSignatures(t *testing.T) {
 		t.Errorf("%+v, %v; want it signed by group 1", c, err)
 	}
 	err := box.Store.View(func(tx *store.Tx) error {
-		if raw, err := tx.Local(KindSigned, checkpointName(first)); err != nil || raw == nil {
+		if raw, err := tx.Local(KindSigned, decisions.Name(first)); err != nil || raw == nil {
 			t.Errorf("signatures %x, %v; want those that came", raw, err)
 		}
 		return nil
@@ -126,7 +127,7 @@ func TestAChainIsGivenInPieces(t *testing.T) {
 		}
 		prev, all = b.Hashes[0], append(all, b)
 	}
-	last := checkpointName(all[5].Checkpoints[0])
+	last := decisions.Name(all[5].Checkpoints[0])
 	if err := box.StoreLocal(KindSigned, last, []byte("?")); err != nil {
 		t.Fatal(err)
 	}

@@ -20,13 +20,14 @@ import (
 	"fmt"
 	"io"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -77,12 +78,14 @@ type Config struct {
 type Engine struct {
 	cfg Config
 
-	ledger *ledger.Ledger
+	ledger  *ledger.Ledger
+	decided *decisions.Book
 
 	write    sync.Mutex // held by whoever writes the store; guards clock
 	clock    crdt.Clock
-	erased   erasedOps // guarded by write
+	erased   erasure.Ops // guarded by write
 	owed     owed
+	halfRead bool                     // opened amid a checkpoint, so views count only some records by it; guarded by write
 	composed map[crdt.LogID]crdt.Head // what Compose made last, which comes back by raft; guarded by write
 	filling  int                      // bytes of entries that fill a transaction, by the last one; 0: none was; guarded by write
 
@@ -97,11 +100,10 @@ type Engine struct {
 	heard       map[crdt.Device]int64                   // ms
 	unwritten   map[crdt.Device]bool                    // heard from since it was last written
 
-	authority atomic.Pointer[authorities] // what the checkpoints held say
-	views     []views.View                // all that follow the records; these two answer as well
-	search    *search.Index
-	figures   *figures.Figures
-	rebuild   rebuild
+	views   []views.View // all that follow the records; these two answer as well
+	search  *search.Index
+	figures *figures.Figures
+	rebuild rebuild
 }
 
 // Open makes an engine of a store, and begins to compute the KPIs behind it.
@@ -116,7 +118,7 @@ func Open(cfg Config) (*Engine, error) {
 		return nil, fmt.Errorf("open the engine: %w", err)
 	}
 	e.rebuild.ctx, e.rebuild.cancel = context.WithCancel(context.Background())
-	if err := firstError(e.openSearch, e.loadErased, e.loadAuthority, e.joinForks, e.loadStaged, e.loadPartings, e.takeUp); err != nil {
+	if err := firstError(e.openSearch, e.loadErased, e.loadCheckpoints, e.joinForks, e.loadStaged, e.loadPartings, e.takeUp); err != nil {
 		return nil, fmt.Errorf("open the engine: %w", err)
 	}
 	if err := cfg.Store.View(e.loadLocals); err != nil {
@@ -139,6 +141,7 @@ func Open(cfg Config) (*Engine, error) {
 func (e *Engine) connect() {
 	cfg := e.cfg
 	e.ledger = &ledger.Ledger{Store: cfg.Store, Device: cfg.Device, Sign: cfg.Sign, Rand: cfg.Rand, NowMS: e.nowMS, Write: &e.write, Tell: e.announce}
+	e.decided = &decisions.Book{Store: cfg.Store}
 }
 
 // Close waits for what is under way. The store is its owner's to close.

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"maps"
@@ -10,130 +11,43 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// Erasure is an order by law that what was written is taken away: the payloads of
-// the operations that it names, wherever they are. What remains of them is that they
-// were, who made them and when; the chains hold as before.
-type Erasure struct {
-	Number string // of the order, for people; no personal data
-	AtMS   int64
-	Ops    []ErasedOp
-}
-
-// ErasedOp names an operation: by its entry's log, seq and chain hash, as another history may
-// come to stand under that name.
-type ErasedOp struct {
-	Device      crdt.Device
-	Incarnation crdt.Incarnation
-	Scope       crdt.Scope
-	Class       crdt.Class
-	Seq         uint64
-	Index       uint16
-	Entry       crdt.Hash // zero: it wasn't held where it was ordered
-	Collection  string
-	Record      crdt.RecordID
-}
-
-func (o ErasedOp) log() crdt.LogID {
-	return crdt.LogID{Device: o.Device, Incarnation: o.Incarnation, Scope: o.Scope, Class: o.Class}
-}
-
-func (o ErasedOp) pos() crdt.Pos { return crdt.Pos{Log: o.log(), Seq: o.Seq} }
-
-func (o ErasedOp) dot() crdt.Dot { return crdt.Dot{Log: o.log(), Seq: o.Seq, Index: o.Index} }
-
-func (o ErasedOp) record() ledger.RecordName {
-	return ledger.RecordName{Collection: o.Collection, ID: o.Record}
-}
-
-// localErasure is the kind of the items that keep the orders: their bytes behind a
-// byte that says whether they were carried out.
-const localErasure = "erasure"
-
-const (
-	erasureOrdered byte = 0
-	erasureDone    byte = 1
-	erasureObeyed  byte = 2 // in records and logs, but not yet by what lies beside them
-)
-
-// erasedOps is which operations of which entries are not to be stored, by the place
-// under which the entry was written. It is only read and written under Engine.write.
-type erasedOps map[crdt.Pos][]ErasedOp
-
-func (ops erasedOps) add(er Erasure) {
-	for _, o := range er.Ops {
-		if p := o.pos(); !slices.Contains(ops[p], o) {
-			ops[p] = append(ops[p], o)
+// ErasureOf is the order that takes away all that was ever written into fields of a
+// record, as far as it is held here; no fields: all of them. What a source said of
+// the record goes too: from its digest a short number could be guessed. Of what was
+// compacted that is what still stands in the record. Where something of it can't be read
+// an order would be incomplete, and nobody would see it: then it is node.Unavailable.
+func (e *Engine) ErasureOf(_ context.Context, number, collection string, id crdt.RecordID, fields ...string) (Erasure, error) {
+	er := Erasure{Number: number, AtMS: e.nowMS()}
+	c, known := e.cfg.Pack.Collection(collection)
+	if !known {
+		return er, notFound()
+	}
+	ids := map[uint32]bool{fieldSource: true}
+	for _, name := range fields {
+		f, ok := c.Field(name)
+		if !ok {
+			return er, unknownField(name)
 		}
+		ids[f.ID] = true
 	}
-}
-
-func (ops erasedOps) size() (n int) {
-	for _, at := range ops {
-		n += len(at)
+	asked := func(field uint32) bool {
+		return field != crdt.FieldExistence && (len(fields) == 0 || ids[field])
 	}
-	return n
-}
-
-// of is which operations of an entry, in its carried form too, are not to be stored.
-func (ops erasedOps) of(entry *crdt.Entry, raw []byte) (indexes []int) {
-	if len(ops[entry.Pos()]) == 0 {
-		return nil
+	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		return erasure.NameAll(tx, &er, ledger.RecordName{Collection: collection, ID: id}, asked)
+	})
+	if err == nil && len(er.Ops) == 0 {
+		err = notFound()
 	}
-	hash := wire.ChainHash(raw)
-	for _, o := range ops[entry.Pos()] {
-		if (o.Entry == hash || o.Entry == crdt.Hash{} && o.may(entry)) && !slices.Contains(indexes, int(o.Index)) {
-			indexes = append(indexes, int(o.Index))
-		}
-	}
-	return indexes
-}
-
-// may says whether an operation that names no hash is that of an entry: it writes the record
-// that was ordered.
-func (o ErasedOp) may(entry *crdt.Entry) bool {
-	if int(o.Index) >= len(entry.Ops) {
-		return false
-	}
-	op := &entry.Ops[o.Index]
-	return op.Collection == o.Collection && op.Record.ID() == o.Record
-}
-
-// obey takes out of an entry what was erased, before anything of it is stored.
-func (ops erasedOps) obey(entry *crdt.Entry, raw []byte) (*crdt.Entry, []byte, error) {
-	indexes := ops.of(entry, raw)
-	if len(indexes) == 0 {
-		return entry, raw, nil
-	}
-	erased, err := eraseRaw(raw, indexes)
 	if err != nil {
-		return nil, nil, err
+		return er, err
 	}
-	without, err := wire.DecodeEntry(erased)
-	if err != nil {
-		return nil, nil, err
-	}
-	without.Cites, without.Pins = entry.Cites, entry.Pins
-	return without, erased, nil
-}
-
-// eraseRaw takes payloads out of an entry in its carried form. Its chain hash stays.
-func eraseRaw(raw []byte, indexes []int) ([]byte, error) {
-	hash := wire.ChainHash(raw)
-	for _, i := range indexes {
-		erased, err := wire.EraseOp(raw, i)
-		if err != nil {
-			return nil, fmt.Errorf("erase operation %d: %w", i, err)
-		}
-		raw = erased
-	}
-	if wire.ChainHash(raw) != hash {
-		return nil, errors.New("an erased entry has another chain hash")
-	}
-	return raw, nil
+	return erasure.Widen(e.cfg.Store, e.authorities(), er)
 }
 
 // Erase carries an order out, durably, and keeps it: what comes later of what it
@@ -146,7 +60,7 @@ func eraseRaw(raw []byte, indexes []int) ([]byte, error) {
 func (e *Engine) Erase(er Erasure) error {
 	e.write.Lock()
 	defer e.write.Unlock()
-	er, err := e.widen(er)
+	er, err := erasure.Widen(e.cfg.Store, e.authorities(), er)
 	if err != nil && node.CodeOf(err) != node.Unavailable {
 		return err
 	}
@@ -170,13 +84,13 @@ func unfinished(er Erasure, damage error) error {
 // erase has records and logs obey an order. What can't be read is passed over: damage
 // says what, and the order stays ordered.
 func (e *Engine) erase(er Erasure) (damage, err error) {
-	if err := e.noteErasure(er, erasureOrdered); err != nil {
+	if err := erasure.Note(e.cfg.Store, er, erasure.Ordered); err != nil {
 		return nil, err
 	}
-	e.erased.add(er)
+	e.erased.Add(er)
 	byEntry := map[entryName][]ErasedOp{}
 	for _, o := range er.Ops {
-		byEntry[entryName{o.pos(), o.Entry}] = append(byEntry[entryName{o.pos(), o.Entry}], o)
+		byEntry[entryName{o.Pos(), o.Entry}] = append(byEntry[entryName{o.Pos(), o.Entry}], o)
 	}
 	for _, at := range slices.SortedFunc(maps.Keys(byEntry), entryName.compare) {
 		met, err := e.eraseEntry(byEntry[at])
@@ -188,7 +102,7 @@ func (e *Engine) erase(er Erasure) (damage, err error) {
 	if damage != nil {
 		return damage, nil
 	}
-	return nil, e.noteErasure(er, erasureObeyed)
+	return nil, erasure.Note(e.cfg.Store, er, erasure.Obeyed)
 }
 
 // eraseEntry takes payloads of one entry away, in one transaction; where that meets
@@ -209,7 +123,7 @@ func (e *Engine) eraseEntry(ops []ErasedOp) (damage, err error) {
 	if node.CodeOf(err) != node.Damaged {
 		return nil, err
 	}
-	for _, f := range append(all, func(b *batch) error { return ledger.DropSalt(b.tx, ops[0].pos()) }) {
+	for _, f := range append(all, func(b *batch) error { return ledger.DropSalt(b.tx, ops[0].Pos()) }) {
 		err := e.update(f)
 		if err != nil && node.CodeOf(err) != node.Damaged {
 			return nil, err
@@ -230,7 +144,7 @@ func (e *Engine) forget(orders ...Erasure) error {
 	}
 	for _, er := range orders {
 		if err == nil {
-			err = e.noteErasure(er, erasureDone)
+			err = erasure.Note(e.cfg.Store, er, erasure.Done)
 		}
 	}
 	if err != nil {
@@ -251,7 +165,7 @@ func (a entryName) compare(b entryName) int {
 
 // eraseInRecord takes a payload out of a record.
 func (b *batch) eraseInRecord(o ErasedOp) error {
-	held, err := b.engine.holdsOp(b.tx, o)
+	held, err := erasure.Holds(b.tx, o)
 	if err != nil || !held {
 		return err
 	}
@@ -259,7 +173,7 @@ func (b *batch) eraseInRecord(o ErasedOp) error {
 	if err != nil || t == nil {
 		return err
 	}
-	payload, was := eraseWrite(t.record, o.dot())
+	payload, was := erasure.FromRecord(t.record, o.Dot())
 	t.dirty = t.dirty || was
 	return b.pointedTo(payload)
 }
@@ -268,19 +182,19 @@ func (b *batch) eraseInRecord(o ErasedOp) error {
 // derived from.
 func (b *batch) eraseInLog(ops []ErasedOp) error {
 	o := ops[0]
-	if err := b.eraseAside(o); err != nil {
+	if err := b.engine.erased.ObeyAside(b.tx, o); err != nil {
 		return err
 	}
-	l, err := b.log(o.log())
+	l, err := b.log(o.Log())
 	if err != nil {
 		return err
 	}
-	held, err := b.engine.holdsOp(b.tx, o)
+	held, err := erasure.Holds(b.tx, o)
 	if err != nil {
 		return err
 	}
 	if !held || o.Seq <= l.Dropped.Seq { // still to come, or compacted
-		return ledger.DropSalt(b.tx, o.pos())
+		return ledger.DropSalt(b.tx, o.Pos())
 	}
 	s, err := b.tx.Stored(*l, o.Seq)
 	if err != nil {
@@ -293,37 +207,13 @@ func (b *batch) eraseInLog(ops []ErasedOp) error {
 	if err := b.pointedToIn(s.Raw, ops); err != nil {
 		return err
 	}
-	if s.Raw, err = eraseRaw(s.Raw, b.engine.erased.of(entry, s.Raw)); err != nil {
+	if s.Raw, err = erasure.FromEntry(s.Raw, b.engine.erased.Of(entry, s.Raw)); err != nil {
 		return err
 	}
 	if err := b.tx.PutEntry(*l, o.Seq, s); err != nil {
 		return err
 	}
-	return ledger.DropSalt(b.tx, o.pos())
-}
-
-// eraseAside takes payloads out of what is kept aside of an entry's place.
-func (b *batch) eraseAside(o ErasedOp) error {
-	var all []*ledger.Aside
-	err := ledger.EachAside(b.tx, func(a *ledger.Aside) error {
-		if a.LogID() == o.log() && a.Seq == o.Seq && len(a.Entry) > 0 {
-			all = append(all, a)
-		}
-		return nil
-	})
-	for _, a := range all {
-		var entry *crdt.Entry
-		if err == nil {
-			entry, err = wire.DecodeEntry(a.Entry)
-		}
-		if err == nil {
-			_, a.Entry, err = b.engine.erased.obey(entry, a.Entry)
-		}
-		if err == nil {
-			err = a.Put(b.tx)
-		}
-	}
-	return err
+	return ledger.DropSalt(b.tx, o.Pos())
 }
 
 // obey takes out of a record that comes whole what was erased: whoever made it may not
@@ -332,35 +222,17 @@ func (b *batch) obey(r *crdt.Record) (err error) {
 	var dots []crdt.Dot
 	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
-			erased, wErr := b.isErased(w.Dot)
+			erased, wErr := b.engine.erased.Names(b.tx, w.Dot)
 			if err = errors.Join(err, wErr); erased {
 				dots = append(dots, w.Dot)
 			}
 		}
 	})
 	for _, dot := range dots {
-		payload, _ := eraseWrite(r, dot)
+		payload, _ := erasure.FromRecord(r, dot)
 		err = errors.Join(err, b.pointedTo(payload))
 	}
 	return err
-}
-
-// isErased says whether an order names a write. Of an entry that isn't held that is taken to be
-// of the history that its log has.
-func (b *batch) isErased(dot crdt.Dot) (bool, error) {
-	for _, o := range b.engine.erased[crdt.Pos{Log: dot.Log, Seq: dot.Seq}] {
-		if o.Index != dot.Index {
-			continue
-		}
-		l, err := b.tx.Log(dot.Log)
-		if err != nil || l.Head.Seq < dot.Seq {
-			return err == nil, err
-		}
-		if is, err := b.engine.holdsOp(b.tx, o); is || err != nil {
-			return is, err
-		}
-	}
-	return false, nil
 }
 
 // obey carries orders out again that were given while a snapshot was loaded: they
@@ -369,11 +241,11 @@ func (s *snapshot) obey() error {
 	e := s.engine
 	e.write.Lock()
 	defer e.write.Unlock()
-	if e.erased.size() == s.erased {
+	if e.erased.Size() == s.erased {
 		return nil
 	}
 	var all []Erasure
-	err := e.eachErasure(func(er Erasure, _ byte) { all = append(all, er) })
+	err := erasure.Each(e.cfg.Store, func(er Erasure, _ byte) { all = append(all, er) })
 	for _, er := range all {
 		if err == nil {
 			_, err = e.erase(er) // what is damaged stays ordered
@@ -382,57 +254,17 @@ func (s *snapshot) obey() error {
 	return err
 }
 
-// eraseWrite takes the payload of one write out of a record, and gives it; was says
-// whether the write was there.
-func eraseWrite(r *crdt.Record, dot crdt.Dot) (payload []byte, was bool) {
-	is := func(w crdt.Write) bool { return w.Dot == dot }
-	for field, c := range r.Cells {
-		if i := slices.IndexFunc(c.Writes, is); i >= 0 {
-			payload, c.Writes = c.Writes[i].Value, slices.Clone(c.Writes)
-			c.Writes[i].Value = nil
-			r.Cells[field] = c
-			return payload, true
-		}
-	}
-	for _, set := range r.Sets {
-		for elem, c := range set {
-			if slices.ContainsFunc(c.Writes, is) {
-				c.Writes = slices.DeleteFunc(slices.Clone(c.Writes), is)
-				set[elem] = c
-				if len(c.Writes) == 0 {
-					delete(set, elem) // the element itself is the payload
-				}
-				return []byte(elem), true
-			}
-		}
-	}
-	return nil, false
-}
-
 // Erasures are the orders that were given here, for whoever keeps them beside
 // a backup.
 func (e *Engine) Erasures() (all []Erasure, err error) {
-	err = e.eachErasure(func(er Erasure, _ byte) { all = append(all, er) })
+	err = erasure.Each(e.cfg.Store, func(er Erasure, _ byte) { all = append(all, er) })
 	return all, err
-}
-
-func (e *Engine) eachErasure(f func(er Erasure, state byte)) error {
-	return e.cfg.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(localErasure, func(name string, b []byte) error {
-			er, err := decodeErasure(b[min(1, len(b)):])
-			if err != nil {
-				return node.Errorf(node.Damaged, "Lệnh xoá dữ liệu %s đã lưu bị hỏng: %w", "the stored order to erase %s is damaged: %w", name, err)
-			}
-			f(er, b[0])
-			return nil
-		})
-	})
 }
 
 // loadErased reads what is not to be stored.
 func (e *Engine) loadErased() error {
-	e.erased = erasedOps{}
-	return e.eachErasure(func(er Erasure, _ byte) { e.erased.add(er) })
+	e.erased = erasure.Ops{}
+	return erasure.Each(e.cfg.Store, func(er Erasure, _ byte) { e.erased.Add(er) })
 }
 
 // obeyAll carries out, before anything is shown, the orders that a crash cut off and
@@ -460,11 +292,11 @@ func (e *Engine) obey(due []Erasure) (left, err error) {
 
 func (e *Engine) obeyHeld(due []Erasure) (left, err error) {
 	due, obeyed := slices.Clone(due), []Erasure(nil)
-	err = e.eachErasure(func(er Erasure, state byte) {
+	err = erasure.Each(e.cfg.Store, func(er Erasure, state byte) {
 		switch state {
-		case erasureOrdered:
+		case erasure.Ordered:
 			due = append(due, er)
-		case erasureObeyed:
+		case erasure.Obeyed:
 			obeyed = append(obeyed, er)
 		}
 	})
@@ -489,8 +321,8 @@ func (e *Engine) obeyHeld(due []Erasure) (left, err error) {
 
 // Unobeyed are the orders that were given here and not wholly carried out.
 func (e *Engine) Unobeyed() (due []Erasure, err error) {
-	err = e.eachErasure(func(er Erasure, state byte) {
-		if state != erasureDone {
+	err = erasure.Each(e.cfg.Store, func(er Erasure, state byte) {
+		if state != erasure.Done {
 			due = append(due, er)
 		}
 	})

@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -20,7 +21,7 @@ func (p *peer) plain() []byte {
 	p.t.Helper()
 	var all []byte
 	err := p.Store.Export(func(key, value []byte) error {
-		if bytes.HasPrefix(key, []byte("p"+localErasure)) {
+		if bytes.HasPrefix(key, []byte("p"+erasure.Kind)) {
 			return nil
 		}
 		all = append(append(all, key...), value...)

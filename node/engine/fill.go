@@ -72,7 +72,7 @@ func (e *Engine) heal(s *wire.Segment, entries []*crdt.Entry) (whole bool, err e
 func (e *Engine) fill(s *wire.Segment, entries []*crdt.Entry, l store.Log, vouched int) error {
 	filled := false
 	for i, entry := range entries[:vouched] {
-		entry, raw, err := e.erased.obey(entry, s.Entries[i])
+		entry, raw, err := e.erased.Obey(entry, s.Entries[i])
 		if err != nil {
 			return err
 		}

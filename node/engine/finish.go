@@ -48,7 +48,7 @@ func (b *batch) readAfter() (err error) {
 		if t.after, err = b.engine.readUnder(b.tx, t.record, b.now); err != nil {
 			return err
 		}
-		if err := b.noteClaims(t.record); err != nil {
+		if err := b.now.NoteClaims(b.tx, t.record); err != nil {
 			return err
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -105,7 +106,7 @@ type history struct {
 	tx         *store.Tx
 	collection *schema.Collection
 	record     *crdt.Record
-	under      authorities
+	under      decisions.Authorities
 	logs       []*track
 	standing   map[crdt.Dot]stance
 	total      int
@@ -316,7 +317,7 @@ func (h *history) ours(op *crdt.Op) bool {
 
 // judge is what the checkpoints say of one write by itself.
 func (h *history) judge(w written) (crdt.Time, crdt.Why) {
-	a := h.under.of(h.record.Scope)
+	a := h.under[h.record.Scope]
 	write := crdt.Write{
 		Dot: w.entry.Dot(w.index), Stamp: w.entry.Stamp, Officer: w.entry.Officer, Epoch: w.entry.Epoch, Cite: w.entry.Cites, Value: w.op().Value,
 	}

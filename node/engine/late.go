@@ -47,7 +47,7 @@ func (b *batch) comesLate(entry *crdt.Entry, i int) (bool, error) {
 	if b.floor != nil {
 		return entry.Late(i, b.floor), nil
 	}
-	a := b.now.of(entry.Log.Scope)
+	a := b.now[entry.Log.Scope]
 	installed, err := snapshotFloor(b.tx)
 	if err != nil {
 		return false, err

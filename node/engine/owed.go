@@ -15,7 +15,7 @@ import (
 // is written, and behind the office as soon as there is room (Resume). Guarded by
 // Engine.write, but for some.
 type owed struct {
-	checkpoints []lateCheckpoint // kept, and not yet obeyed: none counts before it is
+	checkpoints bool             // kept, and not yet obeyed: none counts before it is
 	partings    []ledger.Parting // logs that give way to another history
 	aside       bool             // entries of this device are aside that are to be saved again
 	staged      []*ledger.Staged // written down, and not wholly applied
@@ -24,16 +24,8 @@ type owed struct {
 	some        atomic.Bool      // any of it
 }
 
-// lateCheckpoint is one that is kept, and the place from which records are still to be
-// read anew under it.
-type lateCheckpoint struct {
-	storedCheckpoint
-	from []byte
-	cut  bool // a crash came since: the figures count some records by it, and others not yet
-}
-
 func (o *owed) note() {
-	o.some.Store(len(o.checkpoints)+len(o.staged)+len(o.partings) > 0 || o.aside || o.orders)
+	o.some.Store(o.checkpoints || len(o.staged)+len(o.partings) > 0 || o.aside || o.orders)
 }
 
 // takeUp does at a start what is owed. What can't be written waits; but orders to erase
@@ -87,26 +79,6 @@ func (e *Engine) payOwed() error {
 		e.owed.note()
 	}()
 	return firstError(e.obeyCheckpoints, e.completeStaged, e.settlePartings)
-}
-
-// obeyCheckpoints lets checkpoints that are kept count, in their order.
-func (e *Engine) obeyCheckpoints() error {
-	for len(e.owed.checkpoints) > 0 {
-		c := e.owed.checkpoints[0]
-		old := e.authorities()
-		now, err := old.with(&c.Checkpoint, c.Hash)
-		if err != nil {
-			return fmt.Errorf("the stored checkpoint %s: %w", checkpointName(&c.Checkpoint), err)
-		}
-		if err := e.obeyCheckpoint(old, now, c); err != nil {
-			return err
-		}
-		e.owed.checkpoints = e.owed.checkpoints[1:]
-		if c.cut { // some records are counted by it, and others not yet
-			e.renew()
-		}
-	}
-	return nil
 }
 
 // completeStaged completes what was written down and not wholly applied.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -75,7 +76,7 @@ func TestAStartOnAFullDiskOwesWhatWasCutOff(t *testing.T) {
 		{"a checkpoint", func(others map[crdt.Device]identity.Role) func(*peer) func() error {
 			laptop := testEngine(t, "laptop", identity.RoleLaptop, others)
 			var made []Change
-			for i := range flipRecords {
+			for i := range decisions.Portion {
 				made = append(made, Change{Collection: "cases", Values: map[string]any{"subject": fmt.Sprint("Bịa ", i), "received": testNow.UnixMilli()}})
 			}
 			for range 2 {

@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/normal"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -17,16 +18,16 @@ type reader struct {
 	engine *Engine
 	tx     *store.Tx
 	record *crdt.Record
-	under  authorities
+	under  decisions.Authorities
 
 	past []*crdt.Entry // every entry held that wrote the record, once it was asked for
 	read bool
 	err  error
 }
 
-func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under authorities) *reader {
+func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authorities) *reader {
 	x := &reader{
-		Reader: crdt.Reader{Authority: under.of(r.Scope), Same: normal.Same},
+		Reader: crdt.Reader{Authority: under[r.Scope], Same: normal.Same},
 		engine: e, tx: tx, record: r, under: under,
 	}
 	if r.Ref.ByKey() { // what a deletion took stays away from who makes the record anew
@@ -91,3 +92,6 @@ func (x *reader) set(f *schema.Field) []string {
 	}
 	return items
 }
+
+// authorities is what records are read under today.
+func (e *Engine) authorities() decisions.Authorities { return e.decided.Current() }

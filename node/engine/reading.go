@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -29,14 +30,14 @@ func (e *Engine) readNow(tx *store.Tx, r *crdt.Record) (reading, error) {
 	return e.readUnder(tx, r, e.authorities())
 }
 
-func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under authorities) (reading, error) {
+func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under decisions.Authorities) (reading, error) {
 	c, known := e.cfg.Pack.Collection(r.Collection)
 	if !known {
 		return reading{}, nil
 	}
 	x := e.reader(tx, r, under)
 	v := x.reading(c)
-	v.ID, v.Hides = r.Ref.ID(), len(e.hidden(r, under)) > 0
+	v.ID, v.Hides = r.Ref.ID(), len(decisions.Hidden(r, under)) > 0
 	if v.Existence == crdt.Deleted {
 		v.DeletedMS = deletionOf(r).AtMS
 	}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -293,9 +294,9 @@ func (e *Engine) hiddenRecord(tx *store.Tx, c *schema.Collection, id crdt.Record
 	}
 	out := &Refused{InboxItem: InboxItem{Collection: c.ID, Record: id}}
 	var dots []crdt.Dot
-	for _, h := range e.hidden(r, e.authorities()) {
+	for _, h := range decisions.Hidden(r, e.authorities()) {
 		dots = append(dots, h.Dot)
-		out.Wrote = append(out.Wrote, saidOf(c, h.field, h.elem, h.Write))
+		out.Wrote = append(out.Wrote, saidOf(c, h.Field, h.Elem, h.Write))
 		if ms := h.Stamp.Millis(); ms >= out.AtMS {
 			out.Officer, out.Device, out.AtMS, out.Why, out.Log = h.Officer, h.Dot.Log.Device, ms, h.Why, h.Dot.Log
 		}
@@ -305,27 +306,6 @@ func (e *Engine) hiddenRecord(tx *store.Tx, c *schema.Collection, id crdt.Record
 	}
 	sortSaid(out.Wrote)
 	return e.unlessSeen(tx, out, dots)
-}
-
-type hiddenWrite struct {
-	crdt.Hidden
-	field uint32
-	elem  string
-}
-
-// hidden are the writes that stand in a record, since nothing has replaced them, and
-// aren't shown.
-func (e *Engine) hidden(r *crdt.Record, under authorities) (all []hiddenWrite) {
-	a := under.of(r.Scope)
-	if a == nil {
-		return nil
-	}
-	r.EachWrite(func(field uint32, elem string, w crdt.Write) {
-		if why := a.Hides(w); why != crdt.Visible {
-			all = append(all, hiddenWrite{crdt.Hidden{Write: w, Why: why}, field, elem})
-		}
-	})
-	return all
 }
 
 // WaitingRefused counts what is refused, each kind no further than limit.

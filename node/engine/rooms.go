@@ -3,7 +3,11 @@ package engine
 import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
 // The engine is the one door to a node's data. This file passes on what the packages below it
@@ -74,3 +78,35 @@ func (e *Engine) HasAside(officer string) (has bool, err error) { return e.ledge
 
 // CheckLate calls [ledger.Ledger.CheckLate].
 func (e *Engine) CheckLate(name string, value []byte) error { return e.ledger.CheckLate(name, value) }
+
+// Authority calls [decisions.Book.Authority].
+func (e *Engine) Authority(scope crdt.Scope) *crdt.Authority { return e.decided.Authority(scope) }
+
+// Newest calls [decisions.Book.Newest].
+func (e *Engine) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
+	return e.decided.Newest(scope)
+}
+
+// Chain calls [decisions.Book.Chain].
+func (e *Engine) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error) {
+	return e.decided.Chain(g, scope, after, most)
+}
+
+// Kinds of the local items about checkpoints.
+const (
+	KindGroup    = decisions.KindGroup
+	KindSigned   = decisions.KindSigned
+	KindTwoFaced = decisions.KindTwoFaced
+)
+
+// An order to erase, and an operation that it names.
+type (
+	Erasure  = erasure.Order
+	ErasedOp = erasure.Op
+)
+
+// KindErasure is the kind of the local items that are orders to erase.
+const KindErasure = erasure.Kind
+
+// Reorder calls [erasure.Reorder].
+func Reorder(value []byte) []byte { return erasure.Reorder(value) }

@@ -116,7 +116,7 @@ func (b *batch) begin(officer string, log crdt.LogID) (*writer, error) {
 	if err != nil {
 		return nil, err
 	}
-	a := b.now.of(l.ID.Scope)
+	a := b.now[l.ID.Scope]
 	var cites crdt.Cite
 	var epoch uint64
 	if a != nil {
@@ -355,7 +355,7 @@ func (w *writer) existence(c Change) (crdt.RecordID, error) {
 	switch {
 	case c.Delete && (t.before.Shown() || t.before.Existence == crdt.EditedAfter):
 		w.add(t.record.Delete(seen))
-	case c.Restore && !t.before.Shown() && t.record.Closed(w.now.of(t.record.Scope).Passed()):
+	case c.Restore && !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()):
 		return *c.Record, closed()
 	case c.Restore && !t.before.Shown() && t.before.Existence != crdt.Unknown:
 		w.add(t.record.Create(seen))

@@ -76,7 +76,7 @@ func (s *snapshot) begin() error {
 	if err := e.payOwed(); err != nil {
 		return err
 	}
-	s.erased = e.erased.size()
+	s.erased = e.erased.Size()
 	return e.cfg.Store.Update(func(tx *store.Tx) error {
 		if err := s.fits(tx); err != nil {
 			return err

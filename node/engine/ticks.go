@@ -177,7 +177,7 @@ func (e *Engine) received(role identity.Role, log crdt.LogID) uint64 {
 // coveredTo is how far checkpoints cover a log. What a hub that was
 // restored has named in an epoch that is void by now, it has to name again.
 func (e *Engine) coveredTo(log crdt.LogID) uint64 {
-	head, current := e.authorities().of(log.Scope).Head(log)
+	head, current := e.authorities()[log.Scope].Head(log)
 	if !current {
 		return 0
 	}

@@ -102,7 +102,7 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 		o.Err = node.Errorf(node.Invalid, "Mã của dòng này đã có ở một dòng trước.", "an earlier row has the same key")
 		return o, nil
 	}
-	if !t.before.Shown() && t.record.Closed(w.now.of(t.record.Scope).Passed()) {
+	if !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()) {
 		o.Err = closed()
 		return o, nil
 	}

@@ -1,4 +1,4 @@
-package engine
+package decisions
 
 import (
 	"fmt"
@@ -19,16 +19,16 @@ func aheadName(scope crdt.Scope, ms int64, place []byte) string {
 	return fmt.Sprintf("%s/%016x/%s", scope, ms, place)
 }
 
-// noteClaims notes a record if a claim of it lies too far ahead.
-func (b *batch) noteClaims(r *crdt.Record) error {
-	a := b.now.of(r.Scope)
-	if a == nil {
+// NoteClaims notes a record if a claim of it lies too far ahead.
+func (a Authorities) NoteClaims(tx *store.Tx, r *crdt.Record) error {
+	said := a[r.Scope]
+	if said == nil {
 		return nil
 	}
 	ahead := int64(0)
 	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
-			if ms := w.Stamp.Millis(); ms > a.TimeMS+crdt.MaxClaimAhead && (ahead == 0 || ms < ahead) {
+			if ms := w.Stamp.Millis(); ms > said.TimeMS+crdt.MaxClaimAhead && (ahead == 0 || ms < ahead) {
 				ahead = ms
 			}
 		}
@@ -36,7 +36,7 @@ func (b *batch) noteClaims(r *crdt.Record) error {
 	if ahead == 0 {
 		return nil
 	}
-	return b.tx.PutLocal(localAhead, aheadName(r.Scope, ahead, store.Place(r.Collection, r.Ref.ID())), []byte{})
+	return tx.PutLocal(localAhead, aheadName(r.Scope, ahead, store.Place(r.Collection, r.Ref.ID())), []byte{})
 }
 
 // aheadUntil adds the places of the records whose claim lies at or before a moment.
@@ -61,21 +61,21 @@ func citedName(c crdt.Cite, scope crdt.Scope, place string) string {
 	return fmt.Sprintf("%s/%016x/%016x/%s", scope, c.Epoch, c.Index, place)
 }
 
-// noteCite notes a record that an entry wrote, if the checkpoint cited isn't held.
-func (b *batch) noteCite(entry *crdt.Entry, name ledger.RecordName) error {
+// NoteCite notes a record that an entry wrote, if the checkpoint cited isn't held.
+func (a Authorities) NoteCite(tx *store.Tx, entry *crdt.Entry, name ledger.RecordName) error {
 	var newest crdt.Cite
-	if a := b.now.of(entry.Log.Scope); a != nil {
-		newest = a.Newest
+	if said := a[entry.Log.Scope]; said != nil {
+		newest = said.Newest
 	}
 	if entry.Cites.Compare(newest) <= 0 {
 		return nil
 	}
 	place := string(name.Place())
-	return b.tx.PutLocal(localCited, citedName(entry.Cites, entry.Log.Scope, place), []byte{})
+	return tx.PutLocal(localCited, citedName(entry.Cites, entry.Log.Scope, place), []byte{})
 }
 
-// citing adds the places of the records that wait for a checkpoint.
-func citing(tx *store.Tx, at crdt.Cite, scope crdt.Scope, places map[string]bool) error {
+// Citing adds the places of the records that wait for a checkpoint.
+func Citing(tx *store.Tx, at crdt.Cite, scope crdt.Scope, places map[string]bool) error {
 	prefix := citedName(at, scope, "")
 	return tx.Locals(localCited, func(name string, _ []byte) error {
 		if place, ok := strings.CutPrefix(name, prefix); ok {
@@ -83,4 +83,9 @@ func citing(tx *store.Tx, at crdt.Cite, scope crdt.Scope, places map[string]bool
 		}
 		return nil
 	})
+}
+
+// DropCite forgets that the record at a place waited for a checkpoint.
+func DropCite(tx *store.Tx, c *crdt.Checkpoint, place []byte) error {
+	return tx.DeleteLocal(localCited, citedName(c.At, c.Scope, string(place)))
 }

@@ -1,0 +1,52 @@
+// Package decisions keeps what the province has decided: its checkpoints, who signed them, and
+// the evidence if it has said two things. Package erasure has its orders to erase.
+//
+// A checkpoint takes three steps: Keep stores it, the engine rereads the records that Reached
+// lists, and Obeyed lets it count. Until then it is Pending, across a crash too.
+package decisions
+
+import (
+	"maps"
+	"sync/atomic"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Book is the checkpoints of one store. Load it before use.
+type Book struct {
+	Store *store.Store
+
+	current atomic.Pointer[Authorities]
+}
+
+// Authorities is what the checkpoints say, by scope. A missing scope gives nil, which reads as
+// having heard none. It is never changed: the next checkpoint makes another.
+type Authorities map[crdt.Scope]*crdt.Authority
+
+// With returns a with one more checkpoint.
+func (a Authorities) With(c *crdt.Checkpoint, hash crdt.Hash) (Authorities, error) {
+	next := &crdt.Authority{}
+	if old := a[c.Scope]; old != nil {
+		next = old.Clone()
+	}
+	if err := next.Apply(c, hash); err != nil {
+		return a, err
+	}
+	all := Authorities{}
+	maps.Copy(all, a)
+	all[c.Scope] = next
+	return all, nil
+}
+
+// Current is what the checkpoints say that have been obeyed.
+func (d *Book) Current() Authorities {
+	if a := d.current.Load(); a != nil {
+		return *a
+	}
+	return nil
+}
+
+// Authority is what the checkpoints held of a scope say; nil where none is. It is
+// not to be changed.
+func (d *Book) Authority(scope crdt.Scope) *crdt.Authority { return d.Current()[scope] }

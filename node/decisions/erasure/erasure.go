@@ -1,0 +1,79 @@
+// Package erasure has the orders to erase by law: which operations they name, how they are
+// stored, and what an entry or a record looks like without those payloads. The engine carries
+// them out.
+package erasure
+
+import (
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Order is an order by law that what was written is taken away: the payloads of
+// the operations that it names, wherever they are. What remains of them is that they
+// were, who made them and when; the chains hold as before.
+type Order struct {
+	Number string // of the order, for people; no personal data
+	AtMS   int64
+	Ops    []Op
+}
+
+// Op names an operation: by its entry's log, seq and chain hash, as another history may
+// come to stand under that name.
+type Op struct {
+	Device      crdt.Device
+	Incarnation crdt.Incarnation
+	Scope       crdt.Scope
+	Class       crdt.Class
+	Seq         uint64
+	Index       uint16
+	Entry       crdt.Hash // zero: it wasn't held where it was ordered
+	Collection  string
+	Record      crdt.RecordID
+}
+
+// Log is the log of the operation.
+func (o Op) Log() crdt.LogID {
+	return crdt.LogID{Device: o.Device, Incarnation: o.Incarnation, Scope: o.Scope, Class: o.Class}
+}
+
+// Pos is the position of its entry.
+func (o Op) Pos() crdt.Pos { return crdt.Pos{Log: o.Log(), Seq: o.Seq} }
+
+// Dot names its write.
+func (o Op) Dot() crdt.Dot { return crdt.Dot{Log: o.Log(), Seq: o.Seq, Index: o.Index} }
+
+func (o Op) record() ledger.RecordName {
+	return ledger.RecordName{Collection: o.Collection, ID: o.Record}
+}
+
+// may says whether an operation that names no hash is that of an entry: it writes the record
+// that was ordered.
+func (o Op) may(entry *crdt.Entry) bool {
+	if int(o.Index) >= len(entry.Ops) {
+		return false
+	}
+	op := &entry.Ops[o.Index]
+	return op.Collection == o.Collection && op.Record.ID() == o.Record
+}
+
+// Holds says whether the entry of an operation is held, or was compacted here.
+func Holds(tx *store.Tx, o Op) (held bool, err error) {
+	l, err := tx.Log(o.Log())
+	if err != nil || o.Seq > l.Head.Seq {
+		return false, err
+	}
+	if o.Seq <= l.Dropped.Seq {
+		return true, nil
+	}
+	if o.Entry == (crdt.Hash{}) {
+		entry, err := ledger.Read(tx, l, o.Seq)
+		return err == nil && o.may(entry), err
+	}
+	hash, known, err := ledger.KnownHash(tx, l, o.Seq)
+	if err == nil && !known {
+		err = node.Errorf(node.Damaged, "Mục %d của nhật ký %v bị hỏng.", "entry %d of log %v is damaged", o.Seq, l.ID)
+	}
+	return hash == o.Entry, err
+}

@@ -1,0 +1,150 @@
+package erasure
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Ops is which operations of which entries are not to be stored, by the place
+// under which the entry was written. It is not safe for concurrent use.
+type Ops map[crdt.Pos][]Op
+
+// Add takes in what an order names.
+func (ops Ops) Add(er Order) {
+	for _, o := range er.Ops {
+		if p := o.Pos(); !slices.Contains(ops[p], o) {
+			ops[p] = append(ops[p], o)
+		}
+	}
+}
+
+// Size is how many operations are named.
+func (ops Ops) Size() (n int) {
+	for _, at := range ops {
+		n += len(at)
+	}
+	return n
+}
+
+// Of is which operations of an entry, in its carried form too, are not to be stored.
+func (ops Ops) Of(entry *crdt.Entry, raw []byte) (indexes []int) {
+	if len(ops[entry.Pos()]) == 0 {
+		return nil
+	}
+	hash := wire.ChainHash(raw)
+	for _, o := range ops[entry.Pos()] {
+		if (o.Entry == hash || o.Entry == crdt.Hash{} && o.may(entry)) && !slices.Contains(indexes, int(o.Index)) {
+			indexes = append(indexes, int(o.Index))
+		}
+	}
+	return indexes
+}
+
+// Names says whether an order names a write. Of an entry that isn't held that is taken to be
+// of the history that its log has.
+func (ops Ops) Names(tx *store.Tx, dot crdt.Dot) (bool, error) {
+	for _, o := range ops[crdt.Pos{Log: dot.Log, Seq: dot.Seq}] {
+		if o.Index != dot.Index {
+			continue
+		}
+		l, err := tx.Log(dot.Log)
+		if err != nil || l.Head.Seq < dot.Seq {
+			return err == nil, err
+		}
+		if is, err := Holds(tx, o); is || err != nil {
+			return is, err
+		}
+	}
+	return false, nil
+}
+
+// Obey takes out of an entry what was erased, before anything of it is stored.
+func (ops Ops) Obey(entry *crdt.Entry, raw []byte) (*crdt.Entry, []byte, error) {
+	indexes := ops.Of(entry, raw)
+	if len(indexes) == 0 {
+		return entry, raw, nil
+	}
+	erased, err := FromEntry(raw, indexes)
+	if err != nil {
+		return nil, nil, err
+	}
+	without, err := wire.DecodeEntry(erased)
+	if err != nil {
+		return nil, nil, err
+	}
+	without.Cites, without.Pins = entry.Cites, entry.Pins
+	return without, erased, nil
+}
+
+// ObeyAside takes payloads out of what is kept aside of an entry's place.
+func (ops Ops) ObeyAside(tx *store.Tx, o Op) error {
+	var all []*ledger.Aside
+	err := ledger.EachAside(tx, func(a *ledger.Aside) error {
+		if a.LogID() == o.Log() && a.Seq == o.Seq && len(a.Entry) > 0 {
+			all = append(all, a)
+		}
+		return nil
+	})
+	for _, a := range all {
+		var entry *crdt.Entry
+		if err == nil {
+			entry, err = wire.DecodeEntry(a.Entry)
+		}
+		if err == nil {
+			_, a.Entry, err = ops.Obey(entry, a.Entry)
+		}
+		if err == nil {
+			err = a.Put(tx)
+		}
+	}
+	return err
+}
+
+// FromEntry takes payloads out of an entry in its carried form. Its chain hash stays.
+func FromEntry(raw []byte, indexes []int) ([]byte, error) {
+	hash := wire.ChainHash(raw)
+	for _, i := range indexes {
+		erased, err := wire.EraseOp(raw, i)
+		if err != nil {
+			return nil, fmt.Errorf("erase operation %d: %w", i, err)
+		}
+		raw = erased
+	}
+	if wire.ChainHash(raw) != hash {
+		return nil, errors.New("an erased entry has another chain hash")
+	}
+	return raw, nil
+}
+
+// FromRecord takes the payload of one write out of a record, and gives it; was says
+// whether the write was there.
+func FromRecord(r *crdt.Record, dot crdt.Dot) (payload []byte, was bool) {
+	is := func(w crdt.Write) bool { return w.Dot == dot }
+	for field, c := range r.Cells {
+		if i := slices.IndexFunc(c.Writes, is); i >= 0 {
+			payload, c.Writes = c.Writes[i].Value, slices.Clone(c.Writes)
+			c.Writes[i].Value = nil
+			r.Cells[field] = c
+			return payload, true
+		}
+	}
+	for _, set := range r.Sets {
+		for elem, c := range set {
+			if slices.ContainsFunc(c.Writes, is) {
+				c.Writes = slices.DeleteFunc(slices.Clone(c.Writes), is)
+				set[elem] = c
+				if len(c.Writes) == 0 {
+					delete(set, elem) // the element itself is the payload
+				}
+				return []byte(elem), true
+			}
+		}
+	}
+	return nil, false
+}

@@ -1,0 +1,154 @@
+package erasure
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Kind is the kind of the items that keep the orders: their bytes behind a
+// byte that says whether they were carried out.
+const Kind = "erasure"
+
+// How far an order has got.
+const (
+	Ordered byte = 0
+	Done    byte = 1
+	Obeyed  byte = 2 // in records and logs, but not yet by what lies beside them
+)
+
+// Note stores an order and how far it has got.
+func Note(s *store.Store, er Order, state byte) error {
+	b, err := encodeErasure(er)
+	if err != nil {
+		return err
+	}
+	sum := sha256.Sum256(b)
+	err = s.Update(func(tx *store.Tx) error {
+		return tx.PutLocal(Kind, hex.EncodeToString(sum[:]), append([]byte{state}, b...))
+	})
+	if err != nil {
+		return fmt.Errorf("keep an order to erase: %w", err)
+	}
+	return nil
+}
+
+// Each calls f with every stored order and how far it has got.
+func Each(s *store.Store, f func(er Order, state byte)) error {
+	return s.View(func(tx *store.Tx) error {
+		return tx.Locals(Kind, func(name string, b []byte) error {
+			er, err := decodeErasure(b[min(1, len(b)):])
+			if err != nil {
+				return node.Errorf(node.Damaged, "Lệnh xoá dữ liệu %s đã lưu bị hỏng: %w", "the stored order to erase %s is damaged: %w", name, err)
+			}
+			f(er, b[0])
+			return nil
+		})
+	})
+}
+
+// Reorder marks a stored order as not carried out, for a store that is restored or repaired:
+// the engine obeys it again when it opens, before it shows anything.
+func Reorder(value []byte) []byte {
+	again := bytes.Clone(value)
+	if len(again) > 0 {
+		again[0] = Ordered
+	}
+	return again
+}
+
+// storedErasure is the form in which orders are kept, number 2.
+type storedErasure struct {
+	_      struct{} `cbor:",toarray"`
+	Form   uint8
+	Number string
+	AtMS   int64
+	Ops    []storedErasedOp
+}
+
+type storedErasedOp struct {
+	_     struct{} `cbor:",toarray"`
+	Op    plainErasedOp
+	Entry crdt.Hash
+}
+
+// plainErasure is form 1: of orders none of which names an entry by its hash.
+type plainErasure struct {
+	_      struct{} `cbor:",toarray"`
+	Number string
+	AtMS   int64
+	Ops    []plainErasedOp
+}
+
+type plainErasedOp struct {
+	_           struct{} `cbor:",toarray"`
+	Device      crdt.Device
+	Incarnation crdt.Incarnation
+	Scope       crdt.Scope
+	Class       crdt.Class
+	Seq         uint64
+	Index       uint16
+	Collection  string
+	Record      crdt.RecordID
+}
+
+const erasureForm = 2
+
+func (o Op) plain() plainErasedOp {
+	return plainErasedOp{
+		Device: o.Device, Incarnation: o.Incarnation, Scope: o.Scope, Class: o.Class,
+		Seq: o.Seq, Index: o.Index, Collection: o.Collection, Record: o.Record,
+	}
+}
+
+func (o plainErasedOp) of(entry crdt.Hash) Op {
+	return Op{
+		Device: o.Device, Incarnation: o.Incarnation, Scope: o.Scope, Class: o.Class,
+		Seq: o.Seq, Index: o.Index, Entry: entry, Collection: o.Collection, Record: o.Record,
+	}
+}
+
+// encodeErasure gives an order the oldest form that says all of it: so one that is kept
+// already keeps its name.
+func encodeErasure(er Order) ([]byte, error) {
+	hashed := storedErasure{Form: erasureForm, Number: er.Number, AtMS: er.AtMS}
+	plain := plainErasure{Number: er.Number, AtMS: er.AtMS}
+	for _, o := range er.Ops {
+		hashed.Ops = append(hashed.Ops, storedErasedOp{Op: o.plain(), Entry: o.Entry})
+		plain.Ops = append(plain.Ops, o.plain())
+	}
+	if slices.ContainsFunc(er.Ops, func(o Op) bool { return o.Entry != crdt.Hash{} }) {
+		return wire.Marshal(hashed)
+	}
+	return wire.Marshal(plain)
+}
+
+func decodeErasure(b []byte) (er Order, err error) {
+	var plain plainErasure
+	if wire.Unmarshal(b, store.MaxValue, &plain) == nil {
+		er.Number, er.AtMS = plain.Number, plain.AtMS
+		for _, o := range plain.Ops {
+			er.Ops = append(er.Ops, o.of(crdt.Hash{}))
+		}
+		return er, nil
+	}
+	var hashed storedErasure
+	if err := wire.Unmarshal(b, store.MaxValue, &hashed); err != nil {
+		return er, err
+	}
+	if hashed.Form != erasureForm {
+		return er, fmt.Errorf("an order to erase of form %d, which this build doesn't know", hashed.Form)
+	}
+	er.Number, er.AtMS = hashed.Number, hashed.AtMS
+	for _, o := range hashed.Ops {
+		er.Ops = append(er.Ops, o.Op.of(o.Entry))
+	}
+	return er, nil
+}

@@ -1,0 +1,139 @@
+package decisions
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Portion is how many records one transaction reads anew.
+const Portion = crdt.MaxRecords
+
+// Reached gives the next places past one of the records that a checkpoint may
+// change. The first checkpoint of a scope may change any, as from then on a claim far
+// in the future isn't believed, and so may one by which others go void.
+func (d *Book) Reached(scope crdt.Scope, before *crdt.Authority, reach crdt.Reach) (next func(after []byte) ([][]byte, error), err error) {
+	if before.Newest == (crdt.Cite{}) || reach.Voids {
+		return func(after []byte) (places [][]byte, err error) {
+			err = d.Store.View(func(tx *store.Tx) error {
+				places, err = tx.NextPlaces(after, Portion)
+				return err
+			})
+			return places, err
+		}, nil
+	}
+	var all []string
+	err = d.Store.View(func(tx *store.Tx) error {
+		all, err = reached(tx, scope, reach)
+		return err
+	})
+	return func(after []byte) (places [][]byte, _ error) {
+		i, found := slices.BinarySearch(all, string(after))
+		if found {
+			i++
+		}
+		for _, p := range all[i:min(len(all), i+Portion)] {
+			places = append(places, []byte(p))
+		}
+		return places, nil
+	}, err
+}
+
+// MayChange says whether a record may read differently: something of it is cut or
+// ruled on, or the time of one of several values has become known.
+func MayChange(r *crdt.Record, c *crdt.Checkpoint, reach crdt.Reach) bool {
+	hides := len(c.Cuts)+len(c.Verdicts) > 0
+	may := false
+	r.EachCell(func(cell crdt.Cell) {
+		several := len(cell.Writes) > 1 || len(cell.Over) > 0
+		may = may || (hides || several) && reach.Cell(cell)
+	})
+	return may
+}
+
+// reached is the places of the records that a checkpoint may change, sorted.
+func reached(tx *store.Tx, scope crdt.Scope, reach crdt.Reach) ([]string, error) {
+	places := map[string]bool{}
+	err := tx.Logs(func(l store.Log) error {
+		if l.ID.Scope != scope {
+			return nil
+		}
+		for _, r := range ranges(l, reach) {
+			if err := reachedBy(tx, l, r, places); err != nil {
+				return err
+			}
+		}
+		ofDevice := func(s crdt.Subject) bool { return s.Kind == crdt.SubjectDevice && s.Device == l.ID.Device }
+		if !slices.ContainsFunc(reach.Subjects, ofDevice) {
+			return nil
+		}
+		return waiting(tx, l.ID, places)
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, log := range reach.Heads {
+		if err := waiting(tx, log, places); err != nil {
+			return nil, err
+		}
+	}
+	for _, r := range reach.Writes { // of a log that was cut, nothing may be held
+		if err := waiting(tx, r.Log, places); err != nil {
+			return nil, err
+		}
+	}
+	if err := aheadUntil(tx, scope, reach.UnwitnessedMS[1], places); err != nil {
+		return nil, err
+	}
+	for _, at := range reach.Cited {
+		if err := Citing(tx, at, scope, places); err != nil {
+			return nil, err
+		}
+	}
+	return slices.Sorted(maps.Keys(places)), nil
+}
+
+// ranges is what of a log a checkpoint reaches: all of it, where the subject of a
+// cut may have written anywhere.
+func ranges(l store.Log, reach crdt.Reach) []crdt.Range {
+	for _, s := range reach.Subjects {
+		if s.Kind != crdt.SubjectDevice || s.Device == l.ID.Device {
+			return []crdt.Range{{Log: l.ID, From: 1, To: l.Head.Seq}}
+		}
+	}
+	var out []crdt.Range
+	for _, r := range reach.Writes {
+		if r.Log == l.ID {
+			out = append(out, r)
+		}
+	}
+	return out
+}
+
+func reachedBy(tx *store.Tx, l store.Log, r crdt.Range, places map[string]bool) error {
+	for seq := max(r.From, l.Dropped.Seq+1); seq <= min(r.To, l.Head.Seq); seq++ {
+		entry, err := ledger.Read(tx, l, seq)
+		if node.CodeOf(err) == node.Damaged {
+			continue
+		}
+		if err != nil {
+			return err
+		}
+		for _, name := range ledger.RecordsOf(entry) {
+			places[string(name.Place())] = true
+		}
+	}
+	return nil
+}
+
+func waiting(tx *store.Tx, log crdt.LogID, places map[string]bool) error {
+	found, err := tx.Waiting(log, 0, 1<<64-1)
+	for _, p := range found {
+		places[string(p)] = true
+	}
+	return err
+}

@@ -1,0 +1,152 @@
+package decisions
+
+import (
+	"fmt"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/reconcile"
+)
+
+// Kinds of local items that were given to this node by others: the certificates of hub
+// groups, by their hash; who has signed a checkpoint, by its name (Name), so that
+// it can be passed on; and, by its name and hash, a signed chain that ends in a checkpoint
+// which contradicts those held: the evidence that a hub has said two things.
+const (
+	KindGroup    = "group"
+	KindSigned   = "checkpointsigned"
+	KindTwoFaced = "checkpointother"
+)
+
+type storedSignatures struct {
+	_          struct{} `cbor:",toarray"`
+	Epoch      uint64
+	Signatures []identity.MemberSignature
+}
+
+// Signatures encodes who has signed the last checkpoint of a chain.
+func Signatures(c *identity.Chain) ([]byte, error) {
+	return wire.Marshal(storedSignatures{Epoch: c.Epoch, Signatures: c.Signatures})
+}
+
+// PutSigned keeps who has signed a checkpoint that is held; nil: nothing.
+func PutSigned(tx *store.Tx, c *crdt.Checkpoint, signed []byte) error {
+	if signed == nil {
+		return nil
+	}
+	return tx.PutLocal(KindSigned, Name(c), signed)
+}
+
+// Newest names the newest checkpoint that is held of a scope; zero: none.
+func (d *Book) Newest(scope crdt.Scope) (reconcile.Checkpoint, error) {
+	a := d.Authority(scope)
+	if a == nil {
+		return reconcile.Checkpoint{}, nil
+	}
+	c := reconcile.Checkpoint{At: a.Newest, Hash: a.Hash()}
+	err := d.Store.View(func(tx *store.Tx) error {
+		by, err := signedBy(tx, &crdt.Checkpoint{Scope: scope, At: c.At})
+		c.Signed = by.Epoch
+		return err
+	})
+	if node.CodeOf(err) == node.Damaged {
+		err = nil // it can't be passed on; all else can
+	}
+	return c, err
+}
+
+// Chain gives the checkpoints of a scope after one that somebody holds, signed by most of
+// a group, in at most so many bytes; nil: there are none. It looks at no more than it may give.
+func (d *Book) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Named, most int) (*identity.Chain, error) {
+	a := d.Authority(scope)
+	if a == nil {
+		return nil, nil
+	}
+	held := map[crdt.Hash]*identity.Signed{}
+	var last crdt.Hash
+	err := d.Store.View(func(tx *store.Tx) error {
+		all, hashes := a.Since(after.Hash)
+		for i, size := 0, 0; i < len(all) && size <= most; i++ {
+			s, err := signed(tx, all[i])
+			if err != nil || wire.CheckpointHash(s.Bytes) != hashes[i] {
+				return err // one that was made otherwise than from its bytes can't be passed on, nor what follows it
+			}
+			held[hashes[i]], last = s, hashes[i]
+			size += len(s.Bytes)
+		}
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	get := func(h crdt.Hash) *identity.Signed { return held[h] }
+	none := func([16]byte) (crdt.Hash, bool) { return crdt.Hash{}, false }
+	return identity.ChainTo(g, scope, last, after.Hash, most, get, none), nil
+}
+
+// signed is a checkpoint as it travels.
+func signed(tx *store.Tx, c *crdt.Checkpoint) (*identity.Signed, error) {
+	body, err := wire.EncodeCheckpoint(c)
+	if err != nil {
+		return nil, err
+	}
+	by, err := signedBy(tx, c)
+	return &identity.Signed{Bytes: body, Prev: c.Prev, Epoch: by.Epoch, Signatures: by.Signatures}, err
+}
+
+// signedBy is who has signed a checkpoint that is held.
+func signedBy(tx *store.Tx, c *crdt.Checkpoint) (by storedSignatures, err error) {
+	raw, err := tx.Local(KindSigned, Name(c))
+	if err == nil && raw != nil {
+		err = wire.Unmarshal(raw, identity.MaxChain, &by)
+	}
+	return by, err
+}
+
+// MaxTwoFaced is how many such chains are kept of a scope: the first ones prove it.
+const MaxTwoFaced = 16
+
+// KeepTwoFaced keeps what contradicts the checkpoints that are held, from the one that
+// does up to the one that is signed.
+func (d *Book) KeepTwoFaced(b reconcile.Believe, from int) error {
+	last := len(b.Checkpoints) - 1
+	c := b.Checkpoints[last]
+	chain, err := evidence(b.Chain, from)
+	if err != nil {
+		return fmt.Errorf("keep the evidence of two checkpoints: %w", err)
+	}
+	err = d.Store.Update(func(tx *store.Tx) error {
+		held := 0
+		err := tx.Locals(KindTwoFaced, func(name string, _ []byte) error {
+			if strings.HasPrefix(name, string(c.Scope)+"/") {
+				held++
+			}
+			return nil
+		})
+		if err != nil || held >= MaxTwoFaced {
+			return err
+		}
+		return tx.PutLocal(KindTwoFaced, fmt.Sprintf("%s/%x", Name(c), b.Hashes[last]), chain)
+	})
+	if err != nil {
+		return fmt.Errorf("keep the evidence of two checkpoints: %w", err)
+	}
+	return nil
+}
+
+// evidence is the end of a signed chain. Where it is too large for one value its last
+// checkpoint, which the signatures are of, stands for all.
+func evidence(c *identity.Chain, from int) ([]byte, error) {
+	end := *c
+	end.Checkpoints = c.Checkpoints[from:]
+	b, err := end.Encode()
+	if err != nil || len(b) <= store.MaxValue {
+		return b, err
+	}
+	end.Checkpoints = c.Checkpoints[len(c.Checkpoints)-1:]
+	return end.Encode()
+}

@@ -1,0 +1,210 @@
+package engine
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"errors"
+	"fmt"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/reconcile"
+)
+
+// ApplyCheckpoint takes in a checkpoint whose signatures were verified; hash is that
+// of its canonical bytes. It is kept, the records that may read differently under it
+// are read anew, and the views are told of those that do. Errors are those of
+// crdt.Authority.Apply, which leave all as it was.
+func (e *Engine) ApplyCheckpoint(c *crdt.Checkpoint, hash crdt.Hash) error {
+	return e.applyCheckpoint(c, hash, nil)
+}
+
+// applyCheckpoint keeps with it who has signed it, encoded (nil: nobody says).
+func (e *Engine) applyCheckpoint(c *crdt.Checkpoint, hash crdt.Hash, signed []byte) error {
+	e.write.Lock()
+	defer e.write.Unlock()
+	if err := e.payOwed(); err != nil {
+		return err
+	}
+	old := e.authorities()
+	if _, err := old.With(c, hash); err != nil {
+		return refusedCheckpoint(err)
+	}
+	if old[c.Scope].Holds(c.At, hash) {
+		err := e.cfg.Store.Update(func(tx *store.Tx) error { return decisions.PutSigned(tx, c, signed) })
+		if err == nil && signed != nil {
+			e.announce() // perhaps it can be passed on now
+		}
+		return err
+	}
+	for _, w := range c.Witnesses {
+		e.clock.Trust(w.TimeMS)
+	}
+	err := e.cfg.Store.Update(func(tx *store.Tx) error {
+		if err := decisions.Keep(tx, c, hash, signed); err != nil {
+			return err
+		}
+		return e.saveClock(tx)
+	})
+	if err != nil {
+		return fmt.Errorf("keep a checkpoint: %w", err)
+	}
+	e.owed.checkpoints = true
+	return e.payOwed()
+}
+
+func refusedCheckpoint(err error) error {
+	if errors.Is(err, crdt.ErrTwoFaced) {
+		return node.Errorf(node.Conflict,
+			"Tỉnh đã đưa ra hai điểm kiểm tra khác nhau; cả hai được giữ lại làm bằng chứng, hãy báo người quản trị: %w",
+			"the province has shown two different checkpoints; tell the administrator: %w", err)
+	}
+	return fmt.Errorf("take in a checkpoint: %w", err)
+}
+
+// loadCheckpoints reads what the province has decided.
+func (e *Engine) loadCheckpoints() (err error) {
+	e.halfRead, err = e.decided.Load()
+	e.owed.checkpoints = true
+	return err
+}
+
+// obeyCheckpoints lets the pending checkpoints count, in their order.
+func (e *Engine) obeyCheckpoints() error {
+	if !e.owed.checkpoints {
+		return nil
+	}
+	pending, err := e.decided.Pending()
+	if err != nil {
+		return err
+	}
+	for _, p := range pending {
+		old := e.authorities()
+		now, err := old.With(&p.Checkpoint, p.Hash)
+		if err != nil {
+			return fmt.Errorf("the stored checkpoint %s: %w", decisions.Name(&p.Checkpoint), err)
+		}
+		if err := e.flip(old, now, &p.Checkpoint, p.From); err != nil {
+			return err
+		}
+	}
+	if e.halfRead {
+		e.halfRead = false
+		e.renew()
+	}
+	e.owed.checkpoints = false
+	return nil
+}
+
+// flip reads anew the records that a checkpoint reaches, from a place on, and then
+// lets it count. A crash in between is taken up where it was.
+func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from []byte) error {
+	before := old[c.Scope]
+	if before == nil {
+		before = &crdt.Authority{}
+	}
+	next, err := e.decided.Reached(c.Scope, before, before.Reach(c))
+	if err != nil {
+		return fmt.Errorf("look for what a checkpoint changes: %w", err)
+	}
+	for at := from; ; {
+		places, err := next(at)
+		if err != nil {
+			return fmt.Errorf("look for what a checkpoint changes: %w", err)
+		}
+		if len(places) == 0 {
+			break
+		}
+		at = places[len(places)-1]
+		if err := e.flipSome(old, now, c, before.Reach(c), places); err != nil {
+			return fmt.Errorf("read anew what a checkpoint changes: %w", err)
+		}
+	}
+	if err := e.decided.Obeyed(c, now); err != nil {
+		return err
+	}
+	e.announce()
+	return nil
+}
+
+func (e *Engine) flipSome(old, now decisions.Authorities, c *crdt.Checkpoint, reach crdt.Reach, places [][]byte) error {
+	return e.updateUnder(old, now, func(b *batch) error {
+		cited := map[string]bool{}
+		if err := decisions.Citing(b.tx, c.At, c.Scope, cited); err != nil {
+			return err
+		}
+		for _, place := range places {
+			t, err := b.at(place)
+			if node.CodeOf(err) == node.Damaged || (err == nil && t == nil) {
+				continue
+			}
+			if err != nil {
+				return err
+			}
+			if t.record.Scope != c.Scope {
+				continue
+			}
+			t.dirty = t.record.Covered(now[c.Scope], b.held) || old[c.Scope] == nil || reach.Voids || cited[string(place)] || decisions.MayChange(t.record, c, reach)
+			if err := decisions.DropCite(b.tx, c, place); err != nil {
+				return err
+			}
+			if err := b.now.NoteClaims(b.tx, t.record); err != nil {
+				return err
+			}
+		}
+		if b.failed != nil {
+			return b.failed
+		}
+		return decisions.Progress(b.tx, c, places[len(places)-1])
+	})
+}
+
+// StoreGroup keeps the verified certificate of a hub's group.
+func (e *Engine) StoreGroup(cert []byte) error {
+	name := sha256.Sum256(cert)
+	err := e.StoreLocal(KindGroup, hex.EncodeToString(name[:]), cert)
+	if err == nil {
+		e.announce()
+	}
+	return err
+}
+
+// Believe obeys checkpoints whose signatures were verified, and keeps who has signed the
+// last. What doesn't fit what is held is a *reconcile.Refusal, and what contradicts it is
+// kept as evidence.
+func (e *Engine) Believe(b reconcile.Believe) error {
+	last := len(b.Checkpoints) - 1
+	by, err := decisions.Signatures(b.Chain)
+	if err != nil {
+		return fmt.Errorf("keep who has signed a checkpoint: %w", err)
+	}
+	for i, c := range b.Checkpoints {
+		var signed []byte
+		if i == last {
+			signed = by
+		}
+		err := e.applyCheckpoint(c, b.Hashes[i], signed)
+		if node.CodeOf(err) == node.Conflict {
+			if err := e.decided.KeepTwoFaced(b, i); err != nil {
+				return err
+			}
+		}
+		if err != nil {
+			return unfit(err)
+		}
+	}
+	return nil
+}
+
+// unfit is why a checkpoint isn't taken, in the protocol's words.
+func unfit(err error) error {
+	switch {
+	case node.CodeOf(err) == node.Conflict:
+		return reconcile.Refuse(reconcile.Fork, "%v", err)
+	case errors.Is(err, crdt.ErrOrder), errors.Is(err, crdt.ErrCheckpoint):
+		return reconcile.Refuse(reconcile.Chain, "%v", err)
+	}
+	return err
+}
