@@ -50,7 +50,7 @@ func (e *Engine) settlePartings() error {
 		if err := e.ledger.TakeOff(p); err != nil {
 			return fmt.Errorf("take back log %v to entry %d: %w", p.LogID(), p.At, err)
 		}
-		if err := e.forgetReceipts(p.LogID(), p.At); err != nil {
+		if err := e.arrival.ForgetReceipts(p.LogID(), p.At); err != nil {
 			return err
 		}
 		if err := e.makeAnew(); err != nil {
@@ -63,28 +63,6 @@ func (e *Engine) settlePartings() error {
 		e.owed.aside = e.owed.aside || p.Log.Device == e.cfg.Device
 	}
 	return e.saveAsideAgain()
-}
-
-// forgetReceipts forgets what was signed for entries that a log doesn't have any more. Their
-// signers sign anew.
-func (e *Engine) forgetReceipts(log crdt.LogID, past uint64) error {
-	return e.cfg.Store.Update(func(tx *store.Tx) error {
-		e.state.Lock()
-		defer e.state.Unlock()
-		for name, r := range e.receipts {
-			if h, _ := r.Head(log); h.Seq <= past {
-				continue
-			}
-			if err := tx.DeleteLocal("receipt", receiptItem(r.Signer, r.Scope)); err != nil {
-				return err
-			}
-			delete(e.receipts, name)
-		}
-		for _, upTo := range e.covered {
-			upTo[log] = min(upTo[log], past)
-		}
-		return nil
-	})
 }
 
 // makeAnew makes the noted records of the entries that are held.

@@ -137,20 +137,7 @@ func (e *Engine) EachPlaced(collection string, f func(Placed) error) error {
 			if err != nil || !read.Shown() {
 				return err
 			}
-			return f(Placed{ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Values: read.Values, Arrived: e.arrived(r)})
+			return f(Placed{ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Values: read.Values, Arrived: e.arrival.AtOffice(r)})
 		})
 	})
-}
-
-func (e *Engine) arrived(r *crdt.Record) bool {
-	e.state.Lock()
-	defer e.state.Unlock()
-	all := true
-	r.EachCell(func(c crdt.Cell) {
-		for _, w := range c.Writes {
-			log, seq := w.Dot.Log, w.Dot.Seq
-			all = all && (log.Device != e.cfg.Device || max(e.received(identity.RoleBox, log), e.received(identity.RoleLaptop, log)) >= seq)
-		}
-	})
-	return all
 }

@@ -31,6 +31,7 @@ import (
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/ticks"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/node/views/search"
@@ -80,6 +81,7 @@ type Engine struct {
 
 	ledger  *ledger.Ledger
 	decided *decisions.Book
+	arrival *ticks.Tracker
 
 	write    sync.Mutex // held by whoever writes the store; guards clock
 	clock    crdt.Clock
@@ -94,11 +96,6 @@ type Engine struct {
 	changed     chan struct{}
 	position    uint64
 	revisions   map[string]uint64 // how often records of a collection changed
-	receipts    map[receiptName]*identity.Receipt
-	covered     map[identity.Role]map[crdt.LogID]uint64 // by their receipts
-	couriers    map[string]courier                      // by name
-	heard       map[crdt.Device]int64                   // ms
-	unwritten   map[crdt.Device]bool                    // heard from since it was last written
 
 	views   []views.View // all that follow the records; these two answer as well
 	search  *search.Index
@@ -108,11 +105,7 @@ type Engine struct {
 
 // Open makes an engine of a store, and begins to compute the KPIs behind it.
 func Open(cfg Config) (*Engine, error) {
-	e := &Engine{
-		cfg: cfg, changed: make(chan struct{}), receipts: map[receiptName]*identity.Receipt{},
-		covered: map[identity.Role]map[crdt.LogID]uint64{}, heard: map[crdt.Device]int64{},
-		couriers: map[string]courier{}, unwritten: map[crdt.Device]bool{}, revisions: map[string]uint64{},
-	}
+	e := &Engine{cfg: cfg, changed: make(chan struct{}), revisions: map[string]uint64{}}
 	e.connect()
 	if err := e.begin(); err != nil {
 		return nil, fmt.Errorf("open the engine: %w", err)
@@ -121,7 +114,7 @@ func Open(cfg Config) (*Engine, error) {
 	if err := firstError(e.openSearch, e.loadErased, e.loadCheckpoints, e.joinForks, e.loadStaged, e.loadPartings, e.takeUp); err != nil {
 		return nil, fmt.Errorf("open the engine: %w", err)
 	}
-	if err := cfg.Store.View(e.loadLocals); err != nil {
+	if err := cfg.Store.View(e.arrival.Load); err != nil {
 		return nil, fmt.Errorf("open the engine: %w", err)
 	}
 	e.write.Lock()
@@ -142,6 +135,9 @@ func (e *Engine) connect() {
 	cfg := e.cfg
 	e.ledger = &ledger.Ledger{Store: cfg.Store, Device: cfg.Device, Sign: cfg.Sign, Rand: cfg.Rand, NowMS: e.nowMS, Write: &e.write, Tell: e.announce}
 	e.decided = &decisions.Book{Store: cfg.Store}
+	e.arrival = ticks.New(ticks.Config{
+		Store: cfg.Store, Device: cfg.Device, Role: cfg.Role, RoleOf: cfg.RoleOf, Decided: e.decided, NowMS: e.nowMS, Write: &e.write, Tell: e.announce,
+	})
 }
 
 // Close waits for what is under way. The store is its owner's to close.
@@ -153,7 +149,7 @@ func (e *Engine) Close() error {
 	if e.cfg.Store.ReadOnly() {
 		return err
 	}
-	return errors.Join(err, unlessReadOnly(e.cfg.Store.Update(e.writeHeard))) // on a full disk devices seem to have been silent for longer
+	return errors.Join(err, unlessReadOnly(e.cfg.Store.Update(e.arrival.WriteHeard))) // on a full disk devices seem to have been silent for longer
 }
 
 // begin reads the store's incarnation and clock, or draws and starts them. Where

@@ -151,7 +151,7 @@ func (e *Engine) leaveHoles() error {
 	})
 	leave := false
 	for log, seq := range gaps {
-		if err != nil || !e.writes(log) || e.receivedBy(crdt.Pos{Log: log, Seq: seq}) {
+		if err != nil || !e.writes(log) || e.arrival.Anywhere(crdt.Pos{Log: log, Seq: seq}) {
 			continue
 		}
 		leave = true
@@ -161,18 +161,6 @@ func (e *Engine) leaveHoles() error {
 		return err
 	}
 	return e.beginAnew()
-}
-
-// receivedBy says whether any receipt held names an entry.
-func (e *Engine) receivedBy(p crdt.Pos) bool {
-	e.state.Lock()
-	defer e.state.Unlock()
-	for role := range e.covered {
-		if e.covered[role][p.Log] >= p.Seq {
-			return true
-		}
-	}
-	return false
 }
 
 // mendRecords makes the records on the damage list anew of which every entry is

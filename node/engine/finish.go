@@ -13,7 +13,7 @@ func (b *batch) finish() error {
 	return firstError(
 		b.remakeDoubted, b.arrivals, b.noteLates,
 		b.readAfter, b.noteNumbers, b.putRecords,
-		b.writeViews, func() error { return b.engine.writeHeard(b.tx) }, func() error { return b.engine.saveClock(b.tx) },
+		b.writeViews, func() error { return b.engine.arrival.WriteHeard(b.tx) }, func() error { return b.engine.saveClock(b.tx) },
 	)
 }
 

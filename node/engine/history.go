@@ -289,7 +289,7 @@ func (h *history) stand() error {
 func (h *history) saved(entry *crdt.Entry) (Saved, error) {
 	out := Saved{
 		At: entry.Pos(), Officer: entry.Officer, AtMS: entry.Stamp.Millis(), EffectiveMS: entry.Stamp.Millis(),
-		Tick: h.engine.tick(entry.Pos()),
+		Tick: h.engine.arrival.At(entry.Pos()),
 	}
 	for i := range entry.Ops {
 		op := &entry.Ops[i]

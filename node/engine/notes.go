@@ -1,9 +1,12 @@
 package engine
 
 import (
+	"crypto/sha256"
+	"encoding/hex"
 	"fmt"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // What is remembered of a peer and what has come in part from it: local items, sealed
@@ -55,4 +58,27 @@ func (e *Engine) putPiece(name string, b []byte) error {
 		}
 	}
 	return e.StoreLocal(localPeer, name, b)
+}
+
+// Local is an item that belongs to this device and is in no log; nil where
+// there is none.
+func (e *Engine) Local(kind, name string) (value []byte, err error) {
+	err = e.cfg.Store.View(func(tx *store.Tx) (err error) {
+		value, err = tx.Local(kind, name)
+		return err
+	})
+	return value, err
+}
+
+// StoreLocal writes a local item; it is durable on return.
+func (e *Engine) StoreLocal(kind, name string, value []byte) error {
+	e.write.Lock()
+	defer e.write.Unlock()
+	return e.cfg.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(kind, name, value) })
+}
+
+// StoreCertificate keeps a verified device certificate.
+func (e *Engine) StoreCertificate(cert []byte) error {
+	name := sha256.Sum256(cert)
+	return e.StoreLocal("certificate", hex.EncodeToString(name[:]), cert)
 }

@@ -18,7 +18,6 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // A Save that doesn't get on its way stays what it is: an entry can't be taken out of
@@ -73,9 +72,7 @@ func (e *Engine) eachRefused(tx *store.Tx, stuck []Stuck, after string, f func(r
 		if err != nil {
 			return err
 		}
-		e.state.Lock()
-		from := max(e.received(identity.RoleHub, s.Log), s.UpTo) + 1
-		e.state.Unlock()
+		from := max(e.arrival.AtProvince(s.Log), s.UpTo) + 1
 		for seq := behind(s.Log, from, after); seq <= l.Head.Seq; seq++ {
 			more, err := e.refusedAt(tx, stuckLog{l, from}, seq, after, f)
 			if err != nil || !more {

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/ticks"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -110,3 +111,34 @@ const KindErasure = erasure.Kind
 
 // Reorder calls [erasure.Reorder].
 func Reorder(value []byte) []byte { return erasure.Reorder(value) }
+
+// Unsent calls [ticks.Tracker.Unsent].
+func (e *Engine) Unsent() (n int, oldestMS *int64, err error) { return e.arrival.Unsent() }
+
+// StoreReceipt calls [ticks.Tracker.StoreReceipt].
+func (e *Engine) StoreReceipt(r *identity.Receipt) error { return e.arrival.StoreReceipt(r) }
+
+// Receipts calls [ticks.Tracker.Receipts].
+func (e *Engine) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
+	return e.arrival.Receipts(scope)
+}
+
+// Carry calls [ticks.Tracker.Carry].
+func (e *Engine) Carry(name string, upTo map[crdt.LogID]uint64) error {
+	return e.arrival.Carry(name, upTo)
+}
+
+// Loads calls [ticks.Tracker.Loads].
+func (e *Engine) Loads() (loads []Load, err error) { return e.arrival.Loads() }
+
+// Heard calls [ticks.Tracker.Heard].
+func (e *Engine) Heard(d crdt.Device, atMS int64) { e.arrival.Heard(d, atMS) }
+
+// Devices calls [ticks.Tracker.Devices].
+func (e *Engine) Devices() ([]Device, error) { return e.arrival.Devices() }
+
+// What a carrier has, and what is known of a device.
+type (
+	Load   = ticks.Load
+	Device = ticks.Device
+)

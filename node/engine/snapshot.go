@@ -117,7 +117,7 @@ func (s *snapshot) fits(tx *store.Tx) error {
 // back may have continued otherwise, a receipt of the province has to say so.
 func (s *snapshot) prefix(l store.Log) error {
 	e := s.engine
-	if l.ID.Device != e.cfg.Device || l.Head.Seq == l.Dropped.Seq || e.tick(crdt.Pos{Log: l.ID, Seq: l.Head.Seq}) == Province {
+	if l.ID.Device != e.cfg.Device || l.Head.Seq == l.Dropped.Seq || e.arrival.At(crdt.Pos{Log: l.ID, Seq: l.Head.Seq}) == Province {
 		return nil
 	}
 	return node.Errorf(node.Conflict,

@@ -91,7 +91,7 @@ func (s *snapshot) finish(ctx context.Context) error {
 		return err
 	}
 	s.number = 0
-	if err := e.cfg.Store.View(func(tx *store.Tx) error { return tx.Logs(e.keepDropped) }); err != nil {
+	if err := e.cfg.Store.View(func(tx *store.Tx) error { return tx.Logs(e.arrival.KeepDropped) }); err != nil {
 		return err
 	}
 	e.renew()

@@ -132,7 +132,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 	}
 	v := &View{
 		ID: id, Collection: collection, Version: seen, Values: read.Values, Flags: read.Flags, Edited: !read.Shown(),
-		Conflicts: read.Conflicts, Provisional: read.Provisional, Tick: e.recordTick(r), Carried: e.loadsOf(r),
+		Conflicts: read.Conflicts, Provisional: read.Provisional, Tick: e.recordTick(r), Carried: e.arrival.LoadsOf(r),
 	}
 	v.dates(r)
 	x := e.reader(tx, r, e.authorities())
@@ -192,7 +192,7 @@ func (e *Engine) cell(x *reader, f *schema.Field) CellView {
 func (e *Engine) sibling(x *reader, f *schema.Field, w crdt.Write) Sibling {
 	s := Sibling{
 		Value: valueOf(f, w), Officer: w.Officer, Device: w.Dot.Log.Device, AtMS: w.Stamp.Millis(), EffectiveMS: w.Stamp.Millis(),
-		Erased: len(w.Value) == 0, Tick: e.tick(w.Pos()),
+		Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()),
 	}
 	if len(w.Over) == 0 {
 		return s

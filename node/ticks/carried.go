@@ -1,4 +1,4 @@
-package engine
+package ticks
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -40,28 +41,28 @@ type courier struct {
 
 // Carry notes what was given to a stick or a courier of that name, up to a seq of each
 // log, beside what it was given before.
-func (e *Engine) Carry(name string, upTo map[crdt.LogID]uint64) error {
-	e.write.Lock()
-	defer e.write.Unlock()
-	e.state.Lock()
-	c := courier{sinceMS: e.nowMS(), upTo: map[crdt.LogID]uint64{}}
-	for _, given := range []map[crdt.LogID]uint64{e.couriers[name].upTo, upTo} {
+func (t *Tracker) Carry(name string, upTo map[crdt.LogID]uint64) error {
+	t.Write.Lock()
+	defer t.Write.Unlock()
+	t.state.Lock()
+	c := courier{sinceMS: t.NowMS(), upTo: map[crdt.LogID]uint64{}}
+	for _, given := range []map[crdt.LogID]uint64{t.couriers[name].upTo, upTo} {
 		for log, seq := range given {
 			c.upTo[log] = max(c.upTo[log], seq)
 		}
 	}
-	e.state.Unlock()
+	t.state.Unlock()
 	b, err := encodeLoad(c)
 	if err != nil {
 		return fmt.Errorf("note what a courier carries: %w", err)
 	}
-	if err := e.cfg.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(localCarried, name, b) }); err != nil {
+	if err := t.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(localCarried, name, b) }); err != nil {
 		return fmt.Errorf("note what a courier carries: %w", err)
 	}
-	e.state.Lock()
-	e.couriers[name] = c
-	e.state.Unlock()
-	e.announce()
+	t.state.Lock()
+	t.couriers[name] = c
+	t.state.Unlock()
+	t.Tell()
 	return nil
 }
 
@@ -79,7 +80,7 @@ func encodeLoad(c courier) ([]byte, error) {
 }
 
 // loadCouriers reads what couriers were given.
-func (e *Engine) loadCouriers(tx *store.Tx) error {
+func (t *Tracker) loadCouriers(tx *store.Tx) error {
 	return tx.Locals(localCarried, func(name string, b []byte) error {
 		var s storedLoad
 		if err := wire.Unmarshal(b, store.MaxValue, &s); err != nil {
@@ -93,7 +94,7 @@ func (e *Engine) loadCouriers(tx *store.Tx) error {
 		for _, p := range at {
 			c.upTo[p.Log] = p.Seq
 		}
-		e.couriers[name] = c
+		t.couriers[name] = c
 		return nil
 	})
 }
@@ -105,10 +106,10 @@ type carrier struct {
 }
 
 // carriersLocked are the laptops that have signed, by device, and the couriers, by name.
-// The caller holds e.state.
-func (e *Engine) carriersLocked() (all []carrier) {
-	for name, r := range e.receipts {
-		if role, _ := e.cfg.RoleOf(name.signer); role != identity.RoleLaptop || name.signer == e.cfg.Device {
+// The caller holds t.state.
+func (t *Tracker) carriersLocked() (all []carrier) {
+	for name, r := range t.receipts {
+		if role, _ := t.RoleOf(name.signer); role != identity.RoleLaptop || name.signer == t.Device {
 			continue
 		}
 		c := carrier{Load{Device: name.signer}, map[crdt.LogID]uint64{}}
@@ -117,7 +118,7 @@ func (e *Engine) carriersLocked() (all []carrier) {
 		}
 		all = append(all, c)
 	}
-	for name, given := range e.couriers {
+	for name, given := range t.couriers {
 		all = append(all, carrier{Load{Courier: name, SinceMS: given.sinceMS}, given.upTo})
 	}
 	slices.SortFunc(all, func(a, b carrier) int {
@@ -131,21 +132,19 @@ func (e *Engine) carriersLocked() (all []carrier) {
 
 // Loads are the carriers that have something of what the province isn't known to have
 // received, and how much.
-func (e *Engine) Loads() (loads []Load, err error) {
-	if e.cfg.Role == identity.RoleHub {
+func (t *Tracker) Loads() (loads []Load, err error) {
+	if t.Role == identity.RoleHub {
 		return nil, nil
 	}
-	e.state.Lock()
-	carriers := e.carriersLocked()
-	e.state.Unlock()
+	t.state.Lock()
+	carriers := t.carriersLocked()
+	t.state.Unlock()
 	if len(carriers) == 0 {
 		return nil, nil
 	}
-	err = e.cfg.Store.View(func(tx *store.Tx) error {
+	err = t.Store.View(func(tx *store.Tx) error {
 		return tx.Logs(func(l store.Log) error {
-			e.state.Lock()
-			from := e.received(identity.RoleHub, l.ID)
-			e.state.Unlock()
+			from := t.AtProvince(l.ID)
 			for i := range carriers {
 				if upTo := min(carriers[i].upTo[l.ID], l.Head.Seq); upTo > from {
 					carriers[i].Count += int(upTo - from)
@@ -162,20 +161,20 @@ func (e *Engine) Loads() (loads []Load, err error) {
 	return loads, err
 }
 
-// loadsOf are the carriers of writes that stand in a record and that the province isn't
+// LoadsOf are the carriers of writes that stand in a record and that the province isn't
 // known to have received. Their counts are of writes.
-func (e *Engine) loadsOf(r *crdt.Record) (loads []Load) {
-	e.state.Lock()
-	defer e.state.Unlock()
-	if e.cfg.Role == identity.RoleHub {
+func (t *Tracker) LoadsOf(r *crdt.Record) (loads []Load) {
+	t.state.Lock()
+	defer t.state.Unlock()
+	if t.Role == identity.RoleHub {
 		return nil
 	}
-	carriers := e.carriersLocked()
+	carriers := t.carriersLocked()
 	if len(carriers) == 0 {
 		return nil
 	}
 	r.EachWrite(func(_ uint32, _ string, w crdt.Write) {
-		if e.tickLocked(w.Pos()) >= Province {
+		if t.tickLocked(w.Pos()) >= node.Province {
 			return
 		}
 		for i := range carriers {

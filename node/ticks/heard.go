@@ -1,0 +1,89 @@
+package ticks
+
+import (
+	"errors"
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Heard notes that a device was heard from: it spoke, or its entries came. It
+// is written with the next transaction, so that after a crash a device seems to
+// have been silent for longer than it was, and never for less.
+func (t *Tracker) Heard(d crdt.Device, atMS int64) {
+	t.state.Lock()
+	defer t.state.Unlock()
+	if last, known := t.heard[d]; !known || atMS > last {
+		t.heard[d] = atMS
+		t.unwritten[d] = true
+	}
+}
+
+// WriteHeard stores what Heard has noted since the last time.
+func (t *Tracker) WriteHeard(tx *store.Tx) error {
+	t.state.Lock()
+	defer t.state.Unlock()
+	for d := range t.unwritten {
+		b, err := wire.Marshal(t.heard[d])
+		if err != nil {
+			return err
+		}
+		if err := tx.PutLocal("heard", d.String(), b); err != nil {
+			return err
+		}
+	}
+	clear(t.unwritten)
+	return nil
+}
+
+// Device is what is known here of one device's logs.
+type Device struct {
+	Device        crdt.Device
+	Entries       uint64 // held of it
+	LastHeardMS   *int64
+	NewestEntryMS *int64 // as its clock claimed
+}
+
+// Devices are the devices that entries are held of, or that were heard from.
+func (t *Tracker) Devices() ([]Device, error) {
+	devices := map[crdt.Device]*Device{}
+	get := func(d crdt.Device) *Device {
+		if devices[d] == nil {
+			devices[d] = &Device{Device: d}
+		}
+		return devices[d]
+	}
+	t.state.Lock()
+	for d, ms := range t.heard {
+		get(d).LastHeardMS = &ms
+	}
+	t.state.Unlock()
+	err := t.Store.View(func(tx *store.Tx) error {
+		return tx.Logs(func(l store.Log) error {
+			d := get(l.ID.Device)
+			d.Entries += l.Head.Seq
+			entry, err := ledger.Read(tx, l, l.Head.Seq)
+			if errors.Is(err, store.ErrDropped) || node.CodeOf(err) == node.Damaged {
+				return nil // when it was made is known no more
+			}
+			if err != nil {
+				return err
+			}
+			ms := entry.Stamp.Millis()
+			if d.NewestEntryMS == nil || *d.NewestEntryMS < ms {
+				d.NewestEntryMS = &ms
+			}
+			return nil
+		})
+	})
+	var out []Device
+	for _, d := range slices.SortedFunc(maps.Keys(devices), func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) }) {
+		out = append(out, *devices[d])
+	}
+	return out, err
+}

@@ -1,0 +1,116 @@
+package ticks
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/reconcile"
+)
+
+type receiptName struct {
+	signer crdt.Device
+	scope  crdt.Scope
+}
+
+func receiptItem(signer crdt.Device, scope crdt.Scope) string {
+	return signer.String() + " " + string(scope)
+}
+
+// StoreReceipt keeps a verified receipt, durably, before any tick shows it. One
+// that covers less than what is held of its signer is passed over.
+func (t *Tracker) StoreReceipt(r *identity.Receipt) error {
+	b, err := r.Encode()
+	if err != nil {
+		return err
+	}
+	t.Write.Lock()
+	defer t.Write.Unlock()
+	t.state.Lock()
+	held := t.receipts[receiptName{r.Signer, r.Scope}]
+	t.state.Unlock()
+	if !reconcile.Newer(r, held) {
+		return nil
+	}
+	err = t.Store.Update(func(tx *store.Tx) error {
+		if err := tx.PutLocal("receipt", receiptItem(r.Signer, r.Scope), b); err != nil {
+			return err
+		}
+		return t.WriteHeard(tx)
+	})
+	if err != nil {
+		return fmt.Errorf("keep a receipt: %w", err)
+	}
+	t.state.Lock()
+	t.keepReceipt(r)
+	t.state.Unlock()
+	t.Tell()
+	return nil
+}
+
+func (t *Tracker) keepReceipt(r *identity.Receipt) {
+	t.receipts[receiptName{r.Signer, r.Scope}] = r
+	role, known := t.RoleOf(r.Signer)
+	if !known {
+		return
+	}
+	if t.covered[role] == nil {
+		t.covered[role] = map[crdt.LogID]uint64{}
+	}
+	for _, h := range r.Heads {
+		t.covered[role][h.Log] = max(t.covered[role][h.Log], h.Head.Seq)
+	}
+}
+
+// Receipts are the newest receipts of a scope, of each signer.
+func (t *Tracker) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
+	t.state.Lock()
+	defer t.state.Unlock()
+	var out []*identity.Receipt
+	for name, r := range t.receipts {
+		if name.scope == scope {
+			out = append(out, r)
+		}
+	}
+	slices.SortFunc(out, func(a, b *identity.Receipt) int { return slices.Compare(a.Signer[:], b.Signer[:]) })
+	return out, nil
+}
+
+// ForgetReceipts forgets what was signed for entries that a log doesn't have any more. Their
+// signers sign anew.
+func (t *Tracker) ForgetReceipts(log crdt.LogID, past uint64) error {
+	return t.Store.Update(func(tx *store.Tx) error {
+		t.state.Lock()
+		defer t.state.Unlock()
+		for name, r := range t.receipts {
+			if h, _ := r.Head(log); h.Seq <= past {
+				continue
+			}
+			if err := tx.DeleteLocal("receipt", receiptItem(r.Signer, r.Scope)); err != nil {
+				return err
+			}
+			delete(t.receipts, name)
+		}
+		for _, upTo := range t.covered {
+			upTo[log] = min(upTo[log], past)
+		}
+		return nil
+	})
+}
+
+// KeepDropped notes that the province has what was dropped here: it lies below the
+// floor, and only a hub moves that.
+func (t *Tracker) KeepDropped(l store.Log) error {
+	if l.Dropped.Seq == 0 {
+		return nil
+	}
+	t.state.Lock()
+	defer t.state.Unlock()
+	if t.covered[identity.RoleHub] == nil {
+		t.covered[identity.RoleHub] = map[crdt.LogID]uint64{}
+	}
+	t.covered[identity.RoleHub][l.ID] = max(t.covered[identity.RoleHub][l.ID], l.Dropped.Seq)
+	return nil
+}

@@ -1,0 +1,198 @@
+// Package ticks knows how far each write has got: to the office, to the province, or into a
+// checkpoint. Only a signed receipt moves a tick. It also knows who is carrying what hasn't
+// arrived, and when each device was last heard from.
+package ticks
+
+import (
+	"fmt"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// Config is what a Tracker needs of its node.
+type Config struct {
+	Store   *store.Store
+	Device  crdt.Device
+	Role    identity.Role
+	RoleOf  func(crdt.Device) (identity.Role, bool) // as certified
+	Decided *decisions.Book
+	NowMS   func() int64
+	Write   sync.Locker // shared by all writers of the store
+	Tell    func()      // wakes whoever waits for a change
+}
+
+// Tracker follows the writes of one store. It is safe for concurrent use.
+type Tracker struct {
+	Config
+
+	state     sync.Mutex // guards what follows
+	receipts  map[receiptName]*identity.Receipt
+	covered   map[identity.Role]map[crdt.LogID]uint64 // by their receipts
+	couriers  map[string]courier                      // by name
+	heard     map[crdt.Device]int64                   // ms
+	unwritten map[crdt.Device]bool                    // heard from since it was last written
+}
+
+// New returns a Tracker that knows nothing until Load.
+func New(cfg Config) *Tracker {
+	return &Tracker{
+		Config: cfg, receipts: map[receiptName]*identity.Receipt{}, covered: map[identity.Role]map[crdt.LogID]uint64{},
+		couriers: map[string]courier{}, heard: map[crdt.Device]int64{}, unwritten: map[crdt.Device]bool{},
+	}
+}
+
+// Load reads the stored receipts, couriers and times.
+func (t *Tracker) Load(tx *store.Tx) error {
+	err := tx.Locals("receipt", func(name string, b []byte) error {
+		r, err := identity.DecodeReceipt(b)
+		if err != nil {
+			return fmt.Errorf("receipt %q: %w", name, err)
+		}
+		t.keepReceipt(r)
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	if err := tx.Logs(t.KeepDropped); err != nil {
+		return err
+	}
+	if err := t.loadCouriers(tx); err != nil {
+		return err
+	}
+	return tx.Locals("heard", func(name string, b []byte) error {
+		d, err := crdt.ParseDevice(name)
+		if err != nil {
+			return err
+		}
+		var ms int64
+		err = wire.Unmarshal(b, 16, &ms)
+		t.heard[d] = ms
+		return err
+	})
+}
+
+// At says where one write has got to. What a box holds is at the office, what
+// a hub holds was committed.
+func (t *Tracker) At(p crdt.Pos) node.Tick {
+	t.state.Lock()
+	defer t.state.Unlock()
+	return t.tickLocked(p)
+}
+
+func (t *Tracker) tickLocked(p crdt.Pos) node.Tick {
+	switch {
+	case t.coveredTo(p.Log) >= p.Seq:
+		return node.Covered
+	case t.Role == identity.RoleHub || t.received(identity.RoleHub, p.Log) >= p.Seq:
+		return node.Province
+	case t.Role == identity.RoleBox || t.received(identity.RoleBox, p.Log) >= p.Seq:
+		return node.Office
+	}
+	return node.Here
+}
+
+// Of is the least tick of the writes that stand in a record.
+func (t *Tracker) Of(r *crdt.Record) node.Tick {
+	t.state.Lock()
+	defer t.state.Unlock()
+	least := node.Covered
+	r.EachCell(func(c crdt.Cell) {
+		for _, w := range c.Writes {
+			least = min(least, t.tickLocked(w.Pos()))
+		}
+	})
+	return least
+}
+
+const everything = 1 << 62 // more entries than any log has
+
+// received is how far receipts of a role vouch for a log. The caller holds t.state.
+func (t *Tracker) received(role identity.Role, log crdt.LogID) uint64 {
+	if role == identity.RoleHub && log.Device != t.Device {
+		if wrote, _ := t.RoleOf(log.Device); wrote == role {
+			return everything // the province has what it wrote
+		}
+	}
+	return t.covered[role][log]
+}
+
+// AtProvince is how far the province is known to have a log.
+func (t *Tracker) AtProvince(log crdt.LogID) uint64 {
+	t.state.Lock()
+	defer t.state.Unlock()
+	return t.received(identity.RoleHub, log)
+}
+
+// AtOffice says whether a machine of an office has signed for all that this device wrote in a record.
+func (t *Tracker) AtOffice(r *crdt.Record) bool {
+	t.state.Lock()
+	defer t.state.Unlock()
+	all := true
+	r.EachCell(func(c crdt.Cell) {
+		for _, w := range c.Writes {
+			log, seq := w.Dot.Log, w.Dot.Seq
+			all = all && (log.Device != t.Device || max(t.received(identity.RoleBox, log), t.received(identity.RoleLaptop, log)) >= seq)
+		}
+	})
+	return all
+}
+
+// Anywhere says whether any receipt held names an entry.
+func (t *Tracker) Anywhere(p crdt.Pos) bool {
+	t.state.Lock()
+	defer t.state.Unlock()
+	for role := range t.covered {
+		if t.covered[role][p.Log] >= p.Seq {
+			return true
+		}
+	}
+	return false
+}
+
+// coveredTo is how far checkpoints cover a log. What a hub that was
+// restored has named in an epoch that is void by now, it has to name again.
+func (t *Tracker) coveredTo(log crdt.LogID) uint64 {
+	head, current := t.Decided.Current()[log.Scope].Head(log)
+	if !current {
+		return 0
+	}
+	return head.Seq
+}
+
+// Unsent counts the saves held here, this device's own and those that it may
+// have to carry, of which no receipt of the province is known; and gives the
+// time of the oldest, nil where there are none.
+func (t *Tracker) Unsent() (n int, oldestMS *int64, err error) {
+	if t.Role == identity.RoleHub {
+		return 0, nil, nil
+	}
+	err = t.Store.View(func(tx *store.Tx) error {
+		return tx.Logs(func(l store.Log) error {
+			received := t.AtProvince(l.ID)
+			if received >= l.Head.Seq {
+				return nil
+			}
+			n += int(l.Head.Seq - received)
+			first, err := ledger.Read(tx, l, received+1)
+			if node.CodeOf(err) == node.Damaged {
+				return nil // when it was made isn't known
+			}
+			if err != nil {
+				return err
+			}
+			if ms := first.Stamp.Millis(); oldestMS == nil || ms < *oldestMS {
+				oldestMS = &ms
+			}
+			return nil
+		})
+	})
+	return n, oldestMS, err
+}
