@@ -114,12 +114,6 @@ func (e *Engine) mayWriteAll(s Save, side string) error {
 	return nil
 }
 
-// writes says whether this device writes a log today.
-func (e *Engine) writes(log crdt.LogID) bool {
-	own := e.ownLog(log.Class)
-	return log.Device == own.Device && log.Incarnation == own.Incarnation
-}
-
 // Placed is a record with the scope that it belongs to.
 type Placed struct {
 	ID      crdt.RecordID

@@ -7,15 +7,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
 )
-
-// Deletion is who deleted a record, of several the newest.
-type Deletion struct {
-	Officer string
-	Device  crdt.Device
-	AtMS    int64 // as its device's clock claimed
-}
 
 // Deleted is a record that was deleted and isn't forgotten: it can be restored until
 // compaction has dropped all of it.
@@ -29,20 +23,6 @@ type DeletedPage struct {
 	Items []Deleted
 	Total int
 	Next  string // cursor of the page after; empty at the end
-}
-
-func deletionOf(r *crdt.Record) Deletion {
-	by := newestOfExistence(r)
-	return Deletion{by.Officer, by.Dot.Log.Device, by.Stamp.Millis()}
-}
-
-func newestOfExistence(r *crdt.Record) (newest crdt.Write) {
-	for _, w := range r.Cells[crdt.FieldExistence].Writes {
-		if w.Stamp >= newest.Stamp {
-			newest = w
-		}
-	}
-	return newest
 }
 
 // Deleted is a page of the records of a collection that are deleted, newest deletion
@@ -108,10 +88,17 @@ func (e *Engine) deleted(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (
 	}
 	d := &Deleted{
 		View:     View{ID: id, Collection: c.ID, Version: seen, Values: map[string]any{}, Edited: is == crdt.EditedAfter, Tick: e.recordTick(r)},
-		Deletion: deletionOf(r),
+		Deletion: shown.DeletionOf(r),
 	}
-	d.readDeleted(x, c)
-	d.dates(r)
+	x.readDeleted(&d.View, c)
+	setDates(&d.View, r)
 	d.CreatedMS = 0
 	return d, x.err
+}
+
+// editsAfterDeletion is what was written in a record without knowing that it was deleted.
+func (e *Engine) editsAfterDeletion(tx *store.Tx, r *crdt.Record) ([]crdt.Write, error) {
+	x := e.reader(tx, r, e.authorities())
+	_, after := x.existence()
+	return after, x.err
 }

@@ -14,7 +14,6 @@
 package engine
 
 import (
-	"bytes"
 	"context"
 	"errors"
 	"fmt"
@@ -24,10 +23,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
+	"github.com/vungxa/vungxa/node/inbox"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -82,6 +81,7 @@ type Engine struct {
 	ledger  *ledger.Ledger
 	decided *decisions.Book
 	arrival *ticks.Tracker
+	inbox   *inbox.Inbox
 
 	write    sync.Mutex // held by whoever writes the store; guards clock
 	clock    crdt.Clock
@@ -138,6 +138,10 @@ func (e *Engine) connect() {
 	e.arrival = ticks.New(ticks.Config{
 		Store: cfg.Store, Device: cfg.Device, Role: cfg.Role, RoleOf: cfg.RoleOf, Decided: e.decided, NowMS: e.nowMS, Write: &e.write, Tell: e.announce,
 	})
+	e.inbox = &inbox.Inbox{
+		Store: cfg.Store, Pack: cfg.Pack, Device: cfg.Device, Incarnation: e.Incarnation, Decided: e.decided, Ticks: e.arrival,
+		Show: e.listed, Edits: e.editsAfterDeletion, Numbered: numbered, NowMS: e.nowMS, Write: &e.write, Tell: e.announce,
+	}
 }
 
 // Close waits for what is under way. The store is its owner's to close.
@@ -150,90 +154,6 @@ func (e *Engine) Close() error {
 		return err
 	}
 	return errors.Join(err, unlessReadOnly(e.cfg.Store.Update(e.arrival.WriteHeard))) // on a full disk devices seem to have been silent for longer
-}
-
-// begin reads the store's incarnation and clock, or draws and starts them. Where
-// this device's logs may have come further than the store now knows, or the store is a
-// copy, it goes on under a new incarnation: what it would write under the old one could be
-// a second history of it.
-//
-// A store of which part can't be believed is only read, under the name that it has:
-// where neither can be read, neither is needed.
-func (e *Engine) begin() error {
-	own := func(tx *store.Tx) error {
-		if err := e.loadClock(tx); err != nil {
-			return err
-		}
-		name, err := tx.Meta("incarnation")
-		if err != nil {
-			return err
-		}
-		copy(e.incarnation[:], name)
-		if e.cfg.Store.ReadOnly() {
-			return nil
-		}
-		moved, err := e.settleIn(tx)
-		if err == nil && (moved || name == nil || e.cfg.Store.Recovered().OwnAhead(e.cfg.Device)) {
-			err = e.newIncarnation(tx)
-		}
-		return err
-	}
-	if !e.cfg.Store.ReadOnly() {
-		err := e.cfg.Store.Update(own)
-		if node.CodeOf(err) == node.ReadOnly { // the new name stands, and is stored with whatever is stored next
-			e.cfg.Store.First(func(tx *store.Tx) error {
-				log := e.ownLog(0)
-				_, err := e.settleIn(tx)
-				return errors.Join(err, tx.PutMeta("incarnation", log.Incarnation[:]))
-			})
-			return nil
-		}
-		return err
-	}
-	if err := e.cfg.Store.View(own); node.CodeOf(err) != node.Damaged {
-		return err
-	}
-	return nil
-}
-
-// settleIn notes where the store lies, and says whether that is another place than before.
-func (e *Engine) settleIn(tx *store.Tx) (moved bool, err error) {
-	if e.cfg.Elsewhere == nil {
-		return false, nil
-	}
-	kept, err := tx.Meta("place")
-	if err != nil {
-		return false, err
-	}
-	now, moved, err := e.cfg.Elsewhere(kept)
-	if err != nil || bytes.Equal(now, kept) {
-		return moved, err
-	}
-	return moved, tx.PutMeta("place", now)
-}
-
-// beginAnew is newIncarnation in a transaction of its own: where that fails, the name on
-// the disk stands here too. The caller holds e.write.
-func (e *Engine) beginAnew() error {
-	undo := e.remember()
-	err := e.cfg.Store.Update(e.newIncarnation)
-	if err != nil {
-		undo()
-	}
-	return err
-}
-
-// newIncarnation gives this device's logs a new name, under which it begins
-// again at seq 1.
-func (e *Engine) newIncarnation(tx *store.Tx) error {
-	var name crdt.Incarnation
-	if _, err := io.ReadFull(e.cfg.Rand, name[:]); err != nil {
-		return fmt.Errorf("draw an incarnation: %w", err)
-	}
-	e.state.Lock()
-	e.incarnation = name
-	e.state.Unlock()
-	return tx.PutMeta("incarnation", name[:])
 }
 
 type storedClock struct {
@@ -264,16 +184,6 @@ func (e *Engine) saveClock(tx *store.Tx) error {
 }
 
 func (e *Engine) nowMS() int64 { return e.cfg.Now().UnixMilli() }
-
-// ownLog is the log that this device writes in a class.
-func (e *Engine) ownLog(class crdt.Class) crdt.LogID {
-	e.state.Lock()
-	defer e.state.Unlock()
-	return crdt.LogID{Device: e.cfg.Device, Incarnation: e.incarnation, Scope: e.cfg.Scopes[0], Class: class}
-}
-
-// Incarnation is that under which this device writes its logs now.
-func (e *Engine) Incarnation() crdt.Incarnation { return e.ownLog(0).Incarnation }
 
 // Changed is closed at the next change of records, receipts or heads. Ask for
 // it before reading what may change.

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/views"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // finish ends a transaction: what its entries mean for records beside those that they write,
@@ -53,6 +54,13 @@ func (b *batch) readAfter() (err error) {
 		}
 	}
 	return nil
+}
+
+func (b *batch) noteNumbers() error {
+	if b.engine.cfg.Role == identity.RoleHub {
+		return nil // communes may have equal letters, and nobody changes a number there
+	}
+	return b.engine.inbox.NoteNumbers(b.tx, b.changes)
 }
 
 func (b *batch) putRecords() error {

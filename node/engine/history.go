@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -49,17 +50,6 @@ type Wrote struct {
 	Conflict bool     // and something that differs stands beside it
 	Replaced []Past   // what stood there before, as far as its officer had seen it
 	Lost     int      // how much more did, whose entries are no longer held
-}
-
-// Said is what an operation says.
-type Said struct {
-	Field   string // the pack's name; empty of a field that it doesn't know
-	FieldID uint32 // crdt.FieldExistence: created or deleted
-	Value   any    // as schema.Field.Decode gives it; of existence and sets, a bool
-	Elem    any    // of a set: what Value says is in it or not
-	Again   bool   // of existence: what was there before is created or deleted again
-	Erased  bool   // by law
-	Unread  bool   // in a form of another pack
 }
 
 // Past is a write that another one has replaced.
@@ -297,7 +287,7 @@ func (h *history) saved(entry *crdt.Entry) (Saved, error) {
 			continue
 		}
 		w := written{entry, i}
-		wrote := Wrote{Said: said(h.collection, op)}
+		wrote := Wrote{Said: shown.SaidBy(h.collection, op)}
 		at := h.standing[entry.Dot(i)]
 		_, wrote.Stands = h.standing[entry.Dot(i)]
 		t, why := h.judge(w)
@@ -352,7 +342,7 @@ func (h *history) replaced(out *Wrote, op *crdt.Op) error {
 			continue
 		}
 		out.Replaced = append(out.Replaced, Past{
-			Said: said(h.collection, w.op()), Officer: w.entry.Officer, Device: w.entry.Log.Device, AtMS: w.entry.Stamp.Millis(),
+			Said: shown.SaidBy(h.collection, w.op()), Officer: w.entry.Officer, Device: w.entry.Log.Device, AtMS: w.entry.Stamp.Millis(),
 		})
 	}
 	return nil
@@ -392,29 +382,3 @@ type written struct {
 }
 
 func (w written) op() *crdt.Op { return &w.entry.Ops[w.index] }
-
-// said reads an operation by the pack.
-func said(c *schema.Collection, op *crdt.Op) Said {
-	v := Said{FieldID: op.Field, Erased: op.Erased != (crdt.Hash{})}
-	f, known := c.FieldByID(op.Field)
-	if known {
-		v.Field = f.Name
-	}
-	if v.Erased {
-		return v
-	}
-	var err error
-	switch {
-	case op.Field == crdt.FieldExistence:
-		v.Value, v.Again = len(op.Value) == 1 && op.Value[0] == crdt.True, len(op.Over) > 0
-	case !known:
-		v.Unread = true
-	case op.Kind == crdt.Set:
-		v.Value = len(op.Value) == 1 && op.Value[0] == crdt.True
-		v.Elem, err = f.DecodeElem(op.Elem)
-	default:
-		v.Value, err = f.Decode(op.Value)
-	}
-	v.Unread = v.Unread || err != nil
-	return v
-}

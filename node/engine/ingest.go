@@ -107,13 +107,3 @@ func (e *Engine) ingest(s *wire.Segment, last func(*store.Tx) error) error {
 	rest := ledger.Stage(s.Log, s.First+from, s.Entries[from:], s.Seal)
 	return e.applyStaged(&taking{Staged: rest, decoded: all[from:], with: salts, last: last})
 }
-
-// meetOwn begins a new incarnation when this device meets its own log ahead of
-// itself: its store was rolled back, and what it writes under the old name would
-// be a second history of it. What it is just writing itself has no seal yet.
-func (e *Engine) meetOwn(tx *store.Tx, s *ledger.Staged) error {
-	if len(s.Seals) == 0 || !e.writes(s.LogID()) || e.composed[s.LogID()] == s.Seals[0].Head() {
-		return nil
-	}
-	return e.newIncarnation(tx)
-}

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
 )
@@ -39,7 +40,7 @@ func (e *Engine) readUnder(tx *store.Tx, r *crdt.Record, under decisions.Authori
 	v := x.reading(c)
 	v.ID, v.Hides = r.Ref.ID(), len(decisions.Hidden(r, under)) > 0
 	if v.Existence == crdt.Deleted {
-		v.DeletedMS = deletionOf(r).AtMS
+		v.DeletedMS = shown.DeletionOf(r).AtMS
 	}
 	return v, x.err
 }

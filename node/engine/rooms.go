@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/ticks"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -141,4 +142,14 @@ func (e *Engine) Devices() ([]Device, error) { return e.arrival.Devices() }
 type (
 	Load   = ticks.Load
 	Device = ticks.Device
+)
+
+// How records and saves are shown.
+type (
+	View     = shown.View
+	CellView = shown.CellView
+	Sibling  = shown.Sibling
+	Replaced = shown.Replaced
+	Deletion = shown.Deletion
+	Said     = shown.Said
 )

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/inbox"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -50,7 +51,7 @@ func TestADeviceThatRunsInTwoPlaces(t *testing.T) {
 	}
 	old.now = testNow.Add(time.Hour)
 	old.create(map[string]any{"subject": "Sau bản sao lưu"})
-	anew.now = old.now.Add(-twinMargin)
+	anew.now = old.now.Add(-inbox.TwinMargin)
 	anew.create(map[string]any{"subject": "Ở máy mới"})
 	told := []Twin{{old.device, anew.now.UnixMilli()}}
 	meet()
@@ -68,7 +69,7 @@ func TestADeviceThatRunsInTwoPlaces(t *testing.T) {
 	laptop.open()
 	runTwice(t, "after a start", both, laptop)
 
-	old.now, laptop.now = anew.now.Add(twinFor), anew.now.Add(twinFor)
+	old.now, laptop.now = anew.now.Add(inbox.TwinFor), anew.now.Add(inbox.TwinFor)
 	old.create(map[string]any{"subject": "Chỉ còn máy cũ"})
 	laptop.pull(old)
 	runTwice(t, "a week after the other was switched off", nil, old, laptop)

@@ -10,61 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 )
 
-// View is a record as it is shown.
-type View struct {
-	ID          crdt.RecordID
-	Collection  string
-	Version     string // what a reader of this view has seen; Change.Seen takes it
-	Values      map[string]any
-	Cells       map[string]CellView // fields of kind assign; only in Get
-	Flags       []schema.Flag
-	Conflicts   []string // fields in which a person has to settle something
-	Provisional []string // fields that show a step which isn't confirmed yet
-	// Edited says that the record was deleted by someone who hadn't seen all that
-	// was written: it is in no list until a person restores it or deletes it again.
-	Edited bool
-	// Damaged says that the record is here and can't be read; nothing else is set.
-	Damaged   bool
-	Tick      Tick
-	Carried   []Load // who has writes of it that the province isn't known to have received
-	CreatedMS int64
-	UpdatedMS int64
-	UpdatedBy string
-}
-
-// CellView is all that stands in a field.
-type CellView struct {
-	Conflict bool
-	Review   bool      // a person has to settle it
-	Siblings []Sibling // the first is shown
-	Hidden   []Sibling // what a cut or a ruling hides
-}
-
-// Sibling is one of the values that stand in a field.
-type Sibling struct {
-	Value       any
-	Officer     string
-	Device      crdt.Device
-	AtMS        int64 // as its device's clock claimed
-	EffectiveMS int64 // held between the checkpoint that it cites and the witness; 0: not believed
-	Witnessed   bool  // the hub has committed it
-	Suspect     bool  // its clock was wrong
-	Erased      bool  // its value was erased by law
-	Rests       bool  // it replaced a value that is hidden
-	Shown       bool
-	Tick        Tick
-	Why         crdt.Why   // of a hidden one
-	Replaced    []Replaced // what it replaced
-}
-
-// Replaced is a value that another one has replaced.
-type Replaced struct {
-	Value   any
-	Officer string
-	Device  crdt.Device
-	AtMS    int64
-}
-
 // Get is one record as it is shown here, with all that is hidden and was replaced.
 func (e *Engine) Get(_ context.Context, collection string, id crdt.RecordID) (*View, error) {
 	var v *View
@@ -134,7 +79,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 		ID: id, Collection: collection, Version: seen, Values: read.Values, Flags: read.Flags, Edited: !read.Shown(),
 		Conflicts: read.Conflicts, Provisional: read.Provisional, Tick: e.recordTick(r), Carried: e.arrival.LoadsOf(r),
 	}
-	v.dates(r)
+	setDates(v, r)
 	x := e.reader(tx, r, e.authorities())
 	if x.Whole = whole; whole {
 		v.Cells = map[string]CellView{}
@@ -145,13 +90,13 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 		}
 	}
 	if v.Edited {
-		v.readDeleted(x, c)
+		x.readDeleted(v, c)
 	}
 	return v, x.err
 }
 
 // readDeleted reads the fields of a record that was deleted, for whoever decides.
-func (v *View) readDeleted(x *reader, c *schema.Collection) {
+func (x *reader) readDeleted(v *View, c *schema.Collection) {
 	read := reading{Values: v.Values}
 	for _, f := range c.Fields {
 		readField(&read, x, f)
@@ -159,8 +104,8 @@ func (v *View) readDeleted(x *reader, c *schema.Collection) {
 	v.Conflicts = read.Conflicts
 }
 
-// dates says when the record was made, and by whom and when it was last written.
-func (v *View) dates(r *crdt.Record) {
+// setDates says when the record was made, and by whom and when it was last written.
+func setDates(v *View, r *crdt.Record) {
 	var newest crdt.Stamp
 	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {

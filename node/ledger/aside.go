@@ -38,13 +38,16 @@ func (a *Aside) SavedAt() (p crdt.Pos) {
 	return p
 }
 
+// Name is what the item is called. EachAside goes in the order of names.
+func (a *Aside) Name() string { return fmt.Sprintf("%v/%x/%016x", a.LogID(), a.First[:4], a.Seq) }
+
 // Put stores the entry aside.
 func (a *Aside) Put(tx *store.Tx) error {
 	b, err := wire.Marshal(a)
 	if err != nil {
 		return err
 	}
-	return tx.PutLocal(KindGivenUp, fmt.Sprintf("%v/%x/%016x", a.LogID(), a.First[:4], a.Seq), b)
+	return tx.PutLocal(KindGivenUp, a.Name(), b)
 }
 
 // EachAside calls f with what is kept aside.

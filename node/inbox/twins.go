@@ -1,4 +1,4 @@
-package engine
+package inbox
 
 import (
 	"cmp"
@@ -22,14 +22,14 @@ type Twin struct {
 }
 
 const (
-	// twinMargin is by how much the clocks of two machines may differ before one that was
+	// TwinMargin is by how much the clocks of two machines may differ before one that was
 	// restored is taken for running twice: a stamp may be crdt.MaxAhead past its machine's
 	// clock, and clocks that nobody sets are minutes off. Besides, hours lie as a rule between
 	// the last Save on a machine and the first on the one that takes its place.
-	twinMargin = 3 * crdt.MaxAhead
-	// twinFor is how long a device counts as running twice after one of the two was written on
+	TwinMargin = 3 * crdt.MaxAhead
+	// TwinFor is how long a device counts as running twice after one of the two was written on
 	// last: nobody writes on a holiday, and on what was switched off nobody ever does.
-	twinFor = 7 * 24 * time.Hour
+	TwinFor = 7 * 24 * time.Hour
 )
 
 // Twins are the devices that run in two places. A machine that begins logs of new names
@@ -37,14 +37,14 @@ const (
 // something later than the beginning of a newer one, another machine wrote it. What only
 // comes late was stamped before. This machine knows of itself that it runs, also where
 // nobody writes on it. Of each log no more is read than its two ends.
-func (e *Engine) Twins() (all []Twin, err error) {
-	err = e.cfg.Store.View(func(tx *store.Tx) error {
+func (in *Inbox) Twins() (all []Twin, err error) {
+	err = in.Store.View(func(tx *store.Tx) error {
 		devices, err := incarnations(tx)
 		if err != nil {
 			return err
 		}
 		for device, logs := range devices {
-			spans, err := e.spans(tx, logs)
+			spans, err := in.spans(tx, logs)
 			if err != nil {
 				return err
 			}
@@ -79,7 +79,7 @@ type span struct{ first, last int64 }
 
 // spans are those of a device's incarnations that were in use lately. One that is dated years
 // ahead, or whose ends can't be read, says nothing of today.
-func (e *Engine) spans(tx *store.Tx, incarnations map[crdt.Incarnation][]store.Log) (spans []span, err error) {
+func (in *Inbox) spans(tx *store.Tx, incarnations map[crdt.Incarnation][]store.Log) (spans []span, err error) {
 	if len(incarnations) < 2 {
 		return nil, nil
 	}
@@ -91,10 +91,10 @@ func (e *Engine) spans(tx *store.Tx, incarnations map[crdt.Incarnation][]store.L
 		if err != nil {
 			return nil, err
 		}
-		if name == e.Incarnation() {
-			s.last = max(s.last, e.nowMS())
+		if name == in.Incarnation() {
+			s.last = max(s.last, in.NowMS())
 		}
-		if e.cfg.Now().Sub(time.UnixMilli(s.last)).Abs() < twinFor {
+		if time.UnixMilli(in.NowMS()).Sub(time.UnixMilli(s.last)).Abs() < TwinFor {
 			spans = append(spans, s)
 		}
 	}
@@ -135,7 +135,7 @@ func together(spans []span) (ms int64) {
 	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.first, b.first) })
 	before := int64(0) // until when those were in use that began before
 	for _, s := range spans {
-		if before > s.first+twinMargin.Milliseconds() {
+		if before > s.first+TwinMargin.Milliseconds() {
 			ms = max(ms, min(before, s.last))
 		}
 		before = max(before, s.last)

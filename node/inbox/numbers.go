@@ -1,39 +1,36 @@
-package engine
+package inbox
 
 import (
-	"errors"
+	"cmp"
 	"math"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/node/views/search"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // localEqual is the kind of the items that name numbers which several records have: two machines
 // gave them, or a person typed them.
 const localEqual = "equal-number"
 
-// noteNumbers notes which of the touched records' new numbers another record has too, and
+// NoteNumbers notes which of the touched records' new numbers another record has too, and
 // strikes off those that no two records have any more. It reads the index as it was before
 // the transaction: among rows that are only about to be written, each look sorts them all.
-func (b *batch) noteNumbers() error {
-	if b.engine.cfg.Role == identity.RoleHub {
-		return nil // communes may have equal letters, and nobody changes a number there
-	}
+func (in *Inbox) NoteNumbers(tx *store.Tx, changes []views.Change) error {
 	changed := map[numberOf]*hands{}
-	for _, t := range b.order {
-		c, known := b.engine.cfg.Pack.Collection(t.record.Collection)
-		if !known {
+	for _, t := range changes {
+		c := cmp.Or(t.After.Collection, t.Before.Collection)
+		if c == nil {
 			continue
 		}
-		f := numbered(c)
+		f := in.Numbered(c)
 		if f == nil {
 			continue
 		}
-		before, after := numberIn(t.before, f), numberIn(t.after, f)
+		before, after := numberIn(t.Before, f), numberIn(t.After, f)
 		if before == after {
 			continue
 		}
@@ -41,7 +38,7 @@ func (b *batch) noteNumbers() error {
 		handsOf(changed, c, f, after).came++
 	}
 	for name, h := range changed {
-		if err := b.noteNumber(name, h); err != nil {
+		if err := noteNumber(tx, name, h); err != nil {
 			return err
 		}
 	}
@@ -66,7 +63,7 @@ func handsOf(all map[numberOf]*hands, c *schema.Collection, f *schema.Field, num
 	return all[name]
 }
 
-func numberIn(r reading, f *schema.Field) string {
+func numberIn(r *views.Record, f *schema.Field) string {
 	if !r.Shown() {
 		return ""
 	}
@@ -74,35 +71,35 @@ func numberIn(r reading, f *schema.Field) string {
 	return number
 }
 
-func (b *batch) noteNumber(of numberOf, h *hands) error {
+func noteNumber(tx *store.Tx, of numberOf, h *hands) error {
 	if of.number == "" {
 		return nil
 	}
-	had, err := search.WithValue(b.tx, h.c, h.f, of.number, 2+h.left)
+	had, err := search.WithValue(tx, h.c, h.f, of.number, 2+h.left)
 	if err != nil {
 		return err
 	}
 	name := of.collection + "/" + of.number
 	if len(had)-h.left+h.came > 1 {
-		return b.tx.PutLocal(localEqual, name, []byte{1})
+		return tx.PutLocal(localEqual, name, []byte{1})
 	}
-	noted, err := b.tx.Local(localEqual, name)
+	noted, err := tx.Local(localEqual, name)
 	if err != nil || noted == nil {
 		return err
 	}
-	return b.tx.DeleteLocal(localEqual, name)
+	return tx.DeleteLocal(localEqual, name)
 }
 
 // equalNumbers calls f with the numbers that several records have, and these: the first ones, up
 // to a limit.
-func (e *Engine) equalNumbers(tx *store.Tx, limit int, f func(collection, number string, ids []crdt.RecordID) error) error {
+func (in *Inbox) equalNumbers(tx *store.Tx, limit int, f func(collection, number string, ids []crdt.RecordID) error) error {
 	return tx.Locals(localEqual, func(name string, _ []byte) error {
 		collection, number, _ := strings.Cut(name, "/")
-		c, known := e.cfg.Pack.Collection(collection)
-		if !known || numbered(c) == nil || limit <= 0 {
+		c, known := in.Pack.Collection(collection)
+		if !known || in.Numbered(c) == nil || limit <= 0 {
 			return nil
 		}
-		ids, err := search.WithValue(tx, c, numbered(c), number, limit)
+		ids, err := search.WithValue(tx, c, in.Numbered(c), number, limit)
 		if err != nil {
 			return err
 		}
@@ -112,35 +109,29 @@ func (e *Engine) equalNumbers(tx *store.Tx, limit int, f func(collection, number
 }
 
 // eachEqual calls f with the records of which another one has the same number.
-func (e *Engine) eachEqual(tx *store.Tx, after string, f func(InboxItem) (bool, error)) error {
+func (in *Inbox) eachEqual(tx *store.Tx, after string, f visit) error {
 	passed := after == ""
-	err := e.equalNumbers(tx, math.MaxInt, func(collection, number string, ids []crdt.RecordID) error {
+	err := in.equalNumbers(tx, math.MaxInt, func(collection, number string, ids []crdt.RecordID) error {
 		for _, id := range ids {
-			name := inboxID(InboxNumber, collection, id.String())
+			name := itemID(Number, collection, id.String())
 			if !passed {
 				passed = name == after
 				continue
 			}
-			v, err := e.listed(tx, collection, id)
+			v, err := in.Show(tx, collection, id)
 			if err != nil {
 				return err
 			}
-			more, err := f(InboxItem{
-				Kind: InboxNumber, ID: name, Collection: collection, Record: id, Officer: v.UpdatedBy, AtMS: v.CreatedMS, View: v, Number: number,
-			})
+			err = f(Item{
+				ID: name, Collection: collection, Record: id, Officer: v.UpdatedBy, AtMS: v.CreatedMS, View: v, Number: number,
+			}, name)
 			if err != nil {
 				return err
-			}
-			if !more {
-				return errEnough
 			}
 		}
 		return nil
 	})
-	switch {
-	case errors.Is(err, errEnough):
-		return nil
-	case err == nil && !passed:
+	if err == nil && !passed {
 		return badCursor()
 	}
 	return err

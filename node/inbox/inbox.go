@@ -1,0 +1,194 @@
+// Package inbox lists what waits for a person. Everything in it is an Item, and each Kind is a
+// row of one table: a walk over its items from a cursor on. Paging and counting are written once.
+//
+// The inbox stores only what was dismissed and which numbers clash. The rest is read from the
+// logs, the records and the index, so an item leaves by itself once it is settled. Conflicts
+// are counted here and listed by the search.
+package inbox
+
+import (
+	"errors"
+	"strings"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/shown"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/ticks"
+	"github.com/vungxa/vungxa/node/views/search"
+)
+
+// Inbox reads what waits in one store.
+type Inbox struct {
+	Store       *store.Store
+	Pack        *schema.Pack
+	Device      crdt.Device
+	Incarnation func() crdt.Incarnation // under which this device writes now
+	Decided     *decisions.Book
+	Ticks       *ticks.Tracker
+	// Show gives a record as a list shows it; node.NotFound if it isn't shown.
+	Show func(tx *store.Tx, collection string, id crdt.RecordID) (*shown.View, error)
+	// Edits gives what was written in a record without knowing of its deletion.
+	Edits func(*store.Tx, *crdt.Record) ([]crdt.Write, error)
+	// Numbered gives the field with a collection's numbers; nil if it has none.
+	Numbered func(*schema.Collection) *schema.Field
+	NowMS    func() int64
+	Write    sync.Locker // shared by all writers of the store
+	Tell     func()      // wakes whoever waits for a change
+}
+
+// Kind is why a person has to look at a record.
+type Kind string
+
+// The kinds.
+const (
+	Edited  Kind = "edited"  // by someone who didn't know of its deletion: restore it, or delete it again
+	Late    Kind = "late"    // written after it was deleted everywhere: it is not created again
+	Number  Kind = "number"  // another record has its number: all but one are to get another
+	Refused Kind = "refused" // a peer doesn't take the log in which it was written
+	Hidden  Kind = "hidden"  // by a cut or a ruling of the province
+	Aside   Kind = "aside"   // another history of its log stands, and its device hasn't saved it again
+)
+
+// Item is something that waits for a person.
+type Item struct {
+	Kind       Kind
+	ID         string // what Dismiss takes, if it can be dismissed
+	Collection string
+	Record     crdt.RecordID
+	Officer    string // who wrote it; of several the newest
+	Device     crdt.Device
+	AtMS       int64          // as its device's clock claimed
+	View       *shown.View    // of Edited and Number: what the record shows
+	Wrote      []shown.Said   // of the other kinds; empty if the entry is no longer held
+	Deletion   shown.Deletion // of Edited
+	Number     string         // that another record has too
+
+	// Of Refused, Hidden and Aside:
+	Title string     // of the record, if it is shown
+	Gone  bool       // the record isn't shown here
+	Log   crdt.LogID // in which it was written
+	Why   crdt.Why   // what hides it
+}
+
+// visit is given an item and the cursor that continues after it. errEnough ends the walk.
+type visit func(item Item, cursor string) error
+
+var errEnough = errors.New("enough")
+
+// walk visits the items of a kind that come after a cursor.
+func (in *Inbox) walk(kind Kind, stuck []Stuck, after string, f visit) error {
+	each, ok := map[Kind]func(*store.Tx, string, visit) error{
+		Edited:  in.eachMarked(search.Edited, in.editedItem),
+		Late:    in.eachLate,
+		Number:  in.eachEqual,
+		Refused: func(tx *store.Tx, after string, f visit) error { return in.eachRefused(tx, stuck, after, f) },
+		Hidden:  in.eachMarked(search.Hidden, in.hiddenRecord),
+		Aside:   in.eachAside,
+	}[kind]
+	if !ok {
+		return node.Errorf(node.NotFound, "Không có loại việc %q.", "nothing waits that is called %q", string(kind))
+	}
+	return in.Store.View(func(tx *store.Tx) error { return unlessEnough(each(tx, after, f)) })
+}
+
+func unlessEnough(err error) error {
+	if errors.Is(err, errEnough) {
+		return nil
+	}
+	return err
+}
+
+// Page gives up to limit items of a kind after a cursor, and the next cursor; that is empty at
+// the end. stuck matters to Refused alone.
+func (in *Inbox) Page(kind Kind, stuck []Stuck, cursor string, limit int) (items []Item, next string, err error) {
+	err = in.walk(kind, stuck, cursor, func(item Item, at string) error {
+		if len(items) == limit {
+			next = cursor
+			return errEnough
+		}
+		item.Kind = kind
+		items, cursor = append(items, item), at
+		return nil
+	})
+	return items, next, err
+}
+
+// Count counts the items of some kinds together, no further than limit.
+func (in *Inbox) Count(stuck []Stuck, limit int, kinds ...Kind) (n int, err error) {
+	for _, kind := range kinds {
+		if err == nil && n < limit {
+			err = in.walk(kind, stuck, "", func(Item, string) error { return countUp(&n, limit) })
+		}
+	}
+	return n, err
+}
+
+func countUp(n *int, limit int) error {
+	if *n++; *n >= limit {
+		return errEnough
+	}
+	return nil
+}
+
+// Dismiss takes an item off this device's list. A late save stays in its log until that is
+// compacted; a record comes back if more of it is refused, hidden or set aside.
+func (in *Inbox) Dismiss(id string) error {
+	in.Write.Lock()
+	defer in.Write.Unlock()
+	err := in.Store.Update(func(tx *store.Tx) error {
+		if strings.HasPrefix(id, localRefused+".") {
+			return tx.PutLocal(localRefused, id, []byte{0})
+		}
+		return dismissLate(tx, id)
+	})
+	if err == nil {
+		in.Tell()
+	}
+	return err
+}
+
+// Waiting is how much waits for a person, each kind counted no further than it was
+// asked for.
+type Waiting struct{ Conflicts, Edited, Late, Numbers int }
+
+// Waiting counts what waits, from index rows: it costs at most limit of each kind,
+// whatever is stored.
+func (in *Inbox) Waiting(limit int) (w Waiting, err error) {
+	err = in.Store.View(func(tx *store.Tx) error {
+		for _, c := range in.Pack.Collections {
+			for kind, n := range map[search.Mark]*int{search.Conflict: &w.Conflicts, search.Edited: &w.Edited} {
+				err := tx.ScanRows(store.Scan{Prefix: kind.Rows(c.ID)}, func([]byte) (bool, error) {
+					if *n < limit {
+						*n++
+					}
+					return *n < limit, nil
+				})
+				if err != nil {
+					return err
+				}
+			}
+		}
+		err := in.equalNumbers(tx, limit, func(_, _ string, ids []crdt.RecordID) error {
+			w.Numbers += len(ids)
+			return nil
+		})
+		if err != nil {
+			return err
+		}
+		return unlessEnough(lates(tx, "", func(lateSave) error { return countUp(&w.Late, limit) }))
+	})
+	return w, err
+}
+
+// itemID names what waits of a record that is here.
+func itemID(kind Kind, collection, id string) string {
+	return strings.Join([]string{string(kind), collection, id}, ".")
+}
+
+func badCursor() error {
+	return node.Errorf(node.Invalid, "Dấu trang không đọc được.", "the cursor can't be read")
+}

@@ -1,0 +1,91 @@
+package inbox
+
+import (
+	"bytes"
+	"encoding/base64"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/shown"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views/search"
+)
+
+// eachMarked walks the records that carry a mark in the index. item may give nil to skip one.
+func (in *Inbox) eachMarked(mark search.Mark, item func(*store.Tx, *schema.Collection, crdt.RecordID) (*Item, error)) func(*store.Tx, string, visit) error {
+	return func(tx *store.Tx, cursor string, f visit) error {
+		after, err := base64.RawURLEncoding.DecodeString(cursor)
+		if err != nil {
+			return badCursor()
+		}
+		for _, c := range in.Pack.Collections {
+			scan := store.Scan{Prefix: mark.Rows(c.ID)}
+			if len(after) > 0 {
+				if !bytes.HasPrefix(after, scan.Prefix) {
+					continue // on an earlier page
+				}
+				scan.After, after = after, nil
+			}
+			err := tx.ScanRows(scan, func(row []byte) (bool, error) {
+				id, err := store.IDOf(row)
+				if err != nil {
+					return false, err
+				}
+				found, err := item(tx, c, id)
+				if err == nil && found != nil {
+					err = f(*found, base64.RawURLEncoding.EncodeToString(row))
+				}
+				return err == nil, err
+			})
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+func (in *Inbox) editedItem(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (item *Item, err error) {
+	item = &Item{ID: itemID(Edited, c.ID, id.String()), Collection: c.ID, Record: id}
+	if item.View, err = in.Show(tx, c.ID, id); err != nil || item.View.Damaged {
+		return item, err
+	}
+	r, err := tx.Record(c.ID, id)
+	if err != nil {
+		return nil, err
+	}
+	item.Deletion = shown.DeletionOf(r)
+	edits, err := in.Edits(tx, r)
+	for _, w := range edits {
+		if ms := w.Stamp.Millis(); ms >= item.AtMS {
+			item.Officer, item.Device, item.AtMS = w.Officer, w.Dot.Log.Device, ms
+		}
+	}
+	return item, err
+}
+
+func (in *Inbox) hiddenRecord(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (*Item, error) {
+	r, err := tx.Record(c.ID, id)
+	if err != nil || r == nil {
+		if node.CodeOf(err) == node.Damaged {
+			err = nil
+		}
+		return nil, err
+	}
+	out := &Item{Collection: c.ID, Record: id}
+	var dots []crdt.Dot
+	for _, h := range decisions.Hidden(r, in.Decided.Current()) {
+		dots = append(dots, h.Dot)
+		out.Wrote = append(out.Wrote, shown.SaidIn(c, h.Field, h.Elem, h.Write))
+		if ms := h.Stamp.Millis(); ms >= out.AtMS {
+			out.Officer, out.Device, out.AtMS, out.Why, out.Log = h.Officer, h.Dot.Log.Device, ms, h.Why, h.Dot.Log
+		}
+	}
+	if len(dots) == 0 {
+		return nil, nil
+	}
+	sortSaid(out.Wrote)
+	return in.unlessSeen(tx, out, dots)
+}

@@ -1,0 +1,174 @@
+package inbox
+
+import (
+	"crypto/sha256"
+	"encoding/base64"
+	"errors"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/shown"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// A Save that doesn't get on its way stays what it is: an entry can't be taken out of
+// its log. What a person can do is to write the same, mended or not, once more; it then
+// stands in another entry, of a log that is taken. So what is listed here is a function
+// of what stands in the records, and leaves the list by itself: when the province has
+// it, or when a later Save has replaced it.
+
+// Stuck is a log that a peer doesn't take.
+type Stuck struct {
+	Log  crdt.LogID
+	UpTo uint64 // what it takes of it
+}
+
+// localRefused is the kind of the items that name what a person has taken off the list.
+const localRefused = "refused"
+
+// eachRefused calls f with what is stuck after a cursor.
+func (in *Inbox) eachRefused(tx *store.Tx, stuck []Stuck, after string, f visit) error {
+	stuck = slices.Clone(stuck)
+	slices.SortFunc(stuck, func(a, b Stuck) int { return strings.Compare(a.Log.String(), b.Log.String()) })
+	for _, s := range stuck {
+		l, err := tx.Log(s.Log)
+		if err != nil {
+			return err
+		}
+		from := max(in.Ticks.AtProvince(s.Log), s.UpTo) + 1
+		for seq := behind(s.Log, from, after); seq <= l.Head.Seq; seq++ {
+			if err := in.refusedAt(tx, stuckLog{l, from}, seq, after, f); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func refusedPlace(log crdt.LogID, seq uint64) string { return fmt.Sprintf("%v#%016x", log, seq) }
+
+// behind is where to begin reading a log: what lies before the place was told.
+func behind(log crdt.LogID, from uint64, after string) uint64 {
+	name, rest, ok := strings.Cut(after, "#")
+	switch {
+	case !ok || name < log.String():
+		return from
+	case name > log.String() || len(rest) < 16:
+		return ^uint64(0)
+	}
+	seq, err := strconv.ParseUint(rest[:16], 16, 64)
+	if err != nil {
+		return from
+	}
+	return max(from, seq)
+}
+
+// stuckLog is a log that is stuck from a seq on.
+type stuckLog struct {
+	store.Log
+	from uint64
+}
+
+func (s stuckLog) wrote(w crdt.Write) bool { return w.Dot.Log == s.ID && w.Dot.Seq >= s.from }
+
+// refusedAt tells of the records of which an entry wrote the newest that is stuck.
+func (in *Inbox) refusedAt(tx *store.Tx, s stuckLog, seq uint64, after string, f visit) error {
+	entry, err := ledger.Read(tx, s.Log, seq)
+	if errors.Is(err, store.ErrDropped) || node.CodeOf(err) == node.Damaged {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	records := ledger.RecordsOf(entry)
+	slices.SortFunc(records, func(a, b ledger.RecordName) int { return strings.Compare(a.ID.String(), b.ID.String()) })
+	for _, ref := range records {
+		at := refusedPlace(s.ID, seq) + "#" + ref.ID.String()
+		if at <= after {
+			continue
+		}
+		r, err := in.refusedRecord(tx, ref, s, seq)
+		if err != nil {
+			return err
+		}
+		if r == nil {
+			continue
+		}
+		r.Officer, r.Device, r.AtMS, r.Log = entry.Officer, entry.Log.Device, entry.Stamp.Millis(), s.ID
+		if err := f(*r, at); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// refusedRecord is what stands in a record of a log that is stuck; nil if nothing does,
+// its newest isn't of that entry, or a person has seen it.
+func (in *Inbox) refusedRecord(tx *store.Tx, ref ledger.RecordName, s stuckLog, newest uint64) (*Item, error) {
+	r, err := tx.Record(ref.Collection, ref.ID)
+	c, known := in.Pack.Collection(ref.Collection)
+	if err != nil || r == nil || !known {
+		if node.CodeOf(err) == node.Damaged {
+			err = nil
+		}
+		return nil, err
+	}
+	out := &Item{Collection: ref.Collection, Record: ref.ID}
+	var dots []crdt.Dot
+	last := uint64(0)
+	r.EachWrite(func(field uint32, elem string, w crdt.Write) {
+		if s.wrote(w) {
+			dots, last = append(dots, w.Dot), max(last, w.Dot.Seq)
+			out.Wrote = append(out.Wrote, shown.SaidIn(c, field, elem, w))
+		}
+	})
+	if len(dots) == 0 || last != newest {
+		return nil, nil
+	}
+	sortSaid(out.Wrote)
+	return in.unlessSeen(tx, out, dots)
+}
+
+// unlessSeen names an item by what it is about, and leaves it out if a person has taken
+// that off the list.
+func (in *Inbox) unlessSeen(tx *store.Tx, out *Item, dots []crdt.Dot) (*Item, error) {
+	out.ID = refusedID(out.Collection, out.Record, dots)
+	seen, err := tx.Local(localRefused, out.ID)
+	if err != nil || len(seen) > 0 {
+		return nil, err
+	}
+	v, err := in.Show(tx, out.Collection, out.Record)
+	switch {
+	case node.CodeOf(err) == node.NotFound:
+		out.Gone = true
+	case err != nil:
+		return nil, err
+	default:
+		c, _ := in.Pack.Collection(out.Collection)
+		out.Title, _ = v.Values[c.TitleField].(string)
+	}
+	return out, nil
+}
+
+func refusedID(collection string, id crdt.RecordID, dots []crdt.Dot) string {
+	slices.SortFunc(dots, crdt.Dot.Compare)
+	h := sha256.New()
+	for _, d := range dots {
+		fmt.Fprintln(h, d.Log, d.Seq, d.Index)
+	}
+	return fmt.Sprintf("refused.%s.%v.%s", collection, id, base64.RawURLEncoding.EncodeToString(h.Sum(nil)[:9]))
+}
+
+func sortSaid(all []shown.Said) {
+	slices.SortFunc(all, func(a, b shown.Said) int {
+		if a.FieldID != b.FieldID {
+			return int(a.FieldID) - int(b.FieldID)
+		}
+		return strings.Compare(fmt.Sprint(a.Elem), fmt.Sprint(b.Elem))
+	})
+}

@@ -1,0 +1,87 @@
+// Package shown has the shapes in which records and saves are shown to people. It is plain
+// data, which the engine and the inbox fill in.
+package shown
+
+import (
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/ticks"
+)
+
+// View is a record as it is shown.
+type View struct {
+	ID          crdt.RecordID
+	Collection  string
+	Version     string // what a reader of this view has seen; Change.Seen takes it
+	Values      map[string]any
+	Cells       map[string]CellView // fields of kind assign; only in Get
+	Flags       []schema.Flag
+	Conflicts   []string // fields in which a person has to settle something
+	Provisional []string // fields that show a step which isn't confirmed yet
+	// Edited says that the record was deleted by someone who hadn't seen all that
+	// was written: it is in no list until a person restores it or deletes it again.
+	Edited bool
+	// Damaged says that the record is here and can't be read; nothing else is set.
+	Damaged   bool
+	Tick      node.Tick
+	Carried   []ticks.Load // who has writes of it that the province isn't known to have received
+	CreatedMS int64
+	UpdatedMS int64
+	UpdatedBy string
+}
+
+// CellView is all that stands in a field.
+type CellView struct {
+	Conflict bool
+	Review   bool      // a person has to settle it
+	Siblings []Sibling // the first is shown
+	Hidden   []Sibling // what a cut or a ruling hides
+}
+
+// Sibling is one of the values that stand in a field.
+type Sibling struct {
+	Value       any
+	Officer     string
+	Device      crdt.Device
+	AtMS        int64 // as its device's clock claimed
+	EffectiveMS int64 // held between the checkpoint that it cites and the witness; 0: not believed
+	Witnessed   bool  // the hub has committed it
+	Suspect     bool  // its clock was wrong
+	Erased      bool  // its value was erased by law
+	Rests       bool  // it replaced a value that is hidden
+	Shown       bool
+	Tick        node.Tick
+	Why         crdt.Why   // of a hidden one
+	Replaced    []Replaced // what it replaced
+}
+
+// Replaced is a value that another one has replaced.
+type Replaced struct {
+	Value   any
+	Officer string
+	Device  crdt.Device
+	AtMS    int64
+}
+
+// Deletion is who deleted a record, of several the newest.
+type Deletion struct {
+	Officer string
+	Device  crdt.Device
+	AtMS    int64 // as its device's clock claimed
+}
+
+// DeletionOf says who deleted a record.
+func DeletionOf(r *crdt.Record) Deletion {
+	by := newestOfExistence(r)
+	return Deletion{by.Officer, by.Dot.Log.Device, by.Stamp.Millis()}
+}
+
+func newestOfExistence(r *crdt.Record) (newest crdt.Write) {
+	for _, w := range r.Cells[crdt.FieldExistence].Writes {
+		if w.Stamp >= newest.Stamp {
+			newest = w
+		}
+	}
+	return newest
+}
