@@ -275,7 +275,7 @@ func (b *batch) compactRecords(places map[string]bool) error {
 		if err != nil {
 			return err
 		}
-		dropped, err := b.dropped(t.record)
+		dropped, err := ledger.Dropped(b.tx, t.record)
 		if err != nil {
 			return err
 		}
@@ -283,30 +283,4 @@ func (b *batch) compactRecords(places map[string]bool) error {
 		t.dirty = true
 	}
 	return nil
-}
-
-// dropped is how far each log that a record names was dropped, sorted by log.
-func (b *batch) dropped(r *crdt.Record) ([]crdt.Pos, error) {
-	var out []crdt.Pos
-	var failed error
-	add := func(log crdt.LogID) {
-		l, err := b.log(log)
-		if err != nil {
-			failed = err
-			return
-		}
-		i, found := slices.BinarySearchFunc(out, log, func(p crdt.Pos, l crdt.LogID) int { return p.Log.Compare(l) })
-		if !found && l.Dropped.Seq > 0 {
-			out = slices.Insert(out, i, crdt.Pos{Log: log, Seq: l.Dropped.Seq})
-		}
-	}
-	for _, p := range r.Known() {
-		add(p.Log)
-	}
-	r.EachCell(func(c crdt.Cell) {
-		for _, p := range c.Pending {
-			add(p.Over.Log)
-		}
-	})
-	return out, failed
 }

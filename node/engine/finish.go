@@ -119,3 +119,12 @@ func (e *Engine) publish(b *batch) {
 	e.state.Unlock()
 	e.announce()
 }
+
+func firstError(steps ...func() error) error {
+	for _, step := range steps {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -119,3 +119,29 @@ func sweep(tx *store.Tx, l store.Log) error {
 	}
 	return err
 }
+
+// Dropped is how far each log that a record names was dropped, sorted by log.
+func Dropped(tx *store.Tx, r *crdt.Record) ([]crdt.Pos, error) {
+	var out []crdt.Pos
+	var failed error
+	add := func(log crdt.LogID) {
+		l, err := tx.Log(log)
+		if err != nil {
+			failed = err
+			return
+		}
+		i, found := slices.BinarySearchFunc(out, log, func(p crdt.Pos, l crdt.LogID) int { return p.Log.Compare(l) })
+		if !found && l.Dropped.Seq > 0 {
+			out = slices.Insert(out, i, crdt.Pos{Log: log, Seq: l.Dropped.Seq})
+		}
+	}
+	for _, p := range r.Known() {
+		add(p.Log)
+	}
+	r.EachCell(func(c crdt.Cell) {
+		for _, p := range c.Pending {
+			add(p.Over.Log)
+		}
+	})
+	return out, failed
+}

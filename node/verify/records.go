@@ -1,14 +1,15 @@
-package engine
+package verify
 
 import (
+	"bytes"
 	"fmt"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/views/search"
 )
 
 // records compares every record with its entries, and looks for its index rows.
@@ -18,7 +19,10 @@ func (v *verifier) records() error {
 		if err != nil {
 			return false, err
 		}
-		return true, firstError(v.ctx.Err, func() error { return v.record(ledger.RecordName{Collection: store.CollectionOf(place), ID: id}) })
+		if err := v.ctx.Err(); err != nil {
+			return false, err
+		}
+		return true, v.record(ledger.RecordName{Collection: store.CollectionOf(place), ID: id})
 	})
 }
 
@@ -48,16 +52,11 @@ func (v *verifier) record(name ledger.RecordName) error {
 			v.report(Finding{Kind: RecordWrong, Place: placeOf(name), Do: doRecompute})
 		}
 	}
-	read, err := v.engine.readNow(v.tx, r)
+	read, err := v.Read(v.tx, r)
 	if err != nil {
 		return err
 	}
 	return v.index.Record(&read)
-}
-
-// wrongIndex reports what is wrong with the index.
-func (v *verifier) wrongIndex(fault search.Fault, place string) {
-	v.report(Finding{Kind: FindingKind(fault), Place: place, Do: doReindex})
 }
 
 // histories compares the number of history rows with those that entries account
@@ -86,4 +85,53 @@ func (v *verifier) histories() error {
 		}
 		return nil
 	})
+}
+
+// merged is what the entries that wrote a record make of it; nil where there are
+// none. Where compaction took entries away, what they said stands in the record
+// alone: then it is what the other entries make of the record as it is.
+func (v *verifier) merged(name ledger.RecordName, r *crdt.Record) (*crdt.Record, error) {
+	fresh, written := crdt.NewRecord(r.Scope, r.Collection, r.Ref), v.dropped
+	if v.dropped {
+		fresh = r.Clone()
+	}
+	merge := v.Merger(v.tx, fresh)
+	err := v.tx.History(name.ID, func(l store.Log, seq uint64) (bool, error) {
+		entry, err := ledger.Read(v.tx, l, seq)
+		if err != nil {
+			return false, err
+		}
+		written = written || slices.Contains(ledger.RecordsOf(entry), name)
+		return true, merge(entry)
+	})
+	if err != nil || !written {
+		return nil, err
+	}
+	return fresh, nil
+}
+
+// alike says whether two records are the same, but for what compaction may forget of
+// the one and an entry that is left names again in the other.
+func (v *verifier) alike(a, b *crdt.Record) (bool, error) {
+	if !v.dropped {
+		return sameRecord(a, b)
+	}
+	a, b = a.Clone(), b.Clone()
+	for _, r := range []*crdt.Record{a, b} {
+		dropped, err := ledger.Dropped(v.tx, r)
+		if err != nil {
+			return false, err
+		}
+		r.Compact(dropped)
+	}
+	return sameRecord(a, b)
+}
+
+func sameRecord(a, b *crdt.Record) (bool, error) {
+	x, err := wire.EncodeRecord(a)
+	if err != nil {
+		return false, err
+	}
+	y, err := wire.EncodeRecord(b)
+	return bytes.Equal(x, y), err
 }
