@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
@@ -174,7 +175,7 @@ func (b *batch) append(entry *crdt.Entry, raw []byte, hash crdt.Hash) error {
 	}
 	l.Cite = entry.Cites
 	b.moved = true
-	if err := noteFiles(b.tx, entry); err != nil {
+	if err := refs.NoteEntry(b.tx, entry); err != nil {
 		return err
 	}
 	return b.tx.AppendHashed(l, raw, hash)

@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/inbox"
@@ -82,6 +83,7 @@ type Engine struct {
 	decided *decisions.Book
 	arrival *ticks.Tracker
 	inbox   *inbox.Inbox
+	files   *refs.Index
 
 	write    sync.Mutex // held by whoever writes the store; guards clock
 	clock    crdt.Clock
@@ -142,6 +144,7 @@ func (e *Engine) connect() {
 		Store: cfg.Store, Pack: cfg.Pack, Device: cfg.Device, Incarnation: e.Incarnation, Decided: e.decided, Ticks: e.arrival,
 		Show: e.listed, Edits: e.editsAfterDeletion, Numbered: numbered, NowMS: e.nowMS, Write: &e.write, Tell: e.announce,
 	}
+	e.files = &refs.Index{Store: cfg.Store, Write: &e.write, Tell: e.announce}
 }
 
 // Close waits for what is under way. The store is its owner's to close.

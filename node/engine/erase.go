@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
@@ -135,12 +136,12 @@ func (e *Engine) eraseEntry(ops []ErasedOp) (damage, err error) {
 
 // forget has what lies beside the store's items obey orders, too.
 func (e *Engine) forget(orders ...Erasure) error {
-	noted, orphans, err := e.orphaned()
+	noted, orphans, err := e.files.Orphaned()
 	if err == nil && e.cfg.Forget != nil {
 		err = e.cfg.Forget(orphans)
 	}
 	if err == nil && len(noted) > 0 {
-		err = e.unnoteFiles(noted)
+		err = e.files.Forget(noted)
 	}
 	for _, er := range orders {
 		if err == nil {
@@ -175,7 +176,7 @@ func (b *batch) eraseInRecord(o ErasedOp) error {
 	}
 	payload, was := erasure.FromRecord(t.record, o.Dot())
 	t.dirty = t.dirty || was
-	return b.pointedTo(payload)
+	return refs.NoteErased(b.tx, payload)
 }
 
 // eraseInLog takes payloads of one entry out of its log, and what its keys could be
@@ -204,7 +205,7 @@ func (b *batch) eraseInLog(ops []ErasedOp) error {
 	if err != nil {
 		return err
 	}
-	if err := b.pointedToIn(s.Raw, ops); err != nil {
+	if err := refs.NoteErasedIn(b.tx, s.Raw, ops); err != nil {
 		return err
 	}
 	if s.Raw, err = erasure.FromEntry(s.Raw, b.engine.erased.Of(entry, s.Raw)); err != nil {
@@ -230,7 +231,7 @@ func (b *batch) obey(r *crdt.Record) (err error) {
 	})
 	for _, dot := range dots {
 		payload, _ := erasure.FromRecord(r, dot)
-		err = errors.Join(err, b.pointedTo(payload))
+		err = errors.Join(err, refs.NoteErased(b.tx, payload))
 	}
 	return err
 }

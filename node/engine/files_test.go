@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -70,7 +71,7 @@ func TestWhatIsLackedIsNoted(t *testing.T) {
 	}
 	check("when one has arrived", other)
 	err = box.Store.Update(func(tx *store.Tx) error {
-		for _, kind := range []string{localFile, localLacked, localIndexed} {
+		for _, kind := range []string{refs.KindFile, refs.KindLacked, refs.KindIndexed} {
 			var names []string
 			if err := tx.Locals(kind, func(name string, _ []byte) error { names = append(names, name); return nil }); err != nil {
 				return err

@@ -1,8 +1,12 @@
 package engine
 
 import (
+	"context"
+
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -153,3 +157,45 @@ type (
 	Deletion = shown.Deletion
 	Said     = shown.Said
 )
+
+// CollectAttachments calls [refs.Index.Collect].
+func (e *Engine) CollectAttachments(ctx context.Context, s *attach.Store) (attach.Collected, error) {
+	return e.files.Collect(ctx, s)
+}
+
+// Attachments calls [refs.Index.Attachments].
+func (e *Engine) Attachments(ctx context.Context, f func(attach.Hash) error) error {
+	return e.files.Attachments(ctx, f)
+}
+
+// Unsure calls [refs.Index.Unsure].
+func (e *Engine) Unsure(scopes []crdt.Scope, most int) (all []attach.Hash, err error) {
+	return e.files.Unsure(scopes, most)
+}
+
+// AtProvince calls [refs.Index.AtProvince].
+func (e *Engine) AtProvince(scopes []crdt.Scope, h attach.Hash) (there bool, err error) {
+	return e.files.AtProvince(scopes, h)
+}
+
+// ArrivedAtProvince calls [refs.Index.ArrivedAtProvince].
+func (e *Engine) ArrivedAtProvince(all []attach.Hash) error { return e.files.ArrivedAtProvince(all) }
+
+// Lacked calls [refs.Index.Lacked].
+func (e *Engine) Lacked(scopes []crdt.Scope, f func(h attach.Hash, damaged bool) (more bool, err error)) error {
+	return e.files.Lacked(scopes, f)
+}
+
+// PointsTo calls [refs.Index.PointsTo].
+func (e *Engine) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err error) {
+	return e.files.PointsTo(scopes, h)
+}
+
+// Arrived calls [refs.Index.Arrived].
+func (e *Engine) Arrived(all ...attach.Hash) error { return e.files.Arrived(all...) }
+
+// Lost calls [refs.Index.Lost].
+func (e *Engine) Lost(h attach.Hash) error { return e.files.Lost(h) }
+
+// Named calls [refs.Named].
+func Named(entry *crdt.Entry) []attach.Hash { return refs.Named(entry) }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -173,8 +174,7 @@ func (s *snapshot) put(ctx context.Context, records []*crdt.Record) error {
 				return err
 			}
 			t.record, t.dirty = r, true
-			look := &pointing{each: noting(tx)}
-			if err := look.record(r); err != nil {
+			if err := refs.NoteRecord(tx, r); err != nil {
 				return err
 			}
 			r.EachCell(func(c crdt.Cell) {

@@ -1,0 +1,227 @@
+// Package refs knows which attachments a store's entries and records refer to, which of them
+// are missing here or at the province, and which can be removed.
+package refs
+
+import (
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Index is those references. The logs and records can rebuild it.
+type Index struct {
+	Store *store.Store
+	Write sync.Locker // shared by all writers of the store
+	Tell  func()      // wakes whoever waits for a change
+}
+
+// Which attachments the entries of a scope point to, and which of them were not here
+// when somebody last looked. Both are noted in the transaction that stores the entry,
+// and made right by each collection of attachments: an index, which may name one too
+// many for a while and, where a file was lost, one too few.
+const (
+	KindFile    = "file"
+	KindLacked  = "filelacked"
+	KindUnsure  = "fileunsure"  // the province isn't known to hold it
+	KindIndexed = "fileindexed" // that all entries were looked at once
+)
+
+// The values of KindLacked.
+const (
+	lackedMissing byte = 1
+	lackedDamaged byte = 2
+)
+
+// file is an attachment to which a scope points.
+type file struct {
+	scope crdt.Scope
+	hash  attach.Hash
+}
+
+func (f file) name() string { return string(f.scope) + "/" + f.hash.String() }
+
+// fileNamed is the other way.
+func fileNamed(name string) (file, bool) {
+	i := strings.LastIndexByte(name, '/')
+	if i < 0 {
+		return file{}, false
+	}
+	h, ok := attach.ParseHash(name[i+1:])
+	return file{crdt.Scope(name[:i]), h}, ok
+}
+
+// NoteEntry notes what an entry points to. Whether it is here is found out by who asks.
+func NoteEntry(tx *store.Tx, entry *crdt.Entry) error {
+	note := noting(tx)
+	return inEntry(entry, func(value []byte) error { return note(entry.Log.Scope, value) })
+}
+
+// NoteRecord notes what a record points to that comes without its entries.
+func NoteRecord(tx *store.Tx, r *crdt.Record) error { return (&pointing{each: noting(tx)}).record(r) }
+
+func noting(tx *store.Tx) func(crdt.Scope, []byte) error {
+	return func(scope crdt.Scope, value []byte) error {
+		for _, h := range attach.References(value) {
+			if err := noteFile(tx, file{scope, h}); err != nil {
+				return err
+			}
+		}
+		return nil
+	}
+}
+
+func noteFile(tx *store.Tx, f file) error {
+	was, err := tx.Local(KindFile, f.name())
+	if err != nil || was != nil {
+		return err
+	}
+	if err := putFile(tx, f); err != nil {
+		return err
+	}
+	return tx.PutLocal(KindLacked, f.name(), []byte{lackedMissing})
+}
+
+func putFile(tx *store.Tx, f file) error {
+	if err := tx.PutLocal(KindUnsure, f.name(), []byte{1}); err != nil {
+		return err
+	}
+	return tx.PutLocal(KindFile, f.name(), []byte{1})
+}
+
+// Unsure are attachments to which entries of these scopes point and that the province isn't
+// known to hold, at most so many.
+func (x *Index) Unsure(scopes []crdt.Scope, most int) (all []attach.Hash, err error) {
+	err = x.Store.View(func(tx *store.Tx) error {
+		return tx.Locals(KindUnsure, func(name string, _ []byte) error {
+			if f, ok := fileNamed(name); ok && len(all) < most && slices.Contains(scopes, f.scope) {
+				all = append(all, f.hash)
+			}
+			return nil
+		})
+	})
+	return all, err
+}
+
+// AtProvince says whether the province is known to hold an attachment to which entries of one
+// of these scopes point.
+func (x *Index) AtProvince(scopes []crdt.Scope, h attach.Hash) (there bool, err error) {
+	err = x.Store.View(func(tx *store.Tx) error {
+		for _, s := range scopes {
+			pointed, err := tx.Local(KindFile, file{s, h}.name())
+			if err != nil || pointed == nil {
+				return err
+			}
+			unsure, err := tx.Local(KindUnsure, file{s, h}.name())
+			if there = err == nil && unsure == nil; there || err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	return there, err
+}
+
+// ArrivedAtProvince notes that the province holds attachments.
+func (x *Index) ArrivedAtProvince(all []attach.Hash) error {
+	x.Write.Lock()
+	defer x.Write.Unlock()
+	defer x.Tell()
+	return x.dropLocals(KindUnsure, func(f file) bool { return slices.Contains(all, f.hash) })
+}
+
+// Lacked calls f with the attachments to which entries of these scopes point and that
+// were not here, or damaged, when somebody last looked; until it returns false.
+func (x *Index) Lacked(scopes []crdt.Scope, f func(h attach.Hash, damaged bool) (more bool, err error)) error {
+	var all []attach.Hash
+	bad := map[attach.Hash]bool{}
+	err := x.Store.View(func(tx *store.Tx) error {
+		return tx.Locals(KindLacked, func(name string, value []byte) error {
+			l, ok := fileNamed(name)
+			if !ok || !slices.Contains(scopes, l.scope) {
+				return nil
+			}
+			all = append(all, l.hash)
+			bad[l.hash] = bad[l.hash] || len(value) > 0 && value[0] == lackedDamaged
+			return nil
+		})
+	})
+	for _, h := range all {
+		if err != nil {
+			return err
+		}
+		more := true
+		if more, err = f(h, bad[h]); !more {
+			break
+		}
+	}
+	return err
+}
+
+// PointsTo says whether entries of one of these scopes point to an attachment.
+func (x *Index) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err error) {
+	err = x.Store.View(func(tx *store.Tx) error {
+		for _, s := range scopes {
+			b, err := tx.Local(KindFile, file{s, h}.name())
+			if err != nil || b != nil {
+				points = b != nil
+				return err
+			}
+		}
+		return nil
+	})
+	return points, err
+}
+
+// Arrived notes that attachments are here.
+func (x *Index) Arrived(all ...attach.Hash) error {
+	x.Write.Lock()
+	defer x.Write.Unlock()
+	defer x.Tell()
+	return x.changeLacked(func(f file) bool { return slices.Contains(all, f.hash) })
+}
+
+// changeLacked takes what is told out of what is lacked.
+func (x *Index) changeLacked(gone func(file) bool) error { return x.dropLocals(KindLacked, gone) }
+
+func (x *Index) dropLocals(kind string, gone func(file) bool) error {
+	return x.Store.Update(func(tx *store.Tx) error {
+		var names []string
+		err := tx.Locals(kind, func(name string, _ []byte) error {
+			if f, ok := fileNamed(name); !ok || gone(f) {
+				names = append(names, name)
+			}
+			return nil
+		})
+		for _, name := range names {
+			if err == nil {
+				err = tx.DeleteLocal(kind, name)
+			}
+		}
+		return err
+	})
+}
+
+// Lost notes that an attachment turned out to be damaged, so that it is asked for again.
+func (x *Index) Lost(h attach.Hash) error {
+	x.Write.Lock()
+	defer x.Write.Unlock()
+	return x.Store.Update(func(tx *store.Tx) error {
+		var scopes []crdt.Scope
+		err := tx.Locals(KindFile, func(name string, _ []byte) error {
+			if f, ok := fileNamed(name); ok && f.hash == h {
+				scopes = append(scopes, f.scope)
+			}
+			return nil
+		})
+		for _, s := range scopes {
+			if err == nil {
+				err = tx.PutLocal(KindLacked, file{s, h}.name(), []byte{lackedDamaged})
+			}
+		}
+		return err
+	})
+}

@@ -1,0 +1,154 @@
+package refs
+
+import (
+	"bytes"
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Attachments calls f with every attachment that a record shows or an entry held
+// here has ever pointed to, some of them several times. Fields that this pack
+// doesn't know count too. What is damaged and so can't be asked is an error: nothing
+// is collected by half an answer. The office works meanwhile; what it points to
+// behind the look is not told.
+func (x *Index) Attachments(ctx context.Context, f func(attach.Hash) error) error {
+	return x.pointing(ctx, func(at file) error { return f(at.hash) }).all()
+}
+
+// pointing looks for what points to attachments, in pieces, so that no reader keeps
+// the store from being opened anew on a disk that fills.
+type pointing struct {
+	store *store.Store
+	each  func(scope crdt.Scope, value []byte) error
+	seen  map[crdt.LogID]uint64 // up to which entries were looked at
+}
+
+func (x *Index) pointing(ctx context.Context, f func(file) error) *pointing {
+	return &pointing{store: x.Store, seen: map[crdt.LogID]uint64{}, each: func(scope crdt.Scope, value []byte) error {
+		for _, h := range attach.References(value) {
+			if err := f(file{scope, h}); err != nil {
+				return err
+			}
+		}
+		return ctx.Err()
+	}}
+}
+
+func (p *pointing) all() error {
+	if err := p.records(); err != nil {
+		return err
+	}
+	return p.entries()
+}
+
+// lookPiece is how many records or entries one transaction looks at.
+const lookPiece = 512
+
+// records looks at all records; where others have taken their place meanwhile (a
+// snapshot of the hub), from the first again.
+func (p *pointing) records() error {
+	var at []byte
+	var of uint32
+	for more := true; more; {
+		n := 0
+		more = false
+		err := p.store.View(func(tx *store.Tx) error {
+			g, err := tx.Generations()
+			if err != nil {
+				return err
+			}
+			if g.Records != of {
+				at, of = nil, g.Records
+			}
+			return tx.Places(at, func(place []byte) (bool, error) {
+				at = bytes.Clone(place)
+				n++
+				more = n == lookPiece
+				r, err := tx.RecordAt(place)
+				if err != nil || r == nil {
+					return err == nil && !more, err
+				}
+				return !more, p.record(r)
+			})
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (p *pointing) record(r *crdt.Record) (err error) {
+	each := func(value []byte) {
+		if err == nil {
+			err = p.each(r.Scope, value)
+		}
+	}
+	r.EachCell(func(c crdt.Cell) {
+		for _, w := range c.Writes {
+			each(w.Value)
+		}
+	})
+	for _, set := range r.Sets {
+		for elem := range set {
+			each([]byte(elem))
+		}
+	}
+	return err
+}
+
+// entries looks at all entries that it hasn't looked at.
+func (p *pointing) entries() error {
+	for more := true; more; {
+		more = false
+		n := 0
+		err := p.store.View(func(tx *store.Tx) error {
+			return tx.Logs(func(l store.Log) error {
+				for seq := max(p.seen[l.ID], l.Dropped.Seq) + 1; seq <= l.Head.Seq; seq++ {
+					if n++; n > lookPiece {
+						more = true
+						return nil
+					}
+					entry, err := ledger.Read(tx, l, seq)
+					if err != nil {
+						return err
+					}
+					if err := inEntry(entry, func(v []byte) error { return p.each(l.ID.Scope, v) }); err != nil {
+						return err
+					}
+					p.seen[l.ID] = seq
+				}
+				return nil
+			})
+		})
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func inEntry(entry *crdt.Entry, each func(value []byte) error) error {
+	for _, op := range entry.Ops {
+		if err := each(op.Value); err != nil {
+			return err
+		}
+		if err := each(op.Elem); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Named gives the attachments to which an entry points.
+func Named(entry *crdt.Entry) (all []attach.Hash) {
+	_ = inEntry(entry, func(value []byte) error { // it fails where its function does
+		all = append(all, attach.References(value)...)
+		return nil
+	})
+	return all
+}
