@@ -21,9 +21,6 @@ type again map[crdt.Pos][]*ledger.Aside
 
 // saveAsideAgain saves them, in their order, each once.
 func (e *Engine) saveAsideAgain() error {
-	if !e.owed.aside {
-		return nil
-	}
 	places := again{}
 	var due []*ledger.Aside
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
@@ -46,7 +43,6 @@ func (e *Engine) saveAsideAgain() error {
 	if err != nil {
 		return fmt.Errorf("save again what another history has taken the place of: %w", err)
 	}
-	e.owed.aside = false
 	return nil
 }
 

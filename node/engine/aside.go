@@ -39,14 +39,17 @@ func (e *Engine) GiveWay(s *wire.Segment) error {
 		undo()
 		return fmt.Errorf("give way to another history of log %v: %w", s.Log, err)
 	}
-	e.owed.partings = append(e.owed.partings, *p)
+	e.owe(jobPartings | jobSaveAgain)
 	return e.payOwed()
 }
 
 // settlePartings finishes what logs have begun that gave way.
 func (e *Engine) settlePartings() error {
-	for len(e.owed.partings) > 0 {
-		p := e.owed.partings[0]
+	all, err := e.ledger.Partings()
+	if err != nil {
+		return err
+	}
+	for _, p := range all {
 		if err := e.ledger.TakeOff(p); err != nil {
 			return fmt.Errorf("take back log %v to entry %d: %w", p.LogID(), p.At, err)
 		}
@@ -59,10 +62,8 @@ func (e *Engine) settlePartings() error {
 		if err := e.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(ledger.KindParting, p.LogID().String()) }); err != nil {
 			return err
 		}
-		e.owed.partings = e.owed.partings[1:]
-		e.owed.aside = e.owed.aside || p.Log.Device == e.cfg.Device
 	}
-	return e.saveAsideAgain()
+	return nil
 }
 
 // makeAnew makes the noted records of the entries that are held.
@@ -146,12 +147,8 @@ func (b *batch) lateNow(w written) (late bool, err error) {
 func (e *Engine) SetAside(s *wire.Segment) error {
 	e.write.Lock()
 	defer e.write.Unlock()
-	e.owed.aside = e.owed.aside || s.Log.Device == e.cfg.Device
+	if s.Log.Device == e.cfg.Device {
+		e.owe(jobSaveAgain)
+	}
 	return e.ledger.SetAside(s)
-}
-
-func (e *Engine) loadPartings() (err error) {
-	e.owed.aside = true
-	e.owed.partings, err = e.ledger.Partings()
-	return err
 }

@@ -30,6 +30,7 @@ type rebuild struct {
 
 // start begins a run unless one is under way, which then does it all.
 func (r *rebuild) start(e *Engine) {
+	e.owe(jobGenerations)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if r.running != nil {
@@ -41,7 +42,7 @@ func (r *rebuild) start(e *Engine) {
 	go func() {
 		defer close(done)
 		for more := true; more; {
-			more = r.end(e.behind(r.ctx))
+			more = r.end(e.behind())
 		}
 	}()
 }
@@ -63,7 +64,7 @@ func (r *rebuild) end(err error) (more bool) {
 // is room. It costs nothing where nothing was stopped.
 func (e *Engine) Resume() {
 	failed := e.rebuild.failed()
-	if node.CodeOf(failed) == node.ReadOnly || failed == nil && e.owed.some.Load() {
+	if node.CodeOf(failed) == node.ReadOnly || failed == nil && e.owes(allJobs) {
 		e.rebuild.start(e)
 	}
 }
@@ -106,14 +107,20 @@ func (e *Engine) planIndex() error {
 	return unlessReadOnly(err)
 }
 
-// behind does what the store has to do when nobody waits for it: it fills the
-// generation that was begun, and removes those that are no longer read.
-func (e *Engine) behind(ctx context.Context) error {
-	if err := e.settle(); err != nil {
-		return fmt.Errorf("do what was left undone: %w", err)
+// behind does the jobs that are owed while nobody waits for them.
+func (e *Engine) behind() error {
+	if !e.cfg.Store.ReadOnly() {
+		if err := e.catchUp(); err != nil {
+			return fmt.Errorf("do what was left undone: %w", err)
+		}
 	}
+	return e.run(jobGenerations)
+}
+
+// tendGenerations fills the generation that was begun, and removes those no longer read.
+func (e *Engine) tendGenerations() error {
 	for {
-		done, err := e.behindStep(ctx)
+		done, err := e.behindStep(e.rebuild.ctx)
 		if err != nil {
 			return fmt.Errorf("make the index anew: %w", err)
 		}

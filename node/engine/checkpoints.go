@@ -51,7 +51,7 @@ func (e *Engine) applyCheckpoint(c *crdt.Checkpoint, hash crdt.Hash, signed []by
 	if err != nil {
 		return fmt.Errorf("keep a checkpoint: %w", err)
 	}
-	e.owed.checkpoints = true
+	e.owe(jobCheckpoints)
 	return e.payOwed()
 }
 
@@ -67,15 +67,11 @@ func refusedCheckpoint(err error) error {
 // loadCheckpoints reads what the province has decided.
 func (e *Engine) loadCheckpoints() (err error) {
 	e.halfRead, err = e.decided.Load()
-	e.owed.checkpoints = true
 	return err
 }
 
 // obeyCheckpoints lets the pending checkpoints count, in their order.
 func (e *Engine) obeyCheckpoints() error {
-	if !e.owed.checkpoints {
-		return nil
-	}
 	pending, err := e.decided.Pending()
 	if err != nil {
 		return err
@@ -94,7 +90,6 @@ func (e *Engine) obeyCheckpoints() error {
 		e.halfRead = false
 		e.renew()
 	}
-	e.owed.checkpoints = false
 	return nil
 }
 

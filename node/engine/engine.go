@@ -19,10 +19,12 @@ import (
 	"fmt"
 	"io"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions"
@@ -87,8 +89,8 @@ type Engine struct {
 
 	write    sync.Mutex // held by whoever writes the store; guards clock
 	clock    crdt.Clock
-	erased   erasure.Ops // guarded by write
-	owed     owed
+	erased   erasure.Ops              // guarded by write
+	owed     atomic.Uint32            // jobs
 	halfRead bool                     // opened amid a checkpoint, so views count only some records by it; guarded by write
 	composed map[crdt.LogID]crdt.Head // what Compose made last, which comes back by raft; guarded by write
 	filling  int                      // bytes of entries that fill a transaction, by the last one; 0: none was; guarded by write
@@ -109,22 +111,17 @@ type Engine struct {
 func Open(cfg Config) (*Engine, error) {
 	e := &Engine{cfg: cfg, changed: make(chan struct{}), revisions: map[string]uint64{}}
 	e.connect()
-	if err := e.begin(); err != nil {
-		return nil, fmt.Errorf("open the engine: %w", err)
-	}
 	e.rebuild.ctx, e.rebuild.cancel = context.WithCancel(context.Background())
-	if err := firstError(e.openSearch, e.loadErased, e.loadCheckpoints, e.joinForks, e.loadStaged, e.loadPartings, e.takeUp); err != nil {
-		return nil, fmt.Errorf("open the engine: %w", err)
-	}
-	if err := cfg.Store.View(e.arrival.Load); err != nil {
-		return nil, fmt.Errorf("open the engine: %w", err)
-	}
-	e.write.Lock()
-	err := e.openViews()
-	e.write.Unlock()
+	e.owe(allJobs)
+	err := firstError(
+		e.begin, e.openSearch, e.loadErased, e.loadCheckpoints,
+		func() error { return e.run(jobForks) },
+		func() error { return cfg.Store.View(e.arrival.Load) }, // before a log gives way, which drops receipts
+		e.catchUp, e.obeyConfigured, e.openViews,
+	)
 	if err == nil {
 		e.rebuild.start(e)
-		err = e.finishJoining()
+		err = e.run(jobJoined)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("open the engine: %w", err)
@@ -217,4 +214,12 @@ func (e *Engine) announce() {
 	e.position++
 	close(e.changed)
 	e.changed = make(chan struct{})
+}
+
+// unlessReadOnly is an error, but for that the store can't be written now.
+func unlessReadOnly(err error) error {
+	if node.CodeOf(err) == node.ReadOnly {
+		return nil
+	}
+	return err
 }

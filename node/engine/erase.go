@@ -268,30 +268,34 @@ func (e *Engine) loadErased() error {
 	return erasure.Each(e.cfg.Store, func(er Erasure, _ byte) { e.erased.Add(er) })
 }
 
-// obeyAll carries out, before anything is shown, the orders that a crash cut off and
-// those that the configuration brings: a store that was restored has forgotten them.
-// What only lies beside what is shown is told of by Unobeyed, and keeps nobody from
-// working.
-func (e *Engine) obeyAll() error {
-	_, err := e.obey(e.cfg.Erasures)
-	return err
-}
-
 // Obey tries again what was left of orders to erase. What still can't be is an error.
 func (e *Engine) Obey() error {
 	left, err := e.obey(nil)
 	return errors.Join(err, left)
 }
 
-// obey carries out what is to be; left is why something beside records and logs
-// doesn't obey yet.
+// finishErasures carries out the orders that were interrupted. What only lies beside the records
+// keeps nobody from working: Unobeyed tells of it, and it is tried again after each scrub.
+func (e *Engine) finishErasures() error {
+	_, err := e.obey(nil)
+	return err
+}
+
+// obeyConfigured carries out the orders that a restored store has forgotten. Nothing may be
+// shown before, so even a full disk is an error.
+func (e *Engine) obeyConfigured() error {
+	if len(e.cfg.Erasures) == 0 {
+		return nil
+	}
+	_, err := e.obey(e.cfg.Erasures)
+	return err
+}
+
+// obey carries out these orders and the unfinished ones; left is why something beside records
+// and logs doesn't obey yet.
 func (e *Engine) obey(due []Erasure) (left, err error) {
 	e.write.Lock()
 	defer e.write.Unlock()
-	return e.obeyHeld(due)
-}
-
-func (e *Engine) obeyHeld(due []Erasure) (left, err error) {
 	due, obeyed := slices.Clone(due), []Erasure(nil)
 	err = erasure.Each(e.cfg.Store, func(er Erasure, state byte) {
 		switch state {
@@ -312,8 +316,9 @@ func (e *Engine) obeyHeld(due []Erasure) (left, err error) {
 		}
 		obeyed = append(obeyed, er)
 	}
-	e.owed.orders = err != nil
-	e.owed.note()
+	if err != nil {
+		e.owe(jobErasures)
+	}
 	if err == nil && len(obeyed) > 0 {
 		left = errors.Join(left, e.forget(obeyed...))
 	}

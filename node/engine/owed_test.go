@@ -167,7 +167,7 @@ func TestAStartOnAFullDiskOwesWhatWasCutOff(t *testing.T) {
 				}
 				d.looks.Store(never)
 				box.withRoom()
-				if box.owed.some.Load() {
+				if box.owes(allJobs) {
 					t.Errorf("cut %d: something is owed still", cut)
 				}
 				if err == nil || box.stateHash() != want {
@@ -259,8 +259,8 @@ func TestASnapshotComesAfterWhatIsOwed(t *testing.T) {
 	box.openOn(d)
 	box.filling = 2 << 10 // so that it takes several transactions
 	d.looks.Store(2)
-	if err := box.take(s)[0]; err == nil || len(box.owed.staged) == 0 {
-		t.Fatalf("%d are left: %v", len(box.owed.staged), err)
+	if err := box.take(s)[0]; err == nil || !box.owes(jobStaged) {
+		t.Fatalf("nothing is left to complete: %v", err)
 	}
 	d.looks.Store(never)
 	if err := box.Store.Tend(); err != nil {

@@ -32,11 +32,24 @@ func (e *Engine) applyStaged(t *taking) error {
 	if err == nil || !t.down {
 		return err
 	}
-	e.owed.staged = append(e.owed.staged, t.Staged)
-	e.owed.note()
+	e.owe(jobStaged)
 	return node.Errorf(node.Unavailable,
 		"Đã ghi lại; phần còn dở sẽ tự hoàn tất ngay khi kho ghi được tiếp, xin đừng nhập lại: %w",
 		"this has been recorded, and will be completed as soon as the store can be written to again; don't enter it again: %w", err)
+}
+
+// completeStaged completes what was written down and not wholly applied.
+func (e *Engine) completeStaged() error {
+	all, err := e.ledger.Staged()
+	if err != nil {
+		return err
+	}
+	for _, s := range all {
+		if err := e.complete(&taking{Staged: s, down: true}); err != nil {
+			return fmt.Errorf("complete entries %d to %d of %v: %w", s.First, s.Last(), s.LogID(), err)
+		}
+	}
+	return nil
 }
 
 // complete applies what is left of the entries, and what comes with the last of them.
@@ -261,8 +274,3 @@ func overfullName(at crdt.Pos, name ledger.RecordName) (string, error) {
 }
 
 const localOverfull = "overfull"
-
-func (e *Engine) loadStaged() (err error) {
-	e.owed.staged, err = e.ledger.Staged()
-	return err
-}

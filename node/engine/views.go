@@ -30,8 +30,10 @@ func (e *Engine) openSearch() (err error) {
 	return e.planIndex()
 }
 
-// openViews opens the others once records can be read. The caller holds e.write.
+// openViews opens the others once records can be read.
 func (e *Engine) openViews() (err error) {
+	e.write.Lock()
+	defer e.write.Unlock()
 	if e.figures, err = figures.Open(e.source()); err != nil {
 		return err
 	}
