@@ -99,8 +99,8 @@ func (w *World) desk(s *stick, p *power) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, on.Close()) }()
-	readers := w.readers(m, self)
 	if m.draw.IntN(2) == 0 {
+		readers := w.readers(m, self)
 		took, err := b.Swap(context.Background(), on, readers, m.draw.IntN(4) == 0)
 		w.took(m, took.Imported)
 		for _, d := range readers {
@@ -110,6 +110,7 @@ func (w *World) desk(s *stick, p *power) (err error) {
 	}
 	took, err := b.Import(context.Background(), on)
 	w.took(m, took)
+	readers := w.readers(m, self) // only now: the stick may have brought a cut
 	if err != nil || len(readers) == 0 {
 		return err
 	}
