@@ -296,3 +296,30 @@ func TestANewNameThatIsNotStoredDoesNotStand(t *testing.T) {
 		t.Errorf("with room: %v, %v", begun, err)
 	}
 }
+
+// Programs have named the mark of a pending checkpoint in two ways.
+func TestACheckpointResumesUnderEitherMark(t *testing.T) {
+	others := map[crdt.Device]identity.Role{}
+	laptop := testEngine(t, "laptop", identity.RoleLaptop, others)
+	laptop.create(map[string]any{"subject": "Bịa"})
+	c := (&province{ms: testNow.UnixMilli()}).checkpoint(crdt.Checkpoint{Cuts: []crdt.Cut{cutDevice(laptop)}})
+	for _, mark := range []string{decisions.Name(c), string(testScope)} {
+		box := testEngine(t, "box", identity.RoleBox, others)
+		box.pull(laptop)
+		err := box.Store.Update(func(tx *store.Tx) error {
+			return errors.Join(decisions.Keep(tx, c, hashOf(c), nil), tx.DeleteLocal("flip", decisions.Name(c)), tx.PutLocal("flip", mark, []byte{}))
+		})
+		if err != nil {
+			t.Fatal(err)
+		}
+		box.close()
+		box.open()
+		if n := box.search(Query{}).Total; n != 0 {
+			t.Errorf("%s: %d records of a device that was cut off", mark, n)
+		}
+		if left, err := box.decided.Pending(); err != nil || len(left) > 0 {
+			t.Errorf("%s: %d checkpoints are still pending: %v", mark, len(left), err)
+		}
+		box.sound()
+	}
+}

@@ -290,3 +290,22 @@ func TestAHistoryOfAnOlderProgramIsRefused(t *testing.T) {
 		t.Errorf("the box holds %d entries, %d aside, refused %v; want its own 5", got, len(box.Aside), x.refusal)
 	}
 }
+
+func TestWithoutAProvinceTheHistoryOfTheBoxStands(t *testing.T) {
+	laptop, clone := clones(t, 3, 2, 4)
+	box, log, d := newNode(t, "box", identity.RoleBox), laptop.Log(scope, crdt.ClassRecords), disk{}
+	for _, n := range []*memlog.Node{laptop, clone, clone, laptop} {
+		x, y := resume(t, d, n, box)
+		settle(t, x, y)
+		hangUp(x, y)
+	}
+	same(t, box, laptop)
+	same(t, box, clone)
+	all := uint64(0)
+	for _, h := range heads(t, box) {
+		all += h.Seq
+	}
+	if got := heads(t, box)[log].Seq; got != 5 || all != 9 {
+		t.Errorf("%d entries in the log and %d in all; want the box's 5, and 9", got, all)
+	}
+}

@@ -1,0 +1,100 @@
+package engine
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// parted is a laptop that made three records, a box that has them, and the first segment of
+// another history of the laptop's log.
+func parted(t *testing.T) (laptop, box *peer, other *wire.Segment) {
+	t.Helper()
+	others := map[crdt.Device]identity.Role{}
+	laptop, box = testEngine(t, "laptop", identity.RoleLaptop, others), testEngine(t, "box", identity.RoleBox, others)
+	twin := laptop.twin()
+	twin.create(map[string]any{"subject": "Khác"})
+	for i := range 3 {
+		laptop.create(map[string]any{"subject": fmt.Sprint("Việc ", i)})
+	}
+	box.pull(laptop)
+	return laptop, box, must(twin.segmentsAll())[0]
+}
+
+func TestWhatGaveWayWaitsUntilItIsSavedAgainWithItsOldTimes(t *testing.T) {
+	laptop, box, other := parted(t)
+	waiting := func() (ids []string) {
+		for cursor := ""; ; {
+			items, next, err := box.Asides(t.Context(), cursor, 2)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for _, item := range items {
+				ids = append(ids, item.ID)
+			}
+			if cursor = next; next == "" {
+				return ids
+			}
+		}
+	}
+	if err := box.GiveWay(other); err != nil || len(waiting()) > 0 {
+		t.Fatalf("on the first day %v wait: %v", waiting(), err)
+	}
+	box.now = testNow.AddDate(0, 0, 8)
+	ids := waiting()
+	if len(ids) != 3 {
+		t.Fatalf("after a week %v wait; want three", ids)
+	}
+	if err := box.Dismiss(ids[0]); err != nil || !slices.Equal(waiting(), ids[1:]) {
+		t.Errorf("with the first dismissed %v wait: %v", waiting(), err)
+	}
+
+	laptop.now = box.now
+	if err := laptop.GiveWay(other); err != nil || laptop.Incarnation() == other.Log.Incarnation {
+		t.Fatalf("the laptop goes on under its old name: %v", err)
+	}
+	box.pull(laptop)
+	page := box.search(Query{})
+	if page.Total != 3 || len(waiting()) > 0 {
+		t.Errorf("saved again: %d records, and %v wait", page.Total, waiting())
+	}
+	for _, v := range page.Items {
+		if v.CreatedMS != testNow.UnixMilli() || v.UpdatedBy != "a" {
+			t.Errorf("saved again at %d by %q; want its old time and author", v.CreatedMS, v.UpdatedBy)
+		}
+	}
+}
+
+// A receipt for the history that gave way must not tick the one that takes its place.
+func TestGivingWayAcrossACrashDropsReceipts(t *testing.T) {
+	laptop, box, other := parted(t)
+	p, err := laptop.ledger.Leaves(other)
+	if err != nil {
+		t.Fatal(err)
+	}
+	err = errors.Join(laptop.StoreReceipt(box.receipt()), laptop.Store.Update(func(tx *store.Tx) error {
+		return errors.Join(laptop.newIncarnation(tx), ledger.PutParting(tx, other.Log, *p))
+	}))
+	if err != nil {
+		t.Fatal(err)
+	}
+	laptop.close()
+	laptop.open()
+	laptop.take(other)
+	page := laptop.search(Query{})
+	if page.Total != 4 {
+		t.Errorf("%d records; want those of both histories", page.Total)
+	}
+	for _, v := range page.Items {
+		if v.Tick != Here {
+			t.Errorf("%v has the tick %v, and nobody has signed for it", v.Values["subject"], v.Tick)
+		}
+	}
+}
