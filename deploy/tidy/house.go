@@ -19,6 +19,7 @@ var sleepingTests = Excuses{}
 func Rules(std []string) []Rule {
 	return []Rule{
 		{"layers", Layers},
+		{"floors of a node", Floors},
 		{"purity", Purity},
 		{"package comments", PackageComments},
 		{"standard names", StandardNames(std)},

@@ -24,6 +24,18 @@ func TestLayers(t *testing.T) {
 		"node/store/tool/main.go:1", "deploy/tidy/a.go:2", "pkg/a.go:1", "main.go:1")
 }
 
+func TestFloors(t *testing.T) {
+	uses := func(p string) string { return "package a\nimport _ \"" + Module + "/node/" + p + "\"" }
+	planted(t, Floors, map[string]string{
+		"node/inbox/a.go":             uses("ledger"),
+		"node/inbox/b.go":             uses("schema"),
+		"node/inbox/a_test.go":        uses("engine"),
+		"node/decisions/erasure/a.go": uses("decisions"),
+		"node/decisions/erasure/b.go": uses("ticks"),
+		"node/ledger/a.go":            uses("views/search"),
+	}, "node/decisions/erasure/b.go:2", "node/ledger/a.go:2")
+}
+
 func TestPurity(t *testing.T) {
 	planted(t, Purity, map[string]string{
 		"crdt/a.go": `package crdt

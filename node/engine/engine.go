@@ -7,7 +7,8 @@
 //	                                               apply -> store -> views
 //	Ingest, ApplySegments -> chain check -> entry /
 //
-// To follow a save, read save.go, apply.go and finish.go in this order.
+// To follow a save, read save.go, apply.go and finish.go in this order. Logs, checkpoints,
+// ticks and the inbox are packages below this one; rooms.go passes calls on to them.
 //
 // The engine satisfies the small interfaces that sync/replica and sync/hub
 // declare. DESIGN.md says what holds after a crash.
