@@ -170,11 +170,14 @@ type server struct {
 	hosts   map[string]string // to the origin of pages there
 	mux     *http.ServeMux
 	streams streams
+	sight   guarded // Config.Engine is this too
 }
 
 // New makes the handler of everything that the node serves over HTTP.
 func New(cfg Config) http.Handler {
 	s := &server{Config: cfg, hosts: map[string]string{}, mux: http.NewServeMux()}
+	s.sight = guarded{cfg.Engine, s}
+	s.Engine = s.sight
 	for _, h := range cfg.Hosts {
 		s.hosts[h] = "http://" + h
 		if cfg.Cookies == "" {
@@ -245,6 +248,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerReception(api)
 	s.registerDayOff(api)
 	s.registerToday(api)
+	s.registerRegisters(api)
 	s.registerFind(api)
 	s.registerPortal(api)
 	s.registerDrafts(api)

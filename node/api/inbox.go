@@ -144,7 +144,7 @@ func (s *server) inbox(ctx context.Context, in *inboxInput) (*inboxOutput, error
 		if err != nil {
 			return nil, err
 		}
-		out.Body.Items = append(out.Body.Items, items...)
+		out.Body.Items = append(out.Body.Items, s.sight.inbox(ctx, items)...)
 		if next != "" {
 			out.Body.Next = orNull(place{at.source, next}.String())
 			return out, nil

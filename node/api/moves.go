@@ -6,7 +6,6 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reception"
@@ -37,12 +36,12 @@ type possibleMove struct {
 }
 
 // movesOf are the steps of a record that somebody may change here.
-func (s *server) movesOf(c *schema.Collection, v *engine.View) (*list[possibleMove], error) {
+func (s *server) movesOf(ctx context.Context, c *schema.Collection, v *engine.View) (*list[possibleMove], error) {
 	out := &list[possibleMove]{}
 	if v.Edited || s.Node.Info().ReadOnly {
 		return out, nil
 	}
-	steps, err := s.desk().Steps(v)
+	steps, err := s.stepsOf(ctx, c, v)
 	for _, step := range steps {
 		*out = append(*out, moveTo(c, step))
 	}
@@ -91,13 +90,7 @@ func (s *server) move(ctx context.Context, in *moveInput) (*recordOutput, error)
 	if err != nil {
 		return nil, at("values.", err)
 	}
-	_, err = s.Engine.Save(ctx, engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{
-		{Collection: c.ID, Record: &id, Seen: in.Body.Version, Values: values},
-	}})
-	if err != nil {
-		return nil, at("values.", err)
-	}
-	return s.read(ctx, c, id)
+	return s.store(ctx, c, engine.Change{Collection: c.ID, Record: &id, Seen: in.Body.Version, Values: values})
 }
 
 // follow adds to a save what follows from a status that it sets.

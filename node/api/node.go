@@ -290,6 +290,11 @@ type collection struct {
 	Copies     optional[copiesFields] `json:"copies" doc:"Fields of certified copies, which have a page of their own; null: these are none."`
 	Moves      list[move]             `json:"moves" doc:"Steps that an officer is offered. Which are possible now, a record says."`
 
+	Assigned string           `json:"assigned,omitempty" doc:"The field with who holds a record."`
+	Due      string           `json:"due,omitempty" doc:"The field with its deadline."`
+	FirstDue string           `json:"first_due,omitempty" doc:"The field in which the node keeps the first deadline; no form changes it."`
+	Printed  *printedRegister `json:"printed,omitempty" doc:"The register on paper."`
+
 	Place    string               `json:"place,omitempty" enum:"settings" doc:"settings: it is found there and not in the menu, and needs the right manage to write. Absent: in the menu."`
 	KeptBy   string               `json:"kept_by,omitempty" doc:"It is written by routes of its own alone, as /office/officers."`
 	Single   bool                 `json:"single,omitempty" doc:"It has one record: creating another changes that."`
@@ -368,6 +373,7 @@ type field struct {
 	Confidence confidence      `json:"confidence"`
 	Hint       optional[label] `json:"hint"`
 	Form       string          `json:"form,omitempty" enum:"time,hours" doc:"time: an hour of the day, as 07:30; hours: a number of working hours."`
+	Link       *fieldLink      `json:"link,omitempty" doc:"It holds the id of the record that this one came from."`
 	Max        int             `json:"max" doc:"Longest text in characters; 0 where it doesn't apply."`
 }
 
@@ -376,6 +382,7 @@ type codeList struct {
 	Source     *string        `json:"source"`
 	Confidence confidence     `json:"confidence"`
 	Open       bool           `json:"open" doc:"No official text is known: any code is taken, items are suggestions."`
+	Records    string         `json:"records,omitempty" doc:"The collection whose records are its items."`
 	Items      list[codeItem] `json:"items"`
 }
 
@@ -408,6 +415,10 @@ func collectionOf(c *schema.Collection) collection {
 		ID: c.ID, Label: labelOf(c.Label), Title: c.TitleField, Code: orNull(c.CodeField), Status: orNull(c.StatusField),
 		Columns: c.Columns, Sort: sort(c.Sort), Source: orNull(c.Source), Confidence: confidence(c.Confidence),
 		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults,
+		Assigned: c.AssignedField, FirstDue: c.Working().First, Printed: printedRegisterOf(c),
+	}
+	if c.KPI != nil {
+		out.Due = c.KPI.Due
 	}
 	for _, f := range c.Fields {
 		if f.KeptBy == "" {
@@ -444,6 +455,9 @@ func fieldOf(f *schema.Field) field {
 		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable,
 		Source: orNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
 	}
+	if l := f.Link; l != nil {
+		out.Link = &fieldLink{l.To, labelOf(l.Label), l.Asks, l.Counts != ""}
+	}
 	if f.Hint != (node.Text{}) {
 		hint := labelOf(f.Hint)
 		out.Hint.value = &hint
@@ -452,7 +466,7 @@ func fieldOf(f *schema.Field) field {
 }
 
 func codeListOf(l *schema.CodeList) codeList {
-	out := codeList{Label: labelOf(l.Label), Source: orNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open}
+	out := codeList{Label: labelOf(l.Label), Source: orNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open, Records: l.Records}
 	for _, i := range l.Items {
 		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label)})
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -22,6 +23,8 @@ type searchBody struct {
 	Tick       string   `json:"tick,omitempty" enum:"here,office,province"`
 	Overdue    bool     `json:"overdue,omitempty" doc:"Judged at as_of_ms."`
 	Open       bool     `json:"open,omitempty"`
+	Whose      string   `json:"whose,omitempty" enum:"mine,concerning" doc:"Given to the officer; or naming them, their department or their hamlet. Absent: the whole office."`
+	Progress   bool     `json:"progress,omitempty" doc:"Count what came from each record."`
 	Sort       *sort    `json:"sort,omitempty"`
 	Cursor     string   `json:"cursor,omitempty" maxLength:"4096" doc:"next of the page before."`
 	Limit      int      `json:"limit,omitempty" minimum:"1" maximum:"200" doc:"50 if absent."`
@@ -66,6 +69,9 @@ type recordAnswer struct {
 	Edited     bool            `json:"edited,omitempty" doc:"It was deleted by someone who hadn't seen all of it; it is in no list."`
 	Deleted    *deletion       `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
 	Cells      map[string]cell `json:"cells,omitempty" doc:"Not in lists."`
+
+	Secret   bool          `json:"secret,omitempty" doc:"Only a few may see it."`
+	Progress *linkProgress `json:"progress,omitempty" doc:"How much of what came from it is done. In lists that ask for it."`
 
 	Due   *dueState           `json:"due,omitempty" doc:"How it stands to its due date; absent: nothing is due."`
 	Moves *list[possibleMove] `json:"moves,omitempty" doc:"Steps that are possible now. Not in lists."`
@@ -164,13 +170,23 @@ func (s *server) search(ctx context.Context, in *searchInput) (*pageOutput, erro
 	if err != nil {
 		return nil, err
 	}
+	office := s.registers(ctx)
+	if q.Tags, err = office.Tags(registers.Whose(in.Body.Whose)); err != nil {
+		return nil, err
+	}
 	page, err := s.Engine.Search(ctx, q)
 	if err != nil {
 		return nil, err
 	}
 	out := &pageOutput{pageAnswer{Total: page.Total, Next: orNull(page.Next), AsOfMS: page.AsOfMS}}
 	for _, v := range page.Items {
-		out.Body.Items = append(out.Body.Items, s.recordOf(c, v))
+		r := s.recordOf(c, v)
+		if in.Body.Progress {
+			if r.Progress, err = progressOf(ctx, office, v); err != nil {
+				return nil, err
+			}
+		}
+		out.Body.Items = append(out.Body.Items, r)
 	}
 	return out, nil
 }
@@ -283,13 +299,25 @@ func (s *server) save(ctx context.Context, collection string, change engine.Chan
 	if c.Single && change.Record == nil {
 		change.Key = c.ID
 	}
-	ids, err := s.Engine.Save(ctx, engine.Save{
-		Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
-	})
+	return s.store(ctx, c, change)
+}
+
+// store saves a change with all that follows from it. It answers with the record even if the
+// officer has just handed it over and will not see it again.
+func (s *server) store(ctx context.Context, c *schema.Collection, change engine.Change) (*recordOutput, error) {
+	changes, err := s.registers(ctx).Complete(ctx, c, change)
 	if err != nil {
 		return nil, at("values.", err)
 	}
-	return s.read(ctx, c, ids[0])
+	ids, err := s.Engine.Save(ctx, engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: changes})
+	if err != nil {
+		return nil, at("values.", err)
+	}
+	v, err := s.sight.Engine.Get(ctx, c.ID, ids[0])
+	if err != nil {
+		return nil, err
+	}
+	return s.whole(ctx, c, v)
 }
 
 func (s *server) record(ctx context.Context, in *recordInput) (*recordOutput, error) {
@@ -307,7 +335,7 @@ func (s *server) record(ctx context.Context, in *recordInput) (*recordOutput, er
 func recordID(s string) (crdt.RecordID, error) {
 	id, err := crdt.ParseRecordID(s)
 	if err != nil {
-		return id, node.Errorf(node.NotFound, "Không có hồ sơ này trên máy này.", "there is no such record on this device")
+		return id, errNoRecord
 	}
 	return id, nil
 }
@@ -320,8 +348,13 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 	if err != nil {
 		return nil, err
 	}
-	out := &recordOutput{s.recordOf(c, v)}
-	if out.Body.Moves, err = s.movesOf(c, v); err != nil {
+	return s.whole(ctx, c, v)
+}
+
+// whole is a record with all that lists leave out.
+func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out *recordOutput, err error) {
+	out = &recordOutput{s.recordOf(c, v)}
+	if out.Body.Moves, err = s.movesOf(ctx, c, v); err != nil {
 		return nil, err
 	}
 	if c.Slips != nil {
@@ -331,7 +364,7 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 		return nil, err
 	}
 	if v.Edited {
-		d, err := s.Engine.DeletedRecord(ctx, c.ID, id)
+		d, err := s.Engine.DeletedRecord(ctx, c.ID, v.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -348,7 +381,7 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 
 func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	r := recordAnswer{
-		ID: v.ID.String(), Collection: v.Collection, Version: v.Version, Title: titleOf(c, v.Values), Values: map[string]any{},
+		ID: v.ID.String(), Collection: v.Collection, Version: v.Version, Title: titleOf(c, v.Values), Values: map[string]any{}, Secret: c.IsSecret(v.Values),
 		Conflicts: v.Conflicts, Damaged: v.Damaged, Edited: v.Edited, Tick: v.Tick.String(), Carried: s.loadsOf(v.Carried), CreatedMS: v.CreatedMS, UpdatedMS: v.UpdatedMS, UpdatedBy: v.UpdatedBy,
 	}
 	for _, f := range c.Fields {

@@ -24,6 +24,8 @@ var needs = map[string]schema.Right{
 	"GET /api/v0/node": anyone, "GET /api/v0/schema": anyone, "GET /api/v0/events": anyone, "GET /api/v0/office/calendar": anyone,
 	"GET /api/v0/drafts/{key}": anyone, "PUT /api/v0/drafts/{key}": anyone, "DELETE /api/v0/drafts/{key}": anyone,
 
+	"GET /api/v0/reminders": schema.Read, "GET /api/v0/collections/{c}/records/{id}/links": schema.Read,
+
 	"POST /api/v0/collections/{c}/search":              schema.Read,
 	"GET /api/v0/collections/{c}/deleted":              schema.Read,
 	"GET /api/v0/collections/{c}/records/{id}":         schema.Read,

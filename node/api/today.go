@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -22,6 +23,7 @@ func (s *server) registerToday(api huma.API) {
 
 type todayInput struct {
 	Heap  string `query:"heap" enum:"today,overdue,papers,ready,official,mine" doc:"Whose records are listed; absent: all that has a due date."`
+	Whose string `query:"whose" enum:"mine,concerning" doc:"As in a search."`
 	Limit int    `query:"limit" minimum:"1" maximum:"200" doc:"30 if absent."`
 }
 
@@ -47,6 +49,9 @@ type task struct {
 	About      string                 `json:"about" doc:"What was asked for, or how it begins."`
 	Status     optional[label]        `json:"status"`
 	Missing    list[string]           `json:"missing" doc:"Papers that the citizen still has to bring."`
+	Holder     string                 `json:"holder,omitempty" doc:"The name of who holds it."`
+	Department string                 `json:"department,omitempty"`
+	Secret     bool                   `json:"secret,omitempty" doc:"Only a few may see it."`
 	Phone      string                 `json:"phone"`
 	Due        optional[mark]         `json:"due" doc:"null: nothing is due."`
 	Next       optional[possibleMove] `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
@@ -65,14 +70,19 @@ type todayOutput struct{ Body todayAnswer }
 func (s *server) today(ctx context.Context, in *todayInput) (*todayOutput, error) {
 	d, who := s.desk(), sessionOf(ctx).Officer
 	out := todayAnswer{AsOfMS: s.Now().UnixMilli()}
-	figures, err := d.Figures(ctx, reception.Officer{ID: who.ID, Name: who.Name})
+	tags, err := s.registers(ctx).Tags(registers.Whose(in.Whose))
+	if err != nil {
+		return nil, err
+	}
+	officer := reception.Officer{ID: who.ID, Name: who.Name, Tags: tags}
+	figures, err := d.Figures(ctx, officer)
 	if err != nil {
 		return nil, err
 	}
 	for _, f := range figures {
 		out.Heaps = append(out.Heaps, heap(f))
 	}
-	page, err := d.Work(ctx, reception.Officer{ID: who.ID, Name: who.Name}, in.Heap, cmp.Or(in.Limit, 30))
+	page, err := d.Work(ctx, officer, in.Heap, cmp.Or(in.Limit, 30))
 	if err != nil {
 		return nil, err
 	}
@@ -103,8 +113,8 @@ func (s *server) taskOf(ctx context.Context, v *engine.View) (task, error) {
 	if v.Damaged || !s.mayStep(ctx) {
 		return t, nil
 	}
-	next, err := s.desk().Next(v)
-	if next != nil {
+	steps, err := s.stepsOf(ctx, c, v)
+	if next := s.desk().Likeliest(v, steps); next != nil {
 		move := moveTo(c, *next)
 		t.Next.value = &move
 	}
@@ -119,6 +129,7 @@ func (s *server) mayStep(ctx context.Context) bool {
 func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 	said := func(field string) string { text, _ := v.Values[field].(string); return text }
 	t := task{Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: said(c.CodeField), About: beginning(s.about(v))}
+	t.Holder, t.Department, t.Secret = s.nameIn(c, c.AssignedField, v.Values), s.nameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
 	if c.Person != nil {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -280,7 +281,7 @@ func (d *Daemon) called(c identity.Claims) string {
 type extended struct {
 	sync.Mutex
 	pack     *schema.Pack
-	revision uint64 // of both collections; neither ever falls
+	revision uint64 // of all their collections; none ever falls
 }
 
 // Pack is the pack, with the province's and the office's own items in its open code lists.
@@ -288,6 +289,10 @@ func (d *Daemon) Pack() *schema.Pack {
 	d.items.Lock()
 	defer d.items.Unlock()
 	revision := d.engine.Revision(packs.CodeItems) + d.engine.Revision(rules.Collection)
+	ownUnits := d.self.Claims.Role != identity.RoleHub // a province holds those of all its communes
+	if ownUnits {
+		revision += registers.ItemsRevision(d.engine.Revision, d.pack)
+	}
 	if d.items.pack != nil && d.items.revision == revision {
 		return d.items.pack
 	}
@@ -297,6 +302,11 @@ func (d *Daemon) Pack() *schema.Pack {
 		if item, ok := packs.ListItem(w.Values); ok {
 			items = append(items, item)
 		}
+	}
+	if err == nil && ownUnits {
+		var units []schema.ListItem
+		units, err = registers.Items(d.engine, d.pack)
+		items = append(items, units...)
 	}
 	if err != nil {
 		// The lists without the office's items still take its codes.

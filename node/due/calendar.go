@@ -67,6 +67,14 @@ func (c *Calendar) open(t time.Time) []Span {
 	return c.Weeks[i].hours(t.Weekday(), works)
 }
 
+// Closing returns when the office closes on a day, or the last minute of a day off.
+func (c *Calendar) Closing(day time.Time) time.Time {
+	if spans := c.open(day); len(spans) > 0 {
+		return c.at(day, spans[len(spans)-1].To)
+	}
+	return c.at(day, 24*60-1)
+}
+
 // next is the first day after t on which the office works.
 func (c *Calendar) next(t time.Time) (time.Time, error) {
 	for d, n := dayOf(t), 0; n < maxDays; n++ {

@@ -31,6 +31,7 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 		q.Filters = []engine.Filter{{Field: c.Clock.Procedure, Op: engine.Equal, Value: asked}}
 	}
 	who := personOf(c, &engine.View{Values: values})
+	byName := c.Person.Number == "" && c.Person.Born == "" // a letter often says no more of its sender
 	var asks []engine.Query
 	for _, number := range []string{fold(who.Number), fold(who.Phone)} {
 		if number != "" {
@@ -38,7 +39,7 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 			asks = append(asks, q)
 		}
 	}
-	if name, ok := c.Field(c.Person.Name); ok && name.Sortable && who.Name != "" && isDay(who.Born) {
+	if name, ok := c.Field(c.Person.Name); ok && name.Sortable && who.Name != "" && (isDay(who.Born) || byName) {
 		q.Text = "" // the name's place in their order takes less reading than its words
 		q.Filters = append(slices.Clone(q.Filters), engine.Filter{Field: name.Name, Op: engine.From, Value: who.Name}, engine.Filter{Field: name.Name, Op: engine.To, Value: who.Name})
 		asks = append(asks, q)
@@ -51,7 +52,9 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 		}
 		for _, v := range page.Items {
 			known := slices.ContainsFunc(found, func(o *engine.View) bool { return o.ID == v.ID })
-			if !known && who.asksAgain(personOf(c, v)) && d.matters(c, v) {
+			other := personOf(c, v)
+			namesake := byName && who.Name != "" && fold(who.Name) == fold(other.Name) && (who.Phone == "" || other.Phone == "")
+			if !known && (namesake || who.asksAgain(other)) && d.matters(c, v) {
 				found = append(found, v)
 			}
 		}

@@ -45,7 +45,10 @@ var (
 )
 
 // Officer is whose work is looked for.
-type Officer struct{ ID, Name string }
+type Officer struct {
+	ID, Name string
+	Tags     []schema.Tag // unless nil, only records with one of them count
+}
 
 // Figures are those of all that an officer has to do. While an index is made anew, some are
 // left out.
@@ -80,11 +83,11 @@ func (d *Desk) Work(ctx context.Context, who Officer, id string, limit int) (eng
 // work reads one of all registers in the menu.
 func (d *Desk) work(ctx context.Context, who Officer, f figure, limit int) (engine.Page, error) {
 	if f.id == readyFigure {
-		return d.results(ctx, limit)
+		return d.results(ctx, who, limit)
 	}
 	now := d.Now().In(d.Pack().Zone())
 	midnight := time.Date(now.Year(), now.Month(), now.Day()+1, 0, 0, 0, 0, now.Location())
-	w := engine.Work{Heap: f.heap, Whose: slices.Compact([]string{who.ID, who.Name}), Limit: limit}
+	w := engine.Work{Heap: f.heap, Whose: slices.Compact([]string{who.ID, who.Name}), Tags: who.Tags, Limit: limit}
 	w.From, w.To = f.when(now.UnixMilli(), midnight.UnixMilli())
 	for _, c := range d.Pack().Collections {
 		if c.KPI != nil && c.Place == "" {
@@ -102,7 +105,7 @@ func ready(c *schema.Collection, status string) bool {
 }
 
 // results reads what is ready to be handed over. Who has waited longest is first.
-func (d *Desk) results(ctx context.Context, limit int) (all engine.Page, err error) {
+func (d *Desk) results(ctx context.Context, who Officer, limit int) (all engine.Page, err error) {
 	for _, c := range d.Pack().Collections {
 		if c.KPI == nil {
 			continue
@@ -112,7 +115,7 @@ func (d *Desk) results(ctx context.Context, limit int) (all engine.Page, err err
 				continue
 			}
 			page, err := d.Engine.Search(ctx, engine.Query{
-				Collection: c.ID, Limit: max(1, limit), SortField: c.KPI.Resolved,
+				Collection: c.ID, Limit: max(1, limit), SortField: c.KPI.Resolved, Tags: who.Tags,
 				Filters: []engine.Filter{{Field: c.StatusField, Op: engine.Equal, Value: status}},
 			})
 			if err != nil {
@@ -129,15 +132,20 @@ func (d *Desk) results(ctx context.Context, limit int) (all engine.Page, err err
 // offers, or where it is late since another day, a new date with an apology. nil: there is none.
 func (d *Desk) Next(v *engine.View) (*Step, error) {
 	steps, err := d.Steps(v)
-	if err != nil || len(steps) == 0 {
-		return nil, err
+	return d.Likeliest(v, steps), err
+}
+
+// Likeliest is Next among some of a record's steps.
+func (d *Desk) Likeliest(v *engine.View, steps []Step) *Step {
+	if len(steps) == 0 {
+		return nil
 	}
 	c, _ := d.Pack().Collection(v.Collection)
 	_, _, until := c.Fact(v.Values)
-	if until != nil && d.days(*until, d.Now().UnixMilli()) > 0 {
+	if c.Clock != nil && until != nil && d.days(*until, d.Now().UnixMilli()) > 0 {
 		if i := slices.IndexFunc(steps, func(s Step) bool { return s.Clock == schema.ClockExtend }); i >= 0 {
-			return &steps[i], nil
+			return &steps[i]
 		}
 	}
-	return &steps[0], nil
+	return &steps[0]
 }

@@ -235,6 +235,7 @@ type Move struct {
 	Clock  string    `yaml:"clock"`  // what it does to the due date: one of the following, or nothing
 	Slip   string    `yaml:"slip"`   // the form that is printed with it
 
+	Takes    bool       `yaml:"takes"`    // who takes it holds the record, unless somebody does
 	Approves bool       `yaml:"approves"` // only for who gave the work, the department's head and leaders
 	When     *Condition `yaml:"when"`     // a save that meets it takes the move by itself
 }

@@ -98,6 +98,7 @@ collections:
         from: [received, sorting, assigned, supplement]
         to: processing
         offers: [CanBoXuLy]
+        takes: true
         sets: [NgayChuyen]
       - id: resolve
         label: {vi: Đã giải quyết, en: Resolve}

@@ -42,7 +42,7 @@ collections:
         - {field: TrangThai, label: {vi: Tình trạng, en: State}}
         - {field: KetQua}
     moves:
-      - {id: accept, label: {vi: Nhận việc, en: Accept}, from: [new], to: accepted}
+      - {id: accept, label: {vi: Nhận việc, en: Accept}, from: [new], to: accepted, takes: true}
       - {id: start, label: {vi: Bắt đầu làm, en: Start}, from: [accepted, paused], to: doing}
       - {id: submit, label: {vi: Trình duyệt, en: Submit}, from: [accepted, doing], to: approval, asks: [KetQua]}
       - {id: approve, label: {vi: Duyệt hoàn thành, en: Approve as done}, from: [new, accepted, doing, approval], to: done, sets: [NgayXong], approves: true}
@@ -102,8 +102,3 @@ collections:
         fields: [CoQuan, SoVanBan, NgayVanBan, SanPham]
       - label: {vi: Theo dõi, en: Progress}
         fields: [So, TrangThai, NguoiGiao, NgayGiao, HanDau, NgayXong, LyDo, KetQua, HanChe, VeCanBo]
-    checks:
-      - id: due-before-received
-        order: [NgayGiao, Han]
-        severity: flag
-        message: {vi: "Hạn trước ngày bắt đầu; hãy xem lại hạn", en: "Due before it began; look at the deadline"}

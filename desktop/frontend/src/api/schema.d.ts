@@ -176,6 +176,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/records/{id}/links": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Where a record came from, and what came from it.
+         * @description Needs the right read.
+         */
+        get: operations["links"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/records/{id}/moves/{move}": {
         parameters: {
             query?: never;
@@ -1156,6 +1176,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/reminders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What is soon due, overdue or with nobody, as far as it has reached the officer.
+         * @description Needs the right read.
+         */
+        get: operations["reminders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/schema": {
         parameters: {
             query?: never;
@@ -1619,6 +1659,8 @@ export interface components {
             label: components["schemas"]["Label"];
             /** @description No official text is known: any code is taken, items are suggestions. */
             open: boolean;
+            /** @description The collection whose records are its items. */
+            records?: string;
             source: string | null;
         };
         CodeOrder: {
@@ -1626,6 +1668,8 @@ export interface components {
             device?: string;
         };
         Collection: {
+            /** @description The field with who holds a record. */
+            assigned?: string;
             code: string | null;
             columns: string[];
             /** @enum {string|null} */
@@ -1636,7 +1680,11 @@ export interface components {
             defaults?: {
                 [key: string]: unknown;
             }[];
+            /** @description The field with its deadline. */
+            due?: string;
             fields: components["schemas"]["Field"][];
+            /** @description The field in which the node keeps the first deadline; no form changes it. */
+            first_due?: string;
             id: string;
             /** @description It is written by routes of its own alone, as /office/officers. */
             kept_by?: string;
@@ -1650,6 +1698,8 @@ export interface components {
              * @enum {string}
              */
             place?: "settings";
+            /** @description The register on paper. */
+            printed?: components["schemas"]["PrintedRegister"];
             sections: components["schemas"]["Section"][];
             /** @description It has one record: creating another changes that. */
             single?: boolean;
@@ -1940,6 +1990,8 @@ export interface components {
             label: components["schemas"]["Label"];
             /** @description Code field whose label a form writes here when the code is chosen. */
             label_of: string | null;
+            /** @description It holds the id of the record that this one came from. */
+            link?: components["schemas"]["FieldLink"];
             /** @description Code list of a code or list field. */
             list: string | null;
             /**
@@ -1955,6 +2007,16 @@ export interface components {
             source: string | null;
             /** @enum {string} */
             type: "text" | "multiline" | "code" | "date" | "datetime" | "bool" | "integer" | "list";
+        };
+        FieldLink: {
+            /** @description Fields of that button's form. */
+            asks: string[];
+            /** @description The records of one origin are numbered. */
+            counts: boolean;
+            /** @description Of the button that makes a record from one of those. */
+            label: components["schemas"]["Label"];
+            /** @description The collection of the record whose id the field holds. */
+            to: string;
         };
         Figure: {
             /** Format: int64 */
@@ -2305,6 +2367,43 @@ export interface components {
         };
         LineBody: {
             cut: boolean;
+        };
+        LinkChild: {
+            /**
+             * Format: int64
+             * @description 0: they aren't numbered.
+             */
+            ordinal: number;
+            progress?: components["schemas"]["LinkProgress"];
+            record: components["schemas"]["Task"];
+        };
+        LinkGroup: {
+            children: components["schemas"]["LinkChild"][];
+            collection: string;
+            /** @description Create a record with the origin's id here, and it joins the group. */
+            field: string;
+            /** @description What such a record has unless something else is said. */
+            proposed: {
+                [key: string]: unknown;
+            };
+        };
+        LinkOrigin: {
+            label: components["schemas"]["Label"];
+            /** @description null: deleted, not here yet, or not for this officer. */
+            record: components["schemas"]["Task"] | null;
+        };
+        LinkProgress: {
+            /** Format: int64 */
+            done: number;
+            /** Format: int64 */
+            total: number;
+        };
+        Links: {
+            /** @description One for each link that points at the record's collection. */
+            groups: components["schemas"]["LinkGroup"][];
+            /** @description The nearest first. */
+            origins: components["schemas"]["LinkOrigin"][];
+            progress?: components["schemas"]["LinkProgress"];
         };
         ListChange: {
             field: string;
@@ -2737,6 +2836,14 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        PrintedColumn: {
+            field: string;
+            label: components["schemas"]["Label"];
+        };
+        PrintedRegister: {
+            columns: components["schemas"]["PrintedColumn"][];
+            title: components["schemas"]["Label"];
+        };
         PrintedSlip: {
             /** Format: int64 */
             at_ms: number;
@@ -2937,6 +3044,10 @@ export interface components {
             moves?: components["schemas"]["PossibleMove"][];
             /** @description Slips that were printed of it, newest first. Not in lists; absent where none is printed of its collection. */
             printed?: components["schemas"]["PrintedSlip"][];
+            /** @description How much of what came from it is done. In lists that ask for it. */
+            progress?: components["schemas"]["LinkProgress"];
+            /** @description Only a few may see it. */
+            secret?: boolean;
             /** @enum {string} */
             tick: "here" | "office" | "province" | "covered";
             title: string;
@@ -2971,6 +3082,32 @@ export interface components {
             id: string;
             /** @description What it was about. */
             title: string;
+        };
+        Reminder: {
+            /** Format: int64 */
+            due_ms: number | null;
+            /**
+             * @description How far up it has gone.
+             * @enum {string}
+             */
+            level: "holder" | "head" | "chairman";
+            /** @enum {string} */
+            reason: "overdue" | "nobody" | "unaccepted" | "approval" | "soon";
+            record: components["schemas"]["Task"];
+        };
+        Reminders: {
+            /** Format: int64 */
+            as_of_ms: number;
+            /** @description By reason, of all. */
+            counts: {
+                [key: string]: number;
+            };
+            /** @description The most urgent first. */
+            items: components["schemas"]["Reminder"][];
+            /** @description A register has more open records than were looked at. */
+            partial: boolean;
+            /** Format: int64 */
+            total: number;
         };
         Replaced: {
             /** Format: int64 */
@@ -3078,11 +3215,18 @@ export interface components {
             open?: boolean;
             /** @description Judged at as_of_ms. */
             overdue?: boolean;
+            /** @description Count what came from each record. */
+            progress?: boolean;
             sort?: components["schemas"]["Sort"];
             /** @description Words, with or without diacritics; the last as far as it goes. */
             text?: string;
             /** @enum {string} */
             tick?: "here" | "office" | "province";
+            /**
+             * @description Given to the officer; or naming them, their department or their hamlet. Absent: the whole office.
+             * @enum {string}
+             */
+            whose?: "mine" | "concerning";
         };
         Section: {
             fields: string[];
@@ -3354,14 +3498,19 @@ export interface components {
             about: string;
             code: string;
             collection: string;
+            department?: string;
             /** @description null: nothing is due. */
             due: components["schemas"]["Mark"] | null;
+            /** @description The name of who holds it. */
+            holder?: string;
             id: string;
             /** @description Papers that the citizen still has to bring. */
             missing: string[];
             /** @description The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any. */
             next: components["schemas"]["PossibleMove"] | null;
             phone: string;
+            /** @description Only a few may see it. */
+            secret?: boolean;
             status: components["schemas"]["Label"] | null;
             version: string;
             /** @description Whom it is about; empty: unknown. */
@@ -3838,6 +3987,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["History"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    links: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Links"];
                 };
             };
             /** @description A problem */
@@ -5738,6 +5919,39 @@ export interface operations {
             };
         };
     };
+    reminders: {
+        parameters: {
+            query?: {
+                /** @description What anybody in the office is told of. */
+                everyone?: boolean;
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Reminders"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     schema: {
         parameters: {
             query?: never;
@@ -6300,6 +6514,8 @@ export interface operations {
             query?: {
                 /** @description Whose records are listed; absent: all that has a due date. */
                 heap?: "today" | "overdue" | "papers" | "ready" | "official" | "mine";
+                /** @description As in a search. */
+                whose?: "mine" | "concerning";
                 /** @description 30 if absent. */
                 limit?: number;
             };

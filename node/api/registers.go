@@ -1,0 +1,214 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Links between records, and reminders.
+
+func (s *server) registerRegisters(api huma.API) {
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/collections/{c}/records/{id}/links", "links", "Where a record came from, and what came from it."), s.links)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reminders", "reminders", "What is soon due, overdue or with nobody, as far as it has reached the officer."), s.reminders)
+}
+
+func (s *server) registers(ctx context.Context) *registers.Office {
+	o := &registers.Office{Engine: s.Engine, Desk: s.desk(), Officers: s.Auth.Officers()}
+	if session := sessionOf(ctx); session != nil {
+		o.Me = s.Auth.Officer(session)
+	}
+	return o
+}
+
+// stepsOf returns the moves that this officer can take with a record.
+func (s *server) stepsOf(ctx context.Context, c *schema.Collection, v *engine.View) ([]reception.Step, error) {
+	steps, err := s.desk().Steps(v)
+	approves := func(step reception.Step) bool { return step.Approves }
+	if err != nil || !slices.ContainsFunc(steps, approves) {
+		return steps, err
+	}
+	may, err := s.registers(ctx).Approves(c, v.Values)
+	if !may {
+		steps = slices.DeleteFunc(steps, approves)
+	}
+	return steps, err
+}
+
+// nameIn returns the name of the officer or department that a field holds.
+func (s *server) nameIn(c *schema.Collection, field string, values map[string]any) string {
+	code, _ := values[field].(string)
+	if f, ok := c.Field(field); ok && f.List != "" {
+		item, _ := s.Pack().CodeLists[f.List].Item(code)
+		return cmp.Or(item.Label.VI, code)
+	}
+	return code
+}
+
+type fieldLink struct {
+	To     string       `json:"to" doc:"The collection of the record whose id the field holds."`
+	Label  label        `json:"label" doc:"Of the button that makes a record from one of those."`
+	Asks   list[string] `json:"asks" doc:"Fields of that button's form."`
+	Counts bool         `json:"counts" doc:"The records of one origin are numbered."`
+}
+
+type printedRegister struct {
+	Title   label               `json:"title"`
+	Columns list[printedColumn] `json:"columns"`
+}
+
+type printedColumn struct {
+	Field string `json:"field"`
+	Label label  `json:"label"`
+}
+
+func printedRegisterOf(c *schema.Collection) *printedRegister {
+	out := &printedRegister{Title: labelOf(c.Label)}
+	if c.Printed != nil {
+		out.Title = labelOf(c.Printed.Title)
+	}
+	for _, column := range c.PrintedColumns() {
+		out.Columns = append(out.Columns, printedColumn{column.Field, labelOf(column.Label)})
+	}
+	return out
+}
+
+type linkProgress struct {
+	Done  int `json:"done"`
+	Total int `json:"total"`
+}
+
+// progressOf is nil for a record from which nothing came.
+func progressOf(ctx context.Context, office *registers.Office, v *engine.View) (*linkProgress, error) {
+	p, err := office.Progress(ctx, v)
+	if err != nil || p.Total == 0 {
+		return nil, err
+	}
+	return new(linkProgress(p)), nil
+}
+
+type linksAnswer struct {
+	Origins  list[linkOrigin] `json:"origins" doc:"The nearest first."`
+	Groups   list[linkGroup]  `json:"groups" doc:"One for each link that points at the record's collection."`
+	Progress *linkProgress    `json:"progress,omitempty"`
+}
+
+type linkOrigin struct {
+	Label  label          `json:"label"`
+	Record optional[task] `json:"record" doc:"null: deleted, not here yet, or not for this officer."`
+}
+
+type linkGroup struct {
+	Collection string          `json:"collection"`
+	Field      string          `json:"field" doc:"Create a record with the origin's id here, and it joins the group."`
+	Proposed   map[string]any  `json:"proposed" doc:"What such a record has unless something else is said."`
+	Children   list[linkChild] `json:"children"`
+}
+
+type linkChild struct {
+	Record   task          `json:"record"`
+	Ordinal  int64         `json:"ordinal" doc:"0: they aren't numbered."`
+	Progress *linkProgress `json:"progress,omitempty"`
+}
+
+type linksOutput struct{ Body linksAnswer }
+
+func (s *server) links(ctx context.Context, in *recordInput) (*linksOutput, error) {
+	id, err := recordID(in.ID)
+	if err != nil {
+		return nil, err
+	}
+	c, err := s.collection(in.C)
+	if err != nil {
+		return nil, err
+	}
+	v, err := s.Engine.Get(ctx, c.ID, id)
+	if err != nil {
+		return nil, err
+	}
+	office, out := s.registers(ctx), linksAnswer{}
+	origins, err := office.Origins(ctx, v)
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range origins {
+		origin := linkOrigin{Label: labelOf(o.Field.Label)}
+		if from, _ := s.Pack().Collection(o.Field.Link.To); o.View != nil {
+			origin.Record.value = new(s.taskWords(from, o.View))
+		}
+		out.Origins = append(out.Origins, origin)
+	}
+	for _, link := range s.Pack().LinksTo(c.ID) {
+		group, err := s.linkGroupOf(ctx, office, link, v)
+		if err != nil {
+			return nil, err
+		}
+		out.Groups = append(out.Groups, group)
+	}
+	out.Progress, err = progressOf(ctx, office, v)
+	return &linksOutput{out}, err
+}
+
+func (s *server) linkGroupOf(ctx context.Context, office *registers.Office, link schema.Backlink, v *engine.View) (g linkGroup, err error) {
+	g = linkGroup{Collection: link.Collection.ID, Field: link.Field.Name}
+	if g.Proposed, err = office.Propose(link, v); err != nil {
+		return g, err
+	}
+	for name, value := range g.Proposed {
+		f, _ := link.Collection.Field(name)
+		g.Proposed[name] = f.Present(value)
+	}
+	children, err := office.Children(ctx, link, v.ID)
+	for _, child := range children {
+		progress, err := progressOf(ctx, office, child)
+		if err != nil {
+			return g, err
+		}
+		g.Children = append(g.Children, linkChild{s.taskWords(link.Collection, child), registers.Ordinal(link, child), progress})
+	}
+	return g, err
+}
+
+type remindersInput struct {
+	Everyone bool `query:"everyone" doc:"What anybody in the office is told of."`
+	Limit    int  `query:"limit" minimum:"1" maximum:"1000" default:"1000"`
+}
+
+type remindersAnswer struct {
+	AsOfMS  int64          `json:"as_of_ms"`
+	Items   list[reminder] `json:"items" doc:"The most urgent first."`
+	Counts  map[string]int `json:"counts" doc:"By reason, of all."`
+	Total   int            `json:"total"`
+	Partial bool           `json:"partial" doc:"A register has more open records than were looked at."`
+}
+
+type reminder struct {
+	Record task   `json:"record"`
+	Reason string `json:"reason" enum:"overdue,nobody,unaccepted,approval,soon"`
+	Level  string `json:"level" enum:"holder,head,chairman" doc:"How far up it has gone."`
+	DueMS  *int64 `json:"due_ms"`
+}
+
+var reminderLevels = [...]string{registers.Holder: "holder", registers.Head: "head", registers.Chairman: "chairman"}
+
+type remindersOutput struct{ Body remindersAnswer }
+
+func (s *server) reminders(ctx context.Context, in *remindersInput) (*remindersOutput, error) {
+	all, partial, err := s.registers(ctx).Reminders(ctx, in.Everyone)
+	out := remindersAnswer{AsOfMS: s.Now().UnixMilli(), Counts: map[string]int{}, Total: len(all), Partial: partial}
+	for i, r := range all {
+		if out.Counts[string(r.Reason)]++; i < in.Limit {
+			c, _ := s.Pack().Collection(r.View.Collection)
+			out.Items = append(out.Items, reminder{s.taskWords(c, r.View), string(r.Reason), reminderLevels[r.Level], c.Moment(c.KPI.Due, r.View.Values)})
+		}
+	}
+	return &remindersOutput{out}, err
+}

@@ -1,0 +1,131 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// viewer returns the officer behind a request. It is nil, and sees everything, for the command
+// line, whose user can read the disk anyway.
+func (s *server) viewer(ctx context.Context) *schema.Viewer {
+	session := sessionOf(ctx)
+	if session == nil {
+		return nil
+	}
+	me := s.Auth.Officer(session)
+	if s.Node.Info().Role == "province" { // names in records are those of the communes' officers
+		return &schema.Viewer{Roles: me.Roles}
+	}
+	return registers.ViewerOf(me, s.Auth.Officers())
+}
+
+// guarded is the engine as every route has it: a record that the request's officer may not see
+// doesn't exist. Whatever reads records by other methods has to ask Viewer.Sees itself.
+type guarded struct {
+	Engine
+	s *server
+}
+
+var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên máy này.", "there is no such record on this device")
+
+func (g guarded) sees(ctx context.Context, collection string, values map[string]any) bool {
+	c, ok := g.s.Pack().Collection(collection)
+	return !ok || !c.IsSecret(values) || g.s.viewer(ctx).Sees(c, values)
+}
+
+// check returns errNoRecord for a record, deleted or not, that is kept from the officer. One
+// that can't be read is taken for secret.
+func (g guarded) check(ctx context.Context, collection string, id crdt.RecordID) error {
+	c, ok := g.s.Pack().Collection(collection)
+	if !ok || c.Secret == nil {
+		return nil
+	}
+	v, err := g.Engine.Get(ctx, collection, id)
+	if node.CodeOf(err) == node.NotFound {
+		var d *engine.Deleted
+		if d, err = g.Engine.DeletedRecord(ctx, collection, id); err == nil {
+			v = &d.View
+		}
+	}
+	if node.CodeOf(err) == node.Damaged {
+		v, err = &engine.View{Values: map[string]any{c.Secret.Flag: true}}, nil
+	}
+	switch {
+	case node.CodeOf(err) == node.NotFound:
+		return nil
+	case err == nil && !g.sees(ctx, collection, v.Values):
+		return errNoRecord
+	}
+	return err
+}
+
+func (g guarded) Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
+	v, err := g.Engine.Get(ctx, collection, id)
+	if err == nil && !g.sees(ctx, collection, v.Values) {
+		return nil, errNoRecord
+	}
+	return v, err
+}
+
+func (g guarded) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
+	q.Viewer = g.s.viewer(ctx)
+	return g.Engine.Search(ctx, q)
+}
+
+func (g guarded) Work(ctx context.Context, w engine.Work) (engine.Page, error) {
+	w.Viewer = g.s.viewer(ctx)
+	return g.Engine.Work(ctx, w)
+}
+
+func (g guarded) History(ctx context.Context, collection string, id crdt.RecordID, cursor string, limit int) (engine.History, error) {
+	if err := g.check(ctx, collection, id); err != nil {
+		return engine.History{}, err
+	}
+	return g.Engine.History(ctx, collection, id, cursor, limit)
+}
+
+func (g guarded) Deleted(ctx context.Context, collection, cursor string, limit int) (engine.DeletedPage, error) {
+	page, err := g.Engine.Deleted(ctx, collection, cursor, limit)
+	found := len(page.Items)
+	page.Items = slices.DeleteFunc(page.Items, func(d engine.Deleted) bool { return !g.sees(ctx, collection, d.Values) })
+	page.Total -= found - len(page.Items)
+	return page, err
+}
+
+func (g guarded) DeletedRecord(ctx context.Context, collection string, id crdt.RecordID) (*engine.Deleted, error) {
+	d, err := g.Engine.DeletedRecord(ctx, collection, id)
+	if err == nil && !g.sees(ctx, collection, d.Values) {
+		return nil, errNoRecord
+	}
+	return d, err
+}
+
+func (g guarded) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
+	for _, change := range save.Changes {
+		if change.Record == nil {
+			continue
+		}
+		if err := g.check(ctx, change.Collection, *change.Record); err != nil {
+			return nil, err
+		}
+	}
+	return g.Engine.Save(ctx, save)
+}
+
+// inbox leaves out the items whose record, or whose own words, are kept from the officer.
+func (g guarded) inbox(ctx context.Context, items []inboxItem) []inboxItem {
+	return slices.DeleteFunc(items, func(item inboxItem) bool {
+		wrote := map[string]any{}
+		for _, said := range item.Wrote {
+			wrote[said.Field] = said.Value
+		}
+		id, err := crdt.ParseRecordID(item.Record)
+		return err == nil && (g.check(ctx, item.Collection, id) != nil || !g.sees(ctx, item.Collection, wrote))
+	})
+}

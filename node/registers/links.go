@@ -1,0 +1,170 @@
+package registers
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Limits of following links. A save can't close a ring of them, but an import can.
+const (
+	maxDepth    = 12
+	maxChildren = 1000
+)
+
+// Origin is a record that another came from.
+type Origin struct {
+	Field *schema.Field // the link that leads to it
+	View  *engine.View  // nil: it is deleted, not here yet, or not for this officer
+}
+
+// origin returns what a record came from directly; its Field is nil if there is nothing.
+func (o *Office) origin(ctx context.Context, c *schema.Collection, values map[string]any) (Origin, error) {
+	i := slices.IndexFunc(c.Fields, func(f *schema.Field) bool { return f.Link != nil && values[f.Name] != nil })
+	if i < 0 {
+		return Origin{}, nil
+	}
+	out := Origin{Field: c.Fields[i]}
+	id, err := crdt.ParseRecordID(text(values, out.Field.Name))
+	if err != nil {
+		return out, nil // it names no record
+	}
+	out.View, err = o.Engine.Get(ctx, out.Field.Link.To, id)
+	if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
+		return Origin{Field: out.Field}, nil
+	}
+	return out, err
+}
+
+// Origins follows a record back to where it began, the nearest first.
+func (o *Office) Origins(ctx context.Context, v *engine.View) (all []Origin, err error) {
+	for v != nil && len(all) < maxDepth {
+		from, err := o.origin(ctx, o.collection(v), v.Values)
+		if err != nil || from.Field == nil {
+			return all, err
+		}
+		all, v = append(all, from), from.View
+	}
+	return all, nil
+}
+
+func (o *Office) collection(v *engine.View) *schema.Collection {
+	c, _ := o.Desk.Pack().Collection(v.Collection) // there is no view without one
+	return c
+}
+
+// Children returns the records that came from one by a link, in the order of their making.
+func (o *Office) Children(ctx context.Context, link schema.Backlink, of crdt.RecordID) ([]*engine.View, error) {
+	views, _, err := o.all(ctx, engine.Query{
+		Collection: link.Collection.ID, Filters: []engine.Filter{{Field: link.Field.Name, Op: engine.Equal, Value: of.String()}},
+	}, maxChildren)
+	slices.SortStableFunc(views, func(a, b *engine.View) int {
+		return cmp.Or(cmp.Compare(Ordinal(link, a), Ordinal(link, b)), cmp.Compare(a.CreatedMS, b.CreatedMS))
+	})
+	return views, err
+}
+
+// Ordinal returns a child's number among its siblings, 0 if the link counts none.
+func Ordinal(link schema.Backlink, v *engine.View) int64 {
+	n, _ := v.Values[link.Field.Link.Counts].(int64)
+	return n
+}
+
+// Progress is "2 of 5 done".
+type Progress struct{ Done, Total int }
+
+// Progress counts what came from a record. A child without dates of its own, such as a
+// conclusion, is done when it has children and all of them are.
+func (o *Office) Progress(ctx context.Context, v *engine.View) (Progress, error) {
+	return o.progress(ctx, v, maxDepth)
+}
+
+func (o *Office) progress(ctx context.Context, v *engine.View, depth int) (p Progress, err error) {
+	for _, link := range o.Desk.Pack().LinksTo(v.Collection) {
+		children, err := o.Children(ctx, link, v.ID)
+		if err != nil {
+			return p, err
+		}
+		for _, child := range children {
+			done := link.Collection.Done(child.Values)
+			if link.Collection.KPI == nil && depth > 0 {
+				below, err := o.progress(ctx, child, depth-1)
+				if err != nil {
+					return p, err
+				}
+				done = below.Total > 0 && below.Done == below.Total
+			}
+			if p.Total++; done {
+				p.Done++
+			}
+		}
+	}
+	return p, nil
+}
+
+// Propose returns what a record starts with that is made from an origin.
+func (o *Office) Propose(link schema.Backlink, origin *engine.View) (map[string]any, error) {
+	c, from := link.Collection, o.collection(origin)
+	values := secrecy(c, from, origin.Values)
+	for here, there := range link.Field.Link.Copies {
+		f, _ := c.Field(here)
+		value := origin.Values[there]
+		if at := from.Moment(there, origin.Values); f.Type == schema.Datetime && at != nil {
+			value = *at
+		}
+		if value, fault := f.Parse(value); fault == nil && value != nil {
+			values[here] = value
+		}
+	}
+	day, found := dateIn(text(origin.Values, link.Field.Link.DateIn), time.UnixMilli(origin.CreatedMS).In(o.Desk.Pack().Zone()))
+	if found && values[c.KPI.Due] == nil {
+		calendar, err := o.Desk.Calendar()
+		if err != nil {
+			return nil, err
+		}
+		values[c.KPI.Due] = calendar.Closing(day).UnixMilli()
+	}
+	return values, nil
+}
+
+// secrecy returns the values that make a record of c as secret as its origin.
+func secrecy(c, from *schema.Collection, origin map[string]any) map[string]any {
+	values := map[string]any{}
+	if from.IsSecret(origin) {
+		values[c.Secret.Flag] = true
+		if about := origin[from.Secret.About]; about != nil && c.Secret.About != "" {
+			values[c.Secret.About] = about
+		}
+	}
+	return values
+}
+
+// hideBelow returns the changes that make everything secret that came from a secret record.
+func (o *Office) hideBelow(ctx context.Context, c *schema.Collection, id crdt.RecordID, values map[string]any, seen map[crdt.RecordID]bool) (all []engine.Change, err error) {
+	seen[id] = true
+	for _, link := range o.Desk.Pack().LinksTo(c.ID) {
+		children, err := o.Children(ctx, link, id)
+		if err != nil {
+			return nil, err
+		}
+		secret := secrecy(link.Collection, c, values)
+		for _, child := range children {
+			if seen[child.ID] || child.Damaged {
+				continue
+			}
+			below, err := o.hideBelow(ctx, link.Collection, child.ID, secret, seen)
+			if err != nil {
+				return nil, err
+			}
+			all = append(append(all, below...), engine.Change{Collection: child.Collection, Record: &child.ID, Values: maps.Clone(secret)})
+		}
+	}
+	return all, nil
+}

@@ -1,0 +1,56 @@
+// Package registers gives meaning to what a pack says about work: terms in working hours,
+// links between records, approval, and who is reminded of what.
+//
+// It stores nothing of its own. Reminders and progress are computed from the records and the
+// clock whenever somebody looks, so they need no line and every machine with the same records
+// agrees. Only the settings that it reads are known by name.
+package registers
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Engine is what this package needs of the records. Get and Search are expected to leave out
+// what the officer may not see.
+type Engine interface {
+	reception.Engine
+	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+}
+
+// Office answers one request of one officer.
+type Office struct {
+	Engine   Engine
+	Desk     *reception.Desk
+	Officers []auth.Officer // all who work here today
+	Me       auth.Officer
+}
+
+func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }
+
+// ItemOf turns a record into an item of the code list that its collection fills. A record
+// without a code goes by its title.
+func ItemOf(c *schema.Collection, values map[string]any) schema.Item {
+	title := text(values, c.TitleField)
+	item := schema.Item{Code: cmp.Or(text(values, c.CodeField), title)}
+	item.Label.VI, item.Label.EN = title, title
+	return item
+}
+
+// all returns about the first limit records that a query finds, and how many there are.
+func (o *Office) all(ctx context.Context, q engine.Query, limit int) (views []*engine.View, total int, err error) {
+	q.Limit = engine.MaxPage
+	for {
+		page, err := o.Engine.Search(ctx, q)
+		if views = append(views, page.Items...); err != nil || page.Next == "" || len(views) >= limit {
+			return views, page.Total, err
+		}
+		q.Cursor = page.Next
+	}
+}

@@ -1,0 +1,141 @@
+package registers
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Reason is why a record needs attention.
+type Reason string
+
+// The reasons.
+const (
+	Overdue    Reason = "overdue"
+	Nobody     Reason = "nobody"     // no person holds it
+	Unaccepted Reason = "unaccepted" // its holder hasn't taken it up in time
+	Approval   Reason = "approval"
+	Soon       Reason = "soon"
+)
+
+var byUrgency = []Reason{Overdue, Nobody, Unaccepted, Approval, Soon}
+
+// Level is how far up a reminder has gone.
+type Level int
+
+// The levels.
+const (
+	Holder Level = iota
+	Head
+	Chairman
+)
+
+// Reminder is a record that an officer is told of.
+type Reminder struct {
+	View    *engine.View
+	Reason  Reason
+	SinceMS int64 // the deadline, or the end of the term for accepting
+	Level   Level
+}
+
+// maxOpen is how many open records of a register are looked at, the earliest due first.
+const maxOpen = 1000
+
+// Reminders returns what the officer is told of now, the most urgent first; with everyone set,
+// what anybody is told of. partial says that a register has more open records than were read.
+func (o *Office) Reminders(ctx context.Context, everyone bool) (all []Reminder, partial bool, err error) {
+	staff, errStaff := o.staff()
+	terms, errTerms := o.terms()
+	if err := errors.Join(errStaff, errTerms); err != nil {
+		return nil, false, err
+	}
+	q, now := engine.Query{Open: true}, o.Desk.Now().UnixMilli()
+	if !everyone && !staff.leads {
+		q.Tags = staff.concerned()
+	}
+	for _, c := range o.Desk.Pack().Collections {
+		if c.Work == nil || c.KPI == nil {
+			continue
+		}
+		q.Collection, q.SortField = c.ID, c.KPI.Due
+		views, total, err := o.all(ctx, q, maxOpen)
+		if err != nil {
+			return nil, false, err
+		}
+		partial = partial || len(views) < total
+		for _, v := range views {
+			found, err := terms.reminders(c, v, now)
+			if err != nil {
+				return nil, false, err
+			}
+			if i := slices.IndexFunc(found, func(r Reminder) bool { return everyone || staff.told(c, r) }); i >= 0 {
+				all = append(all, found[i])
+			}
+		}
+	}
+	slices.SortStableFunc(all, func(a, b Reminder) int {
+		return cmp.Or(cmp.Compare(slices.Index(byUrgency, a.Reason), slices.Index(byUrgency, b.Reason)), cmp.Compare(a.SinceMS, b.SinceMS))
+	})
+	return all, partial, nil
+}
+
+// reminders returns every reason for which an open record needs attention, the gravest first.
+func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all []Reminder, err error) {
+	received, _, due := c.Fact(v.Values)
+	if received == nil || c.Awaits(v.Values) {
+		return nil, nil
+	}
+	term, status := t.of(c, v.Values, *received), text(v.Values, c.StatusField)
+	after := func(ms int64, hours int) int64 {
+		at, failed := t.after(ms, hours)
+		err = cmp.Or(err, failed)
+		return at
+	}
+	escalate := func(reason Reason, since int64) {
+		r := Reminder{v, reason, since, Holder}
+		if now >= after(since, term.chairman) {
+			r.Level = Chairman
+		} else if now >= after(since, term.head) {
+			r.Level = Head
+		}
+		all = append(all, r)
+	}
+	if due != nil && now > *due {
+		escalate(Overdue, *due)
+	}
+	atCounter := c.Clock != nil && v.Values[c.Work.Department] == nil // a dossier needs no holder there
+	switch accept := after(*received, term.accept); {
+	case v.Values[c.AssignedField] == nil && !atCounter:
+		escalate(Nobody, accept)
+	case term.accept > 0 && status == c.Starts && now > accept:
+		escalate(Unaccepted, accept)
+	}
+	if slices.Contains(c.Work.Approval, status) {
+		all = append(all, Reminder{v, Approval, *cmp.Or(due, received), Holder})
+	} else if due != nil && now <= *due && after(now, term.soon) >= *due {
+		all = append(all, Reminder{v, Soon, *due, Holder})
+	}
+	return all, err
+}
+
+// told reports whether a reminder has reached the officer. What no present officer holds is
+// with its department, and without one with whoever entered it.
+func (s staff) told(c *schema.Collection, r Reminder) bool {
+	values := r.View.Values
+	holder, department, by := text(values, c.AssignedField), text(values, c.Work.Department), text(values, c.Work.By)
+	switch {
+	case r.Level >= Chairman && s.leads, r.Level >= Head && s.heads(department):
+		return true
+	case r.Reason == Approval:
+		return s.isMe(by) || !s.present[schema.Fold(by)] && s.approves(c, values)
+	case s.present[schema.Fold(holder)]:
+		return s.isMe(holder)
+	case s.department(department).code != "":
+		return s.worksIn(department)
+	}
+	return s.isMe(by)
+}

@@ -1,0 +1,261 @@
+package registers
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// saving is an officer's change while it is being completed.
+type saving struct {
+	*Office
+	c      *schema.Collection
+	w      schema.WorkFields
+	id     *crdt.RecordID // nil for a new record
+	before map[string]any
+	said   map[string]any
+	from   Origin          // of a new record
+	others []engine.Change // of linked records
+}
+
+// Complete adds to an officer's change all that the pack makes follow from it. It returns that
+// change first, then those of linked records, to be saved together.
+func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engine.Change) ([]engine.Change, error) {
+	s := &saving{Office: o, c: c, w: c.Working(), id: change.Record, said: map[string]any{}}
+	maps.Copy(s.said, change.Values)
+	if s.id != nil {
+		v, err := o.Engine.Get(ctx, c.ID, *s.id)
+		if err != nil {
+			return nil, err
+		}
+		s.before = v.Values
+	}
+	for _, step := range []func(context.Context) error{
+		s.refuseFixed, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.place, s.date, s.markOrigin, s.hide,
+	} {
+		if err := step(ctx); err != nil {
+			return nil, err
+		}
+	}
+	change.Values = s.said
+	return append([]engine.Change{change}, s.others...), nil
+}
+
+func (s *saving) after() map[string]any {
+	values := map[string]any{}
+	maps.Copy(values, s.before)
+	maps.Copy(values, s.said)
+	return values
+}
+
+// changes reports whether the save gives a field, which is no list, another value.
+func (s *saving) changes(name string) bool {
+	value, said := s.said[name]
+	return said && value != s.before[name]
+}
+
+// fill sets a field, if the collection has it and it would stay empty.
+func (s *saving) fill(name string, value any) {
+	if name != "" && value != nil && value != "" && s.after()[name] == nil {
+		s.said[name] = value
+	}
+}
+
+func refuse(field, vi, en string) error {
+	return &node.Error{Code: node.Invalid, Fields: []node.FieldError{{Field: field, Message: node.Text{VI: vi, EN: en}}},
+		Message: node.Text{VI: "Chưa lưu được: có trường cần sửa.", EN: "not saved: some fields have to be corrected"}}
+}
+
+// refuseFixed keeps a record's origin, its giver and its first deadline as they are.
+func (s *saving) refuseFixed(context.Context) error {
+	for _, f := range s.c.Fields {
+		giver := f.Name == s.w.By && len(s.w.Approval) > 0 && !s.Desk.Pack().Oversees(s.Me.Roles)
+		if s.id != nil && (f.Link != nil || f.Name == s.w.First || giver) && s.changes(f.Name) {
+			return refuse(f.Name, "không sửa được sau khi đã ghi; hãy để như cũ", "can't be changed once it is saved; leave it as it was")
+		}
+	}
+	return nil
+}
+
+// readNames turns names that were typed rather than chosen into their codes.
+func (s *saving) readNames(context.Context) error {
+	names := []string{s.c.AssignedField, s.w.Department, s.w.Hamlet, s.w.Kind, s.w.By}
+	if s.c.Secret != nil {
+		names = append(names, s.c.Secret.About)
+	}
+	for _, name := range names {
+		if typed := text(s.said, name); typed != "" {
+			s.said[name] = codeOf(s.Desk.Pack(), s.c, name, typed)
+		}
+	}
+	return nil
+}
+
+// keepCode lets a renamed hamlet or department keep the code by which records know it.
+func (s *saving) keepCode(context.Context) error {
+	for _, list := range s.Desk.Pack().CodeLists {
+		if list.Records == s.c.ID && s.changes(s.c.TitleField) {
+			s.fill(s.c.CodeField, s.before[s.c.TitleField])
+		}
+	}
+	return nil
+}
+
+// inherit gives a new record what its origin proposes and the officer hasn't said.
+func (s *saving) inherit(ctx context.Context) (err error) {
+	if s.id != nil {
+		return nil
+	}
+	if s.from, err = s.origin(ctx, s.c, s.said); err != nil || s.from.Field == nil {
+		return err
+	}
+	if s.from.View == nil {
+		return refuse(s.from.Field.Name, "không có bản ghi này trên máy này", "there is no such record on this device")
+	}
+	link := schema.Backlink{Collection: s.c, Field: s.from.Field}
+	values, err := s.Propose(link, s.from.View)
+	if err != nil {
+		return err
+	}
+	maps.Copy(values, s.said)
+	if s.said = values; link.Field.Link.Counts == "" {
+		return nil
+	}
+	siblings, err := s.Children(ctx, link, s.from.View.ID)
+	var last int64
+	for _, v := range siblings {
+		last = max(last, Ordinal(link, v))
+	}
+	s.fill(link.Field.Link.Counts, last+1)
+	return err
+}
+
+// timed reports whether the register's deadlines follow from terms, not from procedures.
+func (s *saving) timed() bool { return s.c.Work != nil && s.c.KPI != nil && s.c.Clock == nil }
+
+// enter notes who makes a record. What gets a number of the register is open from now on, even
+// if it is already late: without a date it would be in no reminder.
+func (s *saving) enter(context.Context) error {
+	if s.id != nil {
+		return nil
+	}
+	s.fill(s.w.By, s.Me.ID)
+	if number, ok := s.c.Field(s.c.CodeField); ok && number.Numbered() && s.timed() && !s.c.Done(s.said) {
+		s.fill(s.c.StatusField, s.c.Starts)
+		if f, ok := s.c.Field(s.c.KPI.Received); ok && f.Type == schema.Datetime {
+			s.fill(f.Name, s.Desk.Now().UnixMilli())
+		}
+	}
+	return nil
+}
+
+// move applies the rules of moves to any change of status, with or without a button.
+func (s *saving) move(context.Context) error {
+	if s.id == nil || !s.timed() {
+		return nil
+	}
+	was := text(s.before, s.c.StatusField)
+	for _, m := range s.c.Moves {
+		if m.Triggered(s.said) && slices.Contains(m.From, was) {
+			s.said[s.c.StatusField] = m.To
+		}
+	}
+	after := s.after()
+	needsApproval := false
+	for _, m := range s.c.Moves {
+		taken := s.changes(s.c.StatusField) && m.To == after[s.c.StatusField] && slices.Contains(m.From, was)
+		if taken && m.Takes {
+			s.fill(s.c.AssignedField, s.Me.ID)
+		}
+		needsApproval = needsApproval || m.Approves && (taken || s.c.Done(after) != s.c.Done(s.before))
+	}
+	if s.c.Closed(s.before) && !s.c.Closed(after) && s.before[s.c.KPI.Resolved] != nil {
+		s.said[s.c.KPI.Resolved] = nil
+	}
+	if !needsApproval {
+		return nil
+	}
+	may, err := s.Approves(s.c, s.before)
+	if err == nil && !may {
+		err = node.Errorf(node.Forbidden, "Chỉ người giao việc, trưởng bộ phận hoặc lãnh đạo mới duyệt được. Hãy trình duyệt.",
+			"only who gave the task, the head of its department or a leader can approve it; submit it to them")
+	}
+	return err
+}
+
+// place puts work without a department into that of its holder, whose head is then told of it.
+func (s *saving) place(context.Context) error {
+	if s.c.KPI == nil || s.w.Department == "" || !s.changes(s.c.AssignedField) {
+		return nil
+	}
+	staff, err := s.staff()
+	s.fill(s.w.Department, staff.departmentOf(text(s.said, s.c.AssignedField)))
+	return err
+}
+
+// date sets the deadline by the term, and keeps the first one when it is put off.
+func (s *saving) date(context.Context) error {
+	if !s.timed() {
+		return nil
+	}
+	due := s.c.KPI.Due
+	if s.changes(due) {
+		was, had := s.before[due].(int64)
+		if now, has := s.said[due].(int64); had && (!has || now > was) {
+			s.fill(s.w.First, was)
+		}
+		return nil
+	}
+	if s.c.Done(s.after()) || s.id != nil && !s.changes(s.w.Kind) && !s.changes(s.c.KPI.Received) {
+		return nil
+	}
+	terms, err := s.terms()
+	if err != nil {
+		return err
+	}
+	old, err := terms.deadline(s.c, s.before)
+	if err != nil || s.before[due] != old { // a person chose that date
+		return err
+	}
+	next, err := terms.deadline(s.c, s.after())
+	if next != nil {
+		s.said[due] = next
+	}
+	return err
+}
+
+// markOrigin shows on a letter or petition that nobody had touched who now works on it.
+func (s *saving) markOrigin(context.Context) error {
+	v := s.from.View
+	if v == nil || s.from.Field.Link.Marks == "" {
+		return nil
+	}
+	c, values := s.collection(v), map[string]any{}
+	if v.Values[c.StatusField] == c.Starts {
+		values[c.StatusField] = s.from.Field.Link.Marks
+	}
+	for there, here := range map[string]string{c.AssignedField: s.c.AssignedField, c.Working().Department: s.w.Department} {
+		if there != "" && v.Values[there] == nil && s.said[here] != nil {
+			values[there] = s.said[here]
+		}
+	}
+	values, err := s.Desk.Follow(c, v.Values, values)
+	s.others = append(s.others, engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: values})
+	return err
+}
+
+// hide passes a record's new secrecy on to its tasks, which repeat its text.
+func (s *saving) hide(ctx context.Context) error {
+	after := s.after()
+	if s.id == nil || !s.c.IsSecret(after) || s.c.IsSecret(s.before) && !s.changes(s.c.Secret.About) {
+		return nil
+	}
+	below, err := s.hideBelow(ctx, s.c, *s.id, after, map[crdt.RecordID]bool{})
+	s.others = append(s.others, below...)
+	return err
+}

@@ -1,0 +1,102 @@
+package registers
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const termsCollection = "terms"
+
+// term is how many working hours a record has. Zero hours to accept or finish mean no term.
+type term struct{ accept, finish, soon, head, chairman int }
+
+// terms are all that the pack, the province and the office say, the most specific last.
+type terms struct {
+	pack     *schema.Pack
+	rows     []rules.Word
+	calendar *due.Calendar
+}
+
+func (o *Office) terms() (t terms, err error) {
+	t.pack = o.Desk.Pack()
+	if t.rows, err = rules.Words(o.Engine, t.pack, termsCollection); err != nil {
+		return t, err
+	}
+	slices.SortStableFunc(t.rows, func(a, b rules.Word) int { return cmp.Compare(specificity(a), specificity(b)) })
+	t.calendar, err = o.Desk.Calendar()
+	return t, err
+}
+
+func specificity(w rules.Word) int {
+	switch {
+	case w.Values["LinhVuc"] != nil:
+		return 2
+	case w.Values["So"] != nil:
+		return 1
+	}
+	return 0
+}
+
+// of returns the term that held for a record on the day it was received.
+func (t terms) of(c *schema.Collection, values map[string]any, received int64) (out term) {
+	day := time.UnixMilli(received).In(t.calendar.Zone).Format(time.DateOnly)
+	hours := map[string]*int{"GioNhan": &out.accept, "GioXong": &out.finish, "SapDenHan": &out.soon, "BaoTruong": &out.head, "BaoChuTich": &out.chairman}
+	kind := text(values, c.Work.Kind)
+	for _, row := range t.rows {
+		register, only := text(row.Values, "So"), text(row.Values, "LinhVuc")
+		if !row.On(day) || register != "" && register != c.ID || only != "" && only != kind && codeOf(t.pack, c, c.Work.Kind, only) != kind {
+			continue
+		}
+		for name, into := range hours {
+			if n, ok := row.Values[name].(int64); ok {
+				*into = int(n)
+			}
+		}
+	}
+	return out
+}
+
+// after returns the moment some working hours after another.
+func (t terms) after(ms int64, hours int) (int64, error) {
+	if hours == 0 {
+		return ms, nil
+	}
+	answer, err := due.Compute(due.Term{Amount: hours, Unit: due.Hours}, time.UnixMilli(ms), t.calendar)
+	return answer.At.UnixMilli(), err
+}
+
+// deadline returns a record's due moment by its term, or nil if it has none.
+func (t terms) deadline(c *schema.Collection, values map[string]any) (any, error) {
+	received, _, _ := c.Fact(values)
+	if received == nil {
+		return nil, nil
+	}
+	hours := t.of(c, values, *received).finish
+	if hours == 0 {
+		return nil, nil
+	}
+	return t.after(*received, hours)
+}
+
+// codeOf returns the code of the one item that typed text names, or else the text.
+func codeOf(p *schema.Pack, c *schema.Collection, field, typed string) string {
+	f, ok := c.Field(field)
+	if !ok || f.List == "" || p.CodeLists[f.List].Has(typed) {
+		return typed
+	}
+	var codes []string
+	for _, item := range p.CodeLists[f.List].Items {
+		if same(typed, item.Label.VI) || same(typed, item.Label.EN) {
+			codes = append(codes, item.Code)
+		}
+	}
+	if len(codes) != 1 {
+		return typed
+	}
+	return codes[0]
+}
