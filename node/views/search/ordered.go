@@ -56,7 +56,15 @@ func (o *ordered) rows() ([][]byte, error) {
 		rows, _, err := o.walk(math.MaxInt)
 		return rows, err
 	}
-	rows, found, err := o.walk(perMatch * len(o.matches))
+	all, err := count(o.tx, o.c.ID)
+	if err != nil {
+		return nil, err
+	}
+	most := perMatch * len(o.matches)
+	if min(o.q.Limit, len(o.matches))*all/len(o.matches) > most { // only worth it if they lie close to the cursor
+		most /= 8
+	}
+	rows, found, err := o.walk(most)
 	if err != nil || found {
 		return rows, err
 	}

@@ -170,21 +170,30 @@ func (s *search) packed(bands []band) (*found, error) {
 	return &found{others: others}, err
 }
 
-// inSlots finds the shown records of some slots.
-func (s *search) inSlots(m bitmap) (f *found, err error) {
-	f = &found{ids: make([]crdt.RecordID, 0, m.count()), done: true}
-	var page []byte
-	var next uint32 // the first slot behind page
-	for slot := range m.slots() {
-		if slot >= next {
-			next = (slot/pageSlots + 1) * pageSlots
-			if page, err = s.tx.IndexItem(pageName(s.c.ID, slot)); err != nil {
-				return nil, err
-			}
-		}
+// inSlots finds the shown records of some slots. For many, one walk over all pages is quicker
+// than looking each up.
+func (s *search) inSlots(m bitmap) (*found, error) {
+	f := &found{ids: make([]crdt.RecordID, 0, m.count()), done: true}
+	take := func(page []byte, slot uint32) {
 		if id := idIn(page, slot); id != (crdt.RecordID{}) {
 			f.ids = append(f.ids, id)
 		}
+	}
+	if pages := 8 * len(m) / pageSlots; cap(f.ids) > pages/3 {
+		return f, s.tx.IndexItems(itemIDs+s.c.ID+"\x00", func(name, page []byte) error {
+			rest := m[min(len(m), int(binary.BigEndian.Uint32(name[len(name)-4:]))*pageSlots/8):]
+			for slot := range rest[:min(len(rest), pageSlots/8)].slots() {
+				take(page, slot)
+			}
+			return nil
+		})
+	}
+	for slot := range m.slots() {
+		page, err := s.tx.IndexItem(pageName(s.c.ID, slot))
+		if err != nil {
+			return nil, err
+		}
+		take(page, slot)
 	}
 	return f, nil
 }

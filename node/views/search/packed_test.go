@@ -40,6 +40,9 @@ func TestPackedRowsFollowTheirRecords(t *testing.T) {
 			p := newPacker(tx)
 			for i, was := range words {
 				words[i] = choice[rng.IntN(len(choice))]
+				if i%1500 == 700 && words[i] == "ba" {
+					words[i] = "bay" // a rare one
+				}
 				before, after := rows(idOf(i), was), rows(idOf(i), words[i])
 				if err := p.put(rowChange{Hit{c.ID, idOf(i)}, before, after, len(after) - len(before), after != nil}); err != nil {
 					return err
@@ -51,7 +54,7 @@ func TestPackedRowsFollowTheirRecords(t *testing.T) {
 			t.Fatal(err)
 		}
 		err = s.View(func(tx *store.Tx) error {
-			for _, text := range []string{"a", "anh", "ba", "x"} {
+			for _, text := range []string{"a", "anh", "ba", "bay", "x"} {
 				q := &search{tx: tx, c: c, q: Query{Text: text}}
 				got, but, err := q.all(q.words())
 				if err != nil {
@@ -68,7 +71,7 @@ func TestPackedRowsFollowTheirRecords(t *testing.T) {
 				}
 			}
 			return eachBlock(tx, nil, func(term []byte, _ uint32, _ []byte) error {
-				if word := string(term[len(c.ID)+2 : len(term)-1]); !slices.Contains(choice, word) {
+				if word := string(term[len(c.ID)+2 : len(term)-1]); !slices.Contains(words, word) {
 					t.Errorf("%q is still in the index", word)
 				}
 				return nil
