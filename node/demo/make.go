@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/sample"
 )
 
@@ -40,7 +41,7 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 	if err := joinProvince(ctx, dir, home, early); err != nil {
 		return fmt.Errorf("join the sample province: %w", err)
 	}
-	if err := fill(ctx, filepath.Join(dir, "box"), o.Seed, o.Now, rand, log); err != nil {
+	if err := fill(ctx, filepath.Join(dir, "box"), daemon.ScopeOf(home.Code), o.Seed, o.Now, rand, log); err != nil {
 		return fmt.Errorf("fill the sample office: %w", err)
 	}
 	if o.Communes > 1 {
@@ -55,7 +56,7 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 // end of a morning.
 const savesTogether = 20
 
-func fill(ctx context.Context, dir string, seed uint64, now time.Time, rand io.Reader, log *slog.Logger) (err error) {
+func fill(ctx context.Context, dir string, scope crdt.Scope, seed uint64, now time.Time, rand io.Reader, log *slog.Logger) (err error) {
 	clock := now
 	office, err := daemon.OpenOffice(dir, daemon.Options{Now: func() time.Time { return clock }, Rand: rand, Log: log})
 	if err != nil {
@@ -64,16 +65,16 @@ func fill(ctx context.Context, dir string, seed uint64, now time.Time, rand io.R
 	defer func() { err = errors.Join(err, office.Close()) }()
 	var waiting []sample.Record
 	save := func() error {
-		s := engine.Save{Officer: waiting[0].Officer, Class: crdt.ClassRecords}
+		s := engine.Save{Officer: waiting[0].Officer, Class: crdt.ClassRecords, Keeper: officers.Collection}
 		for _, r := range waiting {
-			s.Changes = append(s.Changes, engine.Change{Collection: r.Collection, Values: r.Values})
+			s.Changes = append(s.Changes, engine.Change{Collection: r.Collection, Key: r.Key, Values: r.Values})
 		}
 		clock = waiting[len(waiting)-1].At
 		_, err := office.Engine().Save(ctx, s)
 		waiting = waiting[:0]
 		return err
 	}
-	for r := range sample.Generate(seed, now, office.Pack()) {
+	for _, r := range sample.Office(seed, now, office.Pack(), scope) {
 		if len(waiting) == savesTogether || len(waiting) > 0 && waiting[0].Officer != r.Officer {
 			if err := save(); err != nil {
 				return err

@@ -35,6 +35,7 @@ const (
 // Record is one generated record, as an officer would have left it.
 type Record struct {
 	Collection string
+	Key        string         // by which it has to be saved; empty: none
 	Values     map[string]any // Go values by field name
 	Officer    string
 	At         time.Time // when it was last touched; not after now
