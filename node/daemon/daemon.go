@@ -195,8 +195,21 @@ func (d *Daemon) lookAtSelf() (err error) {
 }
 
 func (d *Daemon) loadPack() (err error) {
-	d.pack, err = packs.Commune(d.opts.Packs...)
+	if d.self != nil && d.self.Config.Commune != nil {
+		d.pack, err = packs.Of(d.self.Config.Commune.Code, d.opts.Packs...)
+	} else {
+		d.pack, err = PackIn(d.dir, d.opts)
+	}
 	return err
+}
+
+// PackIn returns the pack of the node in a directory. If node.json can't be read it is the
+// commune's, so that a damaged node can still be dumped.
+func PackIn(dir string, opts Options) (*schema.Pack, error) {
+	if c, err := home.ReadConfig(dir); err == nil && c.Commune != nil {
+		return packs.Of(c.Commune.Code, opts.Packs...)
+	}
+	return packs.Commune(opts.Packs...)
 }
 
 // openStore opens the store, and lets the directory know the certificates that

@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -31,6 +32,9 @@ type Founding struct {
 	Officer  string // the name of the first officer, who has every role
 	Password string // theirs; without one they sign in by the links that the console prints
 	HTTP     string // host:port of the page; "": the first free port from 8700 on
+
+	// Organisation names another organisation of the commune, with its own pack, key and scope.
+	Organisation string
 }
 
 // Founded is the result of founding an office.
@@ -58,6 +62,14 @@ func Found(ctx context.Context, dir string, f Founding, opts Options) (r Founded
 	if !ok {
 		return r, node.Errorf(node.Invalid, "Không có xã nào mang mã %q. Hãy chọn trong danh sách xã của cả nước.",
 			"no commune has the code %q; choose one of the national list", f.Commune)
+	}
+	if f.Organisation != "" {
+		commune.Code += "/" + f.Organisation
+		pack, err := packs.Of(commune.Code)
+		if err != nil {
+			return r, err
+		}
+		commune.Name = pack.Label.VI + " " + commune.Name
 	}
 	if f.Machine == "" {
 		f.Machine = firstMachine

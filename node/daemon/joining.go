@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -150,6 +151,8 @@ func (d *Daemon) mayJoin() error {
 	switch {
 	case d.self.Config.Commune == nil || d.self.Claims.Role == identity.RoleHub:
 		return node.Errorf(node.Conflict, "Đây là máy chủ của tỉnh; chỉ văn phòng xã mới vào tỉnh.", "this is a province's server; only offices of communes join a province")
+	case packs.Organisation(d.self.Config.Commune.Code) != "":
+		return node.Errorf(node.Conflict, "Sổ của tổ chức này ở lại trên các máy của nó; chỉ văn phòng xã mới vào tỉnh.", "this organisation's registers stay on its own machines; only offices of communes join a province")
 	case d.self.Keys.Office == nil:
 		return node.Errorf(node.Forbidden,
 			"Khóa của văn phòng không ở máy này. Hãy gõ mã trên máy đầu tiên của văn phòng. Nếu máy đó đã mất, hãy xin tỉnh một thư mời mới, lập văn phòng trên một máy mới (vungxa new), rồi gõ mã ở đó: hồ sơ tự về từ tỉnh.",

@@ -138,14 +138,14 @@ func (s *saving) inherit(ctx context.Context) (err error) {
 // timed reports whether the register's deadlines follow from terms, not from procedures.
 func (s *saving) timed() bool { return s.c.Work != nil && s.c.KPI != nil && s.c.Clock == nil }
 
-// enter notes who makes a record. What gets a number of the register is open from now on, even
+// enter notes who makes a record. What has an origin or gets a number is open from now on, even
 // if it is already late: without a date it would be in no reminder.
 func (s *saving) enter(context.Context) error {
 	if s.id != nil {
 		return nil
 	}
 	s.fill(s.w.By, s.Me.ID)
-	if number, ok := s.c.Field(s.c.CodeField); ok && number.Numbered() && s.timed() && !s.c.Done(s.said) {
+	if number, ok := s.c.Field(s.c.CodeField); (ok && number.Numbered() || s.from.View != nil) && s.timed() && !s.c.Done(s.said) {
 		s.fill(s.c.StatusField, s.c.Starts)
 		if f, ok := s.c.Field(s.c.KPI.Received); ok && f.Type == schema.Datetime {
 			s.fill(f.Name, s.Desk.Now().UnixMilli())

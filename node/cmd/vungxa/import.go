@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
-	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -98,7 +97,7 @@ func (r importCmd) sink(ctx context.Context, c *console) (imports.Sink, *schema.
 	if node.CodeOf(err) != node.Unavailable || cerr != nil || control == nil {
 		return nil, nil, nil, errors.Join(err, cerr)
 	}
-	pack, err := packs.Commune(options(c, r.Packs).Packs...)
+	pack, err := daemon.PackIn(r.Dir, opts)
 	if err != nil {
 		return nil, nil, nil, err
 	}

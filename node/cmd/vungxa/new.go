@@ -17,6 +17,7 @@ type newCmd struct {
 	Dir           string `required:"" type:"path" help:"A new directory for the office." vi:"Một thư mục mới cho văn phòng."`
 	Commune       string `help:"The commune: its code in the national list, or its name and province." vi:"Xã nào: mã trong danh mục quốc gia, hoặc tên xã và tỉnh."`
 	Officer       string `placeholder:"NAME" help:"The first officer's name." vi:"Họ tên cán bộ đầu tiên."`
+	Organisation  string `placeholder:"front" help:"Found another organisation of the commune, with registers of its own: front." vi:"Lập cho một tổ chức khác của xã, có bộ sổ riêng: front (Mặt trận)."`
 	Join          string `placeholder:"CODE" help:"Instead of founding an office, join the one whose machine shows this code (vungxa invite)." vi:"Không lập văn phòng mà vào văn phòng có máy đang hiện mã này (vungxa invite)."`
 	Address       string `placeholder:"ADDRESS" help:"With --join: of that machine, where it isn't found on the local network." vi:"Cùng --join: địa chỉ của máy đó, nếu không tự tìm thấy trên mạng."`
 	Network       string `placeholder:"ADDRESS" help:"With --join: this machine's own address on the office's network, where it has several." vi:"Cùng --join: địa chỉ của chính máy này trên mạng văn phòng, nếu có nhiều."`
@@ -47,7 +48,7 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	founded, err := daemon.Found(ctx, n.Dir, daemon.Founding{
-		Commune: commune.Code, Machine: n.Machine, Officer: n.Officer, Password: password,
+		Commune: commune.Code, Machine: n.Machine, Officer: n.Officer, Password: password, Organisation: n.Organisation,
 	}, options(c, nil))
 	if err != nil {
 		return err
@@ -55,7 +56,7 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	if n.JSON {
 		return json.NewEncoder(c.out).Encode(map[string]string{"dir": n.Dir, "commune": commune.Code, "officer": founded.Officer})
 	}
-	c.say("Đã lập văn phòng %s (%s) trong %s.", "Founded the office of %s (%s) in %s.", commune.Name, commune.Province.Name, n.Dir)
+	c.say("Đã lập văn phòng %s (%s) trong %s.", "Founded the office of %s (%s) in %s.", founded.Office.Commune.Name, commune.Province.Name, n.Dir)
 	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", n.Dir)
 	c.say("Tên đăng nhập:      %s", "Sign in as:          %s", founded.Officer)
 	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA", "Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", n.Dir)

@@ -1,0 +1,80 @@
+# The Fatherland Front of a commune: an example of another organisation, with roles and registers
+# of its own. It follows no official form. Meetings, units and settings are the commune pack's.
+pack:
+  id: front
+  version: 1
+  label: {vi: MTTQ, en: Fatherland Front}
+  utc_offset: "+07:00"
+
+roles:
+  - id: can-bo
+    label: {vi: Cán bộ Mặt trận, en: Officer}
+    hint: {vi: Ghi ý kiến của nhân dân và làm việc được giao, en: Notes what people say and does assigned work}
+    rights: [read, write]
+  - id: thuong-truc
+    label: {vi: Thường trực, en: Standing committee}
+    hint: {vi: Giao việc và được báo việc chậm, en: Assigns work and is told of what is late}
+    rights: [read, write]
+    oversees: true
+  - id: quan-tri
+    label: {vi: Quản trị, en: Administrator}
+    hint: {vi: "Đặt cán bộ, danh mục, khóa và sao lưu", en: "Sets officers, lists, keys and backups"}
+    rights: [manage]
+
+code_lists:
+  LinhVuc: {label: {vi: Lĩnh vực phụ trách, en: Fields of work}, confidence: "?", open: true}
+  LinhVucPhanAnh: {label: {vi: Lĩnh vực của ý kiến, en: Subjects}, confidence: "?", open: true}
+  TrangThaiViec:
+    label: {vi: Trạng thái, en: Status}
+    confidence: "?"
+    open: true
+    items:
+      - {code: open, label: {vi: Đang làm, en: In progress}}
+      - {code: done, label: {vi: Đã xong, en: Done}}
+
+collections:
+  - id: opinions
+    label: {vi: Ý kiến nhân dân, en: What people say}
+    title: NoiDung
+    code: So
+    columns: [So, Ngay, NoiDung, LinhVuc, Thon]
+    sort: {field: Ngay, desc: true}
+    fields:
+      - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial}
+      - {id: 2, name: NoiDung, label: {vi: Nội dung, en: Content}, type: multiline, required: true, search: true, policy: review}
+      - {id: 3, name: Ngay, label: {vi: Ngày, en: Day}, type: date, required: true, filter: true, sortable: true}
+      - {id: 4, name: LinhVuc, label: {vi: Lĩnh vực, en: Subject}, type: code, list: LinhVucPhanAnh, filter: true}
+      - {id: 5, name: Thon, label: {vi: Thôn, en: Hamlet}, type: code, list: Thon, filter: true}
+    sections:
+      - label: {vi: Ý kiến, en: Opinion}
+        fields: [NoiDung, Ngay, LinhVuc, Thon, So]
+
+  - id: tasks
+    label: {vi: Công việc, en: Tasks}
+    title: NoiDung
+    status: TrangThai
+    assigned: NguoiLam
+    columns: [NgayGiao, NoiDung, NguoiLam, Han, TrangThai]
+    sort: {field: NgayGiao, desc: true}
+    kpi: {received: NgayGiao, resolved: NgayXong, due: Han, closed: [done]}
+    starts: open
+    work: {by: NguoiGiao, first: HanDau}
+    moves:
+      - {id: finish, label: {vi: Đã xong, en: Finish}, from: [open], to: done, sets: [NgayXong]}
+      - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [open], asks: [Han], clock: extend}
+    fields:
+      - {id: 1, name: NoiDung, label: {vi: Nội dung, en: What to do}, type: multiline, required: true, search: true, policy: review}
+      - {id: 2, name: NguoiLam, label: {vi: Người thực hiện, en: Given to}, type: code, list: CanBo, filter: true, policy: review}
+      - {id: 3, name: NguoiGiao, label: {vi: Người giao, en: Given by}, type: code, list: CanBo}
+      - {id: 4, name: NgayGiao, label: {vi: Ngày giao, en: Given}, type: datetime, filter: true, sortable: true}
+      - {id: 5, name: Han, label: {vi: Hạn, en: Due}, type: datetime, filter: true, sortable: true, policy: review}
+      - {id: 6, name: HanDau, label: {vi: Hạn ban đầu, en: First deadline}, type: datetime, policy: min}
+      - {id: 7, name: NgayXong, label: {vi: Ngày xong, en: Done}, type: datetime, sortable: true}
+      - {id: 8, name: TrangThai, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiViec, filter: true, policy: review}
+      - {id: 9, name: TuYKien, label: {vi: Từ ý kiến, en: From the opinion}, type: text, filter: true,
+         link: {to: opinions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], copies: {NoiDung: NoiDung}}}
+      - {id: 10, name: TuKetLuan, label: {vi: Từ kết luận, en: From the conclusion}, type: text, filter: true,
+         link: {to: conclusions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}, date_in: NoiDung}}
+    sections:
+      - label: {vi: Công việc, en: Task}
+        fields: [NoiDung, NguoiLam, Han, HanDau, TrangThai, NguoiGiao, NgayGiao, NgayXong]

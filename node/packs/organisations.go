@@ -1,0 +1,39 @@
+package packs
+
+import (
+	"embed"
+	"io/fs"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// front is the pack of a commune's Fatherland Front, and shared is what it takes over from the
+// commune's pack.
+var (
+	//go:embed front/*.yaml
+	front embed.FS
+	//go:embed commune/32-meetings.yaml commune/38-units.yaml commune/80-office.yaml commune/81-terms.yaml
+	//go:embed commune/84-province-rules.yaml commune/85-days.yaml commune/86-acts.yaml commune/90-code-items.yaml
+	shared embed.FS
+)
+
+// Organisation returns the organisation in an office's code, such as "front" in "03646/front".
+// It is empty for the commune's own office.
+func Organisation(office string) string {
+	_, organisation, _ := strings.Cut(office, "/")
+	return organisation
+}
+
+// Of returns the pack of the office with that code, with the overlays added.
+func Of(office string, overlays ...fs.FS) (*schema.Pack, error) {
+	switch Organisation(office) {
+	case "":
+		return Commune(overlays...)
+	case "front":
+		return schema.Load(front, append([]fs.FS{shared}, overlays...)...)
+	}
+	return nil, node.Errorf(node.Invalid, "Chương trình chưa có bộ sổ cho tổ chức %q; hiện chỉ có front (Mặt trận).",
+		"there is no pack for the organisation %q; the only one is front", Organisation(office))
+}
