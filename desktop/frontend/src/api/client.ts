@@ -29,6 +29,7 @@ import type {
   Invitation,
   Keys,
   Kpis,
+  Links,
   NextCopy,
   NodeState,
   OfficeHistory,
@@ -48,6 +49,7 @@ import type {
   ProvinceOffices,
   Promised,
   Rec,
+  Reminders,
   Revoked,
   Schema,
   Search,
@@ -62,6 +64,7 @@ import type {
   Taken,
   Today,
   Values,
+  Whose,
 } from './types'
 
 export type ApiOptions = {
@@ -237,8 +240,10 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     sticks: () => run<StickPlaces>(client.GET('/api/v0/sticks')),
     stick: (path: string) => run<StickContents>(client.POST('/api/v0/sticks/inspect', { body: { path } })),
     swapStick: (body: StickOrder) => run<StickSwapped>(client.POST('/api/v0/sticks/swap', { body })),
-    today: (heap: Heap | null, limit: number, signal?: AbortSignal) =>
-      run<Today>(client.GET('/api/v0/today', { params: { query: { limit, ...(heap === null ? {} : { heap }) } }, ...until(signal) })),
+    links: (c: string, id: string) => run<Links>(client.GET('/api/v0/collections/{c}/records/{id}/links', { params: { path: { c, id } } })),
+    reminders: (everyone: boolean, limit: number) => run<Reminders>(client.GET('/api/v0/reminders', { params: { query: { everyone, limit } } })),
+    today: (heap: Heap | null, limit: number, whose: Whose | null, signal?: AbortSignal) =>
+      run<Today>(client.GET('/api/v0/today', { params: { query: { limit, ...(heap === null ? {} : { heap }), ...(whose === null ? {} : { whose }) } }, ...until(signal) })),
     find: async (q: string, signal?: AbortSignal) => (await run<Found>(client.GET('/api/v0/find', { params: { query: { q, limit: 4 } }, ...until(signal) }))).groups,
     personOf: (c: string, id: string) => run<PersonOf>(client.GET('/api/v0/collections/{c}/records/{id}/person', { params: { path: { c, id } } })),
     /** Reads a list that the official system exported; nothing is changed by it. */

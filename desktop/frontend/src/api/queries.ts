@@ -4,7 +4,7 @@ import { keepPreviousData, QueryClient, useMutation, useQuery, useQueryClient } 
 import { createContext, useContext } from 'react'
 import type { Api } from './client'
 import { asProblem } from './problem'
-import type { Collection, Heap, InboxKind, Rec, Right, Search, StickOrder } from './types'
+import type { Collection, Heap, InboxKind, Rec, Right, Search, StickOrder, Whose } from './types'
 
 const ApiContext = createContext<Api | null>(null)
 export const ApiProvider = ApiContext.Provider
@@ -125,14 +125,25 @@ export function useInbox(kind: InboxKind | null, cursor: string | undefined) {
 }
 
 /** What the officer has to do. It is of the records, and read again with them; time alone moves it too. */
-export function useToday(heap: Heap | null, limit: number) {
+export function useToday(heap: Heap | null, limit: number, whose: Whose | null = null) {
   const api = useApi()
   return useQuery({
-    queryKey: ['records', 'today', heap, limit],
-    queryFn: ({ signal }) => api.today(heap, limit, signal),
+    queryKey: ['records', 'today', heap, limit, whose],
+    queryFn: ({ signal }) => api.today(heap, limit, whose, signal),
     placeholderData: keepPreviousData,
     refetchInterval: minuteMs,
   })
+}
+
+/** What the officer, or anybody, is reminded of. */
+export function useReminders(everyone: boolean, limit: number) {
+  const api = useApi()
+  return useQuery({ queryKey: ['records', 'reminders', everyone, limit], queryFn: () => api.reminders(everyone, limit), refetchInterval: minuteMs })
+}
+
+export function useLinks(collection: string, id: string, enabled = true) {
+  const api = useApi()
+  return useQuery({ queryKey: ['records', collection, 'links', id], queryFn: () => api.links(collection, id), enabled })
 }
 
 /** Whom a record is about, and all that they have here. */

@@ -109,4 +109,10 @@ export type ListLine = Omit<Schemas['ListLine'], 'changes'> & { changes: ListCha
 /** What a list of the official system says beside the dossiers here. */
 export type Comparison = Omit<Schemas['Comparison'], 'lines'> & { lines: ListLine[] }
 export type Taken = Schemas['Taken']
+export type Whose = NonNullable<Schemas['SearchBody']['whose']>
+export type Links = Schemas['Links']
+export type LinkGroup = Schemas['LinkGroup']
+export type LinkProgress = Schemas['LinkProgress']
+export type Reminders = Schemas['Reminders']
+export type Reminder = Schemas['Reminder']
 export type FieldProblem = { location: string; message: string }

@@ -20,6 +20,7 @@ import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { SettingsPage } from '../settings/SettingsPage'
+import { RemindersPage } from '../today/Reminders'
 import { TodayPage } from '../today/TodayPage'
 import { Alerts } from './Alerts'
 import { HelpDialog } from './HelpDialog'
@@ -81,6 +82,7 @@ function RoutedPage({ route }: { route: Route }) {
   if (route.page === 'demo' && node.data?.demo === true) return <DemoPage />
   if (schema.isError) return <ProblemNote error={schema.error} />
   if (schema.data === undefined) return <Reading />
+  if (route.page === 'reminders') return <RemindersPage schema={schema.data} />
   if (route.page === 'inbox') return <InboxPage schema={schema.data} />
   if (route.page === 'settings') return <SettingsPage schema={schema.data} part={route.part} />
   if (route.page === 'home' && hasToday === null) return <Reading />

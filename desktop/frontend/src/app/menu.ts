@@ -65,6 +65,7 @@ function useRows(route: Route): Row[] {
     { id: 'today', shown: hasToday, to: seat === 'leader' ? paths.today : paths.home, label: t('today.title'), current: at('home', 'person') },
     { id: 'offices', shown: hasOffices, to: paths.home, label: t('offices.title'), current: at('home', 'office', 'communes'), ...counted(needy) },
     { ...tool('inbox'), shown: may('write'), ...(inbox === undefined ? {} : counted(total(inbox).count, total(inbox).more)) },
+    { id: 'reminders', shown: hasToday && registers.some((c) => c.due !== undefined), to: paths.reminders, label: t('remind.title'), hint: t('remind.hint'), current: at('reminders') },
     ...registers.map((c) => ({ ...register(c), shown: true })),
     { id: 'overview', shown: may('figures'), to: paths.kpi, label: t('app.kpi'), current: at('kpi') },
     { ...tool('stick'), shown: may('write') && plugged, pinned: true },

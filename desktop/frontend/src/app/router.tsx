@@ -6,7 +6,7 @@ import type { Heap } from '../api/types'
 /** The lists behind the figures of the first page. */
 const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official', 'mine']
 
-const singles = ['kpi', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes'] as const
+const singles = ['reminders', 'kpi', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes'] as const
 type Single = (typeof singles)[number]
 
 export type Route =
@@ -25,6 +25,7 @@ export type Route =
 export const paths = {
   home: '/',
   today: '/today',
+  reminders: '/reminders',
   heap: (heap: Heap) => `/today/${heap}`,
   /** Whom one of their records names. */
   person: (collection: string, id: string) => `/people/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,

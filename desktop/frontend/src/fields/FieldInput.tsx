@@ -29,7 +29,9 @@ export const FieldInput = memo(function FieldInput({ onType, ...rest }: FieldInp
   if (field.type === 'bool') return <BoolInput {...props} />
   if (field.type === 'list') return <ListInput {...props} />
   if (list === null) return <PlainInput {...props} />
-  return list.open ? <SuggestionInput {...props} list={list} /> : <ChoiceInput {...props} list={list} />
+  // Officers, departments and hamlets are chosen: a mistyped name would remind nobody.
+  const chosen = list.records !== undefined && field.type === 'code'
+  return list.open && !chosen ? <SuggestionInput {...props} list={list} /> : <ChoiceInput {...props} list={list} />
 })
 
 /** What every input shares: its label, hint, error and the name that errors point to. */
@@ -95,7 +97,9 @@ function ChoiceInput(props: WithList) {
     <Select
       {...common}
       data={data}
-      searchable={data.length > 8}
+      searchable={data.length > 8 || props.list.records !== undefined}
+      selectFirstOptionOnChange={props.list.records !== undefined}
+      nothingFoundMessage={t('links.none')}
       openOnFocus={false}
       clearable={!props.field.required}
       placeholder={t('form.choose')}
@@ -125,6 +129,6 @@ function CodesInput(props: WithList) {
   const codes = splitLines(props.typed)
   const data = useChoices(props.list, codes)
   const onChange = (chosen: string[]) => props.onType(chosen.join('\n'))
-  if (!props.list.open) return <MultiSelect {...common} openOnFocus={false} data={data} value={codes} onChange={onChange} searchable clearable />
+  if (!props.list.open || props.list.records !== undefined) return <MultiSelect {...common} openOnFocus={false} data={data} value={codes} onChange={onChange} searchable clearable />
   return <TagsInput {...common} openOnFocus={false} data={data.map((choice) => choice.value)} value={codes} onChange={onChange} />
 }

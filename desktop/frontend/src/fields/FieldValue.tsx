@@ -22,7 +22,7 @@ export function valueText(schema: Schema, field: Field, value: Value | undefined
   if (typeof value === 'number') return showCount(value, language)
   if (field.type === 'date') return showDate(value)
   if (field.type === 'datetime') return showDateTime(value)
-  return field.type === 'code' ? codeText(list, value, language) : value
+  return codeText(list, value, language)
 }
 
 /** Numbered codes stand on papers too; a code that is a word of the program tells people nothing. */
@@ -39,7 +39,7 @@ export function FieldValue({ schema, field, value, brief = false }: Props) {
   return (
     <>
       <span className={field.type === 'multiline' && !brief ? css.multiline : undefined}>{text}</span>
-      {!brief && field.type === 'code' && isOfficialCode(value) && text !== value && <span className={css.code}>{value}</span>}
+      {!brief && field.type === 'code' && listOf(schema, field)?.records === undefined && isOfficialCode(value) && text !== value && <span className={css.code}>{value}</span>}
       {isTemporary(field, value) && <TemporaryMark brief={brief} />}
     </>
   )

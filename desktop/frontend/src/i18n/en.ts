@@ -14,6 +14,7 @@ import type { vi } from './vi'
 
 import { officesEn } from './offices'
 import { portalEn } from './portal'
+import { registersEn } from './registers'
 import { stickEn } from './stick'
 import { todayEn } from './today'
 
@@ -338,6 +339,7 @@ export const en: typeof vi = {
     action: 'Action',
   },
   ...menuEn,
+  ...registersEn,
   ...addMachineEn,
   ...officeEn,
   ...provinceEn,

@@ -12,6 +12,7 @@ import { officeVi } from './office'
 import { officesVi } from './offices'
 import { portalVi } from './portal'
 import { provinceVi } from './province'
+import { registersVi } from './registers'
 import { stickVi } from './stick'
 import { todayVi } from './today'
 
@@ -336,6 +337,7 @@ export const vi = {
     action: 'Thao tác',
   },
   ...menuVi,
+  ...registersVi,
   ...addMachineVi,
   ...officeVi,
   ...provinceVi,

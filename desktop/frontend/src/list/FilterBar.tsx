@@ -29,7 +29,7 @@ function useQuickFilters(collection: Collection): QuickFilter[] {
 
 export function FilterBar({ schema, collection, state, set, reset, toRows }: Props) {
   const { t } = useWords()
-  const fields = collection.fields.filter((field) => field.filter)
+  const fields = collection.fields.filter((field) => field.filter && field.link === undefined)
   const active = activeFields(state)
   const offered = useQuickFilters(collection)
   const [shown, setShown] = useState(active.length > 0)

@@ -9,27 +9,35 @@ import { showCount } from '../format/number'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
+import { linksTo } from '../schema/fields'
 import { firstState, isNarrowed, pageSize, toSearch, type ListState } from '../schema/search'
 import { valueText } from '../fields/FieldValue'
 import { Heading } from '../ui/Heading'
 import { Icon } from '../ui/icons'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { Board } from './Board'
 import { DeletedTable } from './DeletedTable'
 import { FilterBar } from './FilterBar'
 import css from './list.module.css'
 import { useListMemory, useListState } from './memory'
 import { Pager } from './Pager'
 import { RecordTable } from './RecordTable'
+import { Register } from './Register'
+import { ViewBar } from './ViewBar'
 
 export function ListPage({ schema, collection }: CollectionProps) {
   const { label } = useWords()
   const { state, set, reset } = useListState(collection)
-  const shown = useSearchPage(collection.id, toSearch(collection, state), !state.deleted)
+  const view = state.deleted ? null : state.view
+  const progress = linksTo(schema, collection.id).length > 0
+  const shown = useSearchPage(collection.id, { ...toSearch(collection, state), ...(progress ? { progress } : {}) }, !state.deleted)
   const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)
   const page = state.deleted ? deleted : shown
   const { markOpened, takeOpened } = useListMemory()
   const readOnly = useReadOnly(collection)
+  // What needs an origin is made on the origin's page.
+  const mayCreate = !readOnly && !collection.fields.some(({ link, required }) => required && link !== undefined)
   const table = useRef<HTMLDivElement>(null)
   const create = () => navigate(paths.new(collection.id))
   const move = (step: number) => focusRow(table.current, step)
@@ -45,7 +53,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
     ArrowUp: () => move(-1),
     '[': () => turn(back),
     ']': () => turn(forth),
-    ...(readOnly ? {} : { n: create }),
+    ...(mayCreate ? { n: create } : {}),
   })
   useReturnToRow(table, takeOpened, page.data !== undefined)
   return (
@@ -53,19 +61,23 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <div className={css.head}>
         <Heading document={label(collection.label)}>{label(collection.label)}</Heading>
         {page.data !== undefined && <Totals page={page.data} />}
-        {!readOnly && <NewButton create={create} />}
+        {mayCreate && <NewButton create={create} />}
       </div>
+      {!state.deleted && collection.place === undefined && <ViewBar schema={schema} collection={collection} state={state} set={set} />}
       <FilterBar schema={schema} collection={collection} state={state} set={set} reset={reset} toRows={() => move(1)} />
       {page.isError && <ProblemNote error={page.error} />}
       <div ref={table} className={css.scroll}>
         {page.data === undefined && !page.isError && <Reading />}
-        {page.data !== undefined && !state.deleted && (
+        {page.data !== undefined && view === 'board' && <Board schema={schema} collection={collection} state={state} set={set} total={page.data.total} onOpen={markOpened} />}
+        {page.data !== undefined && view === 'register' && <Register schema={schema} collection={collection} records={page.data.items} />}
+        {page.data !== undefined && view === 'list' && (
           <RecordTable schema={schema} collection={collection} records={page.data.items} state={state} sortBy={(sort) => set({ sort })} onOpen={markOpened} />
         )}
         {page.data !== undefined && state.deleted && <DeletedTable schema={schema} collection={collection} records={page.data.items} readOnly={readOnly} onOpen={markOpened} />}
         {page.data?.items.length === 0 && <Nothing schema={schema} collection={collection} state={state} searchAll={() => set({ ...firstState(collection), text: state.text })} />}
+        {page.data !== undefined && page.data.total > 0 && !isNarrowed(state) && (collection.defaults?.length ?? 0) > 1 && <Defaults schema={schema} collection={collection} />}
       </div>
-      {page.data !== undefined && <Pager from={state.cursors.length * pageSize} count={page.data.items.length} total={page.data.total} back={back} forth={forth} turn={turn} />}
+      {page.data !== undefined && view !== 'board' && <Pager from={state.cursors.length * pageSize} count={page.data.items.length} total={page.data.total} back={back} forth={forth} turn={turn} />}
     </div>
   )
 }
@@ -120,6 +132,7 @@ function NewButton({ create }: { create: () => void }) {
 function Defaults({ schema, collection }: CollectionProps) {
   const { t, label, language } = useWords()
   const defaults = (collection.defaults ?? []) as Values[]
+  if (defaults.length > 1) return <DefaultsTable schema={schema} collection={collection} rows={defaults} />
   return defaults.map((values, i) => (
     <p key={i}>
       {t('list.defaults')}{' '}
@@ -129,6 +142,26 @@ function Defaults({ schema, collection }: CollectionProps) {
         .join(' · ')}
     </p>
   ))
+}
+
+function DefaultsTable({ schema, collection, rows }: CollectionProps & { rows: Values[] }) {
+  const { t, label, language } = useWords()
+  const fields = collection.fields.filter(({ name }) => rows.some((row) => row[name] !== undefined))
+  return (
+    <table className={css.defaults}>
+      <caption>
+        {t('list.defaults')} {collection.source}
+      </caption>
+      <thead>
+        <tr>{fields.map((field) => <th key={field.name}>{label(field.label)}</th>)}</tr>
+      </thead>
+      <tbody>
+        {rows.map((row, i) => (
+          <tr key={i}>{fields.map((field) => <td key={field.name}>{valueText(schema, field, row[field.name], language, t) ?? '–'}</td>)}</tr>
+        ))}
+      </tbody>
+    </table>
+  )
 }
 
 function Nothing({ schema, collection, state, searchAll }: CollectionProps & { state: ListState; searchAll: () => void }) {

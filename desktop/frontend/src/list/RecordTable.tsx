@@ -7,6 +7,7 @@ import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, isConflicted } from '../schema/fields'
 import type { ListState } from '../schema/search'
+import { ProgressChip } from '../ui/Chip'
 import { Icon } from '../ui/icons'
 import { TickMark } from '../ui/Tick'
 import css from './list.module.css'
@@ -23,6 +24,7 @@ type Props = CollectionProps & {
 export function RecordTable({ schema, collection, records, state, sortBy, onOpen }: Props) {
   const { t } = useWords()
   const columns = collection.columns.flatMap((name) => findField(collection, name) ?? [])
+  const counted = records.some(({ progress }) => progress !== undefined)
   return (
     <table className={css.table}>
       <thead>
@@ -30,12 +32,13 @@ export function RecordTable({ schema, collection, records, state, sortBy, onOpen
           {columns.map((field) => (
             <ColumnHead key={field.name} field={field} sort={state.sort} sortBy={sortBy} />
           ))}
+          {counted && <th scope="col">{t('links.column')}</th>}
           <th scope="col">{t('tick.title')}</th>
         </tr>
       </thead>
       <tbody>
         {records.map((record) => (
-          <Row key={record.id} schema={schema} columns={columns} record={record} onOpen={onOpen} />
+          <Row key={record.id} schema={schema} columns={columns} counted={counted} due={collection.due} record={record} onOpen={onOpen} />
         ))}
       </tbody>
     </table>
@@ -70,9 +73,9 @@ function openByLink(event: MouseEvent, opened: () => void) {
   opened()
 }
 
-type RowProps = { schema: Schema; columns: Field[]; record: Rec; onOpen: (id: string) => void }
+type RowProps = { schema: Schema; columns: Field[]; counted: boolean; due: string | undefined; record: Rec; onOpen: (id: string) => void }
 
-function Row({ schema, columns, record, onOpen }: RowProps) {
+function Row({ schema, columns, counted, due, record, onOpen }: RowProps) {
   const to = paths.record(record.collection, record.id)
   const opened = () => onOpen(record.id)
   const open = () => {
@@ -82,8 +85,13 @@ function Row({ schema, columns, record, onOpen }: RowProps) {
   return (
     <tr onClick={open}>
       {columns.map((field, i) => (
-        <Cell key={field.name} schema={schema} field={field} record={record} link={i === 0 ? { to, opened } : null} />
+        <Cell key={field.name} schema={schema} field={field} record={record} late={field.name === due && record.due?.late === true} link={i === 0 ? { to, opened } : null} />
       ))}
+      {counted && (
+        <td>
+          <ProgressChip progress={record.progress} />
+        </td>
+      )}
       <td>
         <TickMark tick={record.tick} carried={record.carried} />
       </td>
@@ -91,16 +99,16 @@ function Row({ schema, columns, record, onOpen }: RowProps) {
   )
 }
 
-type CellProps = { schema: Schema; field: Field; record: Rec; link: { to: string; opened: () => void } | null }
+type CellProps = { schema: Schema; field: Field; record: Rec; late: boolean; link: { to: string; opened: () => void } | null }
 
-function Cell({ schema, field, record, link }: CellProps) {
+function Cell({ schema, field, record, late, link }: CellProps) {
   const { t, language } = useWords()
   const value = record.values[field.name]
   const shown = <FieldValue schema={schema} field={field} value={value} brief />
   // A column cuts long text short; the whole of it is in the title.
   const whole = valueText(schema, field, value, language, t) ?? undefined
   return (
-    <td data-type={field.type} data-conflict={isConflicted(record, field.name)} title={whole}>
+    <td data-type={field.type} data-late={late || undefined} data-conflict={isConflicted(record, field.name)} title={whole}>
       {link === null ? (
         shown
       ) : (

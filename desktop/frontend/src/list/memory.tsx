@@ -1,12 +1,15 @@
 // How each list was left: conditions, page and the row that was opened. In memory only, so
 // that coming back from a record finds the list as it was and the next officer finds nothing.
 import { createContext, useCallback, useContext, useMemo, useRef, useState, type ReactNode } from 'react'
-import type { Collection } from '../api/types'
+import type { Collection, Whose } from '../api/types'
 import { firstState, type ListState } from '../schema/search'
 
 type Memory = {
   lists: Record<string, ListState>
   remember: (collection: string, state: ListState) => void
+  /** Whose work the first page shows. */
+  whose: Whose | null
+  setWhose: (whose: Whose | null) => void
   /** The record that was opened last, whose row takes the focus again. */
   markOpened: (id: string) => void
   takeOpened: () => string | null
@@ -16,6 +19,7 @@ const MemoryContext = createContext<Memory | null>(null)
 
 export function ListMemory({ children }: { children: ReactNode }) {
   const [lists, setLists] = useState<Record<string, ListState>>({})
+  const [whose, setWhose] = useState<Whose | null>(null)
   const opened = useRef<string | null>(null)
   const remember = useCallback((collection: string, state: ListState) => setLists((last) => ({ ...last, [collection]: state })), [])
   const markOpened = useCallback((id: string) => {
@@ -26,7 +30,7 @@ export function ListMemory({ children }: { children: ReactNode }) {
     opened.current = null
     return id
   }, [])
-  const memory = useMemo(() => ({ lists, remember, markOpened, takeOpened }), [lists, remember, markOpened, takeOpened])
+  const memory = useMemo(() => ({ lists, remember, whose, setWhose, markOpened, takeOpened }), [lists, remember, whose, markOpened, takeOpened])
   return <MemoryContext value={memory}>{children}</MemoryContext>
 }
 
@@ -41,5 +45,5 @@ export function useListState(collection: Collection) {
   const { lists, remember } = useListMemory()
   const state = lists[collection.id] ?? firstState(collection)
   const set = (change: Partial<ListState>) => remember(collection.id, { ...state, cursors: [], ...change })
-  return { state, set, reset: () => remember(collection.id, { ...firstState(collection), sort: state.sort }) }
+  return { state, set, reset: () => remember(collection.id, { ...firstState(collection), sort: state.sort, view: state.view }) }
 }

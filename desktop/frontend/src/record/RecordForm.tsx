@@ -15,6 +15,7 @@ import { FormErrors } from './FormErrors'
 import { MissingPapers } from './MissingPapers'
 import { ProcedureInput } from './ProcedureInput'
 import css from './record.module.css'
+import { SimilarNote } from './SimilarNote'
 import { useRecordForm, type FormState } from './useRecordForm'
 
 type Props = {
@@ -52,6 +53,7 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
         )}
         <FormErrors collection={collection} form={form} />
         {form.nothingChanged && <Note tone="plain" title={t('record.nothingChanged')} alert />}
+        {openedOn === null && collection.person !== null && !receives(collection) && <SimilarNote collection={collection} person={collection.person} typed={form.typed} />}
         <Sections schema={schema} collection={collection} record={openedOn} form={form} />
         <div className={css.formButtons}>
           <Button type="submit" size="sm" aria-disabled={form.saving} aria-keyshortcuts="Control+Enter">
@@ -123,7 +125,7 @@ function Sections({ schema, collection, record, form }: SectionsProps) {
   const { label } = useWords()
   const receiving = receives(collection)
   // The procedure's name stands in the field in which it is chosen.
-  const shown = (field: Field) => (record === null || field.name !== collection.status) && !(receiving && field.name === fields.what)
+  const shown = (field: Field) => field.name !== collection.first_due && (record === null || field.name !== collection.status) && !(receiving && field.name === fields.what)
   return layout(collection).map((section, i) => (
     <fieldset key={i} className={css.section}>
       {section.label !== null && <legend>{label(section.label)}</legend>}

@@ -56,7 +56,8 @@ export function NewPage({ schema, collection }: CollectionProps) {
 
 /** What a new record of settings that have a day changes: the newest ones without their day, or what holds while there are none. Null: not known yet. */
 function useWhatHolds(collection: Collection): Values | null {
-  const [defaults] = (collection.defaults ?? []) as Values[]
+  // Several rows of defaults are about different things, and a new record changes only what it names.
+  const [defaults] = (collection.defaults?.length === 1 ? collection.defaults : []) as Values[]
   const newest = useSearchPage(collection.id, { limit: 1, sort: collection.sort }, defaults !== undefined)
   if (defaults === undefined) return {}
   if (newest.isPending) return null

@@ -7,11 +7,13 @@ import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { isConflicted, layout } from '../schema/fields'
 import { Icon } from '../ui/icons'
+import { Note } from '../ui/Note'
 import { TickSteps } from '../ui/Tick'
 import { DeletedNote } from './Deletion'
 import { FilesPanel } from './FilesPanel'
 import { HistoryPanel } from './HistoryPanel'
 import { ConflictPanel } from './ConflictPanel'
+import { Links } from './Links'
 import { OpenQuestions } from './OpenQuestions'
 import type { CollectionProps } from './RecordPage'
 import css from './record.module.css'
@@ -36,6 +38,12 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {!deleted && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
         {!deleted && !readOnly && <OpenQuestions key={record.version} record={record} />}
+        {record.secret === true && (
+          <Note tone="plain" title={t('links.secret')}>
+            {t('links.secretHint')}
+          </Note>
+        )}
+        {!deleted && <Links schema={schema} collection={collection} record={record} />}
         {!deleted && <FilesPanel record={record} readOnly={readOnly} />}
         {sections.map((section, i) => (
           <section key={i} className={css.section} aria-label={section.label === null ? undefined : label(section.label)}>

@@ -1,6 +1,6 @@
 // A form's state: what was typed per field, against the record that it was opened on.
 import type { Collection, Rec, Schema, Values } from '../api/types'
-import { inFull } from '../format/time'
+import { inFull, parseDate } from '../format/time'
 import { findField, fromTyped, listOf, toTyped, type Complaint } from './fields'
 
 /** Field name to typed text. Lives in memory only: a draft is never put into browser storage. */
@@ -31,7 +31,12 @@ export function typeField(schema: Schema, collection: Collection, draft: Draft, 
 /** The draft with short dates in full, as the fields show them once they are left. */
 export function completeDraft(collection: Collection, draft: Draft, nowMs: number): Draft {
   const dates = collection.fields.filter(({ type }) => type === 'date' || type === 'datetime')
-  return { ...draft, ...Object.fromEntries(dates.map(({ name, type }) => [name, inFull(draft[name] ?? '', type === 'datetime', nowMs)])) }
+  return { ...draft, ...Object.fromEntries(dates.map(({ name, type }) => [name, withHour(collection, name, inFull(draft[name] ?? '', type === 'datetime', nowMs))])) }
+}
+
+/** A task's deadline typed as a day alone means all of that day. */
+function withHour(collection: Collection, name: string, typed: string): string {
+  return collection.first_due !== undefined && name === collection.due && parseDate(typed) !== null ? `${typed} 23:59` : typed
 }
 
 /** Names of fields whose text is not what the form was opened with. */

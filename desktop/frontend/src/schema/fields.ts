@@ -11,6 +11,11 @@ export function listOf(schema: Schema, field: Field): CodeList | null {
   return field.list === null ? null : (schema.code_lists[field.list] ?? null)
 }
 
+/** The links that point at a collection, each with the collection that has it. */
+export function linksTo(schema: Schema, id: string) {
+  return schema.collections.flatMap((collection) => collection.fields.flatMap(({ name, link }) => (link?.to === id ? [{ collection, name, link }] : [])))
+}
+
 /** A list is bound to its items only when an official text or a source says so. */
 export function isClosed(list: CodeList | null): boolean {
   return list !== null && !list.open
@@ -110,7 +115,7 @@ export function layout(collection: Collection): { label: Collection['label'] | n
     label: section.label,
     fields: section.fields.flatMap((name) => findField(collection, name) ?? []),
   }))
-  const rest = collection.fields.filter((field) => !named.has(field.name))
+  const rest = collection.fields.filter((field) => !named.has(field.name) && field.link === undefined)
   return rest.length === 0 ? sections : [...sections, { label: null, fields: rest }]
 }
 

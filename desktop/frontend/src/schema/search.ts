@@ -1,5 +1,5 @@
 // A list's conditions as a person sets them, and as the node is asked.
-import type { Collection, Field, Filter, Schema, Search, SearchedTick } from '../api/types'
+import type { Collection, Field, Filter, Schema, Search, SearchedTick, Whose } from '../api/types'
 import { parseDate } from '../format/time'
 import { isClosed, listOf } from './fields'
 
@@ -11,6 +11,8 @@ export type Condition = { eq?: string; from?: string; to?: string; empty?: boole
 export type QuickFilter = 'open' | 'overdue' | 'conflicted' | 'flagged'
 
 export type ListState = {
+  view: 'list' | 'board' | 'register'
+  whose: Whose | null
   text: string
   conditions: Record<string, Condition>
   quick: QuickFilter[]
@@ -23,7 +25,7 @@ export type ListState = {
 }
 
 export function firstState(collection: Collection): ListState {
-  return { text: '', conditions: {}, quick: [], tick: null, deleted: false, sort: collection.sort, cursors: [] }
+  return { view: 'list', whose: null, text: '', conditions: {}, quick: [], tick: null, deleted: false, sort: collection.sort, cursors: [] }
 }
 
 export type FilterKind = 'choice' | 'range' | 'bool' | 'text'
@@ -35,7 +37,7 @@ export function filterKind(schema: Schema, field: Field): FilterKind {
 }
 
 export function isNarrowed(state: ListState): boolean {
-  return state.deleted || state.text !== '' || state.quick.length > 0 || state.tick !== null || activeFields(state).length > 0
+  return state.deleted || state.whose !== null || state.text !== '' || state.quick.length > 0 || state.tick !== null || activeFields(state).length > 0
 }
 
 /** The fields whose conditions narrow the list: not those where what is typed is no day. */
@@ -53,6 +55,7 @@ export function toSearch(collection: Collection, state: ListState): Search {
     limit: pageSize,
     ...(state.text.trim() === '' ? {} : { text: state.text.trim() }),
     ...(filters.length === 0 ? {} : { filters }),
+    ...(state.whose === null ? {} : { whose: state.whose }),
     ...(state.tick === null ? {} : { tick: state.tick }),
     ...Object.fromEntries(state.quick.map((quick) => [quick, true])),
     ...(cursor === undefined ? {} : { cursor }),

@@ -102,6 +102,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     swapStick: vi.fn(refuse),
     today: vi.fn(() => Promise.resolve({ as_of_ms: nodeState.now_ms, heaps: [], tasks: [], total: 0 })),
     find: vi.fn(() => Promise.resolve([])),
+    links: vi.fn(refuse),
+    reminders: vi.fn(() => Promise.resolve({ as_of_ms: nodeState.now_ms, items: [], counts: {}, total: 0, partial: false })),
     personOf: vi.fn(refuse),
     compareList: vi.fn(refuse),
     takeFromList: vi.fn(refuse),

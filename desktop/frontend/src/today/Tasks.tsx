@@ -12,6 +12,7 @@ type Props = {
   schema: Schema
   title: string
   aside?: ReactNode
+  tools?: ReactNode
   tasks: Task[]
   empty: ReactNode
   /** All are of one person, whose name needn't stand in every row. */
@@ -19,15 +20,16 @@ type Props = {
   children?: ReactNode
 }
 
-export function Tasks({ schema, title, aside, tasks, empty, ofOne = false, children }: Props) {
+export function Tasks({ schema, title, aside, tools, tasks, empty, ofOne = false, children }: Props) {
   const { t } = useWords()
   useShortcuts({ ArrowDown: () => focusButton(1), ArrowUp: () => focusButton(-1) })
   return (
     <section className={css.card}>
-      <h2>
-        {title}
+      <div className={css.cardHead}>
+        <h2>{title}</h2>
+        {tools}
         {aside !== undefined && <span>{aside}</span>}
-      </h2>
+      </div>
       {tasks.length === 0 ? (
         <p className={css.empty}>{empty}</p>
       ) : (
@@ -81,7 +83,7 @@ function Row({ schema, collection, task, ofOne }: { schema: Schema; collection: 
   const { take, asking } = useTakeStep({ schema, collection, record: task, whose: task.who === '' ? task.code : task.who, onDone: () => focusBeside(task.id) })
   const { next } = task
   const act = () => (next === null ? navigate(paths.record(task.collection, task.id)) : take(next))
-  const [name, below] = ofOne ? [task.code, label(collection.label)] : [task.who === '' ? t('today.nobody') : task.who, task.code]
+  const [name, below] = ofOne ? [task.code, label(collection.label)] : [task.who !== '' ? task.who : collection.person === null ? label(collection.label) : t('today.nobody'), task.code]
   const waits = [task.phone === '' ? '' : t('today.call', { phone: task.phone }), t('today.missing', { papers: task.missing.join(', ') })]
   const state = task.missing.length > 0 ? waits.filter((part) => part !== '').join(' · ') : task.status === null ? '' : label(task.status)
   return (
@@ -99,7 +101,7 @@ function Row({ schema, collection, task, ofOne }: { schema: Schema; collection: 
       </td>
       <td>
         {task.about}
-        <small>{state}</small>
+        <small>{[state, task.holder ?? task.department].filter(Boolean).join(' · ')}</small>
       </td>
       <td className={css.button}>
         <Button variant="default" data-next={task.next?.id ?? ''} onClick={act}>

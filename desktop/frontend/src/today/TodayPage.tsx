@@ -9,11 +9,14 @@ import { Standing } from '../app/Standing'
 import { FindBar } from '../find/FindBar'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
+import { useListMemory } from '../list/memory'
+import { WhoseSwitch } from '../list/ViewBar'
 import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { RemindersCard } from './Reminders'
 import { Tasks } from './Tasks'
 import css from './today.module.css'
 
@@ -27,7 +30,8 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
   const { t } = useWords()
   const node = useNode().data
   const [more, setMore] = useState(0)
-  const today = useToday(heap, sizes[more] ?? 200)
+  const { whose, setWhose } = useListMemory()
+  const today = useToday(heap, sizes[more] ?? 200, whose)
   const title = heap === null ? t('today.first') : t(`today.heap.${heap}`)
   const data = today.data
   const receiving = schema.collections.find(receives)
@@ -58,8 +62,9 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
       {data !== undefined && (
         <>
           <Heaps heaps={data.heaps} shown={heap} />
+          {heap === null && <RemindersCard schema={schema} />}
           {heap === 'official' && node?.read_only === false && <PortalButtons waiting={data.total > 0} />}
-          <Tasks schema={schema} title={title} aside={data.tasks.length === 0 ? undefined : [...(byAge.includes(heap) ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')} tasks={data.tasks} empty={<Nothing whole={heap === null} />}>
+          <Tasks schema={schema} title={title} tools={<WhoseSwitch whose={whose} choose={setWhose} />} aside={data.tasks.length === 0 ? undefined : [...(byAge.includes(heap) ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')} tasks={data.tasks} empty={<Nothing whole={heap === null} />}>
             {data.tasks.length < data.total && (
               <p className={css.more}>
                 {t('today.shown', { shown: data.tasks.length, total: data.total })}

@@ -1,0 +1,85 @@
+// A register in the columns that the office prints.
+import { Button } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useEffect } from 'react'
+import type { Api } from '../api/client'
+import { useApi } from '../api/queries'
+import type { Field, Page, Rec, Search } from '../api/types'
+import { Link, paths } from '../app/router'
+import { valueText } from '../fields/FieldValue'
+import { showMoment } from '../format/time'
+import { useWords } from '../i18n'
+import type { CollectionProps } from '../record/RecordPage'
+import { findField } from '../schema/fields'
+import { toSearch, type ListState } from '../schema/search'
+import { OnPaper, Sheet } from '../ui/Paper'
+import { ProblemNote } from '../ui/ProblemNote'
+
+/** An old PC's browser lays out no more in reasonable time. */
+const mostRows = 3000
+
+export function Register({ schema, collection, records, below = '' }: CollectionProps & { records: Rec[]; below?: string }) {
+  const { t, label, language } = useWords()
+  const columns = (collection.printed?.columns ?? []).flatMap((column) => {
+    const field = findField(collection, column.field)
+    return field === undefined ? [] : [{ ...field, label: column.label }]
+  })
+  const text = (record: Rec, field: Field) => valueText(schema, field, record.values[field.name], language, t)
+  return (
+    <Sheet title={label(collection.printed?.title ?? collection.label)} below={below}>
+      <table>
+        <thead>
+          <tr>{columns.map((field) => <th key={field.name}>{label(field.label)}</th>)}</tr>
+        </thead>
+        <tbody>
+          {records.map((record) => (
+            <tr key={record.id}>
+              {columns.map((field, i) => (
+                <td key={field.name} data-type={field.type}>
+                  {i > 0 ? text(record, field) : <Link to={paths.record(collection.id, record.id)} data-row={record.id}>{text(record, field) ?? '–'}</Link>}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </Sheet>
+  )
+}
+
+/** All pages of a search as one; null if they are too many. */
+async function readAll(api: Api, collection: string, search: Search): Promise<Page | null> {
+  const page = await api.search(collection, search)
+  if (page.total > mostRows) return null
+  if (page.next === null) return page
+  const rest = await readAll(api, collection, { ...search, cursor: page.next })
+  return rest && { ...page, items: [...page.items, ...rest.items] }
+}
+
+/** Prints every row that the list's conditions find, from the first to the last as a book has them. */
+export function PrintButton({ schema, collection, state }: CollectionProps & { state: ListState }) {
+  const { t } = useWords()
+  const api = useApi()
+  const search = { ...toSearch(collection, { ...state, cursors: [], sort: { ...state.sort, desc: false } }), limit: 200 }
+  const { data, error, isPending, mutate, reset } = useMutation({ mutationFn: () => readAll(api, collection.id, search) })
+  useEffect(() => {
+    if (!data) return
+    window.addEventListener('afterprint', reset)
+    window.print()
+    return () => window.removeEventListener('afterprint', reset)
+  }, [data, reset])
+  return (
+    <>
+      <Button variant="default" loading={isPending} onClick={() => mutate()}>
+        {t('views.print')}
+      </Button>
+      {data === null && <span role="alert">{t('views.tooLong', { most: mostRows })}</span>}
+      {error !== null && <ProblemNote error={error} />}
+      {data && (
+        <OnPaper>
+          <Register schema={schema} collection={collection} records={data.items} below={`${t('list.total', { total: data.items.length })} · ${t('remind.asOf', { at: showMoment(data.as_of_ms) })}`} />
+        </OnPaper>
+      )}
+    </>
+  )
+}

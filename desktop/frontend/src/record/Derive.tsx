@@ -1,0 +1,101 @@
+// Makes a record out of another in one step: the form opens with all that the origin proposes.
+import { Button, Modal } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useState, type SyntheticEvent } from 'react'
+import { asProblem } from '../api/problem'
+import { useAcceptRecord, useApi, useLinks, useReadOnly } from '../api/queries'
+import type { Schema, Values } from '../api/types'
+import { useNotice } from '../app/notices'
+import { FieldInput } from '../fields/FieldInput'
+import { parseDateTime } from '../format/time'
+import { useWords } from '../i18n'
+import { useNow } from '../node/useNow'
+import { completeDraft, readChanges, typeIn, type Draft } from '../schema/draft'
+import { findField, listOf, splitLines, type linksTo } from '../schema/fields'
+import dialog from '../ui/dialog.module.css'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import { complaintTexts, placeErrors } from './complaints'
+
+type Props = { schema: Schema; target: ReturnType<typeof linksTo>[number]; origin: string }
+
+export function DeriveButton(props: Props) {
+  const { label } = useWords()
+  const { collection, name, link } = props.target
+  const [opened, setOpened] = useState(false)
+  // Kept here, so that closing the form loses no typing.
+  const [typed, setTyped] = useState<Draft>({})
+  const links = useLinks(link.to, props.origin, opened)
+  const group = links.data?.groups.find((known) => known.collection === collection.id && known.field === name)
+  const close = () => setOpened(false)
+  if (useReadOnly(collection)) return null
+  return (
+    <>
+      <Button variant="default" size="compact-sm" onClick={() => setOpened(true)}>
+        {label(link.label)}
+      </Button>
+      <Modal opened={opened && !links.isPending} onClose={close} title={label(link.label)} withCloseButton={false} size="lg">
+        {group === undefined ? <ProblemNote error={links.error} /> : <DeriveForm {...props} proposed={typeIn(collection, group.proposed as Values)} typed={typed} setTyped={setTyped} close={close} />}
+      </Modal>
+    </>
+  )
+}
+
+/** "1. ", "2) " or "- " before a pasted line. */
+const bullet = /^(\d{1,2}[.)]|[-–•+])\s+/
+
+type FormProps = Props & { proposed: Draft; typed: Draft; setTyped: (typed: Draft) => void; close: () => void }
+
+function DeriveForm({ schema, target: { collection, name, link }, origin, proposed, typed, setTyped, close }: FormProps) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const accept = useAcceptRecord()
+  const notice = useNotice()
+  const now = useNow()
+  const [wrong, setWrong] = useState<Record<string, string>>({})
+  const draft = { ...proposed, ...typed }
+  const fields = link.asks.flatMap((asked) => findField(collection, asked) ?? [])
+  const create = async (values: Values) => accept(await api.create(collection.id, { ...values, [name]: origin }))
+  const save = useMutation({
+    mutationFn: async (values: Values) => {
+      if (!link.counts) return create(values)
+      const lines = splitLines(draft[collection.title] ?? '')
+      for (const [i, line] of lines.entries()) {
+        await create({ ...values, [collection.title]: line.replace(bullet, '') })
+        setTyped({ ...typed, [collection.title]: lines.slice(i + 1).join('\n') }) // a second try saves nothing twice
+      }
+    },
+    onSuccess: () => {
+      setTyped({})
+      close()
+      notice(`${label(link.label)}.`, t('record.saved'))
+    },
+  })
+  const submit = (event: SyntheticEvent) => {
+    event.preventDefault()
+    const whole = (some: Draft) => (now === null ? some : completeDraft(collection, some, now))
+    const { values, complaints } = readChanges(schema, collection, whole(proposed), whole(draft), [collection.title])
+    setWrong(complaintTexts(complaints, t))
+    if (Object.keys(complaints).length === 0 && !save.isPending) save.mutate(values)
+  }
+  const errors = { ...(save.error === null ? {} : placeErrors(collection, asProblem(save.error)).fields), ...wrong }
+  const due = parseDateTime(draft[collection.due ?? ''] ?? '')
+  return (
+    <form className={dialog.fields} noValidate onSubmit={submit} onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit(event)}>
+      {link.counts && <p>{t('links.lines')}</p>}
+      {fields.map((field) => (
+        <FieldInput key={field.name} collection={collection} field={field} list={listOf(schema, field)} typed={draft[field.name] ?? ''} onType={(into, text) => setTyped({ ...typed, [into]: text })} error={errors[field.name]} />
+      ))}
+      {due !== null && now !== null && Date.parse(due) < now && <Note tone="wait" title={t('links.past')} />}
+      {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
+      <div className={dialog.buttons}>
+        <Button type="submit" aria-keyshortcuts="Control+Enter">
+          {save.isPending ? t('record.saving') : label(link.label)}
+        </Button>
+        <Button variant="default" onClick={close}>
+          {t('app.close')}
+        </Button>
+      </div>
+    </form>
+  )
+}
