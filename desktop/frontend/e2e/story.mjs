@@ -49,7 +49,6 @@ const story = [
     await page.getByRole('button', { name: /^Cán bộ:/ }).click()
     await page.getByRole('menuitem', { name: 'Đăng xuất' }).click()
     await page.getByText('Đã đăng xuất.').waitFor()
-    known.officers = await as.officers(laptop)
     await signInByPassword(laptop)
   }],
 
@@ -227,6 +226,7 @@ const story = [
     const { page } = box
     await as.toSection(box, 'Cài đặt')
     await page.getByRole('link', { name: /^Cán bộ/ }).click()
+    known.officers = await as.officers(box)
     await page.getByRole('button', { name: 'Thêm cán bộ' }).click()
     await page.getByRole('dialog').getByLabel('Họ tên').fill('Vàng Thị Thử')
     await page.getByRole('checkbox', { name: 'Chuyên môn' }).check()

@@ -1,0 +1,45 @@
+package daemon_test
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+func TestTheFrontHasItsOwnPackAndScope(t *testing.T) {
+	dir, f := t.TempDir(), founding()
+	f.Organisation = "club"
+	if _, err := daemon.Found(t.Context(), dir, f, foundingOptions()); node.CodeOf(err) != node.Invalid {
+		t.Fatalf("an unknown organisation: %v", err)
+	}
+	f.Organisation = "front"
+	if _, err := daemon.Found(t.Context(), dir, f, foundingOptions()); err != nil {
+		t.Fatal(err)
+	}
+	d, err := daemon.OpenOffice(dir, foundingOptions())
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer d.Close()
+	if _, has := d.Pack().Collection("dossiers"); has {
+		t.Error("the Front has the commune's dossiers")
+	}
+	_, err = d.Engine().Save(t.Context(), engine.Save{Officer: "Hoa", Class: crdt.ClassRecords, Changes: []engine.Change{
+		{Collection: "opinions", Values: map[string]any{"NoiDung": "Sửa cầu", "Ngay": "2026-12-01"}},
+		{Collection: "hamlets", Values: map[string]any{"Ten": "Nà Mẫu"}},
+	}})
+	if err != nil || !d.Pack().CodeLists["Thon"].Has("Nà Mẫu") {
+		t.Fatalf("a new hamlet isn't offered: %v", err)
+	}
+	var scope crdt.Scope
+	err = d.Engine().EachPlaced("opinions", func(p engine.Placed) error { scope = p.Scope; return nil })
+	if err != nil || scope != daemon.ScopeOf(f.Commune)+"/front" {
+		t.Errorf("its records are in the scope %q: %v", scope, err)
+	}
+	if _, err := d.Join(t.Context(), "any code"); node.CodeOf(err) != node.Conflict {
+		t.Errorf("joining a province: %v", err)
+	}
+}
