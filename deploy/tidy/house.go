@@ -14,6 +14,11 @@ var initFiles = Excuses{}
 // sleepingTests may wait for a length of real time.
 var sleepingTests = Excuses{}
 
+// builtFiles may be in the repository although they are built, or heavy.
+var builtFiles = Excuses{
+	"node/infer/models/models.bin": "`go install` can't train it, and its corpus doesn't ship; `make models` keeps it under 15 MB",
+}
+
 // Rules are all rules of the house; std lists the import paths of the standard
 // library.
 func Rules(std []string) []Rule {
@@ -25,7 +30,7 @@ func Rules(std []string) []Rule {
 		{"standard names", StandardNames(std)},
 		{"empty names", EmptyNames},
 		{"peers apart", Peers},
-		{"build output", BuildOutput},
+		{"build output", func(t *Tree) []Finding { return builtFiles.apply(BuildOutput(t)) }},
 		{"one machine", Machine},
 		{"init functions", Inits(initFiles)},
 		{"clock", Clock(clockEdges)},

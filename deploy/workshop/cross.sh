@@ -5,7 +5,8 @@
 # written that isn't for arm64 too, and of 32 bits it builds only the store.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-bytes_max=45000000
+# The models are linked in, and have a budget of their own.
+bytes_max=$((45000000 + $(stat -c %s node/infer/models/models.bin)))
 mkdir -p bin/cross
 heavy=0
 targets="linux/amd64 linux/arm64 windows/amd64"

@@ -7,6 +7,8 @@
 package infer
 
 import (
+	"math"
+
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 )
@@ -17,6 +19,9 @@ type Suggestion[T any] struct {
 	Score float64   `json:"score" doc:"How sure the task is, from 0 to 1."`
 	Why   node.Text `json:"why"`
 }
+
+// Round rounds a score to three decimals.
+func Round(score float64) float64 { return math.Round(score*1000) / 1000 }
 
 // Task is one kind of suggestion. Its value names the task's switch, a field of [Switches].
 type Task string

@@ -177,6 +177,18 @@ func (l *List) add(e entry) {
 	l.entries = append(l.entries, e)
 }
 
+// Each yields all procedures of the list, in its order.
+func (l *List) Each(yield func(Found) bool) {
+	for _, e := range l.entries {
+		if !yield(Found{Code: e.code, Name: e.name, Short: e.short, Field: e.field, MostUsed: e.whole != nil}) {
+			return
+		}
+	}
+}
+
+// Said returns what people call a procedure, if it is one that they often ask for.
+func (l *List) Said(code string) []string { return l.said[code] }
+
 // Get gives one by its code.
 func (l *List) Get(code string) (*Procedure, bool, error) {
 	i, ok := l.byCode[code]

@@ -16,11 +16,16 @@ import (
 	"slices"
 	"strings"
 
+	accents "github.com/vungxa/vungxa/node/infer/accents/train"
 	"github.com/vungxa/vungxa/node/infer/models"
+	procedure "github.com/vungxa/vungxa/node/infer/procedure/train"
 )
 
 // trainers make the sections "TASK/...". The same corpus must always give the same bytes.
-var trainers = map[string]func(corpus fs.FS) (models.Sections, error){}
+var trainers = map[string]func(corpus fs.FS) (models.Sections, error){
+	"accents":   accents.Train,
+	"procedure": procedure.Train,
+}
 
 func main() {
 	if len(os.Args) < 3 || os.Args[1] == "" {

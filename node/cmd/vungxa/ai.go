@@ -16,6 +16,8 @@ import (
 )
 
 type aiCmd struct {
+	Procedure aiProcedure `cmd:"" help:"The procedures that a citizen's words ask for." vi:"Thủ tục theo lời người dân."`
+	Accents   aiAccents   `cmd:"" help:"Accents for text that has none; names stay as they are." vi:"Thêm dấu cho chữ không dấu; tên riêng giữ nguyên."`
 }
 
 // maxLine is the longest line that `vungxa ai` reads, in bytes.
@@ -50,7 +52,22 @@ func answerEach(in io.Reader, out io.Writer, answer func(line string) (any, erro
 	return lines.Err()
 }
 
-type benchAI struct{ benchOutput }
+type benchAI struct {
+	benchOutput
+	Text string `type:"existingfile" help:"Measure only accents, on this UTF-8 text, which has them." vi:"Chỉ đo việc thêm dấu, trên tệp văn bản UTF-8 có dấu này."`
+}
 
 // Run measures the suggestions.
-func (b benchAI) Run(c *console) error { return bench.AI(time.Now, b.report(c)) }
+func (b benchAI) Run(c *console) error {
+	if b.Text == "" {
+		return bench.AI(time.Now, b.report(c))
+	}
+	text, err := os.ReadFile(b.Text)
+	if err != nil {
+		return err
+	}
+	if !utf8.Valid(text) {
+		return node.Errorf(node.Invalid, "%s không phải UTF-8.", "%s is not UTF-8", b.Text)
+	}
+	return bench.Accents("accents_text", strings.Split(string(text), "\n"), nil, time.Now, b.report(c))
+}

@@ -8,7 +8,7 @@ package models
 
 import (
 	"crypto/sha256"
-	"embed"
+	_ "embed"
 	"encoding/hex"
 	"fmt"
 	"maps"
@@ -25,19 +25,18 @@ const MaxBytes = 15_000_000
 
 const magic = "vungxa models 1\n"
 
-//go:embed models.*
-var folder embed.FS
-
 var (
-	file, _ = folder.ReadFile("models.bin")
-	hash, _ = folder.ReadFile("models.sha256")
+	//go:embed models.bin
+	file string
+	//go:embed models.sha256
+	hash string
 )
 
 // Sections are the parts of a model file by name, such as "accents/pairs".
 type Sections map[string]string
 
 // Shipped returns the program's own models, after checking their hash once. Don't change the map.
-var Shipped = sync.OnceValues(func() (Sections, error) { return Decode(string(file), strings.TrimSpace(string(hash))) })
+var Shipped = sync.OnceValues(func() (Sections, error) { return Decode(file, strings.TrimSpace(hash)) })
 
 // Size is the size of the shipped file in bytes.
 func Size() int { return len(file) }

@@ -1,0 +1,118 @@
+package procedure
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// maxWords of a text are read. Nobody takes longer to say what they came for.
+const maxWords = 120
+
+// Word is one word of a text, in lower case.
+type Word struct {
+	Typed string
+	Plain string // without accents, in its usual spelling
+}
+
+var spellings = map[string]string{
+	"ki": "ky", "li": "ly", "ko": "khong", "k": "khong", "hok": "khong", "dc": "duoc", "dk": "dang ky", "dky": "dang ky",
+	"kd": "kinh doanh", "xd": "xay dung", "gp": "giay phep", "xn": "xac nhan", "vn": "viet nam", "ubnd": "uy ban", "cty": "cong ty",
+	"cccd": "can cuoc", "htx": "hop tac xa", "hkd": "ho kinh doanh", "bhyt": "bao hiem y te", "bhxh": "bao hiem xa hoi",
+	"sanh": "sinh", "qui": "quy", "j": "gi",
+}
+
+// Words splits a text into words and writes out common abbreviations.
+func Words(text string) (words []Word) {
+	apart := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
+	for typed := range strings.FieldsFuncSeq(strings.ToLower(norm.NFC.String(text)), apart) {
+		if len(words) >= maxWords {
+			break
+		}
+		plain := schema.Fold(typed)
+		if usual, has := spellings[plain]; has {
+			plain = usual
+		}
+		for part := range strings.FieldsSeq(plain) {
+			words = append(words, Word{typed, part})
+		}
+	}
+	return words
+}
+
+// Plain joins words without their accents.
+func Plain(words []Word) string {
+	parts := make([]string, len(words))
+	for i, w := range words {
+		parts[i] = w.Plain
+	}
+	return strings.Join(parts, " ")
+}
+
+// The kinds of feature. A feature's key begins with its kind.
+const (
+	KindWord     = "w" // a word without accents
+	KindAccented = "a" // a word as typed, if it has accents
+	KindPair     = "p" // two words in a row
+	KindNotion   = "n"
+	KindNotions  = "m" // two notions anywhere in the text
+)
+
+// Feature is something that the words From..To-1 of a text have.
+type Feature struct {
+	Key      string
+	From, To int
+}
+
+// Notions lists what a phrase stands for. A single word is looked up as typed, since
+// without accents it could be many; a longer phrase is looked up without them.
+type Notions map[string][]string
+
+// maxPhrase is the length of the longest phrase of Notions, in words.
+const maxPhrase = 6
+
+// Features returns the features of a text, each once, in the order of their keys.
+func (n Notions) Features(words []Word) []Feature {
+	notions := n.In(words)
+	all := slices.Clone(notions)
+	for i, a := range notions {
+		for _, b := range notions[:i] {
+			all = append(all, Feature{KindNotions + a.Key[1:] + " " + b.Key[1:], a.From, a.To})
+		}
+	}
+	for i, w := range words {
+		all = append(all, Feature{KindWord + w.Plain, i, i + 1})
+		if w.Typed != w.Plain {
+			all = append(all, Feature{KindAccented + w.Typed, i, i + 1})
+		}
+		if i > 0 {
+			all = append(all, Feature{KindPair + Plain(words[i-1:i+1]), i - 1, i + 1})
+		}
+	}
+	return distinct(all)
+}
+
+// In returns the notions that a text mentions.
+func (n Notions) In(words []Word) (found []Feature) {
+	for from, w := range words {
+		for to := min(from+maxPhrase, len(words)); to > from; to-- {
+			phrase := w.Typed
+			if to > from+1 {
+				phrase = Plain(words[from:to])
+			}
+			for _, notion := range n[phrase] {
+				found = append(found, Feature{KindNotion + notion, from, to})
+			}
+		}
+	}
+	return distinct(found)
+}
+
+func distinct(all []Feature) []Feature {
+	slices.SortStableFunc(all, func(a, b Feature) int { return strings.Compare(a.Key, b.Key) })
+	return slices.CompactFunc(all, func(a, b Feature) bool { return a.Key == b.Key })
+}

@@ -1,0 +1,174 @@
+// Package procedure suggests the procedure that a citizen's own words ask for, such as
+// "con tôi mới sinh" or "mat can cuoc".
+//
+// It is a softmax over words, pairs of words and notions (groups of synonyms), learned from
+// the procedures' names and from model-written questions. A feature votes for units: a
+// procedure, or a trait that several share, such as "foreign". Package train makes the model.
+package procedure
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/models"
+)
+
+// Sections of the model file.
+const (
+	HeadSection     = "procedure/head"     // Head, as JSON
+	FeaturesSection = "procedure/features" // a models.Table: a feature's value (1 byte), then votes of a unit (2) and a signed weight (1)
+	HeldOutSection  = "procedure/heldout"  // lines of SET, CODE and QUESTION, with tabs between
+)
+
+// Head is the small part of the model, which is read into memory.
+type Head struct {
+	Codes   []string
+	Units   [][]int   // of each procedure: itself and its traits
+	Bias    []float64 // of each unit
+	Step    float64   // what 1 in a stored weight stands for
+	Notions Notions
+}
+
+// Model suggests procedures. It is safe for concurrent use.
+type Model struct {
+	head     Head
+	features models.Table
+}
+
+// Shipped returns the program's own model.
+var Shipped = sync.OnceValues(func() (*Model, error) {
+	all, err := models.Shipped()
+	if err != nil {
+		return nil, err
+	}
+	return Open(all)
+})
+
+// Open uses the model in the sections that package train has made.
+func Open(all models.Sections) (*Model, error) {
+	m := &Model{features: models.Table(all[FeaturesSection])}
+	if err := json.Unmarshal([]byte(all[HeadSection]), &m.head); err != nil {
+		return nil, fmt.Errorf("read the model of procedures: %w", err)
+	}
+	return m, nil
+}
+
+// minLength is about the length of the vector of three telling words. A text that says less gets lower scores.
+const minLength = 70
+
+// Suggest returns the codes of the likeliest procedures, the best first. It returns none if
+// it knows no word of the text. The last word may be unfinished.
+func (m *Model) Suggest(text string, limit int) []infer.Suggestion[string] {
+	words := Words(text)
+	m.finish(words)
+	features := m.head.Notions.Features(words)
+	votes := make([]float64, len(m.head.Bias))
+	length := m.vote(features, func(_ Feature, unit int, weight float64) { votes[unit] += weight })
+	if length == 0 {
+		return nil
+	}
+	for unit, bias := range m.head.Bias {
+		votes[unit] = votes[unit]/max(length, minLength) + bias
+	}
+	chances := m.head.Chances(votes)
+	var best []infer.Suggestion[string]
+	for _, i := range largest(chances, limit) {
+		best = append(best, infer.Suggestion[string]{Value: m.head.Codes[i], Score: infer.Round(chances[i]), Why: m.why(i, words, features)})
+	}
+	return best
+}
+
+// finish completes a last word that makes no known pair with the one before it, to the most
+// common pair that begins that way: "khai si" becomes "khai sinh".
+func (m *Model) finish(words []Word) {
+	n := len(words)
+	if n < 2 || m.features.Get(KindPair+Plain(words[n-2:])) != "" {
+		return
+	}
+	lowest := byte(math.MaxUint8)
+	for key, row := range m.features.WithPrefix(KindPair + Plain(words[n-2:])) {
+		if row[0] < lowest {
+			lowest = row[0]
+			_, words[n-1].Plain, _ = strings.Cut(key, " ")
+		}
+	}
+}
+
+// vote passes on every vote of the features, and returns the length of their vector.
+func (m *Model) vote(features []Feature, each func(f Feature, unit int, weight float64)) float64 {
+	var squares float64
+	for _, f := range features {
+		row := m.features.Get(f.Key)
+		if row == "" {
+			continue
+		}
+		value := float64(row[0])
+		squares += value * value
+		for at := 1; at < len(row); at += 3 {
+			each(f, models.Uint(row[at:at+2]), value*m.head.Step*float64(int8(row[at+2])))
+		}
+	}
+	return math.Sqrt(squares)
+}
+
+// Chances turns the votes for units into the probability of each procedure.
+func (h *Head) Chances(votes []float64) []float64 {
+	chances := make([]float64, len(h.Units))
+	var total float64
+	for i, units := range h.Units {
+		var sum float64
+		for _, unit := range units {
+			sum += votes[unit]
+		}
+		chances[i] = math.Exp(sum)
+		total += chances[i]
+	}
+	for i := range chances {
+		chances[i] /= total
+	}
+	return chances
+}
+
+// why quotes the words that spoke most for a procedure.
+func (m *Model) why(procedure int, words []Word, features []Feature) node.Text {
+	weights := make([]float64, len(words)) // of each word together with the next
+	m.vote(features, func(f Feature, unit int, weight float64) {
+		if slices.Contains(m.head.Units[procedure], unit) {
+			for i := max(f.To-2, 0); i <= f.From; i++ {
+				weights[i] += weight
+			}
+		}
+	})
+	order := largest(weights, len(weights))
+	strongest := []int{order[0]}
+	if i := slices.IndexFunc(order, func(at int) bool { return at < order[0]-1 || at > order[0]+1 }); i > 0 && weights[order[i]] > 0 {
+		strongest = append(strongest, order[i])
+	}
+	var quoted []string
+	for i, w := range words {
+		if slices.Contains(strongest, i) || slices.Contains(strongest, i-1) {
+			quoted = append(quoted, w.Typed)
+		} else {
+			quoted = append(quoted, "…")
+		}
+	}
+	quote := strings.Trim(strings.Join(slices.Compact(quoted), " "), "… ")
+	return node.Text{VI: "vì có “" + quote + "”", EN: "because of “" + quote + "”"}
+}
+
+// largest returns the indexes of the n largest values, in descending order.
+func largest(values []float64, n int) []int {
+	order := make([]int, len(values))
+	for i := range order {
+		order[i] = i
+	}
+	slices.SortFunc(order, func(a, b int) int { return cmp.Or(cmp.Compare(values[b], values[a]), a-b) })
+	return order[:min(n, len(order))]
+}

@@ -1,0 +1,30 @@
+package procedure
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestSuggest(t *testing.T) {
+	m, err := Shipped()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct{ words, code, why string }{
+		{"con tôi mới sinh", "1.001193", "mới sinh"},
+		{"MAT CAN CUOC", "1.014064", "can"},
+		{"toi muon tach kha", "1.010038", "tach"},
+		{"em gái tôi sắp cưới một anh người Nhật", "2.000806", "nhật"},
+		{strings.Repeat("mất cccd ", 10000), "1.014064", "cccd"},
+	} {
+		got := m.Suggest(c.words, 3)
+		if len(got) != 3 || got[0].Value != c.code || got[0].Score <= got[1].Score || !strings.Contains(got[0].Why.VI, c.why) {
+			t.Errorf("%.40s: got %+v, want %s because of %q", c.words, got, c.code, c.why)
+		}
+	}
+	for _, words := range []string{"", " ?", "qwxz zzxw"} {
+		if got := m.Suggest(words, 3); got != nil {
+			t.Errorf("%q: got %+v", words, got)
+		}
+	}
+}
