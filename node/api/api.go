@@ -251,6 +251,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerRegisters(api)
 	s.registerFind(api)
 	s.registerPortal(api)
+	s.registerAccents(api)
 	s.registerDrafts(api)
 	s.registerMoves(api)
 	s.registerSlips(api)

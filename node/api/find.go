@@ -42,6 +42,7 @@ type findItem struct {
 	Title      string         `json:"title"`
 	Detail     string         `json:"detail"`
 	Due        optional[mark] `json:"due"`
+	Suggested  *sureness      `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
 }
 
 type findOutput struct{ Body findAnswer }
@@ -60,7 +61,7 @@ func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) 
 	}
 	asked := findGroup{Kind: groupProcedures, Collection: s.receives(), Total: len(found.Procedures)}
 	for _, p := range found.Procedures {
-		asked.Items = append(asked.Items, findItem{ID: p.Code, Title: p.Name, Detail: joined(p.Short, p.Field, p.Code)})
+		asked.Items = append(asked.Items, findItem{ID: p.Code, Title: p.Name, Detail: joined(p.Short, p.Field, p.Code), Suggested: surenessOf(p.Guess)})
 	}
 	groups := []findGroup{people}
 	for _, r := range found.Records {
@@ -70,7 +71,8 @@ func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) 
 		}
 		groups = append(groups, group)
 	}
-	if at := len(groups); strings.ContainsAny(in.Q, "0123456789") { // a number means somebody, or something
+	guessed := len(asked.Items) > 0 && asked.Items[0].Suggested != nil
+	if at := len(groups); guessed || strings.ContainsAny(in.Q, "0123456789") { // a number means a person or a record, and a guess yields to a match
 		groups = slices.Insert(groups, at, asked)
 	} else {
 		groups = slices.Insert(groups, 1, asked)

@@ -369,6 +369,7 @@ type field struct {
 	Review     bool            `json:"review" doc:"Differing values wait for a person."`
 	Filter     bool            `json:"filter"`
 	Sortable   bool            `json:"sortable"`
+	Person     bool            `json:"person,omitempty" doc:"It holds a person's name."`
 	Source     *string         `json:"source"`
 	Confidence confidence      `json:"confidence"`
 	Hint       optional[label] `json:"hint"`
@@ -452,7 +453,7 @@ func moveOf(m *schema.Move) move {
 func fieldOf(f *schema.Field) field {
 	out := field{
 		Name: f.Name, Label: labelOf(f.Label), Type: string(f.Type), List: orNull(f.List), LabelOf: orNull(f.LabelOf), Required: f.Required,
-		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable,
+		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable, Person: f.Person,
 		Source: orNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
 	}
 	if l := f.Link; l != nil {

@@ -19,7 +19,7 @@ import (
 // What an officer at the counter asks: procedures, due dates, who was here before.
 
 func (s *server) registerReception(api huma.API) {
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/procedures", "procedures", "Procedures by any words of them, the office's own first, then the most used."), s.procedures)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/procedures", "procedures", "Procedures by any words of them, the office's own first, then the most used, and guesses from a citizen's own words."), s.procedures)
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/procedures/{code}", "procedure", "One procedure, with its terms, fees, papers and what has to be asked."), s.procedure)
 	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/due", "due", "Until when a dossier is due, and why."), s.due)
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/people", "people", "Who was here before, by any words or digits of them, each once, the newest first."), s.people)
@@ -45,13 +45,14 @@ func (in *wordsInput) limit() int { return cmp.Or(in.Limit, 10) }
 
 // FoundProcedure is a procedure as a search shows it.
 type FoundProcedure struct {
-	Code     string `json:"code"`
-	Name     string `json:"name"`
-	Short    string `json:"short" doc:"As officers say it; empty: by its name."`
-	Field    string `json:"field"`
-	MostUsed bool   `json:"most_used"`
-	Own      bool   `json:"own" doc:"The office has its own word of it."`
-	Province bool   `json:"province" doc:"The province has ruled something of it."`
+	Code      string    `json:"code"`
+	Name      string    `json:"name"`
+	Short     string    `json:"short" doc:"As officers say it; empty: by its name."`
+	Field     string    `json:"field"`
+	MostUsed  bool      `json:"most_used"`
+	Own       bool      `json:"own" doc:"The office has its own word of it."`
+	Province  bool      `json:"province" doc:"The province has ruled something of it."`
+	Suggested *sureness `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
 }
 
 type proceduresOutput struct{ Body list[FoundProcedure] }
@@ -60,7 +61,7 @@ func (s *server) procedures(_ context.Context, in *wordsInput) (*proceduresOutpu
 	found, err := s.desk().Procedures(in.Q, in.limit())
 	out := &proceduresOutput{}
 	for _, f := range found {
-		out.Body = append(out.Body, FoundProcedure(f))
+		out.Body = append(out.Body, FoundProcedure{f.Code, f.Name, f.Short, f.Field, f.MostUsed, f.Own, f.Province, surenessOf(f.Guess)})
 	}
 	return out, err
 }

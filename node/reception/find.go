@@ -5,7 +5,6 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -14,7 +13,7 @@ import (
 type Found struct {
 	People     []Person
 	Records    []FoundRecords
-	Procedures []procedures.Found
+	Procedures []Asked
 }
 
 // FoundRecords are the newest of a collection's records that have the words.

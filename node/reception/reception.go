@@ -132,19 +132,6 @@ func ownOf(w rules.Word) procedures.Own {
 	}
 }
 
-// Procedures finds procedures by any words of them.
-func (d *Desk) Procedures(words string, limit int) ([]procedures.Found, error) {
-	own, err := d.own(d.day(d.Now().UnixMilli()))
-	if err != nil {
-		return nil, err
-	}
-	list, err := procedures.All()
-	if err != nil {
-		return nil, err
-	}
-	return list.Find(words, own, limit), nil
-}
-
 // Procedure is one as it is today, by its code; nil if nobody knows it.
 func (d *Desk) Procedure(code string) (*procedures.Procedure, error) {
 	return d.procedure(code, d.day(d.Now().UnixMilli()))

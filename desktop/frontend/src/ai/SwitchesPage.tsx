@@ -12,7 +12,7 @@ export function SwitchesPage() {
   const { t, label } = useWords()
   const api = useApi()
   const client = useQueryClient()
-  const { register, record, error, isOn } = useSwitches()
+  const { register, record, error, known, isOn } = useSwitches()
   const turn = useMutation({
     mutationFn: (values: Record<string, boolean>) => (record === undefined ? api.create(switchesRegister, values) : api.change(switchesRegister, record.id, { version: record.version, values })),
     onSettled: () => client.invalidateQueries(),
@@ -26,6 +26,7 @@ export function SwitchesPage() {
           <Checkbox
             key={field.name}
             role="switch"
+            disabled={!known}
             label={label(field.label)}
             description={field.hint === null ? undefined : label(field.hint)}
             checked={isOn(field.name)}

@@ -9,7 +9,7 @@ export function useSwitches() {
   const register = useSchema().data?.collections.find(({ id }) => id === switchesRegister)
   const { data, error } = useSearchPage(switchesRegister, { limit: 1 }, register !== undefined)
   const record = data?.items[0]
-  return { register, record, error, isOn: (field: string) => data !== undefined && record?.values[field] !== false }
+  return { register, record, error, known: data !== undefined, isOn: (field: string) => data !== undefined && record?.values[field] !== false }
 }
 
 /** False until the node has answered. */

@@ -4,6 +4,7 @@ import { asProblem, Problem, problemFrom } from './problem'
 import type { paths } from './schema'
 import { readSession } from './session'
 import type {
+  Accents,
   Acts,
   Arriving,
   BackupMade,
@@ -210,6 +211,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     similar: async (c: string, values: Values) =>
       (await run<{ records: Rec[] }>(client.POST('/api/v0/collections/{c}/similar', { params: { path: { c } }, body: { values } }))).records,
     procedures: (q: string, signal?: AbortSignal) => run<ProcedureFound[]>(client.GET('/api/v0/procedures', { params: { query: { q } }, ...until(signal) })),
+    accents: (text: string, name: boolean) => run<Accents>(client.POST('/api/v0/suggestions/accents', { body: { text, name } })),
     procedure: (code: string) => run<Procedure>(client.GET('/api/v0/procedures/{code}', { params: { path: { code } } })),
     due: (body: { procedure: string; received_ms: number; term?: number }) => run<DueAnswer>(client.POST('/api/v0/due', { body })),
     people: (q: string, signal?: AbortSignal) => run<Person[]>(client.GET('/api/v0/people', { params: { query: { q } }, ...until(signal) })),

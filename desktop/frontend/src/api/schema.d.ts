@@ -963,7 +963,7 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * Procedures by any words of them, the office's own first, then the most used.
+         * Procedures by any words of them, the office's own first, then the most used, and guesses from a citizen's own words.
          * @description Needs the right read.
          */
         get: operations["procedures"];
@@ -1447,6 +1447,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/suggestions/accents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Accents for a text that has none. Nothing is saved.
+         * @description Needs the right read.
+         */
+        post: operations["suggest-accents"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/today": {
         parameters: {
             query?: never;
@@ -1488,6 +1508,16 @@ export interface paths {
 export type webhooks = Record<string, never>;
 export interface components {
     schemas: {
+        Accents: {
+            doubts: components["schemas"]["Doubt"][];
+            suggested: components["schemas"]["Sureness"];
+            text: string;
+        };
+        AccentsInputBody: {
+            /** @description All of it is a name: nothing is changed, and each syllable is asked for. */
+            name?: boolean;
+            text: string;
+        };
         Act: {
             about: string;
             /**
@@ -1855,6 +1885,19 @@ export interface components {
              */
             digit: number;
         };
+        Doubt: {
+            /**
+             * Format: int64
+             * @description Where it begins in the text, in Unicode code points.
+             */
+            at: number;
+            /** @description Its other spellings, the likeliest first. */
+            choices: string[];
+            /** @description Part of a name, and left as it was typed. */
+            name?: boolean;
+            /** @description As it stands there. */
+            word: string;
+        };
         Draft: {
             /**
              * Format: int64
@@ -2000,6 +2043,8 @@ export interface components {
              */
             max: number;
             name: string;
+            /** @description It holds a person's name. */
+            person?: boolean;
             required: boolean;
             /** @description Differing values wait for a person. */
             review: boolean;
@@ -2064,6 +2109,8 @@ export interface components {
             due: components["schemas"]["Mark"] | null;
             /** @description The record's, or the procedure's code. */
             id: string;
+            /** @description Present if the machine has guessed it from the words. */
+            suggested?: components["schemas"]["Sureness"];
             title: string;
         };
         Flag: {
@@ -2082,6 +2129,8 @@ export interface components {
             province: boolean;
             /** @description As officers say it; empty: by its name. */
             short: string;
+            /** @description Present if the machine has guessed it from the words. */
+            suggested?: components["schemas"]["Sureness"];
         };
         Founded: {
             /** @description The handle by which the first officer signs in, with the password, as soon as needed is false. */
@@ -2899,6 +2948,8 @@ export interface components {
             sources: {
                 [key: string]: string;
             };
+            /** @description Present if the machine has guessed it from the words. */
+            suggested?: components["schemas"]["Sureness"];
             /** @description In words; null where nothing says one: an officer sets the date. */
             term: components["schemas"]["Label"] | null;
             /** @description Who may ask for it. */
@@ -3470,6 +3521,14 @@ export interface components {
             problem: components["schemas"]["Label"] | null;
             /** @description The stick can't be written on. */
             read_only: boolean;
+        };
+        Sureness: {
+            /**
+             * Format: double
+             * @description How sure the machine is, from 0 to 1.
+             */
+            score: number;
+            why: components["schemas"]["Label"];
         };
         TakeInputBody: {
             records: components["schemas"]["TakenRecord"][];
@@ -6496,6 +6555,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["StickSwapped"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "suggest-accents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AccentsInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Accents"];
                 };
             };
             /** @description A problem */

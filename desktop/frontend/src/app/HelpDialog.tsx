@@ -12,6 +12,7 @@ const keys = [
   ['Delete', 'remove'],
   ['i', 'inbox'],
   ['Ctrl+Enter', 'save'],
+  ['F2', 'accents'],
   ['Esc', 'cancel'],
   ['j  k  ↓  ↑', 'rows'],
   ['Enter', 'open'],

@@ -1,5 +1,6 @@
 // The frame of every page: the way about, what needs a hand, and the page itself.
 import { useEffect, useState } from 'react'
+import { AccentKey } from '../ai/AccentKey'
 import { useNode, useSchema } from '../api/queries'
 import { CopiesPage } from '../copies/CopiesPage'
 import { KpiPage } from '../kpi/KpiPage'
@@ -54,6 +55,7 @@ export function Shell() {
           <RoutedPage route={route} />
         </main>
       </div>
+      <AccentKey />
       <HelpDialog opened={help} close={() => setHelp(false)} />
     </div>
   )

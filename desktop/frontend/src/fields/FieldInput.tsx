@@ -49,6 +49,7 @@ function useCommon({ field, error }: InputProps, format?: string) {
     withAsterisk: field.required,
     'aria-required': field.required,
     autoComplete: 'off',
+    'data-person': field.person === true || undefined,
   }
 }
 

@@ -3,6 +3,7 @@
 import { Combobox, useCombobox } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
+import { ProcedureFacts } from '../ai/ProcedureFacts'
 import { useApi } from '../api/queries'
 import type { FoundGroup, FoundItem, Schema } from '../api/types'
 import { navigate, paths } from '../app/router'
@@ -11,7 +12,6 @@ import { showCount } from '../format/number'
 import { useWords } from '../i18n'
 import { useListMemory } from '../list/memory'
 import { firstState } from '../schema/search'
-import { useSettled } from '../ui/Finder'
 import { whenUncovered } from '../ui/focus'
 import css from './find.module.css'
 
@@ -26,7 +26,7 @@ export function FindBar({ schema }: { schema: Schema }) {
   const api = useApi()
   const input = useRef<HTMLInputElement>(null)
   const [typed, setTyped] = useState('')
-  const asked = useSettled(typed.trim())
+  const asked = typed.trim()
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
   const ready = asked.length >= shortest
   const found = useQuery({ queryKey: ['records', 'find', asked], queryFn: ({ signal }) => api.find(asked, signal), enabled: ready && combobox.dropdownOpened, placeholderData: (last) => last })
@@ -50,7 +50,7 @@ export function FindBar({ schema }: { schema: Schema }) {
     }
     if (event.key === 'Escape' && !combobox.dropdownOpened) input.current?.blur()
     // What was typed a moment ago isn't answered yet: what stands there is of other words.
-    if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && asked === typed.trim() && !found.isPlaceholderData) take(choices[0])
+    if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !found.isPlaceholderData) take(choices[0])
   }
   return (
     <Combobox store={combobox} transitionProps={{ duration: 0 }} onOptionSubmit={(key) => take(choices.find((choice) => choice.key === key))}>
@@ -127,6 +127,7 @@ function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; fi
               <span className={css.words}>
                 <b>{item.title}</b>
                 <small>{item.detail}</small>
+                {group.kind === 'procedures' && (item === group.items[0] || item.suggested !== undefined) && <ProcedureFacts code={item.id} suggested={item.suggested} />}
               </span>
               {item.due !== null && (
                 <span className={css.due} data-late={item.due.late || undefined}>

@@ -6,6 +6,14 @@ export const aiVi = {
   unsure: 'chưa chắc',
   accept: 'Dùng',
   refuse: 'Bỏ',
+  termAndFee: 'Thời hạn: {{term}} · Phí: {{fee}}',
+  papers: 'Giấy tờ: {{papers}}',
+  unknown: 'chưa rõ',
+  addAccents: 'thêm dấu',
+  doubt: 'Chưa chắc: {{word}}',
+  name: 'Tên riêng: {{word}}',
+  askName: 'Máy không đoán tên riêng: hãy hỏi lại.',
+  choose: 'Tab tới chữ tô vàng, ↓ để chọn dấu.',
 }
 
 export const aiEn: typeof aiVi = {
@@ -15,4 +23,12 @@ export const aiEn: typeof aiVi = {
   unsure: 'unsure',
   accept: 'Accept',
   refuse: 'Refuse',
+  termAndFee: 'Term: {{term}} · Fee: {{fee}}',
+  papers: 'Papers: {{papers}}',
+  unknown: 'not known',
+  addAccents: 'add accents',
+  doubt: 'Unsure: {{word}}',
+  name: 'Name: {{word}}',
+  askName: 'Names are not guessed: please ask.',
+  choose: 'Tab goes to a yellow word, ↓ chooses its accents.',
 }

@@ -399,6 +399,7 @@ export const en: typeof vi = {
     open: 'open the row',
     pages: 'previous page, next page',
     sections: 'go to the first, second… section',
+    accents: 'add accents to the text in a field',
     help: 'open this table',
     ticks: 'What the ticks mean',
   },

@@ -397,6 +397,7 @@ export const vi = {
     open: 'mở dòng đang chọn',
     pages: 'trang trước, trang sau',
     sections: 'tới mục thứ nhất, thứ hai…',
+    accents: 'thêm dấu cho chữ trong ô đang gõ',
     help: 'mở bảng này',
     ticks: 'Dấu “đã tới đâu” nghĩa là gì',
   },

@@ -7,6 +7,7 @@ import { showMoment, showSince } from '../format/time'
 import { pick, useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { Card } from './Card'
+import { feeText } from './fees'
 import css from './reception.module.css'
 import type { Draft } from './state'
 
@@ -74,11 +75,4 @@ function whenText(at: number, now: number, t: T): string {
   if (day === showMoment(now).slice(0, 10)) return t('reception.today', { at: showSince(at, at) })
   if (day === showMoment(now + dayMs).slice(0, 10)) return t('reception.tomorrow', { at: showSince(at, at) })
   return showMoment(at)
-}
-
-function feeText(procedure: Procedure | undefined, t: T): string {
-  const fees = procedure?.fees ?? []
-  if (fees.every(({ amount, text }) => amount === 0 && text === '')) return t('reception.free')
-  const much = (amount: number | null, text: string) => (text !== '' ? text : amount === null ? t('reception.feeOfProvince') : amount === 0 ? t('reception.free').replace('.', '') : `${amount.toLocaleString('vi')} đ`)
-  return fees.map(({ when, amount, text }) => (when === '' || when.endsWith(much(amount, text)) ? when || much(amount, text) : `${when}: ${much(amount, text)}`)).join(' · ')
 }

@@ -49,6 +49,7 @@ export function PersonCard({ person, set, wrong }: Props) {
             {...common}
             label={t('reception.name')}
             name="person-name"
+            data-person
             text={person.name}
             onText={(name) => set(readCard(name) ?? { ...person, name })}
             error={wrong ? t('form.required') : undefined}

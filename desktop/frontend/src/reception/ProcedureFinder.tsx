@@ -1,5 +1,6 @@
 // The procedure that a citizen asks for, found by any words. Free text never becomes a code unasked: what isn't in the list is written down as it is.
 import type { ReactNode } from 'react'
+import { ProcedureFacts } from '../ai/ProcedureFacts'
 import { useApi } from '../api/queries'
 import type { ProcedureFound } from '../api/types'
 import { useWords } from '../i18n'
@@ -19,14 +20,16 @@ export function ProcedureFinder(props: Props) {
       name="procedure"
       placeholder={t('reception.whatHint')}
       find={find}
+      eager
       scope="procedures"
       keyOf={({ code, name }) => `${code} ${name}`}
-      show={(choice) =>
+      show={(choice, index) =>
         choice.code === '' ? (
           <small>{t('reception.asWritten', { text: choice.name })}</small>
         ) : (
           <>
             {choice.name} <small>{`${choice.code} · ${'field' in choice ? choice.field : ''}`}</small>
+            {'field' in choice && (index === 0 || choice.suggested !== undefined) && <ProcedureFacts code={choice.code} suggested={choice.suggested} />}
           </>
         )
       }

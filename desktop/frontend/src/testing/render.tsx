@@ -83,6 +83,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     printSlip: vi.fn(refuse),
     similar: vi.fn(() => Promise.resolve([])),
     procedures: vi.fn(() => Promise.resolve([])),
+    accents: vi.fn(refuse),
     procedure: vi.fn(refuse),
     due: vi.fn(refuse),
     people: vi.fn(() => Promise.resolve([])),

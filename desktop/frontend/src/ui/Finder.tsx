@@ -22,19 +22,22 @@ type Props<T> = {
   /** What the answers depend on besides the text. */
   scope: string
   keyOf: (item: T) => string
-  show: (item: T) => ReactNode
+  show: (item: T, index: number) => ReactNode
   onPick: (item: T) => void
   /** Said when nothing is found. */
   nothing?: string
   autoFocus?: boolean
+  /** Asks at each key, without waiting for a pause. */
+  eager?: boolean
 }
 
-export function Finder<T>({ label, name, text, onText, find, scope, keyOf, show, onPick, nothing, autoFocus = false, ...shown }: Props<T>) {
+export function Finder<T>({ label, name, text, onText, find, scope, keyOf, show, onPick, nothing, autoFocus = false, eager = false, ...shown }: Props<T>) {
   const client = useQueryClient()
   const latest = useRef('')
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
-  const asked = useSettled(text.trim())
-  const found = useQuery({ queryKey: ['find', scope, asked], queryFn: ({ signal }) => find(asked, signal), enabled: combobox.dropdownOpened && asked !== '' })
+  const settled = useSettled(text.trim())
+  const asked = eager ? text.trim() : settled
+  const found = useQuery({ queryKey: ['find', scope, asked], queryFn: ({ signal }) => find(asked, signal), enabled: combobox.dropdownOpened && asked !== '', placeholderData: (last) => (eager ? last : undefined) })
   const items = asked === '' ? [] : (found.data ?? [])
   const take = (item: T | undefined) => {
     if (item === undefined) return
@@ -44,7 +47,7 @@ export function Finder<T>({ label, name, text, onText, find, scope, keyOf, show,
   /** Enter, but not Ctrl+Enter, which saves, takes the first where none is marked: of what this text finds, also where the list still shows an earlier one's. */
   const enter = (event: KeyboardEvent) => {
     const wanted = text.trim()
-    if (event.key !== 'Enter' || event.ctrlKey || event.metaKey || event.nativeEvent.isComposing || !combobox.dropdownOpened || wanted === '' || (asked === wanted && combobox.getSelectedOptionIndex() >= 0)) return
+    if (event.key !== 'Enter' || event.ctrlKey || event.metaKey || event.nativeEvent.isComposing || !combobox.dropdownOpened || wanted === '' || (asked === wanted && !found.isPlaceholderData && combobox.getSelectedOptionIndex() >= 0)) return
     event.preventDefault()
     event.stopPropagation()
     latest.current = wanted
@@ -76,10 +79,10 @@ export function Finder<T>({ label, name, text, onText, find, scope, keyOf, show,
         />
       </Combobox.Target>
       <Combobox.Dropdown hidden={items.length === 0 && (nothing === undefined || asked === '' || found.data === undefined)}>
-        <Combobox.Options mah={280} style={{ overflowY: 'auto' }} aria-label={label}>
+        <Combobox.Options mah={400} style={{ overflowY: 'auto' }} aria-label={label}>
           {items.map((item, i) => (
             <Combobox.Option key={keyOf(item)} value={keyOf(item)} className={css.option} data-first={i === 0 || undefined}>
-              {show(item)}
+              {show(item, i)}
             </Combobox.Option>
           ))}
           {items.length === 0 && <Combobox.Empty>{nothing}</Combobox.Empty>}

@@ -1,0 +1,61 @@
+// The procedure from a citizen's words, accents with one key, and their switches.
+import assert from 'node:assert/strict'
+import { accessible } from '../accessible.mjs'
+import * as as from '../officer.mjs'
+
+const typed = 'nha ong Nguyen Van Hung, gan truong tieu hoc, cuoi ngo'
+const address = (page) => page.locator('input[name="person-address"]')
+const proposal = (page) => page.getByRole('dialog', { name: 'thêm dấu' })
+const guess = (page, name) => page.getByRole('option').first().filter({ hasText: new RegExp(`${name}.*Gợi ý.*Thời hạn.*Phí.*Giấy tờ`) })
+
+async function propose(page) {
+  await page.keyboard.press('F2')
+  await proposal(page).locator('p:focus').waitFor()
+}
+
+export const scenes = [
+  ["the bar suggests a procedure from a citizen's words, with term, fee and papers", async ({ laptop }) => {
+    await as.toSection(laptop, 'Hôm nay')
+    await laptop.page.locator('input[name="find"]').fill('con tôi mới sinh')
+    await guess(laptop.page, 'đăng ký khai sinh').waitFor()
+  }],
+
+  ['so does the reception', async ({ laptop: { page } }) => {
+    await page.keyboard.press('Enter')
+    await page.locator('input[name="person-name"]:focus').waitFor()
+    await page.locator('input[name="procedure"]').fill('ba toi vua qua doi')
+    await guess(page, 'đăng ký khai tử').waitFor()
+  }],
+
+  ['F2 proposes accents, and Esc refuses them', async ({ laptop: { page } }) => {
+    await page.keyboard.press('Escape')
+    await address(page).fill(typed)
+    await propose(page)
+    await page.keyboard.press('Escape')
+    await proposal(page).waitFor({ state: 'detached' })
+    assert.equal(await address(page).inputValue(), typed)
+    await propose(page)
+    await accessible(page, 'accents')
+  }],
+
+  ['a name gets only the accents that the officer chooses', async ({ laptop: { page } }) => {
+    await page.getByLabel('Tên riêng: Nguyen').press('ArrowDown')
+    await page.keyboard.press('Enter')
+    await proposal(page).waitFor({ state: 'detached' })
+    await page.keyboard.type(' 5')
+    assert.equal(await address(page).inputValue(), 'nhà ông Nguyễn Van Hung, gần trường tiểu học, cuối ngõ 5')
+    await address(page).fill('')
+    await page.locator('input[name="procedure"]').fill('')
+  }],
+
+  ['a switch in the settings turns a suggestion off and on', async ({ box }) => {
+    await as.toSection(box, 'Cài đặt')
+    await box.page.getByRole('link', { name: /^Gợi ý của máy/ }).click()
+    const toggle = (checked) => box.page.getByRole('switch', { name: 'Thêm dấu', checked })
+    await toggle(true).click()
+    await toggle(false).waitFor()
+    await box.page.reload()
+    await toggle(false).click()
+    await toggle(true).waitFor()
+  }],
+]

@@ -1,0 +1,60 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/accents"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func (s *server) registerAccents(api huma.API) {
+	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/suggestions/accents", "suggest-accents", "Accents for a text that has none. Nothing is saved."), s.suggestAccents)
+}
+
+// sureness marks something as the machine's suggestion.
+type sureness struct {
+	Score float64 `json:"score" doc:"How sure the machine is, from 0 to 1."`
+	Why   label   `json:"why"`
+}
+
+func surenessOf[T any](s *infer.Suggestion[T]) *sureness {
+	if s == nil {
+		return nil
+	}
+	return &sureness{s.Score, labelOf(s.Why)}
+}
+
+type accentsInput struct {
+	Body struct {
+		Text string `json:"text" maxLength:"20000"`
+		Name bool   `json:"name,omitempty" doc:"All of it is a name: nothing is changed, and each syllable is asked for."`
+	}
+}
+
+type accentsAnswer struct {
+	Text      string              `json:"text"`
+	Doubts    list[accents.Doubt] `json:"doubts"`
+	Suggested sureness            `json:"suggested"`
+}
+
+type accentsOutput struct{ Body accentsAnswer }
+
+func (s *server) suggestAccents(_ context.Context, in *accentsInput) (*accentsOutput, error) {
+	if err := infer.Accents.Require(s.Engine); err != nil {
+		return nil, err
+	}
+	model, err := accents.Shipped()
+	if err != nil {
+		return nil, err
+	}
+	restore := model.Restore
+	if in.Body.Name {
+		restore = model.AskName
+	}
+	got := restore(in.Body.Text)
+	return &accentsOutput{accentsAnswer{got.Value.Text, got.Value.Doubts, *surenessOf(&got)}}, nil
+}

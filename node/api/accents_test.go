@@ -1,0 +1,48 @@
+package api
+
+import (
+	"net/url"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/infer"
+)
+
+func TestAProcedureIsGuessedFromACitizensWords(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	find := func(words string) (found []FoundProcedure) {
+		b.ask("GET", "/api/v0/procedures?q="+url.QueryEscape(words), nil).is(200).read(&found)
+		return found
+	}
+	const words, birth = "con tôi mới sinh", "1.001193"
+	if got := find(words); len(got) == 0 || got[0].Code != birth || got[0].Suggested == nil {
+		t.Fatalf("want a marked guess first, got %+v", got)
+	}
+	if got := find("khai sinh"); got[0].Suggested != nil {
+		t.Errorf("a match by name is marked as a guess: %+v", got[0])
+	}
+	if got := find("Lò Thị Hoa"); slices.ContainsFunc(got, func(f FoundProcedure) bool { return f.Suggested != nil }) {
+		t.Errorf("a person's name suggests %+v", got)
+	}
+	b.saved("own_procedures", map[string]any{"Ma": birth, "Ten": "Khai sinh", "Ngung": true})
+	if slices.ContainsFunc(find(words), func(f FoundProcedure) bool { return f.Code == birth }) {
+		t.Error("a procedure that has ended is suggested")
+	}
+	b.saved(infer.Switches, map[string]any{string(infer.Procedure): false})
+	if got := find("bố tôi vừa qua đời"); len(got) > 0 {
+		t.Errorf("switched off, it suggests %+v", got)
+	}
+}
+
+func TestAccentsAreSuggestedUnlessSwitchedOff(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	ask := func(name bool) *answer {
+		return b.ask("POST", "/api/v0/suggestions/accents", map[string]any{"text": "hanh phuc", "name": name})
+	}
+	if text, name := ask(false).is(200).json["text"], ask(true).is(200).json["text"]; text != "hạnh phúc" || name != "hanh phuc" {
+		t.Errorf("got %q, and as a name %q", text, name)
+	}
+	b.saved(infer.Switches, map[string]any{string(infer.Accents): false})
+	ask(false).is(409).problem(node.Conflict)
+}

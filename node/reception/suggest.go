@@ -1,0 +1,77 @@
+package reception
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/procedure"
+	"github.com/vungxa/vungxa/node/procedures"
+)
+
+// Asked is a procedure that some words may ask for.
+type Asked struct {
+	procedures.Found
+	Guess *infer.Suggestion[string] // nil if it has the words in its name or in what people call it
+}
+
+const (
+	maxGuesses = 3
+	minBest    = 0.15 // below this score, the words are about something else
+	minGuess   = 0.03
+)
+
+// Procedures finds procedures by any words of them, and guesses more from a citizen's own words.
+func (d *Desk) Procedures(words string, limit int) ([]Asked, error) {
+	own, err := d.own(d.day(d.Now().UnixMilli()))
+	if err != nil {
+		return nil, err
+	}
+	list, err := procedures.All()
+	if err != nil {
+		return nil, err
+	}
+	var found, all []Asked
+	for _, f := range list.Find(words, own, limit) {
+		found = append(found, Asked{Found: f})
+	}
+	guessed, err := d.guess(words, list, own)
+	order := slices.Concat(found, guessed)
+	if len(found) > 0 && byAccident(words, found[0].Found, list) {
+		order = slices.Concat(guessed, found)
+	}
+	for _, a := range order {
+		if len(all) < limit && !slices.ContainsFunc(all, func(b Asked) bool { return a.Code == b.Code }) {
+			all = append(all, a)
+		}
+	}
+	return all, err
+}
+
+// byAccident reports whether the words are only scattered over the name of a rare procedure.
+func byAccident(words string, f procedures.Found, list *procedures.List) bool {
+	return !f.Own && !f.Province && list.Said(f.Code) == nil && !strings.Contains(fold(f.Code+" "+f.Name+" "+f.Field), fold(words))
+}
+
+// guess asks the model, and leaves out what the office doesn't receive any more.
+func (d *Desk) guess(words string, list *procedures.List, own []procedures.Own) (guessed []Asked, err error) {
+	if on, err := infer.Procedure.On(d.Engine); !on || err != nil {
+		return nil, err
+	}
+	model, err := procedure.Shipped()
+	if err != nil {
+		return nil, err
+	}
+	best := model.Suggest(words, maxGuesses)
+	for _, s := range best {
+		if best[0].Score < minBest || s.Score < minGuess {
+			break
+		}
+		for _, f := range list.Find(s.Value, own, 1) {
+			if f.Code == s.Value {
+				guessed = append(guessed, Asked{f, &s})
+			}
+		}
+	}
+	return guessed, nil
+}
