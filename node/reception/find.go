@@ -3,6 +3,7 @@ package reception
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
@@ -53,5 +54,8 @@ func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error)
 	out.People = people.people[:min(limit, len(people.people))]
 	var err error
 	out.Procedures, err = d.Procedures(words, limit)
+	if len(out.Records) > 0 {
+		out.Procedures = slices.DeleteFunc(out.Procedures, func(a Asked) bool { return a.Guess != nil && a.Guess.Score < minBesideRecords })
+	}
 	return out, err
 }

@@ -19,6 +19,8 @@ const (
 	maxGuesses = 3
 	minBest    = 0.15 // below this score, the words are about something else
 	minGuess   = 0.03
+
+	minBesideRecords = 0.8 // words that find records are probably meant to
 )
 
 // Procedures finds procedures by any words of them, and guesses more from a citizen's own words.
