@@ -192,7 +192,7 @@ type remindersAnswer struct {
 
 type reminder struct {
 	Record task   `json:"record"`
-	Reason string `json:"reason" enum:"overdue,nobody,unaccepted,approval,soon"`
+	Reason string `json:"reason" enum:"overdue,nobody,unaccepted,approval,soon,undated"`
 	Level  string `json:"level" enum:"holder,head,chairman" doc:"How far up it has gone."`
 	DueMS  *int64 `json:"due_ms"`
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 type fieldValues = map[string]any
@@ -77,6 +78,8 @@ func TestTermsFollowTheKindAndTheDayOfReceipt(t *testing.T) {
 	b.put("petitions", fieldValues{"NoiDung": "x", "LinhVuc": "security", "NgayTiepNhan": "2026-12-01T02:00:00Z"}).has(t, fieldValues{"HanGiaiQuyet": "2026-12-01T03:00:00Z"})
 	b.put("letters", fieldValues{"NoiDung": "x", "Loai": "complaint"}).has(t, fieldValues{"So": "1-1/2026", "Han": "2026-11-30T07:00:00Z"})
 	b.put("letters", fieldValues{"NoiDung": "x", "Loai": "request"}).has(t, fieldValues{"So": "2-1/2026", "Han": nil})
+	b.put("terms", fieldValues{"TuNgay": "2026-11-01", "GioXong": 2, "CanCu": "QĐ 3"})
+	b.put("tasks", fieldValues{"NoiDung": "x"}).has(t, fieldValues{"Han": "2026-11-30T04:00:00Z"})
 	b.ask("POST", "/api/v0/collections/terms/records", fieldValues{"values": fieldValues{"TuNgay": "2026-11-01", "GioXong": -1, "CanCu": "x"}}).problem(node.Invalid)
 }
 
@@ -110,6 +113,38 @@ func TestAConclusionBecomesATaskAndIsCounted(t *testing.T) {
 	}
 	if got := fmt.Sprint(head.ask("GET", meeting.path()+"/links", nil).is(200).json["progress"]); got != "map[done:1 total:2]" {
 		t.Errorf("the meeting's progress is %s", got)
+	}
+}
+
+func TestNumbersOfTheYearSortAsNumbers(t *testing.T) {
+	b := staffed(t).signIn("clerk")
+	want := []string{"30-1/2025", "9-1/2026", "10-1/2026", "1-2/2026"}
+	for _, number := range want {
+		b.put("documents", fieldValues{"TrichYeu": "x", "So": number})
+	}
+	var page struct{ Items []entered }
+	b.ask("POST", "/api/v0/collections/documents/search", fieldValues{"sort": sort{Field: "So"}}).is(200).read(&page)
+	for i, number := range want {
+		page.Items[i].has(t, fieldValues{"So": number})
+	}
+}
+
+func TestALetterFollowsItsTaskAndAsksForADeadline(t *testing.T) {
+	o := staffed(t)
+	clerk, worker := o.signIn("clerk"), o.signIn("worker")
+	letter := clerk.put("letters", fieldValues{"NoiDung": "x", "Loai": "request"})
+	worker.press(clerk.put("tasks", fieldValues{"TuDonThu": letter.ID}), "accept", fieldValues{}).is(200)
+	clerk.fresh(letter).has(t, fieldValues{"TrangThai": "assigned", "NguoiLam": "worker", "BoPhan": "Địa chính"})
+	if got := fmt.Sprint(worker.ask("GET", "/api/v0/reminders", nil).is(200).json["counts"]); got != "map[soon:1 undated:1]" {
+		t.Errorf("the holder is reminded of %s", got)
+	}
+}
+
+func TestADossierIsInTheHamletOfItsAddress(t *testing.T) {
+	o := staffed(t)
+	o.pack = o.pack.WithItems([]schema.ListItem{{List: "Thon", Item: schema.Item{Code: "Thôn 1", Label: node.Text{VI: "Thôn 1"}}}})
+	for address, want := range (fieldValues{"Số 5, thon 1, xã Thử": "Thôn 1", "Thôn 12": nil}) {
+		o.signIn("clerk").put("dossiers", fieldValues{"MaTTHC": "1.001193", "ChuHoSo": "A", "DiaChi": address}).has(t, fieldValues{"Thon": want})
 	}
 }
 
@@ -184,6 +219,7 @@ func TestAComplaintAboutAnOfficerIsSeenByFew(t *testing.T) {
 	task := clerk.put("tasks", fieldValues{"TuPhanAnh": p.ID, "NguoiLam": "worker"}) // before anybody knew
 	clerk.edit(p, fieldValues{"VeCanBo": "deputy", "NoiDung": "BIMAT 1"}).is(200)
 	clerk.ask("PATCH", p.path(), fieldValues{"version": p.Version, "values": fieldValues{"NoiDung": "BIMAT 2"}}).is(200) // a conflict
+	clerk.edit(p, fieldValues{"CanBoXuLy": "deputy"}).problem(node.Invalid)
 	gone := clerk.put("letters", fieldValues{"NoiDung": "BIMAT", "Loai": "denunciation", "NguoiLam": "worker", "VeCanBo": "deputy"})
 	clerk.ask("POST", gone.path()+"/delete", fieldValues{"version": gone.Version}).is(200)
 	routes := map[string]any{

@@ -53,7 +53,11 @@ type Officer struct {
 // Figures are those of all that an officer has to do. While an index is made anew, some are
 // left out.
 func (d *Desk) Figures(ctx context.Context, who Officer) (all []Figure, err error) {
+	counter := slices.ContainsFunc(d.Pack().Collections, func(c *schema.Collection) bool { return c.Clock != nil })
 	for _, f := range figures {
+		if !counter && f.heap != engine.HeapDue && f.heap != engine.HeapAssigned {
+			continue
+		}
 		page, err := d.work(ctx, who, f, 0)
 		if node.CodeOf(err) == node.Unavailable {
 			continue

@@ -20,9 +20,10 @@ const (
 	Unaccepted Reason = "unaccepted" // its holder hasn't taken it up in time
 	Approval   Reason = "approval"
 	Soon       Reason = "soon"
+	Undated    Reason = "undated" // without a deadline it would never be late
 )
 
-var byUrgency = []Reason{Overdue, Nobody, Unaccepted, Approval, Soon}
+var byUrgency = []Reason{Overdue, Nobody, Unaccepted, Approval, Soon, Undated}
 
 // Level is how far up a reminder has gone.
 type Level int
@@ -118,12 +119,14 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 		all = append(all, Reminder{v, Approval, *cmp.Or(due, received), Holder})
 	} else if due != nil && now <= *due && after(now, term.soon) >= *due {
 		all = append(all, Reminder{v, Soon, *due, Holder})
+	} else if due == nil && c.Clock == nil {
+		all = append(all, Reminder{v, Undated, *received, Holder})
 	}
 	return all, err
 }
 
 // told reports whether a reminder has reached the officer. What no present officer holds is
-// with its department, and without one with whoever entered it.
+// with its department, or with whoever entered it if there is none that may see it.
 func (s staff) told(c *schema.Collection, r Reminder) bool {
 	values := r.View.Values
 	holder, department, by := text(values, c.AssignedField), text(values, c.Work.Department), text(values, c.Work.By)
@@ -134,7 +137,7 @@ func (s staff) told(c *schema.Collection, r Reminder) bool {
 		return s.isMe(by) || !s.present[schema.Fold(by)] && s.approves(c, values)
 	case s.present[schema.Fold(holder)]:
 		return s.isMe(holder)
-	case s.department(department).code != "":
+	case s.department(department).code != "" && !c.IsSecret(values):
 		return s.worksIn(department)
 	}
 	return s.isMe(by)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -19,7 +20,7 @@ type saving struct {
 	id     *crdt.RecordID // nil for a new record
 	before map[string]any
 	said   map[string]any
-	from   Origin          // of a new record
+	from   Origin          // once it has been looked up
 	others []engine.Change // of linked records
 }
 
@@ -36,7 +37,7 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.before = v.Values
 	}
 	for _, step := range []func(context.Context) error{
-		s.refuseFixed, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.place, s.date, s.markOrigin, s.hide,
+		s.refuseFixed, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.refuseAccused, s.locate, s.place, s.date, s.markOrigin, s.hide,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err
@@ -188,6 +189,37 @@ func (s *saving) move(context.Context) error {
 	return err
 }
 
+// refuseAccused keeps a complaint from ending up with the one officer who can't see it.
+func (s *saving) refuseAccused(context.Context) error {
+	if s.c.Secret == nil {
+		return nil
+	}
+	after := s.after()
+	about := text(after, s.c.Secret.About)
+	if same(about, s.Me.ID) {
+		return refuse(s.c.Secret.About, "việc về chính bạn phải do người khác ghi", "a complaint about you has to be entered by somebody else")
+	}
+	if same(about, text(after, s.c.AssignedField)) {
+		return refuse(s.c.AssignedField, "đây là người bị phản ánh; hãy giao cho người khác", "this is the officer complained of; give it to somebody else")
+	}
+	return nil
+}
+
+// locate puts a new dossier into the hamlet that a part of its address names, since the counter
+// doesn't ask for one.
+func (s *saving) locate(context.Context) error {
+	f, ok := s.c.Field(s.w.Hamlet)
+	if !ok || s.id != nil || s.c.Clock == nil || s.c.Person == nil {
+		return nil
+	}
+	for part := range strings.SplitSeq(text(s.said, s.c.Person.Address), ",") {
+		if code := codeOf(s.Desk.Pack(), s.c, f.Name, part); s.Desk.Pack().CodeLists[f.List].Has(code) {
+			s.fill(f.Name, code)
+		}
+	}
+	return nil
+}
+
 // place puts work without a department into that of its holder, whose head is then told of it.
 func (s *saving) place(context.Context) error {
 	if s.c.KPI == nil || s.w.Department == "" || !s.changes(s.c.AssignedField) {
@@ -230,9 +262,14 @@ func (s *saving) date(context.Context) error {
 }
 
 // markOrigin shows on a letter or petition that nobody had touched who now works on it.
-func (s *saving) markOrigin(context.Context) error {
+func (s *saving) markOrigin(ctx context.Context) (err error) {
+	if s.id != nil && s.changes(s.c.AssignedField) {
+		if s.from, err = s.origin(ctx, s.c, s.before); err != nil {
+			return err
+		}
+	}
 	v := s.from.View
-	if v == nil || s.from.Field.Link.Marks == "" {
+	if v == nil || v.Edited || s.from.Field.Link.Marks == "" {
 		return nil
 	}
 	c, values := s.collection(v), map[string]any{}
@@ -244,7 +281,7 @@ func (s *saving) markOrigin(context.Context) error {
 			values[there] = s.said[here]
 		}
 	}
-	values, err := s.Desk.Follow(c, v.Values, values)
+	values, err = s.Desk.Follow(c, v.Values, values)
 	s.others = append(s.others, engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: values})
 	return err
 }

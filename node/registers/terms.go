@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -32,8 +33,11 @@ func (o *Office) terms() (t terms, err error) {
 	return t, err
 }
 
+// specificity ranks a row. Whatever an office or its province sets beats what ships.
 func specificity(w rules.Word) int {
 	switch {
+	case w.Record == crdt.RecordID{}:
+		return -1
 	case w.Values["LinhVuc"] != nil:
 		return 2
 	case w.Values["So"] != nil:

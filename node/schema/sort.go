@@ -3,6 +3,8 @@ package schema
 import (
 	"bytes"
 	"encoding/binary"
+	"fmt"
+	"regexp"
 	"strings"
 	"sync"
 
@@ -33,6 +35,8 @@ func (f *Field) SortKey(v any) []byte {
 		switch {
 		case f.Type == Date:
 			return append(key, v...)
+		case f.Generated == GeneratedYearly:
+			return append(key, yearlyKey(v)...)
 		case f.Person:
 			return append(key, personKey(v)...)
 		case f.Type == Code:
@@ -48,6 +52,16 @@ func (f *Field) SortKey(v any) []byte {
 		return append(key, 0)
 	}
 	return []byte{SortMissing}
+}
+
+var yearly = regexp.MustCompile(`^([1-9]\d{0,9})-(\d)/(\d{4})$`)
+
+// yearlyKey orders numbers such as 117-1/2026 by year, book and count.
+func yearlyKey(number string) []byte {
+	if m := yearly.FindStringSubmatch(number); m != nil {
+		number = fmt.Sprintf("%s/%s-%010s", m[3], m[2], m[1])
+	}
+	return textOrder.key(number)
 }
 
 // order makes keys of one collation. A Collator keeps state while it works, so

@@ -48,5 +48,8 @@ func FieldForm(f *schema.Field) schema.Field {
 	form.Label, form.Hint, form.Source, form.Confidence = node.Text{}, node.Text{}, "", ""
 	form.Required, form.Generated, form.Max = false, "", 0
 	form.Filter, form.Sortable, form.Search = false, false, false
+	if f.Generated == schema.GeneratedYearly { // these numbers have an order of their own
+		form.Generated = f.Generated
+	}
 	return form
 }

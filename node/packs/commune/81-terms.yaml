@@ -1,5 +1,6 @@
 # Terms and reminders, in working hours. For each number the most specific row that has it
 # counts (register and kind, register, all), and of those the newest on the day of receipt.
+# Any row of the office beats the defaults, of which the later ones count.
 
 code_lists:
   SoCoHan: {label: {vi: Sổ có thời hạn, en: Registers with terms}, fill: registers}

@@ -42,13 +42,12 @@ async function save(title) {
 async function step(name, values = {}, within = undefined) {
   await press(name, within)
   await type(values)
-  await picture('step')
   await press(name, page.getByRole('dialog'))
   await page.getByRole('dialog').waitFor({ state: 'hidden' })
 }
 
 export const scenes = [
-  ['the chief of office notes a meeting, and its five conclusions become tasks', async ({ box }) => {
+  ['the chief of office notes a meeting with five conclusions, and makes tasks of two', async ({ box }) => {
     await as.setLines(box, 'cut')
     const headers = { 'X-Vungxa-Session': await box.page.evaluate(() => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session')).secret) }
     const { code } = await (await box.page.request.post(`${box.base}/api/v0/office/officers/chanh-van-phong/code`, { headers, data: {} })).json()
@@ -58,7 +57,7 @@ export const scenes = [
     await begin('Cuộc họp', { Ten: meeting, Ngay: day(0) })
     await save(meeting)
     await step('Ghi kết luận', { NoiDung: conclusions.map((text, i) => `${i + 1}. ${text}`).join('\n') })
-    for (const [i, text] of conclusions.entries()) await step('Giao việc', i === 0 ? { NguoiLam: ['Cán bộ hộ tịch'] } : {}, page.locator('[data-links] li', { hasText: `${i + 1}.${text}` }))
+    for (const i of [0, 4]) await step('Giao việc', i === 0 ? { NguoiLam: ['Cán bộ một cửa'] } : {}, page.locator('[data-links] li', { hasText: `${i + 1}.${conclusions[i]}` }))
     await page.getByText('Xong 0/5').waitFor()
   }],
 

@@ -3143,7 +3143,7 @@ export interface components {
              */
             level: "holder" | "head" | "chairman";
             /** @enum {string} */
-            reason: "overdue" | "nobody" | "unaccepted" | "approval" | "soon";
+            reason: "overdue" | "nobody" | "unaccepted" | "approval" | "soon" | "undated";
             record: components["schemas"]["Task"];
         };
         Reminders: {

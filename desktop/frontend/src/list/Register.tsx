@@ -7,7 +7,7 @@ import { useApi } from '../api/queries'
 import type { Field, Page, Rec, Search } from '../api/types'
 import { Link, paths } from '../app/router'
 import { valueText } from '../fields/FieldValue'
-import { showMoment } from '../format/time'
+import { showDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
@@ -24,7 +24,10 @@ export function Register({ schema, collection, records, below = '' }: Collection
     const field = findField(collection, column.field)
     return field === undefined ? [] : [{ ...field, label: column.label }]
   })
-  const text = (record: Rec, field: Field) => valueText(schema, field, record.values[field.name], language, t)
+  const text = (record: Rec, field: Field) => {
+    const value = record.values[field.name]
+    return field.type === 'datetime' && typeof value === 'string' ? showDay(Date.parse(value)) : valueText(schema, field, value, language, t)
+  }
   return (
     <Sheet title={label(collection.printed?.title ?? collection.label)} below={below}>
       <table>
@@ -35,7 +38,7 @@ export function Register({ schema, collection, records, below = '' }: Collection
           {records.map((record) => (
             <tr key={record.id}>
               {columns.map((field, i) => (
-                <td key={field.name} data-type={field.type}>
+                <td key={field.name} data-type={field.name === collection.code ? 'number' : field.type}>
                   {i > 0 ? text(record, field) : <Link to={paths.record(collection.id, record.id)} data-row={record.id}>{text(record, field) ?? '–'}</Link>}
                 </td>
               ))}

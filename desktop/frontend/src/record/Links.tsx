@@ -12,7 +12,7 @@ import type { CollectionProps } from './RecordPage'
 import page from './record.module.css'
 
 export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> }) {
-  const { label } = useWords()
+  const { t, label } = useWords()
   const targets = linksTo(schema, collection.id)
   const { data, error } = useLinks(collection.id, record.id, targets.length > 0 || collection.fields.some(({ link }) => link !== undefined))
   if (data === undefined) return error && <ProblemNote error={error} />
@@ -22,7 +22,7 @@ export function Links({ schema, collection, record }: CollectionProps & { record
       {targets.map((target, i) => (
         <section key={i} className={page.section} data-links={target.collection.id}>
           <div className={css.head}>
-            <h2>{label(target.collection.label)}</h2>
+            <h2>{target.collection.id === collection.id ? t('links.parts') : label(target.collection.label)}</h2>
             {i === 0 && <ProgressChip progress={data.progress} />}
             <DeriveButton schema={schema} target={target} origin={record.id} />
           </div>

@@ -15,7 +15,7 @@ import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import css from './today.module.css'
 
-const reasons = ['overdue', 'nobody', 'unaccepted', 'approval', 'soon'] as const
+const reasons = ['overdue', 'nobody', 'unaccepted', 'approval', 'soon', 'undated'] as const
 
 const joined = (...parts: (string | undefined)[]) => parts.filter(Boolean).join(' · ')
 
@@ -98,7 +98,7 @@ function MorningSheet({ schema, data, whose, discreet = false }: { schema: Schem
       <td>{discreet && record.secret === true ? t('links.secret') : <Link to={paths.record(record.collection, record.id)}>{joined(record.who, record.about)}</Link>}</td>
       <td>{joined(record.holder, record.department)}</td>
       <td>{due_ms !== null && showMoment(due_ms)}</td>
-      <td>{t(`remind.${level}`)}</td>
+      <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>
   )
   return (
