@@ -91,6 +91,7 @@ var localKinds = map[string]LocalKind{
 	"act":        {true, Kept, NoValues},
 	"noted":      {true, Kept, NoValues},
 	"backup":     {true, Kept, NoValues},
+	"journal":    {true, Dropped, NoValues},
 }
 
 // LocalKindOf looks a kind up. Items of a kind that isn't listed are backed up and kept,
