@@ -7,6 +7,7 @@ collections:
     label: {vi: Quy định của tỉnh, en: The province's rules}
     place: settings
     kept_by: rules
+    from: province
     title: CanCu
     columns: [TuNgay, Loai, CanCu]
     sort: {field: TuNgay, desc: true}
@@ -17,6 +18,9 @@ collections:
          hint: {vi: "Trước ngày đầu: đã rút, chưa từng áp dụng", en: "Before the first day: taken back, and never held"}}
       - {id: 4, name: CanCu, label: {vi: Căn cứ, en: Basis}, type: text, max: 300}
       - {id: 5, name: NoiDung, label: {vi: Nội dung, en: Content}, type: multiline, max: 8000, required: true}
+      - {id: 6, name: NguoiGui, label: {vi: Người gửi, en: Sent by}, type: text, max: 100}
+      - {id: 7, name: DaApDung, label: {vi: Bản mà máy đã áp dụng, en: Edition that the program follows}, type: text, max: 32, from: office, policy: lww}
+      - {id: 8, name: DaXem, label: {vi: Bản mà cán bộ đã xem, en: Edition that an officer has seen}, type: text, max: 32, from: office, policy: lww}
     sections:
       - label: {vi: Quy định, en: Rule}
-        fields: [Loai, TuNgay, DenNgay, CanCu, NoiDung]
+        fields: [Loai, TuNgay, DenNgay, CanCu, NoiDung, NguoiGui, DaApDung, DaXem]

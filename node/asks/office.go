@@ -1,0 +1,118 @@
+package asks
+
+import (
+	"context"
+	"encoding/json"
+	"slices"
+	"strconv"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// Machine is what a province may have a machine do. Nothing in an ask is passed to it.
+type Machine interface {
+	State() MachineState
+	// LastBackup returns when the newest backup was made, 0 if never, and BackedUp or SameDisk.
+	LastBackup() (atMS int64, outcome string, err error)
+	// BackUpAgain backs up to the place of the newest backup, and returns an outcome.
+	BackUpAgain(context.Context) string
+}
+
+// Office replies to its province, and asks it for help.
+type Office struct {
+	Reader
+	Engine interface {
+		Save(context.Context, engine.Save) ([]crdt.RecordID, error)
+		Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+	}
+	Machine      Machine
+	Device, Name string // of this machine
+}
+
+func (o *Office) write(ctx context.Context, by string, change engine.Change) error {
+	s, err := o.save(by, "", change)
+	if err == nil {
+		_, err = o.Engine.Save(ctx, s)
+	}
+	return err
+}
+
+// Reply answers a question, or confirms that a message was read.
+func (o *Office) Reply(ctx context.Context, by, id, words string) error {
+	a, err := o.Ask(id)
+	outcome := Said
+	switch {
+	case err != nil:
+		return err
+	case a.Kind == Backup || a.Kind == Log:
+		return node.Errorf(node.Invalid, "Việc này do máy tự trả lời khi làm xong.", "the machine replies to this itself when it is done")
+	case blank(words) && a.Kind == Question:
+		return errNoText
+	case blank(words):
+		outcome = Read
+	}
+	return o.write(ctx, by, engine.Change{Collection: repliesCollection, Values: map[string]any{"Dot": id, "KetQua": outcome, "NoiDung": words, "NguoiTraLoi": by}})
+}
+
+// Work does what the province has asked of the office's machines, each thing once. It reports
+// whether a backup waits for a person: Work then has to run again to notice that they made one.
+func (o *Office) Work(ctx context.Context) (waits bool, err error) {
+	all, err := o.Asks("")
+	if err != nil {
+		return false, err
+	}
+	for _, a := range all {
+		own := slices.DeleteFunc(a.Offices[0].Replies, func(r AskReply) bool { return r.device != o.Device })
+		over := a.Withdrawn || !a.Open && a.Due < o.today() // a new machine doesn't go through the past
+		if over || slices.ContainsFunc(own, AskReply.settles) {
+			continue
+		}
+		switch a.Kind {
+		case Log:
+			err = o.sendLog(ctx, a)
+		case Backup:
+			waits = waits || a.Open
+			err = o.backUp(ctx, a, own)
+		}
+		if err != nil {
+			return waits, err
+		}
+	}
+	return waits, nil
+}
+
+func (o *Office) sendLog(ctx context.Context, a *Ask) error {
+	state, err := o.state()
+	if err != nil {
+		return err
+	}
+	return o.report(ctx, a, map[string]any{"KetQua": Logged, "TinhTrang": state})
+}
+
+// backUp tries once. After a failure it looks whether the newest backup is still the same one,
+// which needs no trust in the clock.
+func (o *Office) backUp(ctx context.Context, a *Ask, failures []AskReply) error {
+	atMS, outcome, err := o.Machine.LastBackup()
+	last := strconv.FormatInt(atMS, 10)
+	switch {
+	case err != nil:
+		return err
+	case len(failures) == 0:
+		outcome = o.Machine.BackUpAgain(ctx)
+	case atMS == 0 || failures[0].backupBefore == last:
+		return nil
+	}
+	return o.report(ctx, a, map[string]any{"KetQua": outcome, "SaoLuuTruoc": last})
+}
+
+func (o *Office) report(ctx context.Context, a *Ask, values map[string]any) error {
+	values["Dot"], values["May"], values["NguoiTraLoi"] = a.ID, o.Device, o.Name
+	return o.write(ctx, keeper, engine.Change{Collection: repliesCollection, Values: values})
+}
+
+func (o *Office) state() (string, error) {
+	b, err := json.Marshal(o.Machine.State())
+	return string(b), err
+}
