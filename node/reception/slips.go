@@ -96,6 +96,11 @@ func (d *Desk) figure(f *schema.Field, v int64) string {
 	if f.Type == schema.Datetime {
 		return time.UnixMilli(v).In(d.Pack().Zone()).Format("15:04 ngày 02/01/2006")
 	}
+	return Money(v)
+}
+
+// Money writes an amount of đồng as a slip does.
+func Money(v int64) string {
 	if v == 0 {
 		return "không thu"
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -23,13 +24,15 @@ type terms struct {
 	calendar *due.Calendar
 }
 
-func (o *Office) terms() (t terms, err error) {
-	t.pack = o.Desk.Pack()
-	if t.rows, err = rules.Words(o.Engine, t.pack, termsCollection); err != nil {
+func (o *Office) terms() (terms, error) { return termsAt(o.Desk) }
+
+func termsAt(desk *reception.Desk) (t terms, err error) {
+	t.pack = desk.Pack()
+	if t.rows, err = rules.Words(desk.Engine, t.pack, termsCollection); err != nil {
 		return t, err
 	}
 	slices.SortStableFunc(t.rows, func(a, b rules.Word) int { return cmp.Compare(specificity(a), specificity(b)) })
-	t.calendar, err = o.Desk.Calendar()
+	t.calendar, err = desk.Calendar()
 	return t, err
 }
 

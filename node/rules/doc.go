@@ -9,7 +9,7 @@
 // before it. The one with the later first day comes later. On the same day the office's comes
 // last: what it has added for itself stays.
 //
-// A province keeps its rules in a [Book], tries them on an example ([Book.Try]), and writes
-// to each commune what that doesn't have yet. A dossier keeps the term that it was promised,
-// whatever is ruled afterwards.
+// A province writes each rule as one record in every commune that it is for, and these records
+// are all that its [Book] consists of. Package trial tries a rule before it is sent. A dossier
+// keeps the term that it was promised, whatever is ruled afterwards.
 package rules

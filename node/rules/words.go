@@ -46,6 +46,19 @@ func KindOf(collection string) (Kind, bool) {
 	return Kinds[i], true
 }
 
+// OneDay says whether a word of this kind is about its first day alone.
+func (k Kind) OneDay() bool { return slices.Contains(k.Same, k.From) }
+
+// Fields names the fields that a rule has besides its days and its basis.
+func (k Kind) Fields(c *schema.Collection) (names []string) {
+	for _, f := range c.Fields {
+		if !slices.Contains([]string{k.From, k.Until, k.Basis, c.KeyField}, f.Name) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
 // Word is what somebody says of a thing in the settings.
 type Word struct {
 	Values   map[string]any // as the office's collection has them
@@ -55,7 +68,8 @@ type Word struct {
 	Province bool           // else the office's own, or what ships
 	Record   crdt.RecordID  // zero: it ships
 
-	said string // the day by which it is put into order
+	said   string // the day by which it is put into order
+	madeMS int64  // orders the rules of one day
 }
 
 // On says whether the word holds on a day.
@@ -78,12 +92,12 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 	for _, row := range c.Defaults {
 		all = append(all, kind.own(row, ""))
 	}
-	err := records.EachRecord(Collection, func(id crdt.RecordID, _ int64, values map[string]any) error {
+	err := records.EachRecord(Collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
 		if text(values, "Loai") != collection {
 			return nil
 		}
 		if w, ok := kind.ruled(c, values); ok {
-			w.Record = id
+			w.Record, w.madeMS = id, madeMS
 			all = append(all, w)
 		}
 		return nil
@@ -91,8 +105,9 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 	if err != nil {
 		return nil, err
 	}
+	slices.SortStableFunc(all, func(a, b Word) int { return cmp.Compare(a.madeMS, b.madeMS) })
 	err = records.EachRecord(collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
-		w := kind.own(values, time.UnixMilli(madeMS).In(pack.Zone()).Format(time.DateOnly))
+		w := kind.own(values, dayOf(pack, madeMS))
 		w.Record = id
 		all = append(all, w)
 		return nil
@@ -113,7 +128,7 @@ func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok boo
 	w = Word{Values: map[string]any{}, From: text(values, "TuNgay"), Until: text(values, "DenNgay"), Basis: text(values, "CanCu"), Province: true}
 	w.said = w.From
 	var raw map[string]any
-	if err := json.Unmarshal([]byte(text(values, "NoiDung")), &raw); err != nil || w.Until != "" && w.Until < w.From {
+	if err := json.Unmarshal([]byte(text(values, "NoiDung")), &raw); err != nil {
 		return w, false
 	}
 	for _, f := range c.Fields {
@@ -126,7 +141,11 @@ func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok boo
 			w.Values[field] = v
 		}
 	}
-	return w, true
+	return w, w.Until == "" || w.Until >= w.From
+}
+
+func dayOf(pack *schema.Pack, ms int64) string {
+	return time.UnixMilli(ms).In(pack.Zone()).Format(time.DateOnly)
 }
 
 func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }

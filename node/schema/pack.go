@@ -456,6 +456,8 @@ type Item struct {
 	To         string     `yaml:"to"`
 	Source     string     `yaml:"source"`
 	Confidence Confidence `yaml:"confidence"`
+
+	Ended bool `yaml:"-" json:"-"` // by a rule of the province: it is no longer suggested
 }
 
 // Has says whether the list has an item with that code.

@@ -144,6 +144,17 @@ func TitleOf(id string) (node.Text, error) {
 // since is from when on files of forms/ hold, newest first; "" since ever.
 var since = []string{""}
 
+// Texts returns the forms that ship for what is received at a time, by their ids.
+func Texts(received time.Time) (texts map[string]string, err error) {
+	texts = map[string]string{}
+	for _, f := range Forms {
+		if texts[f.ID], err = formOf(Slip{Form: f.ID, Received: received}); err != nil {
+			return nil, err
+		}
+	}
+	return texts, nil
+}
+
 // formOf is the office's own form, or ours.
 func formOf(s Slip) (string, error) {
 	if s.Own != "" {

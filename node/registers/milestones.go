@@ -1,0 +1,45 @@
+package registers
+
+import (
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Milestone is one of a record's terms in working hours.
+type Milestone struct {
+	Label node.Text
+	Term  due.Term
+	At    time.Time // zero unless it counts from the receipt
+}
+
+// Milestones returns the terms of a record of some kind that is received now.
+func Milestones(desk *reception.Desk, c *schema.Collection, kind string) (all []Milestone, err error) {
+	t, err := termsAt(desk)
+	if err != nil {
+		return nil, err
+	}
+	now := desk.Now().UnixMilli()
+	of := t.of(c, map[string]any{c.Work.Kind: kind}, now)
+	settings, _ := t.pack.Collection(termsCollection)
+	for _, row := range []struct {
+		field       string
+		hours       int
+		fromReceipt bool
+	}{{"GioNhan", of.accept, true}, {"GioXong", of.finish, true}, {"SapDenHan", of.soon, false}, {"BaoTruong", of.head, false}, {"BaoChuTich", of.chairman, false}} {
+		f, _ := settings.Field(row.field)
+		m := Milestone{Label: f.Label, Term: due.Term{Amount: row.hours, Unit: due.Hours}}
+		if row.fromReceipt && row.hours > 0 {
+			ms, err := t.after(now, row.hours)
+			if err != nil {
+				return nil, err
+			}
+			m.At = time.UnixMilli(ms)
+		}
+		all = append(all, m)
+	}
+	return all, nil
+}

@@ -1,0 +1,175 @@
+package trial
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/procedures"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/slips"
+)
+
+// scenes has the example for each of rules.Kinds.
+var scenes = map[string]func(*visit) error{
+	"own_procedures": (*visit).procedure,
+	"office_days":    (*visit).calendar,
+	"office_hours":   (*visit).calendar,
+	"terms":          (*visit).terms,
+	"copy_fees":      (*visit).copyFee,
+	"slip_forms":     (*visit).print,
+	"code_items":     (*visit).codeItem,
+}
+
+func (v *visit) procedure() error {
+	if v.drafted("DonVi") == "" && (v.draft.Values["ThoiHan"] != nil || v.drafted("GioChot") != "") {
+		why := node.Text{VI: "Hãy chọn thời hạn tính theo gì.", EN: "choose the unit of the term"}
+		return &node.Error{Code: node.Invalid, Message: why, Fields: []node.FieldError{{Field: "DonVi", Message: why}}}
+	}
+	code := v.drafted("Ma")
+	p, err := v.desk.Procedure(code)
+	if err != nil {
+		return err
+	}
+	p = cmp.Or(p, &procedures.Procedure{})
+	v.tell("Thủ tục", "Procedure", plain(p.Name))
+	if err := v.offered(code); err != nil {
+		return err
+	}
+	if err := v.due(code); err != nil {
+		return err
+	}
+	var fees, papers []string
+	for _, f := range p.Fees {
+		if f.Amount != nil {
+			f.Text = reception.Money(*f.Amount)
+		}
+		fees = append(fees, strings.Trim(f.When+": "+f.Text, ": "))
+	}
+	for _, c := range p.Cases[:min(1, len(p.Cases))] {
+		for _, paper := range c.Papers {
+			papers = append(papers, paper.Name)
+		}
+	}
+	v.tell("Phí, lệ phí", "Fee", plain(strings.Join(fees, "\n")))
+	v.tell("Giấy tờ", "Papers", plain(strings.Join(papers, "\n")))
+	return nil
+}
+
+// offered tells whether an officer finds a procedure at the counter.
+func (v *visit) offered(code string) error {
+	found, err := v.desk.Procedures(code, 100)
+	offered := node.Text{VI: "không", EN: "no"}
+	for _, f := range found {
+		if f.Code == code {
+			offered = node.Text{VI: "có", EN: "yes"}
+		}
+	}
+	v.tell("Còn tiếp nhận", "Received at the counter", offered)
+	return err
+}
+
+func (v *visit) due(procedure string) error {
+	d, err := v.desk.Due(reception.Ask{Procedure: procedure, Received: v.Received})
+	if err != nil || d.Term == nil {
+		v.tell("Thời hạn", "Term", node.Text{VI: "chưa quy định", EN: "none is set"})
+		return err
+	}
+	v.promise(*d.Term, d.Answer)
+	return nil
+}
+
+func (v *visit) promise(term due.Term, a due.Answer) {
+	v.tell("Thời hạn", "Term", term.Text())
+	v.tell("Hẹn trả", "Due", v.moment(a.At))
+	for _, s := range a.Steps {
+		v.steps = append(v.steps, s.Says)
+	}
+}
+
+func (v *visit) calendar() error {
+	if v.Procedure != "" {
+		return v.due(v.Procedure)
+	}
+	calendar, err := v.desk.Calendar()
+	if err != nil {
+		return err
+	}
+	term := due.Term{Amount: 3, Unit: due.WorkingDays}
+	answer, err := due.Compute(term, v.Received, calendar)
+	if err == nil {
+		v.promise(term, answer)
+	}
+	return err
+}
+
+func (v *visit) terms() error {
+	c, _ := v.desk.Pack().Collection(cmp.Or(v.drafted("So"), "petitions"))
+	v.tell("Sổ", "Register", c.Label)
+	marks, err := registers.Milestones(v.desk, c, v.drafted("LinhVuc"))
+	for _, m := range marks {
+		says := m.Term.Text()
+		if !m.At.IsZero() {
+			at := "\n" + v.moment(m.At).VI
+			says = node.Text{VI: says.VI + at, EN: says.EN + at}
+		}
+		v.tell(m.Label.VI, m.Label.EN, says)
+	}
+	return err
+}
+
+func (v *visit) copyFee() error {
+	fee, err := v.desk.CopyFee()
+	amount := min(v.Pages, 2)*fee.First + max(v.Pages-2, 0)*fee.More
+	if fee.Most > 0 {
+		amount = min(amount, fee.Most)
+	}
+	v.tell(fmt.Sprintf("Một bản sao %d trang", v.Pages), fmt.Sprintf("One copy, pages: %d", v.Pages), plain(reception.Money(amount)))
+	v.tell("Căn cứ", "Basis", plain(fee.Basis))
+	return err
+}
+
+func (v *visit) print() error {
+	forms, _ := v.desk.Pack().Collection(v.draft.Kind)
+	if err := reception.CheckForm(forms, v.draft.Values); err != nil {
+		return err
+	}
+	c, _ := v.desk.Pack().Collection("dossiers")
+	values := map[string]any{c.CodeField: "VD-" + v.Received.Format("060102") + "-1001"}
+	for name, value := range map[string]any{
+		"name": "Nguyễn Văn Ví Dụ", "address": v.Commune.Name, "procedure": "Đăng ký khai sinh", "reason": "Lý do ví dụ", "fee": int64(0),
+		"papers": []string{"Tờ khai"}, "missing": []string{"Giấy chứng sinh"}, "received": v.Received.UnixMilli(), "due": v.Received.AddDate(0, 0, 7).UnixMilli(),
+	} {
+		values[c.Slips[name]] = value
+	}
+	slip, err := v.desk.Slip(c, values, v.drafted("Phieu"), "Cán bộ tiếp nhận")
+	if err != nil {
+		return err
+	}
+	html, err := slips.Render(slip)
+	v.slip = string(html)
+	return err
+}
+
+func (v *visit) codeItem() error {
+	items, err := rules.Items(v.desk.Engine, v.desk.Pack(), v.Received.Format(time.DateOnly))
+	list, code := v.desk.Pack().WithItems(items).CodeLists[v.drafted("DanhSach")], v.drafted("Ma")
+	var name node.Text
+	if item, ok := list.Item(code); ok && !item.Ended {
+		name = item.Label
+	}
+	v.tell("Mã "+code, "Code "+code, name)
+	v.tell("Số mục trong danh mục", "Items in the list", plain(fmt.Sprint(len(list.Items))))
+	return err
+}
+
+func (v *visit) moment(t time.Time) node.Text {
+	return plain(t.In(v.Received.Location()).Format("15:04 02/01/2006"))
+}
+
+func plain(s string) node.Text { return node.Text{VI: s, EN: s} }

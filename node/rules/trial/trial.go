@@ -1,0 +1,109 @@
+// Package trial tries a rule on an example before the province sends it. It runs the code of an
+// office's counter twice over one commune's settings, without the rule and with it.
+package trial
+
+import (
+	"cmp"
+	"fmt"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Example is a citizen's visit. Only the commune is needed.
+type Example struct {
+	Commune   places.Commune
+	Received  time.Time // zero: a moment at which the rule matters
+	Procedure string    // for days off and office hours; empty: one of three working days
+	Pages     int64     // of a certified copy; 0: five
+}
+
+// Line is one thing that the citizen would be told.
+type Line struct{ Label, Before, After node.Text }
+
+// Result is what a rule changes.
+type Result struct {
+	Received time.Time
+	Lines    []Line
+	Steps    []node.Text // how the due date is counted with the rule
+	Slip     string      // as it prints with the rule
+}
+
+// Try refuses a rule that an office couldn't work with, and else shows what it changes.
+func Try(book *rules.Book, d rules.Draft, e Example) (Result, error) {
+	without, with, err := book.Preview(d, e.Commune.Code)
+	if err != nil {
+		return Result{}, err
+	}
+	if e.Received.IsZero() {
+		e.Received = usualMoment(book.Pack, d)
+	}
+	e.Received, e.Pages = e.Received.In(book.Pack.Zone()), cmp.Or(e.Pages, 5)
+	after, err := play(book.Pack, with, d, e)
+	if err != nil {
+		return Result{}, err
+	}
+	before, err := play(book.Pack, without, d, e)
+	if err != nil && node.CodeOf(err) != node.Invalid { // a rule may mend settings that don't work
+		return Result{}, err
+	}
+	out := Result{Received: e.Received, Steps: after.steps, Slip: after.slip}
+	for _, label := range after.labels {
+		out.Lines = append(out.Lines, Line{label, before.told[label], after.told[label]})
+	}
+	return out, nil
+}
+
+// usualMoment is nine o'clock on a rule's first day, or on the day before a day off.
+func usualMoment(pack *schema.Pack, d rules.Draft) time.Time {
+	day, _ := time.ParseInLocation(time.DateOnly, d.From, pack.Zone()) // Preview has checked it
+	if kind, _ := rules.KindOf(d.Kind); kind.OneDay() {
+		day = day.AddDate(0, 0, -1)
+	}
+	return day.Add(9 * time.Hour)
+}
+
+// visit is an example played at one counter.
+type visit struct {
+	Example
+	desk  *reception.Desk
+	draft rules.Draft
+
+	labels []node.Text
+	told   map[node.Text]node.Text
+	steps  []node.Text
+	slip   string
+}
+
+func play(pack *schema.Pack, records rules.Records, d rules.Draft, e Example) (*visit, error) {
+	v := &visit{Example: e, draft: d, told: map[node.Text]node.Text{}, desk: &reception.Desk{
+		Engine: settings{records: records}, Pack: func() *schema.Pack { return pack }, Now: func() time.Time { return e.Received }, Commune: e.Commune.Name,
+	}}
+	scene, ok := scenes[d.Kind]
+	if !ok {
+		return v, fmt.Errorf("rules of the kind %q have no example", d.Kind)
+	}
+	return v, scene(v)
+}
+
+func (v *visit) tell(vi, en string, what node.Text) {
+	label := node.Text{VI: vi, EN: en}
+	v.labels, v.told[label] = append(v.labels, label), what
+}
+
+func (v *visit) drafted(field string) string { s, _ := v.draft.Values[field].(string); return s }
+
+// settings is an engine that holds nothing but settings: no example searches.
+type settings struct {
+	reception.Engine
+	records rules.Records
+}
+
+func (s settings) EachRecord(collection string, f func(crdt.RecordID, int64, map[string]any) error) error {
+	return s.records.EachRecord(collection, f)
+}
