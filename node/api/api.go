@@ -44,11 +44,13 @@ import (
 	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -137,6 +139,10 @@ type Config struct {
 	Offices  Offices   // likewise
 	Communes Communes  // likewise
 	Acts     *acts.Log // nil: nothing is noted
+	// A province is Asking and an office is Asked; the other one is nil. Both have Rules.
+	Asking *asks.Province
+	Asked  *asks.Office
+	Rules  *rules.Book
 	// Inviting lets further machines into the office.
 	Inviting Inviting
 	// Arriving says how much of the office's records a new machine has; nil: it has all.
@@ -266,6 +272,8 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerJoining(api)
 	s.registerProvince(api)
 	s.registerCommunes(api)
+	s.registerAsks(api)
+	s.registerRules(api)
 	s.registerOffices(api)
 	s.registerCutting(api)
 	s.registerActs(api)

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -20,7 +21,7 @@ func (s *server) registerDayOff(api huma.API) {
 }
 
 type dayOffInput struct {
-	ID string `path:"id" maxLength:"64" doc:"Of the day's record in the collection office_days."`
+	ID string `path:"id" maxLength:"64" doc:"Of the day's record in the collection office_days, or of the province's rule."`
 }
 
 type promise struct {
@@ -40,6 +41,15 @@ func (s *server) dayOff(ctx context.Context, id string) ([]reception.Redated, er
 	record, err := recordID(id)
 	if err != nil {
 		return nil, err
+	}
+	words, err := rules.Words(s.Engine, s.Pack(), "office_days")
+	if err != nil {
+		return nil, err
+	}
+	for _, w := range words {
+		if w.Province && w.Record == record {
+			return s.desk().DayOff(ctx, w.Values)
+		}
 	}
 	v, err := s.Engine.Get(ctx, "office_days", record)
 	if err != nil {

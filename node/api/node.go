@@ -390,6 +390,7 @@ type codeList struct {
 type codeItem struct {
 	Code  string `json:"code"`
 	Label label  `json:"label"`
+	Ended bool   `json:"ended,omitempty" doc:"It names a code in old records, and is no longer suggested."`
 }
 
 func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer {
@@ -469,7 +470,7 @@ func fieldOf(f *schema.Field) field {
 func codeListOf(l *schema.CodeList) codeList {
 	out := codeList{Label: labelOf(l.Label), Source: orNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open, Records: l.Records}
 	for _, i := range l.Items {
-		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label)})
+		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended})
 	}
 	return out
 }

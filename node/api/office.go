@@ -12,9 +12,9 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -140,7 +140,7 @@ type calendarDay struct {
 	Name       label      `json:"name"`
 	Basis      string     `json:"basis"`
 	Confidence confidence `json:"confidence"`
-	From       string     `json:"from" enum:"country,office" doc:"Whose day it is. The office's own takes the place of the country's."`
+	From       string     `json:"from" enum:"country,province,office" doc:"Whose day it is. The office's own takes the place of the country's."`
 	Record     string     `json:"record,omitempty" doc:"Of the collection office_days, where it is the office's."`
 }
 
@@ -163,17 +163,18 @@ func (s *server) calendar(_ context.Context, in *calendarInput) (*calendarOutput
 		}
 	}
 	elsewhere := s.Node.Info().Role == "province" // which holds those of its communes
-	err := s.Engine.EachRecord("office_days", func(id crdt.RecordID, _ int64, values map[string]any) error {
-		day, _ := values["Ngay"].(string)
-		if !within(day) || elsewhere {
-			return nil
+	words, err := rules.Words(s.Engine, s.Pack(), "office_days")
+	for _, w := range words {
+		if !within(w.From) || elsewhere {
+			continue
 		}
-		work, _ := values["LamViec"].(bool)
-		name, _ := values["Ten"].(string)
-		basis, _ := values["CanCu"].(string)
-		days[day] = calendarDay{Day: day, Work: work, Name: label{name, name}, Basis: basis, From: "office", Record: id.String()}
-		return nil
-	})
+		name, _ := w.Values["Ten"].(string)
+		day := calendarDay{Day: w.From, Work: w.Values["LamViec"] == true, Name: label{name, name}, Basis: w.Basis, From: "province"}
+		if !w.Province {
+			day.From, day.Record = "office", w.Record.String()
+		}
+		days[w.From] = day
+	}
 	for _, day := range slices.Sorted(maps.Keys(days)) {
 		out.Days = append(out.Days, days[day])
 	}

@@ -81,6 +81,7 @@ type Daemon struct {
 	desk      *provinceDesk // nil but on a province's hub
 	joins     joining
 	deciding  deciding
+	errands   errands
 	composing sync.Mutex // held while saves for communes are on their way through raft
 	front     *front
 	page      http.Handler
@@ -122,6 +123,7 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.onClose(d.closePage)
 	}
 	return d.open(
+		d.openJournal,
 		d.lock,
 		d.openKeys,
 		d.readSelf,
@@ -295,6 +297,7 @@ type extended struct {
 	sync.Mutex
 	pack     *schema.Pack
 	revision uint64 // of all their collections; none ever falls
+	day      string // the province's items are dated
 }
 
 // Pack is the pack, with the province's and the office's own items in its open code lists.
@@ -306,16 +309,11 @@ func (d *Daemon) Pack() *schema.Pack {
 	if ownUnits {
 		revision += registers.ItemsRevision(d.engine.Revision, d.pack)
 	}
-	if d.items.pack != nil && d.items.revision == revision {
+	day := d.opts.Now().In(d.pack.Zone()).Format(time.DateOnly)
+	if d.items.pack != nil && d.items.revision == revision && d.items.day == day {
 		return d.items.pack
 	}
-	var items []schema.ListItem
-	words, err := rules.Words(d.engine, d.pack, packs.CodeItems)
-	for _, w := range words {
-		if item, ok := packs.ListItem(w.Values); ok {
-			items = append(items, item)
-		}
-	}
+	items, err := rules.Items(d.engine, d.pack, day)
 	if err == nil && ownUnits {
 		var units []schema.ListItem
 		units, err = registers.Items(d.engine, d.pack)
@@ -326,7 +324,7 @@ func (d *Daemon) Pack() *schema.Pack {
 		d.opts.Log.Error("code items can't be read", "error", err)
 		return d.pack
 	}
-	d.items.pack, d.items.revision = d.pack.WithItems(items), revision
+	d.items.pack, d.items.revision, d.items.day = d.pack.WithItems(items), revision, day
 	return d.items.pack
 }
 

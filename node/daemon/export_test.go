@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -41,6 +42,9 @@ func (d *Daemon) Collect(ctx context.Context) { d.collect(ctx) }
 
 // StoreOf is the node's store.
 func (d *Daemon) StoreOf() *store.Store { return d.store }
+
+// Asked is how this machine replies to its province.
+func (d *Daemon) Asked() *asks.Office { return d.asked() }
 
 // ReplicaConfig is what the node's lines are made with.
 func (d *Daemon) ReplicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {

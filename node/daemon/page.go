@@ -80,6 +80,7 @@ func (d *Daemon) apiConfig() api.Config {
 		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Auth: d.auth, Office: d.office, Numbers: d.numbers, Node: d, Sticks: d, Care: d, Joining: d, Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Visit:   d.Visit, Proxy: d.self.Config.Proxy,
+		Asking: d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	if d.self.Config.Demo {
@@ -229,6 +230,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.findOffice(ctx) })
 	group.Go(func() error { return d.tend(ctx) })
 	group.Go(func() error { return d.followOfficers(ctx) })
+	group.Go(func() error { return d.followProvince(ctx) })
 	group.Go(func() error { return d.followArriving(ctx) })
 	group.Go(func() error { return d.leaveStuck(ctx) })
 	group.Go(func() error { return d.care(ctx) })

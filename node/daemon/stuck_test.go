@@ -233,7 +233,7 @@ func (b *browser) ask(method, path string, body any) (answer map[string]any) {
 		b.cookie = c
 	}
 	got, err := io.ReadAll(resp.Body)
-	if err == nil {
+	if err == nil && resp.StatusCode != http.StatusNoContent {
 		err = json.Unmarshal(got, &answer)
 	}
 	if err != nil || resp.StatusCode >= 300 {

@@ -4,6 +4,40 @@
  */
 
 export interface paths {
+    "/api/v0/asks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** What the province has asked this office, and this officer's requests for help. */
+        get: operations["office-asks"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/asks/{id}/replies": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Answer a question, or confirm a message. */
+        post: operations["reply-to-province"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/deleted": {
         parameters: {
             query?: never;
@@ -409,6 +443,40 @@ export interface paths {
         get: operations["find"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/help": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Send the province an officer's words and this machine's state. */
+        post: operations["ask-help"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/help/{id}/read": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Note that the officer has read the answer. */
+        post: operations["read-help"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1015,6 +1083,54 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/asks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What the province has asked its offices, and their requests for help.
+         * @description Needs the right manage.
+         */
+        get: operations["province-asks"];
+        put?: never;
+        /**
+         * Queue a question, a message, or a request for a backup or a log.
+         * @description Needs the right manage.
+         */
+        post: operations["ask-offices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/asks/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * One ask, with each office's state and replies.
+         * @description Needs the right manage.
+         */
+        get: operations["province-ask"];
+        put?: never;
+        post?: never;
+        /**
+         * Withdraw an ask. Its replies stay.
+         * @description Needs the right manage.
+         */
+        delete: operations["withdraw-ask"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/certify": {
         parameters: {
             query?: never;
@@ -1029,6 +1145,26 @@ export interface paths {
          * @description Needs the right manage.
          */
         post: operations["certify"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/help/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Answer a request for help.
+         * @description Needs the right manage.
+         */
+        put: operations["answer-help"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1176,6 +1312,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a rule with each office's next contact.
+         * @description Needs the right manage.
+         */
+        post: operations["send-rule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/rules/try": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Try a rule on an example. Nothing is saved.
+         * @description Needs the right manage.
+         */
+        post: operations["try-rule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/rules/{id}/end": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Give a rule its last day, or withdraw it.
+         * @description Needs the right manage.
+         */
+        post: operations["end-rule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/reminders": {
         parameters: {
             query?: never;
@@ -1190,6 +1386,40 @@ export interface paths {
         get: operations["reminders"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The province's rules, and who has them. */
+        get: operations["rules"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/rules/seen": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Note that an officer has looked at the rules. */
+        post: operations["see-rules"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1559,6 +1789,76 @@ export interface components {
              */
             of: number;
         };
+        Ask: {
+            /** Format: int64 */
+            at_ms: number;
+            by: string;
+            /** @description Offices by their state. */
+            counts: {
+                [key: string]: number;
+            };
+            /** @description The last day for a reply. */
+            due: string;
+            id: string;
+            /** @enum {string} */
+            kind: "question" | "message" | "backup" | "log";
+            offices?: components["schemas"]["AskedOffice"][];
+            /** @description An office still owes its reply. */
+            open: boolean;
+            /** @description It is open after its last day. */
+            overdue: boolean;
+            text: string;
+            withdrawn: boolean;
+        };
+        AskHelpInputBody: {
+            /** @description Where the officer is. */
+            page?: string;
+            text: string;
+        };
+        AskOrder: {
+            /** @description None: all that have joined. */
+            communes?: string[];
+            /**
+             * Format: date
+             * @description The last day for a reply.
+             */
+            due: string;
+            /** @enum {string} */
+            kind: "question" | "message" | "backup" | "log";
+            text?: string;
+        };
+        AskReply: {
+            /** Format: int64 */
+            at_ms: number;
+            by: string;
+            machine?: components["schemas"]["MachineState"];
+            /** @enum {string} */
+            outcome: "said" | "read" | "logged" | "backed-up" | "same-disk" | "no-place" | "unplugged" | "failed";
+            text: string;
+        };
+        AskReplyInputBody: {
+            text: string;
+        };
+        AskedOffice: {
+            commune: string;
+            replies?: components["schemas"]["AskReply"][];
+            /**
+             * @description arrived: one of its machines has signed for it; failed: a machine tried, and needs a person.
+             * @enum {string}
+             */
+            state: "queued" | "arrived" | "failed" | "answered";
+        };
+        Asks: {
+            /** @description Open ones first, then the newest. They list their offices if the answer is about one commune. */
+            asks: components["schemas"]["Ask"][];
+            /** @description Unanswered ones first. */
+            helps: components["schemas"]["HelpRequest"][];
+            /**
+             * Format: int64
+             * @description In an office: rules of the province that no officer has looked at.
+             */
+            unseen_rules: number;
+        };
         BackupMade: {
             /**
              * Format: int64
@@ -1614,7 +1914,7 @@ export interface components {
              * @description Whose day it is. The office's own takes the place of the country's.
              * @enum {string}
              */
-            from: "country" | "office";
+            from: "country" | "province" | "office";
             name: components["schemas"]["Label"];
             /** @description Of the collection office_days, where it is the office's. */
             record?: string;
@@ -1680,6 +1980,8 @@ export interface components {
         };
         CodeItem: {
             code: string;
+            /** @description It names a code in old records, and is no longer suggested. */
+            ended?: boolean;
             label: components["schemas"]["Label"];
         };
         CodeList: {
@@ -1948,6 +2250,13 @@ export interface components {
             late: boolean;
             vi: string;
         };
+        EndRuleInputBody: {
+            /**
+             * Format: date
+             * @description Absent: withdraw it.
+             */
+            until?: string;
+        };
         EnterByStick: {
             /** @description What people call this machine; never a person's name. */
             machine: string;
@@ -2156,6 +2465,26 @@ export interface components {
              * @enum {string}
              */
             id: "today" | "overdue" | "papers" | "ready" | "official" | "mine";
+        };
+        HelpRequest: {
+            answer: string;
+            answered_by: string;
+            /** Format: int64 */
+            answered_ms: number;
+            /** Format: int64 */
+            at_ms: number;
+            by: string;
+            commune: string;
+            id: string;
+            machine?: components["schemas"]["MachineState"];
+            /** @description Where the officer was. */
+            page: string;
+            /**
+             * @description saved: the province hasn't signed for it yet; arrived: the answer is in the office.
+             * @enum {string}
+             */
+            state: "saved" | "asked" | "answered" | "arrived" | "read";
+            text: string;
         };
         History: {
             /**
@@ -2506,11 +2835,50 @@ export interface components {
              */
             since_ms: number;
         };
+        LogLine: {
+            /**
+             * Format: int64
+             * @description When it last happened, by that machine's clock.
+             */
+            at_ms: number;
+            level: string;
+            text: string;
+            /** Format: int64 */
+            times: number;
+        };
         Lost: {
             /** Format: int64 */
             at_ms: number;
             /** @description Empty where it isn't known: the province alone keeps it. */
             reason: string;
+        };
+        MachineState: {
+            /**
+             * Format: int64
+             * @description 0: never.
+             */
+            backup_ms: number;
+            /** Format: int64 */
+            clock_ms: number;
+            /** Format: int64 */
+            conflicts: number;
+            /** Format: int64 */
+            damaged: number;
+            /** Format: int64 */
+            free_mib: number;
+            /**
+             * Format: int64
+             * @description Of the disk, in percent.
+             */
+            full: number;
+            log?: components["schemas"]["LogLine"][];
+            name: string;
+            /** @description Some of this couldn't be read and stands as 0. */
+            partial: boolean;
+            system: string;
+            /** Format: int64 */
+            unsent: number;
+            version: string;
         };
         Mark: {
             done: boolean;
@@ -3205,6 +3573,97 @@ export interface components {
             label: components["schemas"]["Label"];
             rights: ("read" | "write" | "figures" | "manage")[];
         };
+        Rule: {
+            /** @description Communes in which a machine has confirmed that it follows the rule as it now stands. */
+            applied: string[];
+            /** @description Communes that have only signed for it, as a program from before rules does. */
+            arrived: string[];
+            /** Format: int64 */
+            at_ms: number;
+            basis: string;
+            by: string;
+            /** @description It is for the whole province, including offices that join later. */
+            everyone: boolean;
+            from: string;
+            id: string;
+            /** @description The collection of the settings whose fields it has. */
+            kind: string;
+            /** @description Communes with a later setting of their own for the same thing. */
+            own: string[];
+            queued: string[];
+            /** @description In an office: its record. */
+            record: string;
+            /** @description In an office: no officer has looked at it as it now stands. */
+            unseen: boolean;
+            /** @description Its last day. Empty: none; before its first day: it was withdrawn. */
+            until: string;
+            values: {
+                [key: string]: unknown;
+            };
+        };
+        RuleDraft: {
+            basis: string;
+            /** @description None: the whole province, including offices that join later. */
+            communes?: string[];
+            /** Format: date */
+            from: string;
+            kind: string;
+            /** @description A rule that ends where this one begins. */
+            replaces?: string;
+            /** Format: date */
+            until?: string;
+            values: {
+                [key: string]: unknown;
+            };
+        };
+        RuleExample: {
+            /** @description Whose own settings count. Absent: the first of the rule's communes. */
+            commune?: string;
+            /**
+             * Format: int64
+             * @description Of a certified copy. Absent: 5.
+             */
+            pages?: number;
+            /** @description For days off and hours. Absent: one of three working days. */
+            procedure?: string;
+            /**
+             * Format: date-time
+             * @description Absent: a moment at which the rule matters.
+             */
+            received?: string;
+        };
+        RuleKind: {
+            /** @description Those that a rule has besides its days and basis. */
+            fields: string[];
+            /** @description A collection of the settings. */
+            id: string;
+            /** @description A rule is about its first day alone. */
+            one_day: boolean;
+        };
+        RuleTrial: {
+            /** @description Its name. */
+            commune: string;
+            lines: components["schemas"]["RuleTrialLine"][];
+            /** Format: int64 */
+            received_ms: number;
+            /** @description A whole HTML document, if the rule is a slip. */
+            slip: string;
+            /** @description How the due date is counted with the rule. */
+            steps: components["schemas"]["Label"][];
+        };
+        RuleTrialLine: {
+            after: components["schemas"]["Label"];
+            before: components["schemas"]["Label"];
+            label: components["schemas"]["Label"];
+        };
+        Rules: {
+            kinds: components["schemas"]["RuleKind"][];
+            rules: components["schemas"]["Rule"][];
+            /** @description The text of each slip as it ships, to start from. */
+            slips: {
+                [key: string]: string;
+            };
+        };
         Said: {
             /** @description Absent: the record itself, or a field that this pack doesn't know. */
             field?: string;
@@ -3282,6 +3741,9 @@ export interface components {
         Section: {
             fields: string[];
             label: components["schemas"]["Label"];
+        };
+        SentRule: {
+            id: string;
         };
         Session: {
             /** @description A code has just signed them in: a password can be set without the old one. */
@@ -3588,6 +4050,10 @@ export interface components {
              */
             total: number;
         };
+        TryRuleInputBody: {
+            example?: components["schemas"]["RuleExample"];
+            rule: components["schemas"]["RuleDraft"];
+        };
         Unsent: {
             /** @description Who has some of them on the way: a laptop that isn't connected now and has signed for them, a stick, a courier. None of it has arrived. */
             carried: components["schemas"]["Load"][];
@@ -3678,6 +4144,68 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    "office-asks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Asks"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "reply-to-province": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AskReplyInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     deleted: {
         parameters: {
             query?: {
@@ -4529,6 +5057,66 @@ export interface operations {
             };
         };
     };
+    "ask-help": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AskHelpInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "read-help": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     import: {
         parameters: {
             query?: never;
@@ -4846,7 +5434,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Of the day's record in the collection office_days. */
+                /** @description Of the day's record in the collection office_days, or of the province's rule. */
                 id: string;
             };
             cookie?: never;
@@ -4878,7 +5466,7 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
-                /** @description Of the day's record in the collection office_days. */
+                /** @description Of the day's record in the collection office_days, or of the province's rule. */
                 id: string;
             };
             cookie?: never;
@@ -5695,6 +6283,131 @@ export interface operations {
             };
         };
     };
+    "province-asks": {
+        parameters: {
+            query?: {
+                /** @description Absent: all. */
+                commune?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Asks"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "ask-offices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AskOrder"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ask"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "province-ask": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Ask"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "withdraw-ask": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     certify: {
         parameters: {
             query?: never;
@@ -5716,6 +6429,39 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Certifying"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "answer-help": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AskReplyInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {
@@ -5978,6 +6724,105 @@ export interface operations {
             };
         };
     };
+    "send-rule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RuleDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SentRule"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "try-rule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TryRuleInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RuleTrial"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "end-rule": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EndRuleInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     reminders: {
         parameters: {
             query?: {
@@ -5999,6 +6844,62 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["Reminders"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    rules: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Rules"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "see-rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {

@@ -1,0 +1,112 @@
+package daemon_test
+
+import (
+	"maps"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/rules"
+)
+
+func aRule(kind, from string, values object, more ...object) object {
+	rule := object{"kind": kind, "from": from, "basis": "QĐ 12", "values": values}
+	for _, m := range more {
+		maps.Copy(rule, m)
+	}
+	return rule
+}
+
+func birthsIn(days int) object {
+	return object{"Ma": "1.001193", "Ten": "Đăng ký khai sinh", "DonVi": "working_days", "ThoiHan": days}
+}
+
+func TestRulesByLine(t *testing.T) {
+	province, dir := anOffice(t)
+	office := running(t, dir)
+	admin, officer := signIn(t, province), signIn(t, office)
+	triesRules(t, admin)
+	send := func(rule object) string { return pluck(admin.ask("POST", "province/rules", rule), "id") }
+	const births, term = "procedures/1.001193", "term.vi"
+	item := func(code string) object { return object{"DanhSach": "DonViTiepNhan", "Ma": code, "TenVI": code} }
+
+	// The office has its own additions before it joins, and the province its rules.
+	officer.ask("POST", "collections/own_procedures/records", object{"values": object{"Ma": "XA.1", "Ten": "Mượn nhà văn hóa"}})
+	officer.ask("POST", "collections/code_items/records", object{"values": item("own")})
+	first := send(aRule("own_procedures", "2020-01-01", birthsIn(2)))
+	send(aRule("own_procedures", "2020-01-01", birthsIn(2)))
+	joinProvince(t, province, office)
+	admin.sees("rules", "rules.0.applied rules.0.everyone rules.1", "[01290] | true | <nil>")
+	officer.sees(births, term, "2 ngày làm việc")
+	officer.sees("procedures/XA.1", "name", "Mượn nhà văn hóa")
+	officer.ask("POST", "rules/seen", nil)
+	officer.sees("asks", "unseen_rules", "0")
+
+	here := object{"communes": []string{"01290"}}
+	send(aRule("own_procedures", "2021-01-01", birthsIn(3), here, object{"replaces": first}))
+	officer.sees(births, term, "3 ngày làm việc")
+	officer.sees("rules", "rules.1.until rules.1.unseen", "2020-12-31 | true")
+	admin.isRefused(404, "province/rules/"+first+"/end", object{})
+	sameDay := send(aRule("own_procedures", "2021-01-01", birthsIn(4), here))
+	officer.sees(births, term, "4 ngày làm việc")
+	admin.ask("POST", "province/rules/"+sameDay+"/end", object{})
+	officer.sees(births, term, "3 ngày làm việc")
+	officer.ask("POST", "collections/own_procedures/records", object{"values": birthsIn(1)})
+	officer.sees(births, term, "1 ngày làm việc")
+	admin.sees("rules", "rules.1.own rules.1.everyone", "[01290] | false")
+
+	off := send(aRule("office_days", "2090-03-01", object{"Ten": "Lễ hội"}, here))
+	send(aRule("office_days", "2090-03-03", object{"Ten": "Lễ hội"}, here, object{"replaces": off}))
+	officer.sees("office/calendar?year=2090", "days.0.day days.0.from days.1", "2090-03-03 | province | <nil>")
+
+	send(aRule("code_items", "2090-01-01", item("coming"), here))
+	send(aRule("code_items", "2020-01-01", item("ended"), here, object{"until": "2020-12-31"}))
+	send(aRule("code_items", "2020-01-01", item("holds"), here))
+	officer.sees("schema", strings.ReplaceAll("#0.code #0.ended #1.code #2.code #3", "#", "code_lists.DonViTiepNhan.items."), "ended | true | holds | own | <nil>")
+	officer.isRefused(404, "province/rules", aRule("own_procedures", "2020-01-01", birthsIn(9)))
+}
+
+// triesRules tries every kind of rule, and sends some that no office could work with.
+func triesRules(t *testing.T, admin *browser) {
+	const wednesday = "2026-12-02"
+	examples := map[string]struct {
+		values     object
+		line, want string
+	}{
+		"own_procedures": {birthsIn(2), "3", "17:00 02/12/2026 | 17:00 04/12/2026"},
+		"office_days":    {object{"Ten": "Mưa lũ"}, "1", "17:00 04/12/2026 | 17:00 07/12/2026"},
+		"office_hours":   {object{"Thu": []string{"6"}, "SangTu": "08:00", "SangDen": "11:00"}, "1", "17:00 07/12/2026 | 11:00 05/12/2026"},
+		"terms":          {object{"So": "petitions", "LinhVuc": "security", "GioNhan": 1}, "1", "2 giờ làm việc\n11:00 02/12/2026 | 1 giờ làm việc\n10:00 02/12/2026"},
+		"copy_fees":      {object{"TrangDau": 3000, "TrangSau": 1500}, "0", "7.000 đồng | 10.500 đồng"},
+		"slip_forms":     {object{"Phieu": "receipt", "NoiDung": "<p>Kính gửi {{.V.name}}</p>"}, "0", "<p>Kính gửi Nguyễn Văn Ví Dụ</p>"},
+		"code_items":     {object{"DanhSach": "DonViTiepNhan", "Ma": "a", "TenVI": "Nà Mẫu"}, "0", " | Nà Mẫu"},
+	}
+	for _, kind := range rules.Kinds {
+		c := examples[kind.Collection]
+		tried := admin.ask("POST", "province/rules/try", object{"rule": aRule(kind.Collection, wednesday, c.values)})
+		if got := pluck(tried, "lines."+c.line+".before.vi lines."+c.line+".after.vi slip"); !strings.Contains(got, c.want) {
+			t.Errorf("%s: got %q, want %q", kind.Collection, got, c.want)
+		}
+	}
+	ended := admin.ask("POST", "province/rules/try", object{"rule": aRule("own_procedures", wednesday, object{"Ma": "1.001193", "Ten": "x", "Ngung": true})})
+	if got := pluck(ended, "lines.1.before.en lines.1.after.en"); got != "yes | no" {
+		t.Errorf("a procedure that ends: %s", got)
+	}
+	for _, bad := range []object{
+		aRule("dossiers", wednesday, object{}),
+		aRule("own_procedures", wednesday, birthsIn(0)),
+		aRule("own_procedures", wednesday, object{"Ma": "1", "Ten": "x", "ThoiHan": 3}),
+		aRule("own_procedures", wednesday, birthsIn(2), object{"until": "2026-12-01"}),
+		aRule("own_procedures", wednesday, birthsIn(2), object{"basis": " "}),
+		aRule("own_procedures", wednesday, birthsIn(2), object{"communes": []string{"99999"}}),
+		aRule("office_hours", wednesday, object{"Thu": []string{"1", "2", "3", "4", "5"}}),
+		aRule("office_hours", wednesday, object{"Thu": []string{"1"}, "SangTu": "11:00", "SangDen": "08:00"}),
+		aRule("terms", wednesday, object{"So": "none"}),
+		aRule("copy_fees", wednesday, object{"TrangDau": -1, "TrangSau": 0}),
+		aRule("slip_forms", wednesday, object{"Phieu": "receipt", "NoiDung": "{{if}}"}),
+		aRule("slip_forms", wednesday, object{"Phieu": "receipt", "NoiDung": strings.Repeat("x", 8000)}),
+		aRule("code_items", wednesday, object{"DanhSach": "none", "Ma": "a", "TenVI": "a"}),
+	} {
+		admin.isRefused(422, "province/rules", bad)
+	}
+	admin.sees("rules", "rules", "[]")
+}
