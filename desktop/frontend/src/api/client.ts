@@ -1,5 +1,6 @@
 // The HTTP client: typed calls that return data or throw a Problem.
 import createClient, { type Middleware } from 'openapi-fetch'
+import { asksApi } from './asks'
 import { asProblem, Problem, problemFrom } from './problem'
 import type { paths } from './schema'
 import { readSession } from './session'
@@ -168,6 +169,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     backUp: (to: string) => run<BackupMade>(client.POST('/api/v0/office/backup', { body: { to } })),
     province: () => run<ProvinceCommunes>(client.GET('/api/v0/province')),
     joinedCommunes: () => run<{ code: string; name: string }[]>(client.GET('/api/v0/province/joined')),
+    ...asksApi(client, run),
     offices: () => run<ProvinceOffices>(client.GET('/api/v0/province/offices')),
     office: (commune: string) => run<OfficeHistory>(client.GET('/api/v0/province/offices/{commune}', { params: { path: { commune } } })),
     expectOffice: (commune: string, body: Expected) => run<undefined>(client.PUT('/api/v0/province/offices/{commune}', { params: { path: { commune } }, body })),

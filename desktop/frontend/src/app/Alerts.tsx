@@ -1,6 +1,7 @@
 // Above the page, only while something needs a hand: a node that doesn't answer, a damaged store, figures that can't be made.
 import { useNode } from '../api/queries'
 import { readHome } from '../api/session'
+import { FromProvince } from '../asks/FromProvince'
 import { useWords } from '../i18n'
 import { Note } from '../ui/Note'
 import { useSession } from './session'
@@ -40,6 +41,7 @@ export function Alerts({ live }: { live: boolean }) {
         </Note>
       )}
       {failed && <Note tone="bad">{t('view.failed')}</Note>}
+      <FromProvince />
     </div>
   )
 }

@@ -1,6 +1,8 @@
 // The left edge of every page: whose office this is, where one can go, how the line is, and who works here.
 import { Menu } from '@mantine/core'
 import { useNode, useRights } from '../api/queries'
+import { AskHelp } from '../asks/AskHelp'
+import { useInOffice } from '../asks/queries'
 import { useWords } from '../i18n'
 import { Icon } from '../ui/icons'
 import { LanguageSwitch } from '../ui/LanguageSwitch'
@@ -48,8 +50,10 @@ function Officer({ onHelp, inSettings }: { onHelp: () => void; inSettings: boole
   const { t } = useWords()
   const { may } = useRights()
   const { session, signOut, lock, askPassword } = useSession()
+  const inOffice = useInOffice()
   return (
     <div className={css.foot}>
+      {inOffice && <AskHelp key={session.officer.id} />}
       {may('read') && may('manage') && (
         <Link to={paths.settings} className={css.settings} aria-current={inSettings ? 'page' : undefined}>
           <Icon name="settings" /> {t('other.settings')}

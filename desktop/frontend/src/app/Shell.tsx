@@ -2,6 +2,7 @@
 import { useEffect, useState } from 'react'
 import { AccentKey } from '../ai/AccentKey'
 import { useNode, useSchema } from '../api/queries'
+import { AsksPage } from '../asks/AsksPage'
 import { CopiesPage } from '../copies/CopiesPage'
 import { KpiPage } from '../kpi/KpiPage'
 import { InboxPage } from '../inbox/InboxPage'
@@ -17,6 +18,7 @@ import { NewPage, RecordPage } from '../record/RecordPage'
 import { OfficePage } from '../offices/OfficePage'
 import { OfficesPage } from '../offices/OfficesPage'
 import { CommunesPage } from '../province/CommunesPage'
+import { RulesPage } from '../rules/RulesPage'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
@@ -87,6 +89,8 @@ function RoutedPage({ route }: { route: Route }) {
   if (route.page === 'reminders') return <RemindersPage schema={schema.data} />
   if (route.page === 'inbox') return <InboxPage schema={schema.data} />
   if (route.page === 'settings') return <SettingsPage schema={schema.data} part={route.part} />
+  if (route.page === 'asks') return <AsksPage />
+  if (route.page === 'rules') return <RulesPage schema={schema.data} />
   if (route.page === 'home' && hasToday === null) return <Reading />
   if (route.page === 'home' && hasToday === true) return <TodayPage key={route.heap} schema={schema.data} heap={route.heap ?? null} />
   if (route.page === 'person') return <PersonPage key={route.id} schema={schema.data} {...route} />

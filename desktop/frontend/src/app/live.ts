@@ -9,8 +9,8 @@ import { currentLanguage } from '../i18n'
 import { useSession } from './session'
 
 const gatherMs = 200
-// The schema too: items that an office adds to open code lists are records.
-const everything = ['session', 'office', 'node', 'records', 'inbox', 'kpis', 'schema']
+// The schema and procedures too: what the office or its province adds to them are records.
+const everything = ['session', 'office', 'node', 'records', 'inbox', 'kpis', 'schema', 'procedure']
 
 /**
  * Follows the node's events while the page is in view, together with the officer's other tabs. False

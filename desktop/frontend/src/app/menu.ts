@@ -1,6 +1,7 @@
 // What stands in the menu, at most six entries by the officer's seat and rights; everything else is found under "other registers".
 import { useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api/queries'
 import type { Collection } from '../api/types'
+import { useWaitingAsks } from '../asks/queries'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
 import { needsHand } from '../offices/search'
@@ -53,7 +54,8 @@ function useRows(route: Route): Row[] {
   const node = useNode().data
   const hasToday = useHasToday() === true
   const hasOffices = useHasOffices()
-  const needy = (useOffices(hasOffices).data?.offices ?? []).filter(needsHand).length
+  const needy = (useOffices(hasOffices).data?.offices ?? []).filter(needsHand).length + useWaitingAsks(hasOffices).helps.length
+  const inProvince = node !== undefined && node.province !== ''
   const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
   const inbox = useInboxCounts().data
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
@@ -69,6 +71,8 @@ function useRows(route: Route): Row[] {
     ...registers.map((c) => ({ ...register(c), shown: true })),
     { id: 'overview', shown: may('figures'), to: paths.kpi, label: t('app.kpi'), current: at('kpi') },
     { ...tool('stick'), shown: may('write') && plugged, pinned: true },
+    { id: 'rules', shown: inProvince && (may('read') || may('manage')), to: paths.rules, label: t(seat === 'province' ? 'rules.title' : 'rules.titleOffice'), hint: t('rules.menuHint'), current: at('rules') },
+    { id: 'asks', shown: seat === 'province' ? hasOffices : inProvince, to: paths.asks, label: t(seat === 'province' ? 'asks.title' : 'asks.titleOffice'), hint: t('asks.menuHint'), current: at('asks') },
     { ...tool('machine'), shown: true },
     { ...tool('settings'), shown: may('manage'), pinned: !may('read') },
     { ...tool('demo'), shown: node?.demo === true && may('write') },

@@ -6,7 +6,7 @@ import type { Heap } from '../api/types'
 /** The lists behind the figures of the first page. */
 const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official', 'mine']
 
-const singles = ['reminders', 'kpi', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes'] as const
+const singles = ['reminders', 'kpi', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes', 'asks', 'rules'] as const
 type Single = (typeof singles)[number]
 
 export type Route =
@@ -38,6 +38,8 @@ export const paths = {
   stick: '/stick',
   demo: '/demo',
   machine: '/machine',
+  asks: '/asks',
+  rules: '/rules',
   other: '/other',
   communes: '/communes',
   /** One of a province's offices. */

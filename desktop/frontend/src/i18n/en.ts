@@ -5,6 +5,8 @@ import { copiesEn } from './copies'
 import { cuttingEn } from './cutting'
 import { filesEn } from './files'
 import { pickerEn } from './picker'
+import { asksEn } from './asks'
+import { rulesEn } from './rules'
 import { inboxEn } from './inbox'
 import { receptionEn } from './reception'
 import { menuEn } from './menu'
@@ -350,6 +352,8 @@ export const en: typeof vi = {
   reception: receptionEn,
   files: filesEn,
   picker: pickerEn,
+  asks: asksEn,
+  rules: rulesEn,
   signIn: {
     title: 'Sign in',
     officer: 'Officer',

@@ -5,6 +5,8 @@ import { copiesVi } from './copies'
 import { cuttingVi } from './cutting'
 import { filesVi } from './files'
 import { pickerVi } from './picker'
+import { asksVi } from './asks'
+import { rulesVi } from './rules'
 import { inboxVi } from './inbox'
 import { receptionVi } from './reception'
 import { menuVi } from './menu'
@@ -348,6 +350,8 @@ export const vi = {
   reception: receptionVi,
   files: filesVi,
   picker: pickerVi,
+  asks: asksVi,
+  rules: rulesVi,
   signIn: {
     title: 'Đăng nhập',
     officer: 'Cán bộ',

@@ -2,6 +2,8 @@
 import { Button } from '@mantine/core'
 import type { Office } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
+import { HelpRows } from '../asks/HelpRows'
+import { useWaitingAsks } from '../asks/queries'
 import { showSince } from '../format/time'
 import { useWords } from '../i18n'
 import { OpenPage } from '../settings/OpenPage'
@@ -16,17 +18,19 @@ const urgent = (office: Office) => urgency.indexOf(office.needs[0]?.kind ?? '')
 export function Needs({ offices, now }: { offices: Office[]; now: number }) {
   const { t } = useWords()
   const all = offices.filter(needsHand).sort((a, b) => urgent(a) - urgent(b) || (a.needs[0]?.since_ms ?? 0) - (b.needs[0]?.since_ms ?? 0))
+  const { helps } = useWaitingAsks()
   return (
     <section className={css.card}>
       <h2>
         {t('offices.needs')} {all.length > 0 && <span>{t('offices.needsCount', { n: all.length })}</span>}
       </h2>
-      {all.length === 0 && <p className={css.empty}>{t('offices.noNeeds')}</p>}
+      {all.length + helps.length === 0 && <p className={css.empty}>{t('offices.noNeeds')}</p>}
       <table className={css.needs}>
         <tbody>
           {all.map((office, n) => (
             <NeedRow key={office.code} office={office} now={now} next={n === 0} />
           ))}
+          <HelpRows helps={helps} />
         </tbody>
       </table>
     </section>

@@ -4,6 +4,7 @@ import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { Office, OfficeMachine } from '../api/types'
 import { Link, paths } from '../app/router'
+import { OfficeAsks } from '../asks/cards'
 import { showBytes, showCount } from '../format/number'
 import { showDay, showSince } from '../format/time'
 import { useWords } from '../i18n'
@@ -46,6 +47,7 @@ export function OfficePage({ commune }: { commune: string }) {
       <div className={css.columns}>
         <div className={css.left}>
           <Waiting office={office} now={now} />
+          <OfficeAsks commune={commune} />
           <section className={css.card}>
             <h2>
               {t('offices.machines')}

@@ -4,6 +4,7 @@ import { Button, NativeSelect } from '@mantine/core'
 import { useEffect, useMemo, useRef, type KeyboardEvent } from 'react'
 import type { Office, ProvinceOffices } from '../api/types'
 import { Link, paths } from '../app/router'
+import { Awaited } from '../asks/cards'
 import { useShortcuts } from '../app/shortcuts'
 import find from '../find/find.module.css'
 import { useWords } from '../i18n'
@@ -110,6 +111,7 @@ function Province({ province }: { province: ProvinceOffices }) {
           <div className={css.left}>
             <Needs offices={offices} now={now} />
             <Quiet offices={offices} show={(q) => change({ q })} />
+            <Awaited />
           </div>
           <div className={css.right}>
             <section className={css.card}>

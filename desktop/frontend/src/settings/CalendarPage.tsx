@@ -1,4 +1,4 @@
-// The year's days off and days worked: the country's, and the office's own, which come first.
+// The year's days off and days worked: the country's, the province's, and the office's own, which come first.
 import { Button, Select } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
@@ -44,7 +44,7 @@ export function CalendarPage() {
                 {day.record === '' || day.record === undefined ? pick(day.name, language) : <Link to={paths.record('office_days', day.record)}>{pick(day.name, language)}</Link>}
                 <small>{day.basis}</small>
               </td>
-              <td>{day.from === 'office' ? t('care.own') : <SourceMark source={null} confidence={day.confidence} />}</td>
+              <td>{day.from === 'office' ? t('care.own') : day.from === 'province' ? <Link to={paths.rules}>{t('rules.ofProvince')}</Link> : <SourceMark source={null} confidence={day.confidence} />}</td>
             </tr>
           ))}
         </tbody>

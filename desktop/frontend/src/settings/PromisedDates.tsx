@@ -12,7 +12,8 @@ import node from '../node/node.module.css'
 import record from '../record/record.module.css'
 import { ProblemNote } from '../ui/ProblemNote'
 
-export function PromisedDates({ day }: { day: Rec }) {
+/** A day with a name is one of several on its page, and keeps quiet unless it moves a date. */
+export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' | 'values'>; name?: string }) {
   const { t } = useWords()
   const { may } = useRights()
   const api = useApi()
@@ -32,10 +33,13 @@ export function PromisedDates({ day }: { day: Rec }) {
   if (promised.isError) return <ProblemNote error={promised.error} />
   const all = moved ?? promised.data
   if (all === undefined || day.values['LamViec'] === true) return null
-  if (all.length === 0) return <p className={record.small}>{t('care.nonePromised')}</p>
+  if (all.length === 0) return name === undefined && <p className={record.small}>{t('care.nonePromised')}</p>
   return (
     <section className={record.section} data-promised={all.length}>
-      <h2>{t('care.promised', { count: all.length })}</h2>
+      <h2>
+        {name !== undefined && `${name}: `}
+        {t('care.promised', { count: all.length })}
+      </h2>
       {move.isError && <ProblemNote error={move.error} title={t('problem.notSaved')} />}
       <table className={node.table}>
         <thead>

@@ -11,6 +11,7 @@ import { ApiProvider, createQueryClient } from '../api/queries'
 import { Notices } from '../app/notices'
 import { startI18n, type Language } from '../i18n'
 import { ListMemory } from '../list/memory'
+import { fakeAsks } from './asks'
 import { boat, kpis, nodeState, schema } from './pack'
 
 /** An API that knows one node, one schema, one boat; anything else is replaced by the test. */
@@ -44,7 +45,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     provinces: vi.fn(() => Promise.resolve([])),
     foundProvince: vi.fn(refuse),
     province: vi.fn(refuse),
-    joinedCommunes: vi.fn(refuse),
+    joinedCommunes: vi.fn(() => Promise.resolve([])),
+    ...fakeAsks(refuse),
     offices: vi.fn(refuse),
     office: vi.fn(refuse),
     expectOffice: vi.fn(refuse),

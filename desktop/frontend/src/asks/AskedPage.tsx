@@ -1,0 +1,82 @@
+// An office's side: what the province has sent, with the replies, and this officer's requests for help.
+import { useState } from 'react'
+import type { Ask } from '../api/asks'
+import { useApi, useRights } from '../api/queries'
+import { useNotice } from '../app/notices'
+import { Link, paths } from '../app/router'
+import shell from '../app/shell.module.css'
+import { useWords } from '../i18n'
+import node from '../node/node.module.css'
+import { Heading } from '../ui/Heading'
+import { ProblemNote } from '../ui/ProblemNote'
+import { OwnHelp } from './AskHelp'
+import css from './asks.module.css'
+import { Due, Replies, Said } from './parts'
+import { useOfficeAsks } from './queries'
+import { Write } from './Write'
+
+export function AskedPage() {
+  const { t } = useWords()
+  const { data, error } = useOfficeAsks()
+  return (
+    <div className={node.page}>
+      <Heading document={t('asks.titleOffice')}>{t('asks.titleOffice')}</Heading>
+      {error !== null && <ProblemNote error={error} />}
+      {data?.asks.length === 0 && <p>{t('asks.noneOffice')}</p>}
+      {data?.asks.map((ask) => <Asked key={ask.id} ask={ask} />)}
+      {data !== undefined && data.helps.length > 0 && (
+        <section className={node.card}>
+          <h2>{t('asks.help.title')}</h2>
+          {data.helps.map((help) => (
+            <OwnHelp key={help.id} help={help} />
+          ))}
+        </section>
+      )}
+    </div>
+  )
+}
+
+function Asked({ ask }: { ask: Ask }) {
+  const { t } = useWords()
+  const { may } = useRights()
+  const office = ask.offices?.[0]
+  return (
+    <section className={node.card} data-ask={ask.kind}>
+      <div className={css.head}>
+        <h2>{t(`asks.from.${ask.kind}`)}</h2>
+        <Due ask={ask} />
+      </div>
+      <Said text={ask.text} by={ask.by} at={ask.at_ms} />
+      <div className={css.replies}>
+        <Replies office={office} />
+      </div>
+      {(ask.kind === 'question' || ask.kind === 'message') && !ask.withdrawn && <Reply ask={ask} />}
+      {ask.open && office?.state === 'failed' && (may('manage') ? <Link to={paths.setting('backup')}>{t('asks.backUp')}</Link> : <p>{t('asks.tellAdmin')}</p>)}
+    </section>
+  )
+}
+
+function Reply({ ask }: { ask: Ask }) {
+  const { t } = useWords()
+  const api = useApi()
+  const notice = useNotice()
+  const [text, setText] = useState('')
+  const [adding, setAdding] = useState(false)
+  // What is being typed stays when a colleague replies first.
+  if (!ask.open && !adding && text === '')
+    return (
+      <p>
+        <button type="button" className={shell.inNote} onClick={() => setAdding(true)}>
+          {t('asks.add')}
+        </button>
+      </p>
+    )
+  const typed = text.trim() !== ''
+  const onlyRead = ask.kind === 'message' && ask.open && !typed
+  const send = async () => {
+    await api.replyToProvince(ask.id, text)
+    setAdding(false)
+    notice(t('asks.queued'))
+  }
+  return <Write label={t('asks.reply')} button={t(onlyRead ? 'asks.read' : 'asks.sendReply')} ready={typed || onlyRead} text={text} onText={setText} send={send} />
+}

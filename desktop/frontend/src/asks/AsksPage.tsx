@@ -1,0 +1,65 @@
+// All that the province and its offices have asked each other. ?kind=backup&commune=CODE opens the form.
+import { TextInput } from '@mantine/core'
+import { useState } from 'react'
+import { useNode } from '../api/queries'
+import { folded } from '../format/fold'
+import { useWords } from '../i18n'
+import offices from '../offices/offices.module.css'
+import { useCommuneName } from '../province/useJoined'
+import { Heading } from '../ui/Heading'
+import { ProblemNote } from '../ui/ProblemNote'
+import { Reading } from '../ui/Reading'
+import { AskedPage } from './AskedPage'
+import { AskRows } from './AskRows'
+import css from './asks.module.css'
+import { HelpRows } from './HelpRows'
+import { NewAsk } from './NewAsk'
+import { useProvinceAsks } from './queries'
+import { kinds } from './words'
+
+export function AsksPage() {
+  const role = useNode().data?.role
+  if (role === undefined) return <Reading />
+  return role === 'province' ? <AskingPage /> : <AskedPage />
+}
+
+function AskingPage() {
+  const { t } = useWords()
+  const nameOf = useCommuneName()
+  const { data, error } = useProvinceAsks()
+  const [find, setFind] = useState('')
+  if (data === undefined) return error === null ? <Reading /> : <ProblemNote error={error} />
+  const address = new URLSearchParams(location.search)
+  const fits = (...texts: string[]) => folded(texts.join(' ')).includes(folded(find.trim()))
+  const asks = data.asks.filter((ask) => fits(t(`asks.kind.${ask.kind}`), ask.text, ask.overdue ? t('asks.overdue') : ''))
+  const helps = data.helps.filter((help) => fits(nameOf(help.commune), help.text, help.answer))
+  return (
+    <div className={offices.page}>
+      <div className={css.head}>
+        <Heading document={t('asks.title')}>{t('asks.title')}</Heading>
+        <div className={css.buttons}>
+          <TextInput size="xs" aria-label={t('asks.find')} placeholder={t('asks.find')} value={find} onChange={(e) => setFind(e.currentTarget.value)} />
+          <NewAsk communes={address.getAll('commune')} first={kinds.find((kind) => kind === address.get('kind'))} />
+        </div>
+      </div>
+      <div className={css.halves}>
+        <section className={offices.card}>
+          <h2>
+            {t('asks.sent')} <span>{t('asks.nextContact')}</span>
+          </h2>
+          {asks.length === 0 && <p className={offices.empty}>{t('asks.none')}</p>}
+          <AskRows asks={asks} />
+        </section>
+        <section className={offices.card}>
+          <h2>{t('asks.help.fromOffices')}</h2>
+          {helps.length === 0 && <p className={offices.empty}>{t('asks.none')}</p>}
+          <table className={offices.needs}>
+            <tbody>
+              <HelpRows helps={helps} />
+            </tbody>
+          </table>
+        </section>
+      </div>
+    </div>
+  )
+}

@@ -1,0 +1,68 @@
+// The province sends something to some offices, whether or not they are in touch.
+import { Button, Group, Radio } from '@mantine/core'
+import { useState } from 'react'
+import type { Ask } from '../api/asks'
+import { useApi } from '../api/queries'
+import { useNotice } from '../app/notices'
+import { useShortcuts } from '../app/shortcuts'
+import { DateInput } from '../fields/DateInput'
+import { inFull, officeDay, parseDate, showDate } from '../format/time'
+import { useWords } from '../i18n'
+import { useNow } from '../node/useNow'
+import { CommunePicker } from '../province/CommunePicker'
+import { useJoined } from '../province/useJoined'
+import { Dialog } from './parts'
+import { kinds } from './words'
+import { Write } from './Write'
+
+/** Long enough for an office that is in touch once a week. */
+const usualMs = 7 * 86_400_000
+
+/** With a kind to begin with, the form is open at once. */
+export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['kind'] | undefined }) {
+  const { t } = useWords()
+  const api = useApi()
+  const notice = useNotice()
+  const now = useNow() ?? 0
+  const joined = useJoined().data?.length ?? 0
+  const [opened, setOpened] = useState(first !== undefined)
+  const [kind, setKind] = useState(first ?? 'question')
+  const [text, setText] = useState('')
+  const [to, setTo] = useState(communes)
+  const [typedDue, setDue] = useState<string | null>(null)
+  useShortcuts({ n: () => setOpened(true) })
+  const shownDue = typedDue ?? showDate(officeDay(now + usualMs))
+  const due = parseDate(inFull(shownDue, false, now))
+  const byMachine = kind === 'backup' || kind === 'log'
+  const send = async () => {
+    await api.askOffices({ kind, text, due: due ?? '', communes: to })
+    setOpened(false)
+    notice(t('asks.queued'))
+  }
+  return (
+    <>
+      <Button aria-keyshortcuts="n" onClick={() => setOpened(true)}>
+        {t('asks.new')}
+      </Button>
+      <Dialog opened={opened} onClose={() => setOpened(false)} title={t('asks.new')}>
+        <Group role="radiogroup" aria-label={t('asks.new')}>
+          {kinds.map((one) => (
+            <Radio key={one} name="kind" label={t(`asks.kind.${one}`)} checked={one === kind} onChange={() => setKind(one)} />
+          ))}
+        </Group>
+        <Write
+          label={t(byMachine ? 'asks.note' : 'asks.text')}
+          hint={t(`asks.hint.${kind}`)}
+          button={t('asks.sendTo', { n: to.length > 0 ? to.length : joined })}
+          ready={due !== null && (byMachine || text.trim() !== '')}
+          text={text}
+          onText={setText}
+          send={send}
+        >
+          <CommunePicker value={to} onChange={setTo} />
+          <DateInput label={t('asks.due')} moment={false} typed={shownDue} onType={setDue} error={due === null && t('form.dateHint')} />
+        </Write>
+      </Dialog>
+    </>
+  )
+}

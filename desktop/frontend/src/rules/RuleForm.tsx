@@ -1,0 +1,140 @@
+// A rule on the left, and on the right what it changes for one citizen.
+import { Button, Select } from '@mantine/core'
+import { useState } from 'react'
+import type { RuleTrial } from '../api/asks'
+import type { Field } from '../api/types'
+import { useLeaveGuard } from '../app/router'
+import { useShortcuts } from '../app/shortcuts'
+import css from '../asks/asks.module.css'
+import { FieldInput, inputId } from '../fields/FieldInput'
+import { showMoment } from '../format/time'
+import { useWords } from '../i18n'
+import node from '../node/node.module.css'
+import offices from '../offices/offices.module.css'
+import { CommunePicker } from '../province/CommunePicker'
+import { useJoined } from '../province/useJoined'
+import { ProcedureFinder, type Choice } from '../reception/ProcedureFinder'
+import { useSaveKeys } from '../reception/useSaveKeys'
+import { listOf } from '../schema/fields'
+import { Heading } from '../ui/Heading'
+import { LeaveDialog } from '../ui/LeaveDialog'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import { kindName } from './describe'
+import { useRuleForm, type RuleFormProps } from './useRuleForm'
+
+export function RuleForm(props: RuleFormProps) {
+  const { schema, collection, kind, old, close } = props
+  const { t } = useWords()
+  const form = useRuleForm(props)
+  const communes = (useJoined().data ?? []).filter(({ code }) => form.communes.length === 0 || form.communes.includes(code))
+  const guard = useLeaveGuard(form.dirty)
+  const [closing, setClosing] = useState(false)
+  const cancel = () => (form.dirty ? setClosing(true) : close())
+  useSaveKeys(form.submit)
+  useShortcuts({ Escape: cancel })
+  const input = (field: Field) => (
+    <div key={field.name} data-wide={field.type === 'multiline' || field.type === 'list'}>
+      <FieldInput collection={collection} field={field} list={listOf(schema, field)} typed={form.draft[field.name] ?? ''} onType={form.type} error={form.errors[field.name]} />
+    </div>
+  )
+  const fillIn = ({ code, name }: Choice) => {
+    form.type('Ma', code)
+    form.type('Ten', name)
+  }
+  const title = `${t(form.replaces === '' ? 'rules.new' : 'rules.edit')}: ${kindName(kind.id, t)}`
+  return (
+    <div className={offices.page}>
+      <Heading document={title}>{title}</Heading>
+      <div className={css.halves}>
+        <section className={node.card}>
+          {form.replaces !== '' && <Note tone="plain">{t(kind.one_day ? 'rules.replacesDay' : 'rules.replaces')}</Note>}
+          {kind.id === 'own_procedures' && old === null && <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />}
+          <div className={css.fields}>{form.fields.rule.map(input)}</div>
+          <CommunePicker value={form.communes} onChange={form.setCommunes} />
+        </section>
+        <section className={node.card}>
+          <h2>{t('rules.example')}</h2>
+          <div className={css.fields}>
+            <Select
+              label={t('rules.at')}
+              placeholder={communes[0]?.name ?? ''}
+              searchable
+              openOnFocus={false}
+              data={communes.map(({ code, name }) => ({ value: code, label: name }))}
+              onChange={(commune) => form.setWhere({ ...form.where, commune: commune ?? '' })}
+            />
+            {form.fields.example.map(input)}
+          </div>
+          {['office_days', 'office_hours'].includes(kind.id) && <FindProcedure label={t('rules.procedure')} hint={t('rules.anyProcedure')} onPick={({ code }) => form.setWhere({ ...form.where, procedure: code })} />}
+          <div className={css.buttons}>
+            <Button variant={form.tried === undefined ? 'filled' : 'default'} onClick={form.tryOut}>
+              {t('rules.try')}
+            </Button>
+            <Button disabled={form.tried === undefined || form.sending} onClick={form.submit}>
+              {form.communes.length === 0 ? t('rules.sendAll') : t('asks.sendTo', { n: form.communes.length })}
+            </Button>
+            <Button variant="default" onClick={cancel}>
+              {t('record.cancel')}
+            </Button>
+          </div>
+          {form.problem !== null && <ProblemNote error={form.problem} />}
+          <div aria-live="polite" className={css.stack}>
+            {form.tried === undefined ? <p className={offices.soft}>{t(Object.keys(form.errors).length > 0 ? 'rules.correct' : 'rules.tryFirst')}</p> : <Trial trial={form.tried} />}
+          </div>
+        </section>
+      </div>
+      <LeaveDialog guard={closing ? { asking: true, stay: () => setClosing(false), leave: close } : guard} onStay={() => document.getElementById(inputId('basis'))?.focus()} />
+    </div>
+  )
+}
+
+function FindProcedure({ label, hint, onPick }: { label: string; hint: string; onPick: (choice: Choice) => void }) {
+  const [text, setText] = useState('')
+  const pick = (choice: Choice) => {
+    setText(choice.name)
+    onPick(choice)
+  }
+  return <ProcedureFinder label={label} description={hint} text={text} onText={setText} onPick={pick} />
+}
+
+function Trial({ trial }: { trial: RuleTrial }) {
+  const { t, label } = useWords()
+  const example = <p className={offices.soft}>{t('rules.visit', { commune: trial.commune, at: showMoment(trial.received_ms) })}</p>
+  if (trial.slip !== '')
+    return (
+      <>
+        {example}
+        <iframe className={css.slip} title={t('rules.kind.slip_forms')} sandbox="" srcDoc={trial.slip} />
+      </>
+    )
+  return (
+    <>
+      {example}
+      {trial.lines.every(({ before, after }) => before.vi === after.vi) && <Note tone="wait">{t('rules.noChange')}</Note>}
+      <table className={node.table} data-trial>
+        <thead>
+          <tr>
+            <td />
+            <th scope="col">{t('rules.before')}</th>
+            <th scope="col">{t('rules.after')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {trial.lines.map((line) => (
+            <tr key={line.label.vi}>
+              <th scope="row">{label(line.label)}</th>
+              <td className={css.told}>{label(line.before) || '–'}</td>
+              <td className={css.told}>{line.before.vi === line.after.vi ? <small>{t('rules.same')}</small> : <b>{label(line.after) || '–'}</b>}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <ol className={offices.soft}>
+        {trial.steps.map((step, i) => (
+          <li key={i}>{label(step)}</li>
+        ))}
+      </ol>
+    </>
+  )
+}

@@ -1,0 +1,22 @@
+import { vi } from 'vitest'
+import type { asksApi } from '../api/asks'
+
+const nothing = () => Promise.resolve({ asks: [], helps: [], unseen_rules: 0 })
+
+/** Nobody has asked anything. */
+export const fakeAsks = (refuse: () => Promise<never>): ReturnType<typeof asksApi> => ({
+  provinceAsks: vi.fn(nothing),
+  officeAsks: vi.fn(nothing),
+  provinceAsk: refuse,
+  askOffices: refuse,
+  withdrawAsk: refuse,
+  answerHelp: refuse,
+  replyToProvince: refuse,
+  askHelp: refuse,
+  readHelp: refuse,
+  rules: refuse,
+  seeRules: refuse,
+  tryRule: refuse,
+  sendRule: refuse,
+  endRule: refuse,
+})
