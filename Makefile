@@ -174,6 +174,11 @@ powercut: ## cut the power N times (100) from SEED: of a store, and a sixth each
 kill9: ## kill province, box and laptop at random N times (100), from SEED
 	@go test -count=1 -timeout 0 -run '^TestKill9$$' -v ./node/systemtest -kills $(N) -seed $(SEED)
 
+.PHONY: long-list
+ROWS ?= 100000
+long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory
+	@sh $(WORKSHOP)/long-list.sh bin/vungxa $(ROWS)
+
 LAPSED ?= 10000
 lapsed: ## let a device come back after a year with LAPSED saves (10000)
 	@go test -count=1 -timeout 0 -run '^TestALapsed' -v ./node/engine -lapsed.saves $(LAPSED)

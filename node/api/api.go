@@ -35,6 +35,7 @@ import (
 	"net/http"
 	"reflect"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/danielgtaylor/huma/v2"
@@ -176,7 +177,8 @@ type server struct {
 	hosts   map[string]string // to the origin of pages there
 	mux     *http.ServeMux
 	streams streams
-	sight   guarded // Config.Engine is this too
+	sight   guarded      // Config.Engine is this too
+	uploads atomic.Int32 // files that are being read
 }
 
 // New makes the handler of everything that the node serves over HTTP.
@@ -258,6 +260,8 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerFind(api)
 	s.registerPortal(api)
 	s.registerAccents(api)
+	s.registerImportFile(api)
+	s.registerExport(api)
 	s.registerDrafts(api)
 	s.registerMoves(api)
 	s.registerSlips(api)

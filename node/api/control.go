@@ -1,6 +1,7 @@
 package api
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"crypto/subtle"
@@ -29,6 +30,8 @@ type ImportRow struct {
 	Number int            `json:"number" doc:"Which row of the file it is."`
 	Key    string         `json:"key" minLength:"1" maxLength:"512" doc:"The source's own key of the record; never a personal identifier."`
 	Values map[string]any `json:"values"`
+
+	Defaults map[string]any `json:"defaults,omitempty" doc:"Fill what the values lack, in a new record only."`
 }
 
 // ImportOutcomes says what became of each row, in the order of the request.
@@ -101,11 +104,12 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 	var places []int // of rows among the outcomes
 	for i, row := range in.Body.Rows {
 		values, err := parseValues(c, row.Values)
-		if err != nil {
+		defaults, also := parseValues(c, row.Defaults)
+		if err := cmp.Or(err, also); err != nil {
 			out.Body.Outcomes[i] = ImportOutcome{Number: row.Number, Result: "refused", Refusal: reasonOf(err)}
 			continue
 		}
-		rows, places = append(rows, engine.Row{Key: row.Key, Values: values}), append(places, i)
+		rows, places = append(rows, engine.Row{Key: row.Key, Values: values, Defaults: defaults}), append(places, i)
 	}
 	outcomes, err := s.Engine.Upsert(ctx, s.Control.Officer, c.ID, rows, in.Body.DryRun)
 	if err != nil {

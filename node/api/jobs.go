@@ -51,6 +51,11 @@ func (s *server) job(w http.ResponseWriter, r *http.Request) {
 		writeProblem(w, r, node.Errorf(node.Invalid, "Lệnh gửi tới không đọc được: %w", "the request can't be read: %w", err))
 		return
 	}
+	s.answerInLines(w, r, func(ctx context.Context, tell func(any) error) (any, error) { return job(ctx, order, tell) })
+}
+
+// answerInLines sends what some work tells as it goes, and then its result.
+func (s *server) answerInLines(w http.ResponseWriter, r *http.Request, work func(context.Context, func(any) error) (any, error)) {
 	lines := &jobLines{w: w, control: http.NewResponseController(w)}
 	ctx, cancel := context.WithCancel(r.Context())
 	defer cancel()
@@ -59,7 +64,7 @@ func (s *server) job(w http.ResponseWriter, r *http.Request) {
 		return // nobody is there any more
 	}
 	stopped := lines.keepAlive(ctx, cancel)
-	result, err := job(ctx, order, func(line any) error { return lines.put("line", line) })
+	result, err := work(ctx, func(line any) error { return lines.put("line", line) })
 	cancel()
 	<-stopped
 	if err != nil {

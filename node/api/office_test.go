@@ -330,7 +330,7 @@ func (b *tab) ask(method, path string, body any) *answer {
 	raw, err := io.ReadAll(resp.Body)
 	b.o.must(err)
 	a := &answer{Response: resp, t: t, raw: raw}
-	if strings.HasSuffix(resp.Header.Get("Content-Type"), "json") && resp.Header.Get("Content-Type") != "application/openapi+json" && method != "HEAD" {
+	if strings.HasSuffix(resp.Header.Get("Content-Type"), "json") && resp.Header.Get("Content-Type") != "application/openapi+json" && resp.Header.Get("Content-Type") != "application/x-ndjson" && method != "HEAD" {
 		b.o.conform(method, path, a)
 	}
 	return a

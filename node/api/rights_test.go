@@ -37,6 +37,9 @@ var needs = map[string]schema.Right{
 	"POST /api/v0/collections/{c}/records/{id}/files":          schema.Write,
 	"DELETE /api/v0/collections/{c}/records/{id}/files/{hash}": schema.Write,
 
+	"POST /api/v0/collections/{c}/import": schema.Write, "POST /api/v0/collections/{c}/import/look": schema.Write,
+	"POST /api/v0/collections/{c}/export": schema.Read, "POST /api/v0/export": anyone,
+
 	"GET /api/v0/collections/{c}/next": schema.Read,
 	"PUT /api/v0/collections/{c}/next": schema.Write,
 

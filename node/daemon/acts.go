@@ -24,7 +24,7 @@ func (d *Daemon) acts() *acts.Log {
 
 // jobActs are the jobs of the command line that go into the log of administration.
 var jobActs = map[string]string{
-	"backup": acts.Backup, "dump": acts.Export, "join": acts.Join, "province-certify": acts.Certify,
+	"backup": acts.Backup, "dump": acts.Export, "export": acts.Export, "join": acts.Join, "province-certify": acts.Certify,
 	"province-invite": acts.Invite, "signin": acts.OfficerCode,
 }
 

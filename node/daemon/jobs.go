@@ -15,6 +15,8 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"backup": job(func(ctx context.Context, o BackupOrder, _ func(any) error) (BackupReport, error) {
 			return d.Backup(ctx, o)
 		}),
+		"export":           job(d.ExportList),
+		"code-lists":       job(d.codeLists),
 		"dump":             job(d.Dump),
 		"province":         job(atDesk(d, func(p api.Province, _ struct{}) (api.ProvinceCommunes, error) { return p.Communes() })),
 		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.opts.Importer, o) })),

@@ -25,6 +25,9 @@ var sourceField = &schema.Field{ID: fieldSource}
 type Row struct {
 	Key    string
 	Values map[string]any // as schema.Field.Parse gives them
+
+	Defaults map[string]any                           // fill what Values lack, in a new record only
+	Allow    func(stored, after map[string]any) error // may refuse the change of an existing record
 }
 
 // Outcome is what became of a row, or would.
@@ -90,6 +93,9 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 		return Outcome{}, err
 	}
 	change, err := w.meant(c, row)
+	if err == nil {
+		change, err = w.recognise(c, change)
+	}
 	if err != nil {
 		return Outcome{}, err
 	}
@@ -111,6 +117,9 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 			"the record was deleted here; restore it first if it is to be imported again")
 		return o, nil
 	}
+	if creating && len(row.Defaults) > 0 {
+		change.Values = withDefaults(change.Values, row.Defaults)
+	}
 	merged := maps.Clone(t.before.Values)
 	if merged == nil {
 		merged = map[string]any{}
@@ -119,6 +128,11 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 	if last := w.visible(t, sourceField); len(last) > 0 && slices.Equal(last[0].Value, said) {
 		o.Flags = t.before.Flags
 		return o, nil
+	}
+	if !creating && row.Allow != nil {
+		if o.Err = row.Allow(t.before.Values, merged); o.Err != nil {
+			return o, nil
+		}
 	}
 	before := len(w.entry.Ops)
 	if _, err := w.change(change); err != nil {

@@ -2,55 +2,101 @@ package imports
 
 import (
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
-var (
-	dayFirst  = regexp.MustCompile(`(?:^|[^0-9])([0-9]{1,2})[/.-]([0-9]{1,2})[/.-]([0-9]{4})(?:[^0-9]|$)`)
-	yearFirst = regexp.MustCompile(`(?:^|[^0-9])([0-9]{4})[/.-]([0-9]{1,2})[/.-]([0-9]{1,2})(?:[^0-9]|$)`)
-	clockTime = regexp.MustCompile(`(?i)([0-9]{1,2})\s?[:hg]\s?([0-9]{2})(?::([0-9]{2}))?(?:\.[0-9]+)?\s*(am|pm|sa|ch)?`)
-)
-
-// rewriteDate writes a day, with or without an hour, in a layout. What is none stays as it is,
-// for the import to say so.
-func rewriteDate(text, layout string) string {
-	if t, ok := anyDate(text); ok {
-		return t.Format(layout)
-	}
-	return text
+// written is a date as it stands in a cell, before its column decides what is open about it.
+type written struct {
+	day, month, year int
+	clock            time.Duration
+	zone             *time.Location // nil unless the text has an offset
+	swappable        bool           // day and month are numbers in the order of the text
+	shortYear        bool
 }
 
-// anyDate reads the forms in which systems export days: 23/12/2026 08:40, 08:40 23-12-2026,
-// 2026-12-23T08:40:00, or the days since 1900 that a workbook counts.
-func anyDate(text string) (time.Time, bool) {
-	if days, err := strconv.ParseFloat(text, 64); err == nil {
-		const from, to = 18264, 73051 // of 1950 and 2100
-		epoch := time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
-		return epoch.Add(time.Duration(days * float64(24*time.Hour))).Round(time.Second), days >= from && days < to
+var (
+	clockTime = regexp.MustCompile(`(?:^|[\st,])(\d{1,2})\s?(?::|h|giờ|g)\s?(\d{1,2})?(?::(\d\d)(?:[.,](\d{1,9}))?)?\s*(?:phút)?\s*(am|pm|sa|ch)?\s*(z|utc|[+-]\d\d(?::?\d\d)?$)?`)
+	dateWords = []string{"ngày", "tháng", "thg", "năm"}
+)
+
+// readDate takes every common way to write a day, with or without a time, and nothing beside.
+func readDate(text string) (w written, ok bool) {
+	if days, err := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64); err == nil {
+		const from, to = 3654, 73051 // 1910 and 2100, as a workbook counts
+		if t, err := time.Parse("20060102", text); err == nil {
+			return writtenAs(t), true
+		}
+		return writtenAs(sheet.FromSerial(days)), days >= from && days < to
 	}
-	var year, month, day string
-	m := dayFirst.FindStringSubmatchIndex(text)
-	if m != nil {
-		day, month, year = text[m[2]:m[3]], text[m[4]:m[5]], text[m[6]:m[7]]
-	} else if m = yearFirst.FindStringSubmatchIndex(text); m != nil {
-		year, month, day = text[m[2]:m[3]], text[m[4]:m[5]], text[m[6]:m[7]]
-	} else {
-		return time.Time{}, false
+	text = strings.ToLower(norm.NFKC.String(text))
+	if clock := clockTime.FindStringSubmatch(text); clock != nil {
+		if !w.readClock(clock) {
+			return w, false
+		}
+		text = strings.Replace(text, clock[0], " ", 1)
 	}
-	last := m[7]
-	hour, minute, second := 0, 0, 0
-	if c := clockTime.FindStringSubmatch(text[:m[2]] + " " + text[last:]); c != nil {
-		hour, minute, second = number(c[1]), number(c[2]), number(c[3])
-		half := strings.ToLower(c[4])
-		if afternoon := half == "pm" || half == "ch"; half != "" && hour <= 12 && (hour == 12) != afternoon {
-			hour = (hour + 12) % 24
+	parts := strings.FieldsFunc(text, func(r rune) bool { return strings.ContainsRune("/.-–, \n", r) })
+	numbers := slices.DeleteFunc(slices.Clone(parts), func(p string) bool { return slices.Contains(dateWords, p) })
+	ok = len(numbers) == 3 && w.readDay(numbers[0], numbers[1], numbers[2])
+	w.swappable = w.swappable && len(parts) == 3
+	return w, ok
+}
+
+func writtenAs(t time.Time) written {
+	midnight := time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, t.Location())
+	return written{day: t.Day(), month: int(t.Month()), year: t.Year(), clock: t.Sub(midnight)}
+}
+
+func (w *written) readClock(m []string) bool {
+	hour, minute, second, half := number(m[1]), number(m[2]), number(m[3]), m[5]
+	if afternoon := half == "pm" || half == "ch"; half != "" && hour <= 12 && (hour == 12) != afternoon {
+		hour = (hour + 12) % 24
+	}
+	w.clock = time.Duration(((hour*60+minute)*60+second)*1000+number((m[4] + "000")[:3])) * time.Millisecond
+	if offset := m[6]; offset != "" {
+		hhmm := number((strings.Replace(offset, ":", "", 1) + "0000")[:5]) // 0 for Z and UTC
+		w.zone = time.FixedZone("", hhmm/100*3600+hhmm%100*60)
+	}
+	return hour < 24 && minute < 60 && second < 60
+}
+
+func (w *written) readDay(day, month, year string) bool {
+	switch {
+	case monthNamed(day) > 0:
+		day, month = month, day
+	case len(day) == 4:
+		day, year = year, day
+	default:
+		w.swappable = isDigits(month)
+	}
+	w.day, w.month, w.year, w.shortYear = number(day), max(number(month), monthNamed(month)), number(year), len(year) == 2
+	return isDigits(day) && len(day) <= 2 && w.month > 0 && isDigits(year) && (len(year) == 2 || len(year) == 4)
+}
+
+// monthNamed knows English names, and Excel's Vietnamese "Thg2". It returns 0 for anything else.
+func monthNamed(word string) int {
+	if n, ok := strings.CutPrefix(word, "thg"); ok {
+		return number(n)
+	}
+	for m := time.January; m <= time.December && len(word) >= 3; m++ {
+		if strings.HasPrefix(strings.ToLower(m.String()), word) {
+			return int(m)
 		}
 	}
-	t := time.Date(number(year), time.Month(number(month)), number(day), hour, minute, second, 0, time.UTC)
-	real := t.Day() == number(day) && int(t.Month()) == number(month) && t.Hour() == hour && t.Minute() == minute
-	return t, real
+	return 0
+}
+
+// wall is the reading of a clock, as if in UTC, and whether the calendar has that day.
+func (w written) wall() (time.Time, bool) {
+	t := time.Date(w.year, time.Month(w.month), w.day, 0, 0, 0, 0, time.UTC)
+	return t.Add(w.clock), t.Day() == w.day && int(t.Month()) == w.month
 }
 
 func number(digits string) int { n, _ := strconv.Atoi(digits); return n }

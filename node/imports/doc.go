@@ -1,33 +1,17 @@
-// Package imports reads CSV files of other systems into a collection, by a
-// mapping that a person writes once for each source (MAPPING.md).
+// Package imports turns the rows of a file into records (MAPPING.md). Package sheet reads the
+// file; which column is which field is either said by a mapping or proposed from the headings
+// and contents. Everything after that is the same.
 //
-// # Twice
+// A file is read twice. The first reading writes nothing: it refuses a broken file, counts the
+// rows and sees how each column writes its dates. The second converts rows while a [Sink] saves
+// the batch before. A batch is one save, so it is in wholly or not at all. A stopped import is
+// simply run again: rows are known by their keys, and what is there stays unchanged.
 //
-// A file is read twice. [Plan] reads it whole and writes nothing: a file that is
-// broken as a file (another encoding, another delimiter, cut off, not a file at
-// all) is refused before anything is done. [Run] does the same and then sends
-// the rows to a [Sink] in batches, each small enough to be one Save, so that
-// each is in wholly or not at all. A run that is stopped is simply run again:
-// rows are known by their natural key, and what is there already is unchanged.
+// A row with a value that can't be read is left out, a doubtful one is taken, and both are
+// reported by row and column. Memory grows only by some 50 bytes a row, to find repeated keys.
 //
-// # Broken file, unreadable row, odd row
-//
-// A broken file is an error. A row with a value that can't be read, or that has
-// the number of an earlier row, is left out and reported by row, column, value
-// and reason; the others go in. An odd row (closed before it was opened) is
-// none of these: it goes in, and the collection's checks flag it. A missing
-// value stays missing.
-//
-// # Memory
-//
-// What is held does not grow with the file, but for 16 to 32 bytes a row to
-// find numbers that occur twice, and a file has at most MaxRows rows.
-//
-// # Personal data
-//
-// The values in a [Report] are for the person who runs the import, on their own
-// terminal: [Report.Print] shows them. They are of a type that hides itself from
-// logs, JSON and %v.
+// The values in a [Report] are for the person who imports. They are of a type that hides
+// itself from logs, JSON and %v.
 package imports
 
 import (
@@ -36,14 +20,16 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // Limits. A batch is one Save: values and 48 bytes of structure for each, within
 // 40 KiB, leave an entry of 64 KiB room for the codes that are generated.
 const (
-	MaxRows      = 1_000_000
-	MaxRowBytes  = 1 << 20
-	MaxColumns   = 1000
+	MaxRows      = sheet.MaxRows
+	MaxRowBytes  = sheet.MaxRowBytes
+	MaxColumns   = sheet.MaxColumns
+	MaxPlain     = 32 << 20 // bytes of a list that is compared in memory
 	MaxBatchRows = crdt.MaxRecords
 	MaxBatchSize = 40 << 10
 )
@@ -51,9 +37,11 @@ const (
 // Row is one row of the file, read. Values are in Go form, by field name; a
 // field that the file doesn't know of is absent, one that is missing is nil.
 type Row struct {
-	Number int    // as a spreadsheet counts: the header is row 1
+	Number int    // as a spreadsheet counts
 	Key    string // the natural key
 	Values map[string]any
+	// Defaults fill what Values lack, in a new record only.
+	Defaults map[string]any
 }
 
 // State is what became of a row.
@@ -81,3 +69,12 @@ type Outcome struct {
 type Sink interface {
 	Upsert(ctx context.Context, rows []Row) ([]Outcome, error)
 }
+
+// Opener opens the file at its beginning, several times.
+type Opener = sheet.Opener
+
+// File opens a file by its path.
+func File(path string) Opener { return sheet.File(path) }
+
+// refuse is the error of a file that can't be imported.
+func refuse(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }

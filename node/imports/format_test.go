@@ -1,7 +1,6 @@
 package imports
 
 import (
-	"strings"
 	"testing"
 	"time"
 )
@@ -75,26 +74,6 @@ func TestMomentWhereClocksChange(t *testing.T) {
 		got, odd := moment(wall, zone)
 		if got.UTC().Format(time.RFC3339) != c.want || odd != c.odd {
 			t.Errorf("%s in %s: got %s, %d; want %s, %d", c.wall, c.zone, got.UTC().Format(time.RFC3339), odd, c.want, c.odd)
-		}
-	}
-}
-
-// The guard passes on exactly the text, however the file comes in pieces, and
-// stops at the first byte that is none.
-func TestGuardInPieces(t *testing.T) {
-	text := strings.Repeat("ặ漢a\n", 20000)
-	for piece := 1; piece <= 7; piece++ {
-		for _, tail := range []string{"", "\xff", "x\x00", "\xe1\xba"} {
-			g, err := newGuard(&pieces{strings.NewReader(text + tail), piece})
-			if err != nil {
-				t.Fatal(err)
-			}
-			g.limit = 1 << 30
-			got, err := readAll(g)
-			want := text + strings.TrimSuffix(tail, tail[min(len(tail), strings.Count(tail, "x")):])
-			if got != want || (err != nil) != (tail != "") {
-				t.Fatalf("pieces of %d and %q after: %d bytes of %d, %v", piece, tail, len(got), len(want), err)
-			}
 		}
 	}
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
 const smallMapping = `collection: petitions
@@ -75,15 +76,15 @@ func TestRowsAreRead(t *testing.T) {
 func TestUnreadableRowsAreReported(t *testing.T) {
 	for name, c := range map[string]struct{ row, column, value, says string }{
 		"a day that isn't":    {"9,a,,31/02/2012 10:00,Y", "opened", `"31/02/2012 10:00"`, "not a date written as dd/MM/yyyy HH:mm"},
-		"another date form":   {"9,a,,2012-02-01,Y", "opened", `"2012-02-01"`, "not a date"},
+		"no date":             {"9,a,,2012-02,Y", "opened", `"2012-02"`, "not a date"},
 		"an unknown code":     {"9,a,,,maybe", "public", `"maybe"`, "the mapping has no such code"},
 		"no number":           {",a,,,Y", "no", "", "number is missing"},
-		"nothing required":    {"9,,N/A,,Y", "NoiDung", "", "required"},
+		"nothing required":    {"9,,N/A,,Y", "what+more", "", "required"},
 		"too long":            {"9," + strings.Repeat("a", 4001) + ",,,Y", "what+more", "", "4001 characters, at most 4000"},
 		"a control character": {"9,a\x07b,,,Y", "what+more", `"a\ab"`, "control character"},
 		"a value too many":    {"9,a,,,Y,1", "", "", "has 6 values where the header has 5 columns"},
 		"a value too few":     {"9,a,,", "", "", "has 4 values"},
-		"an earlier number":   {"1,a,,,Y", "MaNguon", `"x/1"`, "has the same number as row 2"},
+		"an earlier number":   {"1,b,,,Y", "no", `"x/1"`, "has the same number as row 2"},
 	} {
 		report, sink, err := run(t, smallMapping, header+"1,a,,,Y\n"+c.row+"\n2,b,,,N\n")
 		if err != nil {
@@ -106,26 +107,21 @@ func TestUnreadableRowsAreReported(t *testing.T) {
 
 // A file that is broken as a file is refused, and the sink hears nothing of it.
 func TestBrokenFilesAreRefused(t *testing.T) {
-	good := header + "1,a,,,Y\n2,b,,,N\n"
 	for name, c := range map[string]struct{ file, says string }{
 		"empty":                   {"", "the file is empty"},
-		"UTF-16":                  {"\xff\xfen\x00o\x00", "UTF-16"},
-		"UTF-16 without a mark":   {"n\x00o\x00,\x00", "row 1: byte 2 (0x00) is not UTF-8"},
-		"a workbook":              {"PK\x03\x04\x14\x00", "an Excel workbook"},
-		"an old workbook":         {"\xd0\xcf\x11\xe0\xa1", "an Excel workbook"},
+		"a workbook":              {"PK\x03\x04\x14\x00", "damaged or was cut off"},
+		"an old workbook":         {"\xd0\xcf\x11\xe0\xa1", "press F12 (Save As)"},
+		"two encodings":           {header + "1,đường,,,Y\n2,Ng\xb8ch,,,N\n", "row 3 is not UTF-8"},
+		"Russian":                 {header + "1,\xcd\xf3\xe4\xe8,,,Y\n", "encoding is none of"},
 		"packed":                  {"\x1f\x8b\x08\x00", "compressed"},
-		"TCVN3":                   {header + "1,a,,,Y\n2,Ng\xb8ch,,,N\n", "row 3: byte 40 (0xb8) is not UTF-8"},
-		"another delimiter":       {strings.ReplaceAll(good, ",", ";"), `separated by ";"; set delimiter: ";"`},
-		"tabs":                    {strings.ReplaceAll(good, ",", "\t"), `set delimiter: "\t"`},
 		"another file":            {"a,b\n1,2\n", `no column "no", "public", "opened", "what", "more"; its columns are: "a", "b"`},
 		"a column twice":          {"no,what,more,opened,public,what\n1,a,,,Y,b\n", `the column "what" stands twice`},
-		"cut in quotation marks":  {header + "1,a,,,Y\n2,\"b", "while a quotation mark (\") is open or out of place: row 3, which begins at line 3"},
+		"cut in quotation marks":  {header + "1,a,,,Y\n2,\"b", "while a quotation mark (\") is open in row 3, column 2"},
 		"cut in a row":            {header + "1,a,,,Y\n2,b", "cut off: its last row (3)"},
-		"cut in a character":      {header + "1,a,,,Y\n2,b\xe1\xba", "cut off within a character in row 3, at byte 39"},
-		"a stray quotation mark":  {header + "1,a\"b\",,,Y\n2,b,,,N\n", "row 2 (line 2, character 4): a quotation mark"},
-		"a mark in a quoted text": {header + "1,\"a\"b,,,Y\n2,b,,,N\n", "row 2 (line 2, character"},
+		"cut in a character":      {header + "1,a,,,Y\n2,b\xe1\xba", "cut off within a character in row 3, column 2"},
+		"a mark in a quoted text": {header + "1,\"a\"b,,,Y\n2,b,,,N\n", "row 2, column 2: a quotation mark"},
 		"a row without end":       {header + "1,\"" + strings.Repeat("a\n", imports.MaxRowBytes), "longer than 1048576 bytes"},
-		"columns without end":     {strings.Repeat("a,", 2000) + "\n", "2001 columns"},
+		"columns without end":     {strings.Repeat("a,", 2000) + "\n", "more than 1000 columns"},
 	} {
 		report, sink, err := run(t, smallMapping, c.file)
 		if node.CodeOf(err) != node.Invalid || !strings.Contains(fmt.Sprint(err), c.says) {
@@ -145,7 +141,7 @@ func TestTooManyRowsAreRefused(t *testing.T) {
 	if testing.Short() {
 		t.Skip("reads a million rows: run without -short")
 	}
-	_, sink, err := run(t, smallMapping, header+strings.Repeat("1,a,,,Y\n", imports.MaxRows+1))
+	_, sink, err := run(t, smallMapping, header+strings.Repeat("1,a,,,Y\n", imports.MaxRows+sheet.TitleRows))
 	if node.CodeOf(err) != node.Invalid || !strings.Contains(fmt.Sprint(err), "more than 1000000 rows") || sink.batches != 0 {
 		t.Errorf("got %v after %d batches", err, sink.batches)
 	}
@@ -229,7 +225,7 @@ Không đọc được:
   dòng 2, cột opened, "x": không phải ngày giờ viết theo dạng dd/MM/yyyy HH:mm
 Đã nhận nhưng còn ngờ:
   dòng 4, cột opened, "04/11/2012 01:30": giờ này có hai lần vì đồng hồ lùi lại; đã lấy lần đầu
-Chú ý: dòng cuối không có dấu xuống dòng; nếu tệp bị cắt ngang thì giá trị cuối có thể thiếu
+Chú ý: dòng cuối không có dấu xuống dòng; nếu tệp bị cắt ngang thì giá trị cuối có thể thiếu (dòng 4, cột public)
 `,
 		true: `petitions: 3 rows
   new 2, changed 0, unchanged 0
@@ -238,7 +234,7 @@ Could not be read:
   row 2, column opened, "x": not a date written as dd/MM/yyyy HH:mm
 Taken, but doubtful:
   row 4, column opened, "04/11/2012 01:30": the clocks went back and this time occurred twice; the first was taken
-Note: the last row has no line end; if the file was cut off, its last value may not be whole
+Note: the last row has no line end; if the file was cut off, its last value may not be whole (row 4, column public)
 `,
 	} {
 		var got strings.Builder
@@ -348,17 +344,22 @@ func TestCancelling(t *testing.T) {
 }
 
 // endless is a file of any size that no disk needs to hold.
-type endless struct{ row, rows int }
+type endless struct {
+	row, rows int
+	rest      string
+}
 
 func (e *endless) Read(p []byte) (int, error) {
-	if e.row == e.rows {
-		return 0, io.EOF
+	if e.rest == "" {
+		if e.row++; e.row == e.rows {
+			e.row--
+			return 0, io.EOF
+		}
+		e.rest = fmt.Sprintf("%d,%s,,20/11/2012 07:50,Y\n", e.row, strings.Repeat("ặb", 90))
 	}
-	e.row++
-	if e.row == 1 {
-		return copy(p, header), nil
-	}
-	return copy(p, fmt.Sprintf("%d,%s,,20/11/2012 07:50,Y\n", e.row, strings.Repeat("ặb", 90))), nil
+	n := copy(p, e.rest)
+	e.rest = e.rest[n:]
+	return n, nil
 }
 
 // measurer remembers the most memory in use, and keeps no records.
@@ -388,7 +389,7 @@ func TestMemoryIsBounded(t *testing.T) {
 	const rows = 100_000 // of some 390 bytes
 	c := collection(t, "petitions")
 	sink := &measurer{}
-	open := func() (io.ReadCloser, error) { return io.NopCloser(&endless{rows: rows}), nil }
+	open := func() (io.ReadCloser, error) { return io.NopCloser(&endless{rows: rows, rest: header}), nil }
 	report, err := imports.Run(t.Context(), open, mapping(t, smallMapping), c, sink)
 	if err != nil || sink.rows != rows-1 || report.Created != rows-1 {
 		t.Fatalf("%d rows went in, %v", sink.rows, err)
@@ -414,11 +415,10 @@ func TestMappingMistakes(t *testing.T) {
 		"the key's field":     {"  NoiDung:", "  MaNguon: {from: no}\n  NoiDung:", "say how it is made under key"},
 		"a column of nothing": {"NoiDung: {from: [what, more], join: \"; \"}", "NoiDung: {}", "say which column it is from"},
 		"join of one":         {"[what, more]", "what", "name more than one under from"},
-		"no format":           {", format: dd/MM/yyyy HH:mm", "", "map.yaml:7: columns.NgayTiepNhan: the field is a datetime; a date or datetime needs a format"},
 		"format":              {"dd/MM/yyyy HH:mm", "DD/MM/yyyy", "a format has the parts"},
 		"format of a text":    {"join: \"; \"", "format: dd/MM/yyyy", "nothing else has one"},
 		"split of a text":     {"join: \"; \"", "split: \";\"", "only a list is split"},
-		"code that isn't":     {`Y: "true"`, `Y: "yes"`, "codes: \"yes\": this must be yes or no"},
+		"code that isn't":     {`Y: "true"`, `Y: "maybe"`, "codes: \"maybe\": this must be yes or no"},
 		"constant":            {"TrangThai: received", "TrangThai: 5", "constants.TrangThai: this must be a text"},
 		"constant of no one":  {"TrangThai: received", "Trang: received", "constants.Trang: petitions has no field"},
 		"constant and column": {"TrangThai: received", "NoiDung: received", "the field has a column already"},
@@ -477,7 +477,7 @@ columns:
   Parts: {from: parts, split: "|", codes: {A: "1"}}
   When: {from: when, format: yyyy-MM-ddTHH:mm:ssXXX}
 `)
-	report, err := imports.Run(t.Context(), text("id,size,parts,when\na,12,A| 2,2026-11-23T09:30:00+07:00\nb,1.5,A,\nc,012,A,\nd,,3,\n"), m, c, sink)
+	report, err := imports.Run(t.Context(), text("id,size,parts,when\na,12,A| 2,2026-11-23T09:30:00+07:00\nb,1.5,A,\nc,1.23.4,A,\nd,,3,\n"), m, c, sink)
 	if err != nil || report.Created != 1 || report.Rejected != 3 {
 		t.Fatalf("got %+v, %v", report, err)
 	}
@@ -508,7 +508,7 @@ func FuzzRun(f *testing.F) {
 			}
 			return
 		}
-		if report.Created+report.Rejected != report.Rows || report.Rows != planned.Rows || len(sink.records) != report.Created {
+		if report.Created+report.Rejected+report.Repeated != report.Rows || report.Rows != planned.Rows || len(sink.records) != report.Created {
 			t.Fatalf("rows are not accounted for: %+v", report)
 		}
 		if err := report.Print(io.Discard, true); err != nil {

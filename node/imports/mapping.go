@@ -4,8 +4,13 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 	_ "time/tzdata" // Windows and small Linux images have no time zone files
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
+	"golang.org/x/text/unicode/norm"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
@@ -15,20 +20,20 @@ import (
 // MAPPING.md describes the file.
 type Mapping struct {
 	Collection string             `yaml:"collection"`
-	Delimiter  string             `yaml:"delimiter"` // "," when left out
+	Delimiter  string             `yaml:"delimiter"` // found out when left out
 	TimeZone   string             `yaml:"time_zone"` // IANA name, as Asia/Ho_Chi_Minh
 	Key        Key                `yaml:"key"`
 	Missing    []string           `yaml:"missing"` // texts that mean no value, besides the empty one
 	Columns    map[string]*Column `yaml:"columns"` // by field name
 	Constants  map[string]any     `yaml:"constants"`
-	// Names are others that a column goes by, by its name in this mapping; [Plain] reads them.
+	// Names are others that a column goes by, by its name in this mapping.
 	Names map[string][]string `yaml:"names"`
 	// Partial: the rows only change records that are there, and may lack what a new one needs.
 	Partial bool `yaml:"partial"`
 
 	file  *yamlfile.File
 	zone  *time.Location
-	comma rune
+	comma byte
 }
 
 // Key makes the natural key: the columns' texts, joined by "/", after a prefix
@@ -65,15 +70,12 @@ func (n *Names) UnmarshalYAML(decode func(any) error) error {
 	return nil
 }
 
-// delimiters are those that a file may have, with their names for messages.
-var delimiters = map[rune]string{',': `","`, ';': `";"`, '\t': `"\t"`, '|': `"|"`}
-
 // ReadMapping reads a mapping file. name is for its errors, which name line and
 // key and say what to do.
 func ReadMapping(name string, b []byte) (*Mapping, error) {
 	m := &Mapping{}
 	var err error
-	if m.file, err = yamlfile.Read(name, b, m); err != nil {
+	if m.file, err = yamlfile.Read(name, asTyped(b), m); err != nil {
 		return nil, unusable(err)
 	}
 	if p := m.verify(); p != nil {
@@ -81,6 +83,17 @@ func ReadMapping(name string, b []byte) (*Mapping, error) {
 	}
 	return m, nil
 }
+
+// asTyped undoes what editors add unseen: a byte order mark, UTF-16, other line ends and spaces.
+func asTyped(b []byte) []byte {
+	if text, _, err := transform.Bytes(unicode.BOMOverride(transform.Nop), b); err == nil {
+		b = text
+	}
+	return []byte(strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u00a0", " ").Replace(string(b)))
+}
+
+// clean composes accents and makes every run of white space one space.
+func clean(text string) string { return norm.NFC.String(strings.Join(strings.Fields(text), " ")) }
 
 // unusable is the error of a mapping that a person can mend.
 func unusable(err error) error {
@@ -102,12 +115,11 @@ func (m *Mapping) verify() *yamlfile.Problem {
 	if m.zone, err = time.LoadLocation(m.TimeZone); err != nil {
 		return m.file.Problem("time_zone", "no time zone is called %q; use an IANA name, as Asia/Ho_Chi_Minh", m.TimeZone)
 	}
-	if m.Delimiter == "" {
-		m.Delimiter = ","
-	}
-	m.comma = []rune(m.Delimiter)[0]
-	if delimiters[m.comma] == "" || string(m.comma) != m.Delimiter {
+	if len(m.Delimiter) > 1 || !strings.Contains(",;\t|", m.Delimiter) {
 		return m.file.Problem("delimiter", `want one of "," ";" "\t" "|", not %q`, m.Delimiter)
+	}
+	if m.Delimiter != "" {
+		m.comma = m.Delimiter[0]
 	}
 	m.Key.From.clean()
 	for _, name := range sortedKeys(m.Columns) {

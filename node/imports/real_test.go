@@ -6,6 +6,7 @@ import (
 	"os"
 	"reflect"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/imports"
@@ -48,13 +49,20 @@ func (s *shelf) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outcome
 	return out, nil
 }
 
-func collection(t testing.TB, id string) *schema.Collection {
+var commune = sync.OnceValues(func() (*schema.Pack, error) { return packs.Commune() })
+
+func pack(t testing.TB) *schema.Pack {
 	t.Helper()
-	p, err := packs.Commune()
+	p, err := commune()
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, ok := p.Collection(id)
+	return p
+}
+
+func collection(t testing.TB, id string) *schema.Collection {
+	t.Helper()
+	c, ok := pack(t).Collection(id)
 	if !ok {
 		t.Fatalf("no collection %s", id)
 	}
@@ -96,7 +104,7 @@ func TestRealRequests(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Log(shown.String(), sink.batches, "batches")
-	if report.Rows != 1000 || report.Created != 1000 || report.Rejected != 0 || report.Doubtful != 0 || report.Unended {
+	if report.Rows != 1000 || report.Created != 1000 || report.Rejected != 0 || report.Doubtful != 1 || report.Unended { // one was closed in 1900
 		t.Errorf("want 1,000 of 1,000 in, got %+v", report)
 	}
 	want := map[string]int{"resolved-before-received": 7, "resolved-not-marked": 16}

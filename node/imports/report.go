@@ -2,35 +2,34 @@ package imports
 
 import (
 	"fmt"
-	"io"
 	"log/slog"
-	"maps"
 	"slices"
-	"strings"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// Bounds of what a report lists; it counts everything.
+// Bounds of what a report lists. It counts everything, and Job.Found is told of everything.
 const (
 	MaxListed   = 100 // rejected values, and remarks
-	maxExamples = 10  // rows named for a check
+	maxExamples = 10  // of a kind
 	maxShown    = 80  // characters of a value
 )
 
 // Report says what an import did, or, from [Plan], what it read.
 type Report struct {
-	Rows      int // rows after the header
+	Rows      int // of data: without titles, totals and blank rows
 	Created   int
 	Changed   int
 	Unchanged int
 	Rejected  int // rows that could not be read
+	Repeated  int // rows equal to an earlier one
 
 	Flagged     map[string]int   // records flagged, by check
 	FlaggedRows int              // records with any flag
 	Examples    map[string][]int // the first rows of each check
 
+	Groups  []*Group   // every kind of finding, by column, in the order in which they were met
 	Faults  []RowError // why rows were rejected: the first MaxListed
 	Remarks []RowError // doubtful values that were taken: the first MaxListed
 	// Doubtful counts all values that Remarks lists the first of.
@@ -38,21 +37,41 @@ type Report struct {
 	// Unended says that the file's last row has no line end: if the file was cut
 	// off, its last value is not whole.
 	Unended bool
+	Notes   []node.Text // about the file as a whole
 
 	collection string
-	checks     map[string]node.Text
 }
 
-// RowError is one value that could not be read, or is doubtful.
+// Level is what a finding means for its row.
+type Level string
+
+// The levels.
+const (
+	LeftOut  Level = "left-out"
+	Doubtful Level = "doubtful" // taken; a person should look
+	Flagged  Level = "flagged"  // taken, and marked by a check of the collection
+	Noted    Level = "noted"    // no fault: a total that was passed over, a converted font
+)
+
+// RowError is a finding about a value, or about a whole row.
 type RowError struct {
-	Row    int    // as a spreadsheet counts: the header is row 1
+	Row    int    // as a spreadsheet counts
 	Column string // of the file; empty when it concerns the whole row
 	Value  Private
+	Became Private // of a value that was converted
+	Level  Level
+	Kind   string // the same for findings with the same cause
 	Reason node.Text
 }
 
+// Group is the findings of one kind in one column.
+type Group struct {
+	Count int
+	First []RowError
+}
+
 // Private is a value of the file. It may be personal, so it shows itself only
-// where Show is called: on the terminal of the person who runs the import.
+// where Show or Reveal is called: for the person who runs the import.
 type Private struct{ text string }
 
 // Show is the value, quoted and cut to some 80 characters, so that it can do
@@ -63,6 +82,9 @@ func (p Private) Show() string {
 	}
 	return fmt.Sprintf("%q", p.text)
 }
+
+// Reveal is the value as it is.
+func (p Private) Reveal() string { return p.text }
 
 const hidden = "(hidden)"
 
@@ -80,33 +102,38 @@ func (r *Report) LogValue() slog.Value {
 }
 
 func newReport(c *schema.Collection) *Report {
-	r := &Report{Flagged: map[string]int{}, Examples: map[string][]int{}, collection: c.ID, checks: map[string]node.Text{}}
-	for _, k := range c.Checks {
-		r.checks[k.ID] = k.Message
-	}
-	return r
+	return &Report{Flagged: map[string]int{}, Examples: map[string][]int{}, collection: c.ID}
 }
 
-// count notes a row that was read, or could not be.
-func (r *Report) count(row int, faults, remarks []fault) {
-	r.Rows++
-	if len(faults) > 0 {
-		r.Rejected++
-		r.Faults = list(r.Faults, row, faults)
-		return
+// add counts a finding, and lists it while there is room.
+func (r *Report) add(e RowError) {
+	i := slices.IndexFunc(r.Groups, func(g *Group) bool { return g.First[0].Kind == e.Kind && g.First[0].Column == e.Column })
+	if i < 0 {
+		i, r.Groups = len(r.Groups), append(r.Groups, &Group{})
 	}
-	r.Doubtful += len(remarks)
-	r.Remarks = list(r.Remarks, row, remarks)
+	r.Groups[i].Count++
+	r.Groups[i].First = appendUpTo(maxExamples, r.Groups[i].First, e)
+	switch e.Level {
+	case LeftOut:
+		r.Faults = appendUpTo(MaxListed, r.Faults, e)
+	case Doubtful:
+		r.Doubtful++
+		r.Remarks = appendUpTo(MaxListed, r.Remarks, e)
+	case Flagged:
+		r.Flagged[e.Kind]++
+		r.Examples[e.Kind] = appendUpTo(maxExamples, r.Examples[e.Kind], e.Row)
+	}
 }
 
-func list(to []RowError, row int, faults []fault) []RowError {
-	for _, f := range faults[:min(len(faults), MaxListed-len(to))] {
-		to = append(to, RowError{Row: row, Column: f.column, Value: Private{f.value}, Reason: f.reason})
+func appendUpTo[T any](limit int, list []T, item T) []T {
+	if len(list) < limit {
+		return append(list, item)
 	}
-	return to
+	return list
 }
 
-func (r *Report) outcome(row int, o Outcome) {
+// outcome counts what the sink made of a row, and returns what there is to report of it.
+func (r *Report) outcome(o Outcome) (found []RowError) {
 	switch o.State {
 	case Created:
 		r.Created++
@@ -116,87 +143,13 @@ func (r *Report) outcome(row int, o Outcome) {
 		r.Unchanged++
 	case Refused:
 		r.Rejected++
-		r.Faults = list(r.Faults, row, []fault{{reason: o.Reason}})
-		return
+		return []RowError{refusal(o.Reason)}
 	}
-	r.flag(row, o.Flags)
-}
-
-func (r *Report) flag(row int, flags []schema.Flag) {
-	if len(flags) > 0 {
+	if len(o.Flags) > 0 {
 		r.FlaggedRows++
 	}
-	for _, f := range flags {
-		r.Flagged[f.Check]++
-		if len(r.Examples[f.Check]) < maxExamples {
-			r.Examples[f.Check] = append(r.Examples[f.Check], row)
-		}
+	for _, f := range o.Flags {
+		found = append(found, RowError{Level: Flagged, Kind: f.Check, Reason: f.Message})
 	}
-}
-
-// Print writes the report for a person, in Vietnamese or English. It shows
-// values: write it to their terminal, never to a log.
-func (r *Report) Print(w io.Writer, english bool) error {
-	say := func(t node.Text) string {
-		if english {
-			return t.EN
-		}
-		return t.VI
-	}
-	p := &printer{w: w, say: say}
-	p.line(node.Text{VI: "%[2]s: %[1]d dòng", EN: "%[2]s: %[1]d rows"}, r.Rows, r.collection)
-	if r.Created+r.Changed+r.Unchanged > 0 {
-		p.line(node.Text{VI: "  mới %d, thay đổi %d, không đổi %d", EN: "  new %d, changed %d, unchanged %d"}, r.Created, r.Changed, r.Unchanged)
-	}
-	p.line(node.Text{VI: "  không đọc được %d, có đánh dấu %d", EN: "  could not be read %d, flagged %d"}, r.Rejected, r.FlaggedRows)
-	for _, check := range slices.Sorted(maps.Keys(r.Flagged)) {
-		p.line(node.Text{VI: "  %d × %s (dòng %s)", EN: "  %d × %s (row %s)"}, r.Flagged[check], say(r.checks[check]), rowList(r.Examples[check], r.Flagged[check]))
-	}
-	p.errors(node.Text{VI: "Không đọc được:", EN: "Could not be read:"}, r.Faults, 0)
-	p.errors(node.Text{VI: "Đã nhận nhưng còn ngờ:", EN: "Taken, but doubtful:"}, r.Remarks, r.Doubtful-len(r.Remarks))
-	if r.Unended {
-		p.line(node.Text{VI: "Chú ý: dòng cuối không có dấu xuống dòng; nếu tệp bị cắt ngang thì giá trị cuối có thể thiếu", EN: "Note: the last row has no line end; if the file was cut off, its last value may not be whole"})
-	}
-	return p.err
-}
-
-func rowList(rows []int, total int) string {
-	s := strings.Trim(strings.ReplaceAll(fmt.Sprint(rows), " ", ", "), "[]")
-	if total > len(rows) {
-		s += ", …"
-	}
-	return s
-}
-
-// printer keeps the first error of writing.
-type printer struct {
-	w   io.Writer
-	say func(node.Text) string
-	err error
-}
-
-func (p *printer) line(format node.Text, args ...any) {
-	if p.err == nil {
-		_, p.err = fmt.Fprintf(p.w, p.say(format)+"\n", args...)
-	}
-}
-
-func (p *printer) errors(title node.Text, list []RowError, more int) {
-	if len(list) == 0 {
-		return
-	}
-	p.line(title)
-	for _, e := range list {
-		at := p.say(node.Text{VI: fmt.Sprintf("dòng %d", e.Row), EN: fmt.Sprintf("row %d", e.Row)})
-		if e.Column != "" {
-			at += p.say(node.Text{VI: ", cột ", EN: ", column "}) + e.Column
-		}
-		if e.Value.text != "" {
-			at += ", " + e.Value.Show()
-		}
-		p.line(node.Text{VI: "  %s: %s", EN: "  %s: %s"}, at, p.say(e.Reason))
-	}
-	if more > 0 || len(list) == MaxListed {
-		p.line(node.Text{VI: "  … chỉ kể %d giá trị đầu", EN: "  … only the first %d values are listed"}, len(list))
-	}
+	return found
 }

@@ -1,6 +1,7 @@
 package portal
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // wordsCollection has the office's words for statuses.
@@ -30,37 +32,26 @@ func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Compariso
 	if !ok {
 		return nil, node.Errorf(node.NotFound, "Mẫu của văn phòng không có hồ sơ.", "the office's pack has no dossiers")
 	}
-	table, err := imports.Plain(content, m)
-	if err != nil {
-		return nil, err
-	}
 	known, err := statusWords(d, c)
 	if err != nil {
 		return nil, err
 	}
 	out := &Comparison{}
-	table.Rewrite(statusColumn, func(text string) string { return out.read(text, known) })
-	table.Rewrite(m.Key.From[0], func(text string) string {
-		if code := schema.TypedOfficialCode(text); code != "" {
-			return code
-		}
-		return text
-	})
+	job := imports.Job{File: sheet.Bytes(content), Collection: c, Now: d.Now(), Mapping: m, Sparse: true, Rewrite: map[string]func(string) string{
+		statusColumn:  func(text string) string { return out.read(text, known) },
+		m.Key.From[0]: func(text string) string { return cmp.Or(schema.TypedOfficialCode(text), text) },
+	}}
 	rows := &reader{}
-	report, err := imports.Run(ctx, table.Open(m), m, c, rows)
+	report, err := job.Run(ctx, rows)
 	if err != nil {
 		return nil, err
 	}
-	out.Rows = report.Rows
-	for _, f := range report.Faults {
-		f.Row = table.Number(f.Row)
-		out.Faults = append(out.Faults, f)
-	}
+	out.Rows, out.Faults = report.Rows, report.Faults
 	calendar, err := d.Calendar()
 	if err != nil {
 		return nil, err
 	}
-	return out, (&comparing{d, c, table, calendar, out}).all(ctx, rows.rows)
+	return out, (&comparing{d, c, calendar, out}).all(ctx, rows.rows)
 }
 
 // read notes a word for a status, and gives what it means.
@@ -116,7 +107,6 @@ func (r *reader) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outcom
 type comparing struct {
 	desk     *reception.Desk
 	c        *schema.Collection
-	table    *imports.Table
 	calendar *due.Calendar
 	out      *Comparison
 }
@@ -157,5 +147,5 @@ func (p *comparing) add(row imports.Row, v *engine.View, by By, doubt Doubt, fir
 	for i := range changes {
 		changes[i].Take = changes[i].Take && doubt == ""
 	}
-	p.out.Lines = append(p.out.Lines, Line{p.table.Number(row.Number), row.Key, by, doubt, v, changes})
+	p.out.Lines = append(p.out.Lines, Line{row.Number, row.Key, by, doubt, v, changes})
 }

@@ -25,8 +25,8 @@ columns:
   MaDoiTuong: {from: Số định danh}
   SoDienThoai: {from: Số điện thoại}
   DiaChi: {from: Địa chỉ}
-  NgayTiepNhan: {from: Ngày tiếp nhận, format: yyyy-MM-dd HH:mm:ss}
-  NgayHenTra: {from: Ngày hẹn trả, format: yyyy-MM-dd HH:mm:ss}
-  NgayKetThucXuLy: {from: Ngày kết thúc xử lý, format: yyyy-MM-dd HH:mm:ss}
-  NgayTra: {from: Ngày trả kết quả, format: yyyy-MM-dd HH:mm:ss}
+  NgayTiepNhan: {from: Ngày tiếp nhận}
+  NgayHenTra: {from: Ngày hẹn trả}
+  NgayKetThucXuLy: {from: Ngày kết thúc xử lý}
+  NgayTra: {from: Ngày trả kết quả}
   TrangThaiHoSo: {from: Trạng thái}

@@ -71,7 +71,7 @@ func (p *comparing) propose(rows []imports.Row, waiting []*engine.View) {
 		}
 		if len(matches[row.Number]) == 0 {
 			who, _ := row.Values[p.c.Person.Name].(string)
-			p.out.Missing = append(p.out.Missing, Missing{p.table.Number(row.Number), row.Key, who, p.asked(row.Values)})
+			p.out.Missing = append(p.out.Missing, Missing{row.Number, row.Key, who, p.asked(row.Values)})
 		}
 	}
 }

@@ -16,9 +16,8 @@ const head = "so,noi_dung,ngay\n"
 
 // brokenFiles are files that can't be imported, with what is said of each.
 var brokenFiles = map[string]struct{ text, says string }{
-	"latin1.csv":    {head + "1,\xd0\xf4ng,01/03/2025 08:00\n", "UTF-8"},
-	"utf16.csv":     {"\xff\xfes\x00o\x00", "UTF-16"},
-	"semicolon.csv": {"so;noi_dung;ngay\n1;Đường hỏng;01/03/2025 08:00\n", "delimiter"},
+	"russian.csv":   {head + "1,\xcd\xf3\xe4\xe8,01/03/2025 08:00\n", "UTF-8"},
+	"old.xls":       {"\xd0\xcf\x11\xe0", ".xlsx"},
 	"column.csv":    {"so,noi_dung\n1,Đường hỏng\n", "ngay"},
 	"truncated.csv": {head + "1,Đường hỏng,01/03/2025 08:00\n2,\"Đèn tắt", "row 3"},
 	"excel.csv":     {"PK\x03\x04....", "Excel"},

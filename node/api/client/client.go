@@ -103,7 +103,7 @@ func (s *Sink) body(rows []imports.Row) api.ImportBody {
 			}
 			values[name] = v
 		}
-		b.Rows[i] = api.ImportRow{Number: row.Number, Key: row.Key, Values: values}
+		b.Rows[i] = api.ImportRow{Number: row.Number, Key: row.Key, Values: values, Defaults: row.Defaults}
 	}
 	return b
 }

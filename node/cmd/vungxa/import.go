@@ -1,57 +1,100 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"errors"
+	"io"
 	"os"
 	"os/user"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
 )
 
 type importCmd struct {
-	Dir        string   `default:"./var/box" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
-	Collection string   `required:"" help:"The collection that takes the rows, such as petitions." vi:"Loại hồ sơ nhận các dòng, ví dụ petitions."`
-	Map        string   `required:"" type:"path" help:"The mapping, a YAML file." vi:"Bảng ánh xạ, một tệp YAML (xem node/imports/MAPPING.md)."`
-	DryRun     bool     `help:"Say what would happen, and change nothing." vi:"Chỉ nói sẽ làm gì, không ghi gì."`
-	Packs      []string `type:"existingdir" help:"Directories of further collections (YAML), beside the program's own." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
+	Dir        string            `default:"./var/box" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
+	Collection string            `required:"" help:"The collection that takes the rows, such as petitions." vi:"Loại hồ sơ nhận các dòng, ví dụ petitions."`
+	Map        string            `type:"path" xor:"column,set" help:"A mapping, a YAML file. Without one, columns are recognised by name and content." vi:"Bảng ánh xạ, một tệp YAML (xem node/imports/MAPPING.md). Không có thì tự nhận cột theo tên và nội dung."`
+	Column     map[string]string `xor:"column" mapsep:"none" placeholder:"COLUMN=FIELD" help:"The field of a column (its heading or letter); no field leaves it out. May be repeated." vi:"Trường của một cột (tên hoặc chữ cái của cột); không ghi trường thì bỏ cột. Có thể lặp lại."`
+	Set        map[string]string `xor:"set" mapsep:"none" placeholder:"FIELD=VALUE" help:"A value for all rows that have none. May be repeated." vi:"Giá trị cho mọi dòng còn thiếu. Có thể lặp lại."`
+	Sheet      string            `placeholder:"NAME" help:"The workbook's sheet; by default the one that fits best." vi:"Trang tính cần đọc; không có thì trang hợp nhất."`
+	HeaderRow  int               `placeholder:"N" help:"The row with the headings, if it isn't found." vi:"Dòng tiêu đề, nếu máy không tự tìm ra."`
+	Dates      string            `placeholder:"dmy|mdy" help:"Whether day or month comes first; by default each column decides." vi:"Ngày hay tháng viết trước; không có thì xét theo từng cột."`
+	Report     string            `type:"path" placeholder:"FILE" help:"Write every finding to a new .xlsx or .csv file. It has values, and is not encrypted." vi:"Ghi mọi lỗi và lưu ý ra một tệp .xlsx hoặc .csv mới. Tệp có dữ liệu và không được mã hóa."`
+	DryRun     bool              `help:"Say what would happen, and change nothing." vi:"Chỉ nói sẽ làm gì, không ghi gì."`
+	Packs      []string          `type:"existingdir" help:"Directories of further collections (YAML), beside the program's own." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
 	unlock
-	File string `arg:"" type:"path" help:"The CSV file." vi:"Tệp CSV."`
+	File string `arg:"" type:"path" help:"The file: .xlsx, CSV or Unicode text." vi:"Tệp .xlsx, CSV hoặc Unicode Text."`
 }
 
 // Run takes a file in and prints what became of its rows.
 func (r importCmd) Run(ctx context.Context, c *console) (err error) {
-	mapping, err := r.mapping()
+	count := c.rowCounter()
+	job := imports.Job{
+		File: imports.File(r.File), Progress: func(p imports.Progress) { count(p.Done, p.Total) },
+		Choices: imports.Choices{Sheet: r.Sheet, Header: r.HeaderRow, Dates: imports.Order(r.Dates), Columns: r.Column, Values: r.Set},
+	}
+	if job.Mapping, err = r.mapping(); err != nil {
+		return err
+	}
+	sink, done, err := r.sink(ctx, c, &job)
 	if err != nil {
 		return err
 	}
-	sink, collection, done, err := r.sink(ctx, c)
-	if err != nil {
-		return err
-	}
-	defer func() {
-		closing := done()
-		if closing != nil && errors.Is(err, errRowsLeft) {
-			err = nil // the worse of the two is told
-		}
-		err = errors.Join(err, closing)
-	}()
-	report, err := imports.Run(ctx, imports.File(r.File), mapping, collection, sink)
+	report, err := r.run(ctx, c, job, sink)
 	if report != nil {
 		if r.DryRun {
 			c.say("Thử thôi, chưa ghi gì:", "A dry run; nothing was written:")
 		}
 		err = errors.Join(err, report.Print(c.out, c.english))
 	}
-	if err == nil && report.Rejected > 0 {
+	if err = errors.Join(err, done()); err == nil && report.Rejected > 0 {
 		err = errRowsLeft
 	}
 	return err
+}
+
+func (r importCmd) run(ctx context.Context, c *console, job imports.Job, sink imports.Sink) (report *imports.Report, err error) {
+	if job.Mapping == nil {
+		if preview, err := job.Look(); err == nil { // else Run says why
+			showColumns(c, job, preview)
+		}
+	}
+	if r.Report == "" {
+		return job.Run(ctx, sink)
+	}
+	err = newTable(r.Report, func(w io.Writer, format sheet.Format) error {
+		file, err := imports.NewReportFile(w, format, c.english)
+		if err != nil {
+			return err
+		}
+		job.Found = file.Add
+		report, err = job.Run(ctx, sink)
+		return errors.Join(err, file.Close())
+	})
+	return report, err
+}
+
+func showColumns(c *console, job imports.Job, p *imports.Preview) {
+	c.say("Các cột (đổi bằng --column CỘT=TRƯỜNG):", "Columns (change one with --column COLUMN=FIELD):")
+	for _, column := range p.Columns {
+		field := cmp.Or(column.Field, c.text(node.Text{VI: "không nhập", EN: "not imported"}))
+		if column.By == imports.ByContent {
+			field += c.text(node.Text{VI: " (đoán theo nội dung)", EN: " (guessed from its content)"})
+		}
+		c.say("  %s %q → %s", "  %s %q → %s", column.Letter, column.Heading, field)
+	}
+	for _, field := range p.Lacking {
+		if job.Choices.Values[field] == "" {
+			c.say("  Bản ghi mới cần %[1]s mà không cột nào có: hãy dùng --column, hoặc --set %[1]s=GIÁ_TRỊ", "  New records need %[1]s, which no column has: use --column, or --set %[1]s=VALUE", field)
+		}
+	}
 }
 
 func (r importCmd) stopped() node.Text {
@@ -66,6 +109,9 @@ func (r importCmd) stopped() node.Text {
 var errRowsLeft = errors.New("some rows were left out")
 
 func (r importCmd) mapping() (*imports.Mapping, error) {
+	if r.Map == "" {
+		return nil, nil
+	}
 	b, err := os.ReadFile(r.Map)
 	if err != nil {
 		return nil, node.Errorf(node.NotFound, "Không đọc được bảng ánh xạ (--map) %w. Trong deploy/examples có bảng mẫu; cách viết ở node/imports/MAPPING.md.",
@@ -79,47 +125,49 @@ func (r importCmd) mapping() (*imports.Mapping, error) {
 	return m, err
 }
 
-// sink is the node that runs on the directory, or else the directory itself.
-func (r importCmd) sink(ctx context.Context, c *console) (imports.Sink, *schema.Collection, func() error, error) {
+// sink is the directory itself, or else the node that runs on it. It tells the job about the office.
+func (r importCmd) sink(ctx context.Context, c *console, job *imports.Job) (sink imports.Sink, done func() error, err error) {
 	opts, err := r.options(c, r.Dir, r.Packs)
 	if err != nil {
-		return nil, nil, nil, err
+		return nil, nil, err
 	}
 	office, err := daemon.OpenOffice(r.Dir, opts)
 	if err == nil {
-		collection, err := find(office.Pack(), r.Collection)
-		if err != nil {
-			return nil, nil, nil, errors.Join(err, office.Close())
+		if err := r.aim(job, office.Pack()); err != nil {
+			return nil, nil, errors.Join(err, office.Close())
 		}
-		return rest{office.Engine(), importer(), r.Collection, r.DryRun}, collection, office.Close, nil
+		return imports.EngineSink{Engine: office.Engine(), Officer: importer(), Collection: r.Collection, Dry: r.DryRun}, office.Close, nil
 	}
 	control, cerr := daemon.ReadControl(r.Dir)
 	if node.CodeOf(err) != node.Unavailable || cerr != nil || control == nil {
-		return nil, nil, nil, errors.Join(err, cerr)
+		return nil, nil, errors.Join(err, cerr)
 	}
-	pack, err := daemon.PackIn(r.Dir, opts)
-	if err != nil {
-		return nil, nil, nil, err
-	}
-	collection, err := find(pack, r.Collection)
-	if err != nil {
-		return nil, nil, nil, err
-	}
-	running, err := client.New(client.Config{
-		Page: control.URL, Secret: control.Secret, Collection: collection, Dry: r.DryRun, English: c.english,
-	})
-	if err != nil {
-		return nil, nil, nil, err
-	}
-	return running, collection, func() error { running.Close(); return nil }, nil
+	return r.runningSink(ctx, opts, job, client.Door{Page: control.URL, Secret: control.Secret, English: c.english})
 }
 
-func find(pack *schema.Pack, id string) (*schema.Collection, error) {
-	c, ok := pack.Collection(id)
-	if !ok {
-		return nil, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", id)
+func (r importCmd) runningSink(ctx context.Context, opts daemon.Options, job *imports.Job, door client.Door) (imports.Sink, func() error, error) {
+	pack, err := daemon.PackIn(r.Dir, opts)
+	if err == nil {
+		err = r.aim(job, pack)
 	}
-	return c, nil
+	if err != nil {
+		return nil, nil, err
+	}
+	job.CodeLists = nil
+	if err := door.Do(ctx, "code-lists", struct{}{}, nil, &job.CodeLists); err != nil && node.CodeOf(err) != node.NotFound { // as of an older node
+		return nil, nil, err
+	}
+	running, err := client.New(client.Config{Page: door.Page, Secret: door.Secret, Collection: job.Collection, Dry: r.DryRun, English: door.English})
+	return running, func() error { running.Close(); return nil }, err
+}
+
+func (r importCmd) aim(job *imports.Job, pack *schema.Pack) error {
+	collection, ok := pack.Collection(r.Collection)
+	if !ok {
+		return node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", r.Collection)
+	}
+	job.Collection, job.CodeLists, job.Now = collection, pack.CodeLists, time.Now().In(pack.Zone())
+	return nil
 }
 
 // importer names who imports, as entries will.
@@ -129,44 +177,4 @@ func importer() string {
 		return "import"
 	}
 	return "import:" + u.Username
-}
-
-// rest is a sink on a directory at rest.
-type rest struct {
-	engine     *engine.Engine
-	officer    string
-	collection string
-	dry        bool
-}
-
-// Upsert stores a batch as one bulk save.
-func (r rest) Upsert(ctx context.Context, rows []imports.Row) ([]imports.Outcome, error) {
-	in := make([]engine.Row, len(rows))
-	for i, row := range rows {
-		in[i] = engine.Row{Key: row.Key, Values: row.Values}
-	}
-	outcomes, err := r.engine.Upsert(ctx, r.officer, r.collection, in, r.dry)
-	if err != nil {
-		return nil, err
-	}
-	out := make([]imports.Outcome, len(rows))
-	for i, o := range outcomes {
-		out[i] = imports.Outcome{State: stateOf(o), Flags: o.Flags}
-		if o.Err != nil {
-			out[i].Reason = node.Reason(o.Err)
-		}
-	}
-	return out, nil
-}
-
-func stateOf(o engine.Outcome) imports.State {
-	switch {
-	case o.Err != nil:
-		return imports.Refused
-	case o.Created:
-		return imports.Created
-	case o.Changed:
-		return imports.Changed
-	}
-	return imports.Unchanged
 }

@@ -44,6 +44,17 @@ collections:
     sort: {field: NgayChungThuc, desc: true}
     kpi: {received: NgayChungThuc, resolved: NgayChungThuc}
     copies: {name: NguoiYeuCau, paper: GiayTo, pages: SoTrang, copies: SoBan, fee: Phi, at: NgayChungThuc, officer: NguoiThu, signer: NguoiKy, note: GhiChu}
+    printed:
+      title: {vi: Sổ chứng thực bản sao từ bản chính, en: Register of certified copies}
+      columns:
+        - {field: SoChungThuc}
+        - {field: NgayChungThuc, label: {vi: "Ngày, tháng, năm chứng thực", en: Certified}}
+        - {field: NguoiYeuCau, label: {vi: Họ tên của người yêu cầu chứng thực, en: Who asked}}
+        - {field: GiayTo, label: {vi: "Tên của bản chính giấy tờ, văn bản", en: Paper}}
+        - {field: NguoiKy, label: {vi: "Họ tên, chức danh người ký chứng thực", en: Signed by}}
+        - {field: SoBan, label: {vi: Số bản sao đã được chứng thực, en: Copies}}
+        - {field: Phi, label: {vi: Lệ phí/phí chứng thực, en: Fee (đồng)}}
+        - {field: GhiChu}
 
     fields:
       # By NĐ 23/2015/NĐ-CP, article 13, from 1 each year without a gap, one number for one

@@ -4,6 +4,7 @@ import { asksApi } from './asks'
 import { asProblem, Problem, problemFrom } from './problem'
 import type { paths } from './schema'
 import { readSession } from './session'
+import { sheetCalls } from './sheets'
 import type {
   Accents,
   Acts,
@@ -259,6 +260,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
           headers: { 'Content-Type': 'application/octet-stream' },
         }),
       ),
+    ...sheetCalls(client, run),
     takeFromList: (records: { collection: string; id: string; version: Rec['version']; values: Values }[]) =>
       run<Taken>(client.POST('/api/v0/portal/take', { body: { records } })),
     cutLine: (device: string, cut: boolean) =>

@@ -58,6 +58,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * All pages of a list, as the pieces of a file. It is noted in the log of administration.
+         * @description Needs the right read.
+         */
+        post: operations["export-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import a file. The pieces are a workbook with every finding. Hanging up stops it; sending the file again goes on.
+         * @description Needs the right write.
+         */
+        post: operations["import-file"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/import/look": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * How a workbook or CSV file would be read: its columns, and the fields proposed for them.
+         * @description Needs the right write.
+         */
+        post: operations["look-at-file"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/next": {
         parameters: {
             query?: never;
@@ -423,6 +483,23 @@ export interface paths {
         get: operations["events"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/export": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** A table that the page already has, as the pieces of a file. It is noted too. */
+        post: operations["export-table"];
         delete?: never;
         options?: never;
         head?: never;
@@ -2315,6 +2392,15 @@ export interface components {
             /** @description When asked for: forget days, hours and silence, and go by what the office does. */
             usual?: boolean;
         };
+        ExportListInputBody: {
+            /** @description Fields in their order; absent: all. */
+            columns?: string[];
+            english?: boolean;
+            /** @enum {string} */
+            format: "xlsx" | "csv";
+            /** @description Cursor and limit are ignored. */
+            search: components["schemas"]["SearchBody"];
+        };
         Fee: {
             /**
              * Format: int64
@@ -2508,6 +2594,32 @@ export interface components {
             dry_run?: boolean;
             rows: components["schemas"]["ImportRow"][];
         };
+        ImportColumn: {
+            /** @enum {string} */
+            by: "" | "name" | "content" | "choice";
+            /** @description Empty: it isn't imported. */
+            field: string;
+            heading: string;
+            letter: string;
+            samples: components["schemas"]["ImportValue"][];
+            /** @description Words that the field's list doesn't have. */
+            unknown: string[];
+        };
+        ImportFinding: {
+            reason: components["schemas"]["Label"];
+            /** Format: int64 */
+            row: number;
+            value: components["schemas"]["ImportValue"];
+        };
+        ImportGroup: {
+            column: string;
+            /** Format: int64 */
+            count: number;
+            first: components["schemas"]["ImportFinding"][];
+            kind: string;
+            /** @enum {string} */
+            level: "left-out" | "doubtful" | "flagged" | "noted";
+        };
         ImportOutcome: {
             /** @description Checks that mark the record. */
             flags: string[];
@@ -2523,7 +2635,46 @@ export interface components {
         ImportOutcomes: {
             outcomes: components["schemas"]["ImportOutcome"][];
         };
+        ImportPreview: {
+            columns: components["schemas"]["ImportColumn"][];
+            /** @description Empty for a workbook. */
+            encoding: string;
+            /**
+             * Format: int64
+             * @description The row with the headings; 0: there is none.
+             */
+            header: number;
+            /** @description Required fields that no column fills. */
+            lacking: string[];
+            notes: components["schemas"]["Label"][];
+            sheet: string;
+            sheets: string[];
+        };
+        ImportReport: {
+            /** Format: int64 */
+            changed: number;
+            /** Format: int64 */
+            created: number;
+            /** @description Every kind of finding, by column. */
+            groups: components["schemas"]["ImportGroup"][];
+            notes: components["schemas"]["Label"][];
+            /** Format: int64 */
+            rejected: number;
+            /**
+             * Format: int64
+             * @description Rows equal to an earlier one.
+             */
+            repeated: number;
+            /** Format: int64 */
+            rows: number;
+            /** Format: int64 */
+            unchanged: number;
+        };
         ImportRow: {
+            /** @description Fill what the values lack, in a new record only. */
+            defaults?: {
+                [key: string]: unknown;
+            };
             /** @description The source's own key of the record; never a personal identifier. */
             key: string;
             /**
@@ -2534,6 +2685,11 @@ export interface components {
             values: {
                 [key: string]: unknown;
             };
+        };
+        ImportValue: {
+            /** @description What it was converted to; else empty. */
+            became: string;
+            text: string;
         };
         Inbox: {
             items: components["schemas"]["InboxItem"][];
@@ -3239,6 +3395,13 @@ export interface components {
             /** @description Everything that they have here, newest first. */
             tasks: components["schemas"]["Task"][];
         };
+        Piece: {
+            data?: string;
+            /** Format: int64 */
+            done?: number;
+            /** Format: int64 */
+            total?: number;
+        };
         PossibleMove: {
             /** @description Fields that have to be said with it. */
             asks: string[];
@@ -3772,6 +3935,19 @@ export interface components {
             code: string;
             name: string;
         };
+        ShownColumn: {
+            heading: string;
+            /** @description Its numbers are milliseconds since 1970. */
+            moment?: boolean;
+        };
+        ShownTable: {
+            columns: components["schemas"]["ShownColumn"][];
+            /** @enum {string} */
+            format: "xlsx" | "csv";
+            /** @description Texts, numbers and nulls. */
+            rows: (unknown[] | null)[];
+            title: string;
+        };
         Sibling: {
             /**
              * Format: int64
@@ -4108,6 +4284,12 @@ export interface components {
             /** @description Its page, at this machine alone; officers of the other node sign in there. */
             url: string;
         };
+        Written: {
+            /** Format: int64 */
+            damaged: number;
+            /** Format: int64 */
+            rows: number;
+        };
         Wrote: {
             /** @description It stands, and something that differs stands beside it. */
             conflict: boolean;
@@ -4228,6 +4410,131 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Deleted"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "export-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ExportListInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/x-ndjson": {
+                        alive?: boolean;
+                        line?: components["schemas"]["Piece"];
+                        problem?: components["schemas"]["Problem"];
+                        result?: components["schemas"]["Written"];
+                    };
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "import-file": {
+        parameters: {
+            query?: {
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word). */
+                choices?: string;
+                /** @description Only say what would happen. */
+                dry?: boolean;
+            };
+            header?: never;
+            path: {
+                c: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/x-ndjson": {
+                        alive?: boolean;
+                        line?: components["schemas"]["Piece"];
+                        problem?: components["schemas"]["Problem"];
+                        result?: components["schemas"]["ImportReport"];
+                    };
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "look-at-file": {
+        parameters: {
+            query?: {
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word). */
+                choices?: string;
+                /** @description Only say what would happen. */
+                dry?: boolean;
+            };
+            header?: never;
+            path: {
+                c: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportPreview"];
                 };
             };
             /** @description A problem */
@@ -5010,6 +5317,44 @@ export interface operations {
                 };
                 content: {
                     "text/event-stream": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "export-table": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ShownTable"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/x-ndjson": {
+                        alive?: boolean;
+                        line?: components["schemas"]["Piece"];
+                        problem?: components["schemas"]["Problem"];
+                        result?: components["schemas"]["Written"];
+                    };
                 };
             };
             /** @description A problem */

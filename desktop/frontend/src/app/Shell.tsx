@@ -24,6 +24,7 @@ import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { SettingsPage } from '../settings/SettingsPage'
 import { RemindersPage } from '../today/Reminders'
+import { ImportPage } from '../sheets/ImportPage'
 import { TodayPage } from '../today/TodayPage'
 import { Alerts } from './Alerts'
 import { HelpDialog } from './HelpDialog'
@@ -101,6 +102,7 @@ function RoutedPage({ route }: { route: Route }) {
   if (collection === undefined) return route.page === 'home' ? <KpiPage /> : <NotFound />
   const common = { schema: schema.data, collection }
   if (route.page === 'new' && node.data?.read_only === false) return <NewPage key={collection.id} {...common} />
+  if (route.page === 'import' && node.data?.read_only === false) return <ImportPage key={collection.id} {...common} />
   if (route.page === 'record') return <RecordPage key={route.id} {...common} id={route.id} editing={route.editing} />
   if (route.page === 'list' && collection.copies !== null) return <CopiesPage key={collection.id} {...common} fields={collection.copies} />
   return <ListPage key={collection.id} {...common} />

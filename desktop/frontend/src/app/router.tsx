@@ -12,6 +12,7 @@ type Single = (typeof singles)[number]
 export type Route =
   | { page: 'list'; collection: string }
   | { page: 'new'; collection: string }
+  | { page: 'import'; collection: string }
   | { page: 'record'; collection: string; id: string; editing: boolean }
   | { page: Single }
   | { page: 'home'; heap?: Heap }
@@ -48,6 +49,7 @@ export const paths = {
   setting: (part: string) => `/settings/${encodeURIComponent(part)}`,
   list: (collection: string) => `/c/${encodeURIComponent(collection)}`,
   new: (collection: string) => `/c/${encodeURIComponent(collection)}/new`,
+  import: (collection: string) => `${paths.list(collection)}/import`,
   /** A new record that asks for a procedure. */
   receive: (collection: string, procedure: string) => `${paths.new(collection)}?procedure=${encodeURIComponent(procedure)}`,
   /** A new record for whom one of their records names. */
@@ -77,6 +79,7 @@ export function parsePath(address: string): Route {
   if (first !== 'c' || collection === undefined || rest.length > 0) return { page: 'unknown' }
   if (action === undefined) return { page: 'list', collection }
   if (action === 'new' && id === undefined) return { page: 'new', collection }
+  if (action === 'import' && id === undefined) return { page: 'import', collection }
   if (action !== 'r' || id === undefined || (mode !== undefined && mode !== 'edit')) return { page: 'unknown' }
   return { page: 'record', collection, id, editing: mode === 'edit' }
 }

@@ -17,6 +17,7 @@ import type { vi } from './vi'
 import { officesEn } from './offices'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
+import { sheetsEn } from './sheets'
 import { stickEn } from './stick'
 import { todayEn } from './today'
 
@@ -330,6 +331,7 @@ export const en: typeof vi = {
     self: 'this device',
   },
   portal: portalEn,
+  sheets: sheetsEn,
   stick: stickEn,
   demo: {
     title: 'Demo: cut and restore lines',

@@ -15,6 +15,7 @@ import { officesVi } from './offices'
 import { portalVi } from './portal'
 import { provinceVi } from './province'
 import { registersVi } from './registers'
+import { sheetsVi } from './sheets'
 import { stickVi } from './stick'
 import { todayVi } from './today'
 
@@ -328,6 +329,7 @@ export const vi = {
     self: 'chính máy này',
   },
   portal: portalVi,
+  sheets: sheetsVi,
   stick: stickVi,
   demo: {
     title: 'Trình diễn: cắt và nối đường truyền',

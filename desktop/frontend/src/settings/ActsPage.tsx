@@ -7,6 +7,7 @@ import { folded } from '../format/fold'
 import { showMoment } from '../format/time'
 import { useWords, type Translate } from '../i18n'
 import node from '../node/node.module.css'
+import { ExportTable } from '../sheets/Export'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { Part } from './Part'
@@ -19,6 +20,10 @@ export function ActsPage() {
   const [typed, setTyped] = useState('')
   const { acts, total } = log.data ?? { acts: [], total: 0 }
   const found = acts.filter((act) => folded([label(act.kind), act.about, act.by, act.why, act.where].join(' ')).includes(folded(typed.trim())))
+  const table = () => ({
+    columns: (['acts.at', 'acts.act', 'acts.about', 'sheets.why', 'acts.by', 'sheets.where'] as const).map((key) => ({ heading: t(key), moment: key === 'acts.at' })),
+    rows: found.map((act) => [act.at_ms, label(act.kind), act.about, act.why, byWhom(act.by, t), act.where]),
+  })
   return (
     <Part title={t('settings.acts')} hint={t('acts.verify')}>
       {log.isError && <ProblemNote error={log.error} />}
@@ -54,6 +59,7 @@ export function ActsPage() {
           </tbody>
         </table>
       )}
+      {found.length > 0 && <ExportTable title={t('settings.acts')} table={table} />}
       {total > acts.length && <p className={css.gone}>{t('acts.more', { n: acts.length, total })}</p>}
     </Part>
   )

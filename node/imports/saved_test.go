@@ -126,24 +126,16 @@ func TestListsAsPeopleSaveThem(t *testing.T) {
 		"old Windows": encoded(t, old, err), "a page called .xls": []byte(page.String()),
 	} {
 		m := mapping(t, exportMapping)
-		table, err := imports.Plain(content, m)
-		if err != nil {
-			t.Errorf("%s: %v", how, err)
-			continue
-		}
 		c := collection(t, "dossiers")
 		sink := newShelf(c)
-		report, err := imports.Run(context.Background(), table.Open(m), m, c, sink)
+		report, err := imports.Run(context.Background(), text(string(content)), m, c, sink)
 		if err != nil || report.Rows != 2 || report.Rejected != 0 {
 			t.Errorf("%s: %+v, %v", how, report, err)
 			continue
 		}
 		first, second := sink.records["H01.23-261223-0001"], sink.records["H01.23-261223-0002"]
-		if first["ChuHoSo"] != "Nguyễn Thị Thử" || second["ChuHoSo"] != "Đặng Văn Ước" || first["NgayTiepNhan"] != int64(1797990000000) || second["NgayTiepNhan"] != int64(1798045200000) {
+		if first["ChuHoSo"] != "Nguyễn Thị Thử" || second["ChuHoSo"] != "Đặng Văn Ước" || first["NgayTiepNhan"] != int64(1797990015000) || second["NgayTiepNhan"] != int64(1798045200000) {
 			t.Errorf("%s: got %v and %v", how, first, second)
-		}
-		if got := table.Number(2); got != 5 || !table.Has("Mã hồ sơ") || table.Has("x") {
-			t.Errorf("%s: the first row is row %d of the file", how, got)
 		}
 	}
 }
@@ -161,7 +153,7 @@ func TestWhatIsNoList(t *testing.T) {
 		huge.String(): "quá lớn",
 		"":            "trống", "%PDF-1.7": "PDF", "\xd0\xcf\x11\xe0": ".xlsx", "PK\x03\x04 and no more": "hỏng", "a,b\n1,2\n": "Mã hồ sơ", "\x00\x01\x02": "không phải danh sách",
 	} {
-		if _, err := imports.Plain([]byte(content), mapping(t, exportMapping)); err == nil || !strings.Contains(node.Reason(err).VI, why) {
+		if _, err := imports.Plan(t.Context(), text(content), mapping(t, exportMapping), collection(t, "dossiers")); err == nil || !strings.Contains(node.Reason(err).VI, why) {
 			t.Errorf("%q: %v; want %s", content, err, why)
 		}
 	}

@@ -1,0 +1,63 @@
+// A list from Excel goes in, goes out, and comes in again.
+import assert from 'node:assert/strict'
+import { readFile } from 'node:fs/promises'
+import { accessible } from '../accessible.mjs'
+
+const list = `DANH SÁCH HỒ SƠ;;;;;;
+STT;Số hồ sơ;Họ và tên;Giấy tùy thân;Thủ tục;Ngày nhận;Tình trạng
+1;EXCEL-1;NguyÔn ThÞ Thö;024099001234;Đăng ký khai sinh;5/11/2025;đang làm
+2;EXCEL-2;Lê Văn Mẫu;024099001235;Đăng ký kết hôn;06.11.25;ĐANG XỬ LÝ
+3;EXCEL-3;Nguy?n V?n B?nh;2.4099E+10;Đăng ký kết hôn;7/11/2025;đang làm
+Tổng cộng;3;;;;;
+`
+
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click()
+
+async function tryAList({ box: { page, base } }) {
+  await page.goto(`${base}/c/dossiers`)
+  await press(page, 'Nhập từ Excel')
+  const dataTransfer = await page.evaluateHandle((text) => {
+    const dragged = new globalThis.DataTransfer()
+    dragged.items.add(new globalThis.File([text], 'danh sách.csv'))
+    return dragged
+  }, list)
+  await page.getByText('Kéo tệp vào đây').dispatchEvent('drop', { dataTransfer })
+  await page.getByText('NguyÔn ThÞ Thö → Nguyễn Thị Thử').waitFor()
+  assert.equal(await page.getByLabel('Cột Giấy tùy thân nhập vào').inputValue(), 'MaDoiTuong')
+  await page.getByLabel('“đang làm” nghĩa là').selectOption('Đang xử lý')
+  await press(page, 'Nhập thử')
+  await page.getByText('dòng 5 2.4099E+10').waitFor()
+  await accessible(page, 'import')
+}
+
+async function stopAndGoOn({ box: { page } }) {
+  await page.route(/dry=false/, () => undefined, { times: 1 }) // held, so that there is time to stop it
+  await Promise.all([page.waitForRequest(/dry=false/), press(page, 'Nhập 2 dòng')])
+  await press(page, 'Dừng')
+  await page.getByText('Đã dừng giữa chừng').waitFor()
+  await page.reload()
+  await page.getByText('Lần nhập tệp danh sách.csv chưa xong').waitFor()
+  await page.locator('input[type="file"]').setInputFiles({ name: 'danh sách.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
+  await press(page, 'Nhập tiếp')
+  await page.getByText('2 mới').waitFor()
+  await press(page, 'Xem danh sách')
+}
+
+async function outAndIn({ box: { page, base } }) {
+  await page.getByRole('searchbox').fill('excel')
+  await page.locator('main [data-total="2"]').waitFor()
+  await press(page, 'Xuất Excel')
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem').first().click()])
+  await press(page, 'Nhập từ Excel')
+  await page.locator('input[type="file"]').setInputFiles({ name: saved.suggestedFilename(), mimeType: 'application/octet-stream', buffer: await readFile(await saved.path()) })
+  await press(page, 'Nhập thử')
+  await page.getByText('2 đã có, không đổi').waitFor()
+  await page.goto(`${base}/settings/acts`)
+  await page.getByText('Hồ sơ: 2 dòng, xlsx').waitFor()
+}
+
+export const scenes = [
+  ['a list is dropped, its columns are proposed, and a try points out what Excel broke', tryAList],
+  ['an import that was stopped goes on with the same choices', stopAndGoOn],
+  ['the list goes out as it stands, is noted, and comes in unchanged', outAndIn],
+]

@@ -1,0 +1,112 @@
+// The file's columns beside the fields proposed for them, and the questions that the file leaves open.
+import { Autocomplete, NativeSelect } from '@mantine/core'
+import type { Choices, Preview, PreviewColumn } from '../api/sheets'
+import { useWords } from '../i18n'
+import type { CollectionProps } from '../record/RecordPage'
+import { findField, listOf } from '../schema/fields'
+import { Converted } from './Outcome'
+import css from './sheets.module.css'
+
+type Props = CollectionProps & { preview: Preview; choices: Choices; choose: (choices: Choices) => void }
+
+/** As far down as the node looks for headings. */
+const headerRows = Array.from({ length: 61 }, (_, i) => String(i + 1))
+
+export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
+  const { t } = useWords()
+  const { preview, choices, choose } = props
+  const orders = [{ value: '', label: t('sheets.byColumn') }, ...(['dmy', 'mdy'] as const).map((value) => ({ value, label: t(`sheets.${value}`) }))]
+  return (
+    <fieldset className={css.card} disabled={disabled}>
+      <div className={css.options}>
+        {preview.sheets.length > 1 && <NativeSelect size="xs" label={t('sheets.sheet')} data={preview.sheets} value={choices.sheet ?? preview.sheet} onChange={(e) => choose({ sheet: e.currentTarget.value })} />}
+        <NativeSelect
+          size="xs"
+          label={t('sheets.header')}
+          data={preview.header === 0 ? [{ value: '0', label: t('sheets.noHeader') }, ...headerRows] : headerRows}
+          value={choices.header ?? preview.header}
+          onChange={(e) => choose({ sheet: preview.sheet, header: Number(e.currentTarget.value) })}
+        />
+        <NativeSelect size="xs" label={t('sheets.dates')} data={orders} value={choices.dates ?? ''} onChange={(e) => choose({ ...choices, dates: e.currentTarget.value })} />
+      </div>
+      {[...new Set([...preview.lacking, ...Object.keys(choices.values ?? {})])].map((name) => (
+        <Lacking key={name} {...props} name={name} />
+      ))}
+      <table className={css.columns}>
+        <thead>
+          <tr>
+            <th scope="col">{t('sheets.column')}</th>
+            <th scope="col">{t('sheets.samples')}</th>
+            <th scope="col">{t('sheets.field')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {preview.columns.map((column) => (
+            <Row key={column.letter} {...props} column={column} />
+          ))}
+        </tbody>
+      </table>
+    </fieldset>
+  )
+}
+
+function useCodes({ schema, collection }: CollectionProps, name: string) {
+  const { label } = useWords()
+  const field = findField(collection, name)
+  return (field === undefined ? [] : (listOf(schema, field)?.items ?? [])).map((item) => ({ value: item.code, label: label(item.label) }))
+}
+
+function Row({ column, ...props }: Props & { column: PreviewColumn }) {
+  const { t, label } = useWords()
+  const { collection, preview, choices, choose } = props
+  const { letter, heading, field } = column
+  const codes = useCodes(props, field)
+  const mean = (word: string, code: string) => choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
+  return (
+    <tr data-skipped={field === '' || undefined} data-doubt={column.by === 'content' || column.unknown.some((word) => choices.words?.[field]?.[word] === undefined) || undefined}>
+      <th scope="row">
+        <small>{letter}</small> {heading !== letter && heading}
+      </th>
+      <td>
+        {column.samples.map((sample, i) => (
+          <div key={i} className={css.sample}>
+            <Converted {...sample} />
+          </div>
+        ))}
+      </td>
+      <td>
+        <NativeSelect
+          size="xs"
+          aria-label={t('sheets.fieldOf', { column: heading })}
+          data={[{ value: '', label: t('sheets.skip') }, ...collection.fields.map((known) => ({ value: known.name, label: label(known.label) }))]}
+          value={choices.columns?.[letter] ?? field}
+          onChange={(e) => choose({ ...choices, columns: { ...choices.columns, [letter]: e.currentTarget.value } })}
+        />
+        {column.by === 'content' && <small>{t('sheets.guessed')}</small>}
+        {field !== '' && preview.columns.some((other) => other !== column && other.field === field) && <small>{t('sheets.joined')}</small>}
+        {column.unknown.map((word) => (
+          <NativeSelect key={word} size="xs" label={t('sheets.means', { word })} data={[{ value: word, label: '?' }, ...codes]} value={choices.words?.[field]?.[word] ?? word} onChange={(e) => mean(word, e.currentTarget.value)} />
+        ))}
+      </td>
+    </tr>
+  )
+}
+
+function Lacking({ name, ...props }: Props & { name: string }) {
+  const { t, label } = useWords()
+  const { collection, choices, choose } = props
+  const codes = useCodes(props, name)
+  const field = findField(collection, name)
+  const value = choices.values?.[name] ?? ''
+  const set = (text: string) => text !== value && choose({ ...choices, values: { ...choices.values, [name]: text } })
+  return (
+    <Autocomplete
+      className={css.lacking}
+      size="xs"
+      label={t('sheets.lacking', { field: field === undefined ? name : label(field.label) })}
+      data={[...new Set(codes.map((code) => code.label))]}
+      defaultValue={value}
+      onBlur={(e) => set(e.currentTarget.value)}
+    />
+  )
+}

@@ -1,0 +1,15 @@
+import type { Task } from '../api/types'
+import { useWords } from '../i18n'
+import { ExportTable } from './Export'
+
+const headings = ['sheets.code', 'today.table.who', 'sheets.phone', 'today.table.what', 'sheets.status', 'today.table.due'] as const
+
+/** For rows of work that come from several registers. */
+export function ExportTasks({ title, tasks }: { title: string; tasks: Task[] }) {
+  const { t, label } = useWords()
+  const table = () => ({
+    columns: headings.map((key) => ({ heading: t(key) })),
+    rows: tasks.map(({ code, who, phone, about, status, due }) => [code, who, phone, about, status && label(status), due && label(due)]),
+  })
+  return tasks.length > 0 && <ExportTable title={title} table={table} />
+}

@@ -1,0 +1,144 @@
+// A file on its way into a register: drop it, look at its columns, try, import.
+import { Button, FileButton, Modal } from '@mantine/core'
+import { useRef, type DragEvent } from 'react'
+import { useApi } from '../api/queries'
+import type { Collection } from '../api/types'
+import { Link, navigate, paths, useLeaveGuard } from '../app/router'
+import { showCount } from '../format/number'
+import { useWords } from '../i18n'
+import record from '../record/record.module.css'
+import type { CollectionProps } from '../record/RecordPage'
+import { Heading } from '../ui/Heading'
+import { Icon } from '../ui/icons'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import { Reading } from '../ui/Reading'
+import { saveFile } from '../ui/saveFile'
+import { Columns } from './Columns'
+import { fileName } from './fileName'
+import { Outcome } from './Outcome'
+import css from './sheets.module.css'
+import { useImport, type Import } from './useImport'
+import { useWork } from './useWork'
+
+export function ImportPage({ schema, collection }: CollectionProps) {
+  const { t, label } = useWords()
+  const steps = useImport(collection.id)
+  const { chosen, preview, look, work } = steps
+  const guard = useLeaveGuard(work.isPending && !work.variables.dry)
+  const title = t('sheets.title', { list: label(collection.label) })
+  const drop = (event: DragEvent) => {
+    event.preventDefault()
+    steps.pick(event.dataTransfer.files[0])
+  }
+  return (
+    <div className={css.page} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+      <div className={css.head}>
+        <div>
+          <Link to={paths.list(collection.id)} className={record.back}>
+            <Icon name="left" /> {label(collection.label)}
+          </Link>
+          <Heading document={title}>{title}</Heading>
+          {chosen !== undefined && <p>{[chosen.file.name, preview?.encoding].filter(Boolean).join(' · ')}</p>}
+        </div>
+        {preview !== null && (
+          <span className={css.buttons}>
+            <Chooser steps={steps} />
+            <NextStep collection={collection} steps={steps} />
+          </span>
+        )}
+      </div>
+      {look.isError && <ProblemNote error={look.error} title={t('sheets.unreadable')} />}
+      {preview === null && (look.isPending ? <Reading /> : <Start collection={collection} steps={steps} />)}
+      {preview !== null && chosen !== undefined && (
+        <div className={css.sides}>
+          <Columns schema={schema} collection={collection} preview={preview} choices={chosen.choices} choose={steps.choose} disabled={work.isPending} />
+          <Outcome work={work} notes={preview.notes} />
+        </div>
+      )}
+      <Modal opened={guard.asking} onClose={guard.stay} title={t('sheets.leave')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+        <p>{t('sheets.stoppedHint')}</p>
+        <span className={css.buttons}>
+          <Button data-autofocus onClick={guard.stay}>
+            {t('form.leaveNo')}
+          </Button>
+          <Button variant="default" onClick={guard.leave}>
+            {t('sheets.leaveYes')}
+          </Button>
+        </span>
+      </Modal>
+    </div>
+  )
+}
+
+function Start({ collection, steps }: { collection: Collection; steps: Import }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const template = useWork(async (title: string, watch) => {
+    const columns = collection.fields.filter(({ name, required }) => required || collection.columns.includes(name)).map((field) => ({ heading: label(field.label) }))
+    saveFile((await api.exportTable({ title, format: 'xlsx', columns, rows: [] }, watch)).file, fileName(title, 'xlsx'))
+  })
+  return (
+    <>
+      {steps.unfinished !== null && (
+        <Note tone="wait" title={t('sheets.unfinished', { name: steps.unfinished.name })}>
+          <p>
+            {t('sheets.unfinishedHint')}{' '}
+            <Button variant="default" size="compact-xs" onClick={steps.forget}>
+              {t('sheets.forget')}
+            </Button>
+          </p>
+        </Note>
+      )}
+      {template.isError && <ProblemNote error={template.error} />}
+      <div className={css.drop}>
+        <strong>{t('sheets.drop')}</strong>
+        <p>{t('sheets.kinds')}</p>
+        <span className={css.buttons}>
+          <Chooser steps={steps} />
+          <Button size="sm" variant="default" onClick={() => template.mutate(label(collection.label))}>
+            {t('sheets.template')}
+          </Button>
+        </span>
+      </div>
+    </>
+  )
+}
+
+function Chooser({ steps: { pick, preview, work } }: { steps: Import }) {
+  const { t } = useWords()
+  const reset = useRef<() => void>(null)
+  const take = (file: File | null) => {
+    pick(file)
+    reset.current?.() // or the same file couldn't be chosen again
+  }
+  return (
+    <FileButton onChange={take} resetRef={reset} accept=".xlsx,.xlsm,.xls,.csv,.tsv,.txt" inputProps={{ 'aria-label': t('sheets.choose') }}>
+      {(props) => (
+        <Button {...props} size="sm" variant={preview === null ? 'filled' : 'default'} disabled={work.isPending}>
+          {t(preview === null ? 'sheets.choose' : 'sheets.another')}
+        </Button>
+      )}
+    </FileButton>
+  )
+}
+
+/** One button leads through all steps, and keeps the focus. */
+function NextStep({ collection, steps: { work, look, resumes, run } }: { collection: Collection; steps: Import }) {
+  const { t, language } = useWords()
+  const next = (): [string, () => void] => {
+    const report = work.data?.result
+    const saves = work.variables === undefined ? resumes : !work.variables.dry
+    if (report === undefined) return [t(saves ? 'sheets.goOn' : 'sheets.try'), () => run(!saves)]
+    const count = report.created + report.changed
+    if (saves || count === 0) return [t('sheets.open'), () => navigate(paths.list(collection.id))]
+    return [t('sheets.take', { n: showCount(count, language) }), () => run(false)]
+  }
+  const [text, act] = next()
+  const waits = work.isPending || look.isError
+  return (
+    <Button size="sm" autoFocus aria-disabled={waits} data-disabled={waits} onClick={waits ? undefined : act}>
+      {work.isPending ? t('sheets.reading') : text}
+    </Button>
+  )
+}

@@ -1,0 +1,96 @@
+// What an import did or would do, with every kind of finding by row and column.
+import { Button } from '@mantine/core'
+import type { ImportReport, Made } from '../api/sheets'
+import type { Label } from '../api/types'
+import { showCount } from '../format/number'
+import { useWords } from '../i18n'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import { saveFile } from '../ui/saveFile'
+import { fileName } from './fileName'
+import { Meter } from './Meter'
+import css from './sheets.module.css'
+import type { Import } from './useImport'
+
+const counts = ['created', 'changed', 'unchanged', 'repeated', 'rejected'] as const
+const levels = ['left-out', 'doubtful', 'flagged', 'noted'] as const
+
+const sentence = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
+
+export function Outcome({ work, notes }: { work: Import['work']; notes: Label[] }) {
+  const { t, label, language } = useWords()
+  const made = work.data ?? null
+  const dry = work.variables?.dry ?? true
+  const waits = made === null && !work.isPending
+  return (
+    <section className={`${css.card} ${css.outcome}`}>
+      <h2 aria-live="polite">{made === null ? t('sheets.result') : dry ? t('sheets.tried', { n: showCount(made.result.rows, language) }) : t('sheets.done')}</h2>
+      {work.isPending && <Meter progress={work.progress} stop={work.stop} />}
+      {work.isError && <ProblemNote error={work.error} />}
+      {waits && dry && !work.isError && <p>{t('sheets.tryHint')}</p>}
+      {waits && !dry && (
+        <Note tone="wait" title={t('sheets.stopped')} alert>
+          {t('sheets.stoppedHint')}
+        </Note>
+      )}
+      {(made?.result.notes ?? notes).map((note) => (
+        <Note key={note.vi} tone="plain">
+          {sentence(label(note))}
+        </Note>
+      ))}
+      {made !== null && <Report {...made} />}
+    </section>
+  )
+}
+
+function Report({ result, file }: Made<ImportReport>) {
+  const { t, language } = useWords()
+  return (
+    <>
+      <ul className={css.counts}>
+        {counts
+          .filter((count) => count === 'created' || result[count] > 0)
+          .map((count) => (
+            <li key={count} data-count={count}>
+              <b>{showCount(result[count], language)}</b> {t(`sheets.${count}`)}
+            </li>
+          ))}
+      </ul>
+      {result.changed > 0 && <p>{t('sheets.overwrites')}</p>}
+      {levels.flatMap((level) => result.groups.filter((group) => group.level === level).map((group) => <Findings key={group.kind + group.column} {...group} />))}
+      {result.groups.length > 0 && (
+        <Button variant="default" onClick={() => saveFile(file, fileName(t('sheets.result'), 'xlsx'))}>
+          {t('sheets.report')}
+        </Button>
+      )}
+    </>
+  )
+}
+
+function Findings({ level, column, count, first }: ImportReport['groups'][number]) {
+  const { t, label, language } = useWords()
+  return (
+    <details className={css.findings} data-level={level} open={level !== 'noted'}>
+      <summary>
+        <b>{t(`sheets.${level}`)}</b> {column !== '' && `· ${column} `}({showCount(count, language)})
+      </summary>
+      {first.map(({ row, value, reason }, i) => (
+        <div key={i}>
+          {reason.vi !== first[i - 1]?.reason.vi && <p>{sentence(label(reason))}</p>}
+          <small>{t('sheets.row', { row })}</small> <Converted {...value} />
+        </div>
+      ))}
+      {count > first.length && <small>{t('sheets.more', { n: showCount(count - first.length, language) })}</small>}
+    </details>
+  )
+}
+
+/** A value; one that was converted is shown before and after. */
+export function Converted({ text, became }: { text: string; became: string }) {
+  if (became === '') return text
+  return (
+    <>
+      <small>{text} →</small> {became}
+    </>
+  )
+}

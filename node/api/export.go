@@ -1,0 +1,74 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+func (s *server) registerExport(api huma.API) {
+	addStream[exports.Written](s, api, s.signedIn(schema.Read, http.MethodPost, "/collections/{c}/export", "export-list",
+		"All pages of a list, as the pieces of a file. It is noted in the log of administration."), s.exportList)
+	op := s.signedIn(anyone, http.MethodPost, "/export", "export-table", "A table that the page already has, as the pieces of a file. It is noted too.")
+	op.MaxBodyBytes = maxImport
+	addStream[exports.Written](s, api, op, s.exportTable)
+}
+
+type exportListInput struct {
+	C    string `path:"c" maxLength:"48"`
+	Body struct {
+		Search  searchBody   `json:"search" doc:"Cursor and limit are ignored."`
+		Columns []string     `json:"columns,omitempty" maxItems:"200" nullable:"false" doc:"Fields in their order; absent: all."`
+		Format  sheet.Format `json:"format" enum:"xlsx,csv"`
+		English bool         `json:"english,omitempty"`
+	}
+}
+
+func (s *server) exportList(ctx context.Context, in *exportListInput) (*huma.StreamResponse, error) {
+	c, err := s.collection(in.C)
+	if err != nil {
+		return nil, err
+	}
+	l := exports.List{Pack: s.Pack(), Collection: c, Columns: in.Body.Columns, Format: in.Body.Format, English: in.Body.English}
+	if l.Query, err = queryOf(c, in.Body.Search); err != nil {
+		return nil, at("search.", err)
+	}
+	if l.Query.Tags, err = s.registers(ctx).Tags(registers.Whose(in.Body.Search.Whose)); err != nil {
+		return nil, err
+	}
+	l.Query.Cursor, l.Query.Limit = "", 1
+	first, err := s.Engine.Search(ctx, l.Query)
+	if err != nil {
+		return nil, err
+	}
+	return s.streamed(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
+		return l.Send(ctx, s.Engine, tell)
+	}), s.noteExport(ctx, c.Label.VI, first.Total, l.Format)
+}
+
+// noteExport comes before the first byte. It leaves out the filter, which may name a citizen.
+func (s *server) noteExport(ctx context.Context, what string, rows int, format sheet.Format) error {
+	if s.Acts == nil || rows == 0 {
+		return nil
+	}
+	return s.Acts.Note(ctx, acts.Act{Kind: acts.Export, By: sessionOf(ctx).Officer.Name, About: fmt.Sprintf("%s: %d dòng, %s", what, rows, format)})
+}
+
+type exportTableInput struct{ Body exports.ShownTable }
+
+func (s *server) exportTable(ctx context.Context, in *exportTableInput) (*huma.StreamResponse, error) {
+	t := in.Body
+	return s.streamed(ctx, func(_ context.Context, tell func(any) error) (any, error) {
+		file := exports.Pieces(tell)
+		return exports.Written{Rows: len(t.Rows)}, errors.Join(t.Write(file, s.Pack().Zone()), file.Flush())
+	}), s.noteExport(ctx, t.Title, len(t.Rows), t.Format)
+}

@@ -1,0 +1,208 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humago"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// A file comes with each step of an import, so the node keeps nothing between them.
+
+func (s *server) registerImportFile(api huma.API) {
+	upload := func(path, id, summary string) huma.Operation {
+		op := s.signedIn(schema.Write, http.MethodPost, path, id, summary)
+		op.Middlewares = append(op.Middlewares, unhurried)
+		op.RequestBody = &huma.RequestBody{Required: true, Content: map[string]*huma.MediaType{
+			"application/octet-stream": {Schema: &huma.Schema{Type: huma.TypeString, Format: "binary"}},
+		}}
+		return op
+	}
+	add(s, api, upload("/collections/{c}/import/look", "look-at-file", "How a workbook or CSV file would be read: its columns, and the fields proposed for them."), s.lookAtFile)
+	addStream[importReport](s, api, upload("/collections/{c}/import", "import-file",
+		"Import a file. The pieces are a workbook with every finding. Hanging up stops it; sending the file again goes on."), s.importFile)
+}
+
+type uploadInput struct {
+	C       string `path:"c" maxLength:"48"`
+	Choices string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word)."`
+	Dry     bool   `query:"dry" doc:"Only say what would happen."`
+	request *http.Request
+}
+
+// Resolve implements huma.Resolver: the content is never held whole.
+func (in *uploadInput) Resolve(ctx huma.Context) []error {
+	in.request, _ = humago.Unwrap(ctx)
+	return nil
+}
+
+// maxUploads is how many files are read at once, which bounds their memory and disk.
+const maxUploads = 3
+
+// receive keeps an upload until done is called.
+func (s *server) receive(ctx context.Context, in *uploadInput) (job imports.Job, done func(), err error) {
+	job = imports.Job{CodeLists: s.Pack().CodeLists, Now: s.Now().In(s.Pack().Zone())}
+	if job.Collection, err = s.collection(in.C); err != nil {
+		return job, nil, err
+	}
+	if json.Unmarshal([]byte(cmp.Or(in.Choices, "{}")), &job.Choices) != nil {
+		return job, nil, wrong(node.FieldError{Field: "choices", Message: node.Text{VI: "không đọc được", EN: "can't be read"}})
+	}
+	if in.request.ContentLength > sheet.MaxUpload {
+		return job, nil, sheet.ErrTooLarge
+	}
+	if s.uploads.Add(1) > maxUploads {
+		s.uploads.Add(-1)
+		return job, nil, node.Errorf(node.Conflict, "Máy đang đọc các tệp khác. Hãy thử lại khi xong.", "other files are being read; try again when they are done")
+	}
+	file, discard, err := spool(ctx, in.request.Body)
+	if job.File = file; err != nil {
+		s.uploads.Add(-1)
+		return job, nil, err
+	}
+	return job, func() { discard(); s.uploads.Add(-1) }, nil
+}
+
+func spool(ctx context.Context, body io.Reader) (sheet.Opener, func(), error) {
+	if control, ok := ctx.Value(unhurriedKey{}).(*http.ResponseController); ok {
+		if err := control.SetReadDeadline(time.Now().Add(uploadTimeout)); err != nil {
+			return nil, nil, err
+		}
+	}
+	return sheet.Spool(body)
+}
+
+type importPreview struct {
+	Encoding string             `json:"encoding" doc:"Empty for a workbook."`
+	Sheets   list[string]       `json:"sheets"`
+	Sheet    string             `json:"sheet"`
+	Header   int                `json:"header" doc:"The row with the headings; 0: there is none."`
+	Columns  list[importColumn] `json:"columns"`
+	Lacking  list[string]       `json:"lacking" doc:"Required fields that no column fills."`
+	Notes    list[label]        `json:"notes"`
+}
+
+type importColumn struct {
+	Letter  string            `json:"letter"`
+	Heading string            `json:"heading"`
+	Field   string            `json:"field" doc:"Empty: it isn't imported."`
+	By      string            `json:"by" enum:",name,content,choice"`
+	Samples list[importValue] `json:"samples"`
+	Unknown list[string]      `json:"unknown" doc:"Words that the field's list doesn't have."`
+}
+
+type importValue struct {
+	Text   string `json:"text"`
+	Became string `json:"became" doc:"What it was converted to; else empty."`
+}
+
+func importValueOf(text, became string) importValue {
+	return importValue{fmt.Sprintf("%.200s", text), fmt.Sprintf("%.200s", became)}
+}
+
+type importPreviewOutput struct{ Body importPreview }
+
+func (s *server) lookAtFile(ctx context.Context, in *uploadInput) (*importPreviewOutput, error) {
+	job, done, err := s.receive(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	defer done()
+	p, err := job.Look()
+	if err != nil {
+		return nil, err
+	}
+	out := importPreview{Encoding: p.Encoding, Sheets: p.Sheets, Sheet: p.Sheet, Header: p.Header, Lacking: p.Lacking, Notes: importNotes(p.Notes)}
+	for _, c := range p.Columns {
+		column := importColumn{Letter: c.Letter, Heading: c.Heading, Field: c.Field, By: string(c.By), Unknown: c.Unknown}
+		for _, cell := range c.Samples {
+			if cell.Was == "" {
+				cell.Was, cell.Text = cell.Text, ""
+			}
+			column.Samples = append(column.Samples, importValueOf(cell.Was, cell.Text))
+		}
+		out.Columns = append(out.Columns, column)
+	}
+	return &importPreviewOutput{out}, nil
+}
+
+func importNotes(notes []node.Text) (all list[label]) {
+	for _, note := range notes {
+		all = append(all, labelOf(note))
+	}
+	return all
+}
+
+type importReport struct {
+	Rows      int               `json:"rows"`
+	Created   int               `json:"created"`
+	Changed   int               `json:"changed"`
+	Unchanged int               `json:"unchanged"`
+	Rejected  int               `json:"rejected"`
+	Repeated  int               `json:"repeated" doc:"Rows equal to an earlier one."`
+	Groups    list[importGroup] `json:"groups" doc:"Every kind of finding, by column."`
+	Notes     list[label]       `json:"notes"`
+}
+
+type importGroup struct {
+	Level  string              `json:"level" enum:"left-out,doubtful,flagged,noted"`
+	Kind   string              `json:"kind"`
+	Column string              `json:"column"`
+	Count  int                 `json:"count"`
+	First  list[importFinding] `json:"first"`
+}
+
+type importFinding struct {
+	Row    int         `json:"row"`
+	Value  importValue `json:"value"`
+	Reason label       `json:"reason"`
+}
+
+func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamResponse, error) {
+	job, done, err := s.receive(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	context.AfterFunc(ctx, done)
+	inEnglish := tongueOf(in.request.Header.Get("Accept-Language")) == english
+	sink := imports.EngineSink{Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: job.Allow(s.viewer(ctx))}
+	return s.streamed(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
+		pieces := exports.Pieces(tell)
+		file, err := imports.NewReportFile(pieces, sheet.XLSX, inEnglish)
+		if err != nil {
+			return nil, err
+		}
+		job.Found = file.Add
+		job.Progress = func(p imports.Progress) { _ = tell(exports.Piece{Done: p.Done, Total: p.Total}) } // if the page is gone, ctx ends
+		report, err := job.Run(ctx, sink)
+		if err != nil {
+			return nil, err
+		}
+		return importReportOf(report), errors.Join(file.Close(), pieces.Flush())
+	}), nil
+}
+
+func importReportOf(r *imports.Report) importReport {
+	out := importReport{Rows: r.Rows, Created: r.Created, Changed: r.Changed, Unchanged: r.Unchanged, Rejected: r.Rejected, Repeated: r.Repeated, Notes: importNotes(r.Notes)}
+	for _, g := range r.Groups {
+		group := importGroup{Level: string(g.First[0].Level), Kind: g.First[0].Kind, Column: g.First[0].Column, Count: g.Count}
+		for _, e := range g.First {
+			group.First = append(group.First, importFinding{e.Row, importValueOf(e.Value.Reveal(), e.Became.Reveal()), labelOf(e.Reason)})
+		}
+		out.Groups = append(out.Groups, group)
+	}
+	return out
+}

@@ -1,0 +1,134 @@
+package api
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// pieces reads an answer in lines, and returns its file.
+func (a *answer) pieces(result any) string {
+	a.t.Helper()
+	var file []byte
+	for text := range bytes.Lines(a.is(200).raw) {
+		line := struct {
+			Line    exports.Piece
+			Result  any
+			Problem *Problem
+		}{Result: result}
+		if err := json.Unmarshal(text, &line); err != nil || line.Problem != nil {
+			a.t.Fatalf("%s: %v", text, err)
+		}
+		file = append(file, line.Line.Data...)
+	}
+	return string(file)
+}
+
+func (b *tab) exported(collection, format string, search fieldValues, columns ...string) string {
+	b.o.t.Helper()
+	return b.ask("POST", "/api/v0/collections/"+collection+"/export", fieldValues{"search": search, "format": format, "columns": append([]string{}, columns...)}).pieces(nil)
+}
+
+func (b *tab) imported(collection, file string) (r importReport) {
+	b.o.t.Helper()
+	b.ask("POST", "/api/v0/collections/"+collection+"/import", strings.NewReader(file)).pieces(&r)
+	return r
+}
+
+// awkward fills every field with what a spreadsheet would like to change.
+func awkward(pack *schema.Pack, c *schema.Collection) fieldValues {
+	values := fieldValues{}
+	for i, f := range imports.Fields(c) {
+		text := []string{`=1+1, "ạ"`, "007", "-x  y", "@a;b", "+84"}[i%5]
+		if l := pack.CodeLists[f.List]; l != nil && len(l.Items) > 0 {
+			text = l.Items[0].Code
+		}
+		if f.Generated == "" && f.Link == nil {
+			values[f.Name] = map[schema.Type]any{
+				schema.Text: text, schema.Code: text, schema.Multiline: text + "\n\nhai", schema.List: []string{text, "hai"},
+				schema.Date: "2026-02-03", schema.Datetime: int64(1795401000123), schema.Integer: int64(-1200), schema.Bool: false,
+			}[f.Type]
+		}
+	}
+	return values
+}
+
+func TestWhatWentOutComesInUnchanged(t *testing.T) {
+	home, other := staffed(t), staffed(t)
+	here, there := home.signIn("chairman"), other.signIn("chairman")
+	for _, id := range []string{"dossiers", "petitions", "copies", "tasks", "letters", "documents", "meetings", "hamlets", "copy_fees"} {
+		c, _ := home.pack.Collection(id)
+		_, err := home.engine.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: []engine.Change{{Collection: id, Values: awkward(home.pack, c)}}})
+		home.must(err)
+		for _, format := range []string{"xlsx", "csv"} {
+			for _, columns := range [][]string{nil, c.Columns} {
+				if r := here.imported(id, here.exported(id, format, fieldValues{}, columns...)); r.Rows != 1 || r.Unchanged != 1 {
+					t.Errorf("%s as %s with %v: %+v", id, format, columns, r)
+				}
+			}
+			there.imported(id, here.exported(id, format, fieldValues{}))
+			if got, want := other.allValues(id), home.allValues(id); got != want {
+				t.Errorf("%s as %s, at another office:\n got %s\nwant %s", id, format, got, want)
+			}
+		}
+	}
+}
+
+func (o *office) allValues(collection string) (all string) {
+	o.must(o.engine.EachRecord(collection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
+		all += fmt.Sprint(values)
+		return nil
+	}))
+	return all
+}
+
+func TestAListGoesOutAsItStands(t *testing.T) {
+	b := staffed(t).signIn("chairman")
+	file, want := "Mã hồ sơ,Thủ tục,Họ tên,Trạng thái\nx,Đăng ký khai sinh,Lê Khác,2\n", ""
+	for i := range engine.MaxPage + 1 {
+		file += fmt.Sprintf("h%03d,Đăng ký khai sinh,Lê Thử,4\n", i)
+		want = fmt.Sprintf("Đang xử lý,h%03d,1.001193\r\n", i) + want
+	}
+	b.imported("dossiers", file)
+	if r := b.imported("dossiers", "Mã hồ sơ,Họ tên\nH007,Lê Sửa\n"); r.Changed != 1 {
+		t.Errorf("a number in capitals: %+v", r)
+	}
+	search := fieldValues{"filters": []filter{{"TrangThaiHoSo", "eq", "4"}}, "sort": fieldValues{"field": "MaHoSo", "desc": true}}
+	if got := b.exported("dossiers", "csv", search, "TrangThaiHoSo", "MaHoSo", "MaTTHC"); got != "\ufeffTrạng thái,Mã hồ sơ,Mã thủ tục\r\n"+want {
+		t.Errorf("got\n%.300s", got)
+	}
+}
+
+func TestFilesObeyTheRulesOfRegisters(t *testing.T) {
+	o := staffed(t)
+	chairman, worker := o.signIn("chairman"), o.signIn("worker")
+	secret := chairman.put("tasks", fieldValues{"NoiDung": "kín", "HanChe": true})
+	mine := chairman.put("tasks", fieldValues{"NoiDung": "của tôi", "NguoiLam": "worker"})
+	chairman.put("tasks", fieldValues{"NoiDung": "việc khác"})
+	for whose, want := range map[string]int{"": 2, "mine": 1} {
+		search := fieldValues{}
+		if whose != "" {
+			search["whose"] = whose
+		}
+		if got := worker.exported("tasks", "csv", search); strings.Contains(got, "kín") || strings.Count(got, "\n") != 1+want {
+			t.Errorf("%q: %s", whose, got)
+		}
+	}
+	if r := worker.imported("tasks", fmt.Sprintf("Số,Trạng thái\n%s,new\n%s,done\n", secret.Values["So"], mine.Values["So"])); r.Rejected != 2 {
+		t.Errorf("a hidden task, and one that needs approval: %+v", r)
+	}
+	if r := chairman.imported("documents", "Số đến,Ngày nhận,Trích yếu,Tác giả\n1,5/1/2025,a,b\n1,5/1/2026,a,b\n"); r.Created != 2 {
+		t.Errorf("number 1 of two years: %+v", r)
+	}
+	if r := chairman.imported("departments", "Ten\nKINH TẾ\n"); r.Unchanged != 1 {
+		t.Errorf("a department that is there: %+v", r)
+	}
+}

@@ -1,0 +1,49 @@
+package api
+
+import (
+	"context"
+	"reflect"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humago"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/exports"
+)
+
+// addStream registers an operation that answers in the lines of a job, with a result of type R.
+func addStream[R, I any](s *server, api huma.API, op huma.Operation, f func(context.Context, *I) (*huma.StreamResponse, error)) {
+	add(s, api, op, f)
+	of := func(t reflect.Type) *huma.Schema { return api.OpenAPI().Components.Schemas.Schema(t, true, "") }
+	api.OpenAPI().Paths[op.Path].Post.Responses["200"].Content = map[string]*huma.MediaType{"application/x-ndjson": {Schema: &huma.Schema{
+		Type: huma.TypeObject, Description: "One of these a line. The last has a result or a problem; without one, the answer was cut off.",
+		Properties: map[string]*huma.Schema{
+			"alive": {Type: huma.TypeBoolean}, "line": of(reflect.TypeFor[exports.Piece]()), "result": of(reflect.TypeFor[R]()), "problem": of(problemType),
+		},
+	}}}
+}
+
+// streamed does long work for the page, until it hangs up or the node stops.
+func (s *server) streamed(ctx context.Context, work func(context.Context, func(any) error) (any, error)) *huma.StreamResponse {
+	return &huma.StreamResponse{Body: func(h huma.Context) {
+		ctx, stop := context.WithCancel(ctx)
+		defer stop()
+		go func() {
+			select {
+			case <-s.Done:
+				stop()
+			case <-ctx.Done():
+			}
+		}()
+		r, w := humago.Unwrap(h)
+		s.answerInLines(w, r.WithContext(ctx), func(ctx context.Context, tell func(any) error) (any, error) {
+			result, err := work(ctx, tell)
+			if ctx.Err() != nil {
+				return nil, errInterrupted
+			}
+			return result, err
+		})
+	}}
+}
+
+var errInterrupted = node.Errorf(node.Unavailable, "Việc này bị dừng giữa chừng. Hãy làm lại.", "this was interrupted; do it again")

@@ -1,0 +1,113 @@
+// Package exports writes a list of records as a workbook or as CSV, in a form that package
+// imports reads back unchanged. Records are fetched a page at a time and never kept.
+package exports
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// Records answers queries, with what the person who asks may see.
+type Records interface {
+	Search(context.Context, engine.Query) (engine.Page, error)
+}
+
+// List is a list as it stands: its filter, order and columns.
+type List struct {
+	Pack       *schema.Pack
+	Collection *schema.Collection
+	Query      engine.Query
+	Columns    []string // fields; none means all
+	Format     sheet.Format
+	English    bool
+}
+
+// Written counts the records of a finished export.
+type Written struct {
+	Rows    int `json:"rows"`
+	Damaged int `json:"damaged"` // left out because they can't be read
+}
+
+// Write writes the whole list, and tells after each page how far it is.
+func (l List) Write(ctx context.Context, from Records, w io.Writer, progress func(done, total int) error) (n Written, err error) {
+	columns, values, err := l.columns()
+	if err != nil {
+		return n, err
+	}
+	out, err := sheet.NewWriter(w, l.Format, l.say(l.Collection.Label), columns)
+	if err != nil {
+		return n, err
+	}
+	row := make([]any, len(values))
+	err = l.eachPage(ctx, from, func(page engine.Page) error {
+		for _, record := range page.Items {
+			if record.Damaged {
+				n.Damaged++
+				continue
+			}
+			for i, value := range values {
+				row[i] = value(record)
+			}
+			if err := out.Write(row...); err != nil {
+				return err
+			}
+			n.Rows++
+		}
+		return progress(n.Rows, page.Total)
+	})
+	if err != nil {
+		return n, err
+	}
+	return n, out.Close()
+}
+
+func (l List) eachPage(ctx context.Context, from Records, f func(engine.Page) error) error {
+	q := l.Query
+	q.Collection, q.Cursor, q.Limit = l.Collection.ID, "", engine.MaxPage
+	for ctx.Err() == nil {
+		page, err := from.Search(ctx, q)
+		if err != nil {
+			return err
+		}
+		if page.Total > sheet.MaxRows {
+			return invalid("danh sách có hơn %d dòng; hãy lọc bớt, ví dụ theo năm", "the list has more than %d rows; narrow it, for example to a year", sheet.MaxRows)
+		}
+		if err := f(page); err != nil || page.Next == "" {
+			return err
+		}
+		q.Cursor = page.Next
+	}
+	return ctx.Err()
+}
+
+// cellOf gives a stored value the type that a spreadsheet has for it.
+func (l List) cellOf(f *schema.Field) func(*engine.View) any {
+	label, zone := l.labels(f), l.Pack.Zone()
+	return func(record *engine.View) any {
+		switch v := record.Values[f.Name].(type) {
+		case bool:
+			return l.say(answers[v])
+		case []string:
+			return lines(v, label)
+		case int64:
+			if f.Type == schema.Datetime {
+				return time.UnixMilli(v).In(zone)
+			}
+			return v
+		case string:
+			if f.Type != schema.Date {
+				return label(v)
+			}
+			if day, err := time.Parse(time.DateOnly, v); err == nil {
+				return day
+			}
+			return v
+		}
+		return nil
+	}
+}

@@ -1,0 +1,162 @@
+package imports
+
+import (
+	"context"
+	"fmt"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+const (
+	batchesAhead = 4                // converted while one is saved
+	maxBatchSpan = 2 * MaxBatchRows // rows of the file in a batch, taken or not
+)
+
+// batch is consecutive rows of the file, of which those that are taken fit one save.
+type batch struct {
+	all   []judged
+	taken []Row
+	size  int
+}
+
+// produce is the second reading, which has to find what the first did.
+func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed uint64) error {
+	var b batch
+	send := func() {
+		select {
+		case batches <- b:
+		case <-ctx.Done():
+		}
+		b = batch{}
+	}
+	seen := map[digest]firstRow{}
+	sum, err := v.each(ctx, func(row sheet.Row, isFrame bool) error {
+		j := v.judge(row, isFrame, seen)
+		size := v.size(j.Row)
+		if len(b.taken) == MaxBatchRows || len(b.all) == maxBatchSpan || b.size+size > MaxBatchSize {
+			send()
+		}
+		if b.all = append(b.all, j); j.fate == taken {
+			b.taken, b.size = append(b.taken, j.Row), b.size+size
+		}
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	if sum != surveyed {
+		return refuse("tệp đã thay đổi trong khi nhập; hãy nhập lại khi không ai ghi vào nó", "the file changed while it was imported; run again when nobody writes to it")
+	}
+	send()
+	return ctx.Err()
+}
+
+func (v *converter) judge(row sheet.Row, isFrame bool, seen map[digest]firstRow) judged {
+	if isFrame {
+		return passOver(row)
+	}
+	j := v.convert(row)
+	if j.fate == taken {
+		v.once(&j, seen)
+	}
+	return j
+}
+
+// saver hands batches to the sink and keeps the report.
+type saver struct {
+	Job
+	sink     Sink
+	report   *Report
+	progress Progress
+}
+
+// saveAll saves on the caller's goroutine while another one produces.
+func (s *saver) saveAll(ctx context.Context, produce func(context.Context, chan<- batch) error) error {
+	for _, note := range s.report.Notes {
+		if err := s.found(RowError{Level: Doubtful, Reason: note}); err != nil {
+			return err
+		}
+	}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	var reader errgroup.Group
+	batches := make(chan batch, batchesAhead)
+	reader.Go(func() error {
+		defer close(batches)
+		return produce(ctx, batches)
+	})
+	for b := range batches {
+		if err := s.save(ctx, b); err != nil {
+			stop()
+			_ = reader.Wait() // it ends because of err
+			return err
+		}
+	}
+	return reader.Wait()
+}
+
+func (s *saver) save(ctx context.Context, b batch) error {
+	outcomes, err := s.upsert(ctx, b.taken)
+	if err != nil {
+		return err
+	}
+	for _, j := range b.all {
+		switch j.fate {
+		case taken:
+			if outcomes[0].State == Refused {
+				j.fate = rejected
+			}
+			j.findings, outcomes = append(j.findings, s.report.outcome(outcomes[0])...), outcomes[1:]
+		case rejected:
+			s.report.Rejected++
+		case repeated:
+			s.report.Repeated++
+		}
+		if err := s.record(j); err != nil {
+			return err
+		}
+	}
+	s.progress.Done += len(b.all)
+	s.tell(s.progress)
+	return nil
+}
+
+func (s *saver) upsert(ctx context.Context, rows []Row) ([]Outcome, error) {
+	if err := ctx.Err(); err != nil || len(rows) == 0 {
+		return nil, err
+	}
+	first, last := rows[0].Number, rows[len(rows)-1].Number
+	outcomes, err := s.sink.Upsert(ctx, rows)
+	if err != nil {
+		return nil, fmt.Errorf("save rows %d to %d (those before are in; run again to go on): %w", first, last, err)
+	}
+	if len(outcomes) != len(rows) {
+		return nil, fmt.Errorf("save rows %d to %d: %d answers to %d rows", first, last, len(outcomes), len(rows))
+	}
+	return outcomes, nil
+}
+
+// record reports a row's findings; of a row that is left out, only why.
+func (s *saver) record(j judged) error {
+	if j.fate != passed {
+		s.report.Rows++
+	}
+	for _, e := range j.findings {
+		if e.Row = j.Number; j.fate != rejected || e.Level == LeftOut {
+			s.report.add(e)
+			if err := s.found(e); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+func (s *saver) found(e RowError) error {
+	if s.Found == nil {
+		return nil
+	}
+	return s.Found(e)
+}

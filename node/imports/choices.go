@@ -1,0 +1,174 @@
+package imports
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// Choices are a person's answers; whatever is left out is found in the file. A mapping takes
+// the place of the last three.
+type Choices struct {
+	Sheet   string                       `json:"sheet,omitempty"`
+	Header  int                          `json:"header,omitempty"` // the row with the headings
+	Dates   Order                        `json:"dates,omitempty"`
+	Columns map[string]string            `json:"columns,omitempty"` // field by heading or letter; "" leaves a column out
+	Values  map[string]string            `json:"values,omitempty"`  // by field, for all rows that have none
+	Words   map[string]map[string]string `json:"words,omitempty"`   // by field: the codes that the file's words mean
+}
+
+// choose puts a person's choices over what was proposed, and makes the cells.
+func (v *converter) choose() error {
+	for _, column := range sortedKeys(v.Choices.Columns) {
+		if err := v.chooseColumn(column, v.Choices.Columns[column]); err != nil {
+			return err
+		}
+	}
+	for i, p := range v.proposed {
+		if c := v.cellOf(p.Field); c != nil {
+			c.name, c.from = c.name+"+"+p.Heading, append(c.from, i)
+		} else if f, ok := v.Collection.Field(p.Field); ok {
+			c = v.newCell(f)
+			c.name, c.from = p.Heading, []int{i}
+			for word, code := range v.Choices.Words[f.Name] {
+				c.codes.add(word, code)
+			}
+			v.cells = append(v.cells, c)
+		}
+	}
+	for name, text := range v.Choices.Values {
+		f, err := Field(v.Collection, name)
+		if err == nil {
+			v.constants[f.Name], err = v.Value(f, text)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (v *converter) chooseColumn(column, field string) error {
+	i := slices.IndexFunc(v.proposed, func(p Proposal) bool { return p.Letter == column })
+	if i < 0 {
+		i = slices.IndexFunc(v.proposed, func(p Proposal) bool { return plainName(p.Heading) == plainName(column) })
+	}
+	if i < 0 {
+		return refuse("tệp không có cột %q; các cột đang có: %s", "the file has no column %q; its columns are: %s", column, quoted(v.table.headings))
+	}
+	if field != "" {
+		f, err := Field(v.Collection, field)
+		if err != nil {
+			return err
+		}
+		field = f.Name
+	}
+	for other, p := range v.proposed {
+		if p.Field == field && p.By != ByChoice { // only columns that a person chose together are joined
+			v.proposed[other].Field, v.proposed[other].By = "", ""
+		}
+	}
+	v.proposed[i].Field, v.proposed[i].By = field, ByChoice
+	return nil
+}
+
+// Value reads what a person typed for a field, as it would be read in a file.
+func (j Job) Value(f *schema.Field, text string) (any, error) {
+	v := j.converter()
+	value, finding := v.value(v.newCell(f), sheet.Cell{Text: strings.TrimSpace(text)}, false)
+	if finding != nil && finding.Level == LeftOut {
+		return nil, refuse("%[1]s: %[2]s", "%[3]s: %[4]s", f.Label.VI, finding.Reason.VI, f.Label.EN, finding.Reason.EN)
+	}
+	return value, nil
+}
+
+// Preview is how a file would be read, judged by its first rows.
+type Preview struct {
+	Encoding string   // empty for a workbook
+	Sheets   []string // of a workbook
+	Sheet    string
+	Header   int // its row; 0 if there is none
+	Columns  []Proposal
+	Lacking  []string // required fields that no column fills
+	Notes    []node.Text
+}
+
+// Look reads only the beginning of the file. It is for jobs without a mapping.
+func (j Job) Look() (*Preview, error) {
+	v, err := j.open()
+	if err != nil {
+		return nil, err
+	}
+	p := &Preview{Encoding: v.book.Encoding, Sheet: v.table.sheet.Name, Header: v.table.header.Number, Notes: v.notes()}
+	for _, s := range v.book.Sheets {
+		p.Sheets = append(p.Sheets, s.Name)
+	}
+	for _, column := range v.proposed {
+		if column.Heading != RecordColumn && (column.Heading != column.Letter || len(column.Samples) > 0) {
+			column.Unknown, column.Samples = v.unknownWords(column), examples(column.Samples)
+			p.Columns = append(p.Columns, column)
+		}
+	}
+	for _, f := range Fields(j.Collection) {
+		filled := slices.ContainsFunc(v.cells, func(c *cell) bool { return c.field == f || c.field.LabelOf == f.Name })
+		if f.Required && f.Generated == "" && !filled {
+			p.Lacking = append(p.Lacking, f.Name)
+		}
+	}
+	return p, v.book.Close()
+}
+
+// examples are a few different cells, converted ones first.
+func examples(cells []sheet.Cell) (few []sheet.Cell) {
+	slices.SortStableFunc(cells, func(a, b sheet.Cell) int { return cmp.Compare(min(1, len(b.Was)), min(1, len(a.Was))) })
+	for _, c := range cells {
+		if t, ok := asDate(c); ok {
+			c.Text = showDate(t)
+		}
+		if !slices.Contains(few, c) {
+			few = appendUpTo(3, few, c)
+		}
+	}
+	return few
+}
+
+func (v *converter) unknownWords(p Proposal) (words []string) {
+	c := v.cellOf(p.Field)
+	if c == nil || c.field.Type != schema.Code || v.takesAnyWord(c.field) {
+		return nil
+	}
+	for _, sample := range p.Samples {
+		same := func(word string) bool { return strings.EqualFold(word, sample.Text) }
+		if _, known := c.list.find(sample.Text); !known && !slices.ContainsFunc(words, same) {
+			words = appendUpTo(maxExamples, words, sample.Text)
+		}
+	}
+	return words
+}
+
+// takesAnyWord is false for a status even if its list is open: figures and next steps depend on it.
+func (v *converter) takesAnyWord(f *schema.Field) bool {
+	l := v.CodeLists[f.List]
+	return l == nil || l.Open && f.Name != v.Collection.StatusField
+}
+
+// notes are what a person should know about the file as a whole.
+func (v *converter) notes() (notes []node.Text) {
+	if t := v.table; len(t.others) > 0 {
+		notes = append(notes, sentence("chỉ đọc trang tính %q; các trang %s cũng có danh sách và cần nhập riêng",
+			"only the sheet %q is read; %s also have lists, which need imports of their own", t.sheet.Name, quoted(t.others)))
+	}
+	if v.book.Encoding == sheet.Western {
+		notes = append(notes, sentence("tệp lưu bằng bảng mã Tây Âu, vốn không có ă, ơ, ư và nhiều dấu; hãy so họ tên với bản gốc",
+			"the file was saved in a Western encoding, which lacks ă, ơ, ư and many tones; compare the names with the original"))
+	}
+	if v.keyColumn() == "" {
+		notes = append(notes, sentence("không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành bản ghi mới khi nhập lại",
+			"no column has a code or number, so a row that is edited after this import will become a new record in the next"))
+	}
+	return notes
+}

@@ -1,0 +1,68 @@
+package imports
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// What happens to values before they get here, mostly by Excel's doing.
+var (
+	errorValue    = regexp.MustCompile(`^#(?:N/A|(?:REF|VALUE|DIV/0|NUM|NULL|SPILL)!|NAME\?|##+)$`)
+	withExponent  = regexp.MustCompile(`^\d(?:[.,]\d+[eE][+-]?|[eE]\+)\d{1,3}$`)
+	garbled       = regexp.MustCompile(`\x{FFFD}|á[º»][^ .,]|Æ[°¡]|Ä[‘ƒ]|Ã[¡-º]`) // or UTF-8 that was read as Western
+	lostInWord    = regexp.MustCompile(`\?+\p{Ll}|(?:\p{Lu}|^|\s)\?+\p{Lu}|(?:^|\s)(?i:[bcdđghklmnpqrstvx]{1,3})\?(?:\s|$)`)
+	webAddress    = regexp.MustCompile(`\S*(?:://|www\.|\?\w+=)\S*`)
+	shortIdentity = regexp.MustCompile(`^[12468][0-3]\d{8}$`) // of the provinces 001 to 008; or a tax number
+	shortPhone    = regexp.MustCompile(`^(?:[35789]\d{8}|2\d{9})$`)
+	procedureCode = regexp.MustCompile(`^\d\.\d{6}$`)
+	numberLike    = regexp.MustCompile(`^\d(?:[.,]\d+|[.,]?\d{3}[.,]?\d{3})$`)
+)
+
+// damage finds what is wrong with a text although its field would take it.
+func (v *converter) damage(f *schema.Field, from sheet.Cell) *RowError {
+	text, clock := from.Text, v.Collection.Clock
+	switch {
+	case strings.ContainsAny(text, "\ufffdº»ÆÄÃ") && garbled.MatchString(text):
+		return lostLetters.found()
+	case strings.Contains(text, "?"):
+		return questionMarks(f, text)
+	case withExponent.MatchString(text):
+		return exponent.found()
+	case from.Kind == sheet.Date:
+		return becameDate.found()
+	case f.Name == v.person.Number:
+		return identityDamage(text)
+	case f.Name == v.person.Phone && shortPhone.MatchString(text):
+		return maybeLostZero.found()
+	case clock != nil && f.Name == clock.Procedure && numberLike.MatchString(text) && !procedureCode.MatchString(text):
+		return oddProcedure.found()
+	}
+	return nil
+}
+
+// questionMarks tells lost letters from questions. A name has none of those.
+func questionMarks(f *schema.Field, text string) *RowError {
+	switch n := len(lostInWord.FindAllString(webAddress.ReplaceAllString(text, ""), 2)); {
+	case f.Person, n > 1, n == 1 && f.Type != schema.Multiline:
+		return lostLetters.found()
+	case n == 1:
+		return maybeLostLetter.found()
+	}
+	return nil
+}
+
+// identityDamage knows that identity numbers have 12 digits, and the old ones 9.
+func identityDamage(text string) *RowError {
+	digits := ungrouped.Replace(strings.TrimSuffix(text, ".0"))
+	switch {
+	case !isDigits(digits):
+	case len(digits) == 11, len(digits) == 8:
+		return lostZero.found(len(digits))
+	case shortIdentity.MatchString(digits):
+		return maybeLostZero.found()
+	}
+	return nil
+}

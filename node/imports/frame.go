@@ -1,0 +1,80 @@
+package imports
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// These keep their accents: Tống and Công are names.
+var (
+	totalLine = regexp.MustCompile(`(?i)^(?:(?:tổng|cộng|tong|(?:grand |sub)?totals?|sum)\s*(?:[:(\d]|$)|(?:tổng cộng|tổng số|tong cong|tong so)(?:[\s:]|$))`)
+	signLine  = regexp.MustCompile(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|(?:phó )?chủ tịch$|[^,]{0,40}, ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
+	section   = regexp.MustCompile(`^[IVX]+\.?$`)
+	amount    = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
+)
+
+// framing tells the rows of a list from what people write between and below them. It is given
+// all rows in their order.
+type framing struct {
+	*table
+	foot bool // a total or a signature has come, and no data since
+}
+
+func (f *framing) isFrame(row sheet.Row) bool {
+	texts := row.Filled()
+	few := len(texts) <= 3 && len(texts) < len(f.headings)
+	switch first := clean(texts[0]); {
+	case totalLine.MatchString(first) && every(texts[1:], amount.MatchString), few && signLine.MatchString(first):
+		f.foot = true
+	case few && f.foot && !slices.ContainsFunc(texts, hasDigit):
+	case few && section.MatchString(first), f.repeatsHeader(row):
+	case row.Number <= f.header.Number+2 && explainsColumns(texts):
+	default:
+		f.foot = false
+		return false
+	}
+	return true
+}
+
+// repeatsHeader finds headings that were printed again on a new page, or merged over two rows.
+func (t *table) repeatsHeader(row sheet.Row) bool {
+	same := 0
+	for i, c := range row.Cells {
+		if c.Text != "" && c.Text == t.header.At(i).Text {
+			same++
+		}
+	}
+	return same > 1 && 3*same >= len(row.Filled())
+}
+
+// explainsColumns finds the line that forms have below their headings: A, B, 1, 2, or (đồng).
+func explainsColumns(texts []string) bool {
+	if every(texts, func(s string) bool { return strings.HasPrefix(s, "(") && strings.HasSuffix(s, ")") }) {
+		return true
+	}
+	letter, number := 0, 1
+	for _, text := range texts {
+		switch strings.Trim(text, "()-") { // Excel reads (1) as -1
+		case sheet.Letter(letter):
+			letter++
+		case strconv.Itoa(number):
+			number++
+		default:
+			return false
+		}
+	}
+	return len(texts) > 2
+}
+
+func hasDigit(s string) bool { return strings.ContainsFunc(s, unicode.IsDigit) }
+
+func isDigits(s string) bool { return s != "" && strings.Trim(s, "0123456789") == "" }
+
+func every(texts []string, is func(string) bool) bool {
+	return !slices.ContainsFunc(texts, func(s string) bool { return !is(s) })
+}

@@ -1,0 +1,142 @@
+package imports
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// identify gives a row the key by which the next import knows it again. It reports whether the
+// row has to have all that a new record needs.
+func (v *converter) identify(row sheet.Row, j *judged) (whole bool) {
+	if v.Mapping != nil {
+		v.mappedKey(row, j)
+		return !v.Mapping.Partial
+	}
+	j.Defaults = v.defaults(j.Values)
+	if i, ok := v.table.columns[RecordColumn]; ok && isRecordID(row.At(i).Text) {
+		j.Key = row.At(i).Text
+		return false
+	}
+	for _, f := range v.numbers {
+		if j.Key, _ = j.Values[f.Name].(string); j.Key != "" {
+			v.addYear(f, j)
+			return false
+		}
+	}
+	j.Key = v.contentKey(row, j.Row)
+	return true
+}
+
+// mappedKey needs a text in all of the key's columns: half a key would make two records one.
+func (v *converter) mappedKey(row sheet.Row, j *judged) {
+	if slices.ContainsFunc(v.key.from, func(i int) bool { return v.missing[row.At(i).Text] }) {
+		j.note(noKey.found(), v.key.name, "")
+		return
+	}
+	number, _ := v.read(v.key, row, j).(string)
+	key, fault := v.key.field.Parse(v.Mapping.Key.Prefix + number)
+	if fault != nil {
+		j.note(new(refusal(fault.Message)), v.key.name, number)
+	}
+	j.Key, _ = key.(string)
+	j.Values[v.key.field.Name] = key
+}
+
+// numberFields are those that name one record, the surest first.
+func (j Job) numberFields() (fields []*schema.Field) {
+	c := j.Collection
+	if title, ok := c.Field(c.TitleField); ok && j.isCodeList() {
+		return []*schema.Field{title}
+	}
+	for _, name := range []string{c.KeyField, c.CodeField, c.OfficialField} {
+		if f, ok := c.Field(name); ok && (name != c.CodeField || c.KeyField == "" || name == c.KeyField || f.Generated != "") {
+			fields = append(fields, f)
+		}
+	}
+	return fields
+}
+
+// addYear keeps number 12 of this year's register from replacing last year's.
+func (v *converter) addYear(f *schema.Field, j *judged) {
+	if f.Generated != schema.GeneratedYearly || !isDigits(j.Key) {
+		return
+	}
+	if received, _, _ := v.Collection.Fact(j.Values); received != nil {
+		added := yearAdded.found()
+		added.Became.text = fmt.Sprintf("%s/%d", j.Key, time.UnixMilli(*received).In(v.zone).Year())
+		j.note(added, v.columnOf(f.Name), j.Key)
+		j.Key, j.Values[f.Name] = added.Became.text, added.Became.text
+	}
+}
+
+// contentKey knows a row without a number by all that it says, but for its place in the list.
+func (v *converter) contentKey(row sheet.Row, r Row) string {
+	var unread []string
+	for i, p := range v.proposed {
+		if p.Field == "" && !p.serial && row.At(i).Text != "" {
+			unread = append(unread, clean(row.At(i).Text))
+		}
+	}
+	slices.Sort(unread)
+	return fmt.Sprintf("row/%x", digestOf(v.says(r)+strings.Join(unread, "\x00")))
+}
+
+// says is a row's values without its key, in a form that never changes: stored keys depend on it.
+func (v *converter) says(r Row) string {
+	var b []byte
+	for _, name := range sortedKeys(r.Values) {
+		if value := r.Values[name]; value != nil && value != any(r.Key) {
+			f, _ := v.Collection.Field(name)
+			b = append(append(b, name...), f.Encode(value)...)
+		}
+	}
+	return string(b)
+}
+
+type digest [12]byte
+
+func digestOf(s string) digest {
+	sum := sha256.Sum256([]byte(s))
+	return digest(sum[:])
+}
+
+// firstRow is where a key first stood, and what that row said.
+type firstRow struct {
+	number int32
+	says   digest
+}
+
+// once lets only the first row of a key through, whatever its letter case.
+func (v *converter) once(j *judged, seen map[digest]firstRow) {
+	key, says := digestOf(strings.ToUpper(j.Key)), digestOf(v.says(j.Row))
+	switch first, again := seen[key]; {
+	case !again:
+		seen[key] = firstRow{int32(j.Number), says}
+	case first.says == says:
+		j.fate, j.findings = repeated, []RowError{*sameRow.found(first.number)}
+	default:
+		j.note(sameKey.found(first.number), v.keyColumn(), j.Key)
+	}
+}
+
+// keyColumn is the heading of the column that names records; empty if there is none.
+func (v *converter) keyColumn() string {
+	if v.key != nil {
+		return v.key.name
+	}
+	if i, ok := v.table.columns[RecordColumn]; ok {
+		return v.table.headings[i]
+	}
+	for _, f := range v.numbers {
+		if c := v.cellOf(f.Name); c != nil {
+			return c.name
+		}
+	}
+	return ""
+}

@@ -1,0 +1,61 @@
+package imports
+
+import (
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Allow refuses what an officer may not do by a file: change a record that is kept from her, or
+// go round the rules that saving on its page applies. It serves as EngineSink.Allow.
+func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) error {
+	c, ruled := j.Collection, j.ruledFields()
+	return func(stored, after map[string]any) error {
+		if !officer.Sees(c, stored) {
+			return node.Errorf(node.Forbidden, "bạn không có quyền sửa bản ghi mang mã này", "you may not change the record with this number")
+		}
+		if c.IsSecret(stored) != c.IsSecret(after) {
+			return refuse("dòng này đổi việc ai được xem bản ghi; hãy sửa trên trang của bản ghi", "the row changes who may see the record; do that on its page")
+		}
+		for _, name := range ruled {
+			if f, ok := c.Field(name); ok && stored[name] != after[name] {
+				return refuse("“%[1]s” của bản ghi đã có chỉ sửa được trên trang của nó; hãy để như cũ hoặc bỏ cột này",
+					"“%[2]s” of an existing record is changed on its page only; leave it as it was, or leave the column out", f.Label.VI, f.Label.EN)
+			}
+		}
+		return nil
+	}
+}
+
+// ruledFields are fixed, need an approval, or have consequences when they change.
+func (j Job) ruledFields() []string {
+	c, work := j.Collection, j.Collection.Working()
+	names := []string{work.First}
+	for _, f := range c.Fields {
+		if f.Link != nil {
+			names = append(names, f.Name)
+		}
+	}
+	if c.KPI != nil && work.First != "" {
+		names = append(names, c.KPI.Due)
+	}
+	if c.KPI != nil && len(work.Approval) > 0 {
+		names = append(names, work.By, c.StatusField, c.KPI.Resolved)
+	}
+	if c.Secret != nil {
+		names = append(names, c.Secret.About)
+	}
+	if j.isCodeList() {
+		names = append(names, c.TitleField)
+	}
+	return names
+}
+
+// isCodeList reports whether other records refer to these by their titles, as to hamlets.
+func (j Job) isCodeList() bool {
+	for _, l := range j.CodeLists {
+		if l.Records == j.Collection.ID {
+			return true
+		}
+	}
+	return false
+}

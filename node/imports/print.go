@@ -1,0 +1,135 @@
+package imports
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+var levelNames = map[Level]node.Text{
+	LeftOut:  {VI: "Không đọc được", EN: "Could not be read"},
+	Doubtful: {VI: "Đã nhận nhưng còn ngờ", EN: "Taken, but doubtful"},
+	Flagged:  {VI: "Có đánh dấu", EN: "Flagged"},
+	Noted:    {VI: "Không phải lỗi", EN: "No fault"},
+}
+
+// language is true for English.
+type language bool
+
+func (english language) of(t node.Text) string {
+	if english {
+		return t.EN
+	}
+	return t.VI
+}
+
+func (english language) say(vi, en string, args ...any) string {
+	return english.of(sentence(vi, en, args...))
+}
+
+func sentence(vi, en string, args ...any) node.Text {
+	return node.Text{VI: fmt.Sprintf(vi, args...), EN: fmt.Sprintf(en, args...)}
+}
+
+// Print writes the report for a person, with the first findings of every kind. It shows
+// values: write it to their terminal, never to a log.
+func (r *Report) Print(w io.Writer, english bool) error {
+	l := language(english)
+	lines := []string{l.say("%s: %d dòng", "%s: %d rows", r.collection, r.Rows)}
+	if r.Created+r.Changed+r.Unchanged > 0 {
+		lines = append(lines, l.say("  mới %d, thay đổi %d, không đổi %d", "  new %d, changed %d, unchanged %d", r.Created, r.Changed, r.Unchanged))
+	}
+	lines = append(lines, l.say("  không đọc được %d, có đánh dấu %d", "  could not be read %d, flagged %d", r.Rejected, r.FlaggedRows))
+	for _, g := range r.at(Flagged) {
+		lines = append(lines, l.say("  %d × %s (dòng %s)", "  %d × %s (row %s)", g.Count, l.of(g.First[0].Reason), g.rows()))
+	}
+	lines = slices.Concat(lines, r.section(l, LeftOut, r.Faults), r.section(l, Doubtful, r.Remarks), r.section(l, Noted, nil))
+	for _, note := range r.Notes {
+		lines = append(lines, l.say("Chú ý: %s", "Note: %s", l.of(note)))
+	}
+	_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
+	return err
+}
+
+func (r *Report) at(level Level) []*Group {
+	return slices.DeleteFunc(slices.Clone(r.Groups), func(g *Group) bool { return g.First[0].Level != level })
+}
+
+// section lists all findings of a level if they are few, and else the first of each kind.
+func (r *Report) section(l language, level Level, listed []RowError) (lines []string) {
+	groups := r.at(level)
+	if len(groups) == 0 {
+		return nil
+	}
+	if n := len(listed); n > 0 && n < MaxListed {
+		groups = []*Group{{n, listed}}
+	}
+	lines = append(lines, l.of(levelNames[level])+":")
+	for _, g := range groups {
+		for _, e := range g.First {
+			lines = append(lines, e.line(l))
+		}
+		if more := g.Count - len(g.First); more > 0 {
+			lines = append(lines, l.say("  … và %d chỗ nữa như vậy; --report TỆP.xlsx ghi đủ cả", "  … and %d more of this kind; --report FILE.xlsx lists them all", more))
+		}
+	}
+	return lines
+}
+
+func (g *Group) rows() string {
+	var rows []string
+	for _, e := range g.First {
+		rows = append(rows, fmt.Sprint(e.Row))
+	}
+	if g.Count > len(rows) {
+		rows = append(rows, "…")
+	}
+	return strings.Join(rows, ", ")
+}
+
+func (e RowError) line(l language) string {
+	at := l.say("  dòng %d", "  row %d", e.Row)
+	if e.Column != "" {
+		at += l.say(", cột %s", ", column %s", e.Column)
+	}
+	if e.Value.text != "" {
+		at += ", " + e.Value.Show()
+	}
+	if e.Became.text != "" {
+		at += " → " + e.Became.Show()
+	}
+	return at + ": " + l.of(e.Reason)
+}
+
+// ReportFile writes every finding as a row of a table.
+type ReportFile struct {
+	rows sheet.Writer
+	language
+}
+
+// NewReportFile begins the table.
+func NewReportFile(w io.Writer, format sheet.Format, english bool) (*ReportFile, error) {
+	l := language(english)
+	rows, err := sheet.NewWriter(w, format, l.say("Kết quả nhập", "Import report"), []sheet.Column{
+		{Heading: l.say("Dòng", "Row"), Look: sheet.AsNumber, Width: 9}, {Heading: l.say("Cột", "Column"), Width: 20},
+		{Heading: l.say("Trong tệp", "In the file"), Width: 30}, {Heading: l.say("Đọc thành", "Read as"), Width: 30},
+		{Heading: l.say("Kết quả", "Outcome"), Width: 24}, {Heading: l.say("Vì sao", "Why"), Width: 80},
+	})
+	return &ReportFile{rows, l}, err
+}
+
+// Add writes a finding; it serves as Job.Found.
+func (f *ReportFile) Add(e RowError) error {
+	var row any
+	if e.Row > 0 {
+		row = int64(e.Row)
+	}
+	return f.rows.Write(row, e.Column, fmt.Sprintf("%.500s", e.Value.text), fmt.Sprintf("%.500s", e.Became.text), f.of(levelNames[e.Level]), f.of(e.Reason))
+}
+
+// Close completes the file.
+func (f *ReportFile) Close() error { return f.rows.Close() }

@@ -1,0 +1,165 @@
+package imports
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// RecordColumn heads the ids in an exported list that shows no number.
+const RecordColumn = "Mã bản ghi (ID)"
+
+// Proposal says which field a column goes into.
+type Proposal struct {
+	Letter, Heading string
+	Field           string // empty: none
+	By              Basis
+	Samples         []sheet.Cell
+	Unknown         []string // words that the field's list doesn't have, as far as the first rows show
+	serial          bool     // it only counts the rows
+}
+
+// Basis is why a field is proposed.
+type Basis string
+
+// The bases.
+const (
+	ByName    Basis = "name"
+	ByContent Basis = "content" // a guess
+	ByChoice  Basis = "choice"
+)
+
+// role is a part that a field plays in its collection: what offices call it, and how its values look.
+type role struct {
+	field, names string
+	looks        func(string) bool // may be nil
+}
+
+var (
+	identityNumber = regexp.MustCompile(`^0\d{11}$`)
+	phoneNumber    = regexp.MustCompile(`^(?:0|\+84)(?:[ .]?\d){9,10}$`)
+	emailAddress   = regexp.MustCompile(`^\S+@\S+\.\w+$`)
+	address        = regexp.MustCompile(`(?i)^(?:thôn|bản|ấp|xóm|tổ|khu phố|số \d+),? `)
+	personName     = regexp.MustCompile(`(?i)^(?:nguyễn|trần|lê|phạm|hoàng|huỳnh|phan|vũ|võ|đặng|bùi|đỗ|hồ|ngô|dương|lý|\pL+ (?:văn|thị))(?: \pL+){1,3}$`)
+)
+
+func roles(c *schema.Collection) []role {
+	person, kpi, clock := cmp.Or(c.Person, &schema.PersonFields{}), cmp.Or(c.KPI, &schema.KPIFields{}), cmp.Or(c.Clock, &schema.ClockFields{})
+	copies, what := cmp.Or(c.Copies, &schema.CopiesFields{}), c.Label.VI
+	all := []role{
+		{cmp.Or(c.KeyField, c.CodeField), "Mã " + what + "|Số " + what + "|Mã số " + what + "|Mã HS|Số HS|Mã biên nhận|Số biên nhận|Mã số|Mã|Số|ID", isOfficialCode},
+		{clock.Procedure, "Mã TTHC|Mã TT|Mã thủ tục hành chính", procedureCode.MatchString},
+		{nameField(c), "Họ và tên|Họ tên|Người nộp|Người nộp hồ sơ|Họ tên người nộp|Tên công dân|Công dân|Người " + what + "|Tổ chức, cá nhân|Full name|Name|Tên", personName.MatchString},
+		{person.Number, "Số định danh|Số định danh cá nhân|CCCD|Số CCCD|Căn cước|Số căn cước|Căn cước công dân|CMND/CCCD|CCCD/CMND|Số CMND/CCCD|Số CCCD/CMND|CMND|Số CMND", identityNumber.MatchString},
+		{person.Phone, "Số điện thoại|Điện thoại|SĐT|Số ĐT|ĐT|Di động|Phone", phoneNumber.MatchString},
+		{person.Email, "Email", emailAddress.MatchString},
+		{person.Address, "Địa chỉ|Nơi cư trú|Nơi thường trú|Địa chỉ thường trú|Thường trú|Nơi ở|Address", address.MatchString},
+		{person.Born, "Ngày tháng năm sinh|Sinh ngày", nil},
+		{kpi.Received, "Ngày tiếp nhận|Ngày nhận|Thời gian tiếp nhận|Ngày nhận " + what + "|Ngày tháng năm|Ngày tháng|Ngày|Date", nil},
+		{kpi.Due, "Hạn xử lý|Hạn giải quyết|Hẹn trả|Ngày hẹn|Hạn trả|Hạn hoàn thành|Hạn", nil},
+		{kpi.Resolved, "Ngày hoàn thành|Ngày giải quyết|Ngày kết thúc|Ngày xử lý xong", nil},
+		{c.StatusField, "Trạng thái|Tình trạng|Tình trạng xử lý|Tình trạng " + what, nil},
+		{c.AssignedField, "Cán bộ xử lý|Người xử lý|Cán bộ thụ lý|Người thực hiện", nil},
+		{cmp.Or(copies.Fee, c.Slips["fee"]), "Phí|Lệ phí|Phí, lệ phí|Số tiền", nil},
+		{c.Slips["procedure"], "Thủ tục|Thủ tục hành chính|Tên thủ tục hành chính|TTHC|Dịch vụ công", nil},
+	}
+	return slices.DeleteFunc(all, func(r role) bool { return r.field == "" })
+}
+
+// nameField holds the name of whom a record is about.
+func nameField(c *schema.Collection) string {
+	if f, ok := c.Field(c.TitleField); ok && f.Person {
+		return f.Name
+	}
+	return cmp.Or(c.Person, &schema.PersonFields{}).Name
+}
+
+func lexiconOf(c *schema.Collection) lexicon {
+	l := lexicon{}
+	l.add(RecordColumn, 0, RecordColumn)
+	for _, p := range c.PrintedColumns() {
+		l.add(p.Field, 0, p.Label.VI, p.Label.EN)
+	}
+	for _, f := range Fields(c) {
+		l.add(f.Name, 2, f.Label.VI, f.Label.EN, f.Name, brackets.ReplaceAllString(f.Label.VI, ""))
+	}
+	for _, r := range roles(c) {
+		l.add(r.field, 6, strings.Split(r.names, "|")...)
+	}
+	return l
+}
+
+func isSerial(heading string) bool {
+	return slices.Contains([]string{"stt", "tt", "sott", "sothutu", "#"}, plainName(heading))
+}
+
+// propose finds a field for each column: by its heading, then by its content.
+func (v *converter) propose() {
+	t := v.table
+	for i, heading := range t.headings {
+		v.proposed = append(v.proposed, Proposal{Letter: sheet.Letter(i), Heading: heading, Samples: t.values(i), serial: isSerial(heading)})
+	}
+	for name, i := range t.columns {
+		p := &v.proposed[i]
+		if f, ok := v.Collection.Field(name); ok && f.KeptBy == "" && (f.Link == nil || len(p.Samples) == 0 || mostly(p.Samples, isRecordID)) {
+			p.Field, p.By = name, ByName
+		}
+	}
+	v.joinSplitName()
+	for _, f := range Fields(v.Collection) {
+		v.guess(f.Name, func(p Proposal) bool { return hasWords(p.Heading, f.Label.VI) && v.suits(f, p.Samples) })
+	}
+	for _, r := range roles(v.Collection) {
+		v.guess(r.field, func(p Proposal) bool { return r.looks != nil && mostly(p.Samples, r.looks) })
+	}
+	for _, f := range Fields(v.Collection) {
+		list := v.newCell(f).list
+		v.guess(f.Name, func(p Proposal) bool {
+			return f.Type == schema.Code && mostly(p.Samples, func(s string) bool { _, ok := list.find(s); return ok && !isDigits(s) })
+		})
+	}
+}
+
+// joinSplitName adds "Họ và tên đệm" to the "Tên" beside it.
+func (v *converter) joinSplitName() {
+	for i, p := range v.proposed[1:] {
+		before := &v.proposed[i]
+		if p.Field != "" && plainName(p.Heading) == "ten" && before.Field == "" && strings.HasPrefix(strings.ToLower(before.Heading)+" ", "họ ") {
+			before.Field, before.By = p.Field, ByName
+		}
+	}
+}
+
+// guess gives a field without a column the one free column that fits, if there is just one.
+func (v *converter) guess(field string, fits func(Proposal) bool) {
+	var found []*Proposal
+	for i, p := range v.proposed {
+		if p.Field == field {
+			return
+		}
+		if p.Field == "" && !p.serial && p.Heading != RecordColumn && fits(p) {
+			found = append(found, &v.proposed[i])
+		}
+	}
+	if len(found) == 1 {
+		found[0].Field, found[0].By = field, ByContent
+	}
+}
+
+// hasWords reports whether a heading contains a label of at least two words.
+func hasWords(heading, label string) bool {
+	words := schema.Words(label)
+	return len(words) > 1 && strings.Contains(" "+strings.Join(schema.Words(heading), " ")+" ", " "+strings.Join(words, " ")+" ")
+}
+
+func (v *converter) suits(f *schema.Field, samples []sheet.Cell) bool {
+	c := v.newCell(f)
+	return mostly(samples, func(text string) bool {
+		value, _ := v.value(c, sheet.Cell{Text: text}, false)
+		return value != nil && (!f.Person || !hasDigit(text)) && (c.dates != nil || f.Type == schema.Integer || !dataLike.MatchString(text))
+	})
+}

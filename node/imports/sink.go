@@ -1,0 +1,41 @@
+package imports
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// EngineSink saves into an engine of this process.
+type EngineSink struct {
+	Engine interface {
+		Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
+	}
+	Officer, Collection string
+	Dry                 bool
+	Allow               func(stored, after map[string]any) error // nil: any record may be changed
+}
+
+// Upsert stores a batch as one bulk save.
+func (s EngineSink) Upsert(ctx context.Context, rows []Row) ([]Outcome, error) {
+	in := make([]engine.Row, len(rows))
+	for i, row := range rows {
+		in[i] = engine.Row{Key: row.Key, Values: row.Values, Defaults: row.Defaults, Allow: s.Allow}
+	}
+	outcomes, err := s.Engine.Upsert(ctx, s.Officer, s.Collection, in, s.Dry)
+	out := make([]Outcome, len(outcomes))
+	for i, o := range outcomes {
+		switch out[i].Flags = o.Flags; {
+		case o.Err != nil:
+			out[i].State, out[i].Reason = Refused, node.Reason(o.Err)
+		case o.Created:
+			out[i].State = Created
+		case o.Changed:
+			out[i].State = Changed
+		default:
+			out[i].State = Unchanged
+		}
+	}
+	return out, err
+}

@@ -1,0 +1,81 @@
+package imports
+
+import (
+	"context"
+	"hash/fnv"
+	"io"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// each calls f with every row below the header, and returns a checksum of them.
+func (v *converter) each(ctx context.Context, f func(row sheet.Row, isFrame bool) error) (uint64, error) {
+	frame, sum := framing{table: v.table}, fnv.New64a()
+	for row, err := range v.table.sheet.Rows() {
+		if err == nil {
+			err = ctx.Err()
+		}
+		if err == nil && row.Number > v.table.header.Number {
+			err = f(row, frame.isFrame(row))
+		}
+		if err != nil {
+			return 0, err
+		}
+		for _, c := range row.Cells {
+			_, _ = io.WriteString(sum, c.Text)
+		}
+	}
+	return sum.Sum64(), nil
+}
+
+// progressEvery is after how many rows the first reading tells of itself.
+const progressEvery = 1000
+
+// survey is the first reading. It returns the number of rows and their checksum.
+func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum uint64, err error) {
+	sum, err = v.each(ctx, func(row sheet.Row, isFrame bool) error {
+		if rows++; rows%progressEvery == 0 {
+			v.tell(Progress{Done: rows})
+		}
+		if isFrame {
+			return nil
+		}
+		for _, c := range v.cells {
+			if c.dates != nil {
+				c.dates.observe(v.gather(c, row))
+			}
+		}
+		if row.Unended && !v.isAside(row) {
+			return v.unended(row, report)
+		}
+		return nil
+	})
+	report.Notes = append(report.Notes, v.dateNotes()...)
+	return rows, sum, err
+}
+
+func (v *converter) unended(row sheet.Row, report *Report) error {
+	t := v.table
+	last := t.headings[min(len(row.Cells), len(t.headings))-1]
+	if len(row.Cells) < len(t.headings) && !t.fits(row) {
+		return refuse("tệp bị cắt ngang: dòng cuối (%d) dừng ở cột %s, không có dấu xuống dòng; hãy xuất hoặc chép lại tệp",
+			"the file is cut off: its last row (%d) stops in column %s, without a line end; export or copy it again", row.Number, last)
+	}
+	report.Unended = true
+	report.Notes = append(report.Notes, sentence("dòng cuối không có dấu xuống dòng; nếu tệp bị cắt ngang thì giá trị cuối có thể thiếu (dòng %d, cột %s)",
+		"the last row has no line end; if the file was cut off, its last value may not be whole (row %d, column %s)", row.Number, last))
+	return nil
+}
+
+func (v *converter) dateNotes() (notes []node.Text) {
+	for _, c := range v.cells {
+		if c.dates == nil || v.Choices.Dates != "" || c.dates.format != "" {
+			continue
+		}
+		if order, _ := c.dates.order(""); order == MonthFirst {
+			notes = append(notes, sentence("cột %s viết tháng trước ngày, và đã được đọc như vậy", "column %s has the month before the day, and was read so", c.name))
+		}
+	}
+	return notes
+}

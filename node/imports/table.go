@@ -1,0 +1,222 @@
+package imports
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// table is the list within a sheet.
+type table struct {
+	sheet    *sheet.Sheet
+	header   sheet.Row      // number 0: the list has no headings
+	headings []string       // by column; its letter where it has none
+	columns  map[string]int // where each wanted column was found
+	twice    string         // a wanted column that two headings name equally well
+	sample   []sheet.Row    // the first rows below the header
+	widths   []int          // how many values a row of delimited text may have; nil for other files
+	others   []string       // sheets that seem to hold such lists too
+}
+
+// lexicon knows what wanted columns may be called, by the plain form of each name.
+type lexicon map[string][]alias
+
+type alias struct {
+	wanted, name string
+	rank         int // the lowest wins
+}
+
+func (l lexicon) add(wanted string, rank int, names ...string) {
+	for i, name := range names {
+		l[plainName(name)] = append(l[plainName(name)], alias{wanted, name, rank + i})
+	}
+}
+
+func (l lexicon) knows(name string) bool { return l[plainName(name)] != nil }
+
+// plainName is a name without accents, case, signs and spaces, unless it has nothing else.
+func plainName(s string) string { return cmp.Or(strings.Join(schema.Words(s), ""), s) }
+
+var brackets = regexp.MustCompile(`\(.*?\)`)
+
+// claim says that a column may be a wanted one.
+type claim struct {
+	wanted       string
+	column, rank int
+}
+
+func (l lexicon) claims(column int, heading string) (all []claim) {
+	if heading == "" {
+		return nil
+	}
+	for loose, form := range []string{heading, brackets.ReplaceAllString(heading, "")} {
+		for _, a := range l[plainName(form)] {
+			distance := 2 + loose
+			if a.name == heading {
+				distance = 0
+			} else if strings.EqualFold(a.name, heading) {
+				distance = 1
+			}
+			all = append(all, claim{a.wanted, column, 4*a.rank + distance})
+		}
+	}
+	return all
+}
+
+// headed reads a row as headings. The row above may name groups of columns, and the columns
+// that this row leaves empty.
+func (l lexicon) headed(row, above sheet.Row) *table {
+	t := &table{header: row, columns: map[string]int{}}
+	var claims []claim
+	group := ""
+	for i := range max(len(row.Cells), len(above.Cells)) {
+		heading := asHeading(cmp.Or(row.At(i).Text, above.At(i).Text))
+		group = cmp.Or(asHeading(above.At(i).Text), group)
+		if whole := group + " " + heading; group != "" && row.At(i).Text != "" && l.knows(whole) {
+			heading = whole
+		}
+		t.headings = append(t.headings, cmp.Or(heading, sheet.Letter(i)))
+		claims = append(claims, l.claims(i, heading)...)
+	}
+	slices.SortStableFunc(claims, func(a, b claim) int { return a.rank - b.rank })
+	ranks, taken := map[string]int{}, map[int]bool{}
+	for _, c := range claims {
+		if rank, found := ranks[c.wanted]; !found && !taken[c.column] {
+			t.columns[c.wanted], ranks[c.wanted], taken[c.column] = c.column, c.rank, true
+		} else if !taken[c.column] && rank == c.rank {
+			t.twice = c.wanted
+		}
+	}
+	return t
+}
+
+// asHeading makes a cell fit to be compared, and to be printed on a terminal.
+func asHeading(text string) string {
+	return clean(strings.Join(strings.FieldsFunc(fmt.Sprintf("%.300s", text), unicode.IsControl), " "))
+}
+
+// findTable chooses the sheet with the most known headings, unless a person has chosen one.
+func findTable(book *sheet.Book, l lexicon, chosen Choices) (*table, error) {
+	var best *table
+	var names []string
+	known := map[string]int{}
+	for _, s := range book.Sheets {
+		names = append(names, s.Name)
+		if chosen.Sheet != "" && !strings.EqualFold(clean(chosen.Sheet), clean(s.Name)) {
+			continue
+		}
+		head, err := s.Head()
+		if err != nil {
+			return nil, err
+		}
+		if len(head) == 0 {
+			continue
+		}
+		t := l.tableIn(head, chosen.Header)
+		t.sheet, known[s.Name] = s, len(t.columns)
+		if best == nil || t.worth() > best.worth() {
+			best = t
+		}
+	}
+	switch {
+	case best == nil && chosen.Sheet != "":
+		return nil, refuse("trang tính %q trống hoặc không có; tệp có: %s", "the sheet %q is empty or missing; the file has: %s", chosen.Sheet, quoted(names))
+	case best == nil:
+		return nil, refuse("tệp không có dòng nào; hãy xuất lại từ hệ thống nguồn", "the file has no rows; export it again from its source")
+	case book.Delimiter != 0:
+		best.widths = []int{len(best.headings), commonWidth(best.sample, len(best.header.Filled()))}
+	}
+	best.others = slices.DeleteFunc(names, func(name string) bool { return name == best.sheet.Name || 2*known[name] <= len(best.columns) })
+	return best, nil
+}
+
+func (t *table) worth() int { return 2*len(t.columns) + min(1, len(t.sample)) }
+
+// tableIn finds the header among a sheet's first rows: the one that is said, or the one with
+// the most known names, or the first that fills most columns.
+func (l lexicon) tableIn(head []sheet.Row, said int) *table {
+	widest := 0
+	for _, row := range head {
+		widest = max(widest, len(row.Filled()))
+	}
+	full := func(row sheet.Row) bool { return 2*len(row.Filled()) > widest }
+	t, at := &table{}, slices.IndexFunc(head, full)
+	for i, row := range head[:min(len(head), sheet.TitleRows+1)] {
+		var above sheet.Row
+		if i > 0 && head[i-1].Number == row.Number-1 && len(head[i-1].Filled()) > 1 {
+			above = head[i-1]
+		}
+		next := l.headed(row, above)
+		if n := len(next.columns); said == row.Number || said == 0 && n > len(t.columns) && (n > 1 || full(row)) {
+			t, at = next, i
+		}
+	}
+	if t.columns == nil {
+		if t = l.headed(head[at], sheet.Row{}); slices.ContainsFunc(head[at].Filled(), dataLike.MatchString) {
+			t, at = l.headed(sheet.Row{Cells: make([]sheet.Cell, len(head[at].Cells))}, sheet.Row{}), at-1
+		}
+	}
+	t.sample = head[at+1:]
+	return t
+}
+
+var dataLike = regexp.MustCompile(`^\d[\d/. :-]{5,}$`)
+
+// commonWidth is the width of most rows: some programs end every row with a delimiter but not
+// the header, or the other way round.
+func commonWidth(rows []sheet.Row, least int) int {
+	counts := map[int]int{}
+	for _, row := range rows {
+		if counts[len(row.Cells)]++; 2*counts[len(row.Cells)] > len(rows) && len(row.Cells) >= least && len(rows) > 1 {
+			return len(row.Cells)
+		}
+	}
+	return 0
+}
+
+// fits reports whether a row's values stand under their headings.
+func (t *table) fits(row sheet.Row) bool {
+	beyond := sheet.Row{Cells: row.Cells[min(len(row.Cells), len(t.headings)):]}
+	return t.widths == nil || slices.Contains(t.widths, len(row.Cells)) && len(beyond.Filled()) == 0
+}
+
+// values are the first filled cells of a column.
+func (t *table) values(column int) (cells []sheet.Cell) {
+	frame := framing{table: t}
+	for _, row := range t.sample {
+		if !frame.isFrame(row) && row.At(column).Text != "" {
+			cells = append(cells, row.At(column))
+		}
+	}
+	return cells
+}
+
+// mostly reports whether more than half of some cells pass a test.
+func mostly(cells []sheet.Cell, is func(string) bool) bool {
+	n := 0
+	for _, c := range cells {
+		if is(c.Text) {
+			n++
+		}
+	}
+	return 2*n > len(cells)
+}
+
+// quoted lists the first names for a message, each bounded.
+func quoted(names []string) string {
+	const shown = 30
+	var out []string
+	for _, n := range names[:min(shown, len(names))] {
+		out = append(out, fmt.Sprintf("%.60q", n))
+	}
+	if len(names) > shown {
+		out = append(out, "…")
+	}
+	return strings.Join(out, ", ")
+}

@@ -1,0 +1,183 @@
+package imports
+
+import (
+	"cmp"
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// cell makes one field's value of one or more columns.
+type cell struct {
+	field       *schema.Field
+	name        string // of its columns, for findings
+	from        []int
+	join, split string
+	rewrite     func(string) string // may be nil
+	dates       *dateColumn         // nil unless the field is a date or datetime
+	codes       vocabulary          // what the mapping or a person says the file's words mean
+	list        vocabulary          // the codes and labels of the field's list
+}
+
+func (v *converter) newCell(f *schema.Field) *cell {
+	c := &cell{field: f, join: " ", split: "\n"}
+	if f.Type == schema.Date || f.Type == schema.Datetime {
+		c.dates = &dateColumn{}
+	}
+	if l := v.CodeLists[f.List]; l != nil {
+		for _, item := range l.Items {
+			c.list.add(item.Label.VI, item.Code)
+			c.list.add(item.Label.EN, item.Code)
+			c.list.add(item.Code, item.Code)
+		}
+	}
+	return c
+}
+
+// vocabulary translates words: as they are, in any letter case, or without accents, as long as
+// that leaves one meaning.
+type vocabulary [len(spellings)]map[string]string
+
+var spellings = [...]func(string) string{clean, func(s string) string { return strings.ToLower(clean(s)) }, schema.Fold}
+
+const ambiguous = "\x00"
+
+func (v *vocabulary) add(word, meaning string) {
+	for i, spell := range spellings {
+		if v[i] == nil {
+			v[i] = map[string]string{}
+		}
+		if old, known := v[i][spell(word)]; known && old != meaning {
+			v[i][spell(word)] = ambiguous
+		} else {
+			v[i][spell(word)] = meaning
+		}
+	}
+}
+
+// find returns the word itself if it isn't known. Accents may be missing but never others:
+// Đông is not Đồng.
+func (v *vocabulary) find(word string) (string, bool) {
+	if v[0] == nil {
+		return word, false
+	}
+	spelt := clean(word)
+	for _, meanings := range v {
+		if meaning, known := meanings[spelt]; known && meaning != ambiguous {
+			return meaning, true
+		}
+		spelt = strings.ToLower(spelt)
+	}
+	return word, false
+}
+
+// value reads a text that isn't empty.
+func (v *converter) value(c *cell, from sheet.Cell, atEnd bool) (any, *RowError) {
+	t := c.field.Type
+	textual := c.dates == nil && t != schema.Integer && t != schema.Bool
+	_, coded := c.codes.find(from.Text)
+	var finding *RowError
+	switch {
+	case coded && c.dates == nil:
+	case from.Kind == sheet.Failed, errorValue.MatchString(from.Text):
+		return nil, failedCell.found()
+	case !textual && strings.Trim(from.Text, "-–—") == "":
+		return nil, nil
+	case c.dates != nil:
+		return v.dated(c, from, atEnd)
+	case v.Mapping != nil && c.codes[0] != nil && t != schema.List:
+		return nil, unknownCode.found()
+	case c.field.Link != nil && !isRecordID(from.Text):
+		return nil, notALink.found()
+	case textual:
+		finding = v.damage(c.field, from)
+	}
+	value, fault := c.parse(from)
+	if fault != nil && (finding == nil || finding.Level != LeftOut) {
+		return nil, new(refusal(fault.Message))
+	}
+	return value, finding
+}
+
+func isRecordID(text string) bool {
+	_, err := crdt.ParseRecordID(text)
+	return err == nil
+}
+
+func (c *cell) translate(word string) string {
+	if ours, ok := c.codes.find(word); ok {
+		return ours
+	}
+	ours, _ := c.list.find(word)
+	return ours
+}
+
+var (
+	lineBreak = regexp.MustCompile(`\s*[\r\n\v]\s*`)
+	lineEnds  = strings.NewReplacer("\r\n", "\n", "\r", "\n", "\v", "\n")
+	answers   = map[string]bool{
+		"true": true, "co": true, "x": true, "1": true, "yes": true, "y": true, "dung": true,
+		"false": false, "khong": false, "0": false, "no": false, "n": false, "sai": false,
+	}
+)
+
+func oneLine(text string) string {
+	if strings.ContainsAny(text, "\r\n\v") {
+		return lineBreak.ReplaceAllString(text, " ")
+	}
+	return text
+}
+
+// parse reads a text as the field's type.
+func (c *cell) parse(from sheet.Cell) (any, *node.FieldError) {
+	text := c.translate(from.Text)
+	if text == "" {
+		return nil, nil
+	}
+	switch c.field.Type {
+	case schema.Bool:
+		if answer, ok := answers[schema.Fold(text)]; ok {
+			return answer, nil
+		}
+	case schema.Integer:
+		if n, ok := wholeNumber(text, from.Kind); ok {
+			return c.field.Parse(n)
+		}
+	case schema.List:
+		items := strings.Split(from.Text, c.split)
+		for i, item := range items {
+			items[i] = c.translate(oneLine(item))
+		}
+		return c.field.Parse(items)
+	case schema.Multiline:
+		return c.field.Parse(lineEnds.Replace(text))
+	}
+	return c.field.Parse(oneLine(text))
+}
+
+// typedNumber is a whole number, grouped in threes or not, perhaps with ",00" or a currency.
+var typedNumber = regexp.MustCompile(`(?i)^([+-]?)(?:(\d+)|([1-9]\d{0,2}(?:(?:\.\d{3})+|(?:,\d{3})+|(?:[ ']\d{3})+)))(?:[.,]00?)?\s*(?:đ|₫|đồng|vn[dđ])?$`)
+
+// wholeNumber reads a typed 20.000 as twenty thousand: the field has no fractions.
+func wholeNumber(text string, kind sheet.Kind) (int64, bool) {
+	if kind == sheet.Number {
+		n, err := strconv.ParseFloat(text, 64)
+		return int64(n), err == nil && n == math.Trunc(n) && math.Abs(n) < 1e18
+	}
+	m := typedNumber.FindStringSubmatch(norm.NFKC.String(text))
+	if m == nil {
+		return 0, false
+	}
+	n, err := strconv.ParseInt(m[1]+ungrouped.Replace(cmp.Or(m[2], m[3])), 10, 64)
+	return n, err == nil
+}
+
+var ungrouped = strings.NewReplacer(" ", "", ".", "", ",", "", "'", "")

@@ -1,0 +1,61 @@
+package sheet
+
+import "github.com/vungxa/vungxa/node/sheet/oldfont"
+
+// convertFont converts a cell whose font isn't named: by its own spelling, or else as its column.
+func convertFont(c *Cell, column oldfont.Font) {
+	if c.Was != "" {
+		return
+	}
+	text := column.Decode(c.Text)
+	if own := oldfont.Guess(c.Text); own != oldfont.Unicode && own != column {
+		_, asColumn := oldfont.Spelling(text)
+		if _, alone := oldfont.Spelling(own.Decode(c.Text)); alone < asColumn {
+			text = own.Decode(c.Text)
+		}
+	}
+	if text != c.Text {
+		c.Text, c.Was = text, c.Text
+	}
+}
+
+// votes counts the cells that can only be in one font.
+type votes [oldfont.VNI + 1]int
+
+// winner is the old font that nearly all cells have, or else Unicode.
+func (v votes) winner() oldfont.Font {
+	all := v[oldfont.Unicode] + v[oldfont.TCVN3] + v[oldfont.VNI]
+	for _, f := range []oldfont.Font{oldfont.TCVN3, oldfont.VNI} {
+		if v[f] > 4*(all-v[f]) {
+			return f
+		}
+	}
+	return oldfont.Unicode
+}
+
+// columnFonts decides the cells that read well either way ("Hoà" is "Hồ" in VNI) by the first
+// rows of their column, or of the sheet where the column doesn't tell.
+func columnFonts(scan scanner) []oldfont.Font {
+	var whole votes
+	columns := make([]votes, MaxColumns)
+	_ = scan(func(row Row) error { // whoever reads the rows meets the same error
+		for i, c := range row.Cells {
+			if f := oldfont.Guess(c.Text); c.Was == "" && (f != oldfont.Unicode || oldfont.IsUnicode(c.Text)) {
+				columns[i][f]++
+				whole[f]++
+			}
+		}
+		if row.Number >= headRows {
+			return errEnough
+		}
+		return nil
+	})
+	fonts := make([]oldfont.Font, MaxColumns)
+	for i, v := range columns {
+		if v == (votes{}) {
+			v = whole
+		}
+		fonts[i] = v.winner()
+	}
+	return fonts
+}

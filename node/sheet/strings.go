@@ -1,0 +1,128 @@
+package sheet
+
+import (
+	"encoding/xml"
+	"io"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/sheet/oldfont"
+)
+
+// run is a piece of a cell's text, which may name a font of its own.
+type run struct {
+	text  string
+	font  oldfont.Font
+	named bool
+}
+
+// readRuns reads the content of a cell or of a shared string, up to the end of that element.
+func readRuns(d *xml.Decoder, element string) (runs []run, formula bool, err error) {
+	var next run
+	inText, phonetic := false, false
+	for {
+		token, err := d.RawToken()
+		if err != nil || ends(token, element) {
+			return runs, formula, err
+		}
+		switch t := token.(type) {
+		case xml.StartElement:
+			switch t.Name.Local {
+			case "t", "v":
+				if inText = !phonetic; inText {
+					runs = append(runs, next)
+				}
+			case "f":
+				formula = true
+			case "r":
+				next = run{}
+			case "rFont":
+				next = run{font: oldfont.OfFont(attribute(t, "val")), named: true}
+			case "rPh":
+				phonetic = true
+			}
+		case xml.CharData:
+			if inText {
+				runs[len(runs)-1].text += unescape(string(t))
+			}
+		case xml.EndElement:
+			inText = false
+		}
+	}
+}
+
+// escaped is how a workbook writes a character that XML can't hold.
+var escaped = regexp.MustCompile(`_x[0-9A-Fa-f]{4}_`)
+
+func unescape(text string) string {
+	if !strings.Contains(text, "_x") {
+		return text
+	}
+	return escaped.ReplaceAllStringFunc(text, func(code string) string {
+		r, _ := strconv.ParseUint(code[2:6], 16, 16)
+		return string(rune(r))
+	})
+}
+
+func joined(runs []run) string {
+	if len(runs) == 1 {
+		return runs[0].text
+	}
+	var text strings.Builder
+	for _, r := range runs {
+		text.WriteString(r.text)
+	}
+	return text.String()
+}
+
+// textCell reads each run in its own font, or else in the cell's.
+func textCell(runs []run, font oldfont.Font) Cell {
+	shown := slices.Clone(runs)
+	for i, r := range shown {
+		if !r.named {
+			r.font = font
+		}
+		shown[i].text = r.font.Decode(r.text)
+	}
+	if slices.Equal(shown, runs) {
+		return Cell{Text: joined(runs)}
+	}
+	return Cell{Text: joined(shown), Was: joined(runs)}
+}
+
+// sharedStrings are the texts that cells refer to by number.
+type sharedStrings struct {
+	texts []string
+	mixed map[int][]run // the few that name an old font
+}
+
+func (s *sharedStrings) read(r io.Reader) error {
+	const overhead = 16 // bytes that a string takes beside its text
+	s.mixed = map[int][]run{}
+	size := 0
+	return eachElement(r, "sst", "si", func(d *xml.Decoder, _ xml.StartElement) error {
+		runs, _, err := readRuns(d, "si")
+		if slices.ContainsFunc(runs, func(r run) bool { return r.font != oldfont.Unicode }) {
+			s.mixed[len(s.texts)] = runs
+		}
+		text := joined(runs)
+		s.texts = append(s.texts, text)
+		if size += len(text) + overhead*max(1, len(runs)); size > maxStrings {
+			return ErrTooLarge
+		}
+		return err
+	})
+}
+
+func (s *sharedStrings) at(number string) ([]run, error) {
+	i, err := strconv.Atoi(strings.TrimSpace(number))
+	if err != nil || i < 0 || i >= len(s.texts) {
+		return nil, errBroken
+	}
+	if runs, ok := s.mixed[i]; ok {
+		return runs, nil
+	}
+	return []run{{text: s.texts[i]}}, nil
+}

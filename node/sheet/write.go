@@ -1,0 +1,109 @@
+package sheet
+
+import (
+	"encoding/csv"
+	"io"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// Format is a kind of file that can be written.
+type Format string
+
+// The formats.
+const (
+	XLSX Format = "xlsx"
+	CSV  Format = "csv"
+)
+
+// FormatOf tells the format by a file's name.
+func FormatOf(name string) (Format, error) {
+	f := Format(strings.ToLower(strings.TrimPrefix(filepath.Ext(name), ".")))
+	if f != XLSX && f != CSV {
+		return f, refuse("tên tệp %s phải kết thúc bằng .xlsx hoặc .csv", "the name of the file %s has to end in .xlsx or .csv", name)
+	}
+	return f, nil
+}
+
+// Look is how a column shows its values.
+type Look int
+
+// The looks.
+const (
+	AsText Look = iota
+	AsNumber
+	AsDecimal
+	AsDay
+	AsMoment
+)
+
+// Column describes a column that is written.
+type Column struct {
+	Heading string
+	Look    Look
+	Width   float64 // in characters
+}
+
+// Writer writes a table row by row. A value is nil, a string, an int64, a float64, or a time.Time in the
+// zone in which it is to be shown. Strings never become formulas. Close completes the file.
+type Writer interface {
+	Write(values ...any) error
+	Close() error
+}
+
+// NewWriter begins a table with its headings. The title names a workbook's sheet.
+func NewWriter(w io.Writer, format Format, title string, columns []Column) (Writer, error) {
+	if format == XLSX {
+		return newWorkbookWriter(w, title, columns)
+	}
+	if _, err := io.WriteString(w, "\ufeff"); err != nil { // or Excel doesn't read UTF-8
+		return nil, err
+	}
+	out := &csvWriter{csv.NewWriter(w), columns}
+	out.rows.UseCRLF = true
+	return out, out.Write(headings(columns)...)
+}
+
+func headings(columns []Column) (all []any) {
+	for _, c := range columns {
+		all = append(all, c.Heading)
+	}
+	return all
+}
+
+type csvWriter struct {
+	rows    *csv.Writer
+	columns []Column
+}
+
+func (w *csvWriter) Write(values ...any) error {
+	texts := make([]string, len(values))
+	for i, value := range values {
+		switch v := value.(type) {
+		case string:
+			texts[i] = guard(v)
+		case int64:
+			texts[i] = strconv.FormatInt(v, 10)
+		case float64:
+			texts[i] = strconv.FormatFloat(v, 'f', -1, 64)
+		case time.Time:
+			texts[i] = w.columns[i].Look.date(v)
+		}
+	}
+	return w.rows.Write(texts)
+}
+
+func (w *csvWriter) Close() error {
+	w.rows.Flush()
+	return w.rows.Error()
+}
+
+// date writes the year first, which spreadsheets read alike under all regional settings.
+func (l Look) date(t time.Time) string {
+	if l == AsDay {
+		return t.Format(time.DateOnly)
+	}
+	return t.Format(DateLayout)
+}
