@@ -36,7 +36,7 @@ type rulesAnswer struct {
 type rulesOutput struct{ Body rulesAnswer }
 
 func (s *server) listRules(context.Context, *struct{}) (out *rulesOutput, err error) {
-	if s.Rules == nil {
+	if s.Asking == nil && s.Asked == nil {
 		return nil, errNoProvince
 	}
 	out = &rulesOutput{}

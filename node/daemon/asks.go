@@ -40,9 +40,14 @@ func (d *Daemon) asking() *asks.Province {
 	return &asks.Province{Reader: d.askReader(), SaveIn: d.SaveIn, Rand: d.opts.Rand}
 }
 
-// asked is nil on a hub.
+// canBeAsked is false on a hub, and in an organisation that never joins a province.
+func (d *Daemon) canBeAsked() bool {
+	_, ok := d.pack.Collection(asks.Collection)
+	return ok && d.hub == nil
+}
+
 func (d *Daemon) asked() *asks.Office {
-	if d.hub != nil {
+	if !d.canBeAsked() {
 		return nil
 	}
 	return &asks.Office{Reader: d.askReader(), Engine: d.engine, Machine: askedMachine{d}, Device: d.self.Claims.Device.String(), Name: d.self.Claims.Name}
@@ -63,7 +68,7 @@ const errandsEvery = 10 * time.Minute
 func (d *Daemon) followProvince(ctx context.Context) error {
 	tick := time.NewTicker(errandsEvery)
 	defer tick.Stop()
-	for d.hub == nil && ctx.Err() == nil {
+	for d.canBeAsked() && ctx.Err() == nil {
 		changed := d.engine.Changed()
 		if !d.runErrands(ctx) {
 			changed = nil
@@ -87,7 +92,7 @@ func (d *Daemon) runErrands(ctx context.Context) bool {
 	e.Lock()
 	defer e.Unlock()
 	revision := d.engine.Revision(asks.Collection) + d.engine.Revision(rules.Collection)
-	if d.hub != nil || e.settled && e.revision == revision {
+	if !d.canBeAsked() || e.settled && e.revision == revision {
 		return true
 	}
 	confirming := d.ruleBook().Confirm(ctx)

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -45,6 +46,9 @@ func (d *Daemon) StoreOf() *store.Store { return d.store }
 
 // Asked is how this machine replies to its province.
 func (d *Daemon) Asked() *asks.Office { return d.asked() }
+
+// RuleBook has the province's rules.
+func (d *Daemon) RuleBook() *rules.Book { return d.ruleBook() }
 
 // ReplicaConfig is what the node's lines are made with.
 func (d *Daemon) ReplicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {

@@ -2,9 +2,11 @@ package daemon_test
 
 import (
 	"maps"
+	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/rules"
 )
 
@@ -109,4 +111,32 @@ func triesRules(t *testing.T, admin *browser) {
 		admin.isRefused(422, "province/rules", bad)
 	}
 	admin.sees("rules", "rules", "[]")
+}
+
+// BenchmarkRules sends 30 rules to the largest province's 168 communes, and lists them.
+func BenchmarkRules(b *testing.B) {
+	dir := filepath.Join(b.TempDir(), "province")
+	_, err := daemon.FoundProvince(b.Context(), dir, daemon.ProvinceFounding{Province: "79", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0"}, foundingOptions())
+	if err != nil {
+		b.Fatal(err)
+	}
+	d, err := daemon.OpenDesk(dir, foundingOptions())
+	if err != nil {
+		b.Fatal(err)
+	}
+	defer d.Close()
+	const sent = 30
+	b.ResetTimer()
+	for i := range int64(sent) {
+		if _, err := d.RuleBook().Send(b.Context(), "Mẫu", rules.Draft{Kind: "copy_fees", From: "2026-01-01", Basis: "QĐ 12", Values: object{"TrangDau": i, "TrangSau": i}}); err != nil {
+			b.Fatal(err)
+		}
+	}
+	sending := b.Elapsed()
+	for b.Loop() {
+		if all, err := d.RuleBook().List(); err != nil || len(all) != sent || len(all[0].Queued) != 168 {
+			b.Fatalf("%d rules, %v", len(all), err)
+		}
+	}
+	b.ReportMetric(float64(sending.Milliseconds())/sent, "ms/send")
 }

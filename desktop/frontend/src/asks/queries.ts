@@ -1,9 +1,10 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useApi, useNode } from '../api/queries'
 
+/** In a commune's own office. Another organisation, with a code such as 03646/front, has no province. */
 export function useInOffice(): boolean {
-  const role = useNode().data?.role
-  return role !== undefined && role !== 'province'
+  const node = useNode().data
+  return node !== undefined && node.role !== 'province' && node.commune?.code.includes('/') !== true
 }
 
 /** Keys under "records" are read again whenever the node's records change. */
