@@ -118,3 +118,12 @@ func (f *Figure) Clauses() [][2]string {
 	all := [][2]string{{"value", f.Value}, {"sum", f.Sum}, {"where", f.Where}, {"at", f.At}, {"after", f.After}, {"until", f.Until}}
 	return slices.DeleteFunc(all, func(clause [2]string) bool { return clause[1] == "" })
 }
+
+// All returns the ids of the set's headline figures and then of its groups.
+func (s FigureSet) All() []string {
+	ids := slices.Clone(s.Figures)
+	for _, group := range s.Groups {
+		ids = append(ids, group.Figures...)
+	}
+	return ids
+}

@@ -13,6 +13,7 @@ import (
 type View struct {
 	ID          crdt.RecordID
 	Collection  string
+	Scope       crdt.Scope
 	Version     string // what a reader of this view has seen; Change.Seen takes it
 	Values      map[string]any
 	Cells       map[string]CellView // fields of kind assign; only in Get

@@ -19,7 +19,6 @@ type Query struct {
 	Scopes []string // as "c/03646"; nil means all that are here
 	By     string   // one of tally.Dimensions, or empty
 	Keys   []string // only records with one of these values of By; "" stands for none
-	Except bool     // all records but those of Keys
 	// Unsent is how many saves are known to be missing here. It gives values their bounds, on
 	// the assumption that a save makes, changes or deletes one record.
 	Unsent int
@@ -34,7 +33,7 @@ type Part struct {
 func (q Query) dimension() int { return slices.Index(tally.Dimensions[:], q.By) }
 
 func (q Query) takes(key string) bool {
-	return len(q.Keys) == 0 || slices.Contains(q.Keys, key) != q.Except
+	return len(q.Keys) == 0 || slices.Contains(q.Keys, key)
 }
 
 func (f *Figures) newTable() *tally.Table {

@@ -1,0 +1,180 @@
+package overview
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/kpi/formula"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// About names a figure and says how to read its values.
+type About struct {
+	ID     string    `json:"id"`
+	Label  node.Text `json:"label"`
+	Name   node.Text `json:"name" doc:"The label without the register."`
+	Unit   string    `json:"unit" enum:"count,percent,points,days,minutes,dong"`
+	Better string    `json:"better,omitempty" enum:"high,low"`
+	Max    *float64  `json:"max"`
+}
+
+// AboutOf describes a figure.
+func AboutOf(f *schema.Figure) About { return About{f.ID, f.Label, f.Name, f.Unit, f.Better, f.Max} }
+
+// Card is a figure beside what it is judged by.
+type Card struct {
+	About
+	Now    Amount     `json:"now"`
+	Before Amount     `json:"before"`
+	Target *float64   `json:"target"`
+	Band   string     `json:"band,omitempty" enum:"good,fair,poor"`
+	Trend  []*float64 `json:"trend" nullable:"false" doc:"Its value in each of the frame's periods, or null."`
+}
+
+// Frame is the times and machines that cards are about.
+type Frame struct {
+	Period  Period   `json:"period"`
+	Before  Period   `json:"before" doc:"The period before, cut to as many days as have passed of this one."`
+	Periods []Period `json:"periods" nullable:"false" doc:"Those of the graphs, ending with this one."`
+	Reach   Reach    `json:"reach"`
+}
+
+// trend is how many periods a graph has.
+const trend = 7
+
+func (d *Desk) frame(q figures.Query) Frame {
+	f := Frame{Period: PeriodOf(q.Range), Before: PeriodOf(d.before(q.Range)), Reach: d.Reach(q)}
+	for n := 1 - trend; n <= 0; n++ {
+		f.Periods = append(f.Periods, PeriodOf(q.Range.Shift(n)))
+	}
+	return f
+}
+
+// before returns what a range is compared with. Ten days of this month would always look
+// small beside all of the last.
+func (d *Desk) before(r tally.Range) tally.Range {
+	before := r.Shift(-1)
+	if today := d.Clock.Today(); r.From <= today && today < r.To {
+		before.To = min(before.To, before.From+today-r.From)
+	}
+	return before
+}
+
+// Values returns figures for a range. They are unknown where no machine was ever heard from.
+func (d *Desk) Values(ctx context.Context, q figures.Query, r tally.Range, ids ...string) ([]formula.Value, error) {
+	q.Range = r
+	values, err := d.Figures.Values(ctx, q, ids...)
+	if d.Reach(q).Unheard() {
+		clear(values)
+	}
+	return values, err
+}
+
+func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Card, error) {
+	before, err := d.Values(ctx, q, d.before(q.Range), ids...)
+	if err != nil {
+		return nil, err
+	}
+	cards := make([]Card, len(ids))
+	for n := 1 - trend; n <= 0; n++ {
+		values, err := d.Values(ctx, q, q.Range.Shift(n), ids...)
+		if err != nil {
+			return nil, err
+		}
+		for i, v := range values {
+			cards[i].Now = AmountOf(v)
+			cards[i].Trend = append(cards[i].Trend, cards[i].Now.Value)
+		}
+	}
+	for i, id := range ids {
+		f, _ := d.Pack.Figure(id)
+		c := &cards[i]
+		c.About, c.Before, c.Target = AboutOf(f), AmountOf(before[i]), d.target(f, q.Range)
+		if c.Now.Value != nil {
+			c.Band = f.Band(*c.Now.Value)
+		}
+	}
+	return cards, nil
+}
+
+// Board is a set of figures.
+type Board struct {
+	Frame
+	Sets       []Unit    `json:"sets" nullable:"false" doc:"All that the pack has."`
+	Note       node.Text `json:"note"`
+	Source     string    `json:"source"`
+	Confidence string    `json:"confidence"`
+	Cards      []Card    `json:"cards" nullable:"false"`
+	Groups     []Group   `json:"groups" nullable:"false"`
+}
+
+// Unit is a key with its words.
+type Unit struct {
+	Key   string    `json:"key"`
+	Label node.Text `json:"label"`
+}
+
+// Group is a table of figures.
+type Group struct {
+	Label node.Text `json:"label"`
+	Cards []Card    `json:"cards" nullable:"false"`
+}
+
+// Board returns the figures of a set.
+func (d *Desk) Board(ctx context.Context, q figures.Query, id string) (b Board, err error) {
+	i := slices.IndexFunc(d.Pack.FigureSets, func(s schema.FigureSet) bool { return s.ID == id })
+	if i < 0 {
+		return b, node.Errorf(node.NotFound, "Không có chỉ số hay bộ chỉ số %q.", "there is no figure or set of figures %q", id)
+	}
+	set := d.Pack.FigureSets[i]
+	b = Board{Frame: d.frame(q), Note: set.Note, Source: set.Source, Confidence: string(set.Confidence), Groups: []Group{}}
+	for _, s := range d.Pack.FigureSets {
+		b.Sets = append(b.Sets, Unit{s.ID, s.Label})
+	}
+	cards, err := d.cards(ctx, q, set.All()...)
+	if err != nil {
+		return b, err
+	}
+	b.Cards, cards = cards[:len(set.Figures)], cards[len(set.Figures):]
+	for _, g := range set.Groups {
+		b.Groups, cards = append(b.Groups, Group{g.Label, cards[:len(g.Figures)]}), cards[len(g.Figures):]
+	}
+	return b, nil
+}
+
+// Office is one commune beside the others.
+type Office struct {
+	Code   string   `json:"code"`
+	Name   string   `json:"name"`
+	Values []Amount `json:"values" nullable:"false" doc:"In the order in which the figures were asked for."`
+	Reach  Reach    `json:"reach"`
+}
+
+// Offices returns some figures for each commune.
+func (d *Desk) Offices(ctx context.Context, r tally.Range, ids []string) (offices []Office, err error) {
+	for _, code := range d.Communes() {
+		q := d.Within(figures.Query{Range: r}, []string{code})
+		values, err := d.Values(ctx, q, r, ids...)
+		if err != nil {
+			return nil, err
+		}
+		office := Office{Code: code, Name: CommuneName(code), Reach: d.Reach(q)}
+		for _, v := range values {
+			office.Values = append(office.Values, AmountOf(v))
+		}
+		offices = append(offices, office)
+	}
+	return offices, nil
+}
+
+// CommuneName returns the name in the national list, or else the code.
+func CommuneName(code string) string {
+	if c, ok := places.Find(code); ok {
+		return c.Name
+	}
+	return code
+}

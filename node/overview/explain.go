@@ -1,0 +1,157 @@
+package overview
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/procedures"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// Explanation says why a figure is what it is.
+type Explanation struct {
+	Frame
+	Card       Card      `json:"card"`
+	Note       node.Text `json:"note"`
+	Source     string    `json:"source" doc:"Of the set that it belongs to."`
+	Confidence string    `json:"confidence"`
+	Pack       uint32    `json:"pack" doc:"The version of the pack that defines it."`
+	Parts      []Part    `json:"parts" nullable:"false" doc:"The figure itself, then all that it is made of."`
+	Listed     Part      `json:"listed" doc:"The figure whose records are listed behind it."`
+	Dimensions []string  `json:"dimensions" nullable:"false" doc:"Those that it can be split by."`
+	Split      []Slice   `json:"split" nullable:"false"`
+}
+
+// Part is a figure with its definition.
+type Part struct {
+	About
+	Now        Amount   `json:"now"`
+	Direct     bool     `json:"direct" doc:"The explained figure's formula names it."`
+	Counts     bool     `json:"counts" doc:"There are records behind it."`
+	File       string   `json:"file"`
+	Definition []string `json:"definition" nullable:"false"`
+}
+
+// Slice is a figure for one value of a dimension.
+type Slice struct {
+	Unit
+	Now Amount `json:"now"`
+}
+
+// Explain returns a figure with its parts, split by the query's dimension if it has one.
+func (d *Desk) Explain(ctx context.Context, q figures.Query, id string) (e Explanation, err error) {
+	cards, err := d.cards(ctx, q, id)
+	if err != nil {
+		return e, err
+	}
+	f, _ := d.Pack.Figure(id)
+	e = Explanation{Frame: d.frame(q), Card: cards[0], Note: f.Note, Pack: d.Pack.Version, Dimensions: Dimensions(f)}
+	for _, set := range d.Pack.FigureSets {
+		if set.Source != "" && slices.Contains(set.All(), id) {
+			e.Source, e.Confidence = set.Source, string(set.Confidence)
+		}
+	}
+	made := f.Parts()
+	parts, err := d.parts(ctx, q, f, append([]*schema.Figure{f.Listed, f}, made[:len(made)-1]...))
+	if err != nil {
+		return e, err
+	}
+	e.Listed, e.Parts = parts[0], parts[1:]
+	e.Split, err = d.Split(ctx, q, f)
+	return e, err
+}
+
+func (d *Desk) parts(ctx context.Context, q figures.Query, of *schema.Figure, all []*schema.Figure) (parts []Part, err error) {
+	var ids []string
+	for _, f := range all {
+		ids = append(ids, f.ID)
+	}
+	values, err := d.Values(ctx, q, q.Range, ids...)
+	for i, v := range values {
+		f := all[i]
+		p := Part{About: AboutOf(f), Now: AmountOf(v), Direct: slices.Contains(of.Inputs, f), Counts: len(f.Counts()) > 0, File: f.File}
+		if f.Counted != nil {
+			p.Definition = []string{"of: " + f.Counted.ID}
+		}
+		for _, clause := range f.Clauses() {
+			p.Definition = append(p.Definition, clause[0]+": "+clause[1])
+		}
+		parts = append(parts, p)
+	}
+	return parts, err
+}
+
+// Split returns a figure for every value of the query's dimension, whatever its keys.
+func (d *Desk) Split(ctx context.Context, q figures.Query, f *schema.Figure) ([]Slice, error) {
+	split := []Slice{}
+	if q.Keys = nil; q.By == "" {
+		return split, nil
+	}
+	parts, err := d.Figures.Split(ctx, q, f.ID)
+	for _, p := range parts {
+		split = append(split, Slice{d.UnitOf(f, q.By, p.Key), AmountOf(p.Value)})
+	}
+	return split, err
+}
+
+// Dimensions returns those that at least one of a figure's registers has.
+func Dimensions(f *schema.Figure) []string {
+	has := []string{}
+	for i, name := range tally.Dimensions {
+		if slices.ContainsFunc(f.Counts(), func(count *schema.Figure) bool { return count.Counted.Dimensions[i] != "" }) {
+			has = append(has, name)
+		}
+	}
+	return has
+}
+
+// UnitOf names a value of a dimension by the code lists of a figure's registers.
+func (d *Desk) UnitOf(f *schema.Figure, by, key string) Unit {
+	if key == "" {
+		return Unit{NoKey, node.Text{VI: "(chưa ghi)", EN: "(not given)"}}
+	}
+	for _, count := range f.Counts() {
+		if field, ok := count.Counted.FieldFor(by); ok && field.List != "" {
+			if item, ok := d.Pack.CodeLists[field.List].Item(key); ok {
+				return Unit{key, item.Label}
+			}
+		}
+	}
+	name := cmp.Or(procedureName(by, key), key)
+	return Unit{key, node.Text{VI: name, EN: name}}
+}
+
+// Mend returns the fields in which a record that fails a rule is corrected.
+func Mend(hit figures.Hit) (fields []string) {
+	for _, name := range hit.In.Mend {
+		if f, ok := hit.In.Counted.FieldFor(name); ok {
+			fields = append(fields, f.Name)
+			continue
+		}
+		for _, flag := range hit.Flags { // the name is "flagged"
+			for _, field := range flag.Fields {
+				if !slices.Contains(fields, field) {
+					fields = append(fields, field)
+				}
+			}
+		}
+	}
+	return fields
+}
+
+// procedureName returns the name of a dossier's kind, or nothing, in which case its code is shown.
+func procedureName(by, code string) string {
+	if by != "kind" {
+		return ""
+	}
+	if list, err := procedures.All(); err == nil {
+		if p, found, err := list.Get(code); found && err == nil {
+			return cmp.Or(p.Short, p.Name)
+		}
+	}
+	return ""
+}

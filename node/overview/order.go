@@ -1,0 +1,83 @@
+package overview
+
+import (
+	"context"
+	"time"
+
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// Order is what `vungxa kpi` asks a node.
+type Order struct {
+	Question
+	IDs     []string `json:"ids"`     // of figures or sets
+	Records int      `json:"records"` // how many to list of each part that counts any
+}
+
+// Answer is one figure of an order.
+type Answer struct {
+	Explanation
+	Records []Record `json:"records,omitempty"`
+}
+
+// Record is one that a figure counts. It names no person.
+type Record struct {
+	Figure string `json:"figure"`
+	ID     string `json:"id"`
+	Code   string `json:"code"`
+	Date   string `json:"date"`
+	Amount int64  `json:"amount"`
+}
+
+// Answer explains each figure of an order.
+func (d *Desk) Answer(ctx context.Context, o Order) (answers []Answer, err error) {
+	q, err := d.Query(o.Question)
+	if err != nil {
+		return nil, err
+	}
+	for _, id := range d.expand(o.IDs) {
+		var a Answer
+		if a.Explanation, err = d.Explain(ctx, q, id); err != nil {
+			return nil, err
+		}
+		if a.Records, err = d.records(ctx, q, id, o.Records); err != nil {
+			return nil, err
+		}
+		answers = append(answers, a)
+	}
+	return answers, nil
+}
+
+// expand replaces each set by its figures.
+func (d *Desk) expand(ids []string) (all []string) {
+	for _, id := range ids {
+		of := []string{id}
+		for _, set := range d.Pack.FigureSets {
+			if set.ID == id {
+				of = set.All()
+			}
+		}
+		all = append(all, of...)
+	}
+	return all
+}
+
+func (d *Desk) records(ctx context.Context, q figures.Query, id string, limit int) (records []Record, err error) {
+	f, _ := d.Pack.Figure(id)
+	for _, count := range f.Counts() {
+		if limit <= 0 || err != nil {
+			break
+		}
+		end := len(records) + limit
+		err = d.Figures.Hits(ctx, q, count.ID, func(hit figures.Hit) bool {
+			code, _ := hit.Values[hit.Collection.CodeField].(string)
+			date := "-"
+			if ms := hit.Collection.Moment(hit.In.Date.Name, hit.Values); ms != nil {
+				date = time.UnixMilli(*ms).In(d.Pack.Zone()).Format(time.DateOnly)
+			}
+			records = append(records, Record{count.ID, hit.ID.String(), code, date, hit.Amount})
+			return len(records) < end
+		})
+	}
+	return records, err
+}

@@ -1,0 +1,156 @@
+// Package overview puts figures the way leaders read them: beside the period before and the
+// target, with what they are made of, and with what is known to be missing from them. The page
+// and `vungxa kpi` both ask here.
+package overview
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/formula"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// Records is what an overview needs of the engine.
+type Records interface {
+	Figures() *figures.Figures
+	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
+}
+
+// Desk answers one request.
+type Desk struct {
+	Figures  *figures.Figures
+	Pack     *schema.Pack
+	Clock    tally.Clock
+	machines []Machine
+	targets  []target
+	unread   uint64
+}
+
+// Open returns figures.ErrCounting until the records have been counted.
+func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err error) {
+	d = &Desk{Figures: records.Figures(), Pack: pack, machines: machines}
+	if d.Clock, err = d.Figures.Clock(); err != nil {
+		return nil, err
+	}
+	state, err := d.Figures.State(nil)
+	if err != nil {
+		return nil, err
+	}
+	d.unread = state.Unread
+	return d, d.readTargets(records)
+}
+
+// Question says which records figures are wanted of.
+type Question struct {
+	Period  string `json:"period" query:"period" maxLength:"24" doc:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month."`
+	Commune string `json:"commune" query:"commune" maxLength:"8" doc:"A commune's code. Absent: all that are here."`
+	By      string `json:"by" query:"by" enum:"hamlet,department,kind,officer"`
+	Key     string `json:"key" query:"key" maxLength:"300" doc:"Only records with this value of the dimension; a hyphen for those without one."`
+}
+
+// NoKey is the key of the records that have no value in a dimension.
+const NoKey = "-"
+
+// Query checks a question.
+func (d *Desk) Query(ask Question) (q figures.Query, err error) {
+	q = figures.Query{Range: d.Clock.Today().Month(), By: ask.By}
+	if ask.Period != "" {
+		if q.Range, err = tally.ParseRange(ask.Period); err != nil {
+			return q, node.Errorf(node.Invalid, "%[1]q không phải một kỳ. Hãy viết 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, hoặc ĐẦU..CUỐI.", "%[2]v", ask.Period, err)
+		}
+	}
+	if ask.Key == NoKey {
+		q.Keys = []string{""}
+	} else if ask.Key != "" {
+		q.Keys = []string{ask.Key}
+	}
+	if ask.Commune == "" {
+		return d.Within(q, nil), nil
+	}
+	if !slices.ContainsFunc(d.machines, func(m Machine) bool { return m.Commune == ask.Commune }) {
+		return q, node.Errorf(node.NotFound, "Máy này không có số liệu của xã %q.", "this machine has no figures of the commune %q", ask.Commune)
+	}
+	return d.Within(q, []string{ask.Commune}), nil
+}
+
+// Within narrows a query to some communes, or with nil to none in particular, and notes what
+// their machines have not sent.
+func (d *Desk) Within(q figures.Query, communes []string) figures.Query {
+	if q.Scopes = nil; communes != nil {
+		q.Scopes = []string{}
+	}
+	for _, code := range communes {
+		q.Scopes = append(q.Scopes, scopePrefix+code)
+	}
+	q.Unsent = d.Reach(q).Unsent
+	return q
+}
+
+const scopePrefix = "c/"
+
+// Amount is the value of a figure.
+type Amount struct {
+	State string   `json:"state" enum:"known,unknown,not_applicable"`
+	Value *float64 `json:"value" doc:"null unless it is known."`
+	Low   *float64 `json:"low" doc:"With high, where the true value lies if each save that was declared unsent touches one record. null: nothing bounds it."`
+	High  *float64 `json:"high"`
+}
+
+// AmountOf returns a value as JSON can hold it.
+func AmountOf(v formula.Value) Amount {
+	a := Amount{State: v.State.String()}
+	if v.State == formula.Known {
+		if a.Value = &v.N; v.Bounded() {
+			a.Low, a.High = &v.Low, &v.High
+		}
+	}
+	return a
+}
+
+// Period is a range of days, both included.
+type Period struct {
+	From string `json:"from"`
+	To   string `json:"to"`
+}
+
+// PeriodOf writes a range's days as 2026-11-05.
+func PeriodOf(r tally.Range) Period {
+	return Period{max(r.From, 1).String(), max(r.To, 1).String()}
+}
+
+// target is one that the office has set in its settings.
+type target struct {
+	figure, from string
+	madeMS       int64
+	value        *float64
+}
+
+func (d *Desk) readTargets(records Records) error {
+	err := records.EachRecord("targets", func(_ crdt.RecordID, madeMS int64, values map[string]any) error {
+		t := target{madeMS: madeMS}
+		t.figure, _ = values["ChiSo"].(string)
+		t.from, _ = values["TuNgay"].(string)
+		if n, ok := values["MucTieu"].(int64); ok {
+			t.value = new(float64(n))
+		}
+		d.targets = append(d.targets, t)
+		return nil
+	})
+	slices.SortStableFunc(d.targets, func(a, b target) int { return cmp.Or(cmp.Compare(b.from, a.from), cmp.Compare(b.madeMS, a.madeMS)) })
+	return err
+}
+
+// target returns the one in force at the end of a range: the office's, or else the pack's.
+func (d *Desk) target(f *schema.Figure, r tally.Range) *float64 {
+	for _, t := range d.targets {
+		if t.figure == f.ID && t.from <= r.To.String() {
+			return t.value
+		}
+	}
+	return f.Target
+}

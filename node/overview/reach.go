@@ -1,0 +1,82 @@
+package overview
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/views/figures"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// Machine is an office's machine whose saves belong in the figures.
+type Machine struct {
+	Name      string `json:"name"`
+	Commune   string `json:"commune"`
+	Office    string `json:"office" doc:"The commune's name."`
+	Connected bool   `json:"connected"`
+	HeardMS   *int64 `json:"heard_ms" doc:"When it was last heard from; null: never."`
+	Unsent    *int   `json:"unsent" doc:"Saves that it declared and that aren't here; null: it has declared nothing."`
+}
+
+// Reach says what figures cover.
+type Reach struct {
+	AsOfMS   int64     `json:"as_of_ms"`
+	Machines int       `json:"machines"`
+	Missing  []Machine `json:"missing" nullable:"false" doc:"Out of touch, or with saves that aren't here; the longest silent first."`
+	Unsent   int       `json:"unsent" doc:"Declared saves that aren't here. Nobody knows what was saved after the declarations."`
+	Unread   uint64    `json:"unread" doc:"Damaged records, which are in no figure."`
+}
+
+// Reach returns what a query's figures cover. A missing save may correct any period.
+func (d *Desk) Reach(q figures.Query) Reach {
+	r := Reach{AsOfMS: d.Clock.AsOf(q.Range), Missing: []Machine{}, Unread: d.unread}
+	for _, m := range d.machines {
+		if q.Scopes != nil && !slices.Contains(q.Scopes, scopePrefix+m.Commune) {
+			continue
+		}
+		r.Machines++
+		if r.Unsent += orZero(m.Unsent); !m.Connected || orZero(m.Unsent) > 0 {
+			r.Missing = append(r.Missing, m)
+		}
+	}
+	slices.SortStableFunc(r.Missing, func(a, b Machine) int { return cmp.Compare(orZero(a.HeardMS), orZero(b.HeardMS)) })
+	return r
+}
+
+// Unheard reports whether nothing at all has come from the machines. Their figures are then
+// unknown, not zero.
+func (r Reach) Unheard() bool {
+	return r.Machines > 0 && len(r.Missing) == r.Machines && !slices.ContainsFunc(r.Missing, func(m Machine) bool { return m.Connected || m.HeardMS != nil })
+}
+
+func orZero[T any](p *T) (v T) {
+	if p != nil {
+		v = *p
+	}
+	return v
+}
+
+// Communes returns the codes of the communes whose machines are known here, in order.
+func (d *Desk) Communes() (codes []string) {
+	for _, m := range d.machines {
+		codes = append(codes, m.Commune)
+	}
+	slices.Sort(codes)
+	return slices.Compact(codes)
+}
+
+// Hear notes what is held of a machine, and what its health beats have declared.
+func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
+	last := beats.Last
+	if last.Number > 0 {
+		m.Unsent = new(int(min(last.Saves-min(last.Saves, held.Entries), math.MaxInt32)))
+	}
+	// A beat or a save that came by way of another machine is word from it too.
+	heard := max(beats.TouchMS, orZero(held.LastHeardMS), orZero(held.NewestEntryMS), int64(min(last.AtMin, last.GotMin))*time.Minute.Milliseconds())
+	if heard > 0 {
+		m.HeardMS = new(min(heard, now.UnixMilli()))
+	}
+}
