@@ -94,6 +94,10 @@ collections:
       - {id: 34, name: TuPhanAnh, label: {vi: Từ phản ánh, en: From the petition}, type: text, max: 64, filter: true,
          link: {to: petitions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], marks: processing,
            copies: {NoiDung: NoiDung, Han: HanGiaiQuyet, BoPhan: BoPhan, NguoiLam: CanBoXuLy, Thon: Thon}}}
+      - {id: 40, name: TuChiDao, label: {vi: Từ chỉ đạo, en: From the directive}, type: text, max: 64, filter: true,
+         link: {to: directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}}}
+      - {id: 41, name: TuChiDaoTinh, label: {vi: Từ chỉ đạo của tỉnh, en: From the province's directive}, type: text, max: 64, filter: true,
+         link: {to: province_directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
     sections:
       - label: {vi: Nhiệm vụ, en: Task}

@@ -1,0 +1,213 @@
+// Package directives keeps what leaders order, and shows what the figures did afterwards.
+//
+// A commune's directive is one record, for the whole office or for some of its departments,
+// hamlets, kinds of work or officers. A province's is one record in each commune's scope, so it
+// travels down, and its acknowledgement and tasks travel up, like any other record.
+package directives
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/overview"
+)
+
+// The collections of directives.
+const (
+	OfCommune  = "directives"
+	OfProvince = "province_directives"
+)
+
+const keeper = "directives"
+
+// Records is what directives need of the engine.
+type Records interface {
+	EachPlaced(collection string, f func(engine.Placed) error) error
+	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
+	Search(context.Context, engine.Query) (engine.Page, error)
+}
+
+// Book is the directives that one officer sees at a node.
+type Book struct {
+	*overview.Desk
+	Records Records
+	Officer string
+	// SaveIn writes in the communes' scopes. It is nil except at a province.
+	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
+}
+
+// Directive is what was ordered, and what has become of it.
+type Directive struct {
+	ID         string          `json:"id"`
+	Collection string          `json:"collection" enum:"directives,province_directives"`
+	Text       string          `json:"text"`
+	Owner      string          `json:"owner"`
+	IssuedBy   string          `json:"issued_by"`
+	Issued     string          `json:"issued"`
+	Deadline   string          `json:"deadline"`
+	Withdrawn  string          `json:"withdrawn" doc:"The day; empty: it stands."`
+	By         string          `json:"by" doc:"The dimension of its units; empty: whole offices."`
+	Units      []overview.Unit `json:"units" nullable:"false"`
+	Copies     []Copy          `json:"copies" nullable:"false" doc:"One for each commune that it went to."`
+	Before     overview.Period `json:"before"`
+	After      overview.Period `json:"after"`
+	Early      bool            `json:"early" doc:"The period after it isn't over, so nothing is concluded."`
+	Effects    []Effect        `json:"effects" nullable:"false"`
+	Reach      overview.Reach  `json:"reach"`
+
+	issued, deadline tally.Day
+	madeMS           int64
+	keys             []string
+	aims             []keptAim
+	shared           map[string]Comparison // by figure, as the province sent it
+}
+
+// Copy is a directive at one commune.
+type Copy struct {
+	Record         string `json:"record"`
+	Commune        string `json:"commune"`
+	Name           string `json:"name"`
+	Arrived        bool   `json:"arrived" doc:"A machine of the office has signed for it."`
+	AcknowledgedMS *int64 `json:"acknowledged_ms"`
+	AcknowledgedBy string `json:"acknowledged_by"`
+	Tasks          int    `json:"tasks"`
+	Done           int    `json:"done"`
+
+	id    crdt.RecordID
+	scope crdt.Scope
+}
+
+// Aim is a figure that a directive means to move.
+type Aim struct {
+	Figure string  `json:"figure" maxLength:"64"`
+	Target float64 `json:"target"`
+}
+
+// keptAim has the baseline as it was known on the day, of this commune and of all together.
+type keptAim struct {
+	Aim
+	Baseline *float64 `json:"baseline"`
+	Together *float64 `json:"together"`
+}
+
+func text(p engine.Placed, field string) string {
+	s, _ := p.Values[field].(string)
+	return s
+}
+
+// decode returns the zero value for a field that this version can't read: the directive is
+// still shown, without it.
+func decode[T any](p engine.Placed, field string) (v T) {
+	if json.Unmarshal([]byte(text(p, field)), &v) != nil {
+		return *new(T)
+	}
+	return v
+}
+
+func (b *Book) read(collection string, p engine.Placed) *Directive {
+	d := &Directive{
+		ID: p.ID.String(), Collection: collection, Text: text(p, "NoiDung"), Owner: text(p, "ChuTri"), IssuedBy: text(p, "NguoiGiao"),
+		Issued: text(p, "NgayGiao"), Withdrawn: text(p, "NgayRut"), By: text(p, "Theo"), Units: []overview.Unit{}, Effects: []Effect{},
+		madeMS: p.MadeMS, aims: decode[[]keptAim](p, "MucTieu"), shared: decode[map[string]Comparison](p, "SoSanh"),
+	}
+	due, _ := p.Values["Han"].(int64)
+	d.issued, d.deadline = dayOf(d.Issued), tally.DayOf(time.UnixMilli(due).In(b.Pack.Zone()))
+	d.Deadline = d.deadline.String()
+	d.keys, _ = p.Values["DonVi"].([]string)
+	return d
+}
+
+// dayOf returns tally.Undated for what isn't a day.
+func dayOf(date string) tally.Day {
+	t, err := time.Parse(time.DateOnly, date)
+	if err != nil {
+		return tally.Undated
+	}
+	return tally.DayOf(t)
+}
+
+func copyOf(p engine.Placed) Copy {
+	code := strings.TrimPrefix(string(p.Scope), "c/")
+	c := Copy{Record: p.ID.String(), Commune: code, Name: overview.CommuneName(code), Arrived: p.Arrived, AcknowledgedBy: text(p, "NguoiNhan"), id: p.ID, scope: p.Scope}
+	if ms, ok := p.Values["NgayNhan"].(int64); ok {
+		c.AcknowledgedMS, c.Arrived = &ms, true
+	}
+	return c
+}
+
+// all returns the directives, the newest first, without their effects.
+func (b *Book) all() (all []*Directive, err error) {
+	byCode := map[string]*Directive{}
+	for _, collection := range []string{OfCommune, OfProvince} {
+		err := b.Records.EachPlaced(collection, func(p engine.Placed) error {
+			code := cmp.Or(text(p, "Ma"), p.ID.String())
+			if byCode[code] == nil {
+				byCode[code] = b.read(collection, p)
+				all = append(all, byCode[code])
+			}
+			byCode[code].Copies = append(byCode[code].Copies, copyOf(p))
+			return nil
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	slices.SortStableFunc(all, func(x, y *Directive) int {
+		return cmp.Or(cmp.Compare(y.issued, x.issued), cmp.Compare(y.madeMS, x.madeMS))
+	})
+	return all, nil
+}
+
+// own reports whether a directive was issued on this side.
+func (b *Book) own(d *Directive) bool { return (b.SaveIn != nil) == (d.Collection == OfProvince) }
+
+// List returns the newest directives with their effects. A province lists only its own.
+func (b *Book) List(ctx context.Context, limit int) (list []Directive, err error) {
+	all, err := b.all()
+	for _, d := range all {
+		if len(list) < limit && (b.SaveIn == nil || b.own(d)) {
+			if err := b.follow(ctx, d, all); err != nil {
+				return nil, err
+			}
+			list = append(list, *d)
+		}
+	}
+	return list, err
+}
+
+// Get finds a directive by the id of any of its records.
+func (b *Book) Get(ctx context.Context, id string) (Directive, error) {
+	all, err := b.all()
+	for _, d := range all {
+		if slices.ContainsFunc(d.Copies, func(c Copy) bool { return c.Record == id }) {
+			err := b.follow(ctx, d, all)
+			return *d, err
+		}
+	}
+	return Directive{}, cmp.Or[error](err, node.Errorf(node.NotFound, "Không có chỉ đạo này trên máy này.", "there is no such directive on this machine"))
+}
+
+func (b *Book) countTasks(ctx context.Context, collection string, c *Copy) error {
+	for _, link := range b.Pack.LinksTo(collection) {
+		q := engine.Query{Collection: link.Collection.ID, Filters: []engine.Filter{{Field: link.Field.Name, Op: engine.Equal, Value: c.Record}}, Limit: 1}
+		all, err := b.Records.Search(ctx, q)
+		if err != nil {
+			return err
+		}
+		q.Open = true
+		open, err := b.Records.Search(ctx, q)
+		if err != nil {
+			return err
+		}
+		c.Tasks, c.Done = c.Tasks+all.Total, c.Done+all.Total-open.Total
+	}
+	return nil
+}
