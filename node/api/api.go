@@ -50,6 +50,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -81,6 +82,7 @@ type Engine interface {
 	Draft(officer, key string) (form []byte, atMS int64, err error)
 	PutDraft(officer, key string, form []byte) error
 	KPIs(kpi.Month) (engine.KPIs, error)
+	EachPlaced(collection string, f func(engine.Placed) error) error
 	Figures() *figures.Figures
 	Views() ([]engine.ViewState, error)
 	Devices() ([]engine.Device, error)
@@ -144,6 +146,8 @@ type Config struct {
 	Asking *asks.Province
 	Asked  *asks.Office
 	Rules  *rules.Book
+	// Writers lists the machines whose saves belong in the figures; nil: none is known.
+	Writers func() ([]overview.Machine, error)
 	// Inviting lets further machines into the office.
 	Inviting Inviting
 	// Arriving says how much of the office's records a new machine has; nil: it has all.
@@ -269,6 +273,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerFiles(api)
 	s.registerInbox(api)
 	s.registerKPIs(api)
+	s.registerFigures(api)
 	s.registerSticks(api)
 	s.registerOffice(api)
 	s.registerMachines(api)
@@ -294,7 +299,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 // schemaName names a type in the document: nodeAnswer is Node there, since here
 // node is a package.
 func schemaName(t reflect.Type, hint string) string {
-	return strings.TrimSuffix(huma.DefaultSchemaNamer(t, hint), "Answer")
+	return packagePrefix(t) + strings.TrimSuffix(huma.DefaultSchemaNamer(t, hint), "Answer")
 }
 
 // add registers an operation: with the problem as its other answer, limits, and

@@ -1,33 +1,189 @@
 package bench
 
 import (
+	"context"
+	"crypto/rand"
+	"errors"
 	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"runtime"
+	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/sample"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views"
+	"github.com/vungxa/vungxa/node/views/figures"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// KPI times one change of one record beside 10^3 and 10^5 stored ones: the
-// record's resolved date is taken away or given back.
-func KPI(now func() time.Time, report Report) {
-	for _, n := range []int{1_000, 100_000} {
-		at := kpi.At(now().UnixMilli())
-		e := kpi.New(kpi.Vietnam)
-		e.Advance(at)
-		for i := range n {
-			f := kpi.Sample("bench", i, at)
-			e.Apply(nil, &f)
-		}
-		var took []time.Duration
-		for i := range 100_000 {
-			before := kpi.Sample("bench", i%n, at)
-			after := before
-			after.Resolved = at
-			began := now()
-			e.Apply(&before, &after)
-			e.Apply(&after, &before)
-			took = append(took, now().Sub(began)/2)
-		}
-		spread(report, fmt.Sprintf("kpi_change_of_%d", n), took, time.Microsecond, "µs", budget(50))
+// KPI times one change for all shipped figures, beside 10^3, 10^5 and 10^6 dossiers.
+func KPI(now func() time.Time, report Report) error {
+	pack, err := packs.Commune()
+	if err != nil {
+		return err
 	}
+	dossiers := twoYears(pack, now(), 100_000)
+	row := func(values map[string]any) *tally.Row {
+		return pack.Counted["dossiers"].Row(string(benchScope), schema.Standing{Values: values})
+	}
+	for _, n := range []int{1_000, 100_000, 1_000_000} {
+		empty := heapMiB()
+		table := tally.New(tally.Clock{NowMS: now().UnixMilli(), OffsetMinutes: pack.OffsetMinutes}, true)
+		for i := range n {
+			table.Apply(nil, row(dossiers[i%len(dossiers)]))
+		}
+		report(Figure{Name: fmt.Sprintf("kpi_memory_of_%d", n), Value: heapMiB() - empty, Unit: "MiB"})
+		// Another officer is the worst case: every count leaves its sums and enters others.
+		for _, change := range []struct {
+			name, field string
+			value       any
+		}{{"change", "NgayKetThucXuLy", table.Clock().NowMS}, {"reassign", "GiaoCho", "0"}} {
+			var took []time.Duration
+			for i := range 10_000 {
+				before := dossiers[i*7919%min(n, len(dossiers))]
+				after := maps.Clone(before)
+				after[change.field] = change.value
+				began := now()
+				table.Apply(row(before), row(after))
+				took = append(took, now().Sub(began))
+				table.Apply(row(after), row(before))
+			}
+			spread(report, fmt.Sprintf("kpi_%s_of_%d", change.name, n), took, time.Microsecond, "µs", budget(50))
+		}
+	}
+	return nil
+}
+
+func heapMiB() float64 {
+	var m runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&m)
+	return float64(m.HeapAlloc) / (1 << 20)
+}
+
+// twoYears returns sample dossiers of 20 hamlets, 5 departments and 12 officers.
+func twoYears(pack *schema.Pack, now time.Time, n int) (all []map[string]any) {
+	for seed := 0; len(all) < n; seed++ {
+		for r := range sample.Generate(uint64(seed), now.AddDate(0, -6*(seed%4), 0), pack) {
+			if i := len(all); r.Collection == "dossiers" {
+				r.Values["Thon"], r.Values["BoPhan"], r.Values["GiaoCho"] = fmt.Sprint(i%20), fmt.Sprint(i%5), fmt.Sprint(i%12)
+				all = append(all, r.Values)
+			}
+		}
+	}
+	return all[:n]
+}
+
+// Overview times the first view of the overview after a start, in a real store of so many
+// dossiers, and then the adding up of 168 communes.
+func Overview(ctx context.Context, dir string, records int, now func() time.Time, report Report) (err error) {
+	if dir, err = os.MkdirTemp(dir, "vungxa-bench-"); err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
+	pack, err := packs.Commune()
+	if err != nil {
+		return err
+	}
+	key, err := identity.NewKey(rand.Reader)
+	if err != nil {
+		return err
+	}
+	with := func(name string, scopes []crdt.Scope, do func(*engine.Bare) error) error {
+		o, err := engine.OpenBare(filepath.Join(dir, name), key, engine.Config{Pack: pack, Role: identity.RoleBox, Scopes: scopes, Now: now, Rand: rand.Reader})
+		if err != nil {
+			return err
+		}
+		return errors.Join(do(o), o.Close())
+	}
+	b, one := overviewBench{ctx, pack, now, report}, []crdt.Scope{benchScope}
+	if err := with("office", one, func(o *engine.Bare) error { return b.fill(o, records) }); err != nil {
+		return err
+	}
+	return errors.Join(with("office", one, b.office), with("province", append(one, "c/00000"), b.province))
+}
+
+type overviewBench struct {
+	ctx    context.Context
+	pack   *schema.Pack
+	now    func() time.Time
+	report Report
+}
+
+func (b overviewBench) time(name string, do func() error) error {
+	began := b.now()
+	err := do()
+	b.report(Figure{Name: name, Value: b.now().Sub(began).Seconds() * 1000, Unit: "ms"})
+	return err
+}
+
+func (b overviewBench) fill(o *engine.Bare, records int) error {
+	for some := range slices.Chunk(twoYears(b.pack, b.now(), records), 25) {
+		save := engine.Save{Officer: "bench", Class: crdt.ClassRecords}
+		for _, values := range some {
+			save.Changes = append(save.Changes, engine.Change{Collection: "dossiers", Values: values})
+		}
+		if _, err := o.Save(b.ctx, save); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// view does what the node does for the overview page.
+func (b overviewBench) view(o *engine.Bare, machines []overview.Machine) error {
+	o.Figures().Wait()
+	desk, err := overview.Open(o, b.pack, machines)
+	if err != nil {
+		return err
+	}
+	month, set := desk.Clock.Today().Month(), b.pack.FigureSets[0]
+	if _, err = desk.Board(b.ctx, figures.Query{Range: month}, set.ID); err == nil {
+		_, err = desk.Offices(b.ctx, month, set.Figures)
+	}
+	return err
+}
+
+func (b overviewBench) office(o *engine.Bare) error {
+	today := tally.DayOf(b.now())
+	year := figures.Query{Range: tally.Range{From: today - 364, To: today}, By: "hamlet"}
+	return errors.Join(
+		b.time("overview_first_view", func() error { return b.view(o, nil) }),
+		b.time("overview_year_by_hamlet", func() error {
+			_, err := o.Figures().Split(b.ctx, year, "dossiers.on_time")
+			return err
+		}),
+		b.time("overview_50_rows_behind", func() error {
+			n := 0
+			return o.Figures().Rows(b.ctx, year, "dossiers.overdue", func(*views.Record) bool { n++; return n < 50 })
+		}),
+	)
+}
+
+// province hands the view 8,000 dossiers of each commune without storing them: adding up reads none.
+func (b overviewBench) province(o *engine.Bare) error {
+	c, _ := b.pack.Collection("dossiers")
+	dossiers := twoYears(b.pack, b.now(), 8000)
+	empty := heapMiB()
+	var machines []overview.Machine
+	for i := range 168 {
+		code := fmt.Sprintf("%05d", i)
+		machines = append(machines, overview.Machine{Commune: code, Connected: true})
+		var changes []views.Change
+		for _, values := range dossiers {
+			changes = append(changes, views.Change{Before: &views.Record{}, After: &views.Record{Collection: c, Scope: crdt.Scope("c/" + code), Existence: crdt.Present, Values: values}})
+		}
+		o.Figures().Publish(changes, 0)
+	}
+	b.report(Figure{Name: "overview_168_communes_memory", Value: heapMiB() - empty, Unit: "MiB"})
+	runtime.KeepAlive(dossiers)
+	return b.time("overview_168_communes", func() error { return b.view(o, machines) })
 }

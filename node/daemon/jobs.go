@@ -22,6 +22,7 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.opts.Importer, o) })),
 		"province-letters": job(atDesk(d, api.Province.Letters)),
 		"province-certify": job(atDesk(d, api.Province.Certify)),
+		"kpi":              job(d.Figures),
 		"join":             job(d.joinJob),
 		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {
 			return d.Revoke(ctx, d.atConsole(), o)

@@ -83,6 +83,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Asking: d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
+	cfg.Writers = d.Writers
 	if d.self.Config.Demo {
 		cfg.Lines = d
 	}

@@ -11,7 +11,7 @@ import (
 
 type benchCmd struct {
 	Save  benchSave  `cmd:"" help:"A durable save, beside the disk's own fsync." vi:"Một lần lưu bền, bên cạnh fsync của đĩa."`
-	KPI   benchKPI   `cmd:"" name:"kpi" help:"One change of one record at 10^3 and 10^5 records." vi:"Một thay đổi của một hồ sơ, khi có 10^3 và 10^5 hồ sơ."`
+	KPI   benchKPI   `cmd:"" name:"kpi" help:"One change of one record at 10^3, 10^5 and 10^6 records." vi:"Một thay đổi của một hồ sơ, khi có 10^3, 10^5 và 10^6 hồ sơ."`
 	AI    benchAI    `cmd:"" name:"ai" help:"Suggestions: accuracy on what training never saw, memory, time on one core." vi:"Gợi ý: độ đúng trên dữ liệu chưa từng học, bộ nhớ, thời gian trên một lõi."`
 	Start benchStart `cmd:"" help:"From the start of the program to the first page of a list." vi:"Từ lúc khởi động đến trang đầu của danh sách."`
 	Store benchStore `cmd:"" help:"A whole node with a million records: memory, disk, rates." vi:"Cả một nút với một triệu hồ sơ: bộ nhớ, đĩa, tốc độ."`
@@ -41,12 +41,17 @@ func (b benchSave) Run(ctx context.Context, c *console) error {
 	return bench.Save(ctx, b.Dir, b.N, time.Now, b.report(c))
 }
 
-type benchKPI struct{ benchOutput }
+type benchKPI struct {
+	benchOutput
+	Overview int `placeholder:"RECORDS" help:"Instead, time the overview in a store of so many dossiers, and of 168 communes." vi:"Thay vào đó, đo trang tổng quan với kho có từng này hồ sơ, và với 168 xã."`
+}
 
 // Run measures changes of the KPIs.
-func (b benchKPI) Run(c *console) error {
-	bench.KPI(time.Now, b.report(c))
-	return nil
+func (b benchKPI) Run(ctx context.Context, c *console) error {
+	if b.Overview > 0 {
+		return bench.Overview(ctx, "", b.Overview, time.Now, b.report(c))
+	}
+	return bench.KPI(time.Now, b.report(c))
 }
 
 type benchStart struct {

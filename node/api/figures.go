@@ -1,0 +1,162 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"path"
+	"reflect"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+func (s *server) registerFigures(api huma.API) {
+	add(s, api, s.signedIn(schema.Figures, http.MethodGet, "/overview/sets/{id}", "figure-set", "A set of figures, each with the period before, its target and its trend."), s.figureSet)
+	add(s, api, s.signedIn(schema.Figures, http.MethodGet, "/overview/communes", "figures-by-commune", "Communes side by side, each with what is missing of it."), s.figuresByCommune)
+	add(s, api, s.signedIn(schema.Figures, http.MethodGet, "/figures/{id}", "explain-figure", "A figure with its definition and parts, split by one dimension if asked."), s.explainFigure)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/figures/{id}/rows", "figure-rows", "The records behind a figure that the officer may see, the oldest first."), s.figureRows)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/overdue", "longest-overdue", "What is overdue the longest over all registers, and who holds it."), s.longestOverdue)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/approvals", "approvals", "What waits for approval, over all registers."), s.approvals)
+	s.registerDirectives(api)
+}
+
+// answered is the output of an operation that has only a body.
+type answered[T any] struct{ Body T }
+
+func answerWith[T any](body T, err error) (*answered[T], error) { return &answered[T]{body}, err }
+
+func (s *server) overview() (desk *overview.Desk, err error) {
+	var machines []overview.Machine
+	if s.Writers != nil {
+		if machines, err = s.Writers(); err != nil {
+			return nil, err
+		}
+	}
+	return overview.Open(s.Engine, s.Pack(), machines)
+}
+
+// question refuses a split by officer to whoever may see only figures, which name nobody.
+func (s *server) question(ctx context.Context, ask overview.Question) (desk *overview.Desk, q figures.Query, err error) {
+	if ask.By == "officer" && !slices.Contains(s.rightsOf(ctx), schema.Read) {
+		return nil, q, errNoRight
+	}
+	if desk, err = s.overview(); err == nil {
+		q, err = desk.Query(ask)
+	}
+	return desk, q, err
+}
+
+type figureInput struct {
+	ID string `path:"id" maxLength:"64"`
+	overview.Question
+}
+
+func (s *server) figureSet(ctx context.Context, in *figureInput) (*answered[overview.Board], error) {
+	desk, q, err := s.question(ctx, in.Question)
+	if err != nil {
+		return nil, err
+	}
+	return answerWith(desk.Board(ctx, q, in.ID))
+}
+
+func (s *server) explainFigure(ctx context.Context, in *figureInput) (*answered[overview.Explanation], error) {
+	desk, q, err := s.question(ctx, in.Question)
+	if err != nil {
+		return nil, err
+	}
+	return answerWith(desk.Explain(ctx, q, in.ID))
+}
+
+type byCommuneInput struct {
+	Figures []string `query:"figures" required:"true" minItems:"1" maxItems:"20"`
+	Period  string   `query:"period" maxLength:"24"`
+}
+
+func (s *server) figuresByCommune(ctx context.Context, in *byCommuneInput) (*answered[list[overview.Office]], error) {
+	desk, q, err := s.question(ctx, overview.Question{Period: in.Period})
+	if err != nil {
+		return nil, err
+	}
+	return answerWith[list[overview.Office]](desk.Offices(ctx, q.Range, in.Figures))
+}
+
+type figureRowsInput struct {
+	ID string `path:"id" maxLength:"64"`
+	overview.Question
+	Skip  int `query:"skip" minimum:"0"`
+	Limit int `query:"limit" minimum:"1" maximum:"200" doc:"50 if absent."`
+}
+
+func (s *server) figureRows(ctx context.Context, in *figureRowsInput) (*answered[leaderRows], error) {
+	desk, q, err := s.question(ctx, in.Question)
+	if err != nil {
+		return nil, err
+	}
+	var out leaderRows
+	var hits []figures.Hit
+	viewer, rights, skip := s.viewer(ctx), s.rightsOf(ctx), in.Skip
+	err = desk.Figures.Hits(ctx, q, in.ID, func(hit figures.Hit) bool {
+		switch {
+		case !may(rights, schema.Read, hit.Collection) || !viewer.Sees(hit.Collection, hit.Values):
+		case skip > 0:
+			skip--
+		case len(hits) == cmp.Or(in.Limit, 50):
+			out.More = true
+		default:
+			hits = append(hits, hit)
+		}
+		return !out.More
+	})
+	if err != nil {
+		return nil, err
+	}
+	for _, hit := range hits {
+		row, err := s.rowBehind(ctx, hit)
+		if err == nil {
+			out.Rows = append(out.Rows, row)
+		} else if node.CodeOf(err) != node.NotFound { // it was deleted meanwhile
+			return nil, err
+		}
+	}
+	return answerWith(out, nil)
+}
+
+// rowBehind says why a record is counted, and offers the fields in which it is mended.
+func (s *server) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, error) {
+	c := hit.Collection
+	v, err := s.Engine.Get(ctx, c.ID, hit.ID)
+	if err != nil {
+		return leaderRow{}, err
+	}
+	row := s.leaderRow(c, v)
+	row.Why, row.DateMS = list[label]{labelOf(hit.In.Name)}, c.Moment(hit.In.Date.Name, v.Values)
+	if slices.Contains(hit.In.Mend, "flagged") {
+		row.Why = nil
+		for _, flag := range v.Flags {
+			row.Why = append(row.Why, labelOf(flag.Message))
+		}
+	}
+	if fields := overview.Mend(hit); len(fields) > 0 && s.mayStep(ctx) {
+		mend := possibleMove{Label: label{"Sửa", "Mend"}, Offers: fields, Values: map[string]any{}}
+		for _, name := range fields {
+			f, _ := c.Field(name)
+			mend.Values[name] = f.Present(v.Values[name])
+		}
+		row.Steps = list[possibleMove]{mend}
+	}
+	return row, nil
+}
+
+// packagePrefix keeps the short names of these packages' types apart in the OpenAPI document.
+func packagePrefix(t reflect.Type) string {
+	if t.Kind() == reflect.Pointer {
+		t = t.Elem()
+	}
+	return map[string]string{"overview": "Overview", "directives": "Directives"}[path.Base(t.PkgPath())]
+}

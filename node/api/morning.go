@@ -1,0 +1,108 @@
+package api
+
+import (
+	"context"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// leaderRow is a record of any register, with who holds it.
+type leaderRow struct {
+	Task    task               `json:"task"`
+	Commune string             `json:"commune" doc:"Its name, at a province."`
+	DateMS  *int64             `json:"date_ms" doc:"The date by which a figure counts it."`
+	Why     list[label]        `json:"why" doc:"Why it is in the list."`
+	Steps   list[possibleMove] `json:"steps" doc:"What the officer can do about it here."`
+}
+
+type leaderRows struct {
+	Rows  list[leaderRow] `json:"rows"`
+	More  bool            `json:"more"`
+	Total int             `json:"total,omitempty" doc:"Absent behind a figure, which is its own total."`
+}
+
+type leaderInput struct {
+	Limit int `query:"limit" minimum:"1" maximum:"200" default:"6"`
+}
+
+func (s *server) leaderRow(c *schema.Collection, v *engine.View) leaderRow {
+	row := leaderRow{Task: s.taskWords(c, v)}
+	if s.Communes != nil {
+		row.Commune = overview.CommuneName(strings.TrimPrefix(string(v.Scope), "c/"))
+	}
+	return row
+}
+
+func (s *server) longestOverdue(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
+	work := engine.Work{Heap: engine.HeapDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit}
+	for _, c := range s.Pack().Collections {
+		if c.KPI != nil && c.KPI.Due != "" {
+			work.Collections = append(work.Collections, c.ID)
+		}
+	}
+	page, err := s.Engine.Work(ctx, work)
+	out := leaderRows{Total: page.Total, More: page.Total > len(page.Items)}
+	for _, v := range page.Items {
+		c, _ := s.Pack().Collection(v.Collection)
+		row := s.leaderRow(c, v)
+		if row.Task.Holder == "" && c.AssignedField != "" && !v.Damaged && s.mayStep(ctx) {
+			row.Steps = list[possibleMove]{{Label: label{"Giao người", "Assign"}, Asks: list[string]{c.AssignedField}, Values: map[string]any{}}}
+		}
+		out.Rows = append(out.Rows, row)
+	}
+	return answerWith(out, err)
+}
+
+func (s *server) approvals(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
+	var out leaderRows
+	for _, c := range s.Pack().Collections {
+		for _, status := range c.Working().Approval {
+			waits := []engine.Filter{{Field: c.StatusField, Op: engine.Equal, Value: status}}
+			page, err := s.Engine.Search(ctx, engine.Query{Collection: c.ID, Filters: waits, SortField: c.Sort.Field, Limit: in.Limit})
+			if err != nil {
+				return nil, err
+			}
+			out.Total += page.Total
+			for _, v := range page.Items[:min(len(page.Items), in.Limit-len(out.Rows))] {
+				row, err := s.approvalRow(ctx, c, v, status)
+				if err != nil {
+					return nil, err
+				}
+				out.Rows = append(out.Rows, row)
+			}
+		}
+	}
+	out.More = out.Total > len(out.Rows)
+	return answerWith(out, nil)
+}
+
+// approvalRow shows what was said when a record was submitted, and the steps that decide on it.
+func (s *server) approvalRow(ctx context.Context, c *schema.Collection, v *engine.View, status string) (leaderRow, error) {
+	row := s.leaderRow(c, v)
+	for _, m := range c.Moves {
+		for _, field := range m.Asks {
+			if said, _ := v.Values[field].(string); m.To == status && said != "" {
+				row.Why = append(row.Why, label{beginning(said), beginning(said)})
+			}
+		}
+	}
+	if v.Damaged || !s.mayStep(ctx) {
+		return row, nil
+	}
+	steps, err := s.movesOf(ctx, c, v)
+	if err != nil {
+		return row, err
+	}
+	row.Steps = slices.DeleteFunc(*steps, func(step possibleMove) bool {
+		return !slices.ContainsFunc(c.Moves, func(m *schema.Move) bool { return m.ID == step.ID && m.Approves })
+	})
+	for i := range row.Steps {
+		row.Steps[i].Offers = nil // approving takes one click; the record's page offers the rest
+	}
+	return row, nil
+}

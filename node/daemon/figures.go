@@ -1,0 +1,67 @@
+package daemon
+
+import (
+	"context"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	leaders "github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// OpenFigures opens a node at rest for reading its figures.
+func OpenFigures(dir string, opts Options) (*Daemon, error) {
+	d, err := OpenStored(dir, opts)
+	if err != nil {
+		return nil, err
+	}
+	return d.open(d.openHealth)
+}
+
+// Figures answers `vungxa kpi`, once the records have been counted.
+func (d *Daemon) Figures(ctx context.Context, o leaders.Order, _ func(any) error) ([]leaders.Answer, error) {
+	d.engine.Figures().Wait()
+	machines, err := d.Writers()
+	if err != nil {
+		return nil, err
+	}
+	desk, err := leaders.Open(d.engine, d.Pack(), machines)
+	if err != nil {
+		return nil, err
+	}
+	return desk.Answer(ctx, o)
+}
+
+// Writers returns the offices' machines that haven't been cut off, each with the saves that its
+// last health beat declared and that aren't here.
+func (d *Daemon) Writers() (all []leaders.Machine, err error) {
+	devices, err := d.engine.Devices()
+	held, beats, connected := map[crdt.Device]engine.Device{}, d.health.Machines(), d.inTouch()
+	for _, of := range devices {
+		held[of.Device] = of
+	}
+	for _, c := range d.self.Directory.All() {
+		for _, scope := range c.Scopes {
+			code, ok := strings.CutPrefix(string(scope), "c/")
+			if !ok || packs.Organisation(code) != "" || c.Role == identity.RoleHub || !d.self.Claims.Covers(scope) || d.wasCut(c.Device) {
+				continue
+			}
+			m := leaders.Machine{Name: c.Name, Commune: code, Office: leaders.CommuneName(code), Connected: connected[c.Device]}
+			m.Hear(held[c.Device], beats[c.Device], d.opts.Now())
+			all = append(all, m)
+		}
+	}
+	return all, err
+}
+
+func (d *Daemon) inTouch() map[crdt.Device]bool {
+	connected := map[crdt.Device]bool{d.self.Claims.Device: true}
+	if d.replica != nil {
+		for _, p := range d.replica.Peers() {
+			connected[p.Device] = p.Connected
+		}
+	}
+	return connected
+}
