@@ -79,7 +79,6 @@ var needs = map[string]schema.Right{
 	"GET /api/v0/rules": anyone, "POST /api/v0/rules/seen": anyone,
 	"POST /api/v0/province/rules": schema.Manage, "POST /api/v0/province/rules/try": schema.Manage, "POST /api/v0/province/rules/{id}/end": schema.Manage,
 
-	"GET /api/v0/kpis": schema.Figures,
 	"GET /api/v0/kpis": schema.Figures, "GET /api/v0/overview/sets/{id}": schema.Figures, "GET /api/v0/overview/communes": schema.Figures, "GET /api/v0/figures/{id}": schema.Figures,
 	"GET /api/v0/figures/{id}/rows": schema.Read, "GET /api/v0/overview/overdue": schema.Read, "GET /api/v0/overview/approvals": schema.Read,
 	"GET /api/v0/directives": schema.Read, "GET /api/v0/directives/{id}": schema.Read,

@@ -69,8 +69,8 @@ export const total = async ({ page }) => Number(await page.locator('main [data-t
 /** A figure of the month as a number; null where the page says that there is none. */
 export async function figure(office, set, id) {
   const { page } = office
-  if (!page.url().endsWith('/kpi')) await toSection(office, 'Chỉ số')
-  const text = await page.locator(`[data-set-table="${set}"] [data-figure="${id}"] td`).first().innerText()
+  if (!page.url().endsWith('/kpi')) await toSection(office, 'Tổng quan')
+  const text = await page.locator(`[data-figure="${set}.${id}"] [data-value]`).first().innerText()
   const digits = text.replace(/[^\d]/g, '')
   return digits === '' ? null : Number(digits)
 }

@@ -4,7 +4,12 @@ import { AccentKey } from '../ai/AccentKey'
 import { useNode, useSchema } from '../api/queries'
 import { AsksPage } from '../asks/AsksPage'
 import { CopiesPage } from '../copies/CopiesPage'
+import { DirectivePage } from '../directives/DirectivePage'
+import { DirectivesPage } from '../directives/DirectivesPage'
+import { ApprovalsPage } from '../kpi/Approvals'
+import { FigurePage } from '../kpi/FigurePage'
 import { KpiPage } from '../kpi/KpiPage'
+import { MorningPage, ToMorning } from '../kpi/MorningPage'
 import { InboxPage } from '../inbox/InboxPage'
 import { ListPage } from '../list/ListPage'
 import { useWords } from '../i18n'
@@ -31,7 +36,7 @@ import { HelpDialog } from './HelpDialog'
 import { useLiveUpdates } from './live'
 import { Nav } from './Nav'
 import { OtherPage } from './OtherPage'
-import { useHasOffices, useHasToday } from './menu'
+import { useHasOffices, useHasToday, useSeat } from './menu'
 import { navigate, paths, useRoute, type Route } from './router'
 import { useShortcuts } from './shortcuts'
 import css from './shell.module.css'
@@ -40,8 +45,9 @@ export function Shell() {
   const { t } = useWords()
   const [help, setHelp] = useState(false)
   const route = useRoute()
+  const bar = useSeat() === 'leader' ? paths.today : paths.home
   const live = useLiveUpdates()
-  useShortcuts({ '?': () => setHelp(true), i: () => navigate(paths.inbox), ...(searched.includes(route.page) ? {} : { '/': () => navigate(paths.home) }) })
+  useShortcuts({ '?': () => setHelp(true), i: () => navigate(paths.inbox), ...(searched.includes(route.page) ? {} : { '/': () => navigate(bar) }) })
   useEffect(() => {
     // In braces: newer browsers return a promise from scrollTo, which is no clean-up function.
     document.getElementById('main')?.scrollTo(0, 0)
@@ -77,6 +83,11 @@ function RoutedPage({ route }: { route: Route }) {
   const node = useNode()
   const hasToday = useHasToday()
   const hasOffices = useHasOffices()
+  if (useSeat() === 'leader' && location.pathname === paths.home) return <ToMorning />
+  if (route.page === 'morning') return <MorningPage />
+  if (route.page === 'approvals') return <ApprovalsPage />
+  if (route.page === 'directives') return <DirectivesPage />
+  if (route.page === 'figure') return <FigurePage key={route.id} id={route.id} />
   if (route.page === 'kpi') return <KpiPage />
   if (route.page === 'communes') return <CommunesPage />
   if (route.page === 'office') return <OfficePage key={route.commune} commune={route.commune} />
@@ -101,6 +112,7 @@ function RoutedPage({ route }: { route: Route }) {
   const collection = schema.data.collections.find((known) => known.id === name)
   if (collection === undefined) return route.page === 'home' ? <KpiPage /> : <NotFound />
   const common = { schema: schema.data, collection }
+  if (collection.kept_by === 'directives') return route.page === 'record' ? <DirectivePage key={route.id} {...common} id={route.id} /> : <DirectivesPage />
   if (route.page === 'new' && node.data?.read_only === false) return <NewPage key={collection.id} {...common} />
   if (route.page === 'import' && node.data?.read_only === false) return <ImportPage key={collection.id} {...common} />
   if (route.page === 'record') return <RecordPage key={route.id} {...common} id={route.id} editing={route.editing} />

@@ -16,10 +16,10 @@ const may = (...rights: Right[]): Partial<Api> => ({ session: () => Promise.reso
 const stick = { sticks: [{ path: '/media/usb', label: 'USB', free: 1 }], readers: [], ready: true }
 
 it.each([
-  ['an officer', may('read', 'write', 'figures'), 'Hôm nay, A, B, C, Chỉ số, Sổ khác / Việc cần xem, D, Máy này'],
-  ['an officer with a stick', { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) }, 'Hôm nay, A, B, C, Mang bằng USB, Sổ khác / Việc cần xem, D, Chỉ số, Máy này'],
+  ['an officer', may('read', 'write', 'figures'), 'Hôm nay, A, B, C, Tổng quan, Sổ khác / Việc cần xem, D, Máy này'],
+  ['an officer with a stick', { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) }, 'Hôm nay, A, B, C, Mang bằng USB, Sổ khác / Việc cần xem, D, Tổng quan, Máy này'],
   ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác / Máy này'],
-  ['a province', { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) }, 'Chỉ số, A, B, C, D, Sổ khác / Máy này'],
+  ['a province', { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) }, 'Tổng quan, A, B, C, D, Sổ khác / Máy này'],
 ])('has at most six entries for %s', async (_, answers, want) => {
   await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), ...answers }) })
   expect(await screen.findByText(want)).toBeDefined()

@@ -4,6 +4,7 @@ import type { Collection } from '../api/types'
 import { useWaitingAsks } from '../asks/queries'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
+import { useLeaderRows } from '../kpi/queries'
 import { needsHand } from '../offices/search'
 import { useOffices } from '../offices/useOffices'
 import { paths, type Route } from './router'
@@ -50,7 +51,7 @@ function useRows(route: Route): Row[] {
   const { t, label, language } = useWords()
   const { may } = useRights()
   const seat = useSeat()
-  const registers = (useSchema().data?.collections ?? []).filter((c) => c.place === undefined)
+  const registers = (useSchema().data?.collections ?? []).filter((c) => c.place === undefined && c.kept_by === undefined)
   const node = useNode().data
   const hasToday = useHasToday() === true
   const hasOffices = useHasOffices()
@@ -58,6 +59,8 @@ function useRows(route: Route): Row[] {
   const inProvince = node !== undefined && node.province !== ''
   const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
   const inbox = useInboxCounts().data
+  const leads = useRights().roles.includes('lanh-dao')
+  const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
   const tool = (id: 'inbox' | 'stick' | 'machine' | 'settings' | 'demo') => ({ id, to: paths[id], label: t(`other.${id}`), hint: t(`other.${id}Hint`), current: at(id) })
@@ -69,7 +72,10 @@ function useRows(route: Route): Row[] {
     { ...tool('inbox'), shown: may('write'), ...(inbox === undefined ? {} : counted(total(inbox).count, total(inbox).more)) },
     { id: 'reminders', shown: hasToday && registers.some((c) => c.due !== undefined), to: paths.reminders, label: t('remind.title'), hint: t('remind.hint'), current: at('reminders') },
     ...registers.map((c) => ({ ...register(c), shown: true })),
-    { id: 'overview', shown: may('figures'), to: paths.kpi, label: t('app.kpi'), current: at('kpi') },
+    { id: 'overview', shown: may('figures'), to: paths.kpi, label: t('app.kpi'), current: at('kpi', 'figure') },
+    { id: 'morning', shown: leads || (seat === 'province' && may('read')), to: paths.morning, label: t('figures.morning'), current: at('morning') },
+    { id: 'approvals', shown: leads || approvals > 0, to: paths.approvals, label: t('figures.approvals'), current: at('approvals'), ...counted(approvals) },
+    { id: 'directives', shown: may('read') && may('figures'), to: paths.directives, label: t('directives.title'), current: at('directives') || open?.endsWith('directives') === true },
     { ...tool('stick'), shown: may('write') && plugged, pinned: true },
     { id: 'rules', shown: inProvince && (may('read') || may('manage')), to: paths.rules, label: t(seat === 'province' ? 'rules.title' : 'rules.titleOffice'), hint: t('rules.menuHint'), current: at('rules') },
     { id: 'asks', shown: seat === 'province' ? hasOffices : inProvince, to: paths.asks, label: t(seat === 'province' ? 'asks.title' : 'asks.titleOffice'), hint: t('asks.menuHint'), current: at('asks') },

@@ -6,7 +6,7 @@ import type { Heap } from '../api/types'
 /** The lists behind the figures of the first page. */
 const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official', 'mine']
 
-const singles = ['reminders', 'kpi', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes', 'asks', 'rules'] as const
+const singles = ['reminders', 'kpi', 'morning', 'approvals', 'directives', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes', 'asks', 'rules'] as const
 type Single = (typeof singles)[number]
 
 export type Route =
@@ -15,6 +15,7 @@ export type Route =
   | { page: 'import'; collection: string }
   | { page: 'record'; collection: string; id: string; editing: boolean }
   | { page: Single }
+  | { page: 'figure'; id: string }
   | { page: 'home'; heap?: Heap }
   | { page: 'person'; collection: string; id: string }
   | { page: 'portal'; of?: { collection: string; id: string } }
@@ -35,6 +36,10 @@ export const paths = {
   portalOf: (collection: string, id: string) => `/portal/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
   portalList: '/portal/list',
   kpi: '/kpi',
+  morning: '/morning',
+  approvals: '/approvals',
+  directives: '/directives',
+  figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
   inbox: '/inbox',
   stick: '/stick',
   demo: '/demo',
@@ -66,6 +71,7 @@ export function parsePath(address: string): Route {
     const heap = heaps.find((known) => known === collection)
     return heap === undefined ? { page: collection === undefined ? 'home' : 'unknown' } : { page: 'home', heap }
   }
+  if (first === 'figures' && collection !== undefined && action === undefined) return { page: 'figure', id: collection }
   if (first === 'people' && collection !== undefined && action !== undefined && id === undefined) return { page: 'person', collection, id: action }
   if (first === 'portal' && id === undefined) {
     if (collection === undefined) return { page: 'portal' }

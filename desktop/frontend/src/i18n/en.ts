@@ -3,6 +3,7 @@ import { addMachineEn } from './addmachine'
 import { aiEn } from './ai'
 import { copiesEn } from './copies'
 import { cuttingEn } from './cutting'
+import { figuresEn } from './figures'
 import { filesEn } from './files'
 import { pickerEn } from './picker'
 import { asksEn } from './asks'
@@ -26,7 +27,7 @@ export const en: typeof vi = {
     name: 'Vùng Xa',
     skip: 'Skip to the main content',
     menu: 'Sections',
-    kpi: 'KPIs',
+    kpi: 'Overview',
     other: 'Other registers',
     help: 'Help and shortcuts',
     language: 'Language',
@@ -308,25 +309,8 @@ export const en: typeof vi = {
     nodeLost: 'The Vùng Xa program on this device does not answer. What you see was read before; the page reconnects by itself.',
   },
   kpi: {
-    title: 'KPIs for {{month}}',
-    month: 'Month',
     none: 'no figure yet',
-    noneHint: 'There are not enough data to compute it. This is not zero.',
-    asOf: 'as of {{at}}',
-    computing: 'being computed anew',
-    figure: 'Figure',
-    value: 'Value',
-    ratio: 'Numerator / denominator',
-    due: 'Due dates',
-    coverage: 'Which devices these figures cover',
-    covers: 'Devices covered: {{count}} of {{all}}',
-    complete: 'Every known device is counted up to its last contact. Saves made after that are not here yet.',
-    incomplete: 'Some device is not directly connected to this one now: it may have saves that are not here yet. The truth may differ.',
-    device: 'Device',
-    role: 'Role',
     lastHeard: 'Last heard from',
-    newest: 'Newest save held',
-    entries: 'Saves held',
     neverHeard: 'never heard from',
     self: 'this device',
   },
@@ -350,6 +334,7 @@ export const en: typeof vi = {
   ...cuttingEn,
   ...officesEn,
   ...todayEn,
+  ...figuresEn,
   copies: copiesEn,
   reception: receptionEn,
   files: filesEn,

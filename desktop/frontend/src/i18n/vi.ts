@@ -3,6 +3,7 @@ import { addMachineVi } from './addmachine'
 import { aiVi } from './ai'
 import { copiesVi } from './copies'
 import { cuttingVi } from './cutting'
+import { figuresVi } from './figures'
 import { filesVi } from './files'
 import { pickerVi } from './picker'
 import { asksVi } from './asks'
@@ -24,7 +25,7 @@ export const vi = {
     name: 'Vùng Xa',
     skip: 'Bỏ qua, tới nội dung chính',
     menu: 'Các mục',
-    kpi: 'Chỉ số',
+    kpi: 'Tổng quan',
     other: 'Sổ khác',
     help: 'Trợ giúp và phím tắt',
     language: 'Ngôn ngữ',
@@ -306,25 +307,8 @@ export const vi = {
     nodeLost: 'Chương trình Vùng Xa trên máy này không trả lời. Những gì đang thấy là của lần đọc trước; trang tự nối lại.',
   },
   kpi: {
-    title: 'Chỉ số tháng {{month}}',
-    month: 'Tháng',
     none: 'chưa có số',
-    noneHint: 'Chưa đủ dữ liệu để tính. Đây không phải là số 0.',
-    asOf: 'tính đến {{at}}',
-    computing: 'đang tính lại',
-    figure: 'Chỉ số',
-    value: 'Giá trị',
-    ratio: 'Tử số / mẫu số',
-    due: 'Hạn',
-    coverage: 'Số liệu này gồm những máy nào',
-    covers: 'Gồm {{count}}/{{all}} máy',
-    complete: 'Mọi máy đã biết đều được tính tới lần liên lạc cuối. Việc lưu sau lần đó chưa có ở đây.',
-    incomplete: 'Có máy không nối trực tiếp với máy này lúc này: nó có thể có lần lưu chưa tới đây. Số thật có thể khác.',
-    device: 'Máy',
-    role: 'Vai trò',
     lastHeard: 'Nghe tin lần cuối',
-    newest: 'Lần lưu mới nhất đã có',
-    entries: 'Số lần lưu đã có',
     neverHeard: 'chưa nghe lần nào',
     self: 'chính máy này',
   },
@@ -348,6 +332,7 @@ export const vi = {
   ...cuttingVi,
   ...officesVi,
   ...todayVi,
+  ...figuresVi,
   copies: copiesVi,
   reception: receptionVi,
   files: filesVi,

@@ -1,114 +1,53 @@
-// The month's figures with what they are made of and which devices they cover.
-import { Select } from '@mantine/core'
-import { useState } from 'react'
-import { useKpis, useNode } from '../api/queries'
-import type { Figure, Kpis, KpiSet } from '../api/types'
-import { showCount } from '../format/number'
-import { officeMonth, showMoment, showMonth } from '../format/time'
+// Tổng quan: the pack's sets of figures, for any period.
+import { Button } from '@mantine/core'
+import { useRights } from '../api/queries'
 import { useWords } from '../i18n'
-import { Heading } from '../ui/Heading'
-import { Note } from '../ui/Note'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
-import { CoverageTable } from './CoverageTable'
-import { FigureValue } from './FigureValue'
+import { CardTable, Tiles } from './Cards'
+import { Communes, OneCommune } from './Communes'
 import css from './kpi.module.css'
+import { Overdue } from './MorningPage'
+import { PeriodPicker } from './PeriodPicker'
+import { showPeriod } from './periods'
+import { useAtProvince, useFigures, useQuestion } from './queries'
+import { ReachLine } from './Reach'
+import { Awaited, Panel, Sheet } from './Sheet'
+import { Source } from './Source'
 
 export function KpiPage() {
-  const { t } = useWords()
-  const node = useNode()
-  const [picked, setPicked] = useState<string | null>(null)
-  const month = picked ?? (node.data === undefined ? null : officeMonth(node.data.now_ms))
-  const kpis = useKpis(month)
-  const title = t('kpi.title', { month: month === null ? '' : showMonth(month) })
+  const { t, label } = useWords()
+  const { may } = useRights()
+  const province = useAtProvince()
+  const { question, set = 'operations', ask } = useQuestion()
+  const board = useFigures(['set', set, question], (api) => api.figureSet(set, question))
+  const { data } = board
+  const sets = data?.sets.filter(({ key }) => key !== 'morning') ?? []
   return (
-    <div className={css.page}>
-      <div className={css.head}>
-        <Heading document={title}>{title}</Heading>
-        {month !== null && <MonthPicker month={month} months={kpis.data?.months ?? []} pick={setPicked} />}
-        {kpis.data !== undefined && <span className={css.when}>{t('kpi.asOf', { at: showMoment(kpis.data.as_of_ms) })}</span>}
-      </div>
-      {kpis.isError && <ProblemNote error={kpis.error} />}
-      {kpis.data === undefined ? !kpis.isError && <Reading /> : <Report kpis={kpis.data} />}
-    </div>
-  )
-}
-
-function MonthPicker({ month, months, pick }: { month: string; months: string[]; pick: (month: string) => void }) {
-  const { t } = useWords()
-  const data = [...new Set([month, ...months])].sort().reverse()
-  return (
-    <Select
-      size="xs"
-      w={110}
-      data={data.map((value) => ({ value, label: showMonth(value) }))}
-      value={month}
-      allowDeselect={false}
-      aria-label={t('kpi.month')}
-      onChange={(value) => value !== null && pick(value)}
-    />
-  )
-}
-
-function Report({ kpis }: { kpis: Kpis }) {
-  const { t } = useWords()
-  return (
-    <>
-      {kpis.state === 'computing' && <Note tone="wait" title={t('kpi.computing')} />}
-      <div className={css.sets}>
-        {kpis.sets.map((set) => (
-          <SetTable key={set.collection} set={set} />
+    <Sheet title={data ? `${t('app.kpi')} ${showPeriod(data.period)}` : t('app.kpi')} tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}>
+      <div className={css.line}>
+        {sets.map((one) => (
+          <Button key={one.key} size="compact-sm" variant={one.key === set ? 'filled' : 'default'} aria-pressed={one.key === set} onClick={() => ask({ set: one.key })}>
+            {label(one.label)}
+          </Button>
         ))}
       </div>
-      <CoverageTable coverage={kpis.coverage} />
-    </>
-  )
-}
-
-function SetTable({ set }: { set: KpiSet }) {
-  const { t, label } = useWords()
-  return (
-    <section className={css.card} data-set-table={set.collection}>
-      <table className={css.table}>
-        <caption>{label(set.label)}</caption>
-        <thead>
-          <tr>
-            <th scope="col">{t('kpi.figure')}</th>
-            <th scope="col" className={css.number}>
-              {t('kpi.value')}
-            </th>
-            <th scope="col" className={css.number}>
-              {t('kpi.ratio')}
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {set.figures.map((figure) => (
-            <tr key={figure.id} data-figure={figure.id}>
-              <th scope="row">{label(figure.label)}</th>
-              <td className={css.number}>
-                <FigureValue figure={figure} />
-              </td>
-              <td className={css.number}>
-                <Ratio figure={figure} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <p className={css.small}>
-        {t('kpi.due')}: {label(set.due_source)}
-      </p>
-    </section>
-  )
-}
-
-function Ratio({ figure }: { figure: Figure }) {
-  const { language } = useWords()
-  if (figure.numerator === undefined || figure.denominator === undefined) return null
-  return (
-    <>
-      {showCount(figure.numerator, language)} / {showCount(figure.denominator, language)}
-    </>
+      {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
+      <Awaited query={board} />
+      {data && (
+        <>
+          <ReachLine reach={data.reach}>{t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}</ReachLine>
+          <Source of={data} />
+          <Tiles cards={data.cards} periods={data.periods} question={question} />
+          {province && question.commune === undefined && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
+          <div className={css.columns}>
+            {data.groups.map((group) => (
+              <Panel key={group.label.en} title={label(group.label)}>
+                <CardTable cards={group.cards} periods={data.periods} question={question} />
+              </Panel>
+            ))}
+          </div>
+          {may('read') && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
+        </>
+      )}
+    </Sheet>
   )
 }

@@ -1,71 +1,58 @@
-import { screen, within } from '@testing-library/react'
+import { screen } from '@testing-library/react'
 import { expect, it } from 'vitest'
-import type { Figure, Kpis } from '../api/types'
-import { showShare } from '../format/number'
-import { kpis, nodeState } from '../testing/pack'
-import { draw, fakeApi } from '../testing/render'
-import { KpiPage } from './KpiPage'
+import type { About, Amount, Effect } from '../api/figures'
+import { verdict } from '../directives/verdict'
+import { draw } from '../testing/render'
+import { Value } from './Cards'
+import { beside, showPeriod } from './periods'
+import { ReachLine } from './Reach'
+import { useFigureWords } from './words'
 
-const both = (text: string) => ({ vi: text, en: text })
+const words = { vi: 'đúng hạn', en: 'on time' }
+const figure: About = { id: 'boats.on_time', label: words, name: words, unit: 'percent', better: 'high', max: null }
+const known = (value: number, low: number | null = value, high: number | null = value): Amount => ({ state: 'known', value, low, high })
+const none = (state: Amount['state']): Amount => ({ state, value: null, low: null, high: null })
 
-const figure = (id: string, value: number | null, more: Partial<Figure> = {}): Figure => ({ id, label: both(id), unit: 'count', value, ...more })
+it.each([
+  ['0 %', known(0)],
+  ['chưa biết', none('unknown')],
+  ['không áp dụng', none('not_applicable')],
+  ['99,9 %', known(99.99)],
+  ['84 %có thể từ 80 đến 88,1 %', known(84, 80.09, 88.01)],
+  ['84 %số thật có thể khác', known(84, null, null)],
+])('shows %s', async (text, amount) => {
+  await draw(
+    <h1>
+      <Value of={figure} amount={amount} />
+    </h1>,
+  )
+  expect(screen.getByRole('heading').textContent).toBe(text)
+})
 
-const answer: Kpis = {
-  ...kpis,
-  sets: [
-    {
-      collection: 'boats',
-      label: both('Thuyền'),
-      due_source: both('theo hạn đã lưu'),
-      figures: [figure('received', 0), figure('open', 1234), figure('on_time', null, { unit: 'share' }), figure('undated', 3)],
-    },
-  ],
-  coverage: {
-    complete: false,
-    devices: [
-      { device: 'a', name: 'Hộp xã', role: 'box', last_heard_ms: null, newest_entry_ms: null, entries: 0, self: false },
-      { device: 'b', name: 'Tỉnh', role: 'province', last_heard_ms: null, newest_entry_ms: Date.UTC(2026, 10, 1), entries: 9, self: true },
-    ],
-  },
+it('names the machines that are missing, and what they declared', async () => {
+  const machine = { name: 'Police', commune: '1', office: 'Bảo Lâm', connected: false, heard_ms: Date.UTC(2026, 11, 22, 9), unsent: 6 }
+  await draw(<ReachLine reach={{ as_of_ms: 0, machines: 5, missing: [machine], unsent: 6, unread: 0 }} />, { language: 'en' })
+  expect(screen.getByText(/4 of 5 machines/).textContent).toMatch(/Police not heard from since .*22\/12\/2026.*unsent: 6.*can’t be known/)
+})
+
+function Verdict({ early, after }: { early: boolean; after: Amount }) {
+  const compared = { before: known(71), until: '', units: 1, few: false }
+  const effect: Effect = { figure, baseline: 71, target: 80, directed: { ...compared, after }, others: { ...compared, after: known(69) } }
+  return <h1>{verdict({ early, after: { from: '2026-12-01', to: '2026-12-28' } }, effect, useFigureWords())}</h1>
 }
 
-const api = () => fakeApi({ kpis: () => Promise.resolve(answer) })
-
-const row = (name: string) => screen.getByRole('row', { name: new RegExp(`^${name}`) })
-
-it('never shows a missing figure as zero, nor zero as missing', async () => {
-  await draw(<KpiPage />, { api: api() })
-  await screen.findByRole('table', { name: 'Thuyền' })
-  expect(row('on_time').textContent).toContain('chưa có số')
-  expect(within(row('received')).getByText('0')).toBeDefined()
-  expect(within(row('open')).getByText('1.234')).toBeDefined()
-  expect(screen.getByText(/theo hạn đã lưu/)).toBeDefined()
+it.each([
+  [/^It is too early to say: four full weeks end on 28\/12\/2026.$/, true, known(99)],
+  [/rose by 13 percentage points.*fell by 2 .*The target is met.*don’t prove/, false, known(84)],
+  [/may or may not be met/, false, known(84, 78, 90)],
+  [/^There is nothing to compare/, false, none('not_applicable')],
+])('claims no more than %s', async (said, early, after) => {
+  await draw(<Verdict early={early} after={after} />, { language: 'en' })
+  expect(screen.getByRole('heading').textContent).toMatch(said)
 })
 
-it('says which devices the figures cover and which were never heard from', async () => {
-  await draw(<KpiPage />, { api: api() })
-  await screen.findByRole('table', { name: 'Thuyền' })
-  expect(row('Hộp xã').textContent).toContain('chưa nghe lần nào')
-  expect(row('Tỉnh').textContent).toContain('chính máy này')
-  expect(screen.getByText(/Có máy không nối trực tiếp/)).toBeDefined()
-})
-
-it('asks for the month of the office by the node’s clock', async () => {
-  const asked: string[] = []
-  const newYear = fakeApi({
-    node: () => Promise.resolve({ ...nodeState, now_ms: Date.UTC(2026, 11, 31, 17) }),
-    kpis: (month: string) => {
-      asked.push(month)
-      return Promise.resolve(answer)
-    },
-  })
-  await draw(<KpiPage />, { api: newYear })
-  expect(await screen.findByRole('table', { name: 'Thuyền' })).toBeDefined()
-  expect(asked).toEqual(['2027-01'])
-})
-
-it('rounds no share up to all', () => {
-  expect(showShare(0.9999, 'vi')).toBe('99,9%')
-  expect(showShare(1, 'vi')).toBe('100%')
-  expect(showShare(0.98123, 'en')).toBe('98.1%')
-})
+it.each([
+  ['2026-03-01', '2026-03-31', '02/2026'],
+  ['2026-01-01', '2026-03-31', 'Q4/2025'],
+  ['2026-03-03', '2026-03-05', '28/02 – 02/03/2026'],
+])('goes back from %s..%s to %s', (from, to, before) => expect(showPeriod(beside({ from, to }, -1))).toBe(before))

@@ -1,0 +1,92 @@
+// A figure beside the period before and its target, as a tile or as a row. Each opens its list.
+import type { About, Amount, Card, Period, Question } from '../api/figures'
+import { Link, paths } from '../app/router'
+import { Graph } from './Graph'
+import css from './kpi.module.css'
+import { withQuery } from './queries'
+import { capital, difference, useFigureWords } from './words'
+
+export function Value({ of, amount }: { of: About; amount: Amount }) {
+  const words = useFigureWords()
+  const bounds = words.bounds(amount, of.unit)
+  return (
+    <>
+      <span className={css.value} data-state={amount.state} data-value={amount.value ?? ''}>
+        {words.amount(amount, of.unit)}
+        {of.max !== null && <span> / {of.max}</span>}
+      </span>
+      {bounds !== '' && <small className={css.doubt}>{bounds}</small>}
+    </>
+  )
+}
+
+function Change({ card }: { card: Card }) {
+  const { t, plain, amount } = useFigureWords()
+  const by = difference(card.before, card.now, card.unit)
+  if (card.now.value === null && card.before.value === null) return null
+  if (by === 0) return <small>{t('figures.same')}</small>
+  return (
+    <small>
+      {by !== null && <b data-tone={card.better && (by > 0 === (card.better === 'high') ? 'good' : 'poor')}>{`${by > 0 ? '▲' : '▼'} ${plain(Math.abs(by))} · `}</b>}
+      {t('figures.before', { value: amount(card.before, card.unit) })}
+    </small>
+  )
+}
+
+export function Judged({ card }: { card: Card }) {
+  const { t, number } = useFigureWords()
+  return (
+    <>
+      <Change card={card} />
+      <small>
+        {card.band !== undefined && <b data-tone={card.band}>{t(`figures.band.${card.band}`)}</b>}
+        {card.band !== undefined && card.target !== null && ' · '}
+        {card.target !== null && t('figures.target', { value: number(card.target, card.unit) })}
+      </small>
+    </>
+  )
+}
+
+type Props = { cards: Card[]; periods: Period[]; question: Question }
+
+export function Tiles({ cards, periods, question }: Props) {
+  const { label } = useFigureWords()
+  return (
+    <div className={css.tiles}>
+      {cards.map((card) => (
+        <Link key={card.id} className={css.tile} to={withQuery(paths.figure(card.id), question)} data-figure={card.id}>
+          <small>{label(card.label)}</small>
+          <Value of={card} amount={card.now} />
+          <Judged card={card} />
+          <Graph card={card} periods={periods} />
+        </Link>
+      ))}
+    </div>
+  )
+}
+
+export function CardTable({ cards, periods, question }: Props) {
+  const { label } = useFigureWords()
+  return (
+    <table className={css.table}>
+      <tbody>
+        {cards.map((card) => (
+          <tr key={card.id} data-figure={card.id}>
+            <th scope="row">
+              <Link to={withQuery(paths.figure(card.id), question)}>{capital(label(card.name))}</Link>
+            </th>
+            <td className={css.number}>
+              <Value of={card} amount={card.now} />
+            </td>
+            <td className={css.judged}>
+              <Judged card={card} />
+            </td>
+            <td className={css.spark}>
+              <Graph card={card} periods={periods} />
+            </td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  )
+}

@@ -1,0 +1,54 @@
+import { Button, NativeSelect } from '@mantine/core'
+import { useState } from 'react'
+import type { Period } from '../api/figures'
+import { DateInput } from '../fields/DateInput'
+import { officeDay, parseDate, showDate } from '../format/time'
+import { useWords } from '../i18n'
+import { around, beside, lengthOf, lengths, periodText } from './periods'
+import type { Ask } from './queries'
+
+export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: number; ask: Ask }) {
+  const { t } = useWords()
+  const [typed, setTyped] = useState<Period | null>(null)
+  const length = typed === null ? lengthOf(period) : undefined
+  const ends = typed ?? { from: showDate(period.from), to: showDate(period.to) }
+  const go = (to: Period) => {
+    setTyped(null)
+    ask({ period: periodText(to) })
+  }
+  const choose = (value: string) => {
+    const chosen = lengths.find((known) => known === value)
+    if (chosen === undefined) setTyped(ends)
+    else go(around(officeDay(asOfMs), chosen))
+  }
+  const type = (next: Period) => {
+    setTyped(next)
+    const range = read(next)
+    if (range !== null) ask({ period: periodText(range) })
+  }
+  return (
+    <>
+      <Button variant="default" aria-label={t('figures.earlier')} onClick={() => go(beside(period, -1))}>
+        ‹
+      </Button>
+      <NativeSelect
+        aria-label={t('figures.period')}
+        data={[...lengths, 'range' as const].map((value) => ({ value, label: t(`figures.length.${value}`) }))}
+        value={length ?? 'range'}
+        onChange={(event) => choose(event.currentTarget.value)}
+      />
+      {length === undefined &&
+        (['from', 'to'] as const).map((end) => (
+          <DateInput key={end} w={135} aria-label={t(`figures.${end}`)} moment={false} typed={ends[end]} error={read(ends) === null} onType={(text) => type({ ...ends, [end]: text })} />
+        ))}
+      <Button variant="default" aria-label={t('figures.later')} onClick={() => go(beside(period, 1))}>
+        ›
+      </Button>
+    </>
+  )
+}
+
+function read(typed: Period): Period | null {
+  const [from, to] = [parseDate(typed.from), parseDate(typed.to)]
+  return from !== null && to !== null && from <= to ? { from, to } : null
+}

@@ -1,0 +1,44 @@
+// The one file that loads the graph library, and is itself loaded late.
+import { useElementSize, useMergedRef } from '@mantine/hooks'
+import { useEffect, useRef } from 'react'
+import UPlot from 'uplot'
+import 'uplot/dist/uPlot.min.css'
+import css from './kpi.module.css'
+
+export type Line = { values: (number | null)[]; target: number | null; axes?: { labels: string[]; locale: string } }
+
+// A canvas keeps its colours in print, so these stand out from both white and dark grounds.
+const ink = '#3f7fbd'
+const grey = '#76838f'
+
+/** The figure is a solid line with points and its target a dashed one, so colour tells nothing. */
+function draw(into: HTMLElement, width: number, height: number, { values, target, axes }: Line) {
+  const axis = { show: axes !== undefined, stroke: grey, font: '12px "Be Vietnam Pro"', ticks: { show: false }, grid: { stroke: `${grey}33`, width: 1 } }
+  const xs = values.map((_, i) => i)
+  const options: UPlot.Options = {
+    width,
+    height,
+    padding: axes ? [10, 36, 0, 0] : [5, 5, 5, 5],
+    legend: { show: false },
+    cursor: { show: false },
+    scales: { x: { time: false } },
+    axes: [
+      { ...axis, size: 28, splits: xs, values: () => axes?.labels ?? [] },
+      { ...axis, values: (_, marks) => marks.map((n) => n.toLocaleString(axes?.locale, { notation: n >= 1e5 ? 'compact' : 'standard' })) },
+    ],
+    series: [{}, { stroke: grey, dash: [4, 4], points: { show: false } }, { stroke: ink, width: 2, points: { show: true, size: axes ? 7 : 4, fill: ink } }],
+  }
+  return new UPlot(options, [xs, xs.map(() => target), values], into)
+}
+
+export default function Plot(line: Line) {
+  const ref = useRef<HTMLSpanElement>(null)
+  const { ref: measured, width, height } = useElementSize<HTMLSpanElement>()
+  const drawn = JSON.stringify(line) // equal data aren't drawn again
+  useEffect(() => {
+    if (ref.current === null || width === 0) return
+    const plot = draw(ref.current, width, height, JSON.parse(drawn) as Line)
+    return () => plot.destroy()
+  }, [width, height, drawn])
+  return <span ref={useMergedRef(ref, measured)} className={css.plot} />
+}
