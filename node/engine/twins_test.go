@@ -53,7 +53,7 @@ func TestADeviceThatRunsInTwoPlaces(t *testing.T) {
 	old.create(map[string]any{"subject": "Sau bản sao lưu"})
 	anew.now = old.now.Add(-inbox.TwinMargin)
 	anew.create(map[string]any{"subject": "Ở máy mới"})
-	told := []Twin{{old.device, anew.now.UnixMilli()}}
+	told := []Twin{{Device: old.device, AtMS: anew.now.UnixMilli()}}
 	meet()
 	runTwice(t, "after the restore", nil, anew, laptop)
 
@@ -63,7 +63,7 @@ func TestADeviceThatRunsInTwoPlaces(t *testing.T) {
 	anew.create(map[string]any{"subject": "Vẫn ở máy mới"})
 	old.create(map[string]any{"subject": "Máy cũ được bật lại"})
 	meet()
-	both := []Twin{{old.device, anew.now.UnixMilli()}}
+	both := []Twin{{Device: old.device, AtMS: anew.now.UnixMilli()}}
 	runTwice(t, "both are used", both, old, anew, laptop)
 	laptop.close()
 	laptop.open()
