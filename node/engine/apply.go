@@ -28,7 +28,7 @@ type batch struct {
 	again    bool                  // what is held is merged again: what came late was noted when it came
 	aside    bool                  // records that can't be read are left aside
 	saving   bool                  // an entry of this device is made
-	doubt    [][]byte              // places of records that were written before what made them came
+	doubt    [][]byte              // places of records written before it could be told which history the writer meant
 	floor    []crdt.Pos            // of a snapshot: the records made there are all loaded
 	failed   error                 // of held, whose callers can't return it
 }

@@ -45,12 +45,30 @@ func (b *batch) arrivals() error {
 			if err != nil {
 				return err
 			}
-			if t != nil && t.record.Arrived(log, b.held) {
-				t.dirty = true
+			if t == nil {
+				continue
 			}
+			if b.refuted(t.record, log) {
+				b.doubt = append(b.doubt, place)
+			}
+			t.dirty = t.record.Arrived(log, b.held) || t.dirty
 		}
 	}
 	return b.failed
+}
+
+// refuted says whether a write in a record has waited for another history of a log than the one
+// that came. Had it arrived later, it might have been kept out of the record (tellsMaker).
+func (b *batch) refuted(r *crdt.Record, log crdt.LogID) (refuted bool) {
+	r.EachCell(func(c crdt.Cell) {
+		for _, claim := range c.Pending {
+			if claim.Over.Log == log {
+				hash, held := b.held(log, claim.Pin.Seq)
+				refuted = refuted || held && hash != claim.Pin.Hash
+			}
+		}
+	})
+	return refuted
 }
 
 // waitsOf is what a record waits for, sorted.

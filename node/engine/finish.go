@@ -12,7 +12,7 @@ import (
 // then the records, and last what follows from them.
 func (b *batch) finish() error {
 	return firstError(
-		b.remakeDoubted, b.arrivals, b.noteLates,
+		b.arrivals, b.remakeDoubted, b.noteLates,
 		b.readAfter, b.noteNumbers, b.putRecords,
 		b.writeViews, func() error { return b.engine.arrival.WriteHeard(b.tx) }, func() error { return b.engine.saveClock(b.tx) },
 	)

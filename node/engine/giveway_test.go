@@ -98,3 +98,33 @@ func TestGivingWayAcrossACrashDropsReceipts(t *testing.T) {
 		}
 	}
 }
+
+// An edit made on top of a history that doesn't stand reads the same whether it arrives before
+// or after the entries that show this.
+func TestAnEditOnAnotherHistoryReadsTheSameInAnyOrder(t *testing.T) {
+	others := map[crdt.Device]identity.Role{}
+	at := func(name string) *peer { return testEngine(t, name, identity.RoleLaptop, others) }
+	maker, editor, before, after := at("maker"), at("editor"), at("before"), at("after")
+	id := maker.create(map[string]any{"subject": "Chung"})
+	before.pull(maker)
+	twin := maker.twin()
+	maker.edit(id, "", map[string]any{"note": "một"})
+	twin.edit(id, "", map[string]any{"note": "hai"})
+	editor.pull(twin)
+	editor.edit(id, "", map[string]any{"note": "ba"})
+	edit := slices.DeleteFunc(must(editor.segmentsAll()), func(s *wire.Segment) bool { return s.Log.Device != editor.device })
+
+	before.take(edit...)
+	before.pull(maker)
+	after.pull(maker)
+	after.take(edit...)
+	if before.stateHash() != after.stateHash() {
+		t.Error("the order of arrival decides what is shown")
+	}
+	for _, p := range []*peer{before, after} {
+		if items := p.inbox(); len(items) != 1 || items[0].Device != editor.device {
+			t.Errorf("%+v waits for a person; want the edit", items)
+		}
+		p.sound()
+	}
+}
