@@ -105,7 +105,7 @@ func TestAnEditOnAnotherHistoryReadsTheSameInAnyOrder(t *testing.T) {
 	others := map[crdt.Device]identity.Role{}
 	at := func(name string) *peer { return testEngine(t, name, identity.RoleLaptop, others) }
 	maker, editor, before, after := at("maker"), at("editor"), at("before"), at("after")
-	id := maker.create(map[string]any{"subject": "Chung"})
+	id := maker.create(map[string]any{"subject": "Chung", "note": "không"})
 	before.pull(maker)
 	twin := maker.twin()
 	maker.edit(id, "", map[string]any{"note": "một"})
@@ -124,6 +124,9 @@ func TestAnEditOnAnotherHistoryReadsTheSameInAnyOrder(t *testing.T) {
 	for _, p := range []*peer{before, after} {
 		if items := p.inbox(); len(items) != 1 || items[0].Device != editor.device {
 			t.Errorf("%+v waits for a person; want the edit", items)
+		}
+		if note := p.get(id).Cells["note"]; len(note.Siblings) != 1 {
+			t.Errorf("the record's page shows %+v; want what lists show", note.Siblings)
 		}
 		p.sound()
 	}

@@ -54,18 +54,31 @@ func (x *reader) entries() []*crdt.Entry {
 		if err != nil {
 			return false, err
 		}
-		for i := range entry.Ops {
-			if entry.Ops[i].Collection != x.record.Collection {
-				entry.Ops[i].Record = crdt.Ref{} // the same id in another collection is another record
-			}
-		}
 		x.past = append(x.past, entry)
-		return true, nil
+		return true, x.leaveOut(entry)
 	})
 	if err != nil {
 		x.err, x.past = err, nil
 	}
 	return x.past
+}
+
+// leaveOut blanks the operations of an entry that name the record's id and are no part of it:
+// those of another collection, and those that were kept out as late.
+func (x *reader) leaveOut(entry *crdt.Entry) (err error) {
+	for i := range entry.Ops {
+		op := &entry.Ops[i]
+		out := op.Collection != x.record.Collection
+		if !out && op.Record == x.record.Ref {
+			if out, err = ledger.IsLate(x.tx, entry, i); err != nil {
+				return err
+			}
+		}
+		if out {
+			op.Record = crdt.Ref{}
+		}
+	}
+	return nil
 }
 
 // existence reads whether the record is, and what was written after its deletion.
