@@ -430,6 +430,74 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/directives": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The newest directives, each with its figures before and after.
+         * @description Needs the right read.
+         */
+        get: operations["directives"];
+        put?: never;
+        /**
+         * Issue a directive. At a commune, only leaders may.
+         * @description Needs the right write.
+         */
+        post: operations["issue-directive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/directives/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A draft's baselines, and the units that it may go to.
+         * @description Needs the right write.
+         */
+        post: operations["preview-directive"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/directives/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * One directive.
+         * @description Needs the right read.
+         */
+        get: operations["directive"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Acknowledge or withdraw a directive, or send its communes the comparison with the others.
+         * @description Needs the right write.
+         */
+        patch: operations["step-directive"];
+        trace?: never;
+    };
     "/api/v0/drafts/{key}": {
         parameters: {
             query?: never;
@@ -500,6 +568,46 @@ export interface paths {
         put?: never;
         /** A table that the page already has, as the pieces of a file. It is noted too. */
         post: operations["export-table"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/figures/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A figure with its definition and parts, split by one dimension if asked.
+         * @description Needs the right figures.
+         */
+        get: operations["explain-figure"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/figures/{id}/rows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The records behind a figure that the officer may see, the oldest first.
+         * @description Needs the right read.
+         */
+        get: operations["figure-rows"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -1012,6 +1120,86 @@ export interface paths {
         };
         /** Who may sign in here. */
         get: operations["officers"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/overview/approvals": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What waits for approval, over all registers.
+         * @description Needs the right read.
+         */
+        get: operations["approvals"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/overview/communes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Communes side by side, each with what is missing of it.
+         * @description Needs the right figures.
+         */
+        get: operations["figures-by-commune"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/overview/overdue": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What is overdue the longest over all registers, and who holds it.
+         * @description Needs the right read.
+         */
+        get: operations["longest-overdue"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/overview/sets/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A set of figures, each with the period before, its target and its trend.
+         * @description Needs the right figures.
+         */
+        get: operations["figure-set"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2264,6 +2452,101 @@ export interface components {
              */
             digit: number;
         };
+        DirectiveList: {
+            directives: components["schemas"]["DirectivesDirective"][];
+            may_issue: boolean;
+        };
+        DirectiveStep: {
+            /** @enum {string} */
+            step: "acknowledge" | "withdraw" | "share";
+        };
+        DirectivesAim: {
+            figure: string;
+            /** Format: double */
+            target: number;
+        };
+        DirectivesComparison: {
+            after: components["schemas"]["OverviewAmount"];
+            before: components["schemas"]["OverviewAmount"];
+            /** @description One side rests on fewer than 20 records. */
+            few: boolean;
+            /** Format: int64 */
+            units: number;
+            /** @description The last day that after covers. */
+            until: string;
+        };
+        DirectivesCopy: {
+            acknowledged_by: string;
+            /** Format: int64 */
+            acknowledged_ms: number | null;
+            /** @description A machine of the office has signed for it. */
+            arrived: boolean;
+            commune: string;
+            /** Format: int64 */
+            done: number;
+            name: string;
+            record: string;
+            /** Format: int64 */
+            tasks: number;
+        };
+        DirectivesDirective: {
+            after: components["schemas"]["OverviewPeriod"];
+            before: components["schemas"]["OverviewPeriod"];
+            /** @description The dimension of its units; empty: whole offices. */
+            by: string;
+            /** @enum {string} */
+            collection: "directives" | "province_directives";
+            /** @description One for each commune that it went to. */
+            copies: components["schemas"]["DirectivesCopy"][];
+            deadline: string;
+            /** @description The period after it isn't over, so nothing is concluded. */
+            early: boolean;
+            effects: components["schemas"]["DirectivesEffect"][];
+            id: string;
+            issued: string;
+            issued_by: string;
+            owner: string;
+            reach: components["schemas"]["OverviewReach"];
+            text: string;
+            units: components["schemas"]["OverviewUnit"][];
+            /** @description The day; empty: it stands. */
+            withdrawn: string;
+        };
+        DirectivesDraft: {
+            aims: components["schemas"]["DirectivesAim"][];
+            /**
+             * @description At a commune, what its units are. Absent: the whole office.
+             * @enum {string}
+             */
+            by?: "hamlet" | "department" | "kind" | "officer";
+            deadline: string;
+            /** @description For one that was given earlier on paper. Absent: today. */
+            issued?: string;
+            owner: string;
+            text: string;
+            /** @description At a province, communes' codes; none means all. */
+            units: string[];
+        };
+        DirectivesEffect: {
+            /**
+             * Format: double
+             * @description As it was known when the directive was issued. Late entries may have changed before since.
+             */
+            baseline: number | null;
+            directed: components["schemas"]["DirectivesComparison"];
+            figure: components["schemas"]["OverviewAbout"];
+            /** @description The units that had no directive on this figure. Absent: there are none, or they aren't known here. */
+            others?: components["schemas"]["DirectivesComparison"];
+            /** Format: double */
+            target: number;
+        };
+        DirectivesPreview: {
+            baselines: components["schemas"]["OverviewAmount"][];
+            before: components["schemas"]["OverviewPeriod"];
+            figures: components["schemas"]["OverviewAbout"][];
+            /** @description Those to choose from. */
+            units: components["schemas"]["OverviewUnit"][];
+        };
         Doubt: {
             /**
              * Format: int64
@@ -2891,6 +3174,29 @@ export interface components {
             en: string;
             vi: string;
         };
+        LeaderRow: {
+            /** @description Its name, at a province. */
+            commune: string;
+            /**
+             * Format: int64
+             * @description The date by which a figure counts it.
+             */
+            date_ms: number | null;
+            /** @description What the officer can do about it here. */
+            steps: components["schemas"]["PossibleMove"][];
+            task: components["schemas"]["Task"];
+            /** @description Why it is in the list. */
+            why: components["schemas"]["Label"][];
+        };
+        LeaderRows: {
+            more: boolean;
+            rows: components["schemas"]["LeaderRow"][];
+            /**
+             * Format: int64
+             * @description Absent behind a figure, which is its own total.
+             */
+            total?: number;
+        };
         Letters: {
             /** @description A whole document of A4. It asks nobody for anything. */
             html: string;
@@ -3298,6 +3604,172 @@ export interface components {
         OtherTerm: {
             term: components["schemas"]["Label"];
             when: string;
+        };
+        OverviewAbout: {
+            /** @enum {string} */
+            better?: "high" | "low";
+            id: string;
+            label: components["schemas"]["Text"];
+            /** Format: double */
+            max: number | null;
+            /** @description The label without the register. */
+            name: components["schemas"]["Text"];
+            /** @enum {string} */
+            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong";
+        };
+        OverviewAmount: {
+            /** Format: double */
+            high: number | null;
+            /**
+             * Format: double
+             * @description With high, where the true value lies if each save that was declared unsent touches one record. null: nothing bounds it.
+             */
+            low: number | null;
+            /** @enum {string} */
+            state: "known" | "unknown" | "not_applicable";
+            /**
+             * Format: double
+             * @description null unless it is known.
+             */
+            value: number | null;
+        };
+        OverviewBoard: {
+            /** @description The period before, cut to as many days as have passed of this one. */
+            before: components["schemas"]["OverviewPeriod"];
+            cards: components["schemas"]["OverviewCard"][];
+            confidence: string;
+            groups: components["schemas"]["OverviewGroup"][];
+            note: components["schemas"]["Text"];
+            period: components["schemas"]["OverviewPeriod"];
+            /** @description Those of the graphs, ending with this one. */
+            periods: components["schemas"]["OverviewPeriod"][];
+            reach: components["schemas"]["OverviewReach"];
+            /** @description All that the pack has. */
+            sets: components["schemas"]["OverviewUnit"][];
+            source: string;
+        };
+        OverviewCard: {
+            /** @enum {string} */
+            band?: "good" | "fair" | "poor";
+            before: components["schemas"]["OverviewAmount"];
+            /** @enum {string} */
+            better?: "high" | "low";
+            id: string;
+            label: components["schemas"]["Text"];
+            /** Format: double */
+            max: number | null;
+            /** @description The label without the register. */
+            name: components["schemas"]["Text"];
+            now: components["schemas"]["OverviewAmount"];
+            /** Format: double */
+            target: number | null;
+            /** @description Its value in each of the frame's periods, or null. */
+            trend: (number | null)[];
+            /** @enum {string} */
+            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong";
+        };
+        OverviewExplanation: {
+            /** @description The period before, cut to as many days as have passed of this one. */
+            before: components["schemas"]["OverviewPeriod"];
+            card: components["schemas"]["OverviewCard"];
+            confidence: string;
+            /** @description Those that it can be split by. */
+            dimensions: string[];
+            /** @description The figure whose records are listed behind it. */
+            listed: components["schemas"]["OverviewPart"];
+            note: components["schemas"]["Text"];
+            /**
+             * Format: int32
+             * @description The version of the pack that defines it.
+             */
+            pack: number;
+            /** @description The figure itself, then all that it is made of. */
+            parts: components["schemas"]["OverviewPart"][];
+            period: components["schemas"]["OverviewPeriod"];
+            /** @description Those of the graphs, ending with this one. */
+            periods: components["schemas"]["OverviewPeriod"][];
+            reach: components["schemas"]["OverviewReach"];
+            /** @description Of the set that it belongs to. */
+            source: string;
+            split: components["schemas"]["OverviewSlice"][];
+        };
+        OverviewGroup: {
+            cards: components["schemas"]["OverviewCard"][];
+            label: components["schemas"]["Text"];
+        };
+        OverviewMachine: {
+            commune: string;
+            connected: boolean;
+            /**
+             * Format: int64
+             * @description When it was last heard from; null: never.
+             */
+            heard_ms: number | null;
+            name: string;
+            /** @description The commune's name. */
+            office: string;
+            /**
+             * Format: int64
+             * @description Saves that it declared and that aren't here; null: it has declared nothing.
+             */
+            unsent: number | null;
+        };
+        OverviewOffice: {
+            code: string;
+            name: string;
+            reach: components["schemas"]["OverviewReach"];
+            /** @description In the order in which the figures were asked for. */
+            values: components["schemas"]["OverviewAmount"][];
+        };
+        OverviewPart: {
+            /** @enum {string} */
+            better?: "high" | "low";
+            /** @description There are records behind it. */
+            counts: boolean;
+            definition: string[];
+            /** @description The explained figure's formula names it. */
+            direct: boolean;
+            file: string;
+            id: string;
+            label: components["schemas"]["Text"];
+            /** Format: double */
+            max: number | null;
+            /** @description The label without the register. */
+            name: components["schemas"]["Text"];
+            now: components["schemas"]["OverviewAmount"];
+            /** @enum {string} */
+            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong";
+        };
+        OverviewPeriod: {
+            from: string;
+            to: string;
+        };
+        OverviewReach: {
+            /** Format: int64 */
+            as_of_ms: number;
+            /** Format: int64 */
+            machines: number;
+            /** @description Out of touch, or with saves that aren't here; the longest silent first. */
+            missing: components["schemas"]["OverviewMachine"][];
+            /**
+             * Format: int64
+             * @description Damaged records, which are in no figure.
+             */
+            unread: number;
+            /**
+             * Format: int64
+             * @description Declared saves that aren't here. Nobody knows what was saved after the declarations.
+             */
+            unsent: number;
+        };
+        OverviewSlice: {
+            key: string;
+            label: components["schemas"]["Text"];
+            now: components["schemas"]["OverviewAmount"];
+        };
+        OverviewUnit: {
+            key: string;
+            label: components["schemas"]["Text"];
         };
         Pack: {
             id: string;
@@ -4212,6 +4684,10 @@ export interface components {
             version: string;
             /** @description Whom it is about; empty: unknown. */
             who: string;
+        };
+        Text: {
+            en: string;
+            vi: string;
         };
         Today: {
             /** Format: int64 */
@@ -5172,6 +5648,169 @@ export interface operations {
             };
         };
     };
+    directives: {
+        parameters: {
+            query: {
+                limit: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectiveList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "issue-directive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DirectivesDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectivesDirective"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-directive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DirectivesDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectivesPreview"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    directive: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectivesDirective"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "step-directive": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DirectiveStep"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DirectivesDirective"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     draft: {
         parameters: {
             query?: never;
@@ -5355,6 +5994,87 @@ export interface operations {
                         problem?: components["schemas"]["Problem"];
                         result?: components["schemas"]["Written"];
                     };
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "explain-figure": {
+        parameters: {
+            query?: {
+                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
+                period?: string;
+                /** @description A commune's code. Absent: all that are here. */
+                commune?: string;
+                by?: "hamlet" | "department" | "kind" | "officer";
+                /** @description Only records with this value of the dimension; a hyphen for those without one. */
+                key?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OverviewExplanation"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "figure-rows": {
+        parameters: {
+            query?: {
+                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
+                period?: string;
+                /** @description A commune's code. Absent: all that are here. */
+                commune?: string;
+                by?: "hamlet" | "department" | "kind" | "officer";
+                /** @description Only records with this value of the dimension; a hyphen for those without one. */
+                key?: string;
+                skip?: number;
+                /** @description 50 if absent. */
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LeaderRows"];
                 };
             };
             /** @description A problem */
@@ -6387,6 +7107,139 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OfficerBody"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    approvals: {
+        parameters: {
+            query?: {
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LeaderRows"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "figures-by-commune": {
+        parameters: {
+            query: {
+                figures: string[] | null;
+                period?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OverviewOffice"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "longest-overdue": {
+        parameters: {
+            query?: {
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LeaderRows"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "figure-set": {
+        parameters: {
+            query?: {
+                /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
+                period?: string;
+                /** @description A commune's code. Absent: all that are here. */
+                commune?: string;
+                by?: "hamlet" | "department" | "kind" | "officer";
+                /** @description Only records with this value of the dimension; a hyphen for those without one. */
+                key?: string;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OverviewBoard"];
                 };
             };
             /** @description A problem */
