@@ -1,0 +1,312 @@
+package form
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// Book is a copy of the template with values in it and its formulas computed.
+type Book struct {
+	form     *Form
+	file     *excelize.File
+	values   Values
+	extra    map[*Table]int
+	formulas map[Ref]string
+	shown    map[Ref]any  // what differs from the template: a float64 or a string
+	atLeast  map[Ref]bool // numbers of which a part isn't known yet
+	totalRow map[Ref]bool // the cells of rows of totals that were added
+	err      error        // the first failure; writing goes on without effect
+}
+
+// Fill is the template as an office has filled it in on a day.
+func (f *Form) Fill(office string, day time.Time, v Values) (*Book, error) {
+	b, err := f.newBook(v)
+	if err != nil {
+		return nil, err
+	}
+	b.name(office, day)
+	b.fill()
+	return b, b.err
+}
+
+func (f *Form) newBook(v Values) (*Book, error) {
+	b := &Book{form: f, values: v, extra: f.extra(v), formulas: map[Ref]string{}, shown: map[Ref]any{}, atLeast: map[Ref]bool{}, totalRow: map[Ref]bool{}}
+	added := 0
+	for t, n := range b.extra {
+		if added += n * f.sheets[t.Sheet].cols; n > MaxRows || added > 3*maxCells {
+			return nil, invalid("Danh sách quá dài cho một biểu (tối đa %d dòng). Hãy mở báo cáo của từng xã.", "the list is too long for one form (at most %d rows); open each commune's report", MaxRows)
+		}
+	}
+	if b.file, b.err = open(f.content); b.err != nil {
+		return nil, b.err
+	}
+	for _, s := range f.sheets {
+		for _, c := range s.cells {
+			if c.formula != "" { // taken out while rows move; compute puts them back, none of them shared
+				b.formulas[s.ref(c)] = b.moved(c, s)
+				b.try(b.file.SetCellValue(s.name, address(c.top, c.left), nil))
+			}
+		}
+	}
+	for _, t := range f.Tables {
+		b.grow(t)
+	}
+	return b, b.err
+}
+
+func (b *Book) try(err error) {
+	if b.err == nil && err != nil {
+		b.err = fmt.Errorf("write the workbook: %w", err)
+	}
+}
+
+// rowOf is where a row of the template is after lists have grown.
+func (b *Book) rowOf(sheet, row int) int {
+	now := row
+	for t, n := range b.extra {
+		if t.Sheet == sheet && t.Last < row {
+			now += n
+		}
+	}
+	return now
+}
+
+func (b *Book) place(r Ref) (sheet, cell string) {
+	return b.form.sheets[r.Sheet].name, address(b.rowOf(r.Sheet, r.Row)+r.Extra, r.Col)
+}
+
+func (f *Form) cell(r Ref) *cell { return f.sheets[r.Sheet].at(r.Row, r.Col) }
+
+// moved is a cell's formula after lists have grown: a range over a whole list reaches its new rows.
+func (b *Book) moved(c *cell, own *sheet) string {
+	return rewrite(c.formula, func(u *span) {
+		sheet := slices.IndexFunc(b.form.sheets, func(s *sheet) bool { return s.name == cmp.Or(u.sheet, own.name) })
+		more := 0
+		for t, n := range b.extra {
+			if t.Sheet == sheet && u.top <= t.First && u.bottom == t.Last && (u.bottomPinned || b.form.tableAt(own.ref(c)) != t) {
+				more = n
+			}
+		}
+		u.top, u.bottom = b.rowOf(sheet, u.top), b.rowOf(sheet, u.bottom)+more
+	})
+}
+
+// grow adds rows like a list's last one. The lists above it have grown already.
+func (b *Book) grow(t *Table) {
+	s, n, last := b.form.sheets[t.Sheet], b.extra[t], b.rowOf(t.Sheet, t.Last)
+	for _, in := range b.form.inputs {
+		under := s.at(t.total, in.Col)
+		if in.Table == t && in.Row == t.Last && in.Kind == Number && s.starts(t.total, in.Col) && (under.formula == "" && under.text == "" || n > 0 && onlyAdds(under.formula)) {
+			b.formulas[s.ref(under)] = b.sumOf(t, in.Col, last+n)
+		}
+	}
+	if n == 0 {
+		return
+	}
+	b.try(b.file.InsertRows(s.name, last+1, n))
+	height, err := b.file.GetRowHeight(s.name, last)
+	b.try(err)
+	for col := 1; col <= s.cols; col++ {
+		style, err := b.file.GetCellStyle(s.name, address(last, col))
+		b.try(err)
+		b.try(b.file.SetCellStyle(s.name, address(last+1, col), address(last+n, col), style))
+	}
+	for i := 1; i <= n; i++ {
+		b.try(b.file.SetRowHeight(s.name, last+i, height))
+		for _, c := range s.row(t.Last) {
+			r := Ref{t.Sheet, t.Last, c.left, i}
+			if c.right > c.left {
+				b.try(b.file.MergeCell(s.name, address(last+i, c.left), address(last+i, c.right)))
+			}
+			if c.formula != "" {
+				b.formulas[r] = copiedDown(b.formulas[s.ref(c)], i)
+			} else if c.left == t.serial {
+				b.set(r, float64(t.Index(r)+1))
+			}
+		}
+	}
+}
+
+func (b *Book) sumOf(t *Table, col, last int) string {
+	return fmt.Sprintf("SUM(%s:%s)", address(b.rowOf(t.Sheet, t.First), col), address(last, col))
+}
+
+// set writes a value. Text is stored as text whatever it begins with, in a font that has Unicode.
+func (b *Book) set(r Ref, value any) {
+	sheet, cell := b.place(r)
+	b.try(b.file.SetCellValue(sheet, cell, value))
+	b.shown[r] = value
+	if _, text := value.(string); text && b.form.cell(r).font != (look{}).font {
+		b.restyle(r, func(s *excelize.Style) { s.Font.Family = "Times New Roman" })
+	}
+}
+
+func (b *Book) restyle(r Ref, change func(*excelize.Style)) {
+	sheet, cell := b.place(r)
+	id, err := b.file.GetCellStyle(sheet, cell)
+	b.try(err)
+	style, err := b.file.GetStyle(id)
+	if b.try(err); err != nil {
+		return
+	}
+	style.Font, style.Alignment = cmp.Or(style.Font, &excelize.Font{}), cmp.Or(style.Alignment, &excelize.Alignment{})
+	change(style)
+	id, err = b.file.NewStyle(style)
+	b.try(err)
+	b.try(b.file.SetCellStyle(sheet, cell, cell, id))
+}
+
+func (b *Book) name(office string, day time.Time) {
+	for _, r := range b.form.offices {
+		if office != "" {
+			b.set(r, withOffice(b.form.cell(r).text, office, day))
+		}
+	}
+}
+
+// typed is a value as a cell stores it.
+func (in *Input) typed(value string) any {
+	if n, ok := ParseNumber(value); ok && (in.Kind == Number || in.Kind == Rate) {
+		if in.percent {
+			return n / 100
+		}
+		return n
+	}
+	if t, ok := parseMoment(value); ok && in.Kind == Moment {
+		return float64(t.Unix())/86400 + 25569 // Excel's serial day
+	}
+	if value = strings.TrimSpace(in.prefix + " " + value); value == "" {
+		return nil
+	}
+	return value
+}
+
+// fill writes the values and computes. Words in place of numbers come last, so they count as 0.
+func (b *Book) fill() {
+	var worded []*Input
+	for _, in := range b.form.Inputs(b.values) {
+		value := in.typed(b.values[in.Ref])
+		if words, is := value.(string); is && in.Kind == Number {
+			worded, value, b.atLeast[in.Ref] = append(worded, in), nil, unknown(words)
+		}
+		b.set(in.Ref, value)
+	}
+	b.compute()
+	for _, in := range worded {
+		b.set(in.Ref, b.values[in.Ref])
+	}
+}
+
+func (b *Book) compute() {
+	for r, formula := range b.formulas {
+		sheet, cell := b.place(r)
+		b.try(b.file.SetCellFormula(sheet, cell, formula))
+		b.shown[r] = nil
+	}
+	if !b.form.Computable {
+		return
+	}
+	for r := range b.formulas {
+		sheet, cell := b.place(r)
+		result, err := b.file.CalcCellValue(sheet, cell, excelize.Options{RawCellValue: true})
+		if err != nil {
+			continue // such as a share of nothing, which stays empty
+		}
+		if result == "" && onlyAdds(b.formulas[r]) {
+			result = "0"
+		}
+		if n, err := strconv.ParseFloat(result, 64); err == nil {
+			b.shown[r] = n
+		} else {
+			b.shown[r] = result
+		}
+	}
+	b.spreadLowerBounds()
+}
+
+// spreadLowerBounds marks the sums that have a part which isn't known yet.
+func (b *Book) spreadLowerBounds() {
+	var open []Ref
+	for r, is := range b.atLeast {
+		if is {
+			open = append(open, r)
+		}
+	}
+	parts := map[Ref][]area{}
+	for r, formula := range b.formulas {
+		if len(open) > 0 && onlyAdds(formula) && !strings.Contains(formula, "!") {
+			rewrite(formula, func(u *span) { parts[r] = append(parts[r], u.area) })
+		}
+	}
+	for ; len(open) > 0; open = open[1:] {
+		part := open[0]
+		row := b.rowOf(part.Sheet, part.Row) + part.Extra
+		has := func(a area) bool { return a.top <= row && row <= a.bottom && a.left <= part.Col && part.Col <= a.right }
+		for sum, areas := range parts {
+			if sum.Sheet == part.Sheet && !b.atLeast[sum] && slices.ContainsFunc(areas, has) {
+				b.atLeast[sum], open = true, append(open, sum)
+			}
+		}
+	}
+}
+
+// Bytes is the workbook as a file. Formulas come with their results, for previews and Excel's
+// protected view, and are computed again when it is opened.
+func (b *Book) Bytes() ([]byte, error) {
+	for r, formula := range b.formulas {
+		sheet, cell := b.place(r)
+		if n, is := b.shown[r].(float64); is {
+			b.try(b.file.SetCellValue(sheet, cell, n))
+			b.try(b.file.SetCellFormula(sheet, cell, formula))
+		}
+	}
+	for r, is := range b.atLeast {
+		if _, number := b.shown[r].(float64); is && number {
+			b.restyle(r, func(s *excelize.Style) {
+				s.CustomNumFmt, s.DecimalPlaces = new(`"≥ "`+cmp.Or(b.form.cell(r).format, "General")), nil
+			})
+		}
+	}
+	b.try(b.file.SetCalcProps(&excelize.CalcPropsOptions{FullCalcOnLoad: new(true)}))
+	out, err := b.file.WriteToBuffer()
+	if b.try(err); b.err != nil {
+		return nil, b.err
+	}
+	return numericResults(out.Bytes())
+}
+
+var textResult = regexp.MustCompile(` t="str"(><f>[^<]*</f>(?:<v>[-\d.]+</v>)?</c>)`)
+
+// numericResults corrects the library, which labels the result of every formula as text.
+func numericResults(content []byte) ([]byte, error) {
+	in, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return nil, err
+	}
+	var out bytes.Buffer
+	z := zip.NewWriter(&out)
+	for _, part := range in.File {
+		xml, err := readPart(part)
+		if err != nil {
+			return nil, err
+		}
+		w, err := z.Create(part.Name)
+		if err != nil {
+			return nil, err
+		}
+		if _, err := w.Write(textResult.ReplaceAll(xml, []byte("$1"))); err != nil {
+			return nil, err
+		}
+	}
+	err = z.Close()
+	return out.Bytes(), err
+}

@@ -1,0 +1,271 @@
+// Package form reads a report template the way a clerk does, fills it in, and adds filled ones
+// up. A template is an ordinary workbook with no markup of ours: borders, merged headings,
+// formulas, shading and protection say what is asked. The package knows nothing of registers.
+package form
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Limits of a template and of what is typed into it.
+const (
+	MaxBytes    = 512 << 10 // it travels to every commune, also on thin lines
+	MaxRows     = 5000      // of a sheet, and added to a list
+	MaxText     = 2000      // characters in a cell
+	maxCells    = 40_000
+	maxUnzipped = 16 << 20
+)
+
+// Kind is what an input takes, and so how the answers of several communes combine.
+type Kind string
+
+// The kinds.
+const (
+	Number Kind = "number" // added up
+	Rate   Kind = "rate"   // a share, average or price: never added
+	Text   Kind = "text"   // listed with each commune's name
+	Moment Kind = "moment" // earliest and latest
+)
+
+// Input is a cell that a commune fills in.
+type Input struct {
+	Ref
+	Kind    Kind
+	Table   *Table   // nil outside tables
+	Section string   // the heading of its group of rows
+	Labels  []string // of its row, after those of the rows that it is a part of
+	Heads   []string // of its column, from the top
+	Unit    string
+	Commune string // in a table that lists communes: whose row it is
+	Preset  string // words that the template has in it
+	Choices []string
+	Hidden  bool
+	Mark    string // the clerk's correction, if any
+
+	whole, percent, formatted bool
+	prefix                    string // the words before the dots that the answer replaces
+}
+
+// Name says what an input is in the template's words.
+func (in *Input) Name() string { return strings.Join(slices.Concat(in.Labels, in.Heads), ", ") }
+
+// Shape is what the rows of a table stand for.
+type Shape int
+
+// The shapes.
+const (
+	Fixed   Shape = iota // the template names each row
+	Hamlets              // one row a hamlet; in the total, one row a commune
+	List                 // as many rows as needed; in the total, all of them
+	OwnRow               // one row for the commune; in the total, one row a commune
+)
+
+// Table is a block of bordered cells under headings.
+type Table struct {
+	Shape       Shape
+	Caption     string // the heading above it
+	RowsAre     string // the heading of the column that names the rows
+	Sheet       int
+	First, Last int // the rows to fill in
+	NameColumn  int // of a list: where a row is named
+
+	top, left, right int
+	serial           int // the column of row numbers, or 0
+	total            int // the row of totals under a list, or 0
+}
+
+// Grows says whether a commune may add rows.
+func (t *Table) Grows() bool { return t != nil && (t.Shape == Hamlets || t.Shape == List) }
+
+// At is a cell of a list's i-th row, counted from 0, which may be beyond the printed ones.
+func (t *Table) At(i, col int) Ref {
+	return Ref{Sheet: t.Sheet, Col: col, Row: min(t.First+i, t.Last), Extra: max(0, t.First+i-t.Last)}
+}
+
+// Index is the reverse of At.
+func (t *Table) Index(r Ref) int { return r.Row - t.First + r.Extra }
+
+// MarkFixed says that a cell is no input. A clerk's other corrections are a Kind, to be filled in
+// by hand, or a Kind and the figure that fills it: "rate:dossiers.on_time".
+const MarkFixed = "fixed"
+
+// Form is a template that has been understood. It doesn't change afterwards.
+type Form struct {
+	Title    string
+	From, To string // the period that it names, as "2026-11-15"; empty if none
+	Tables   []*Table
+	// Computable is false if a formula needs more than arithmetic and common functions. All
+	// formulas are then left for Excel to compute.
+	Computable bool
+
+	content []byte
+	sheets  []*sheet
+	inputs  []*Input
+	sums    []*Input // the tables' formulas, with their headings
+	offices []Ref    // where the office's name replaces dots
+}
+
+// Read understands a template, with the clerk's corrections.
+func Read(content []byte, marks Values) (*Form, error) {
+	sheets, err := readSheets(content)
+	if err != nil {
+		return nil, err
+	}
+	f := understand(sheets, false)
+	if !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.Kind == Number }) {
+		f = understand(sheets, true) // last period's report serves as the template
+	}
+	f.content, f.Computable = content, computable(sheets)
+	f.correct(marks)
+	return f, nil
+}
+
+func understand(sheets []*sheet, overwrite bool) *Form {
+	f := &Form{sheets: sheets}
+	for _, s := range sheets {
+		if s.hidden {
+			continue
+		}
+		blocks := s.blocks()
+		for _, b := range blocks {
+			f.addTable(b, overwrite)
+		}
+		f.addSurroundings(s, blocks)
+	}
+	return f
+}
+
+func (f *Form) correct(marks Values) {
+	known := map[Ref]*Input{}
+	for _, in := range f.inputs {
+		known[in.Ref] = in
+	}
+	for r, mark := range marks {
+		if r.Extra > 0 || !f.writable(r) {
+			continue
+		}
+		in := known[r]
+		if in == nil {
+			in = &Input{Ref: r, Labels: []string{r.Cell()}, Table: f.tableAt(r)}
+			f.inputs = append(f.inputs, in)
+		}
+		kind, _, _ := strings.Cut(mark, ":")
+		if in.Mark, in.Kind = mark, Kind(kind); !slices.Contains([]Kind{Number, Rate, Moment}, in.Kind) {
+			in.Kind = Text
+		}
+	}
+	f.inputs = slices.DeleteFunc(f.inputs, func(in *Input) bool { return in.Mark == MarkFixed })
+	slices.SortFunc(f.inputs, func(a, b *Input) int { return a.compare(b.Ref) })
+}
+
+func (f *Form) writable(r Ref) bool {
+	if r.Sheet >= len(f.sheets) {
+		return false
+	}
+	s := f.sheets[r.Sheet]
+	return r.Row <= s.rows && r.Col <= s.cols && s.starts(r.Row, r.Col) && s.at(r.Row, r.Col).formula == ""
+}
+
+func (f *Form) tableAt(r Ref) *Table {
+	for _, t := range f.Tables {
+		if t.Sheet == r.Sheet && t.First <= r.Row && r.Row <= t.Last {
+			return t
+		}
+	}
+	return nil
+}
+
+// extra is how many rows each list needs beyond the printed ones to hold the values.
+func (f *Form) extra(v Values) map[*Table]int {
+	rows := map[*Table]int{}
+	for r := range v {
+		if t := f.tableAt(r); t != nil && t.Shape != Fixed && r.Row == t.Last {
+			rows[t] = max(rows[t], r.Extra)
+		}
+	}
+	return rows
+}
+
+// Inputs are the cells to fill in, in reading order, with the rows that the values add to lists.
+func (f *Form) Inputs(v Values) []*Input { return f.expand(f.inputs, v) }
+
+func (f *Form) expand(cells []*Input, v Values) []*Input {
+	all, extra := slices.Clone(cells), f.extra(v)
+	for _, in := range cells {
+		for i := 1; i <= extra[in.Table] && in.Row == in.Table.Last; i++ {
+			added := *in
+			added.Extra = i
+			all = append(all, &added)
+		}
+	}
+	slices.SortFunc(all, func(a, b *Input) int { return a.compare(b.Ref) })
+	return all
+}
+
+// InputsOf leaves out the rows of other communes. An office that the template doesn't list
+// under its name gets all rows.
+func (f *Form) InputsOf(office string, v Values) []*Input {
+	all := f.Inputs(v)
+	own := func(in *Input) bool { return in.Commune != "" && in.Concerns(office) }
+	if !slices.ContainsFunc(all, own) {
+		return all
+	}
+	return slices.DeleteFunc(all, func(in *Input) bool { return in.Commune != "" && !own(in) })
+}
+
+// Concerns is false in the row of another commune.
+func (in *Input) Concerns(office string) bool {
+	office, _, _ = strings.Cut(office, " (")
+	return in.Commune == "" || bareName(in.Commune) == bareName(office)
+}
+
+var communeTitle = regexp.MustCompile(`^(ubnd )?(xa|phuong|dac khu) `)
+
+func bareName(s string) string { return communeTitle.ReplaceAllString(Plain(s), "") }
+
+var periodWords = regexp.MustCompile(`\b(quy|dot) [ivx]+\b|\d+`)
+
+// Series is the same for templates of one report in different periods.
+func (f *Form) Series() string {
+	words := f.Title
+	for _, t := range f.Tables {
+		words += " " + t.RowsAre
+	}
+	sum := sha256.Sum256([]byte(periodWords.ReplaceAllString(Plain(words), "")))
+	return hex.EncodeToString(sum[:6])
+}
+
+var notWord = regexp.MustCompile(`[^a-z0-9%]+`)
+
+// Plain is a text without accents, capitals and punctuation.
+func Plain(s string) string {
+	return strings.TrimSpace(notWord.ReplaceAllString(schema.Fold(s), " "))
+}
+
+// How moments are typed and shown.
+const (
+	DayLayout    = "02/01/2006"
+	MomentLayout = "15:04 " + DayLayout
+)
+
+func parseMoment(s string) (time.Time, bool) {
+	s = strings.Join(strings.Fields(strings.ReplaceAll(s, "ngày", "")), " ")
+	for _, layout := range []string{"15:04 2/1/2006", "15h04 2/1/2006", "2/1/2006 15:04", "2/1/2006", time.DateOnly} {
+		if t, err := time.Parse(layout, s); err == nil {
+			return t, true
+		}
+	}
+	return time.Time{}, false
+}
+
+func formatMoment(t time.Time) string { return strings.TrimPrefix(t.Format(MomentLayout), "00:00 ") }
+
+func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }

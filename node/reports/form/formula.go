@@ -1,0 +1,110 @@
+package form
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// reference matches a quoted text, which is skipped, or a cell or range with its sheet.
+var reference = regexp.MustCompile(`"[^"]*"|((?:'[^']+'|[\pL\d_.]+)!)?(\$?\b[A-Z]{1,2})(\$?)(\d+)\b(?::(\$?[A-Z]{1,2})(\$?)(\d+)\b)?`)
+
+// span is a reference in a formula.
+type span struct {
+	area
+	sheet                   string // empty: the formula's own
+	ranged                  bool
+	topPinned, bottomPinned bool
+}
+
+// rewrite calls f with each reference of a formula, and keeps its changes to the rows.
+func rewrite(formula string, f func(*span)) string {
+	return reference.ReplaceAllStringFunc(formula, func(found string) string {
+		if found[0] == '"' {
+			return found
+		}
+		m := reference.FindStringSubmatch(found)
+		s := span{sheet: strings.Trim(m[1], "'!"), ranged: m[5] != "", topPinned: m[3] != "", bottomPinned: m[6] != ""}
+		s.top, s.left = atoi(m[4]), columnNumber(strings.TrimPrefix(m[2], "$"))
+		if s.bottom, s.right = s.top, s.left; s.ranged {
+			s.bottom, s.right = atoi(m[7]), columnNumber(strings.TrimPrefix(m[5], "$"))
+		}
+		f(&s)
+		out := m[1] + m[2] + m[3] + strconv.Itoa(s.top)
+		if s.ranged {
+			out += ":" + m[5] + m[6] + strconv.Itoa(s.bottom)
+		}
+		return out
+	})
+}
+
+func areaOf(cells string) (a area) {
+	rewrite(cells, func(s *span) { a = s.area })
+	return a
+}
+
+// copiedDown is a formula as Excel copies it some rows down.
+func copiedDown(formula string, rows int) string {
+	return rewrite(formula, func(s *span) {
+		if !s.topPinned {
+			s.top += rows
+		}
+		if !s.bottomPinned {
+			s.bottom += rows
+		}
+	})
+}
+
+// eachUsed calls f with the cells that a formula refers to.
+func eachUsed(formula string, own *sheet, all []*sheet, f func(*sheet, *cell)) {
+	rewrite(formula, func(used *span) {
+		for _, s := range all {
+			if s.name == used.sheet || used.sheet == "" && s == own {
+				s.each(used.area, func(row, col int) { f(s, s.at(row, col)) })
+			}
+		}
+	})
+}
+
+// onlyAdds says whether a formula is a plain sum.
+func onlyAdds(formula string) bool {
+	rest := strings.NewReplacer("SUM", "", "SUBTOTAL(9", "").Replace(reference.ReplaceAllString(formula, ""))
+	return formula != "" && strings.Trim(rest, "+(), =") == ""
+}
+
+// addsRows says whether a cell is the sum of other rows of its column.
+func (c *cell) addsRows() bool {
+	cells, own := 0, true
+	rewrite(c.formula, func(s *span) {
+		if cells++; s.ranged {
+			cells++
+		}
+		own = own && s.sheet == "" && s.left == c.left && s.right <= c.right
+	})
+	return own && cells > 1 && onlyAdds(c.formula)
+}
+
+var (
+	functions = strings.Fields(`SUM SUBTOTAL SUMIF SUMIFS SUMPRODUCT COUNT COUNTA COUNTIF COUNTIFS COUNTBLANK AVERAGE MIN MAX ABS INT ROUND ROUNDUP ROUNDDOWN
+		IF IFERROR ISERROR ISNUMBER ISBLANK AND OR NOT TRUE FALSE N ROW VALUE TEXT TRIM UPPER VLOOKUP INDEX MATCH DATE DAY MONTH YEAR TODAY`)
+	names = regexp.MustCompile(`[\pL_][\pL\d_.]*|[:\[|]`)
+)
+
+// computable says whether all formulas are cheap: common functions over ranges of a form's size.
+func computable(sheets []*sheet) bool {
+	room := 25 * maxCells
+	for _, s := range sheets {
+		for _, c := range s.cells {
+			rewrite(c.formula, func(u *span) {
+				room -= (min(max(u.bottom-u.top, u.top-u.bottom), 1<<20) + 1) * (max(u.right-u.left, u.left-u.right) + 1)
+			})
+			for _, name := range names.FindAllString(reference.ReplaceAllString(c.formula, " "), -1) {
+				if !slices.Contains(functions, name) {
+					return false
+				}
+			}
+		}
+	}
+	return room >= 0
+}

@@ -1,0 +1,170 @@
+package form
+
+import (
+	"cmp"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// Block is a part of a sheet for a page to draw: a table, or the lines between tables.
+type Block struct {
+	Sheet   string
+	Boxed   bool
+	NextRow *Ref // of a list: a cell of the row that would be added
+	Rows    [][]Shown
+}
+
+// Shown is a visible cell.
+type Shown struct {
+	Ref
+	Text                     string
+	Rows, Cols               int
+	Head, Bold, Sum, Blocked bool
+	Words                    bool // it reads from the left
+}
+
+// Blocks are the visible parts of the workbook, in order.
+func (b *Book) Blocks() (all []Block) {
+	for _, s := range b.form.sheets {
+		if s.hidden {
+			continue
+		}
+		row := 1
+		for _, box := range s.blocks() {
+			box.readHeadings()
+			all = append(all, b.block(s, area{row, 1, box.top - 1, s.cols}, 0), b.block(s, box.area, box.body))
+			row = box.bottom + 1
+		}
+		all = append(all, b.block(s, area{row, 1, s.rows, s.cols}, 0))
+	}
+	return slices.DeleteFunc(all, func(b Block) bool { return len(b.Rows) == 0 })
+}
+
+func visible(from, to int, hidden map[int]bool) (n int) {
+	for i := from; i <= to; i++ {
+		if !hidden[i] {
+			n++
+		}
+	}
+	return n
+}
+
+// block draws an area; body is a table's first row under its headings, and 0 between tables.
+func (b *Book) block(s *sheet, a area, body int) Block {
+	out := Block{Sheet: s.name, Boxed: body > 0}
+	for row := a.top; row <= a.bottom; row++ {
+		extra := 0
+		if t := b.form.tableAt(Ref{Sheet: s.index, Row: row}); t != nil && row == t.Last {
+			if extra = b.extra[t]; t.Grows() {
+				out.NextRow = &Ref{s.index, row, t.NameColumn, extra + 1}
+			}
+		}
+		for i := 0; i <= extra && !s.hiddenRow[row]; i++ {
+			var cells []Shown
+			for _, c := range s.row(row) {
+				r := Ref{s.index, row, c.left, i}
+				value, written := b.shown[r]
+				_, words := value.(string)
+				shown := Shown{
+					Ref: r, Text: b.Text(r), Rows: visible(row, c.bottom, s.hiddenRow), Cols: visible(c.left, c.right, s.hiddenCol), Head: row < body,
+					Bold: c.bold || b.totalRow[r], Sum: c.formula != "" || b.totalRow[r], Blocked: c.shaded, Words: (words || !written && c.worded()) && c.align != "center" && c.formula == "",
+				}
+				if shown.Cols > 0 && a.left <= c.left && c.left <= a.right && (out.Boxed || written || shown.Text != "") {
+					cells = append(cells, shown)
+				}
+			}
+			if out.Boxed || len(cells) > 0 {
+				out.Rows = append(out.Rows, cells)
+			}
+		}
+	}
+	return out
+}
+
+// Text is a cell as a Vietnamese reads it.
+func (b *Book) Text(r Ref) string {
+	c := b.form.cell(r)
+	value, written := b.shown[r]
+	if !written && r.Extra == 0 {
+		if value = c.text; c.number {
+			value, _ = strconv.ParseFloat(c.text, 64)
+		}
+	}
+	n, number := value.(float64)
+	if !number {
+		text, _ := value.(string)
+		return text
+	}
+	if b.atLeast[r] {
+		return "≥ " + c.display(n)
+	}
+	return c.display(n)
+}
+
+// value is a stored number as it would be typed.
+func (l look) value(n float64) string {
+	if t, err := excelize.ExcelDateToTime(n, false); err == nil && l.dated() {
+		return formatMoment(t.Round(time.Minute))
+	}
+	if l.percent() {
+		n *= 100
+	}
+	return FormatNumber(n)
+}
+
+func (l look) display(n float64) string {
+	if !l.numeric() {
+		return l.value(n)
+	}
+	sign := ""
+	if l.percent() {
+		n, sign = n*100, "%"
+	}
+	_, places, _ := strings.Cut(l.format, ".")
+	decimals := min(strings.Count(places, "0")+strings.Count(places, "#"), 6)
+	scale := math.Pow10(decimals)
+	whole, fraction, _ := strings.Cut(strconv.FormatFloat(math.Round(n*scale)/scale, 'f', decimals, 64), ".")
+	for i := len(whole) - 3; i > 0 && whole[i-1] != '-' && strings.Contains(l.format, ","); i -= 3 {
+		whole = whole[:i] + "." + whole[i:]
+	}
+	return strings.TrimSuffix(whole+","+fraction, ",") + sign
+}
+
+var (
+	checkHead = regexp.MustCompile(`^(kiem tra|kt|check|doi chieu)\b`)
+	failed    = regexp.MustCompile(`^(sai|loi|lech|false)\b`)
+)
+
+// Doubts name the rows to look at again. A reason is a formula that says "SAI", or a hidden
+// check column that isn't 0. So is a closing balance below zero.
+func (b *Book) Doubts() (rows []string) {
+	described := map[Ref]*Input{}
+	for _, in := range b.form.expand(b.form.sums, b.values) {
+		described[in.Ref] = in
+	}
+	asked := map[Ref]bool{}
+	for _, in := range b.form.Inputs(b.values) {
+		asked[Ref{in.Sheet, in.Row, 0, in.Extra}] = true
+	}
+	for r := range b.formulas {
+		in := cmp.Or(described[r], &Input{})
+		heads := Plain(strings.Join(in.Heads, " "))
+		n, _ := b.shown[r].(float64)
+		words, _ := b.shown[r].(string)
+		wrong := failed.MatchString(Plain(words)) || in.Hidden && checkHead.MatchString(heads) && math.Abs(n) > 1e-6 || n < 0 && closing.MatchString(heads)
+		if wrong && asked[Ref{r.Sheet, r.Row, 0, r.Extra}] {
+			if t := b.form.tableAt(r); t != nil && t.NameColumn > 0 {
+				r.Col = t.NameColumn
+			}
+			rows = append(rows, cmp.Or(oneLine(b.Text(r)), r.Cell()))
+		}
+	}
+	slices.Sort(rows)
+	return slices.Compact(rows)
+}

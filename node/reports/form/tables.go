@@ -1,0 +1,359 @@
+package form
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+// What headings say, as Plain writes them.
+var (
+	serialHead  = regexp.MustCompile(`^(s?tt|so tt|so thu tu)$`)
+	unitHead    = regexp.MustCompile(`^(dvt|don vi tinh|dv tinh)$`)
+	codeHead    = regexp.MustCompile(`^(ma|ms)\b`)
+	remarkHead  = regexp.MustCompile(`^(ghi chu|ly do|nguyen nhan|giai trinh|thuyet minh|kho khan|de xuat|nhan xet|giai phap)\b`)
+	textHead    = regexp.MustCompile(`^(ten|ho (va )?ten|noi dung|dia (chi|diem)|ma|nam sinh|trich yeu|(so )?(dien thoai|cccd|can cuoc|dinh danh|ky hieu)|so hieu)\b`)
+	amountHead  = regexp.MustCompile(`\b(so|tong|dien tich|kinh phi|gia tri|tien|khoi luong)\b`)
+	rateHead    = regexp.MustCompile(`%$|^(t[yi] (le|trong)|don gia|nang suat)\b|\bbinh quan\b`)
+	hamletHead  = regexp.MustCompile(`^(ten |don vi |dia ban )?(thon|xom|ap|khu pho|to dan pho|khu dan cu|ban$)\b`)
+	communeHead = regexp.MustCompile(`^(ten |don vi |ubnd )?(xa|xa phuong.*)$`)
+	totalLabel  = regexp.MustCompile(`^(tong cong\b|toan (xa|tinh)$|(cong|tong|tong so)$)`)
+)
+
+var (
+	columnMark = regexp.MustCompile(`^(\(?(-?\d{1,2}|[A-Za-z]|M[Ss])\)?)(\s*=(?s:.*))?$`)
+	numbering  = regexp.MustCompile(`^([IVX]+[.)]|[A-Da-h][.)]|\d+(\.\d+)+\.?|\d+[.)]|[-+*–])\s+`)
+	roman      = regexp.MustCompile(`^([IVX]+|[A-D])$`)
+)
+
+func blank(text string) bool { return strings.Trim(text, ".…_ \n") == "" }
+
+func (c *cell) crossed() bool { return strings.EqualFold(c.text, "x") || c.text == "×" }
+
+// worded says whether a cell has words that could name a row.
+func (c *cell) worded() bool {
+	_, number := ParseNumber(c.text)
+	return c.formula == "" && !c.number && !number && !blank(c.text) && !c.crossed()
+}
+
+// block is a table while it is being understood.
+type block struct {
+	*sheet
+	area
+	body    int // its first row under the headings
+	columns map[int]*column
+}
+
+type column struct {
+	heads  []string
+	leaf   string // the lowest heading, plain
+	role   role
+	summed bool
+	gaps   bool // some row of it is empty
+}
+
+type role int
+
+const (
+	asked role = iota
+	serial
+	label
+	unit
+	given // codes and explanations
+)
+
+// blocks are the runs of bordered rows or, in a sheet without borders, of rows with text.
+func (s *sheet) blocks() []*block {
+	if found := s.runs(2, func(c *cell) bool { return c.boxed }); len(found) > 0 {
+		return found
+	}
+	return s.runs(3, func(c *cell) bool { return c.text != "" || c.formula != "" })
+}
+
+func (s *sheet) runs(least int, belongs func(*cell) bool) (found []*block) {
+	var b *block
+	for row := 1; row <= s.rows; row++ {
+		cells := slices.DeleteFunc(slices.Clone(s.cells[(row-1)*s.cols:row*s.cols]), func(c *cell) bool { return !belongs(c) })
+		switch cells = slices.Compact(cells); {
+		case len(cells) == 0:
+			b = nil
+		case b != nil:
+			b.bottom = row
+		case len(cells) >= least:
+			b = &block{sheet: s, area: area{row, cells[0].left, row, cells[len(cells)-1].right}}
+			found = append(found, b)
+		}
+	}
+	return found
+}
+
+// numbersColumns recognises the row "A, B, 1, 2, 3=1+2" under the headings.
+func (b *block) numbersColumns(row int) bool {
+	marks := 0
+	for _, c := range b.row(row) {
+		if c.formula != "" || c.text == "0" || c.text != "" && !columnMark.MatchString(c.text) {
+			return false
+		}
+		if c.text != "" && !c.crossed() {
+			marks++
+		}
+	}
+	return marks >= 2 && 2*marks > len(b.row(row))
+}
+
+// continuesHeadings says whether headings reach down into a row, or are divided in it.
+func (b *block) continuesHeadings(row int) bool {
+	for col := b.left; col <= b.right; col++ {
+		c, above := b.at(row, col), b.at(row-1, col)
+		if c == above || col > b.left && c.right < above.right && c.worded() && b.at(row, c.right+1).worded() {
+			return true
+		}
+	}
+	return false
+}
+
+func (b *block) readHeadings() {
+	b.body, b.columns = b.top, map[int]*column{}
+	headed := slices.ContainsFunc(b.row(b.top), func(c *cell) bool { return c.left > b.left && c.worded() })
+	for headed && b.body <= b.bottom && (b.body == b.top || b.continuesHeadings(b.body) || b.numbersColumns(b.body)) {
+		b.body++
+	}
+	for col := b.left; col <= b.right; col++ {
+		k := &column{}
+		for row := b.top; row < b.body; row++ {
+			if c := b.at(row, col); c.top == row && c.text != "" && !b.numbersColumns(row) {
+				k.heads, k.leaf = append(k.heads, oneLine(c.text)), Plain(c.text)
+			}
+		}
+		b.columns[col] = k
+	}
+}
+
+func (b *block) totals(row int) bool {
+	return slices.ContainsFunc(b.row(row), func(c *cell) bool { return c.worded() && totalLabel.MatchString(Plain(c.text)) })
+}
+
+func (b *block) adds(row int) bool { return slices.ContainsFunc(b.row(row), (*cell).addsRows) }
+
+// assignRoles tells the columns that describe rows from those that ask for something.
+func (b *block) assignRoles() {
+	var rows []int
+	for row := b.body; row <= b.bottom; row++ {
+		if !b.totals(row) && !b.adds(row) {
+			rows = append(rows, row)
+		}
+	}
+	leading := true
+	for col := b.left; col <= b.right; col++ {
+		k, words, filled := b.columns[col], 0, 0
+		k.summed = b.at(b.bottom, col).addsRows() || b.at(b.body, col).addsRows()
+		for _, row := range rows {
+			if c := b.at(row, col); c.worded() {
+				words++
+			} else if c.text != "" {
+				filled++
+			}
+		}
+		k.gaps = 3*filled < 2*len(rows)
+		switch {
+		case serialHead.MatchString(k.leaf):
+			k.role = serial
+		case words > 0 && unitHead.MatchString(k.leaf):
+			k.role = unit
+		case 2*(words+filled) > len(rows) && codeHead.MatchString(k.leaf):
+			k.role = given
+		case 2*words < len(rows) || words == 0 || remarkHead.MatchString(k.leaf):
+			leading = leading && (b.hiddenCol[col] || codeHead.MatchString(k.leaf))
+		case leading:
+			k.role = label
+		default:
+			k.role = given
+		}
+	}
+}
+
+func (b *block) first(r role) int {
+	for col := b.left; col <= b.right; col++ {
+		if b.columns[col].role == r {
+			return col
+		}
+	}
+	return 0
+}
+
+// line is what the describing columns say of a row.
+type line struct {
+	labels []string
+	unit   string
+	depth  int // 1 for "I", 2 for "1", 3 for "1.1", more for "a)", "-" and "Trong đó"
+}
+
+func (b *block) line(row int) line {
+	l := line{unit: b.at(row, b.first(unit)).text, depth: 2}
+	number := b.at(row, b.first(serial)).text
+	for col := b.left; col <= b.right; col++ {
+		if c := b.at(row, col); b.columns[col].role == label && !blank(c.text) {
+			text := oneLine(c.text)
+			number = cmp.Or(numbering.FindString(text), number)
+			l.labels = slices.Compact(append(l.labels, numbering.ReplaceAllString(text, "")))
+		}
+	}
+	switch number = strings.TrimRight(number, ".) "); {
+	case roman.MatchString(number):
+		l.depth = 1
+	case b.totals(row):
+		l.depth = 0
+	case number != "" && atoi(number[:1]) > 0 || atoi(number) > 0:
+		l.depth += strings.Count(number, ".")
+	case len(number) == 1 && number >= "a":
+		l.depth = 7
+	case number == "+":
+		l.depth = 9
+	case number != "" || b.first(serial) > 0 || strings.HasPrefix(Plain(strings.Join(l.labels, " ")), "trong do"):
+		l.depth = 8
+	}
+	return l
+}
+
+// table decides what the rows stand for.
+func (b *block) table() *Table {
+	t := &Table{Sheet: b.index, First: b.body, Last: b.bottom, NameColumn: b.first(label), Caption: b.caption(), top: b.top, left: b.left, right: b.right, serial: b.first(serial)}
+	named := t.NameColumn > 0
+	for col := b.left; col <= b.right && t.NameColumn == 0; col++ {
+		if k := b.columns[col]; k.role == asked && !b.hiddenCol[col] && !codeHead.MatchString(k.leaf) {
+			t.NameColumn = col
+		}
+	}
+	if t.NameColumn == 0 {
+		return t
+	}
+	t.RowsAre = b.columns[t.NameColumn].leaf
+	first, last, total := b.body, b.bottom, 0
+	for ; last > first && (b.totals(last) || b.adds(last)); last-- {
+		total = last
+	}
+	for ; first < last && (b.totals(first) || b.adds(first)); first++ {
+		total = first
+	}
+	switch forCommune := communeHead.MatchString(t.RowsAre) || t.RowsAre == "don vi"; {
+	case first == last && (officeDots.MatchString(b.at(first, t.NameColumn).text) || !named && forCommune):
+		t.Shape = OwnRow
+	case named:
+		return t
+	case hamletHead.MatchString(t.RowsAre):
+		t.Shape = Hamlets
+	case first < last || t.serial > 0:
+		t.Shape = List
+	default:
+		return t
+	}
+	t.First, t.Last, t.total = first, last, total
+	return t
+}
+
+// caption is the nearest heading above the table.
+func (b *block) caption() string {
+	for row := b.top - 1; row > 0 && !b.at(row, b.left).boxed; row-- {
+		for _, c := range b.row(row) {
+			if c.heading() && !periodLine.MatchString(Plain(c.text)) {
+				return oneLine(c.text)
+			}
+		}
+	}
+	return ""
+}
+
+func (f *Form) addTable(b *block, overwrite bool) {
+	if b.readHeadings(); b.body > b.bottom {
+		return
+	}
+	b.assignRoles()
+	t, before := b.table(), len(f.inputs)
+	var path []line
+	for row := t.First; row <= t.Last; row++ {
+		l := b.line(row)
+		path = append(slices.DeleteFunc(path, func(p line) bool { return p.depth >= l.depth || p.depth == 0 }), l)
+		computes := slices.ContainsFunc(b.row(row), func(c *cell) bool { return c.formula != "" })
+		group := row < t.Last && b.line(row+1).depth > l.depth && l.unit == "" && !computes && (l.depth == 1 || l.depth > 1 && b.first(unit) > 0)
+		closed := t.Shape == Fixed && (group || b.adds(row))
+		for _, c := range b.row(row) {
+			k := b.columns[c.left]
+			switch {
+			case k == nil || b.hiddenRow[row] || t.Shape == OwnRow && c.left == t.NameColumn:
+			case c.formula != "":
+				f.sums = append(f.sums, b.input(t, c, path))
+			case b.hiddenCol[c.left] && !(t.Shape == Hamlets && codeHead.MatchString(k.leaf)):
+			case closed || c.crossed() || c.shaded && !c.unlocked:
+			case k.role == label && len(l.labels) == 0,
+				k.role == asked && (!c.number || c.text == "0" || c.unlocked || k.gaps || overwrite):
+				f.inputs = append(f.inputs, b.input(t, c, path))
+			}
+		}
+	}
+	if t.Shape == OwnRow {
+		f.offices = append(f.offices, t.At(0, t.NameColumn))
+	}
+	if len(f.inputs) > before {
+		f.Tables = append(f.Tables, t)
+	}
+}
+
+func (b *block) input(t *Table, c *cell, path []line) *Input {
+	k, own := b.columns[c.left], path[len(path)-1]
+	in := b.newInput(c)
+	in.Table, in.Heads, in.Unit = t, k.heads, own.unit
+	for i, l := range path {
+		switch {
+		case t.Shape != Fixed:
+			in.Preset = "" // an example row
+		case len(own.labels) == 0 && b.first(label) > 0:
+			in.Labels = []string{"dòng " + strconv.Itoa(c.top)} // for the commune to name
+		case l.depth == 1 && i < len(path)-1:
+			in.Section = strings.Join(l.labels, ", ")
+		default:
+			in.Labels = append(in.Labels, l.labels...)
+		}
+	}
+	name := strings.Join(own.labels, " ")
+	if t.Shape == Fixed && own.depth > 0 && (communeHead.MatchString(t.RowsAre) || communeName.MatchString(name)) {
+		in.Commune = name
+	}
+	amount := c.numeric() || k.summed
+	switch {
+	case in.Kind != Number:
+	case k.role == label, t.Grows() && c.left == t.NameColumn, !k.summed && remarkHead.MatchString(k.leaf), !amount && textHead.MatchString(k.leaf):
+		in.Kind = Text
+	case !k.summed && (isRate(k.leaf) || own.unit == "%" || isRate(Plain(name))):
+		in.Kind = Rate
+	case t.Shape == List && !amount && !amountHead.MatchString(Plain(strings.Join(k.heads, " "))):
+		in.Kind = Text
+	}
+	return in
+}
+
+var (
+	communeName = regexp.MustCompile(`^(UBND )?([Xx]ã|[Pp]hường|[Đđ]ặc khu) \p{Lu}`)
+	classOfLoss = regexp.MustCompile(`\d ?%$`) // "trên 70%" names a class, and its cells are counts
+)
+
+func isRate(words string) bool { return rateHead.MatchString(classOfLoss.ReplaceAllString(words, "")) }
+
+// newInput is an input as far as its cell's format tells.
+func (s *sheet) newInput(c *cell) *Input {
+	in := &Input{Ref: s.ref(c), Kind: Number, Choices: c.choices, Hidden: s.hiddenCol[c.left], formatted: c.numeric(), percent: c.percent()}
+	in.whole = c.numeric() && !c.percent() && !strings.Contains(c.format, ".")
+	if c.worded() {
+		in.Preset = oneLine(c.text)
+	}
+	switch {
+	case len(c.choices) > 0 || c.format == "@":
+		in.Kind = Text
+	case c.dated():
+		in.Kind = Moment
+	case c.percent():
+		in.Kind = Rate
+	}
+	return in
+}

@@ -1,0 +1,188 @@
+package form
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+	"unicode/utf8"
+
+	"github.com/xuri/excelize/v2"
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// Ref is a cell's place in the template, which stays the same when rows are added above it.
+// Sheets count from 0, rows and columns from 1. Extra counts the rows added after a list's last.
+type Ref struct{ Sheet, Row, Col, Extra int }
+
+// Cell is the address within the sheet, as "D14".
+func (r Ref) Cell() string { return address(r.Row, r.Col) }
+
+// String is "D14" on the first sheet, "1D14" on the second, "D24+3" in an added row.
+func (r Ref) String() string {
+	s := r.Cell()
+	if r.Sheet > 0 {
+		s = strconv.Itoa(r.Sheet) + s
+	}
+	if r.Extra > 0 {
+		s += "+" + strconv.Itoa(r.Extra)
+	}
+	return s
+}
+
+var refPattern = regexp.MustCompile(`^(\d{0,3})([A-Z]{1,2})([1-9]\d{0,3})(?:\+(\d{1,3}))?$`)
+
+// ParseRef reads what String writes. A commune adds at most 999 rows to a list.
+func ParseRef(s string) (Ref, error) {
+	m := refPattern.FindStringSubmatch(s)
+	if m == nil {
+		return Ref{}, invalid("Biểu không có ô %.20q.", "the form has no cell %.20q", s)
+	}
+	return Ref{Sheet: atoi(m[1]), Col: columnNumber(m[2]), Row: atoi(m[3]), Extra: atoi(m[4])}, nil
+}
+
+func (r Ref) compare(o Ref) int {
+	return cmp.Or(r.Sheet-o.Sheet, r.Row-o.Row, r.Extra-o.Extra, r.Col-o.Col)
+}
+
+func (r Ref) below() Ref {
+	if r.Extra > 0 {
+		r.Extra++
+	} else {
+		r.Row++
+	}
+	return r
+}
+
+func atoi(s string) int { n, _ := strconv.Atoi(s); return n }
+
+func columnNumber(s string) int { n, _ := excelize.ColumnNameToNumber(s); return n }
+
+func columnName(col int) string { s, _ := excelize.ColumnNumberToName(col); return s }
+
+func address(row, col int) string { return columnName(col) + strconv.Itoa(row) }
+
+// Values are what stands in inputs, as a Vietnamese types it: "1234,5".
+type Values map[Ref]string
+
+var (
+	escape   = strings.NewReplacer("%", "%25", ";", "%3B", "|", "%7C")
+	unescape = strings.NewReplacer("%25", "%", "%3B", ";", "%7C", "|")
+)
+
+// Encode writes values as runs down the columns, "E15=3;1;4|F24=120,5", for thin lines.
+func (v Values) Encode() string {
+	var out strings.Builder
+	var next Ref
+	for _, r := range slices.SortedFunc(maps.Keys(v), func(a, b Ref) int { return cmp.Or(a.Sheet-b.Sheet, a.Col-b.Col, a.compare(b)) }) {
+		switch {
+		case v[r] == "":
+			continue
+		case r == next:
+			out.WriteByte(';')
+		default:
+			fmt.Fprintf(&out, "|%s=", r)
+		}
+		out.WriteString(escape.Replace(v[r]))
+		next = r.below()
+	}
+	return strings.TrimPrefix(out.String(), "|")
+}
+
+// Decode reads what Encode writes.
+func Decode(s string) (Values, error) {
+	v := Values{}
+	for run := range strings.FieldsFuncSeq(s, func(r rune) bool { return r == '|' }) {
+		start, values, _ := strings.Cut(run, "=")
+		r, err := ParseRef(start)
+		if err != nil {
+			return nil, err
+		}
+		for value := range strings.SplitSeq(values, ";") {
+			v[r] = unescape.Replace(value)
+			r = r.below()
+		}
+	}
+	return v, nil
+}
+
+var (
+	grouped   = regexp.MustCompile(`^-?[1-9]\d{0,2}([. ]\d{3}){1,4}(,\d+)?$`)
+	ungrouped = regexp.MustCompile(`^-?\d{1,15}([.,]\d+)?$`)
+	nothing   = regexp.MustCompile(`(?i)^([-–—]|không( có| phát sinh)?|khong)$`)
+	pending   = regexp.MustCompile(`^(dang|chua) |^khong ro|^$`)
+	ungroup   = strings.NewReplacer(".", "", " ", "")
+)
+
+// ParseNumber reads "1.234,5", "12.5" and "12 ", and "-" or "Không" as 0.
+func ParseNumber(s string) (float64, bool) {
+	switch s = strings.TrimSpace(s); {
+	case grouped.MatchString(s):
+		s = ungroup.Replace(s)
+	case !ungrouped.MatchString(s):
+		return 0, nothing.MatchString(s)
+	}
+	n, err := strconv.ParseFloat(strings.Replace(s, ",", ".", 1), 64)
+	return n, err == nil
+}
+
+// FormatNumber writes a number as a value, with at most six decimals.
+func FormatNumber(n float64) string {
+	s := strings.TrimSuffix(strings.TrimRight(strconv.FormatFloat(n, 'f', 6, 64), "0"), ".")
+	return strings.Replace(s, ".", ",", 1)
+}
+
+// unknown says whether words stand for a number that isn't known yet: "Đang thống kê".
+func unknown(s string) bool {
+	_, number := ParseNumber(s)
+	return s != "" && !number && pending.MatchString(Plain(s))
+}
+
+func oneLine(s string) string {
+	return strings.Join(strings.FieldsFunc(norm.NFC.String(s), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
+}
+
+// Clean brings what was typed into its usual form, or says what is wrong with it. Words may
+// stand for a number, but not "12 con", which a sum would silently leave out.
+func (in *Input) Clean(typed string) (string, *node.Text) {
+	s := oneLine(typed)
+	switch {
+	case utf8.RuneCountInString(s) > MaxText:
+		return s, &node.Text{VI: fmt.Sprintf("Dài quá %d ký tự.", MaxText), EN: fmt.Sprintf("Longer than %d characters.", MaxText)}
+	case s == "" || in.Kind == Text:
+		return s, nil
+	case in.Kind == Moment:
+		if t, ok := parseMoment(s); ok {
+			return formatMoment(t), nil
+		}
+		return s, &node.Text{VI: "Hãy ghi như 25/12/2026 hoặc 16:00 25/12/2026.", EN: "Write it like 25/12/2026 or 16:00 25/12/2026."}
+	case in.Kind == Rate:
+		s = strings.TrimSuffix(s, "%")
+	}
+	n, ok := ParseNumber(s)
+	switch {
+	case ok && in.whole && n != math.Trunc(n):
+		return s, &node.Text{VI: "Ô này cần số nguyên.", EN: "This cell takes a whole number."}
+	case ok:
+		return FormatNumber(n), nil
+	case strings.IndexAny(s, "0123456789") == 0 || in.formatted && strings.ContainsAny(s, "0123456789"):
+		return s, &node.Text{VI: "Chỉ ghi số, như 1.234,5, không kèm đơn vị.", EN: "Write only the number, like 1.234,5, without a unit."}
+	}
+	return s, nil
+}
+
+// MarshalText lets a Ref be a key in JSON.
+func (r Ref) MarshalText() ([]byte, error) { return []byte(r.String()), nil }
+
+// UnmarshalText is ParseRef.
+func (r *Ref) UnmarshalText(text []byte) (err error) {
+	*r, err = ParseRef(string(text))
+	return err
+}

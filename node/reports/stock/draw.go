@@ -1,0 +1,111 @@
+// Package stock has the report templates that come with the program, drawn from text.
+package stock
+
+import (
+	"errors"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/xuri/excelize/v2"
+)
+
+// Draw makes a one-sheet workbook of a sketch with a line for each row and "|" between cells.
+// A line that begins with "|" has borders, and one that begins with "!" is bold too. A line
+// without "|" spans the page. Within a cell, "<" merges it with the one to its left and "^" with
+// the one above, "=" begins a formula in which "#" is the row, and "{0.0}" at its end is a format.
+func Draw(sketch string) (*excelize.File, error) {
+	d := &drawing{file: excelize.NewFile(), merged: map[string]string{}, owner: map[[2]int]string{}, widths: map[int]int{}}
+	d.try(d.file.SetSheetName("Sheet1", Sheet))
+	lines, columns := strings.Split(strings.TrimSpace(sketch), "\n"), 1
+	for _, line := range lines {
+		columns = max(columns, strings.Count(strings.TrimPrefix(line, "|"), "|")+1)
+	}
+	for i, line := range lines {
+		style := excelize.Style{Font: &excelize.Font{Family: "Times New Roman", Size: 12}, Alignment: &excelize.Alignment{WrapText: true, Vertical: "center"}}
+		switch {
+		case line == "":
+			continue
+		case line[0] == '|' || line[0] == '!':
+			style.Font.Bold, line = line[0] == '!', line[1:]
+			for _, side := range []string{"left", "right", "top", "bottom"} {
+				style.Border = append(style.Border, excelize.Border{Type: side, Color: "000000", Style: 1})
+			}
+		case !strings.Contains(line, "|"):
+			style.Font.Bold, style.Alignment.Horizontal = line == strings.ToUpper(line), "center"
+			line += strings.Repeat("|<", columns-1)
+		}
+		for k, text := range strings.Split(line, "|") {
+			d.cell(i+1, k+1, text, style)
+		}
+	}
+	d.finish(columns)
+	return d.file, d.err
+}
+
+// Sheet is the name of a drawn sheet.
+const Sheet = "Báo cáo"
+
+type drawing struct {
+	file   *excelize.File
+	owner  map[[2]int]string // the first cell of what a place is merged into
+	merged map[string]string // from the first cell to the last
+	order  []string          // the first cells, so that a sketch always gives the same file
+	widths map[int]int
+	err    error
+}
+
+func (d *drawing) try(err error) { d.err = errors.Join(d.err, err) }
+
+func (d *drawing) cell(row, col int, text string, style excelize.Style) {
+	at, err := excelize.CoordinatesToCellName(col, row)
+	d.try(err)
+	text, format, formatted := strings.Cut(text, "{")
+	if formatted {
+		style.CustomNumFmt = new(strings.TrimSuffix(format, "}"))
+	}
+	id, err := d.file.NewStyle(&style)
+	d.try(errors.Join(err, d.file.SetCellStyle(Sheet, at, at, id)))
+	first := at
+	switch n, err := strconv.Atoi(text); {
+	case text == "<":
+		first = d.owner[[2]int{row, col - 1}]
+	case text == "^":
+		first = d.owner[[2]int{row - 1, col}]
+	case strings.HasPrefix(text, "="):
+		d.try(d.file.SetCellFormula(Sheet, at, strings.ReplaceAll(text[1:], "#", strconv.Itoa(row))))
+	case err == nil:
+		d.try(d.file.SetCellValue(Sheet, at, n))
+	case text != "":
+		if d.try(d.file.SetCellStr(Sheet, at, text)); style.Border != nil && !style.Font.Bold {
+			d.widths[col] = max(d.widths[col], utf8.RuneCountInString(text))
+		}
+	}
+	if d.owner[[2]int{row, col}], d.merged[first] = first, at; first == at {
+		d.order = append(d.order, at)
+	}
+}
+
+func (d *drawing) finish(columns int) {
+	for _, first := range d.order {
+		if last := d.merged[first]; last != first {
+			d.try(d.file.MergeCell(Sheet, first, last))
+		}
+	}
+	for col := 2; col <= columns; col++ {
+		name, err := excelize.ColumnNumberToName(col)
+		d.try(errors.Join(err, d.file.SetColWidth(Sheet, name, name, float64(min(max(d.widths[col]+3, 13), 60)))))
+	}
+	d.try(d.file.SetSheetProps(Sheet, &excelize.SheetPropsOptions{FitToPage: new(true)}))
+	d.try(d.file.SetPageLayout(Sheet, &excelize.PageLayoutOptions{Size: new(9), FitToHeight: new(0)})) // A4
+}
+
+// Bytes is the file of a sketch.
+func Bytes(sketch string) ([]byte, error) {
+	file, err := Draw(sketch)
+	if err != nil {
+		return nil, err
+	}
+	out, err := file.WriteToBuffer()
+	return out.Bytes(), err
+}
