@@ -1,0 +1,270 @@
+package sources
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/procedures"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// Records are an office's registers.
+type Records interface {
+	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
+}
+
+// Period is from a moment up to, and not including, another, in the office's time zone.
+type Period struct{ From, Until time.Time }
+
+// Found is a cell's value and the records behind it.
+type Found struct {
+	Value      string
+	Collection string
+	Records    []crdt.RecordID
+}
+
+type record struct {
+	id                      crdt.RecordID
+	madeMS                  int64
+	values                  map[string]any
+	received, resolved, due *int64
+}
+
+// tally is a cell while its register is read.
+type tally struct {
+	*Source
+	ref     form.Ref
+	hamlet  string // plain; empty: all
+	records []crdt.RecordID
+	total   int64
+	gaps    bool // a record lacks the number to add
+}
+
+type counter struct {
+	*Plan
+	records    Records
+	period     Period
+	procedures *procedures.List
+	described  map[string][2]string // the sector and name of procedures
+	matches    map[[2]string]bool
+	found      map[form.Ref]Found
+}
+
+// Count fills the cells that registers know, reading each register once. A list that has rows
+// among the typed values keeps them. A register that the office has never used fills nothing.
+func (p *Plan) Count(records Records, period Period, office string, typed form.Values) (map[form.Ref]Found, error) {
+	all, err := procedures.All()
+	if err != nil {
+		return nil, err
+	}
+	c := &counter{p, records, period, all, map[string][2]string{}, map[[2]string]bool{}, map[form.Ref]Found{}}
+	v := form.Values{}
+	for _, t := range p.form.Tables {
+		if err := c.list(t, typed); err != nil {
+			return nil, err
+		}
+	}
+	for r, f := range c.found {
+		v[r] = f.Value
+	}
+	maps.Copy(v, typed)
+	tallies, inputs := map[*register][]*tally{}, p.form.InputsOf(office, v)
+	for _, in := range inputs {
+		t := &tally{Source: p.Of(in.Ref), ref: in.Ref}
+		if t.Source == nil || t.register == nil || t.shows != "" || !in.Concerns(office) {
+			continue
+		}
+		if in.Table.Grows() {
+			if t.hamlet = form.Plain(v[in.Table.At(in.Table.Index(in.Ref), in.Table.NameColumn)]); !c.isHamlet(t) {
+				continue
+			}
+		}
+		tallies[t.register] = append(tallies[t.register], t)
+	}
+	for r, cells := range tallies {
+		if err := c.count(r, cells); err != nil {
+			return nil, err
+		}
+	}
+	return c.found, nil
+}
+
+// isHamlet says whether a row's name is one that records can have.
+func (c *counter) isHamlet(t *tally) bool {
+	f, ok := t.register.collection.Field(t.register.collection.Working().Hamlet)
+	if !ok || c.pack.CodeLists[f.List] == nil {
+		return t.hamlet != ""
+	}
+	for _, item := range c.pack.CodeLists[f.List].Items {
+		if form.Plain(item.Label.VI) == t.hamlet {
+			return true
+		}
+	}
+	return false
+}
+
+func (c *counter) each(r *register, f func(*record)) error {
+	return c.records.EachRecord(r.ID, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
+		x := &record{id: id, madeMS: madeMS, values: values}
+		x.received, x.resolved, x.due = r.collection.Fact(values)
+		f(x)
+		return nil
+	})
+}
+
+func (c *counter) count(r *register, cells []*tally) error {
+	used := false
+	err := c.each(r, func(x *record) {
+		used = true
+		for _, t := range cells {
+			if !c.counts(t.Source, x) || t.hamlet != "" && t.hamlet != form.Plain(c.text(r, cmp.Or(r.collection.Working().Hamlet, hamletName), x.values)) {
+				continue
+			}
+			n, has := x.values[t.sum].(int64)
+			if t.sum == "" {
+				n, has = 1, true
+			}
+			t.records, t.total, t.gaps = append(t.records, x.id), t.total+n, t.gaps || !has
+		}
+	})
+	for _, t := range cells {
+		if used && (r.ID != hamlets || !t.gaps && t.records != nil) {
+			c.found[t.ref] = Found{fmt.Sprint(t.total), r.ID, t.records}
+		}
+	}
+	return err
+}
+
+func (c *counter) counts(s *Source, x *record) bool {
+	if s.stage != "" && !c.atStage(s, x) {
+		return false
+	}
+	for _, cond := range s.where {
+		if c.has(s.register, cond, x) == cond.not {
+			return false
+		}
+	}
+	if s.timing == nil {
+		return true
+	}
+	timing := c.timing(s, x)
+	return slices.Contains(s.timing, timing) || timing == early && !s.besideEarly && slices.Contains(s.timing, punctual)
+}
+
+// atStage counts a record that was closed on an unknown day as received and as nothing else.
+func (c *counter) atStage(s *Source, x *record) bool {
+	from, until := c.period.From.UnixMilli(), c.period.Until.UnixMilli()
+	if last := c.period.Until.Add(-time.Second); s.year {
+		from = min(from, time.Date(last.Year(), 1, 1, 0, 0, 0, 0, last.Location()).UnixMilli())
+	}
+	within := func(at *int64) bool { return at != nil && from <= *at && *at < until }
+	openAt := func(at int64) bool {
+		return x.received != nil && *x.received < at && (x.resolved != nil && *x.resolved >= at || x.resolved == nil && !s.register.collection.Closed(x.values))
+	}
+	switch s.stage {
+	case received:
+		return within(x.received)
+	case carried:
+		return openAt(from)
+	case load:
+		return within(x.received) || openAt(from)
+	case done:
+		return within(x.resolved)
+	}
+	return openAt(until)
+}
+
+func (c *counter) timing(s *Source, x *record) string {
+	r := s.register
+	status, _ := x.values[r.collection.StatusField].(string)
+	at, due := c.period.Until.UnixMilli()-1, x.due
+	if s.stage == done {
+		if at = *x.resolved; !r.ByDay { // as the figures do: an extension doesn't make it punctual
+			due = cmp.Or(r.collection.Moment(r.collection.FirstDueField(), x.values), due)
+		}
+	}
+	if due == nil || s.stage == done && slices.Contains(r.Punctual, status) || s.stage == open && r.collection.Awaits(x.values) {
+		return punctual
+	}
+	day := func(ms int64) int64 { return (ms/60_000 + int64(c.pack.OffsetMinutes)) / (24 * 60) }
+	switch {
+	case day(at) > day(*due) || !r.ByDay && at > *due:
+		return late
+	case day(at) < day(*due) && s.stage == done:
+		return early
+	}
+	return punctual
+}
+
+func (c *counter) has(r *register, cond condition, x *record) bool {
+	if cond.field != sector && cond.field != procedure {
+		value := ""
+		if v := x.values[cond.field]; v != nil {
+			value = fmt.Sprint(v)
+		}
+		return slices.Contains(cond.codes, value)
+	}
+	code, _ := x.values["MaTTHC"].(string)
+	words, known := c.described[code]
+	if !known {
+		if p, ok, _ := c.procedures.Get(code); ok {
+			words = [2]string{p.Field, p.Name}
+		}
+		c.described[code] = words
+	}
+	text := cmp.Or(words[0], c.text(r, "MaLinhVuc", x.values))
+	if cond.field == procedure {
+		text = cmp.Or(words[1], c.text(r, "TenTTHC", x.values))
+	}
+	return slices.ContainsFunc(cond.codes, func(words string) bool {
+		key := [2]string{text, words}
+		if _, known := c.matches[key]; !known {
+			c.matches[key] = position(form.Plain(text), words) >= 0
+		}
+		return c.matches[key]
+	})
+}
+
+const maxListed = 999
+
+// list gives a list one row for each hamlet, or for each record of the period that isn't secret.
+func (c *counter) list(t *form.Table, typed form.Values) error {
+	var columns []*form.Input
+	for _, in := range c.form.Inputs(nil) {
+		if s := c.Of(in.Ref); in.Table == t && in.Row == t.First && s != nil && s.shows != "" {
+			columns = append(columns, in)
+		}
+	}
+	if len(columns) == 0 || t.Shape == form.List && len(columns) < 2 {
+		return nil
+	}
+	s := c.Of(columns[0].Ref)
+	var rows []*record
+	err := c.each(s.register, func(x *record) {
+		if c.counts(s, x) && !s.register.collection.IsSecret(x.values) {
+			rows = append(rows, x)
+		}
+	})
+	if len(rows) > maxListed {
+		return err
+	}
+	slices.SortFunc(rows, func(a, b *record) int {
+		return cmp.Or(cmp.Compare(a.madeMS, b.madeMS), strings.Compare(form.Plain(c.text(s.register, s.shows, a.values)), form.Plain(c.text(s.register, s.shows, b.values))), bytes.Compare(a.id[:], b.id[:]))
+	})
+	_, begun := typed[t.At(0, t.NameColumn)]
+	for i, x := range rows {
+		for _, in := range columns {
+			r, text := t.At(i, in.Col), c.text(s.register, c.Of(in.Ref).shows, x.values)
+			if text != "" && (!begun || typed[r] == text) {
+				c.found[r] = Found{text, s.register.ID, []crdt.RecordID{x.id}}
+			}
+		}
+	}
+	return err
+}

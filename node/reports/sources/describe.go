@@ -1,0 +1,105 @@
+package sources
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+var terms = map[string]node.Text{
+	received:  {VI: "nhận trong kỳ", EN: "received in the period"},
+	carried:   {VI: "chưa xong lúc đầu kỳ", EN: "open when the period began"},
+	load:      {VI: "nhận trong kỳ hoặc từ kỳ trước", EN: "received in the period or carried over"},
+	done:      {VI: "xong trong kỳ", EN: "finished in the period"},
+	open:      {VI: "chưa xong lúc cuối kỳ", EN: "open when the period ended"},
+	early:     {VI: "trước ngày hẹn", EN: "before the day due"},
+	punctual:  {VI: "không trễ hạn", EN: "not late"},
+	late:      {VI: "quá hạn", EN: "late"},
+	sector:    {VI: "lĩnh vực", EN: "sector"},
+	procedure: {VI: "thủ tục", EN: "procedure"},
+	"year":    {VI: "kỳ tính từ đầu năm", EN: "since the year began"},
+	"not":     {VI: "trừ", EN: "except"},
+	"true":    {VI: "có", EN: "yes"},
+	"":        {VI: "không ghi", EN: "not given"},
+}
+
+// Describe says what a source counts, so that a person can check the program's reading.
+func (p *Plan) Describe(s *Source) node.Text {
+	if s.Figure != nil {
+		return s.Figure.Label
+	}
+	return node.Text{VI: p.describe(s, func(t node.Text) string { return t.VI }), EN: p.describe(s, func(t node.Text) string { return t.EN })}
+}
+
+func (p *Plan) describe(s *Source, in func(node.Text) string) string {
+	c := s.register.collection
+	name := func(word string) string {
+		if f, ok := c.Field(word); ok {
+			return strings.ToLower(in(f.Label))
+		}
+		return in(terms[word])
+	}
+	parts := []string{in(c.Label)}
+	for _, word := range []string{s.shows, s.sum, s.stage} {
+		if word != "" {
+			parts = append(parts, name(word))
+		}
+	}
+	if s.year {
+		parts = append(parts, name("year"))
+	}
+	if s.besideEarly && slices.Equal(s.timing, []string{punctual}) {
+		parts = append(parts, name(punctual)+", "+name("not")+" "+name(early))
+	} else if s.timing != nil {
+		parts = append(parts, name(slices.Max(s.timing)))
+	}
+	for _, cond := range s.where {
+		var labels []string
+		for _, code := range cond.codes {
+			labels = append(labels, in(p.label(c, cond.field, code)))
+		}
+		between := ": "
+		if cond.not {
+			between += name("not") + " "
+		}
+		parts = append(parts, name(cond.field)+between+strings.Join(labels, ", "))
+	}
+	return strings.Join(slices.Compact(parts), " · ")
+}
+
+func (p *Plan) label(c *schema.Collection, field, code string) node.Text {
+	if f, ok := c.Field(field); ok && p.pack.CodeLists[f.List] != nil {
+		if item, ok := p.pack.CodeLists[f.List].Item(code); ok {
+			return item.Label
+		}
+	}
+	if code == "" || code == "true" {
+		return terms[code]
+	}
+	return node.Text{VI: code, EN: code}
+}
+
+// text is a field as a report shows it.
+func (p *Plan) text(r *register, field string, values map[string]any) string {
+	f, ok := r.collection.Field(field)
+	if !ok || values[field] == nil {
+		return ""
+	}
+	if f.Type == schema.Date || f.Type == schema.Datetime {
+		return time.UnixMilli(*r.collection.Moment(field, values)).In(p.pack.Zone()).Format(form.DayLayout)
+	}
+	codes, several := values[field].([]string)
+	if !several {
+		codes = []string{fmt.Sprint(values[field])}
+	}
+	var labels []string
+	for _, code := range codes {
+		labels = append(labels, p.label(r.collection, field, code).VI)
+	}
+	return strings.Join(strings.Fields(strings.Join(labels, ", ")), " ")
+}

@@ -1,0 +1,142 @@
+// Package sources fills the cells of a report that an office's registers and figures know.
+//
+// A cell is filled only if every word of its row's and column's headings is understood. "Đã giải
+// quyết, quá hạn" is counted; "Đã giải quyết, của người cao tuổi" is left to the officer, because
+// a wrong number that looks official is worse than an empty cell. The words are in words.yaml.
+package sources
+
+import (
+	_ "embed"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/schema/yamlfile"
+)
+
+//go:embed words.yaml
+var wordsFile []byte
+
+// Stages of a record in a period, and how it stands to its deadline.
+const (
+	received = "received"
+	carried  = "carried" // open when the period began
+	load     = "load"    // received or carried
+	done     = "done"
+	open     = "open" // when the period ended
+
+	early    = "early"
+	punctual = "punctual"
+	late     = "late"
+)
+
+// Fields that records don't store: they follow from the procedure, and match by words.
+const (
+	sector    = "sector"
+	procedure = "procedure"
+)
+
+// The register of hamlets and its fields.
+const (
+	hamlets    = "hamlets"
+	hamletName = "Ten"
+)
+
+type phrase struct {
+	Say           []string `yaml:"say"`
+	Stage         string   `yaml:"stage"`
+	UnderReceived bool     `yaml:"under_received"` // elsewhere it means something else
+	Timing        []string `yaml:"timing"`
+	Field         string   `yaml:"field"`
+	Codes         []string `yaml:"codes"`
+	Sum           string   `yaml:"sum"`
+	Within        bool     `yaml:"within"`
+	Year          bool     `yaml:"year"`
+	Rest          bool     `yaml:"rest"`  // what the other rows don't count
+	Names         bool     `yaml:"names"` // it says which register is meant
+}
+
+type register struct {
+	ID        string              `yaml:"id"`
+	Titles    []string            `yaml:"titles"` // name it anywhere, also in a table's caption
+	Nouns     []string            `yaml:"nouns"`  // name it in a cell's own headings
+	By        []string            `yaml:"by"`
+	ByDay     bool                `yaml:"by_day"` // deadlines are compared by the day
+	Punctual  []string            `yaml:"punctual"`
+	Phrases   []phrase            `yaml:"phrases"`
+	Sectors   []string            `yaml:"sectors"`
+	Elsewhere []string            `yaml:"elsewhere"`
+	Columns   map[string][]string `yaml:"columns"`
+
+	collection *schema.Collection
+	known      map[string]phrase
+}
+
+func loadRegisters(pack *schema.Pack) (all []*register, err error) {
+	var file struct {
+		Common    []phrase    `yaml:"common"`
+		Registers []*register `yaml:"registers"`
+	}
+	if _, err := yamlfile.Read("words.yaml", wordsFile, &file); err != nil {
+		return nil, err
+	}
+	for _, r := range file.Registers {
+		if r.collection, _ = pack.Collection(r.ID); r.collection == nil {
+			continue
+		}
+		r.known = map[string]phrase{}
+		for _, p := range slices.Concat(r.codePhrases(pack), file.Common, r.Phrases, []phrase{{Say: slices.Concat(r.Titles, r.Nouns), Names: true}}) {
+			for _, words := range p.Say {
+				r.known[form.Plain(words)] = p
+			}
+		}
+		all = append(all, r)
+	}
+	return all, nil
+}
+
+func (r *register) codePhrases(pack *schema.Pack) (all []phrase) {
+	for _, name := range r.By {
+		if f, ok := r.collection.Field(name); ok && pack.CodeLists[f.List] != nil {
+			for _, item := range pack.CodeLists[f.List].Items {
+				all = append(all, phrase{Say: []string{item.Label.VI}, Field: name, Codes: []string{item.Code}})
+			}
+		}
+	}
+	for _, name := range r.Sectors {
+		all = append(all, phrase{Say: []string{name}, Field: sector, Codes: []string{name}})
+	}
+	return all
+}
+
+var explanation = regexp.MustCompile(`(?i)\((gồm|bao gồm|kể cả|ghi|nếu có|\d{1,2}\b=|\*)[^)]*\)|\(\d{1,2}\)`)
+
+const longestPhrase = 10 // words
+
+// split cuts a heading into known phrases, and says whether nothing was left over.
+func (r *register) split(heading string) (found []phrase, whole bool) {
+	words := strings.Fields(form.Plain(explanation.ReplaceAllString(heading, "")))
+	for len(words) > 0 {
+		n := min(len(words), longestPhrase)
+		for n > 0 && r.known[strings.Join(words[:n], " ")].Say == nil {
+			n--
+		}
+		if n == 0 {
+			return nil, false
+		}
+		found, words = append(found, r.known[strings.Join(words[:n], " ")]), words[n:]
+	}
+	return found, true
+}
+
+// position is where whole words stand in a plain text, or -1.
+func position(plain, words string) int {
+	return strings.Index(" "+plain+" ", " "+form.Plain(words)+" ")
+}
+
+func (r *register) sectorsIn(text string) []string {
+	text = form.Plain(text)
+	return slices.DeleteFunc(slices.Clone(r.Sectors), func(s string) bool { return position(text, s) < 0 })
+}

@@ -1,0 +1,94 @@
+# What the headings of report templates mean. Accents, capitals and punctuation are ignored, and
+# the longest phrase wins. The labels of the codes of a register's `by` fields are phrases too.
+# These are the program's readings of common forms; each filled cell says what was counted.
+
+common:
+  - {say: [tổng, tổng số, tổng cộng, cộng, số, số lượng, số liệu, trong đó, chia ra, và, qua, nộp, kết quả, kết quả giải quyết, kết quả xử lý, kết quả thực hiện, thực hiện,
+           tình hình, của xã, tại xã, toàn xã, trên địa bàn, lĩnh vực, hình thức, việc, cuối kỳ]}
+  - {say: [trong kỳ, kỳ này, kỳ báo cáo, trong kỳ báo cáo, trong tuần, tuần này, trong tháng, tháng này, trong quý, quý này], within: true}
+  - {say: [lũy kế, lũy kế từ đầu năm, từ đầu năm, trong năm], year: true}
+  - {say: [tiếp nhận, đã tiếp nhận, nhận, đã nhận, mới, phát sinh], stage: received}
+  - {say: [phải xử lý, phải giải quyết, phải thực hiện], stage: load}
+  - {say: [từ kỳ trước, chuyển sang, kỳ trước chuyển sang, kỳ trước chuyển qua, từ kỳ trước chuyển sang, tháng trước chuyển sang, tuần trước chuyển sang,
+           quý trước chuyển sang, năm trước chuyển sang, tồn kỳ trước, tồn đầu kỳ], stage: carried}
+  - {say: [kỳ trước], stage: carried, under_received: true}
+  - {say: [đã giải quyết, giải quyết, đã giải quyết xong, đã xử lý, đã xử lý xong, hoàn thành, đã hoàn thành], stage: done}
+  - {say: [đang giải quyết, chưa giải quyết, đang xử lý, chưa xử lý, đang thực hiện, chưa hoàn thành, còn tồn, tồn cuối kỳ, chuyển kỳ sau], stage: open}
+  - {say: [trước hạn, sớm hạn], timing: [early]}
+  - {say: [đúng hạn, đúng thời hạn], timing: [punctual]}
+  - {say: [trong hạn, còn hạn, còn trong hạn, chưa đến hạn, trước và đúng hạn, đúng và trước hạn], timing: [early, punctual]}
+  - {say: [quá hạn, đã quá hạn, trễ hạn, quá thời hạn], timing: [late]}
+  - {say: [khác, còn lại], rest: true}
+
+registers:
+  - id: dossiers
+    titles: [thủ tục hành chính, TTHC, một cửa]
+    nouns: [hồ sơ]
+    by: [Thon, BoPhan]
+    by_day: true
+    punctual: ["3", "7"] # form II.06a counts returned and withdrawn dossiers as on time
+    phrases:
+      - {say: [trực tuyến], field: KenhThucHien, codes: ["2"]}
+      - {say: [trực tiếp], field: KenhThucHien, codes: ["1", ""]}
+      - {say: [bưu chính, dịch vụ bưu chính, bưu chính công ích, dịch vụ bưu chính công ích], field: KenhThucHien, codes: ["3"]}
+      - {say: [xin rút, rút hồ sơ], stage: done, field: TrangThaiHoSo, codes: ["7"]}
+      - {say: [trả lại, từ chối], stage: done, field: TrangThaiHoSo, codes: ["3"]}
+      - {say: [chờ bổ sung], stage: open, field: TrangThaiHoSo, codes: ["5"]}
+      - {say: [khai sinh, đăng ký khai sinh], field: procedure, codes: [đăng ký khai sinh]}
+      - {say: [khai tử, đăng ký khai tử], field: procedure, codes: [đăng ký khai tử]}
+      - {say: [kết hôn, đăng ký kết hôn], field: procedure, codes: [đăng ký kết hôn]}
+    # A row under "Lĩnh vực" counts the procedures whose sector has the same of these words.
+    sectors: [hộ tịch, chứng thực, đất đai, bảo trợ, người có công, hộ kinh doanh, hợp tác, xây dựng, quy hoạch, nhà ở, giáo dục, cư trú, con nuôi, môi trường, thủy lợi,
+              thủy sản, lâm nghiệp, nông nghiệp, chăn nuôi, trồng trọt, thú y, giảm nghèo, trẻ em, y tế, văn hóa, tôn giáo, hòa giải, đường bộ, quân sự, thi đua, căn cước]
+    elsewhere: [căn cước] # the police keep these dossiers
+
+  - id: petitions
+    titles: [phản ánh kiến nghị, phản ánh, PAKN]
+    by: [Kenh, LinhVuc, Thon, BoPhan]
+    phrases:
+      - {say: [cổng dịch vụ công, cổng dịch vụ công quốc gia, cổng DVC quốc gia], field: Kenh, codes: [Trực tuyến]}
+      - {say: [đường dây nóng], field: Kenh, codes: [Điện thoại]}
+      - {say: [chuyển nơi khác, chuyển cơ quan khác, chuyển cơ quan có thẩm quyền], stage: done, field: TrangThai, codes: [forwarded]}
+      - {say: [công khai, đã công khai, đã công khai trả lời], stage: done, field: CongKhai, codes: ["true"]}
+
+  - id: letters
+    titles: [đơn thư, xử lý đơn]
+    nouns: [đơn]
+    by: [Loai, Thon, BoPhan]
+    phrases:
+      - {say: [kiến nghị, kiến nghị phản ánh, phản ánh kiến nghị], field: Loai, codes: [request]}
+      - {say: [phân loại theo nội dung, đủ điều kiện xử lý], stage: done, field: TrangThai, codes: [resolved, passed]}
+      - {say: [thuộc thẩm quyền], stage: done, field: TrangThai, codes: [resolved]}
+      - {say: [không thuộc thẩm quyền, chuyển đơn], stage: done, field: TrangThai, codes: [passed]}
+      - {say: [lưu đơn, không đủ điều kiện xử lý], stage: done, field: TrangThai, codes: [kept]}
+
+  - id: tasks
+    titles: [nhiệm vụ]
+    by: [BoPhan, Thon]
+    phrases:
+      - {say: [được giao, giao, đã giao], stage: received}
+    columns: # of a list of them, beside the fields' own labels
+      NoiDung: [nhiệm vụ, tên nhiệm vụ, nội dung nhiệm vụ, nhiệm vụ được giao, nội dung công việc]
+      Han: [thời hạn, hạn hoàn thành, thời hạn hoàn thành, hạn xử lý]
+      BoPhan: [đơn vị chủ trì, bộ phận chủ trì, đơn vị thực hiện]
+      TrangThai: [tình trạng, tiến độ, tình trạng thực hiện]
+      KetQua: [kết quả thực hiện]
+      SoVanBan: [văn bản giao, số văn bản]
+
+  - id: documents
+    titles: [văn bản đến]
+    nouns: [văn bản]
+    by: [BoPhan]
+
+  - id: copies
+    titles: [chứng thực bản sao, chứng thực bản sao từ bản chính]
+    phrases:
+      - {say: [bản, bản sao], sum: SoBan}
+      - {say: [phí, lệ phí, phí đã thu, đồng], sum: Phi}
+
+  - id: hamlets
+    nouns: [số thôn, số thôn bản, tổng số thôn, tổng số thôn bản]
+    phrases:
+      - {say: [số hộ, hộ, người, thôn, tổ dân phố]}
+      - {say: [tổng số hộ, tổng số hộ dân, tổng số hộ dân cư, số hộ dân cư], sum: SoHo, names: true}
+      - {say: [nhân khẩu, số khẩu, tổng số khẩu, dân số], sum: SoKhau, names: true}
