@@ -1,0 +1,276 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"sync"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// reporting serves the routes of reports.
+type reporting struct {
+	*server
+	desk func() *reports.Desk
+}
+
+func (s *server) registerReports(api huma.API) {
+	r := reporting{s, sync.OnceValue(s.reportDesk)}
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reports", "reports", "All reports, the most urgent first."), r.list)
+	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports", "request-report", "Send an Excel template and a deadline to communes."), r.request)
+	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports/preview", "preview-report", "How a template is understood. Nothing is saved."), r.preview)
+	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports/disaster", "begin-disaster", "Begin a disaster report on the built-in form; a province asks communes for it."), r.disaster)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reports/{id}", "report", "An office's draft or answer; at a province, the total and who is missing."), r.open)
+	add(s, api, s.signedIn(schema.Write, http.MethodPatch, "/reports/{id}", "fill-report", "Change the draft, which stays on this machine. An empty change reopens a sent report."), r.fill)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reports/{id}/workbook", "report-workbook", "The same as an Excel file."), r.workbook)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/reports/{id}/rows", "report-rows", "The records that a cell counts."), r.rows)
+	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports/{id}/send", "send-report", "Send the draft by whatever carrier comes next."), r.send)
+	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/reports/{id}/remind", "remind-report", "Ask the communes that are missing."), r.remind)
+	add(s, api, s.signedIn(schema.Write, http.MethodPut, "/reports/{id}/closed", "close-report", "Stop asking for a report, or ask again."), r.close)
+}
+
+func (s *server) reportDesk() *reports.Desk {
+	d := &reports.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now}
+	if s.Communes != nil {
+		d.SaveIn = s.Communes.SaveIn
+	} else if c := s.Node.Info().Commune; c != nil {
+		d.Office = c.Name
+	}
+	return d
+}
+
+type (
+	reportsOutput struct{ Body list[reports.Report] }
+	reportOutput  struct{ Body *reports.ReportPage }
+	begunOutput   struct{ Body reportBegun }
+	reportBegun   struct {
+		ID string `json:"id"`
+	}
+)
+
+func (r reporting) list(context.Context, *struct{}) (*reportsOutput, error) {
+	all, err := r.desk().List()
+	return &reportsOutput{all}, err
+}
+
+func cellValues(cells map[string]string) (form.Values, error) {
+	v := form.Values{}
+	for cell, value := range cells {
+		ref, err := form.ParseRef(cell)
+		if err != nil {
+			return nil, err
+		}
+		v[ref] = value
+	}
+	return v, nil
+}
+
+func (r reporting) scopes(codes []string) (all []crdt.Scope, err error) {
+	communes, err := r.chosen(codes)
+	for _, c := range communes {
+		all = append(all, crdt.Scope("c/"+c.Code))
+	}
+	return all, err
+}
+
+// ReportTemplate is a workbook with the clerk's corrections.
+type ReportTemplate struct {
+	Workbook []byte            `json:"workbook"`
+	Marks    map[string]string `json:"marks,omitempty" maxProperties:"2000" doc:"By cell: fixed, number, rate, text or moment; with a figure, as rate:dossiers.on_time."`
+}
+
+func (r reporting) preview(_ context.Context, in *struct{ Body ReportTemplate }) (*reportOutput, error) {
+	marks, err := cellValues(in.Body.Marks)
+	if err != nil {
+		return nil, err
+	}
+	page, err := r.desk().Preview(in.Body.Workbook, marks)
+	return &reportOutput{page}, err
+}
+
+type reportOrder struct {
+	ReportTemplate
+	Title    string    `json:"title" maxLength:"300"`
+	From     string    `json:"from" maxLength:"10"`
+	To       string    `json:"to" maxLength:"10"`
+	Due      time.Time `json:"due"`
+	Disaster bool      `json:"disaster,omitempty"`
+	Communes []string  `json:"communes,omitempty" maxItems:"500" doc:"None: all."`
+}
+
+func (r reporting) request(ctx context.Context, in *struct{ Body reportOrder }) (_ *begunOutput, err error) {
+	b := in.Body
+	o := reports.Order{Template: b.Workbook, Title: b.Title, From: b.From, To: b.To, Due: b.Due, Disaster: b.Disaster}
+	if o.Communes, err = r.scopes(b.Communes); err != nil {
+		return nil, err
+	}
+	if o.Marks, err = cellValues(b.Marks); err != nil {
+		return nil, err
+	}
+	id, err := r.desk().Request(context.WithoutCancel(ctx), sessionOf(ctx).Officer.Name, o)
+	return &begunOutput{reportBegun{id}}, err
+}
+
+type disasterInput struct {
+	Body struct {
+		Began    time.Time `json:"began"`
+		Communes []string  `json:"communes,omitempty" maxItems:"500" doc:"At a province. None: all."`
+	}
+}
+
+func (r reporting) disaster(ctx context.Context, in *disasterInput) (_ *begunOutput, err error) {
+	var communes []crdt.Scope
+	if r.Communes != nil {
+		if communes, err = r.scopes(in.Body.Communes); err != nil {
+			return nil, err
+		}
+	}
+	id, err := r.desk().BeginDisaster(ctx, sessionOf(ctx).Officer.Name, in.Body.Began, communes)
+	return &begunOutput{reportBegun{id}}, err
+}
+
+type reportInput struct {
+	ID      string `path:"id" maxLength:"64"`
+	Commune string `query:"commune" maxLength:"32" doc:"At a province: this commune's answer instead of the total."`
+	Sending int    `query:"sending" minimum:"0" doc:"An earlier answer, counted from 1."`
+}
+
+func (r reporting) open(ctx context.Context, in *reportInput) (*reportOutput, error) {
+	page, err := r.desk().Open(ctx, in.ID, in.Commune, in.Sending)
+	return &reportOutput{page}, err
+}
+
+// after answers a change with the report as it now stands.
+func (r reporting) after(ctx context.Context, id string, err error) (*reportOutput, error) {
+	if err != nil {
+		return nil, err
+	}
+	return r.open(ctx, &reportInput{ID: id})
+}
+
+type reportWorkbookOutput struct {
+	ContentType string `header:"Content-Type" hidden:"true"`
+	Disposition string `header:"Content-Disposition" hidden:"true"`
+	Body        []byte `contentType:"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"`
+}
+
+func (r reporting) workbook(ctx context.Context, in *reportInput) (*reportWorkbookOutput, error) {
+	page, err := r.open(ctx, in)
+	if err != nil {
+		return nil, err
+	}
+	content, err := page.Body.Workbook()
+	return &reportWorkbookOutput{"application/vnd.openxmlformats-officedocument.spreadsheetml.sheet", `attachment; filename="bao-cao.xlsx"`, content}, err
+}
+
+type fillReportInput struct {
+	ID   string `path:"id" maxLength:"64"`
+	Body struct {
+		Cells    map[string]string `json:"cells,omitempty" doc:"As typed, by cell."`
+		Reset    string            `json:"reset,omitempty" doc:"A cell that the program fills again."`
+		Workbook []byte            `json:"workbook,omitempty" doc:"Instead: the form as it was filled in with Excel."`
+	}
+}
+
+func (r reporting) fill(ctx context.Context, in *fillReportInput) (*reportOutput, error) {
+	if in.Body.Workbook != nil {
+		return r.after(ctx, in.ID, r.desk().TakeWorkbook(ctx, in.ID, in.Body.Workbook))
+	}
+	typed, err := cellValues(in.Body.Cells)
+	var reset form.Ref
+	if err == nil && in.Body.Reset != "" {
+		reset, err = form.ParseRef(in.Body.Reset)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return r.after(ctx, in.ID, r.desk().Type(ctx, in.ID, typed, reset))
+}
+
+type sendReportInput struct {
+	ID   string `path:"id" maxLength:"64"`
+	Body struct {
+		Version string `json:"version" doc:"Of the draft that the officer checked."`
+		Final   bool   `json:"final,omitempty" doc:"The disaster is over."`
+	}
+}
+
+func (r reporting) send(ctx context.Context, in *sendReportInput) (*reportOutput, error) {
+	return r.after(ctx, in.ID, r.desk().Send(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Version, in.Body.Final))
+}
+
+type remindReportInput struct {
+	ID string `path:"id" maxLength:"64"`
+}
+
+func (r reporting) remind(ctx context.Context, in *remindReportInput) (*reportOutput, error) {
+	return r.after(ctx, in.ID, r.desk().Remind(ctx, sessionOf(ctx).Officer.Name, in.ID))
+}
+
+type closeReportInput struct {
+	ID   string `path:"id" maxLength:"64"`
+	Body struct {
+		Closed bool `json:"closed"`
+	}
+}
+
+func (r reporting) close(ctx context.Context, in *closeReportInput) (*reportOutput, error) {
+	return r.after(ctx, in.ID, r.desk().Close(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Closed))
+}
+
+type reportRowsInput struct {
+	ID   string `path:"id" maxLength:"64"`
+	Cell string `query:"cell" maxLength:"20"`
+	From int    `query:"from" minimum:"0"`
+}
+
+type reportRows struct {
+	Rows   list[reportRecord] `json:"rows"`
+	Hidden int                `json:"hidden" doc:"Records of this page that the officer may not see."`
+	Left   int                `json:"left" doc:"Records after this page."`
+	Next   int                `json:"next" doc:"Where the next page begins."`
+}
+
+type reportRecord struct {
+	Task       task   `json:"task"`
+	ReceivedMS *int64 `json:"received_ms"`
+	ResolvedMS *int64 `json:"resolved_ms"`
+}
+
+const reportRowsPage = 30
+
+func (r reporting) rows(ctx context.Context, in *reportRowsInput) (*struct{ Body reportRows }, error) {
+	cell, err := form.ParseRef(in.Cell)
+	if err != nil {
+		return nil, err
+	}
+	all, err := r.desk().Rows(ctx, in.ID, cell)
+	from := min(in.From, len(all))
+	next := min(from+reportRowsPage, len(all))
+	out := reportRows{Left: len(all) - next, Next: next}
+	for _, row := range all[from:next] {
+		v, err := r.Engine.Get(ctx, row.Collection, row.ID)
+		if node.CodeOf(err) == node.NotFound {
+			out.Hidden++
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		c, _ := r.Pack().Collection(row.Collection)
+		received, resolved, _ := c.Fact(v.Values)
+		t, err := r.taskOf(ctx, v)
+		if err != nil {
+			return nil, err
+		}
+		out.Rows = append(out.Rows, reportRecord{t, received, resolved})
+	}
+	return &struct{ Body reportRows }{out}, err
+}

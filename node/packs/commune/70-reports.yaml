@@ -1,0 +1,54 @@
+# Reports travel as records in each commune's scope. node/reports/DESIGN.md explains the values.
+
+collections:
+  - id: report_forms
+    label: {vi: Biểu mẫu báo cáo, en: Report templates}
+    place: settings
+    kept_by: reports
+    from: province
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Phan, label: {vi: Một phần của tệp, en: A part of the file}, type: list, max: 8000}
+    sections:
+      - {label: {vi: Biểu mẫu, en: Template}, fields: [Ma, Phan]}
+
+  - id: report_requests
+    label: {vi: Báo cáo tỉnh giao, en: Requested reports}
+    place: settings
+    kept_by: reports
+    from: province
+    title: Ten
+    columns: [Ten, Han]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Ten, label: {vi: Tên, en: Title}, type: text, max: 300}
+      - {id: 3, name: Mau, label: {vi: Biểu mẫu, en: Template}, type: text}
+      - {id: 4, name: Sua, label: {vi: Các ô đã chỉnh, en: Corrected cells}, type: list, max: 8000}
+      - {id: 5, name: Loai, label: {vi: Loại báo cáo, en: Series}, type: text}
+      - {id: 6, name: Tu, label: {vi: Từ ngày, en: From}, type: date}
+      - {id: 7, name: Den, label: {vi: Đến ngày, en: To}, type: date}
+      - {id: 8, name: Han, label: {vi: Hạn, en: Deadline}, type: datetime}
+      - {id: 9, name: ThienTai, label: {vi: Thiên tai, en: Disaster}, type: bool}
+      - {id: 10, name: Nhac, label: {vi: Nhắc lúc, en: Reminded at}, type: datetime}
+      - {id: 11, name: Dong, label: {vi: Đã kết thúc, en: Closed}, type: bool}
+    sections:
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Ten, Mau, Sua, Loai, Tu, Den, Han, ThienTai, Nhac, Dong]}
+
+  - id: report_answers
+    label: {vi: Báo cáo đã gửi, en: Sent reports}
+    place: settings
+    kept_by: reports
+    title: Ma
+    columns: [Ma, Lan]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Code}, type: text, sortable: true}
+      - {id: 2, name: Lan, label: {vi: Lần, en: Number}, type: integer}
+      - {id: 3, name: So, label: {vi: Số liệu, en: Values}, type: list, max: 8000}
+      - {id: 4, name: Cuoi, label: {vi: Lần cuối, en: Final}, type: bool}
+    sections:
+      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Lan, So, Cuoi]}

@@ -1,0 +1,220 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"math"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/formula"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/reports/sources"
+	"github.com/vungxa/vungxa/node/views"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// Where a cell's value comes from.
+const (
+	fromRegister = "register"
+	fromLast     = "last"
+	fromOfficer  = "typed"
+	fromNowhere  = "empty"
+)
+
+// filling is an office's report as it would be sent now.
+type filling struct {
+	*report
+	counted
+	form          *form.Form
+	office        string
+	editing       bool
+	typed, values form.Values
+	inputs        []*form.Input
+	cells         map[form.Ref]*ReportInput
+}
+
+type counted struct {
+	plan  *sources.Plan
+	found map[form.Ref]sources.Found
+}
+
+func (w *filling) version() string { return digest([]byte(w.values.Encode())) }
+
+// fill takes for each cell the first there is of: what was typed, what the registers say, what
+// was sent before, last period's number, the template's own words.
+func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
+	w = &filling{report: r, office: d.Office, values: form.Values{}, cells: map[form.Ref]*ReportInput{}}
+	if w.typed, w.editing, err = d.draft(r); err != nil {
+		return nil, err
+	}
+	earlier, err := d.earlier(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	if w.form, err = d.form(ctx, r); err != nil {
+		return nil, err
+	}
+	sent, err := d.sent(ctx, r.own().latest())
+	if err != nil {
+		return nil, err
+	}
+	known := maps.Clone(sent)
+	maps.Copy(known, w.typed)
+	if w.counted, err = d.count(ctx, r, w.form, known); err != nil {
+		return nil, err
+	}
+	for ref, f := range w.found {
+		known[ref] = cmp.Or(known[ref], f.Value)
+	}
+	var last form.Values
+	if r.disaster {
+		last = sent
+	} else if earlier != nil {
+		last = w.form.Carry(earlier, known)
+	}
+	w.inputs = w.form.InputsOf(d.Office, known)
+	for _, in := range w.inputs {
+		w.cells[in.Ref] = w.cell(in, sent[in.Ref], last[in.Ref])
+		w.values[in.Ref] = w.cells[in.Ref].Value
+	}
+	return w, nil
+}
+
+func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
+	c := newInput(in, in.Preset)
+	c.Last, c.Counted = last, w.found[in.Ref].Value
+	if c.Counted != "" {
+		c.Counts = new(ReportText(w.plan.Describe(w.plan.Of(in.Ref))))
+	}
+	switch typed, is := w.typed[in.Ref]; {
+	case is && (typed != c.Counted || typed == ""):
+		c.Value, c.Origin = typed, fromOfficer
+	case c.Counted != "":
+		c.Value, c.Origin = c.Counted, fromRegister
+	case asOf(in):
+	case len(w.own().answers) > 0 && !w.disaster:
+		c.Value, c.Origin = sent, fromOfficer
+	case last != "":
+		c.Value, c.Origin = last, fromLast
+	}
+	value, fault := in.Clean(c.Value)
+	if c.Value, c.Fault = value, (*ReportText)(fault); value == "" {
+		c.Origin = fromNowhere
+	}
+	return c
+}
+
+// earlier is the office's answer to the same report for the period before; nil if there is none.
+func (d *Desk) earlier(ctx context.Context, r *report) (*form.Book, error) {
+	all, err := d.all()
+	order := func(a, b *report) int { return cmp.Or(cmp.Compare(a.to, b.to), cmp.Compare(a.askedMS, b.askedMS)) }
+	var best *report
+	for _, o := range all {
+		if o.series == r.series && len(o.own().answers) > 0 && order(o, r) < 0 && (best == nil || order(o, best) > 0) {
+			best = o
+		}
+	}
+	if err != nil || best == nil || r.disaster {
+		return nil, err
+	}
+	return cached(&d.kept, "earlier", best.own().latest().id.String(), func() (*form.Book, error) {
+		f, err := d.form(ctx, best)
+		if err != nil {
+			return nil, err
+		}
+		v, err := d.sent(ctx, best.own().latest())
+		if err != nil {
+			return nil, err
+		}
+		return f.Fill("", d.now(), v)
+	})
+}
+
+// count asks the registers and the figures. A period that hasn't ended is counted up to now.
+func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Values) (counted, error) {
+	rows := form.Values{} // only these bear on what is counted
+	for _, in := range f.Inputs(known) {
+		if value, ok := known[in.Ref]; ok && in.Table.Grows() && in.Kind != form.Number {
+			rows[in.Ref] = value
+		}
+	}
+	key := fmt.Sprint(r.id, d.Engine.Position(), d.Now().Truncate(10*time.Minute).Unix(), rows)
+	return cached(&d.kept, "count", key, func() (c counted, err error) {
+		from, _ := time.ParseInLocation(time.DateOnly, r.from, d.Pack().Zone())
+		to, _ := time.ParseInLocation(time.DateOnly, r.to, d.Pack().Zone())
+		period := sources.Period{From: from, Until: to.AddDate(0, 0, 1)}
+		if r.disaster || period.Until.After(d.now()) {
+			period.Until = d.now().Add(time.Millisecond)
+		}
+		if c.plan, err = sources.Understand(f, d.Pack()); err != nil {
+			return c, err
+		}
+		if c.found, err = c.plan.Count(d.Engine, period, d.Office, rows); err != nil {
+			return c, err
+		}
+		return c, d.addFigures(ctx, r, f, c)
+	})
+}
+
+func (r *report) query() (figures.Query, error) {
+	days, err := tally.ParseRange(r.from + ".." + r.to)
+	return figures.Query{Range: days}, err
+}
+
+func (d *Desk) addFigures(ctx context.Context, r *report, f *form.Form, c counted) error {
+	for _, in := range f.Inputs(nil) {
+		s := c.plan.Of(in.Ref)
+		if s == nil || s.Figure == nil || !in.Concerns(d.Office) {
+			continue
+		}
+		q, err := r.query()
+		if err != nil {
+			return err
+		}
+		values, err := d.Engine.Figures().Values(ctx, q, s.Figure.ID)
+		if err != nil {
+			return err
+		}
+		if values[0].State == formula.Known {
+			c.found[in.Ref] = sources.Found{Value: form.FormatNumber(math.Round(values[0].N*100) / 100)}
+		}
+	}
+	return nil
+}
+
+// Row is a record behind a cell.
+type Row struct {
+	Collection string
+	ID         crdt.RecordID
+}
+
+// Rows are the records that a cell counts today, whoever may see them.
+func (d *Desk) Rows(ctx context.Context, id string, cell form.Ref) (rows []Row, err error) {
+	err = d.edit(ctx, id, func(w *filling) error {
+		found, ok := w.found[cell]
+		if !ok {
+			return node.Errorf(node.NotFound, "Ô này không lấy từ sổ.", "this cell doesn't come from a register")
+		}
+		for _, record := range found.Records {
+			rows = append(rows, Row{found.Collection, record})
+		}
+		figure := w.plan.Of(cell).Figure
+		if figure == nil {
+			return nil
+		}
+		q, err := w.query()
+		if err != nil {
+			return err
+		}
+		return d.Engine.Figures().Rows(ctx, q, figure.ID, func(x *views.Record) bool {
+			rows = append(rows, Row{x.Collection.ID, x.ID})
+			return true
+		})
+	})
+	return rows, err
+}

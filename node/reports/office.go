@@ -1,0 +1,176 @@
+package reports
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// maxAnswer is the most bytes of values that fit into one entry with room to spare.
+const maxAnswer = 60_000
+
+// draft is what was typed into a report at this machine, by whichever officer.
+type draft struct {
+	Typed form.Values
+	// SentAs is the number of the answer that it became; 0 while it is being worked on.
+	SentAs int64
+}
+
+const draftOwner = ":reports" // no officer's name
+
+// draft says too whether the report is being worked on, rather than sent.
+func (d *Desk) draft(r *report) (typed form.Values, editing bool, err error) {
+	var stored []byte
+	for _, id := range append([]string{r.id}, r.aliases...) {
+		if stored == nil && err == nil {
+			stored, _, err = d.Engine.Draft(draftOwner, id)
+		}
+	}
+	last := r.own().latest().number
+	if err != nil || stored == nil {
+		return form.Values{}, last == 0, err
+	}
+	var k draft
+	if err := json.Unmarshal(stored, &k); err != nil {
+		return nil, false, fmt.Errorf("read a report's draft: %w", err)
+	}
+	if k.SentAs > 0 && k.SentAs != last { // another machine has sent since
+		k.Typed = form.Values{}
+	}
+	return k.Typed, k.SentAs == 0 || last == 0, nil
+}
+
+func (d *Desk) keep(r *report, k draft) error {
+	if len(k.Typed.Encode()) > maxAnswer {
+		return errTooLong
+	}
+	stored, err := json.Marshal(k)
+	if err != nil {
+		return err
+	}
+	return d.Engine.PutDraft(draftOwner, r.id, stored)
+}
+
+var errTooLong = node.Errorf(node.TooLarge, "Báo cáo dài quá %d KB. Hãy rút ngắn phần chữ.", "the report is longer than %d KB; shorten its texts", maxAnswer/1000)
+
+// edit gives f the report as it stands, while nobody else changes its draft.
+func (d *Desk) edit(ctx context.Context, id string, f func(*filling) error) error {
+	if d.SaveIn != nil {
+		return node.Errorf(node.ReadOnly, "Báo cáo do xã điền; máy của tỉnh chỉ xem.", "communes fill reports in; the province only reads them")
+	}
+	d.editing.Lock()
+	defer d.editing.Unlock()
+	r, err := d.find(id)
+	if err != nil {
+		return err
+	}
+	w, err := d.fill(ctx, r)
+	if err != nil {
+		return err
+	}
+	return f(w)
+}
+
+// Type keeps what an officer typed, right or wrong, and gives the cells in reset back to the
+// program. With neither, it reopens a sent report.
+func (d *Desk) Type(ctx context.Context, id string, typed form.Values, reset ...form.Ref) error {
+	return d.edit(ctx, id, func(w *filling) error {
+		if n := w.take(typed); n < len(typed) {
+			return invalid("Xã không điền được ô này.", "this cell isn't the commune's to fill in")
+		}
+		for _, r := range reset {
+			delete(w.typed, r)
+		}
+		return d.keep(w.report, draft{Typed: w.typed})
+	})
+}
+
+// TakeWorkbook keeps what was changed in Excel.
+func (d *Desk) TakeWorkbook(ctx context.Context, id string, content []byte) error {
+	return d.edit(ctx, id, func(w *filling) error {
+		v, err := w.form.Take(content)
+		if err != nil {
+			return err
+		}
+		for r := range w.values {
+			if _, kept := v[r]; !kept {
+				v[r] = "" // a row was removed
+			}
+		}
+		for r, value := range v {
+			if value == w.values[r] {
+				delete(v, r)
+			}
+		}
+		w.take(v)
+		return d.keep(w.report, draft{Typed: w.typed})
+	})
+}
+
+// take adds typed values and says how many belong to inputs. The first one in a list fixes the
+// list's rows, so that a new hamlet or task can't shift them under what was typed.
+func (w *filling) take(typed form.Values) (n int) {
+	touched := map[*form.Table]bool{}
+	for _, in := range w.form.InputsOf(w.office, typed) {
+		if value, ok := typed[in.Ref]; ok {
+			w.typed[in.Ref], _ = in.Clean(value)
+			touched[in.Table] = in.Table.Grows()
+			n++
+		}
+	}
+	for _, in := range w.inputs {
+		if _, ok := w.typed[in.Ref]; !ok && touched[in.Table] && (in.Col == in.Table.NameColumn || in.Table.Shape == form.List) {
+			w.typed[in.Ref] = w.values[in.Ref]
+		}
+	}
+	return n
+}
+
+// Send saves the report as the officer saw it; seen is the page's Version. Final ends a
+// disaster's daily reports.
+func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) error {
+	return d.edit(ctx, id, func(w *filling) error {
+		if !w.editing || seen != w.version() {
+			return node.Errorf(node.Conflict, "Số liệu vừa thay đổi hoặc đã được gửi. Hãy xem lại.", "the figures have just changed or were already sent; look at them again")
+		}
+		for _, in := range w.inputs {
+			c := w.cells[in.Ref]
+			if c.Fault != nil {
+				return invalid("Ô “%[1]s”: %[2]s", "the cell “%[1]s”: %[3]s", in.Name(), c.Fault.VI, c.Fault.EN)
+			}
+			if c.Value == "" && asOf(in) {
+				w.values[in.Ref] = d.now().Format(form.MomentLayout)
+			}
+			if w.disaster && c.Counted == "" {
+				delete(w.typed, in.Ref) // tomorrow it is yesterday's number, to be checked again
+			}
+		}
+		values, number := w.values.Encode(), w.own().latest().number+1
+		if len(values) > maxAnswer {
+			return errTooLong
+		}
+		record := map[string]any{"Ma": w.id, "Lan": number, "So": chunks(values)}
+		if final {
+			record["Cuoi"] = true
+		}
+		if err := d.answer(ctx, officer, w.report, record); err != nil {
+			return err
+		}
+		return d.keep(w.report, draft{w.typed, number})
+	})
+}
+
+// asOf recognises "Số liệu tính đến:", which is the moment of sending unless it is typed.
+func asOf(in *form.Input) bool {
+	return in.Kind == form.Moment && in.Table == nil && strings.Contains(form.Plain(in.Name()), "tinh den")
+}
+
+func (d *Desk) answer(ctx context.Context, officer string, r *report, values map[string]any) error {
+	_, err := d.Engine.Save(ctx, r.save(officer, "", engine.Change{Collection: answers, Values: values}))
+	return err
+}

@@ -1,0 +1,214 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/reports/form"
+)
+
+// ReportPage is a report as a page shows it. The types' names are those of the API's document.
+type ReportPage struct {
+	Report     Report          `json:"report"`
+	Blocks     []ReportBlock   `json:"blocks" nullable:"false"`
+	Computable bool            `json:"computable" doc:"False: the formulas are left for Excel."`
+	Editing    bool            `json:"editing" doc:"It is the office's draft."`
+	Version    string          `json:"version,omitempty" doc:"Of the draft; sending needs it."`
+	Doubts     []string        `json:"doubts,omitempty" doc:"Rows that fail the template's own checks."`
+	Fallen     []string        `json:"fallen,omitempty" doc:"Running totals that are lower than last time."`
+	Sendings   []ReportSending `json:"sendings,omitempty" doc:"Of the commune shown, the oldest first."`
+	Communes   []ReportCommune `json:"communes,omitempty" doc:"Beside the total."`
+	NoTotal    *ReportText     `json:"no_total,omitempty" doc:"Why the answers can't be put into one workbook."`
+
+	book *form.Book
+}
+
+// ReportText is a sentence in both languages.
+type ReportText node.Text
+
+// ReportBlock is a table, or the lines between tables.
+type ReportBlock struct {
+	Sheet   string      `json:"sheet"`
+	Boxed   bool        `json:"boxed"`
+	NextRow string      `json:"next_row,omitempty" doc:"Typing into this cell adds a row to the list."`
+	Rows    []ReportRow `json:"rows" nullable:"false"`
+}
+
+// ReportRow is the cells that begin in a row.
+type ReportRow struct {
+	Cells []ReportCell `json:"cells" nullable:"false"`
+}
+
+// ReportCell is a visible cell.
+type ReportCell struct {
+	Ref     string       `json:"ref"`
+	Text    string       `json:"text"`
+	Rows    int          `json:"rows"`
+	Cols    int          `json:"cols"`
+	Head    bool         `json:"head,omitempty"`
+	Bold    bool         `json:"bold,omitempty"`
+	Sum     bool         `json:"sum,omitempty"`
+	Blocked bool         `json:"blocked,omitempty"`
+	Words   bool         `json:"words,omitempty"`
+	Input   *ReportInput `json:"input,omitempty"`
+}
+
+// ReportInput is a cell that a commune fills in.
+type ReportInput struct {
+	Name    string      `json:"name"`
+	Kind    string      `json:"kind" enum:"number,rate,text,moment"`
+	Origin  string      `json:"origin" enum:"register,last,typed,empty"`
+	Value   string      `json:"value"`
+	Counted string      `json:"counted,omitempty" doc:"What the registers say."`
+	Counts  *ReportText `json:"counts,omitempty" doc:"What is counted."`
+	Last    string      `json:"last,omitempty" doc:"Last period's value."`
+	Choices []string    `json:"choices,omitempty"`
+	Fault   *ReportText `json:"fault,omitempty"`
+}
+
+// ReportSending is one answer.
+type ReportSending struct {
+	AtMS  int64  `json:"at_ms"`
+	By    string `json:"by"`
+	Tick  string `json:"tick" enum:"here,office,province,covered"`
+	Final bool   `json:"final"`
+}
+
+// ReportCommune is how a commune stands with a report.
+type ReportCommune struct {
+	Code       string `json:"code"`
+	Name       string `json:"name"`
+	Missing    bool   `json:"missing"`
+	Arrived    bool   `json:"arrived" doc:"The office has signed for the request and any reminder."`
+	SentMS     int64  `json:"sent_ms"`
+	RemindedMS int64  `json:"reminded_ms"`
+	Final      bool   `json:"final"`
+}
+
+func newInput(in *form.Input, value string) *ReportInput {
+	return &ReportInput{Name: cmp.Or(in.Name(), in.Cell()), Kind: string(in.Kind), Origin: fromNowhere, Value: value, Choices: in.Choices}
+}
+
+func newPage(r Report, f *form.Form, book *form.Book, inputs map[form.Ref]*ReportInput) *ReportPage {
+	page := &ReportPage{Report: r, Blocks: []ReportBlock{}, Computable: f.Computable, Doubts: book.Doubts(), book: book}
+	for _, b := range book.Blocks() {
+		block := ReportBlock{Sheet: b.Sheet, Boxed: b.Boxed}
+		if b.NextRow != nil {
+			block.NextRow = b.NextRow.String()
+		}
+		for _, row := range b.Rows {
+			cells := make([]ReportCell, len(row))
+			for i, c := range row {
+				cells[i] = ReportCell{c.String(), c.Text, c.Rows, c.Cols, c.Head, c.Bold, c.Sum, c.Blocked, c.Words, inputs[c.Ref]}
+			}
+			block.Rows = append(block.Rows, ReportRow{cells})
+		}
+		page.Blocks = append(page.Blocks, block)
+	}
+	return page
+}
+
+// Workbook is the page as an Excel file.
+func (p *ReportPage) Workbook() ([]byte, error) {
+	if p.NoTotal != nil {
+		return nil, &node.Error{Code: node.TooLarge, Message: node.Text(*p.NoTotal)}
+	}
+	return p.book.Bytes()
+}
+
+// Open shows a report. An office sees its draft or else its latest answer; a province sees the
+// total, or the commune with the given code. Sending chooses an answer, counted from 1.
+func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*ReportPage, error) {
+	r, err := d.find(id)
+	if err != nil {
+		return nil, err
+	}
+	if d.SaveIn != nil && commune == "" {
+		return d.totalPage(ctx, r)
+	}
+	p, w := r.parts[crdt.Scope("c/"+commune)], &filling{}
+	if d.SaveIn == nil {
+		if w, err = d.fill(ctx, r); err != nil {
+			return nil, err
+		}
+		p = r.own()
+	}
+	var page *ReportPage
+	switch {
+	case w.editing && sending == 0:
+		page, err = d.draftPage(w)
+	case p == nil || sending < 0 || max(sending, 1) > len(p.answers):
+		return nil, errNoReport
+	default:
+		page, err = d.sentPage(ctx, r, p, p.answers[cmp.Or(sending, len(p.answers))-1], w.cells)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for _, a := range p.answers {
+		v, err := d.Engine.Get(ctx, answers, a.id)
+		if err != nil {
+			return nil, err
+		}
+		page.Sendings = append(page.Sendings, ReportSending{a.atMS, v.UpdatedBy, v.Tick.String(), a.final})
+	}
+	return page, nil
+}
+
+func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
+	f, err := d.form(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	book, communes, err := d.total(ctx, r, f)
+	if node.CodeOf(err) == node.Invalid {
+		return &ReportPage{Report: d.summary(r), Blocks: []ReportBlock{}, Computable: true, Communes: communes, NoTotal: new(ReportText(node.Reason(err)))}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	page := newPage(d.summary(r), f, book, nil)
+	page.Communes = communes
+	return page, nil
+}
+
+func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
+	book, err := w.form.Fill(d.Office, d.now(), w.values)
+	if err != nil {
+		return nil, err
+	}
+	page := newPage(d.summary(w.report), w.form, book, w.cells)
+	page.Editing, page.Version = true, w.version()
+	for _, in := range w.inputs {
+		now, _ := form.ParseNumber(w.values[in.Ref])
+		if before, _ := form.ParseNumber(w.cells[in.Ref].Last); w.disaster && in.Kind == form.Number && now < before {
+			page.Fallen = append(page.Fallen, in.Name())
+		}
+	}
+	return page, nil
+}
+
+// sentPage shows an answer. At the office, its counted cells still open their rows.
+func (d *Desk) sentPage(ctx context.Context, r *report, p *part, a answer, today map[form.Ref]*ReportInput) (*ReportPage, error) {
+	f, err := d.form(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	v, err := d.sent(ctx, a)
+	if err != nil {
+		return nil, err
+	}
+	for ref, c := range today {
+		if c.Value, c.Origin, c.Fault = v[ref], fromRegister, nil; c.Counts == nil {
+			delete(today, ref)
+		}
+	}
+	_, name := p.commune()
+	book, err := f.Fill(cmp.Or(d.Office, name), d.at(a.atMS), v)
+	if err != nil {
+		return nil, err
+	}
+	return newPage(d.summary(r), f, book, today), nil
+}

@@ -1,0 +1,166 @@
+package reports
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/reports/sources"
+)
+
+var errOnlyProvince = node.Errorf(node.Forbidden, "Việc này làm ở máy chủ của tỉnh.", "this is done on the province's server")
+
+// Order is a template and what the province wants done with it.
+type Order struct {
+	Template []byte
+	Marks    form.Values
+	Title    string
+	From, To string // days, as "2026-11-15"
+	Due      time.Time
+	Disaster bool
+	Communes []crdt.Scope
+}
+
+// Preview shows how a template is understood, with the title and period that it names.
+func (d *Desk) Preview(template []byte, marks form.Values) (*ReportPage, error) {
+	f, err := form.Read(template, marks)
+	if err != nil {
+		return nil, err
+	}
+	plan, err := sources.Understand(f, d.Pack())
+	if err != nil {
+		return nil, err
+	}
+	cells := map[form.Ref]*ReportInput{}
+	for _, in := range f.Inputs(nil) {
+		cells[in.Ref] = newInput(in, "")
+		if s := plan.Of(in.Ref); s != nil {
+			cells[in.Ref].Origin, cells[in.Ref].Counts = fromRegister, new(ReportText(plan.Describe(s)))
+		}
+	}
+	book, err := f.Fill("", d.now(), nil)
+	if err != nil {
+		return nil, err
+	}
+	return newPage(Report{Title: f.Title, From: f.From, To: f.To, Disaster: strings.Contains(form.Plain(f.Title), "thiet hai")}, f, book, cells), nil
+}
+
+// Request sends a template to communes. The same template, title and period again are the same
+// report, which adds communes or moves their deadline.
+func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string, err error) {
+	f, err := form.Read(o.Template, o.Marks)
+	if err != nil {
+		return "", err
+	}
+	from, badFrom := time.Parse(time.DateOnly, o.From)
+	to, badTo := time.Parse(time.DateOnly, o.To)
+	switch o.Title = strings.Join(strings.Fields(o.Title), " "); {
+	case len(f.Inputs(nil)) == 0:
+		return "", invalid("Biểu không có ô nào để xã điền. Hãy kẻ khung cho bảng, hoặc chọn từng ô.", "the form has no cell to fill in; give its table borders, or choose the cells")
+	case o.Title == "":
+		return "", invalid("Hãy đặt tên cho báo cáo.", "give the report a title")
+	case badFrom != nil || badTo != nil || to.Before(from) || from.Year() < 2000 || to.Year() > from.Year()+5:
+		return "", invalid("Kỳ báo cáo cần ngày đầu, rồi đến ngày cuối, không quá 5 năm.", "the period needs a first day and then a last one, within 5 years")
+	case o.Due.Before(d.Now()) || o.Due.After(d.Now().AddDate(2, 0, 0)):
+		return "", invalid("Hạn gửi phải nằm trong hai năm tới.", "the deadline must be within the next two years")
+	}
+	r := &report{title: o.Title, template: digest(o.Template), marks: o.Marks.Encode(), series: f.Series(), from: o.From, to: o.To, disaster: o.Disaster}
+	r.id = digest(fmt.Appendln(nil, r.title, r.template, r.marks, r.from, r.to, r.disaster))[:12]
+	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, pieces(o.Template))
+}
+
+// ask saves the template before the request, so that it also arrives first.
+func (d *Desk) ask(ctx context.Context, officer string, r *report, due time.Time, communes []crdt.Scope, template []engine.Change) error {
+	if d.SaveIn == nil {
+		return errOnlyProvince
+	}
+	if len(communes) == 0 {
+		return invalid("Chưa có xã nào vào tỉnh.", "no commune has joined the province yet")
+	}
+	var saves []engine.Save
+	for _, scope := range communes {
+		for _, piece := range template {
+			saves = append(saves, r.save(officer, scope, piece))
+		}
+		saves = append(saves, r.save(officer, scope, r.request(due.UnixMilli(), "Dong", false)))
+	}
+	_, err := d.SaveIn(ctx, saves)
+	return err
+}
+
+func (r *report) save(officer string, scope crdt.Scope, c engine.Change) engine.Save {
+	return engine.Save{Officer: officer, Scope: scope, Class: r.class(), Keeper: keeper, Changes: []engine.Change{c}}
+}
+
+// request is a commune's request with one more field. Only what differs from the stored one is written.
+func (r *report) request(dueMS int64, name string, value any) engine.Change {
+	return engine.Change{Collection: requests, Key: r.id, Values: map[string]any{
+		"Ma": r.id, "Ten": r.title, "Mau": r.template, "Sua": chunks(r.marks), "Loai": r.series, "Tu": r.from, "Den": r.to, "ThienTai": r.disaster, "Han": dueMS, name: value,
+	}}
+}
+
+// Remind asks every commune that owes an answer.
+func (d *Desk) Remind(ctx context.Context, officer, id string) error {
+	return d.tell(ctx, officer, id, "Nhac", d.Now().UnixMilli(), d.owes)
+}
+
+// Close stops asking for a report, or asks for it again. Late answers still count.
+func (d *Desk) Close(ctx context.Context, officer, id string, closed bool) error {
+	return d.tell(ctx, officer, id, "Dong", closed, func(*report, *part) bool { return true })
+}
+
+func (d *Desk) tell(ctx context.Context, officer, id, name string, value any, whom func(*report, *part) bool) error {
+	if d.SaveIn == nil {
+		return errOnlyProvince
+	}
+	r, err := d.find(id)
+	if err != nil {
+		return err
+	}
+	var saves []engine.Save
+	for scope, p := range r.parts {
+		if whom(r, p) {
+			saves = append(saves, r.save(officer, scope, r.request(p.dueMS, name, value)))
+		}
+	}
+	_, err = d.SaveIn(ctx, saves)
+	return err
+}
+
+func (p *part) commune() (code, name string) {
+	code = strings.TrimPrefix(string(p.scope), "c/")
+	c, _ := places.Find(code)
+	return code, cmp.Or(c.Name, code)
+}
+
+// total adds up each commune's latest answer. One that can't be read counts as missing.
+func (d *Desk) total(ctx context.Context, r *report, f *form.Form) (*form.Book, []ReportCommune, error) {
+	var parts []form.Part
+	var missing []string
+	var communes []ReportCommune
+	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
+		p := r.parts[scope]
+		c := ReportCommune{Missing: d.owes(r, p), Arrived: p.arrived, SentMS: p.latest().atMS, RemindedMS: p.remindedMS, Final: p.latest().final}
+		c.Code, c.Name = p.commune()
+		switch v, err := d.sent(ctx, p.latest()); {
+		case len(p.answers) == 0 || node.CodeOf(err) == node.Invalid:
+			missing, c.SentMS = append(missing, c.Name), 0
+		case err != nil:
+			return nil, nil, err
+		default:
+			parts = append(parts, form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: v})
+		}
+		communes = append(communes, c)
+	}
+	book, err := f.Total(d.now(), parts, missing)
+	return book, communes, err
+}

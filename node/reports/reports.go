@@ -1,0 +1,254 @@
+// Package reports is how a province asks its communes for a workbook of figures, and how they
+// answer. Templates, requests and answers are records in each commune's scope, so every carrier
+// brings them. Package form understands the workbook, and package sources fills it in.
+package reports
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reports/sources"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// The collections, and the name under which this package alone writes them.
+const (
+	forms    = "report_forms"
+	requests = "report_requests"
+	answers  = "report_answers"
+	keeper   = "reports"
+)
+
+// Engine is what reports need of a node's records.
+type Engine interface {
+	sources.Records
+	EachPlaced(collection string, f func(engine.Placed) error) error
+	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
+	Draft(officer, key string) (form []byte, atMS int64, err error)
+	PutDraft(officer, key string, form []byte) error
+	Figures() *figures.Figures
+	Position() uint64
+}
+
+// Desk is the reports of one node. A province has SaveIn, and an office has its name.
+type Desk struct {
+	Engine Engine
+	Pack   func() *schema.Pack
+	Now    func() time.Time
+	Office string
+	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
+
+	editing sync.Mutex // held from reading a draft to writing it
+	kept    cache
+}
+
+// report is what was asked, and of whom. An office knows only its own part.
+type report struct {
+	id, title       string
+	template, marks string
+	series          string
+	from, to        string
+	askedMS         int64 // 0: a commune began it
+	disaster        bool
+	closed          bool
+	aliases         []string
+	parts           map[crdt.Scope]*part
+}
+
+// part is one commune's side of a report.
+type part struct {
+	scope             crdt.Scope
+	dueMS, remindedMS int64
+	arrived           bool
+	answers           []answer // the oldest first
+}
+
+// answer is one sending. It is never changed: a later one replaces it.
+type answer struct {
+	id           crdt.RecordID
+	number, atMS int64
+	final        bool
+}
+
+func (p *part) latest() answer {
+	if len(p.answers) == 0 {
+		return answer{}
+	}
+	return p.answers[len(p.answers)-1]
+}
+
+func field[T any](values map[string]any, name string) T {
+	v, _ := values[name].(T)
+	return v
+}
+
+// chunks cuts a long text into the items of a list field.
+func chunks(text string) any {
+	var items []string
+	for item := range slices.Chunk([]rune(text), 8000) {
+		items = append(items, string(item))
+	}
+	if items == nil {
+		return nil
+	}
+	return items
+}
+
+func joined(values map[string]any, name string) string {
+	return strings.Join(field[[]string](values, name), "")
+}
+
+func (r *report) part(scope crdt.Scope, dueMS int64) *part {
+	if r.parts[scope] == nil {
+		r.parts[scope] = &part{scope: scope, dueMS: dueMS}
+	}
+	return r.parts[scope]
+}
+
+// own is an office's part; at a province, the first commune's.
+func (r *report) own() *part { return r.parts[slices.Min(slices.Collect(maps.Keys(r.parts)))] }
+
+func (r *report) class() crdt.Class {
+	if r.disaster {
+		return crdt.ClassUrgent
+	}
+	return crdt.ClassRecords
+}
+
+func (d *Desk) now() time.Time { return d.Now().In(d.Pack().Zone()) }
+
+func (d *Desk) at(ms int64) time.Time { return time.UnixMilli(ms).In(d.Pack().Zone()) }
+
+func (d *Desk) all() ([]*report, error) {
+	byID := map[string]*report{}
+	err := d.Engine.EachPlaced(requests, func(x engine.Placed) error {
+		v, id := x.Values, field[string](x.Values, "Ma")
+		r := cmp.Or(byID[id], &report{
+			id: id, title: field[string](v, "Ten"), template: field[string](v, "Mau"), marks: joined(v, "Sua"), series: field[string](v, "Loai"),
+			from: field[string](v, "Tu"), to: field[string](v, "Den"), disaster: field[bool](v, "ThienTai"), askedMS: x.MadeMS, closed: true, parts: map[crdt.Scope]*part{},
+		})
+		p := r.part(x.Scope, field[int64](v, "Han"))
+		byID[id], r.closed, p.remindedMS, p.arrived = r, r.closed && field[bool](v, "Dong"), field[int64](v, "Nhac"), x.Arrived
+		return nil
+	})
+	if err != nil {
+		return nil, err
+	}
+	err = d.Engine.EachPlaced(answers, func(x engine.Placed) error {
+		id := field[string](x.Values, "Ma")
+		began, event := eventOf(id)
+		if byID[id] == nil && event {
+			byID[id] = d.event(began)
+		}
+		if r := byID[id]; r != nil && (event || r.parts[x.Scope] != nil) {
+			p := r.part(x.Scope, began.Add(disasterEvery).UnixMilli())
+			if n := field[int64](x.Values, "Lan"); n > 0 { // 0 only announces a disaster
+				p.answers = append(p.answers, answer{x.ID, n, x.MadeMS, field[bool](x.Values, "Cuoi")})
+			}
+			p.arrived = p.arrived || p.remindedMS == 0
+		}
+		return nil
+	})
+	all := mergeEvents(slices.SortedFunc(maps.Values(byID), func(a, b *report) int { return cmp.Compare(a.id, b.id) }))
+	for _, r := range all {
+		for _, p := range r.parts { // by number first, as a clock may be wrong
+			slices.SortFunc(p.answers, func(a, b answer) int {
+				return cmp.Or(cmp.Compare(a.number, b.number), cmp.Compare(a.atMS, b.atMS), bytes.Compare(a.id[:], b.id[:]))
+			})
+		}
+	}
+	return all, err
+}
+
+var errNoReport = node.Errorf(node.NotFound, "Không có báo cáo này trên máy này.", "there is no such report on this machine")
+
+func (d *Desk) find(id string) (*report, error) {
+	all, err := d.all()
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range all {
+		if r.id == id || slices.Contains(r.aliases, id) {
+			return r, nil
+		}
+	}
+	return nil, errNoReport
+}
+
+// due is when a commune's next answer is due; 0 if none is.
+func (r *report) due(p *part) int64 {
+	switch last := p.latest(); {
+	case r.closed || last.final || last.number > 0 && !r.disaster:
+		return 0
+	case last.number > 0:
+		return last.atMS + disasterEvery.Milliseconds()
+	}
+	return p.dueMS
+}
+
+// owes says whether a commune has yet to answer: at all, or for today in a disaster.
+func (d *Desk) owes(r *report, p *part) bool {
+	return r.due(p) > 0 && d.at(p.latest().atMS).Format(time.DateOnly) != d.now().Format(time.DateOnly)
+}
+
+// Report is a line of the list of reports.
+type Report struct {
+	ID         string `json:"id"`
+	Title      string `json:"title"`
+	From       string `json:"from" doc:"The period's first day."`
+	To         string `json:"to"`
+	Disaster   bool   `json:"disaster" doc:"It is sent daily, ahead of everything else."`
+	Closed     bool   `json:"closed"`
+	AskedMS    int64  `json:"asked_ms" doc:"0: a commune began it."`
+	DueMS      int64  `json:"due_ms" doc:"Of the next answer; 0: none is due."`
+	RemindedMS int64  `json:"reminded_ms" doc:"0: no reminder is unanswered."`
+	SentMS     int64  `json:"sent_ms" doc:"Of the latest answer; 0: none."`
+	Communes   int    `json:"communes"`
+	Answered   int    `json:"answered" doc:"Communes that have answered at least once."`
+	Missing    int    `json:"missing" doc:"Communes that owe an answer; at an office, 0 or 1."`
+}
+
+func (d *Desk) summary(r *report) Report {
+	s := Report{ID: r.id, Title: r.title, From: r.from, To: r.to, Disaster: r.disaster, Closed: r.closed, AskedMS: r.askedMS, Communes: len(r.parts)}
+	for _, p := range r.parts {
+		if due := r.due(p); due > 0 {
+			s.DueMS = min(cmp.Or(s.DueMS, due), due)
+		}
+		s.SentMS, s.Answered = max(s.SentMS, p.latest().atMS), s.Answered+min(len(p.answers), 1)
+		if d.owes(r, p) {
+			if s.Missing++; p.remindedMS > p.latest().atMS {
+				s.RemindedMS = max(s.RemindedMS, p.remindedMS)
+			}
+		}
+	}
+	return s
+}
+
+// List is all reports: running disasters, then what is due by its deadline, then the newest.
+func (d *Desk) List() ([]Report, error) {
+	all, err := d.all()
+	list := make([]Report, len(all))
+	for i, r := range all {
+		list[i] = d.summary(r)
+	}
+	rank := func(r Report) int {
+		return slices.Index([]bool{r.DueMS > 0 && r.Disaster, r.DueMS > 0, true}, true)
+	}
+	slices.SortStableFunc(list, func(a, b Report) int {
+		return cmp.Or(rank(a)-rank(b), cmp.Compare(a.DueMS, b.DueMS), cmp.Compare(max(b.SentMS, b.AskedMS), max(a.SentMS, a.AskedMS)))
+	})
+	return list, err
+}
+
+func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }
