@@ -63,7 +63,6 @@ type Engine interface {
 	Upsert(ctx context.Context, officer, collection string, rows []engine.Row, dry bool) ([]engine.Outcome, error)
 	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
 	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
-	EachPlaced(collection string, f func(engine.Placed) error) error
 	History(ctx context.Context, collection string, id crdt.RecordID, cursor string, limit int) (engine.History, error)
 	Deleted(ctx context.Context, collection, cursor string, limit int) (engine.DeletedPage, error)
 	DeletedRecord(ctx context.Context, collection string, id crdt.RecordID) (*engine.Deleted, error)

@@ -39,6 +39,9 @@ var needs = map[string]schema.Right{
 
 	"POST /api/v0/collections/{c}/import": schema.Write, "POST /api/v0/collections/{c}/import/look": schema.Write,
 	"POST /api/v0/collections/{c}/export": schema.Read, "POST /api/v0/export": anyone,
+	"GET /api/v0/reports": schema.Read, "GET /api/v0/reports/{id}": schema.Read, "GET /api/v0/reports/{id}/workbook": schema.Read, "GET /api/v0/reports/{id}/rows": schema.Read,
+	"POST /api/v0/reports": schema.Write, "POST /api/v0/reports/preview": schema.Write, "POST /api/v0/reports/disaster": schema.Write, "PATCH /api/v0/reports/{id}": schema.Write,
+	"POST /api/v0/reports/{id}/send": schema.Write, "POST /api/v0/reports/{id}/remind": schema.Write, "PUT /api/v0/reports/{id}/closed": schema.Write,
 
 	"GET /api/v0/collections/{c}/next": schema.Read,
 	"PUT /api/v0/collections/{c}/next": schema.Write,

@@ -49,6 +49,9 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 			return fmt.Errorf("make the sample province's other communes: %w", err)
 		}
 	}
+	if err := askForReports(ctx, dir, home, o.Communes, opts); err != nil {
+		return fmt.Errorf("ask for the sample reports: %w", err)
+	}
 	return finish(dir, o.Communes)
 }
 

@@ -112,11 +112,16 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 // neighbourStream is the source of chance for them, apart from those of package sample.
 const neighbourStream = 120
 
-// found makes the offices' keys and machines.
-func found(home daemon.Commune, o Order, draw *rand.Rand, random io.Reader, pack *schema.Pack) (all []*neighbour, err error) {
+// othersOf are the other communes of a province; the first of them become neighbours.
+func othersOf(home daemon.Commune) []places.Commune {
 	at, _ := places.Find(home.Code)
 	_, communes, _ := places.FindProvince(at.Province.Code)
-	communes = slices.DeleteFunc(communes, func(c places.Commune) bool { return c.Code == home.Code })
+	return slices.DeleteFunc(communes, func(c places.Commune) bool { return c.Code == home.Code })
+}
+
+// found makes the offices' keys and machines.
+func found(home daemon.Commune, o Order, draw *rand.Rand, random io.Reader, pack *schema.Pack) (all []*neighbour, err error) {
+	communes := othersOf(home)
 	now := o.Now.In(pack.Zone())
 	for i, h := range deal(o.Communes-1, draw) {
 		n := &neighbour{habit: h, ends: h.until(now, draw), joined: midnight(now).AddDate(0, 0, -30-draw.IntN(daysKnown-30)).Add(9 * time.Hour)}
@@ -161,6 +166,10 @@ func work(ctx context.Context, all []*neighbour, o Order, pack *schema.Pack, opt
 		return fmt.Errorf("make room for the neighbours' saves: %w", err)
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(room)) }()
+	report, err := monthly(o.Now.In(pack.Zone()), 0)
+	if err != nil {
+		return err
+	}
 	workers, ctx := errgroup.WithContext(ctx)
 	workers.SetLimit(runtime.NumCPU())
 	step := max(len(all), len(records)/neighbourRecords)
@@ -171,6 +180,7 @@ func work(ctx context.Context, all []*neighbour, o Order, pack *schema.Pack, opt
 				own = append(own, records[k])
 			}
 		}
+		own = append(own, report.answerOf(n, rand.New(rand.NewPCG(o.Seed, uint64(i))))...)
 		workers.Go(func() error { return n.save(ctx, filepath.Join(room, n.office.Commune.Code), own, pack, opts) })
 	}
 	return workers.Wait()

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -208,7 +209,7 @@ func (n *neighbour) save(ctx context.Context, dir string, records []sample.Recor
 	}
 	defer func() { err = errors.Join(err, e.Close()) }()
 	for some := range slices.Chunk(records, neighbourSaves) {
-		save := engine.Save{Officer: some[0].Officer, Class: crdt.ClassRecords}
+		save := engine.Save{Officer: some[0].Officer, Class: crdt.ClassRecords, Keeper: reports.Keeper}
 		for _, r := range some {
 			save.Changes = append(save.Changes, engine.Change{Collection: r.Collection, Values: r.Values})
 		}

@@ -154,7 +154,7 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if len(values) > maxAnswer {
 			return errTooLong
 		}
-		record := map[string]any{"Ma": w.id, "Lan": number, "So": chunks(values)}
+		record := Answer(w.id, number, w.values).Values
 		if final {
 			record["Cuoi"] = true
 		}
@@ -163,6 +163,11 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		}
 		return d.keep(w.report, draft{w.typed, number})
 	})
+}
+
+// Answer is the record of a report's n-th sending, to be saved by Keeper.
+func Answer(id string, n int64, v form.Values) engine.Change {
+	return engine.Change{Collection: answers, Values: map[string]any{"Ma": id, "Lan": n, "So": chunks(v.Encode())}}
 }
 
 // asOf recognises "Số liệu tính đến:", which is the moment of sending unless it is typed.

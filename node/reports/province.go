@@ -30,6 +30,11 @@ type Order struct {
 	Communes []crdt.Scope
 }
 
+// ID names the report that an order asks for.
+func (o Order) ID() string {
+	return digest(fmt.Appendln(nil, o.Title, digest(o.Template), o.Marks.Encode(), o.From, o.To, o.Disaster))[:12]
+}
+
 // Preview shows how a template is understood, with the title and period that it names.
 func (d *Desk) Preview(template []byte, marks form.Values) (*ReportPage, error) {
 	f, err := form.Read(template, marks)
@@ -73,8 +78,7 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 	case o.Due.Before(d.Now()) || o.Due.After(d.Now().AddDate(2, 0, 0)):
 		return "", invalid("Hạn gửi phải nằm trong hai năm tới.", "the deadline must be within the next two years")
 	}
-	r := &report{title: o.Title, template: digest(o.Template), marks: o.Marks.Encode(), series: f.Series(), from: o.From, to: o.To, disaster: o.Disaster}
-	r.id = digest(fmt.Appendln(nil, r.title, r.template, r.marks, r.from, r.to, r.disaster))[:12]
+	r := &report{id: o.ID(), title: o.Title, template: digest(o.Template), marks: o.Marks.Encode(), series: f.Series(), from: o.From, to: o.To, disaster: o.Disaster}
 	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, pieces(o.Template))
 }
 
@@ -98,7 +102,7 @@ func (d *Desk) ask(ctx context.Context, officer string, r *report, due time.Time
 }
 
 func (r *report) save(officer string, scope crdt.Scope, c engine.Change) engine.Save {
-	return engine.Save{Officer: officer, Scope: scope, Class: r.class(), Keeper: keeper, Changes: []engine.Change{c}}
+	return engine.Save{Officer: officer, Scope: scope, Class: r.class(), Keeper: Keeper, Changes: []engine.Change{c}}
 }
 
 // request is a commune's request with one more field. Only what differs from the stored one is written.

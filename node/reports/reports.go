@@ -26,7 +26,7 @@ const (
 	forms    = "report_forms"
 	requests = "report_requests"
 	answers  = "report_answers"
-	keeper   = "reports"
+	Keeper   = "reports"
 )
 
 // Engine is what reports need of a node's records.

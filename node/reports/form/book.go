@@ -57,8 +57,12 @@ func (f *Form) newBook(v Values) (*Book, error) {
 			}
 		}
 	}
+	named := b.file.GetDefinedName()
 	for _, t := range f.Tables {
 		b.grow(t)
+	}
+	for i, name := range named { // the library leaves a print area such as $A1:$W32 too short
+		b.file.WorkBook.DefinedNames.DefinedName[i].Data = b.moved(&cell{formula: name.RefersTo}, &sheet{})
 	}
 	return b, b.err
 }
@@ -159,6 +163,9 @@ func (b *Book) restyle(r Ref, change func(*excelize.Style)) {
 		return
 	}
 	style.Font, style.Alignment = cmp.Or(style.Font, &excelize.Font{}), cmp.Or(style.Alignment, &excelize.Alignment{})
+	for i := range style.Border { // the library would write "automatic" as blue
+		style.Border[i].Color = cmp.Or(style.Border[i].Color, "000000")
+	}
 	change(style)
 	id, err = b.file.NewStyle(style)
 	b.try(err)
@@ -209,8 +216,10 @@ func (b *Book) fill() {
 func (b *Book) compute() {
 	for r, formula := range b.formulas {
 		sheet, cell := b.place(r)
-		b.try(b.file.SetCellFormula(sheet, cell, formula))
-		b.shown[r] = nil
+		if b.shown[r] == nil { // a total's sums over communes are known, and get their formulas in Bytes
+			b.try(b.file.SetCellFormula(sheet, cell, formula))
+			b.shown[r] = nil // hides the result that the template had
+		}
 	}
 	if !b.form.Computable {
 		return

@@ -191,7 +191,10 @@ type line struct {
 }
 
 func (b *block) line(row int) line {
-	l := line{unit: b.at(row, b.first(unit)).text, depth: 2}
+	l := line{depth: 2}
+	if c := b.at(row, b.first(unit)); c.left == c.right { // not a label that is merged across it
+		l.unit = c.text
+	}
 	number := b.at(row, b.first(serial)).text
 	for col := b.left; col <= b.right; col++ {
 		if c := b.at(row, col); b.columns[col].role == label && !blank(c.text) {
@@ -276,7 +279,7 @@ func (f *Form) addTable(b *block, overwrite bool) {
 		l := b.line(row)
 		path = append(slices.DeleteFunc(path, func(p line) bool { return p.depth >= l.depth || p.depth == 0 }), l)
 		computes := slices.ContainsFunc(b.row(row), func(c *cell) bool { return c.formula != "" })
-		group := row < t.Last && b.line(row+1).depth > l.depth && l.unit == "" && !computes && (l.depth == 1 || l.depth > 1 && b.first(unit) > 0)
+		group := row < t.Last && b.line(row+1).depth > l.depth && l.unit == "" && !computes && (l.depth == 1 || l.depth > 1 && b.line(row+1).unit != "")
 		closed := t.Shape == Fixed && (group || b.adds(row))
 		for _, c := range b.row(row) {
 			k := b.columns[c.left]

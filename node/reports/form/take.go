@@ -18,7 +18,7 @@ func (f *Form) Take(content []byte) (Values, error) {
 	v, b := Values{}, &Book{form: f, extra: map[*Table]int{}}
 	for _, t := range f.Tables {
 		added := height(sheets[t.Sheet], b.rowOf(t.Sheet, t.top)) - height(f.sheets[t.Sheet], t.top)
-		if added > 0 && t.Grows() {
+		if added > 0 && added <= maxExtra && t.Grows() {
 			b.extra[t], v[Ref{t.Sheet, t.Last, t.NameColumn, added}] = added, ""
 		} else if added != 0 {
 			return nil, changed(f.sheets[t.Sheet], t.top, t.left)

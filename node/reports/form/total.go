@@ -53,7 +53,7 @@ func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, erro
 	return b, b.err
 }
 
-// combine is what stands in the total for an input that isn't added.
+// combine is what stands in the total for an input.
 func combine(in *Input, parts []Part) string {
 	var named, values []string
 	for _, p := range parts {
@@ -64,8 +64,15 @@ func combine(in *Input, parts []Part) string {
 		}
 	}
 	switch {
-	case in.Kind == Number || len(values) == 0:
+	case len(values) == 0:
 		return ""
+	case in.Kind == Number:
+		sum := 0.0
+		for _, value := range values {
+			n, _ := ParseNumber(value)
+			sum += n
+		}
+		return FormatNumber(sum)
 	case in.Commune != "" || in.Kind == Rate && len(parts) == 1:
 		return values[0]
 	case in.Kind == Rate:

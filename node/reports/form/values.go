@@ -37,9 +37,11 @@ func (r Ref) String() string {
 	return s
 }
 
+const maxExtra = 999 // rows that a commune adds to a list; refPattern has three digits for them
+
 var refPattern = regexp.MustCompile(`^(\d{0,3})([A-Z]{1,2})([1-9]\d{0,3})(?:\+(\d{1,3}))?$`)
 
-// ParseRef reads what String writes. A commune adds at most 999 rows to a list.
+// ParseRef reads what String writes.
 func ParseRef(s string) (Ref, error) {
 	m := refPattern.FindStringSubmatch(s)
 	if m == nil {
@@ -106,6 +108,9 @@ func Decode(s string) (Values, error) {
 			return nil, err
 		}
 		for value := range strings.SplitSeq(values, ";") {
+			if r.Row > MaxRows || r.Extra > maxExtra {
+				return nil, invalid("Biểu không có ô %s.", "the form has no cell %s", r)
+			}
 			v[r] = unescape.Replace(value)
 			r = r.below()
 		}

@@ -208,7 +208,7 @@ func (c *counter) has(r *register, cond condition, x *record) bool {
 		if v := x.values[cond.field]; v != nil {
 			value = fmt.Sprint(v)
 		}
-		return slices.Contains(cond.codes, value)
+		return slices.Contains(cond.codes, value) || x.values[r.collection.StatusField] == cond.orStatus
 	}
 	code, _ := x.values["MaTTHC"].(string)
 	words, known := c.described[code]

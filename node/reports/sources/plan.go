@@ -3,6 +3,7 @@ package sources
 import (
 	"cmp"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -26,9 +27,10 @@ type Source struct {
 }
 
 type condition struct {
-	field string
-	codes []string
-	not   bool
+	field    string
+	codes    []string
+	not      bool
+	orStatus string // a status that says the same
 }
 
 // Plan is the sources of a template's cells.
@@ -101,6 +103,8 @@ func (p *Plan) source(in *form.Input) *Source {
 	}
 	t := cmp.Or(in.Table, &form.Table{})
 	about := cmp.Or(p.titled(in.Section), p.titled(t.Caption), p.titled(p.form.Title))
+	// In a report on flood relief, "hồ sơ tiếp nhận" are not all of the office's dossiers.
+	general := about != nil || generalTitle.MatchString(form.Plain(p.form.Title))
 	switch {
 	case t.Shape == form.List:
 		return about.column(in)
@@ -108,14 +112,14 @@ func (p *Plan) source(in *form.Input) *Source {
 		return &Source{register: p.register(hamlets), shows: hamletName}
 	case in.Kind == form.Number:
 		for _, r := range append([]*register{about}, p.registers...) {
-			if s := r.read(in, t, r == about); s != nil {
+			if s := r.read(in, t, r == about); s != nil && (r == about || general || r.ID == hamlets || r == p.titled(in.Name()) || s.where != nil) {
 				return s
 			}
 		}
 	case in.Kind != form.Rate:
 		return nil
 	}
-	if t.Grows() || in.Section != "" && p.titled(in.Section) == nil {
+	if !general || t.Grows() || in.Section != "" && p.titled(in.Section) == nil {
 		return nil
 	}
 	words := in.Name()
@@ -126,6 +130,16 @@ func (p *Plan) source(in *form.Input) *Source {
 		return &Source{Figure: figure}
 	}
 	return nil
+}
+
+var generalTitle = regexp.MustCompile(`^$|\b(hanh chinh|kinh te xa hoi|dieu hanh|giao ban|chinh quyen|chuyen doi so|tu phap|ho tich|giai quyet ho so|(bao cao|nhanh|cong tac|so lieu) (hang )?(ngay|tuan|thang|quy|nam))\b`)
+
+// listsTopics says whether a heading has the register as one of its topics: "Tiếp công dân, xử lý đơn thư".
+func listsTopics(heading string, r *register) bool {
+	return slices.ContainsFunc(strings.Split(strings.ReplaceAll(strings.ToLower(heading), " và ", ","), ","), func(topic string) bool {
+		phrases, _ := r.split(topic)
+		return slices.ContainsFunc(phrases, func(p phrase) bool { return p.Names })
+	})
 }
 
 var padding = strings.NewReplacer("giai quyet dung", "dung", "xu ly dung", "dung", "hoan thanh dung", "dung", "ti le", "ty le",
@@ -191,7 +205,7 @@ func (r *register) read(in *form.Input, t *form.Table, implied bool) *Source {
 	}
 	if phrases, whole := r.split(in.Section); whole {
 		s.add(phrases)
-	} else if !bySector && !slices.ContainsFunc(r.Titles, func(name string) bool { return position(form.Plain(in.Section), name) >= 0 }) {
+	} else if !bySector && !(implied && listsTopics(in.Section, r)) {
 		return nil
 	}
 	for _, heading := range slices.Concat(labels, in.Heads, []string{in.Unit}) {
@@ -222,7 +236,7 @@ func (s *Source) add(phrases []phrase) bool {
 		if i := slices.IndexFunc(s.where[first:], func(c condition) bool { return c.field == p.Field }); i >= 0 {
 			s.where[first+i].codes = union(s.where[first+i].codes, p.Codes)
 		} else if p.Field != "" {
-			s.where = append(s.where, condition{field: p.Field, codes: p.Codes})
+			s.where = append(s.where, condition{field: p.Field, codes: p.Codes, orStatus: p.OrStatus})
 		}
 	}
 	if s.stage = cmp.Or(stage, s.stage); timing != nil {
@@ -279,7 +293,7 @@ func (s *Source) exclude(c condition) {
 	if i := slices.IndexFunc(s.where, func(own condition) bool { return own.not && own.field == c.field }); i >= 0 {
 		s.where[i].codes = union(s.where[i].codes, c.codes)
 	} else {
-		s.where = append(s.where, condition{c.field, c.codes, true})
+		s.where = append(s.where, condition{field: c.field, codes: c.codes, not: true})
 	}
 }
 

@@ -51,6 +51,7 @@ type phrase struct {
 	Timing        []string `yaml:"timing"`
 	Field         string   `yaml:"field"`
 	Codes         []string `yaml:"codes"`
+	OrStatus      string   `yaml:"or_status"`
 	Sum           string   `yaml:"sum"`
 	Within        bool     `yaml:"within"`
 	Year          bool     `yaml:"year"`

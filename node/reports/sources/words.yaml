@@ -4,7 +4,7 @@
 
 common:
   - {say: [tổng, tổng số, tổng cộng, cộng, số, số lượng, số liệu, trong đó, chia ra, và, qua, nộp, kết quả, kết quả giải quyết, kết quả xử lý, kết quả thực hiện, thực hiện,
-           tình hình, của xã, tại xã, toàn xã, trên địa bàn, lĩnh vực, hình thức, việc, cuối kỳ]}
+           tình hình, của xã, tại xã, toàn xã, trên địa bàn, lĩnh vực, hình thức, việc, cuối kỳ, trường hợp, công tác, cải cách hành chính, hành chính công, cấp xã]}
   - {say: [trong kỳ, kỳ này, kỳ báo cáo, trong kỳ báo cáo, trong tuần, tuần này, trong tháng, tháng này, trong quý, quý này], within: true}
   - {say: [lũy kế, lũy kế từ đầu năm, từ đầu năm, trong năm], year: true}
   - {say: [tiếp nhận, đã tiếp nhận, nhận, đã nhận, mới, phát sinh], stage: received}
@@ -34,9 +34,9 @@ registers:
       - {say: [xin rút, rút hồ sơ], stage: done, field: TrangThaiHoSo, codes: ["7"]}
       - {say: [trả lại, từ chối], stage: done, field: TrangThaiHoSo, codes: ["3"]}
       - {say: [chờ bổ sung], stage: open, field: TrangThaiHoSo, codes: ["5"]}
-      - {say: [khai sinh, đăng ký khai sinh], field: procedure, codes: [đăng ký khai sinh]}
-      - {say: [khai tử, đăng ký khai tử], field: procedure, codes: [đăng ký khai tử]}
-      - {say: [kết hôn, đăng ký kết hôn], field: procedure, codes: [đăng ký kết hôn]}
+      - {say: [khai sinh, đăng ký khai sinh], field: procedure, codes: [đăng ký khai sinh], names: true}
+      - {say: [khai tử, đăng ký khai tử], field: procedure, codes: [đăng ký khai tử], names: true}
+      - {say: [kết hôn, đăng ký kết hôn], field: procedure, codes: [đăng ký kết hôn], names: true}
     # A row under "Lĩnh vực" counts the procedures whose sector has the same of these words.
     sectors: [hộ tịch, chứng thực, đất đai, bảo trợ, người có công, hộ kinh doanh, hợp tác, xây dựng, quy hoạch, nhà ở, giáo dục, cư trú, con nuôi, môi trường, thủy lợi,
               thủy sản, lâm nghiệp, nông nghiệp, chăn nuôi, trồng trọt, thú y, giảm nghèo, trẻ em, y tế, văn hóa, tôn giáo, hòa giải, đường bộ, quân sự, thi đua, căn cước]
@@ -49,10 +49,10 @@ registers:
       - {say: [cổng dịch vụ công, cổng dịch vụ công quốc gia, cổng DVC quốc gia], field: Kenh, codes: [Trực tuyến]}
       - {say: [đường dây nóng], field: Kenh, codes: [Điện thoại]}
       - {say: [chuyển nơi khác, chuyển cơ quan khác, chuyển cơ quan có thẩm quyền], stage: done, field: TrangThai, codes: [forwarded]}
-      - {say: [công khai, đã công khai, đã công khai trả lời], stage: done, field: CongKhai, codes: ["true"]}
+      - {say: [công khai, đã công khai, đã công khai trả lời], stage: done, field: CongKhai, codes: ["true"], or_status: published}
 
   - id: letters
-    titles: [đơn thư, xử lý đơn]
+    titles: [đơn thư, xử lý đơn, xử lý đơn thư]
     nouns: [đơn]
     by: [Loai, Thon, BoPhan]
     phrases:

@@ -3,6 +3,7 @@ import createClient, { type Middleware } from 'openapi-fetch'
 import { asksApi } from './asks'
 import { figureCalls } from './figures'
 import { asProblem, Problem, problemFrom } from './problem'
+import { reportCalls } from './reports'
 import type { paths } from './schema'
 import { readSession } from './session'
 import { sheetCalls } from './sheets'
@@ -235,6 +236,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
       ),
     detachFile: (c: string, id: string, hash: string) =>
       run<Rec>(client.DELETE('/api/v0/collections/{c}/records/{id}/files/{hash}', { params: { path: { c, id, hash } } })),
+    ...reportCalls(client, run),
     fileContent: (c: string, id: string, hash: string) =>
       run<Blob>(client.GET('/api/v0/collections/{c}/records/{id}/files/{hash}', { params: { path: { c, id, hash } }, parseAs: 'blob' })),
     history: (c: string, id: string, cursor: string | undefined) =>

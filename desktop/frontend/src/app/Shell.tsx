@@ -24,6 +24,7 @@ import { OfficePage } from '../offices/OfficePage'
 import { OfficesPage } from '../offices/OfficesPage'
 import { CommunesPage } from '../province/CommunesPage'
 import { RulesPage } from '../rules/RulesPage'
+import { ReportsPage } from '../reports/ReportsPage'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
@@ -92,6 +93,7 @@ function RoutedPage({ route }: { route: Route }) {
   if (route.page === 'communes') return <CommunesPage />
   if (route.page === 'office') return <OfficePage key={route.commune} commune={route.commune} />
   if (route.page === 'home' && hasOffices) return <OfficesPage />
+  if (route.page === 'reports') return <ReportsPage key={route.id} id={route.id} />
   if (route.page === 'stick') return <StickPage />
   if (route.page === 'machine') return <MachinePage />
   if (route.page === 'other') return <OtherPage route={route} />

@@ -7,6 +7,7 @@ import { useWords } from '../i18n'
 import { useLeaderRows } from '../kpi/queries'
 import { needsHand } from '../offices/search'
 import { useOffices } from '../offices/useOffices'
+import { useReports } from '../reports/queries'
 import { paths, type Route } from './router'
 
 export type Entry = { to: string; label: string; current: boolean; count?: string; hint?: string }
@@ -58,6 +59,8 @@ function useRows(route: Route): Row[] {
   const needy = (useOffices(hasOffices).data?.offices ?? []).filter(needsHand).length + useWaitingAsks(hasOffices).helps.length
   const inProvince = node !== undefined && node.province !== ''
   const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
+  const hasReports = may('read') && node !== undefined && node.province !== ''
+  const owed = (useReports(hasReports && seat !== 'province').data ?? []).filter(({ missing }) => missing > 0).length
   const inbox = useInboxCounts().data
   const leads = useRights().roles.includes('lanh-dao')
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
@@ -76,6 +79,7 @@ function useRows(route: Route): Row[] {
     { id: 'morning', shown: leads || (seat === 'province' && may('read')), to: paths.morning, label: t('figures.morning'), current: at('morning') },
     { id: 'approvals', shown: leads || approvals > 0, to: paths.approvals, label: t('figures.approvals'), current: at('approvals'), ...counted(approvals) },
     { id: 'directives', shown: may('read') && may('figures'), to: paths.directives, label: t('directives.title'), current: at('directives') || open?.endsWith('directives') === true },
+    { id: 'reports', shown: hasReports, to: paths.reports, label: t('reports.title'), current: at('reports'), ...counted(seat === 'province' ? 0 : owed) },
     { ...tool('stick'), shown: may('write') && plugged, pinned: true },
     { id: 'rules', shown: inProvince && (may('read') || may('manage')), to: paths.rules, label: t(seat === 'province' ? 'rules.title' : 'rules.titleOffice'), hint: t('rules.menuHint'), current: at('rules') },
     { id: 'asks', shown: seat === 'province' ? hasOffices : inProvince, to: paths.asks, label: t(seat === 'province' ? 'asks.title' : 'asks.titleOffice'), hint: t('asks.menuHint'), current: at('asks') },

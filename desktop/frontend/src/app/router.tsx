@@ -20,6 +20,7 @@ export type Route =
   | { page: 'person'; collection: string; id: string }
   | { page: 'portal'; of?: { collection: string; id: string } }
   | { page: 'portalList' }
+  | { page: 'reports'; id: string | undefined }
   | { page: 'settings'; part: string | undefined }
   | { page: 'office'; commune: string }
   | { page: 'unknown' }
@@ -35,6 +36,8 @@ export const paths = {
   portal: '/portal',
   portalOf: (collection: string, id: string) => `/portal/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
   portalList: '/portal/list',
+  reports: '/reports',
+  report: (id: string) => `/reports/${encodeURIComponent(id)}`,
   kpi: '/kpi',
   morning: '/morning',
   approvals: '/approvals',
@@ -81,6 +84,7 @@ export function parsePath(address: string): Route {
   if (first === 'offices' && collection !== undefined && action === undefined) return { page: 'office', commune: collection }
   const single = collection === undefined ? singles.find((page) => page === first) : undefined
   if (single !== undefined) return { page: single }
+  if (first === 'reports' && action === undefined) return { page: 'reports', id: collection }
   if (first === 'settings' && action === undefined) return { page: 'settings', part: collection }
   if (first !== 'c' || collection === undefined || rest.length > 0) return { page: 'unknown' }
   if (action === undefined) return { page: 'list', collection }

@@ -19,6 +19,7 @@ import { officesEn } from './offices'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
 import { sheetsEn } from './sheets'
+import { reportsEn } from './reports'
 import { stickEn } from './stick'
 import { todayEn } from './today'
 
@@ -338,6 +339,7 @@ export const en: typeof vi = {
   copies: copiesEn,
   reception: receptionEn,
   files: filesEn,
+  reports: reportsEn,
   picker: pickerEn,
   asks: asksEn,
   rules: rulesEn,

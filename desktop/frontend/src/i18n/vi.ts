@@ -17,6 +17,7 @@ import { portalVi } from './portal'
 import { provinceVi } from './province'
 import { registersVi } from './registers'
 import { sheetsVi } from './sheets'
+import { reportsVi } from './reports'
 import { stickVi } from './stick'
 import { todayVi } from './today'
 
@@ -336,6 +337,7 @@ export const vi = {
   copies: copiesVi,
   reception: receptionVi,
   files: filesVi,
+  reports: reportsVi,
   picker: pickerVi,
   asks: asksVi,
   rules: rulesVi,

@@ -1,0 +1,129 @@
+// One report: an office checks and sends it; the province sees the total and who is missing.
+import { Button, FileButton } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import { useRef, useState } from 'react'
+import { useApi, useRights } from '../api/queries'
+import type { ReportPage, Which } from '../api/reports'
+import { useSeat } from '../app/menu'
+import { useNotice } from '../app/notices'
+import { useWords } from '../i18n'
+import { Heading } from '../ui/Heading'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import { Reading } from '../ui/Reading'
+import { saveFile } from '../ui/saveFile'
+import { CellCard, Communes, Sendings } from './cards'
+import { Facts } from './Facts'
+import { cellsOf, encoded, tally, useReport, useReportChange } from './queries'
+import css from './reports.module.css'
+import { SendButton, Warnings } from './SendButton'
+import { Sheets } from './Sheets'
+
+export function OneReport({ id }: { id: string }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  const province = useSeat() === 'province'
+  const [which, setWhich] = useState<Which>({})
+  const [chosen, setChosen] = useState<string | null>(null)
+  const { data: page, error } = useReport(id, which)
+  const change = useReportChange(id)
+  const download = useMutation({ scope: { id }, mutationFn: async (name: string) => saveFile(await api.reportWorkbook(id, which), `${name.slice(0, 100)}.xlsx`) })
+  const current = Object.keys(which).length === 0
+  const writes = useRights().may('write') && current
+  if (page === undefined) return <div className={css.page}>{error === null ? <Reading /> : <ProblemNote error={error} />}</div>
+  const { report, editing } = page
+  const counts = tally(page)
+  const cells = cellsOf(page)
+  const failure = download.error ?? error
+  const types = editing && writes
+  return (
+    <div className={css.page}>
+      <header className={css.top}>
+        <div>
+          <Heading document={report.title}>{report.title}</Heading>
+          <Facts report={report}>{editing && counts.register > 0 && <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>}</Facts>
+        </div>
+        <div className={css.actions}>
+          {!current && (
+            <Button variant="subtle" onClick={() => setWhich({})}>
+              {t(province ? 'reports.toTotal' : 'reports.current')}
+            </Button>
+          )}
+          <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
+            {t(province && current ? 'reports.totalExcel' : 'reports.excel')}
+          </Button>
+          {writes && (province ? <ProvinceActions id={id} page={page} change={change} /> : <OfficeActions id={id} page={page} change={change} />)}
+        </div>
+      </header>
+      {editing && (
+        <ul className={css.legend}>
+          {counts.register > 0 && <li data-look="register">{t('reports.keyRegister')}</li>}
+          <li data-look="last">{t(counts.last > 0 ? 'reports.keyLast' : 'reports.keyHand')}</li>
+          <li data-look="typed">{t('reports.keyTyped')}</li>
+          <li data-look="sum">{t('reports.keySum')}</li>
+        </ul>
+      )}
+      {change.isError && <ProblemNote error={change.error} title={t('problem.notSaved')} />}
+      {failure !== null && <ProblemNote error={failure} />}
+      {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
+      <div className={css.columns}>
+        <Sheets blocks={page.blocks} chosen={chosen} onChoose={setChosen} onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined} />
+        <aside className={css.side}>
+          <Warnings page={page} />
+          {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
+          {cells.some(({ input }) => input !== undefined) && (
+            <CellCard id={id} cell={cells.find(({ ref }) => ref === chosen)} onReset={types ? (reset) => change.mutate(() => api.fillReport(id, { reset })) : undefined} />
+          )}
+          <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
+          <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
+        </aside>
+      </div>
+    </div>
+  )
+}
+
+type Actions = { id: string; page: ReportPage; change: ReturnType<typeof useReportChange> }
+
+function OfficeActions({ id, page, change }: Actions) {
+  const { t } = useWords()
+  const api = useApi()
+  const say = useNotice()
+  const forget = useRef<() => void>(null)
+  if (!page.editing) return <Button onClick={() => change.mutate(() => api.fillReport(id, {}))}>{t(page.report.disaster ? 'reports.next' : 'reports.again')}</Button>
+  const take = (file: File | null) => {
+    if (file !== null) change.mutate(async () => api.fillReport(id, { workbook: await encoded(file, t) }), { onSuccess: () => say(t('reports.taken')) })
+    forget.current?.() // so that the same file can be chosen again
+  }
+  return (
+    <>
+      <FileButton accept=".xlsx" resetRef={forget} onChange={take}>
+        {(props) => (
+          <Button variant="default" {...props}>
+            {t('reports.fromExcel')}
+          </Button>
+        )}
+      </FileButton>
+      <SendButton id={id} page={page} saving={change.isPending} />
+    </>
+  )
+}
+
+function ProvinceActions({ id, page: { report }, change }: Actions) {
+  const { t } = useWords()
+  const api = useApi()
+  const say = useNotice()
+  return (
+    <>
+      {(report.closed || report.due_ms > 0) && (
+        <Button variant="default" onClick={() => change.mutate(() => api.closeReport(id, !report.closed))}>
+          {t(report.closed ? 'reports.reopen' : 'reports.close')}
+        </Button>
+      )}
+      {report.missing > 0 && (
+        <Button loading={change.isPending} onClick={() => change.mutate(() => api.remindReport(id), { onSuccess: () => say(t('reports.remindDone')) })}>
+          {t('reports.remind', { n: report.missing })}
+        </Button>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,68 @@
+// Before a report goes, the officer is told what nobody has looked at.
+import { Button, Checkbox, Modal } from '@mantine/core'
+import { useState } from 'react'
+import { useApi } from '../api/queries'
+import type { ReportPage } from '../api/reports'
+import { officeDay } from '../format/time'
+import { useWords } from '../i18n'
+import { useNow } from '../node/useNow'
+import dialog from '../ui/dialog.module.css'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import { cellsOf, tally, useReportChange } from './queries'
+
+export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
+  const { t } = useWords()
+  const api = useApi()
+  const now = useNow()
+  const send = useReportChange(id)
+  const [opened, setOpened] = useState(false)
+  const [final, setFinal] = useState(false)
+  const { last, empty, register } = tally(page)
+  const { disaster, to } = page.report
+  const close = () => {
+    setOpened(false)
+    send.reset()
+  }
+  return (
+    <>
+      <Button onClick={() => setOpened(true)}>{t('reports.send')}</Button>
+      <Modal opened={opened} onClose={close} title={t('reports.send')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+        <div className={dialog.fields}>
+          {send.isError && <ProblemNote error={send.error} title={t('problem.notSaved')} />}
+          <Warnings page={page} />
+          {last > 0 && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
+          {empty > 0 && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
+          {!disaster && register > 0 && now !== null && officeDay(now) <= to && <Note tone="plain">{t('reports.running')}</Note>}
+          <p>{t('reports.sendHint')}</p>
+          {disaster && <Checkbox label={t('reports.final')} checked={final} onChange={(event) => setFinal(event.currentTarget.checked)} />}
+          <div className={dialog.buttons}>
+            <Button variant="default" onClick={close}>
+              {t('reports.back')}
+            </Button>
+            <Button data-autofocus loading={saving || send.isPending} onClick={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}>
+              {t('reports.sendNow')}
+            </Button>
+          </div>
+        </div>
+      </Modal>
+    </>
+  )
+}
+
+export function Warnings({ page }: { page: ReportPage }) {
+  const { t, label } = useWords()
+  const wrong = cellsOf(page).find(({ input }) => input?.fault !== undefined)?.input
+  return (
+    <>
+      {wrong?.fault && (
+        <Note tone="bad" alert title={wrong.name}>
+          {label(wrong.fault)}
+        </Note>
+      )}
+      {page.doubts && <Note tone="wait">{t('reports.doubts', { rows: page.doubts.join('; ') })}</Note>}
+      {page.fallen && <Note tone="wait">{t('reports.fallen', { rows: page.fallen.join('; ') })}</Note>}
+      {!page.computable && <Note tone="plain">{t('reports.notComputed')}</Note>}
+    </>
+  )
+}

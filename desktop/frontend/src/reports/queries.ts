@@ -1,0 +1,47 @@
+import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { Problem } from '../api/problem'
+import { useApi } from '../api/queries'
+import type { ReportPage, Which } from '../api/reports'
+import type { Translate } from '../i18n'
+
+export function useReports(enabled = true) {
+  const api = useApi()
+  return useQuery({ queryKey: ['records', 'reports'], queryFn: () => api.reports(), enabled })
+}
+
+export function useReport(id: string, which: Which) {
+  const api = useApi()
+  return useQuery({ queryKey: ['records', 'report', id, which], queryFn: () => api.report(id, which), placeholderData: keepPreviousData })
+}
+
+/** Runs a report's changes one after another, and shows the report that each answers with. */
+export function useReportChange(id: string) {
+  const client = useQueryClient()
+  const queryKey = ['records', 'report', id, {}]
+  return useMutation({
+    scope: { id },
+    mutationFn: (call: () => Promise<ReportPage>) => call(),
+    onSuccess: async (page) => {
+      await client.cancelQueries({ queryKey, exact: true }) // it may have been read before the change
+      client.setQueryData(queryKey, page)
+    },
+    onError: () => client.invalidateQueries({ queryKey }),
+  })
+}
+
+export const cellsOf = (page: ReportPage) => page.blocks.flatMap(({ rows }) => rows.flatMap(({ cells }) => cells))
+
+/** How many of the cells that take a figure come from where. */
+export function tally(page: ReportPage) {
+  const figures = cellsOf(page).flatMap(({ input }) => (input?.kind === 'number' || input?.kind === 'rate' ? [input.origin] : []))
+  const count = (origin: string) => figures.filter((own) => own === origin).length
+  return { all: figures.length, register: count('register'), last: count('last'), empty: count('empty') }
+}
+
+const maxBytes = 512 << 10
+
+/** A workbook as JSON carries it. */
+export async function encoded(file: File, t: Translate): Promise<string> {
+  if (file.size > maxBytes) throw new Problem('too_large', 413, t('reports.tooLarge'))
+  return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''))
+}

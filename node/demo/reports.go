@@ -1,0 +1,117 @@
+package demo
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"path/filepath"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reports"
+	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/reports/sources"
+	"github.com/vungxa/vungxa/node/reports/stock"
+	"github.com/vungxa/vungxa/node/sample"
+)
+
+// sampleReport is the monthly report on dossiers that the demo's province asks for.
+type sampleReport struct {
+	reports.Order
+	form   *form.Form
+	period sources.Period
+}
+
+// monthly is the report on the last period that has ended, or on one some months before it.
+func monthly(now time.Time, before time.Month) (r sampleReport, err error) {
+	day := now.AddDate(0, 0, -14)
+	end := time.Date(day.Year(), day.Month()-before, 15, 0, 0, 0, 0, now.Location())
+	if r.Template, err = stock.Monthly(end.Year(), end.Month()); err != nil {
+		return r, err
+	}
+	if r.form, err = form.Read(r.Template, nil); err != nil {
+		return r, err
+	}
+	r.Title, r.From, r.To = fmt.Sprintf("Giải quyết thủ tục hành chính, tháng %d", end.Month()), r.form.From, r.form.To
+	r.period, r.Due = sources.Period{From: end.AddDate(0, -1, 0), Until: end}, midnight(now).AddDate(0, -int(before), 4).Add(15*time.Hour)
+	return r, nil
+}
+
+// invent makes up a commune's figures, in which no more is resolved than was received.
+func (r sampleReport) invent(draw *rand.Rand) form.Values {
+	const firstColumn = 4
+	shares := []int{40, 55, 8, 30, 60, 3}
+	v, size := form.Values{}, 0
+	for _, in := range r.form.Inputs(nil) {
+		if in.Col == firstColumn {
+			size = 20 + draw.IntN(70)
+		}
+		if in.Table != nil {
+			v[in.Ref] = fmt.Sprint(size * shares[in.Col-firstColumn] / 100)
+		}
+	}
+	return v
+}
+
+// answerOf is what a neighbour has sent: most of those that were in touch after the period have.
+func (r sampleReport) answerOf(n *neighbour, draw *rand.Rand) []sample.Record {
+	if n.ends.Before(r.period.Until) || draw.IntN(8) == 0 {
+		return nil
+	}
+	c := reports.Answer(r.ID(), 1, r.invent(draw))
+	return []sample.Record{{Collection: c.Collection, Values: c.Values, Officer: Nodes[founder].Officer.Name, At: n.ends}}
+}
+
+// askForReports leaves this month's report waiting for the demo's office, which has sent last month's.
+func askForReports(ctx context.Context, dir string, home daemon.Commune, communes int, opts daemon.Options) (err error) {
+	hub, err := daemon.OpenDesk(filepath.Join(dir, Nodes[0].Name), opts)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, hub.Close()) }()
+	now := opts.Now().In(hub.Pack().Zone())
+	last, lastErr := monthly(now, 1)
+	this, thisErr := monthly(now, 0)
+	if err := errors.Join(lastErr, thisErr); err != nil {
+		return err
+	}
+	last.Communes = []crdt.Scope{daemon.ScopeOf(home.Code)}
+	this.Communes = last.Communes
+	for _, c := range othersOf(home)[:max(communes-1, 0)] {
+		this.Communes = append(this.Communes, daemon.ScopeOf(c.Code))
+	}
+	for _, r := range []sampleReport{last, this} {
+		desk := &reports.Desk{Engine: hub.Engine(), Pack: hub.Pack, Now: func() time.Time { return r.period.Until }, SaveIn: hub.SaveIn}
+		if _, err := desk.Request(ctx, Nodes[0].Officer.Name, r.Order); err != nil {
+			return err
+		}
+	}
+	return last.sendFrom(ctx, filepath.Join(dir, Nodes[founder].Name), opts)
+}
+
+func (r sampleReport) sendFrom(ctx context.Context, dir string, opts daemon.Options) (err error) {
+	office, err := daemon.OpenOffice(dir, opts)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, office.Close()) }()
+	plan, err := sources.Understand(r.form, office.Pack())
+	if err != nil {
+		return err
+	}
+	found, err := plan.Count(office.Engine(), r.period, "", nil)
+	if err != nil {
+		return err
+	}
+	v := r.invent(rand.New(rand.NewPCG(1, 1)))
+	for cell, f := range found {
+		v[cell] = f.Value
+	}
+	_, err = office.Engine().Save(ctx, engine.Save{
+		Officer: Nodes[founder].Officer.Name, Class: crdt.ClassRecords, Keeper: reports.Keeper, Changes: []engine.Change{reports.Answer(r.ID(), 1, v)},
+	})
+	return err
+}
