@@ -40,6 +40,7 @@ type Head struct {
 type Model struct {
 	head      Head
 	spellings map[string][]int // the words that have these bare letters
+	spoken    []float64        // how much likelier each word is in speech than in writing
 	tries     [len(Sources)]trie
 }
 
@@ -65,6 +66,11 @@ func Open(all models.Sections) (*Model, error) {
 	for i, source := range Sources {
 		at := "accents/" + source
 		m.tries[i] = trie{all[at+"/words"], all[at+"/pairs"], all[at+"/triples"]}
+	}
+	for word := range m.head.Words {
+		const noise = 2e-5 // there is too little speech to say much about rare words
+		often := func(source int) float64 { return chanceOf[m.tries[source].words[word*wordRow]] + noise }
+		m.spoken = append(m.spoken, math.Pow(often(Speech)/often(Wiki), 0.6))
 	}
 	return m, nil
 }
@@ -154,8 +160,11 @@ func (m *Model) read(sentence []Token) [][]reading {
 			all[i] = append(all[i], r)
 		}
 	}
+	if sentence[len(sentence)-1].bare() { // people leave out the last full stop
+		all = append(all, m.asTyped(Token{Text: "."}))
+	}
 	m.weigh(all)
-	return all
+	return all[:len(sentence)]
 }
 
 func (m *Model) asTyped(t Token) []reading {

@@ -107,6 +107,9 @@ func (m *Model) link(from *state, next []*state) {
 			chance := to.reading.fit * histories[source].chance(to.reading.word)
 			for style := range styles {
 				s.chance[style] += styles[style][source] * chance
+				if style == 0 && source != Speech {
+					chance *= m.spoken[to.reading.word] // outside the official style, written sources lean towards spoken words
+				}
 			}
 		}
 		for style, chance := range s.chance {

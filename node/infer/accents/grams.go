@@ -10,6 +10,14 @@ import (
 // Sources are the kinds of text that each have trigrams of their own.
 var Sources = [...]string{"laws", "desk", "wiki", "speech"}
 
+// Indexes of Sources.
+const (
+	Laws = iota
+	Desk // recent decrees and procedures
+	Wiki
+	Speech
+)
+
 // styles are the mixtures of Sources that a sentence may be written in: official, general, spoken.
 var styles = [...][len(Sources)]float64{
 	{0.42, 0.55, 0.025, 0.005},

@@ -50,11 +50,11 @@ func (c *counter) add(source int, text string) {
 			if i > 0 && t.Title() {
 				w.capitals++
 			}
-			if source == speech {
+			if source == accents.Speech {
 				w.spoken++
 			}
 		}
-		if source == laws || source == desk {
+		if source == accents.Laws || source == accents.Desk {
 			for _, name := range c.names.In(sentence, read) {
 				c.phrases[name.Phrase]++
 			}

@@ -24,14 +24,6 @@ import (
 //go:embed speech.txt
 var speechFile string
 
-// Indexes of accents.Sources.
-const (
-	laws = iota
-	desk
-	wiki
-	speech
-)
-
 // files are the texts of the corpus. Lines are held out in runs, since neighbours are alike.
 var files = []struct {
 	path   string
@@ -39,20 +31,20 @@ var files = []struct {
 	set    string // under which held-out lines are measured
 	every  int    // one run of so many is held out
 }{
-	{"text/laws.txt.zst", laws, "", 0},
-	{"text/codified.txt.zst", laws, "", 0},
-	{"text/decrees.txt.zst", desk, "decrees", 20},
-	{"text/procedures.txt.zst", desk, "procedures", 60},
-	{"text/wiki.txt.zst", wiki, "", 0},
-	{"questions.jsonl", speech, "", 0},
-	{"petitions.jsonl", speech, "written_petitions", 10},
+	{"text/laws.txt.zst", accents.Laws, "", 0},
+	{"text/codified.txt.zst", accents.Laws, "", 0},
+	{"text/decrees.txt.zst", accents.Desk, "decrees", 20},
+	{"text/procedures.txt.zst", accents.Desk, "procedures", 60},
+	{"text/wiki.txt.zst", accents.Wiki, "", 0},
+	{"questions.jsonl", accents.Speech, "", 0},
+	{"petitions.jsonl", accents.Speech, "written_petitions", 10},
 }
 
 const run = 30 // lines
 
 // minGain is what an n-gram must add to the likelihood of its source to be kept, in nats.
 // It sets the size of the model.
-var minGain = [len(accents.Sources)]float64{laws: 7, desk: 2, wiki: 5, speech: 0}
+var minGain = [len(accents.Sources)]float64{accents.Laws: 7, accents.Desk: 2, accents.Wiki: 3.5, accents.Speech: 0}
 
 // Train returns the sections of the model.
 func Train(corpus fs.FS) (models.Sections, error) {
@@ -75,9 +67,9 @@ func Train(corpus fs.FS) (models.Sections, error) {
 			}
 		}
 	}
-	c.add(speech, speechFile)
+	c.add(accents.Speech, speechFile)
 	for _, phrase := range procedure.Phrases() {
-		c.add(speech, phrase)
+		c.add(accents.Speech, phrase)
 	}
 	head := c.finish()
 	encoded, err := json.Marshal(head)

@@ -12,11 +12,11 @@ import (
 )
 
 const (
-	epochs    = 12
+	epochs    = 20
 	rate      = 5.0
 	traitRate = 0.15 // of rate: a trait is corrected by the texts of many procedures
 	biasRate  = 0.01
-	dropout   = 0.4  // the share of a text's features that is hidden at each step
+	dropout   = 0.2  // the share of a text's words and features that is hidden at each step
 	start     = 10.0 // weights begin as this multiple of each procedure's mean text
 )
 
@@ -35,6 +35,7 @@ type feature struct {
 type example struct {
 	class    int
 	features []*feature
+	found    []procedure.Feature // where each of them stands
 }
 
 // learner fits a softmax by stochastic gradient descent, from a fixed seed.
@@ -95,7 +96,7 @@ func newHead(all []class, notions procedure.Notions) procedure.Head {
 }
 
 func (l *learner) add(class int, features []procedure.Feature) {
-	e := example{class: class}
+	e := example{class: class, found: features}
 	for _, found := range features {
 		f := l.features[found.Key]
 		if f == nil {
@@ -122,10 +123,24 @@ func (l *learner) learn() {
 		for _, i := range chance.Perm(len(l.examples)) {
 			e := l.examples[i]
 			whole := length(e.features)
-			e.features = slices.DeleteFunc(slices.Clone(e.features), func(*feature) bool { return chance.Float64() < dropout })
+			e.features = e.thinned(chance)
 			l.step(e, 1/whole, rate*float64(epochs-epoch)/float64(epochs))
 		}
 	}
+}
+
+// thinned hides some words and some features, so that no single one carries a text.
+func (e example) thinned(chance *rand.Rand) (left []*feature) {
+	var hidden []bool
+	for i, f := range e.found {
+		for len(hidden) < f.To {
+			hidden = append(hidden, chance.Float64() < dropout)
+		}
+		if chance.Float64() >= dropout && !slices.Contains(hidden[f.From:f.To], true) {
+			left = append(left, e.features[i])
+		}
+	}
+	return left
 }
 
 func (l *learner) step(e example, scale, rate float64) {
