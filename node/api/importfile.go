@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -38,7 +39,7 @@ func (s *server) registerImportFile(api huma.API) {
 
 type uploadInput struct {
 	C       string `path:"c" maxLength:"48"`
-	Choices string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word)."`
+	Choices string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word), accents (fields)."`
 	Dry     bool   `query:"dry" doc:"Only say what would happen."`
 	request *http.Request
 }
@@ -60,6 +61,11 @@ func (s *server) receive(ctx context.Context, in *uploadInput) (job imports.Job,
 	}
 	if json.Unmarshal([]byte(cmp.Or(in.Choices, "{}")), &job.Choices) != nil {
 		return job, nil, wrong(node.FieldError{Field: "choices", Message: node.Text{VI: "không đọc được", EN: "can't be read"}})
+	}
+	if len(job.Choices.Accents) > 0 {
+		if err := infer.Accents.Require(s.Engine); err != nil {
+			return job, nil, err
+		}
 	}
 	if in.request.ContentLength > sheet.MaxUpload {
 		return job, nil, sheet.ErrTooLarge
@@ -102,6 +108,7 @@ type importColumn struct {
 	By      string            `json:"by" enum:",name,content,choice"`
 	Samples list[importValue] `json:"samples"`
 	Unknown list[string]      `json:"unknown" doc:"Words that the field's list doesn't have."`
+	Bare    bool              `json:"bare,omitempty" doc:"It has free text without accents."`
 }
 
 type importValue struct {
@@ -127,7 +134,7 @@ func (s *server) lookAtFile(ctx context.Context, in *uploadInput) (*importPrevie
 	}
 	out := importPreview{Encoding: p.Encoding, Sheets: p.Sheets, Sheet: p.Sheet, Header: p.Header, Lacking: p.Lacking, Notes: importNotes(p.Notes)}
 	for _, c := range p.Columns {
-		column := importColumn{Letter: c.Letter, Heading: c.Heading, Field: c.Field, By: string(c.By), Unknown: c.Unknown}
+		column := importColumn{Letter: c.Letter, Heading: c.Heading, Field: c.Field, By: string(c.By), Unknown: c.Unknown, Bare: c.Bare}
 		for _, cell := range c.Samples {
 			if cell.Was == "" {
 				cell.Was, cell.Text = cell.Text, ""

@@ -11,7 +11,7 @@ import (
 )
 
 // Choices are a person's answers; whatever is left out is found in the file. A mapping takes
-// the place of the last three.
+// the place of the last four.
 type Choices struct {
 	Sheet   string                       `json:"sheet,omitempty"`
 	Header  int                          `json:"header,omitempty"` // the row with the headings
@@ -19,6 +19,7 @@ type Choices struct {
 	Columns map[string]string            `json:"columns,omitempty"` // field by heading or letter; "" leaves a column out
 	Values  map[string]string            `json:"values,omitempty"`  // by field, for all rows that have none
 	Words   map[string]map[string]string `json:"words,omitempty"`   // by field: the codes that the file's words mean
+	Accents []string                     `json:"accents,omitempty"` // fields whose text gets accents where it has none
 }
 
 // choose puts a person's choices over what was proposed, and makes the cells.
@@ -49,7 +50,7 @@ func (v *converter) choose() error {
 			return err
 		}
 	}
-	return nil
+	return v.chooseAccents()
 }
 
 func (v *converter) chooseColumn(column, field string) error {
@@ -109,6 +110,7 @@ func (j Job) Look() (*Preview, error) {
 	}
 	for _, column := range v.proposed {
 		if column.Heading != RecordColumn && (column.Heading != column.Letter || len(column.Samples) > 0) {
+			column.Bare = v.lacksAccents(column)
 			column.Unknown, column.Samples = v.unknownWords(column), examples(column.Samples)
 			p.Columns = append(p.Columns, column)
 		}

@@ -89,6 +89,7 @@ func (v *converter) convert(row sheet.Row) judged {
 			}
 		}
 	}
+	v.addAccents(&j)
 	return j
 }
 

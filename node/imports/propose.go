@@ -20,6 +20,7 @@ type Proposal struct {
 	By              Basis
 	Samples         []sheet.Cell
 	Unknown         []string // words that the field's list doesn't have, as far as the first rows show
+	Bare            bool     // it has free text without accents
 	serial          bool     // it only counts the rows
 }
 

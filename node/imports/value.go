@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/infer/accents"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -22,6 +23,7 @@ type cell struct {
 	from        []int
 	join, split string
 	rewrite     func(string) string // may be nil
+	accents     *accents.Model      // nil unless a person asked for accents
 	dates       *dateColumn         // nil unless the field is a date or datetime
 	codes       vocabulary          // what the mapping or a person says the file's words mean
 	list        vocabulary          // the codes and labels of the field's list

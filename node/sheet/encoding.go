@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 	"golang.org/x/text/transform"
 
+	"github.com/vungxa/vungxa/node/infer/accents"
 	"github.com/vungxa/vungxa/node/sheet/oldfont"
 )
 
@@ -75,28 +76,43 @@ func marked(start []byte) (charset, bool) {
 	return plainUTF8, bytes.HasPrefix(start, []byte("\ufeff"))
 }
 
-// bySpelling chooses the encoding in which the most words are Vietnamese.
+// bySpelling chooses the encoding in which the most words are Vietnamese. The model of
+// accents decides between equals: "Hoà sô" is well spelled, but is "Hồ sơ" in VNI.
 func bySpelling(sample []byte) (charset, error) {
 	if mostlyUTF8(sample) {
 		return plainUTF8, nil
 	}
-	best, most := charset{}, -1
+	const maxCells = 200 // that the model reads
+	var best []charset
+	var readings []string
+	most := 0
 	for _, c := range singleByte {
 		text, err := c.encoding.NewDecoder().Bytes(sample)
-		score := 0
+		score, cells, reading := 0, 0, ""
 		for cell := range strings.FieldsFuncSeq(string(text), func(r rune) bool { return strings.ContainsRune(delimiters+"\r\n", r) }) {
-			good, bad := oldfont.Spelling(c.font.Decode(cell))
+			cell = c.font.Decode(cell)
+			good, bad := oldfont.Spelling(cell)
 			score += good - bad
+			if !isASCII(cell) && cells < maxCells {
+				reading, cells = reading+cell+"\n", cells+1
+			}
 		}
 		if err == nil && score > most {
-			best, most = c, score
+			best, readings, most = nil, nil, score
+		}
+		if err == nil && score == most {
+			best, readings = append(best, c), append(readings, reading)
 		}
 	}
-	if most < 0 {
-		return best, refuse("không nhận ra bảng mã của tệp (không phải Unicode, Windows-1258, TCVN3 hay VNI), hoặc tệp không phải danh sách; hãy lưu thành .xlsx hoặc “CSV UTF-8”",
+	if best == nil {
+		return charset{}, refuse("không nhận ra bảng mã của tệp (không phải Unicode, Windows-1258, TCVN3 hay VNI), hoặc tệp không phải danh sách; hãy lưu thành .xlsx hoặc “CSV UTF-8”",
 			"the file's encoding is none of Unicode, Windows-1258, TCVN3 and VNI, or it isn't a list; save it as .xlsx or “CSV UTF-8”")
 	}
-	return best, nil
+	model, err := accents.Shipped()
+	if err != nil {
+		return charset{}, err
+	}
+	return best[model.Likeliest(readings...)], nil
 }
 
 func mostlyUTF8(sample []byte) bool {

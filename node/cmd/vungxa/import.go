@@ -20,9 +20,10 @@ import (
 type importCmd struct {
 	Dir        string            `default:"./var/box" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
 	Collection string            `required:"" help:"The collection that takes the rows, such as petitions." vi:"Loại hồ sơ nhận các dòng, ví dụ petitions."`
-	Map        string            `type:"path" xor:"column,set" help:"A mapping, a YAML file. Without one, columns are recognised by name and content." vi:"Bảng ánh xạ, một tệp YAML (xem node/imports/MAPPING.md). Không có thì tự nhận cột theo tên và nội dung."`
+	Map        string            `type:"path" xor:"column,set,accents" help:"A mapping, a YAML file. Without one, columns are recognised by name and content." vi:"Bảng ánh xạ, một tệp YAML (xem node/imports/MAPPING.md). Không có thì tự nhận cột theo tên và nội dung."`
 	Column     map[string]string `xor:"column" mapsep:"none" placeholder:"COLUMN=FIELD" help:"The field of a column (its heading or letter); no field leaves it out. May be repeated." vi:"Trường của một cột (tên hoặc chữ cái của cột); không ghi trường thì bỏ cột. Có thể lặp lại."`
 	Set        map[string]string `xor:"set" mapsep:"none" placeholder:"FIELD=VALUE" help:"A value for all rows that have none. May be repeated." vi:"Giá trị cho mọi dòng còn thiếu. Có thể lặp lại."`
+	Accents    []string          `xor:"accents" sep:"none" placeholder:"FIELD" help:"Add accents to this field's text where it has none; see them first with --dry-run. May be repeated." vi:"Thêm dấu cho chữ không dấu của trường này; xem trước bằng --dry-run. Có thể lặp lại."`
 	Sheet      string            `placeholder:"NAME" help:"The workbook's sheet; by default the one that fits best." vi:"Trang tính cần đọc; không có thì trang hợp nhất."`
 	HeaderRow  int               `placeholder:"N" help:"The row with the headings, if it isn't found." vi:"Dòng tiêu đề, nếu máy không tự tìm ra."`
 	Dates      string            `placeholder:"dmy|mdy" help:"Whether day or month comes first; by default each column decides." vi:"Ngày hay tháng viết trước; không có thì xét theo từng cột."`
@@ -38,7 +39,7 @@ func (r importCmd) Run(ctx context.Context, c *console) (err error) {
 	count := c.rowCounter()
 	job := imports.Job{
 		File: imports.File(r.File), Progress: func(p imports.Progress) { count(p.Done, p.Total) },
-		Choices: imports.Choices{Sheet: r.Sheet, Header: r.HeaderRow, Dates: imports.Order(r.Dates), Columns: r.Column, Values: r.Set},
+		Choices: imports.Choices{Sheet: r.Sheet, Header: r.HeaderRow, Dates: imports.Order(r.Dates), Columns: r.Column, Values: r.Set, Accents: r.Accents},
 	}
 	if job.Mapping, err = r.mapping(); err != nil {
 		return err

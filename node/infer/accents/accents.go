@@ -81,6 +81,17 @@ type Restored struct {
 	Doubts []Doubt `json:"doubts,omitempty"`
 }
 
+// Marked returns the text with each doubt in square brackets.
+func (r Restored) Marked() string {
+	var out strings.Builder
+	letters, done := []rune(r.Text), 0
+	for _, d := range r.Doubts {
+		out.WriteString(string(letters[done:d.At]) + "[" + d.Word + "]")
+		done = d.At + utf8.RuneCountInString(d.Word)
+	}
+	return out.String() + string(letters[done:])
+}
+
 // Doubt is a syllable that a person should look at.
 type Doubt struct {
 	At      int      `json:"at" doc:"Where it begins in the text, in Unicode code points."`
@@ -212,11 +223,11 @@ func (m *Model) choices(t Token, shown string, readings []reading, name bool) (c
 }
 
 // Likeliest returns the index of the text that reads most like Vietnamese, given the same
-// bytes decoded in several ways. Of equal ones it returns the first.
+// bytes decoded in several ways. A later one has to be some 20 times likelier to win.
 func (m *Model) Likeliest(decodings ...string) (best int) {
 	highest := math.Inf(-1)
 	for i, text := range decodings {
-		if chance := m.logChance(text); chance > highest {
+		if chance := m.logChance(text); chance > highest+3 {
 			best, highest = i, chance
 		}
 	}

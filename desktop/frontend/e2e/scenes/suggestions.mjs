@@ -1,5 +1,6 @@
 // The procedure from a citizen's words, accents with one key, and their switches.
 import assert from 'node:assert/strict'
+import { Buffer } from 'node:buffer'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
@@ -44,8 +45,17 @@ export const scenes = [
     await proposal(page).waitFor({ state: 'detached' })
     await page.keyboard.type(' 5')
     assert.equal(await address(page).inputValue(), 'nhà ông Nguyễn Van Hung, gần trường tiểu học, cuối ngõ 5')
-    await address(page).fill('')
-    await page.locator('input[name="procedure"]').fill('')
+    await page.getByText('Bắt đầu lại').click()
+  }],
+
+  ['the trial of an import shows the accents suggested for a column', async ({ box: { page, base } }) => {
+    await page.goto(`${base}/c/dossiers`)
+    await page.getByRole('button', { name: 'Nhập từ Excel' }).click()
+    const list = `Họ tên;Địa chỉ;Thủ tục\nLe Van Thu;${typed};1.001193\n`
+    await page.locator('input[type="file"]').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
+    await page.getByLabel('Máy gợi ý dấu').click()
+    await page.getByRole('button', { name: 'Nhập thử' }).click()
+    await page.getByText('nhà ông [Nguyen] [Van] [Hung], gần trường').waitFor()
   }],
 
   ['a switch in the settings turns a suggestion off and on', async ({ box }) => {

@@ -6,7 +6,7 @@ import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './ai.module.css'
-import { switchesRegister, useSwitches } from './switches'
+import { fields, switchesRegister, useSwitches } from './switches'
 
 export function SwitchesPage() {
   const { t, label } = useWords()
@@ -22,7 +22,7 @@ export function SwitchesPage() {
     <Part title={t('settings.suggestions')} hint={t('settings.suggestionsHint')}>
       {problem !== null && <ProblemNote error={problem} />}
       <div className={css.switches}>
-        {register?.fields.filter(({ type }) => type === 'bool').map((field) => (
+        {register?.fields.filter(({ name }) => Object.values<string>(fields).includes(name)).map((field) => (
           <Checkbox
             key={field.name}
             role="switch"

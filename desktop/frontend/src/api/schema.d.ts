@@ -2878,6 +2878,8 @@ export interface components {
             rows: components["schemas"]["ImportRow"][];
         };
         ImportColumn: {
+            /** @description It has free text without accents. */
+            bare?: boolean;
             /** @enum {string} */
             by: "" | "name" | "content" | "choice";
             /** @description Empty: it isn't imported. */
@@ -4942,7 +4944,7 @@ export interface operations {
     "import-file": {
         parameters: {
             query?: {
-                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word). */
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word), accents (fields). */
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;
@@ -4987,7 +4989,7 @@ export interface operations {
     "look-at-file": {
         parameters: {
             query?: {
-                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word). */
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word), accents (fields). */
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;

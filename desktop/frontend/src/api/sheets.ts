@@ -17,6 +17,7 @@ export type Choices = {
   sheet?: string
   header?: number
   dates?: string
+  accents?: string[]
   columns?: Record<string, string>
   values?: Record<string, string>
   words?: Record<string, Record<string, string>>

@@ -1,5 +1,6 @@
 // The file's columns beside the fields proposed for them, and the questions that the file leaves open.
-import { Autocomplete, NativeSelect } from '@mantine/core'
+import { Autocomplete, Checkbox, NativeSelect } from '@mantine/core'
+import { useSuggests } from '../ai/switches'
 import type { Choices, Preview, PreviewColumn } from '../api/sheets'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
@@ -84,12 +85,22 @@ function Row({ column, ...props }: Props & { column: PreviewColumn }) {
         />
         {column.by === 'content' && <small>{t('sheets.guessed')}</small>}
         {field !== '' && preview.columns.some((other) => other !== column && other.field === field) && <small>{t('sheets.joined')}</small>}
+        {column.bare === true && <AddAccents {...props} field={field} />}
         {column.unknown.map((word) => (
           <NativeSelect key={word} size="xs" label={t('sheets.means', { word })} data={[{ value: word, label: '?' }, ...codes]} value={choices.words?.[field]?.[word] ?? word} onChange={(e) => mean(word, e.currentTarget.value)} />
         ))}
       </td>
     </tr>
   )
+}
+
+function AddAccents({ field, choices, choose }: Props & { field: string }) {
+  const { t } = useWords()
+  const { accents = [] } = choices
+  const checked = accents.includes(field)
+  if (!useSuggests('accents') && !checked) return null
+  const toggle = () => choose({ ...choices, accents: checked ? accents.filter((other) => other !== field) : [...accents, field] })
+  return <Checkbox size="xs" mt={6} label={t('ai.column')} checked={checked} onChange={toggle} />
 }
 
 function Lacking({ name, ...props }: Props & { name: string }) {
