@@ -22,7 +22,7 @@ type Records interface {
 // Period is from a moment up to, and not including, another, in the office's time zone.
 type Period struct{ From, Until time.Time }
 
-// Found is a cell's value and the records behind it.
+// Found is a cell's value and the records behind it, the oldest first.
 type Found struct {
 	Value      string
 	Collection string
@@ -119,13 +119,14 @@ func (c *counter) each(r *register, f func(*record)) error {
 }
 
 func (c *counter) count(r *register, cells []*tally) error {
-	used := false
+	used, since := false, map[crdt.RecordID]int64{}
 	err := c.each(r, func(x *record) {
 		used = true
 		for _, t := range cells {
 			if !c.counts(t.Source, x) || t.hamlet != "" && t.hamlet != form.Plain(c.text(r, cmp.Or(r.collection.Working().Hamlet, hamletName), x.values)) {
 				continue
 			}
+			since[x.id] = *cmp.Or(x.received, &x.madeMS)
 			n, has := x.values[t.sum].(int64)
 			if t.sum == "" {
 				n, has = 1, true
@@ -135,6 +136,7 @@ func (c *counter) count(r *register, cells []*tally) error {
 	})
 	for _, t := range cells {
 		if used && (r.ID != hamlets || !t.gaps && t.records != nil) {
+			slices.SortStableFunc(t.records, func(a, b crdt.RecordID) int { return cmp.Compare(since[a], since[b]) })
 			c.found[t.ref] = Found{fmt.Sprint(t.total), r.ID, t.records}
 		}
 	}

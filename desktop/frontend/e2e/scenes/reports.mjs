@@ -41,7 +41,7 @@ export const scenes = [
 
   ['the officer types what no register knows and sends; the total has it', async ({ box, province }) => {
     await type(box, 'D10', '12 hồ sơ')
-    await box.page.getByText(/^Chỉ ghi số/).waitFor()
+    await box.page.getByText('Chỉ ghi số').waitFor()
     for (const [cell, text] of [['D10', '120'], ['E10', '30'], ['F10', '-']]) await type(box, cell, text)
     await shows(box, 'C10', '150')
     await send(box)
