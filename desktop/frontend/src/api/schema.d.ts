@@ -1657,6 +1657,194 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/reports": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * All reports, the most urgent first.
+         * @description Needs the right read.
+         */
+        get: operations["reports"];
+        put?: never;
+        /**
+         * Send an Excel template and a deadline to communes.
+         * @description Needs the right write.
+         */
+        post: operations["request-report"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/disaster": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Begin a disaster report on the built-in form; a province asks communes for it.
+         * @description Needs the right write.
+         */
+        post: operations["begin-disaster"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * How a template is understood. Nothing is saved.
+         * @description Needs the right write.
+         */
+        post: operations["preview-report"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * An office's draft or answer; at a province, the total and who is missing.
+         * @description Needs the right read.
+         */
+        get: operations["report"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Change the draft, which stays on this machine. An empty change reopens a sent report.
+         * @description Needs the right write.
+         */
+        patch: operations["fill-report"];
+        trace?: never;
+    };
+    "/api/v0/reports/{id}/closed": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Stop asking for a report, or ask again.
+         * @description Needs the right write.
+         */
+        put: operations["close-report"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/{id}/remind": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask the communes that are missing.
+         * @description Needs the right write.
+         */
+        post: operations["remind-report"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/{id}/rows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The records that a cell counts.
+         * @description Needs the right read.
+         */
+        get: operations["report-rows"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/{id}/send": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send the draft by whatever carrier comes next.
+         * @description Needs the right write.
+         */
+        post: operations["send-report"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/reports/{id}/workbook": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The same as an Excel file.
+         * @description Needs the right read.
+         */
+        get: operations["report-workbook"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/rules": {
         parameters: {
             query?: never;
@@ -2235,6 +2423,9 @@ export interface components {
              */
             total: number;
         };
+        CloseReportInputBody: {
+            closed: boolean;
+        };
         Code: {
             /** @description For one sign-in. Who signs in by it may set a password without the old one. */
             code: string;
@@ -2547,6 +2738,12 @@ export interface components {
             /** @description Those to choose from. */
             units: components["schemas"]["OverviewUnit"][];
         };
+        DisasterInputBody: {
+            /** Format: date-time */
+            began: string;
+            /** @description At a province. None: all. */
+            communes?: string[] | null;
+        };
         Doubt: {
             /**
              * Format: int64
@@ -2756,6 +2953,16 @@ export interface components {
              * @description null: not known, which is not 0.
              */
             value: number | null;
+        };
+        FillReportInputBody: {
+            /** @description As typed, by cell. */
+            cells?: {
+                [key: string]: string;
+            };
+            /** @description A cell that the program fills again. */
+            reset?: string;
+            /** @description Instead: the form as it was filled in with Excel. */
+            workbook?: string;
         };
         Filter: {
             field: string;
@@ -4177,6 +4384,182 @@ export interface components {
             /** @description The day, as 2026-11-23. */
             from: string;
         };
+        Report: {
+            /**
+             * Format: int64
+             * @description Communes that have answered at least once.
+             */
+            answered: number;
+            /**
+             * Format: int64
+             * @description 0: a commune began it.
+             */
+            asked_ms: number;
+            closed: boolean;
+            /** Format: int64 */
+            communes: number;
+            /** @description It is sent daily, ahead of everything else. */
+            disaster: boolean;
+            /**
+             * Format: int64
+             * @description Of the next answer; 0: none is due.
+             */
+            due_ms: number;
+            /** @description The period's first day. */
+            from: string;
+            id: string;
+            /**
+             * Format: int64
+             * @description Communes that owe an answer; at an office, 0 or 1.
+             */
+            missing: number;
+            /**
+             * Format: int64
+             * @description 0: no reminder is unanswered.
+             */
+            reminded_ms: number;
+            /**
+             * Format: int64
+             * @description Of the latest answer; 0: none.
+             */
+            sent_ms: number;
+            title: string;
+            to: string;
+        };
+        ReportBegun: {
+            id: string;
+        };
+        ReportBlock: {
+            boxed: boolean;
+            /** @description Typing into this cell adds a row to the list. */
+            next_row?: string;
+            rows: components["schemas"]["ReportRow"][];
+            sheet: string;
+        };
+        ReportCell: {
+            blocked?: boolean;
+            bold?: boolean;
+            /** Format: int64 */
+            cols: number;
+            head?: boolean;
+            input?: components["schemas"]["ReportInput"];
+            ref: string;
+            /** Format: int64 */
+            rows: number;
+            sum?: boolean;
+            text: string;
+            words?: boolean;
+        };
+        ReportCommune: {
+            /** @description The office has signed for the request and any reminder. */
+            arrived: boolean;
+            code: string;
+            final: boolean;
+            missing: boolean;
+            name: string;
+            /** Format: int64 */
+            reminded_ms: number;
+            /** Format: int64 */
+            sent_ms: number;
+        };
+        ReportInput: {
+            choices?: string[] | null;
+            /** @description What the registers say. */
+            counted?: string;
+            /** @description What is counted. */
+            counts?: components["schemas"]["ReportText"];
+            fault?: components["schemas"]["ReportText"];
+            /** @enum {string} */
+            kind: "number" | "rate" | "text" | "moment";
+            /** @description Last period's value. */
+            last?: string;
+            name: string;
+            /** @enum {string} */
+            origin: "register" | "last" | "typed" | "empty";
+            value: string;
+        };
+        ReportOrder: {
+            /** @description None: all. */
+            communes?: string[] | null;
+            disaster?: boolean;
+            /** Format: date-time */
+            due: string;
+            from: string;
+            /** @description By cell: fixed, number, rate, text or moment; with a figure, as rate:dossiers.on_time. */
+            marks?: {
+                [key: string]: string;
+            };
+            title: string;
+            to: string;
+            workbook: string;
+        };
+        ReportPage: {
+            blocks: components["schemas"]["ReportBlock"][];
+            /** @description Beside the total. */
+            communes?: components["schemas"]["ReportCommune"][] | null;
+            /** @description False: the formulas are left for Excel. */
+            computable: boolean;
+            /** @description Rows that fail the template's own checks. */
+            doubts?: string[] | null;
+            /** @description It is the office's draft. */
+            editing: boolean;
+            /** @description Running totals that are lower than last time. */
+            fallen?: string[] | null;
+            /** @description Why the answers can't be put into one workbook. */
+            no_total?: components["schemas"]["ReportText"];
+            report: components["schemas"]["Report"];
+            /** @description Of the commune shown, the oldest first. */
+            sendings?: components["schemas"]["ReportSending"][] | null;
+            /** @description Of the draft; sending needs it. */
+            version?: string;
+        };
+        ReportRecord: {
+            /** Format: int64 */
+            received_ms: number | null;
+            /** Format: int64 */
+            resolved_ms: number | null;
+            task: components["schemas"]["Task"];
+        };
+        ReportRow: {
+            cells: components["schemas"]["ReportCell"][];
+        };
+        ReportRows: {
+            /**
+             * Format: int64
+             * @description Records of this page that the officer may not see.
+             */
+            hidden: number;
+            /**
+             * Format: int64
+             * @description Records after this page.
+             */
+            left: number;
+            /**
+             * Format: int64
+             * @description Where the next page begins.
+             */
+            next: number;
+            rows: components["schemas"]["ReportRecord"][];
+        };
+        ReportSending: {
+            /** Format: int64 */
+            at_ms: number;
+            by: string;
+            final: boolean;
+            /** @enum {string} */
+            tick: "here" | "office" | "province" | "covered";
+        };
+        ReportTemplate: {
+            /** @description By cell: fixed, number, rate, text or moment; with a figure, as rate:dossiers.on_time. */
+            marks?: {
+                [key: string]: string;
+            };
+            workbook: string;
+        };
+        ReportText: {
+            en: string;
+            vi: string;
+        };
         RequiredPaper: {
             /** Format: int64 */
             copies: number;
@@ -4378,6 +4761,12 @@ export interface components {
         Section: {
             fields: string[];
             label: components["schemas"]["Label"];
+        };
+        SendReportInputBody: {
+            /** @description The disaster is over. */
+            final?: boolean;
+            /** @description Of the draft that the officer checked. */
+            version: string;
         };
         SentRule: {
             id: string;
@@ -8043,6 +8432,376 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Reminders"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    reports: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Report"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "request-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReportOrder"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportBegun"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "begin-disaster": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DisasterInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportBegun"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReportTemplate"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    report: {
+        parameters: {
+            query?: {
+                /** @description At a province: this commune's answer instead of the total. */
+                commune?: string;
+                /** @description An earlier answer, counted from 1. */
+                sending?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "fill-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FillReportInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "close-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CloseReportInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "remind-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "report-rows": {
+        parameters: {
+            query?: {
+                cell?: string;
+                from?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportRows"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "send-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SendReportInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ReportPage"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "report-workbook": {
+        parameters: {
+            query?: {
+                /** @description At a province: this commune's answer instead of the total. */
+                commune?: string;
+                /** @description An earlier answer, counted from 1. */
+                sending?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": string;
                 };
             };
             /** @description A problem */
