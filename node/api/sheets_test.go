@@ -98,12 +98,22 @@ func TestAListGoesOutAsItStands(t *testing.T) {
 		want = fmt.Sprintf("Đang xử lý,h%03d,1.001193\r\n", i) + want
 	}
 	b.imported("dossiers", file)
-	if r := b.imported("dossiers", "Mã hồ sơ,Họ tên\nH007,Lê Sửa\n"); r.Changed != 1 {
+	if r := b.imported("dossiers", "Mã hồ sơ,Họ tên\nH007,Lê Sửa\n"); r.Changed != 1 || r.Groups[0].Kind != "changes" {
 		t.Errorf("a number in capitals: %+v", r)
 	}
 	search := fieldValues{"filters": []filter{{"TrangThaiHoSo", "eq", "4"}}, "sort": fieldValues{"field": "MaHoSo", "desc": true}}
 	if got := b.exported("dossiers", "csv", search, "TrangThaiHoSo", "MaHoSo", "MaTTHC"); got != "\ufeffTrạng thái,Mã hồ sơ,Mã thủ tục\r\n"+want {
 		t.Errorf("got\n%.300s", got)
+	}
+}
+
+func TestATableOfThePageGoesOut(t *testing.T) {
+	table := exports.ShownTable{
+		Title: "Các xã", Format: "csv", Columns: []exports.ShownColumn{{Heading: "Xã"}, {Heading: "Lúc", Moment: true}, {Heading: "Đĩa"}},
+		Rows: [][]any{{"=1+1", 1795401000000, 12.5}},
+	}
+	if got := newOffice(t).signIn("lan").ask("POST", "/api/v0/export", table).pieces(nil); got != "\ufeffXã,Lúc,Đĩa\r\n'=1+1,2026-11-23 09:30:00,12.5\r\n" {
+		t.Errorf("got %q", got)
 	}
 }
 

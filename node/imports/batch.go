@@ -108,6 +108,9 @@ func (s *saver) save(ctx context.Context, b batch) error {
 			if outcomes[0].State == Refused {
 				j.fate = rejected
 			}
+			if outcomes[0].State == Changed && s.Mapping == nil { // no prefix keeps two lists' numbers apart
+				j.note(changesRecord.found(), "", j.Key)
+			}
 			j.findings, outcomes = append(j.findings, s.report.outcome(outcomes[0])...), outcomes[1:]
 		case rejected:
 			s.report.Rejected++

@@ -14,6 +14,8 @@ import (
 var (
 	totalLine = regexp.MustCompile(`(?i)^(?:(?:tổng|cộng|tong|(?:grand |sub)?totals?|sum)\s*(?:[:(\d]|$)|(?:tổng cộng|tổng số|tong cong|tong so)(?:[\s:]|$))`)
 	signLine  = regexp.MustCompile(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|(?:phó )?chủ tịch$|[^,]{0,40}, ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
+	unit      = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|đồng|vn[dđ]|người|hộ|ngày|[-–%])$`)
+	filler    = regexp.MustCompile(`^[-–—_.…=]+$`)
 	section   = regexp.MustCompile(`^[IVX]+\.?$`)
 	amount    = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
 )
@@ -29,10 +31,11 @@ func (f *framing) isFrame(row sheet.Row) bool {
 	texts := row.Filled()
 	few := len(texts) <= 3 && len(texts) < len(f.headings)
 	switch first := clean(texts[0]); {
-	case totalLine.MatchString(first) && every(texts[1:], amount.MatchString), few && signLine.MatchString(first):
+	case strings.EqualFold(strings.TrimRight(first, ": "), "tổng cộng"),
+		totalLine.MatchString(first) && every(texts[1:], amount.MatchString), few && signLine.MatchString(first):
 		f.foot = true
 	case few && f.foot && !slices.ContainsFunc(texts, hasDigit):
-	case few && section.MatchString(first), f.repeatsHeader(row):
+	case few && section.MatchString(first), f.repeatsHeader(row), every(texts, filler.MatchString):
 	case row.Number <= f.header.Number+2 && explainsColumns(texts):
 	default:
 		f.foot = false
@@ -54,7 +57,7 @@ func (t *table) repeatsHeader(row sheet.Row) bool {
 
 // explainsColumns finds the line that forms have below their headings: A, B, 1, 2, or (đồng).
 func explainsColumns(texts []string) bool {
-	if every(texts, func(s string) bool { return strings.HasPrefix(s, "(") && strings.HasSuffix(s, ")") }) {
+	if every(texts, unit.MatchString) {
 		return true
 	}
 	letter, number := 0, 1

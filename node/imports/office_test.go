@@ -77,6 +77,7 @@ func TestAListIsReadHoweverItWasSaved(t *testing.T) {
 			"Tổng cộng,2,,\n,,\"Bảo Lâm, ngày 7 tháng 11 năm 2026\",\nNgười lập biểu,,Chủ tịch,\nLê Văn Ký,,Lê Thị Duyệt",
 		"two rows of headings": "MÃ  HỒ SƠ,\"Họ và\ntên\",Ngày,\n,,Tiếp nhận,Hẹn trả\n" + first + second,
 		"a break in a cell":    head + first + "A2, \"Vũ\r\nHồ\",06/11/2026,nhà \"cũ\"\n",
+		"units and dashes":     head + ",,ngày,-\n" + first + second + "…,…,,\nTỔNG CỘNG:,hai hồ sơ,,\n",
 		"equal rows":           plain + first + "a2,Vũ Hồ,6/11/26,\n",
 		"a split name":         "Mã,Họ đệm,Tên,Ngày\n=\"A1\",Tống Thị,Thử,05/11/2026\nA2,Vũ,Hồ,06/11/2026\n",
 	} {
@@ -121,6 +122,7 @@ func TestAValueIsReadRightOrPointedOut(t *testing.T) {
 		{"MaDoiTuong", "'024099001234", "024099001234", ""},
 		{"SoDienThoai", "902222222", "902222222", "maybe-lost-zero"},
 		{"MaTTHC", "1.00119", "1.00119", "odd-procedure"},
+		{"MaTTHC", "１.００１１９３", "1.001193", ""},
 		{"KenhThucHien", "TRỰC TUYẾN", "2", ""},
 		{"Phi", "1.200.000 đ", "1200000", ""},
 	} {

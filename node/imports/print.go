@@ -107,7 +107,8 @@ func (e RowError) line(l language) string {
 
 // ReportFile writes every finding as a row of a table.
 type ReportFile struct {
-	rows sheet.Writer
+	rows    sheet.Writer
+	written int
 	language
 }
 
@@ -119,11 +120,14 @@ func NewReportFile(w io.Writer, format sheet.Format, english bool) (*ReportFile,
 		{Heading: l.say("Trong tệp", "In the file"), Width: 30}, {Heading: l.say("Đọc thành", "Read as"), Width: 30},
 		{Heading: l.say("Kết quả", "Outcome"), Width: 24}, {Heading: l.say("Vì sao", "Why"), Width: 80},
 	})
-	return &ReportFile{rows, l}, err
+	return &ReportFile{rows: rows, language: l}, err
 }
 
 // Add writes a finding; it serves as Job.Found.
 func (f *ReportFile) Add(e RowError) error {
+	if f.written++; e.Level == Noted && f.written > sheet.MaxRows/2 {
+		return nil // the rest of the sheet is kept for faults
+	}
 	var row any
 	if e.Row > 0 {
 		row = int64(e.Row)

@@ -100,6 +100,9 @@ func (v *converter) value(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 	case c.field.Link != nil && !isRecordID(from.Text):
 		return nil, notALink.found()
 	case textual:
+		if t == schema.Code || c.field.Name == v.person.Number || c.field.Name == v.person.Phone {
+			from.Text = strings.Map(plainWidth, from.Text)
+		}
 		finding = v.damage(c.field, from)
 	}
 	value, fault := c.parse(from)
@@ -107,6 +110,14 @@ func (v *converter) value(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 		return nil, new(refusal(fault.Message))
 	}
 	return value, finding
+}
+
+// plainWidth turns the wide digits and letters of East Asian keyboards into ASCII.
+func plainWidth(r rune) rune {
+	if '！' <= r && r <= '～' {
+		return r - '！' + '!'
+	}
+	return r
 }
 
 func isRecordID(text string) bool {

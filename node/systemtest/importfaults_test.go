@@ -90,6 +90,7 @@ func TestImportFaults(t *testing.T) {
 		in.says(t, 3, "row 5, column ")
 		d.into(p, fewer).says(t, 3, "new 0, changed 0, unchanged 2")
 		d.into(p, d.file("changed.csv", head+"1,Đường hỏng nặng,01/03/2025 08:00\n")).says(t, 0, "new 0, changed 1, unchanged 0")
+		d.outAndIn(p)
 	}
 	c.box.kill() // which leaves its control.json behind
 	d.into(c.box, d.file("more.csv", head+"6,Mương cạn,03/03/2025 08:00\n")).says(t, 0, "new 1, changed 0, unchanged 0")
@@ -97,6 +98,16 @@ func TestImportFaults(t *testing.T) {
 	c.settled()
 	c.holds(c.province, 3)
 	c.stop()
+}
+
+// outAndIn exports the one petition of a day, and imports it without a mapping.
+func (d *desk) outAndIn(p *place) {
+	d.Helper()
+	common := []string{"--lang", "en", "--dir", p.dir, "--collection", "petitions", filepath.Join(d.TempDir(), "list.xlsx")}
+	export := append([]string{"export", "--where", "NgayTiepNhan=1/3/2025", "--columns", "list"}, common...)
+	command(d.T, export...).says(d.T, 0, "1 rows were written")
+	command(d.T, export...).says(d.T, 1, "already exists")
+	command(d.T, append([]string{"import", "--dry-run"}, common...)...).says(d.T, 0, "new 0, changed 0, unchanged 1")
 }
 
 // holds fails unless a node has so many petitions, and nothing waits.

@@ -27,7 +27,7 @@ export function ListFiles({ collection, search, printed }: ListProps) {
     make: (format, watch) => api.exportList(collection.id, { search, columns: fields, format, english: language === 'en' }, watch),
   })
   return (
-    <span className={css.buttons}>
+    <span className={`${css.buttons} ${css.atEnd}`}>
       {!readOnly && collection.single !== true && (
         <Button variant="default" onClick={() => navigate(paths.import(collection.id))}>
           {t('sheets.import')}

@@ -123,7 +123,7 @@ function Chooser({ steps: { pick, preview, work } }: { steps: Import }) {
   )
 }
 
-/** One button leads through all steps, and keeps the focus. */
+/** One button leads through all steps, and keeps the focus. A double click takes just one step. */
 function NextStep({ collection, steps: { work, look, resumes, run } }: { collection: Collection; steps: Import }) {
   const { t, language } = useWords()
   const next = (): [string, () => void] => {
@@ -137,7 +137,7 @@ function NextStep({ collection, steps: { work, look, resumes, run } }: { collect
   const [text, act] = next()
   const waits = work.isPending || look.isError
   return (
-    <Button size="sm" autoFocus aria-disabled={waits} data-disabled={waits} onClick={waits ? undefined : act}>
+    <Button size="sm" autoFocus aria-disabled={waits} data-disabled={waits} onClick={({ detail }) => !waits && detail < 2 && act()}>
       {work.isPending ? t('sheets.reading') : text}
     </Button>
   )

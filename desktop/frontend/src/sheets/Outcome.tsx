@@ -70,7 +70,7 @@ function Report({ result, file }: Made<ImportReport>) {
 function Findings({ level, column, count, first }: ImportReport['groups'][number]) {
   const { t, label, language } = useWords()
   return (
-    <details className={css.findings} data-level={level} open={level !== 'noted'}>
+    <details className={css.findings} data-level={level} open>
       <summary>
         <b>{t(`sheets.${level}`)}</b> {column !== '' && `· ${column} `}({showCount(count, language)})
       </summary>

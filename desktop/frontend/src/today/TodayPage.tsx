@@ -13,6 +13,7 @@ import { useListMemory } from '../list/memory'
 import { WhoseSwitch } from '../list/ViewBar'
 import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
+import { ExportTasks } from '../sheets/ExportTasks'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
@@ -76,6 +77,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
               </p>
             )}
           </Tasks>
+          <ExportTasks title={title} tasks={data.tasks} />
         </>
       )}
     </div>
