@@ -46,7 +46,7 @@ var localKinds = map[string]LocalKind{
 	// What the logs need beside their entries.
 	"salt":    {true, Kept, Obeys},
 	"late":    {true, Kept, NoValues},
-	"givenup": {true, Kept, Stays},
+	"givenup": {true, Kept, Obeys},
 	"aside":   {true, Kept, NoValues},
 	"fork":    {true, Dropped, Stays},
 

@@ -10,8 +10,8 @@
 //	the text in its place
 //
 // The product's own files stay as they are: each fault is a copy of one file, laid over
-// it (go test -overlay). First the histories of sync/simtest are played; what they miss,
-// on engines; and with -tests what those miss is left to the tests of the file's package.
+// it (go test -overlay). With -tests the tests of the file's package are asked first, being
+// the quickest. Then the histories of sync/simtest are played, and at last those on engines.
 // Whoever is asked has to pass without a fault before, or his word would say nothing; and
 // rapid's fail files are not written, since the next fault would be tried on them first.
 // It fails if a fault can't be planted any more, or nobody notices one.
@@ -32,7 +32,7 @@ var (
 	seeds = flag.Int("seeds", 4, "how many histories are played for each fault")
 	only  = flag.String("only", "", "plant only faults that have this in their name")
 	quick = flag.Bool("quick", false, "play a fault's own histories only: on engines those of node, else on memlog")
-	tests = flag.Bool("tests", false, "ask the package's tests about what the histories miss")
+	tests = flag.Bool("tests", false, "ask the package's tests before the histories")
 )
 
 func main() {
@@ -172,7 +172,7 @@ func (f fault) noticed(overlay string, sound map[string]bool) (by, test string, 
 		finders = finders[:1]
 	}
 	if *tests {
-		finders = append(finders, finder{"tests", filepath.Dir(f.file), []string{"-failfast"}})
+		finders = append([]finder{{"tests", filepath.Dir(f.file), []string{"-failfast"}}}, finders...)
 	}
 	for _, who := range finders {
 		if of := who.name + " " + who.dir; !sound[of] {
