@@ -22,13 +22,16 @@ type place struct {
 // Elsewhere says whether a store lies in another place than it did,
 // and what to keep for the next time.
 func Elsewhere(dir string, kept []byte) (now []byte, moved bool, err error) {
+	return placeOf(filepath.Join(dir, fileMade)).since(kept)
+}
+
+func (is place) since(kept []byte) (now []byte, moved bool, err error) {
 	var was place
 	if kept != nil {
 		if err := wire.Unmarshal(kept, maxPlace, &was); err != nil {
 			return nil, false, node.Errorf(node.Damaged, "Ghi chú về nơi đặt kho dữ liệu bị hỏng: %w", "the note of where the store lies is damaged: %w", err)
 		}
 	}
-	is := placeOf(filepath.Join(dir, fileMade))
 	for _, part := range [][2]*string{{&was.File, &is.File}, {&was.Born, &is.Born}, {&was.Hardware, &is.Hardware}} {
 		before, after := part[0], part[1]
 		moved = moved || *before != "" && *after != "" && *before != *after
