@@ -26,10 +26,7 @@ func (led *Ledger) Heads(scope crdt.Scope) (map[crdt.LogID]crdt.Head, error) {
 		if err != nil {
 			return err
 		}
-		return tx.Logs(func(l store.Log) error {
-			if l.ID.Scope != scope {
-				return nil
-			}
+		return tx.LogsOf(scope, func(l store.Log) error {
 			head, gap := l.Sealed, gaps[l.ID]
 			if gap > 0 {
 				if head, err = tx.SealedBelow(l, gap); err != nil {

@@ -85,6 +85,18 @@ func (t *Tx) Logs(f func(Log) error) error {
 	})
 }
 
+// LogsOf calls f with the logs of one scope, and reads no others.
+func (t *Tx) LogsOf(scope crdt.Scope, f func(Log) error) error {
+	prefix := append(append([]byte{keyLogName}, scope...), 0)
+	return t.Scan(Scan{Prefix: prefix, Values: true}, func(_, number []byte) (bool, error) {
+		l, err := t.logAt(binary.BigEndian.Uint32(number))
+		if err != nil {
+			return false, err
+		}
+		return true, f(l)
+	})
+}
+
 func (t *Tx) putLog(l *Log) error {
 	if l.number == 0 {
 		if err := t.number(l); err != nil {
