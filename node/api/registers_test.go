@@ -222,6 +222,8 @@ func TestAComplaintAboutAnOfficerIsSeenByFew(t *testing.T) {
 	clerk.edit(p, fieldValues{"CanBoXuLy": "deputy"}).problem(node.Invalid)
 	gone := clerk.put("letters", fieldValues{"NoiDung": "BIMAT", "Loai": "denunciation", "NguoiLam": "worker", "VeCanBo": "deputy"})
 	clerk.ask("POST", gone.path()+"/delete", fieldValues{"version": gone.Version}).is(200)
+	var attached struct{ Files []struct{ Hash string } }
+	clerk.ask("POST", p.path()+"/files?name=x.txt", strings.NewReader("BIMAT")).read(&attached)
 	routes := map[string]any{
 		"POST /api/v0/collections/petitions/search":  fieldValues{},
 		"POST /api/v0/collections/tasks/search":      fieldValues{"text": "bimat", "open": true},
@@ -229,6 +231,7 @@ func TestAComplaintAboutAnOfficerIsSeenByFew(t *testing.T) {
 		"PATCH " + p.path():                          fieldValues{"version": p.Version, "values": fieldValues{}},
 	}
 	for _, path := range []string{
+		p.path() + "/files/" + attached.Files[0].Hash,
 		p.path(), p.path() + "/history", p.path() + "/links", p.path() + "/person", task.path(), gone.path(), gone.path() + "/history",
 		"/api/v0/collections/letters/deleted", "/api/v0/find?q=bimat", "/api/v0/people?q=bimat", "/api/v0/today", "/api/v0/inbox", "/api/v0/reminders?everyone=true",
 	} {

@@ -12,7 +12,7 @@ collections:
     title: CanCu
     columns: [TuNgay, So, LinhVuc, GioNhan, GioXong, SapDenHan, BaoTruong, BaoChuTich]
     sort: {field: TuNgay, desc: true}
-    source: Theo đặc tả công bố của một phần mềm điều hành cấp xã (2026); chưa có văn bản gốc
+    source: Số giờ làm việc theo đặc tả công bố của một phần mềm điều hành cấp xã (2026); chưa có văn bản gốc
     confidence: S
     defaults:
       - {SapDenHan: 24, BaoTruong: 24, BaoChuTich: 48}

@@ -1,9 +1,7 @@
 // The conditions of a list: text, quick filters, and one filter per field that the pack marks for it.
 import { Button, Select } from '@mantine/core'
 import { useState } from 'react'
-import { useKpis, useNode } from '../api/queries'
 import type { Collection, SearchedTick } from '../api/types'
-import { officeMonth } from '../format/time'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { activeFields, isNarrowed, type Condition, type ListState, type QuickFilter } from '../schema/search'
@@ -19,19 +17,16 @@ type Props = CollectionProps & {
   toRows: () => void
 }
 
-/** Open and overdue are known only of collections whose dates the pack has figures for. */
-function useQuickFilters(collection: Collection): QuickFilter[] {
-  const now = useNode().data?.now_ms
-  const sets = useKpis(now === undefined ? null : officeMonth(now)).data?.sets ?? []
-  const dated = sets.some((set) => set.collection === collection.id)
-  return dated ? ['open', 'overdue', 'conflicted', 'flagged'] : ['conflicted', 'flagged']
+/** Open and overdue are known only of collections with deadlines. */
+function quickFilters(collection: Collection): QuickFilter[] {
+  return collection.due !== undefined ? ['open', 'overdue', 'conflicted', 'flagged'] : ['conflicted', 'flagged']
 }
 
 export function FilterBar({ schema, collection, state, set, reset, toRows }: Props) {
   const { t } = useWords()
   const fields = collection.fields.filter((field) => field.filter && field.link === undefined)
   const active = activeFields(state)
-  const offered = useQuickFilters(collection)
+  const offered = quickFilters(collection)
   const [shown, setShown] = useState(active.length > 0)
   const setCondition = (name: string, condition: Condition) => set({ conditions: { ...state.conditions, [name]: condition } })
   return (

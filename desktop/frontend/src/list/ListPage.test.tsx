@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { describe, expect, it, vi } from 'vitest'
 import type { Page, Search } from '../api/types'
-import { boat, boats, kpis, nodeState, schema } from '../testing/pack'
+import { boat, boats, nodeState, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { ListPage } from './ListPage'
 
@@ -125,8 +125,7 @@ describe('a list', () => {
     await draw(page)
     await screen.findByText('Sao Mai')
     expect(screen.queryByRole('button', { name: 'Quá hạn' })).toBeNull()
-    const sets = [{ collection: 'boats', label: { vi: '', en: '' }, figures: [], due_source: { vi: '', en: '' } }]
-    await draw(page, { api: fakeApi({ kpis: () => Promise.resolve({ ...kpis, sets }) }) })
+    await draw(<ListPage schema={schema} collection={{ ...boats, due: 'GioRoi' }} />)
     expect(await screen.findByRole('button', { name: 'Quá hạn' })).toBeDefined()
   })
 

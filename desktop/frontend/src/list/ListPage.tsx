@@ -9,7 +9,7 @@ import { showCount } from '../format/number'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
-import { linksTo } from '../schema/fields'
+import { fromTyped, linksTo, listOf, toTyped } from '../schema/fields'
 import { firstState, isNarrowed, pageSize, toSearch, type ListState } from '../schema/search'
 import { valueText } from '../fields/FieldValue'
 import { ListFiles } from '../sheets/Export'
@@ -149,6 +149,8 @@ function Defaults({ schema, collection }: CollectionProps) {
 function DefaultsTable({ schema, collection, rows }: CollectionProps & { rows: Values[] }) {
   const { t, label, language } = useWords()
   const fields = collection.fields.filter(({ name }) => rows.some((row) => row[name] !== undefined))
+  // Packs share settings, and a row may be about a register that this pack lacks.
+  const applies = (row: Values) => fields.every((field) => fromTyped(field, listOf(schema, field), toTyped(field, row[field.name])).complaint?.kind !== 'notInList')
   return (
     <table className={css.defaults}>
       <caption>
@@ -158,7 +160,7 @@ function DefaultsTable({ schema, collection, rows }: CollectionProps & { rows: V
         <tr>{fields.map((field) => <th key={field.name}>{label(field.label)}</th>)}</tr>
       </thead>
       <tbody>
-        {rows.map((row, i) => (
+        {rows.filter(applies).map((row, i) => (
           <tr key={i}>{fields.map((field) => <td key={field.name}>{valueText(schema, field, row[field.name], language, t) ?? '–'}</td>)}</tr>
         ))}
       </tbody>
