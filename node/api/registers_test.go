@@ -233,10 +233,12 @@ func TestAComplaintAboutAnOfficerIsSeenByFew(t *testing.T) {
 	for _, path := range []string{
 		p.path() + "/files/" + attached.Files[0].Hash,
 		p.path(), p.path() + "/history", p.path() + "/links", p.path() + "/person", task.path(), gone.path(), gone.path() + "/history",
+		"/api/v0/figures/petitions.received/rows?period=2026-11", "/api/v0/overview/overdue",
 		"/api/v0/collections/letters/deleted", "/api/v0/find?q=bimat", "/api/v0/people?q=bimat", "/api/v0/today", "/api/v0/inbox", "/api/v0/reminders?everyone=true",
 	} {
 		routes["GET "+path] = nil
 	}
+	o.pass(30 * 24 * time.Hour)
 	for who, sees := range map[string]bool{"chairman": true, "clerk": true, "worker": true, "head": false, "deputy": false} {
 		b := o.signIn(who)
 		for route, body := range routes {
@@ -244,6 +246,9 @@ func TestAComplaintAboutAnOfficerIsSeenByFew(t *testing.T) {
 			if a := b.ask(method, path, body); strings.Contains(string(a.raw), "BIMAT") != sees {
 				t.Errorf("%s, by %s: %d %.200s", route, who, a.StatusCode, a.raw)
 			}
+		}
+		if csv := b.exported("petitions", "csv", fieldValues{}); strings.Contains(csv, "BIMAT") != sees {
+			t.Errorf("%s exports %s", who, csv)
 		}
 		if !sees {
 			b.ask("POST", p.path()+"/delete", fieldValues{"version": p.Version}).problem(node.NotFound)
