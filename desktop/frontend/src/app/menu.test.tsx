@@ -8,19 +8,22 @@ import { useMenu } from './menu'
 
 function Menu() {
   const { menu, others } = useMenu({ page: 'kpi' })
-  return <p>{`${menu.map(({ label }) => label).join(', ')} / ${others.map(({ label }) => label).join(', ')}`}</p>
+  return <p title={[...menu, ...others].map(({ to }) => to).join(' ')}>{menu.map(({ label }) => label).join(', ')}</p>
 }
 
 const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C', tasks: 'D' }).map(([id, name]) => ({ ...boats, id, label: { vi: name, en: name } }))
-const may = (...rights: Right[]): Partial<Api> => ({ session: () => Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles: [], rights }) })
+const as = (roles: string[], ...rights: Right[]): Partial<Api> => ({ session: () => Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles, rights }) })
+const may = (...rights: Right[]) => as([], ...rights)
 const stick = { sticks: [{ path: '/media/usb', label: 'USB', free: 1 }], readers: [], ready: true }
 
 it.each([
-  ['an officer', may('read', 'write', 'figures'), 'Hôm nay, A, B, C, Tổng quan, Sổ khác / Việc cần xem, D, Máy này'],
-  ['an officer with a stick', { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) }, 'Hôm nay, A, B, C, Mang bằng USB, Sổ khác / Việc cần xem, D, Tổng quan, Máy này'],
-  ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác / Máy này'],
-  ['a province', { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) }, 'Tổng quan, A, B, C, D, Sổ khác / Máy này'],
+  ['an officer', may('read', 'write', 'figures'), 'Hôm nay, A, B, C, Báo cáo, Sổ khác'],
+  ['an officer with a stick', { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) }, 'Hôm nay, A, B, C, Mang bằng USB, Sổ khác'],
+  ['a chairman', as(['lanh-dao'], 'read', 'write', 'figures'), 'Sáng nay, Chờ duyệt, Việc đã giao, Tổng quan, Hôm nay, Sổ khác'],
+  ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác'],
+  ['a province', { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) }, 'Báo cáo, Chỉ đạo, Quy định, Tổng quan, A, Sổ khác'],
 ])('has at most six entries for %s', async (_, answers, want) => {
   await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), ...answers }) })
-  expect(await screen.findByText(want)).toBeDefined()
+  const reachable = (await screen.findByText(want)).title.split(' ')
+  expect(reachable).toEqual(expect.arrayContaining(['/machine', ...collections.map(({ id }) => `/c/${id}`)]))
 })
