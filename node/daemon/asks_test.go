@@ -138,13 +138,15 @@ func TestAsksAndRulesByStick(t *testing.T) {
 	}
 }
 
-func TestAsksByLine(t *testing.T) {
+func TestAsksAndRulesByLine(t *testing.T) {
 	province, dir := anOffice(t)
 	office := running(t, dir)
 	admin, officer := signIn(t, province), signIn(t, office)
 	officer.ask("POST", "help", object{"text": "In phiếu ra ô vuông", "page": "/c/dossiers"})
 	officer.sees("asks", "helps.0.state", "saved")
-	joinProvince(t, province, office)
+	triesRules(t, admin)
+	sendsRules(admin, officer, func() { joinProvince(t, province, office) })
+
 	admin.sees("province/asks", "helps.0.text helps.0.page helps.0.machine.name", "In phiếu ra ô vuông | /c/dossiers | "+office.ClaimsOf().Name)
 	officer.sees("asks", "helps.0.state", "asked")
 	help := pluck(officer.ask("GET", "asks", nil), "helps.0.id")

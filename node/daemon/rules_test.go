@@ -22,11 +22,8 @@ func birthsIn(days int) object {
 	return object{"Ma": "1.001193", "Ten": "Đăng ký khai sinh", "DonVi": "working_days", "ThoiHan": days}
 }
 
-func TestRulesByLine(t *testing.T) {
-	province, dir := anOffice(t)
-	office := running(t, dir)
-	admin, officer := signIn(t, province), signIn(t, office)
-	triesRules(t, admin)
+// sendsRules sends, replaces and withdraws rules, beginning before the office joins.
+func sendsRules(admin, officer *browser, join func()) {
 	send := func(rule object) string { return pluck(admin.ask("POST", "province/rules", rule), "id") }
 	const births, term = "procedures/1.001193", "term.vi"
 	item := func(code string) object { return object{"DanhSach": "DonViTiepNhan", "Ma": code, "TenVI": code} }
@@ -36,7 +33,7 @@ func TestRulesByLine(t *testing.T) {
 	officer.ask("POST", "collections/code_items/records", object{"values": item("own")})
 	first := send(aRule("own_procedures", "2020-01-01", birthsIn(2)))
 	send(aRule("own_procedures", "2020-01-01", birthsIn(2)))
-	joinProvince(t, province, office)
+	join()
 	admin.sees("rules", "rules.0.applied rules.0.everyone rules.1", "[01290] | true | <nil>")
 	officer.sees(births, term, "2 ngày làm việc")
 	officer.sees("procedures/XA.1", "name", "Mượn nhà văn hóa")
