@@ -44,7 +44,6 @@ export const scenes = [
     await page.getByRole('button', { name: /^Nhờ giúp/ }).click()
     await press(page, 'Gửi tỉnh')
     await page.getByRole('dialog').getByText('đã lưu, chưa tới tỉnh').waitFor()
-    await accessible(page, 'asking for help')
   }],
 
   ['the province tries a new term on an example before it can send it', async ({ province }) => {

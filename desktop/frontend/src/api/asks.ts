@@ -7,6 +7,7 @@ type Schemas = components['schemas']
 export type Asks = Schemas['Asks']
 export type Ask = Schemas['Ask']
 export type AskedOffice = Schemas['AskedOffice']
+export type AskReply = Schemas['AskReply']
 export type HelpRequest = Schemas['HelpRequest']
 export type MachineState = Schemas['MachineState']
 export type Rule = Omit<Schemas['Rule'], 'values'> & { values: Values }

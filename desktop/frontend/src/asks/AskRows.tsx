@@ -11,12 +11,13 @@ import { useWords } from '../i18n'
 import node from '../node/node.module.css'
 import offices from '../offices/offices.module.css'
 import { useCommuneName } from '../province/useJoined'
+import { ExportTable } from '../sheets/Export'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import css from './asks.module.css'
 import { Badge, Dialog, Due, Replies, Said } from './parts'
 import { useSend } from './queries'
-import { brief, countsText, states, stateText } from './words'
+import { brief, countsText, replyText, states, stateText } from './words'
 
 export function AskRows({ asks }: { asks: Ask[] }) {
   const { t } = useWords()
@@ -67,6 +68,10 @@ function EachOffice({ id }: { id: string }) {
     .map((office) => ({ ...office, name: nameOf(office.commune), late: ask.overdue && office.state !== 'answered' ? t('asks.overdue') : '' }))
     .filter(({ name, state, late }) => folded(`${name} ${stateText(ask, state, t)} ${late}`).includes(folded(find.trim())))
     .sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state) || a.name.localeCompare(b.name, 'vi'))
+  const table = () => ({
+    columns: [t('asks.commune'), t('asks.standing'), t('asks.reply')].map((heading) => ({ heading })),
+    rows: rows.map(({ name, state, late, replies = [] }) => [name, `${stateText(ask, state, t)} ${late}`.trim(), replies.map((reply) => replyText(reply, t)).join('\n')]),
+  })
   return (
     <>
       <div className={css.head}>
@@ -76,6 +81,7 @@ function EachOffice({ id }: { id: string }) {
       <div className={css.buttons}>
         <TextInput size="xs" aria-label={t('asks.find')} placeholder={t('asks.find')} value={find} onChange={(e) => setFind(e.currentTarget.value)} />
         <span className={css.grow}>{countsText(ask, t)}</span>
+        <ExportTable title={t(`asks.kind.${ask.kind}`)} table={table} />
         {ask.open && <Withdraw id={id} />}
       </div>
       <table className={node.table}>

@@ -27,16 +27,20 @@ export function Awaited() {
   )
 }
 
-/** All that is open in one office, and the last few things that are settled. */
+/** All that is open in one office, or else the last thing that it was asked. */
 export function OfficeAsks({ commune }: { commune: string }) {
   const { t } = useWords()
   const { data, error } = useProvinceAsks(commune)
-  const asks = data?.asks.filter(({ open }, i) => open || i < 3) ?? []
-  const helps = data?.helps.filter(({ state }, i) => state !== 'read' || i < 1) ?? []
+  const asks = data?.asks.filter(({ open }, i) => open || i < 1) ?? []
+  const helps = data?.helps.filter(({ state }) => state !== 'read') ?? []
   return (
     <section className={offices.card}>
       <h2>
-        {t('asks.title')} <NewAsk communes={[commune]} />
+        {t('asks.title')}
+        <span className={css.buttons}>
+          <Link to={paths.asks}>{t('asks.all')}</Link>
+          <NewAsk communes={[commune]} />
+        </span>
       </h2>
       {error !== null && <ProblemNote error={error} />}
       {data !== undefined && asks.length + helps.length === 0 && <p className={offices.empty}>{t('asks.noneAwaited')}</p>}

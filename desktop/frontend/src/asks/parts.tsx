@@ -6,6 +6,7 @@ import { showDate, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import css from './asks.module.css'
 import { MachineFacts } from './MachineFacts'
+import { replyText } from './words'
 
 export function Badge({ tone, children }: { tone: 'ok' | 'wait' | 'bad' | 'plain'; children: ReactNode }) {
   return (
@@ -41,10 +42,10 @@ export function Said({ text, by, at }: { text: string; by: string; at: number })
 
 export function Replies({ office }: { office: AskedOffice | undefined }) {
   const { t } = useWords()
-  return office?.replies?.map(({ outcome, text, by, at_ms, machine }, i) => (
+  return office?.replies?.map((reply, i) => (
     <div key={i}>
-      <Said text={outcome === 'said' ? text : t(`asks.outcome.${outcome}`)} by={by} at={at_ms} />
-      {machine !== undefined && <MachineFacts machine={machine} />}
+      <Said text={replyText(reply, t)} by={reply.by} at={reply.at_ms} />
+      {reply.machine !== undefined && <MachineFacts machine={reply.machine} />}
     </div>
   ))
 }

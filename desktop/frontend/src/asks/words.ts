@@ -1,4 +1,4 @@
-import type { Ask, AskedOffice } from '../api/asks'
+import type { Ask, AskedOffice, AskReply } from '../api/asks'
 import type { Translate } from '../i18n'
 
 export const kinds = ['question', 'message', 'backup', 'log'] as const
@@ -7,6 +7,8 @@ export const states = ['failed', 'answered', 'arrived', 'queued'] as const
 export const brief = (text: string) => (text.length > 120 ? `${text.slice(0, 120)}…` : text).replace(/\s+/g, ' ')
 
 export const stateText = (ask: Ask, state: AskedOffice['state'], t: Translate) => t(state === 'answered' ? `asks.answered.${ask.kind}` : `asks.state.${state}`)
+
+export const replyText = ({ outcome, text }: AskReply, t: Translate) => (outcome === 'said' ? text : t(`asks.outcome.${outcome}`))
 
 /** "12 xã · 9 đã làm, 3 chờ lần nối tới" */
 export function countsText(ask: Ask, t: Translate): string {

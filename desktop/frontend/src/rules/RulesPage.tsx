@@ -16,6 +16,7 @@ import node from '../node/node.module.css'
 import { useNow } from '../node/useNow'
 import offices from '../offices/offices.module.css'
 import { PromisedDates } from '../settings/PromisedDates'
+import { ExportTable } from '../sheets/Export'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
@@ -45,6 +46,10 @@ export function RulesPage({ schema }: { schema: Schema }) {
     .filter(({ rule, title, facts, state }) => folded([title, facts, rule.basis, kindName(rule.kind, t), t(`rules.standing.${state}`)].join(' ')).includes(folded(find.trim())))
     .sort((a, b) => Number(a.past) - Number(b.past))
   const heading = t(inOffice ? 'rules.titleOffice' : 'rules.title')
+  const table = () => ({
+    columns: (['rules.title', 'asks.text', 'rules.basis', 'rules.when', 'asks.standing'] as const).map((key) => ({ heading: t(key) })),
+    rows: rows.map(({ rule, kind, title, facts, state }) => [title, facts, rule.basis, days(kind, rule, t), t(`rules.standing.${state}`)]),
+  })
   return (
     <div className={offices.page}>
       <div className={css.head}>
@@ -54,6 +59,7 @@ export function RulesPage({ schema }: { schema: Schema }) {
         </div>
         <div className={css.buttons}>
           <TextInput size="xs" aria-label={t('asks.find')} placeholder={t('asks.find')} value={find} onChange={(e) => setFind(e.currentTarget.value)} />
+          {rows.length > 0 && <ExportTable title={heading} table={table} />}
           {writes && <NewRule kinds={data.kinds} begin={(kind) => setForm({ kind, old: null })} />}
           {inOffice && data.rules.some(({ unseen }) => unseen) && <Button onClick={() => see.mutate()}>{t('rules.seen')}</Button>}
         </div>
