@@ -443,6 +443,7 @@ const story = [
     await page.getByRole('menuitem', { name: 'Đăng xuất' }).click()
     await page.getByText('Đã đăng xuất.').waitFor()
     await accessible(page, 'sign-in')
+    await signInByPassword(laptop)
   }],
 
   ...scenes,
