@@ -189,7 +189,7 @@ const story = [
     await page.locator('main h1').focus()
     await page.keyboard.press('e')
     await as.input(laptop, 'Địa chỉ').fill('Bản Phố 2')
-    await page.getByRole('navigation', { name: 'Các mục' }).getByRole('link', { name: 'Tổng quan' }).click()
+    await page.getByRole('navigation', { name: 'Các mục' }).getByRole('link', { name: 'Sổ khác' }).click()
     await page.getByRole('dialog', { name: 'Bỏ những gì vừa nhập?' }).waitFor()
     await page.keyboard.press('Enter')
     await page.getByRole('dialog').waitFor({ state: 'detached' })
