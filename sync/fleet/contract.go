@@ -41,35 +41,39 @@ const (
 
 // Propose reads from an office's hours what may be expected of it, in the zone of now. on are
 // the hours in which the province itself ran: nobody is in touch with one that doesn't.
-// False: too little is known.
+// False: too little is known. The weeks that count end with the last contact, so a silence
+// never changes the contract that it is judged by.
 func Propose(touched, on Hours, now time.Time) (Contract, bool) {
-	begin := now.AddDate(0, 0, -proposeWeeks)
+	end, ok := touched.last(hourOf(now))
+	if !ok {
+		return Contract{}, false
+	}
+	_, offset := now.Zone()
 	var first [7][]int // by weekday, the hours at which the office came first
-	var gaps []int
-	var before, day time.Time
-	begun := time.Time{}
-	touched.Each(func(t time.Time) {
-		t = t.In(now.Location())
-		if t.Before(begin) || t.After(now) {
-			return
+	gaps := make([]int, 0, proposeWeeks*24)
+	var begun, before, day int64
+	for hour := max(touched.First, end-proposeWeeks*24); hour <= end; hour++ {
+		if !touched.has(hour) {
+			continue
 		}
-		if begun.IsZero() {
-			begun = t
+		if begun == 0 {
+			begun = hour
 		} else {
-			gaps = append(gaps, hoursOn(on, before, t))
+			gaps = append(gaps, hoursOn(on, before, hour))
 		}
-		if date := dateOf(t); !date.Equal(day) {
-			day = date
-			first[(int(t.Weekday())+6)%7] = append(first[(int(t.Weekday())+6)%7], t.Hour())
+		if local := hour + int64(offset/3600); local/24 != day {
+			day = local / 24
+			weekday := (day + 3) % 7 // 1970 began on a Thursday
+			first[weekday] = append(first[weekday], int(local%24))
 		}
-		before = t
-	})
-	if begun.IsZero() || now.Sub(begun) < proposeDays*24*time.Hour {
+		before = hour
+	}
+	if end-begun <= (proposeDays-1)*24 {
 		return Contract{}, false
 	}
 	c := Contract{From: 0, To: 24}
 	var hours []int
-	weeks := int(now.Sub(begun).Hours()/24/7 + 0.5)
+	weeks := int((end - begun + weekHours/2) / weekHours)
 	for n, came := range first {
 		if len(came)*10 >= weeks*ofTen {
 			c.Days |= 1 << n
@@ -95,12 +99,11 @@ func Propose(touched, on Hours, now time.Time) (Contract, bool) {
 
 // hoursOn is how many hours lie between two in which the province ran, all of them where
 // nothing is known of it.
-func hoursOn(on Hours, after, until time.Time) (n int) {
-	all := int(until.Sub(after).Hours())
+func hoursOn(on Hours, after, until int64) (n int) {
 	if len(on.Bits) == 0 {
-		return all
+		return int(until - after)
 	}
-	for hour := hourOf(after) + 1; hour <= hourOf(until); hour++ {
+	for hour := after + 1; hour <= until; hour++ {
 		if hour < on.First || on.has(hour) {
 			n++
 		}

@@ -6,7 +6,7 @@
 //
 // Hours are those of the last 90 days in which a machine was in touch. From them comes a
 // Contract, which says when an office is expected and how long it may be silent, and from
-// that and the last contact its State.
+// that and the last contact its State. Explain finds the reasons for silences.
 //
 // The package computes and does nothing else: times, keys and what is kept come from the
 // caller. FORMAT.md has the bytes.

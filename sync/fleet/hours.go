@@ -1,11 +1,17 @@
 package fleet
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // KeepDays is how long beats and hours are kept.
 const KeepDays = 90
 
-const keepHours = KeepDays * 24
+const (
+	keepHours = KeepDays * 24
+	weekHours = 7 * 24
+)
 
 // Hours are the hours in which something was so, within the last KeepDays days: one bit each.
 type Hours struct {
@@ -63,7 +69,41 @@ func (h Hours) With(other Hours) (out Hours) {
 	if len(h.Bits) > 0 && (len(other.Bits) == 0 || h.First <= other.First) {
 		h, other = other, h
 	}
-	other.Each(func(t time.Time) { out.Mark(t) }) // the one that begins first
-	h.Each(func(t time.Time) { out.Mark(t) })
+	if len(h.Bits) == 0 { // other begins first
+		return Hours{First: other.First, Bits: slices.Clone(other.Bits)}
+	}
+	end := max(h.end(), other.end())
+	out.First = max(other.First, end-keepHours)
+	out.Bits = make([]byte, (end-out.First)/8)
+	for _, part := range []Hours{h, other} {
+		for i, b := range part.Bits {
+			if at := (part.First-out.First)/8 + int64(i); at >= 0 {
+				out.Bits[at] |= b
+			}
+		}
+	}
 	return out
+}
+
+func (h Hours) end() int64 { return h.First + int64(len(h.Bits))*8 }
+
+// last returns the last marked hour up to a given one.
+func (h Hours) last(until int64) (hour int64, ok bool) {
+	for hour = min(until, h.end()-1); hour >= h.First; hour-- {
+		if h.has(hour) {
+			return hour, true
+		}
+	}
+	return 0, false
+}
+
+// steadyAfter reports whether the two hours after t were marked in most of the last four weeks.
+func (h Hours) steadyAfter(t time.Time) bool {
+	known, marked := 0, 0
+	for hour := hourOf(t) - weekHours; known < 4 && hour >= h.First; hour -= weekHours {
+		if known++; h.has(hour+1) && h.has(hour+2) {
+			marked++
+		}
+	}
+	return marked*2 > known
 }

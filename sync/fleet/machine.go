@@ -17,6 +17,9 @@ type Machine struct {
 	Touched  Hours    `json:"touched"`  // when it was in touch
 	TouchMS  int64    `json:"touch_ms"` // ... the last time
 	FirstMS  int64    `json:"first_ms"` // ... and the first
+
+	ByesMin   []uint64 `json:"byes_min,omitempty"`   // when it said its latest goodbyes
+	UpdatedMS int64    `json:"updated_ms,omitempty"` // when it first reported another version than before
 }
 
 // A machine whose power went away so often within so many days needs a hand.
@@ -32,7 +35,7 @@ func (m Machine) Take(r *Run, now time.Time, direct bool) (Machine, []Heard) {
 	if !fresh {
 		return m, nil
 	}
-	m.Troubles, m.CutsMin, m.Days = maps.Clone(m.Troubles), slices.Clone(m.CutsMin), slices.Clone(m.Days)
+	m.Days = slices.Clone(m.Days)
 	nowMin := uint64(now.Unix() / 60)
 	var news []Heard
 	for i, b := range r.Beats {
@@ -40,22 +43,57 @@ func (m Machine) Take(r *Run, now time.Time, direct bool) (Machine, []Heard) {
 		if m.Held.has(h.Number) {
 			continue
 		}
-		if direct && h.Number == r.To() {
+		if h.Number == r.To() && (direct || h.impossible()) {
 			h.Direct, h.AheadMin = true, int64(h.AtMin+r.AgoMin)-int64(nowMin)
 		}
 		news = append(news, h)
-		m.Days = withDay(m.Days, b)
-		if h.Number <= m.Last.Number {
-			continue
+		m.Days = withDay(m.Days, h.Dated().Beat)
+		if h.Number > m.Last.Number {
+			m.follow(h)
 		}
-		if m.Last.Number > 0 && h.Cuts > m.Last.Cuts {
-			m.CutsMin = append(m.CutsMin, nowMin)
-			m.CutsMin = m.CutsMin[max(0, len(m.CutsMin)-powerCuts):]
-		}
-		m.Troubles, m.Last = m.Troubles.Then(h), h
 	}
 	m.Held = held
 	return m, news
+}
+
+// follow makes a beat the newest.
+func (m *Machine) follow(h Heard) {
+	if m.Last.Number > 0 && h.Cuts > m.Last.Cuts {
+		m.CutsMin = keepLast(m.CutsMin, h.GotMin, powerCuts)
+	}
+	if m.Last.Number > 0 && h.Version != m.Last.Version {
+		m.UpdatedMS = msOf(h.GotMin)
+	}
+	if h.Bye == 1 {
+		m.ByesMin = keepLast(m.ByesMin, h.AtMin, byesKept)
+	}
+	if !h.Direct && !m.Last.impossible() {
+		h.AheadMin = m.Last.AheadMin // a carried beat can't show a small error, so the last reading stands
+	}
+	m.Troubles, m.Last = m.Troubles.Then(h), h
+}
+
+func keepLast(all []uint64, next uint64, most int) []uint64 {
+	return append(slices.Clone(all[max(0, len(all)+1-most):]), next)
+}
+
+// A goodbye is routine if so many of those that are kept came at about the same time of day.
+const (
+	byesKept    = 10
+	byesRoutine = 3
+	byesNearMin = 90
+)
+
+// RoutineBye reports whether the machine is usually switched off at the hour of its last goodbye.
+// Such a goodbye doesn't explain why it stayed off.
+func (m Machine) RoutineBye() bool {
+	near := 0
+	for _, at := range m.ByesMin {
+		if apart := (at + dayMin - m.Last.AtMin%dayMin) % dayMin; min(apart, dayMin-apart) <= byesNearMin {
+			near++
+		}
+	}
+	return near > byesRoutine // the last one is among them
 }
 
 func (s Spans) has(n uint64) bool {

@@ -10,8 +10,8 @@ const (
 	Well      State = "well"
 	Due       State = "due"       // it is expected now
 	Late      State = "late"      // it was expected, and may still be silent
-	Explained State = "explained" // silent for longer than it may be, and there is a reason
-	Silent    State = "silent"    // the same without one
+	Explained State = "explained" // missed, and there is a reason
+	Silent    State = "silent"    // silent for longer than it may be, without one
 	CutOff    State = "cut"       // by the province
 	New       State = "new"       // it hasn't been in touch yet, or not for long enough to know it
 )
@@ -25,6 +25,10 @@ type Known struct {
 	Reason time.Time
 	// Set: people have said what is expected, or it follows from what the office did.
 	Set bool
+	// DaysOff are public holidays, as "2026-09-02". Nobody is expected on them.
+	DaysOff map[string]bool
+	// Touched are the hours in which the office was in touch, and Ran those in which the province ran.
+	Touched, Ran Hours
 }
 
 // Standing is a state and since when it holds. It follows from the last contact and the
@@ -46,10 +50,10 @@ func (c Contract) Judge(k Known, now time.Time) Standing {
 	if k.Last.IsZero() {
 		last = k.Joined.In(now.Location())
 	}
-	s := c.judge(last, now)
-	if s.State == Silent && k.Reason.After(time.Time{}) {
-		return Standing{Explained, s.Since}
+	if !k.Reason.IsZero() {
+		return Standing{Explained, k.Reason}
 	}
+	s := c.judge(k, last, now)
 	fresh := !k.Set && now.Before(k.Joined.AddDate(0, 0, newDays))
 	if s.State != Silent && (fresh || k.Last.IsZero()) {
 		return Standing{New, k.Joined}
@@ -57,9 +61,9 @@ func (c Contract) Judge(k Known, now time.Time) Standing {
 	return s
 }
 
-func (c Contract) judge(last, now time.Time) Standing {
-	silent := last.Add(time.Duration(c.SilentHours) * time.Hour)
-	from, to, ok := c.Next(last)
+func (c Contract) judge(k Known, last, now time.Time) Standing {
+	silent := c.silentFrom(k, last, now)
+	from, to, ok := c.nextChance(k, last, now)
 	if ok && to.After(silent) {
 		silent = to // while it may still come in time, nobody asks
 	}
@@ -72,4 +76,49 @@ func (c Contract) judge(last, now time.Time) Standing {
 		return Standing{Due, from}
 	}
 	return Standing{Late, to}
+}
+
+// excused reports whether the office had no chance on a day: it was a holiday, or the province
+// itself was down during the office's hours.
+func (c Contract) excused(k Known, day, now time.Time) bool {
+	from, to := hourOf(day)+int64(c.From), hourOf(day)+int64(c.To)
+	return k.DaysOff[day.Format(time.DateOnly)] || to <= hourOf(now) && hoursOn(k.Ran, from-1, to-1) == 0
+}
+
+// nextChance is Next without the excused days.
+func (c Contract) nextChance(k Known, last, now time.Time) (from, to time.Time, ok bool) {
+	from, to, ok = c.Next(last)
+	for ok && c.excused(k, dateOf(from), now) {
+		from, to, ok = c.Next(from)
+	}
+	return from, to, ok
+}
+
+// silentFrom is when the allowed silence ends. An excused day extends it up to the office's next day.
+func (c Contract) silentFrom(k Known, last, now time.Time) time.Time {
+	end, paused := last.Add(time.Duration(c.SilentHours)*time.Hour), false
+	for day := dateOf(last).AddDate(0, 0, 1); day.Before(end); day = day.AddDate(0, 0, 1) {
+		if c.Days == 0 || c.on(day) {
+			paused = c.excused(k, day, now)
+		}
+		if paused {
+			end = end.AddDate(0, 0, 1)
+		}
+	}
+	return end
+}
+
+// Deadline is when an office that could be reached at a given time should have been in touch again.
+func (c Contract) Deadline(k Known, after, now time.Time) time.Time {
+	after = after.In(now.Location())
+	if _, to, ok := c.nextChance(k, after, now); ok {
+		return to
+	}
+	return c.silentFrom(k, after, now)
+}
+
+// Dropped reports whether the office broke off more than two hours ago, at a time when it
+// usually stays connected. Alone that means nothing, but it dates an outage long before anyone is late.
+func (k Known) Dropped(now time.Time) bool {
+	return !k.Last.IsZero() && k.Touched.steadyAfter(k.Last) && hoursOn(k.Ran, hourOf(k.Last), hourOf(now)) > 2
 }

@@ -23,7 +23,7 @@ type Heard struct {
 	Number uint64
 	GotMin uint64 // when it came, in minutes since 1970
 	// AheadMin is how far the machine's clock was ahead of this one, where it brought the beat
-	// itself as soon as it was signed. Direct says whether it did.
+	// itself as soon as it was signed or gave an impossible time. Direct says whether it did.
 	AheadMin int64
 	Direct   bool
 }
@@ -32,6 +32,20 @@ type Heard struct {
 func (h Heard) Late() bool { return h.GotMin > h.AtMin+lateMin }
 
 const lateMin = 120
+
+// earliestMin is the start of 2024. No beat is older, so an earlier time is a clock without a battery.
+const earliestMin = 28_401_120
+
+// impossible reports whether the beat's time is wrong however long it was carried.
+func (h Heard) impossible() bool { return h.AtMin < earliestMin || h.AtMin > h.GotMin+lateMin }
+
+// Dated returns the beat with an impossible time replaced by the time of its arrival.
+func (h Heard) Dated() Heard {
+	if h.impossible() {
+		h.AtMin = h.GotMin
+	}
+	return h
+}
 
 // bounds say where a trouble begins, and where it ends. What lies between leaves it as it is.
 type bounds struct {
@@ -57,9 +71,6 @@ func (t Troubles) Then(h Heard) Troubles {
 		out[name] = since
 	}
 	for _, b := range allBounds {
-		if b.trouble == TroubleClock && !h.Direct {
-			continue // who else brought it may have taken long
-		}
 		value := b.value(h)
 		if _, there := out[b.trouble]; !there && value >= b.begin {
 			out[b.trouble] = msOf(h.GotMin)
