@@ -1,0 +1,200 @@
+// Package alarms sends alarms by e-mail and to a webhook, each once.
+//
+// The caller says again and again which alarms hold. Each channel gets the ones that are new to it
+// in one message, and remembers them across restarts until they end. A failed message is tried
+// again the next time. Only a crash between sending and remembering repeats one.
+package alarms
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// Alarm is one thing that people should know. It names offices, never people.
+type Alarm struct {
+	ID       string   `json:"id"` // the same for as long as it holds
+	Kind     string   `json:"kind"`
+	Communes []string `json:"communes"`
+	Text     string   `json:"text"`
+	English  string   `json:"text_en"`
+}
+
+// Delivery is the last attempt on a channel.
+type Delivery struct {
+	Channel string `json:"channel" enum:"mail,webhook"`
+	AtMS    int64  `json:"at_ms"`
+	Error   string `json:"error" doc:"Empty if it was accepted."`
+}
+
+// Config is what a Sender works with.
+type Config struct {
+	Load func() ([]byte, error) // nil if nothing was saved yet
+	Save func([]byte) error
+	Now  func() time.Time
+}
+
+// Sender sends alarms. It is safe for concurrent use.
+type Sender struct {
+	cfg     Config
+	changed chan struct{}
+	sending sync.Mutex // one round at a time; State never waits for it
+
+	mu   sync.Mutex // guards kept
+	kept *state     // nil until loaded
+}
+
+type state struct {
+	Channels Channels            `json:"channels"`
+	Sent     map[string][]string `json:"sent"` // sorted IDs, by channel
+	Last     map[string]Delivery `json:"last"`
+}
+
+// New makes a Sender.
+func New(cfg Config) *Sender { return &Sender{cfg: cfg, changed: make(chan struct{}, 1)} }
+
+// Changed signals that the channels were set, so that open alarms can go out at once.
+func (s *Sender) Changed() <-chan struct{} { return s.changed }
+
+func (s *Sender) with(f func(*state) error) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if s.kept == nil {
+		kept := &state{Channels: Channels{Security: startTLS}, Sent: map[string][]string{}, Last: map[string]Delivery{}}
+		b, err := s.cfg.Load()
+		if err == nil && b != nil {
+			err = json.Unmarshal(b, kept)
+		}
+		if err != nil {
+			return fmt.Errorf("read the settings of alarms: %w", err)
+		}
+		s.kept = kept
+	}
+	return f(s.kept)
+}
+
+func (s *Sender) save(st *state) error {
+	b, err := json.Marshal(st)
+	if err != nil {
+		return err
+	}
+	return s.cfg.Save(b)
+}
+
+// State returns the channels without the password, and the last attempt on each that is on.
+func (s *Sender) State() (c Channels, last []Delivery, err error) {
+	err = s.with(func(st *state) error {
+		c = st.Channels
+		c.Password = ""
+		for _, ch := range c.active() {
+			if d, tried := st.Last[ch.name]; tried {
+				last = append(last, d)
+			}
+		}
+		return nil
+	})
+	return c, last, err
+}
+
+// Set replaces the channels. An empty password keeps the stored one, but only for the same
+// server and user: nobody can have it sent elsewhere.
+func (s *Sender) Set(c Channels) error {
+	err := s.with(func(st *state) error {
+		c.Server, c.Webhook = strings.TrimSpace(c.Server), strings.TrimSpace(c.Webhook)
+		if c.Password == "" && c.Server == st.Channels.Server && c.User == st.Channels.User {
+			c.Password = st.Channels.Password
+		}
+		if err := c.check(); err != nil {
+			return err
+		}
+		if err := s.save(&state{c, st.Sent, st.Last}); err != nil {
+			return err
+		}
+		st.Channels = c
+		return nil
+	})
+	select {
+	case s.changed <- struct{}{}:
+	default:
+	}
+	return err
+}
+
+// Raise sends those of the alarms that a channel hasn't had, and forgets all others.
+// A failed delivery is no error here: State reports it.
+func (s *Sender) Raise(ctx context.Context, open []Alarm) error {
+	return s.each(func(ch channel, sent []string) ([]string, *Delivery) {
+		var fresh []Alarm
+		var all, old []string
+		for _, a := range open {
+			all = append(all, a.ID)
+			if _, had := slices.BinarySearch(sent, a.ID); had {
+				old = append(old, a.ID)
+			} else {
+				fresh = append(fresh, a)
+			}
+		}
+		if len(fresh) == 0 {
+			return old, nil
+		}
+		d := s.deliver(ctx, ch, fresh)
+		if d.Error != "" {
+			return old, d
+		}
+		return all, d
+	})
+}
+
+// Test sends a message that says it is a test.
+func (s *Sender) Test(ctx context.Context) error {
+	if c, _, err := s.State(); err == nil && len(c.active()) == 0 {
+		return node.Errorf(node.Invalid, "Hãy điền máy chủ thư hoặc địa chỉ webhook trước.", "enter a mail server or a webhook first")
+	}
+	test := Alarm{ID: "test", Kind: "test", Communes: []string{}, Text: "Tin thử: cảnh báo sẽ tới đây.", English: "A test: alarms will arrive here."}
+	return s.each(func(ch channel, sent []string) ([]string, *Delivery) { return sent, s.deliver(ctx, ch, []Alarm{test}) })
+}
+
+// each runs a round on every channel that is on. Its outcome is kept in memory even if it can't
+// be saved, so a full disk doesn't repeat alarms.
+func (s *Sender) each(round func(ch channel, sent []string) ([]string, *Delivery)) error {
+	s.sending.Lock()
+	defer s.sending.Unlock()
+	var before state // only this function writes to its maps
+	if err := s.with(func(st *state) error { before = *st; return nil }); err != nil {
+		return err
+	}
+	var err error
+	for _, ch := range before.Channels.active() {
+		sent, tried := round(ch, before.Sent[ch.name])
+		if tried == nil && len(sent) == len(before.Sent[ch.name]) {
+			continue
+		}
+		err = s.with(func(st *state) error { // each save writes everything, so the last one counts
+			if st.Sent[ch.name] = slices.Sorted(slices.Values(sent)); tried != nil {
+				st.Last[ch.name] = *tried
+			}
+			return s.save(st)
+		})
+	}
+	return err
+}
+
+// patience is how long one delivery may take.
+const patience = 12 * time.Second
+
+func (s *Sender) deliver(ctx context.Context, ch channel, all []Alarm) *Delivery {
+	ctx, cancel := context.WithTimeout(ctx, patience)
+	defer cancel()
+	now := s.cfg.Now()
+	d := &Delivery{Channel: ch.name, AtMS: now.UnixMilli()}
+	if err := ch.send(ctx, all, now); err != nil {
+		d.Error = fmt.Sprintf("%.300s", err)
+	}
+	return d
+}

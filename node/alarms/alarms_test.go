@@ -1,0 +1,115 @@
+package alarms_test
+
+import (
+	"bytes"
+	"io"
+	"mime/quotedprintable"
+	"net"
+	"net/http"
+	"net/http/httptest"
+	"net/mail"
+	"net/textproto"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/alarms"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func sender(disk *[]byte) *alarms.Sender {
+	return alarms.New(alarms.Config{Load: func() ([]byte, error) { return *disk, nil }, Save: func(b []byte) error { *disk = b; return nil }, Now: time.Now})
+}
+
+// mailbox is a mail server without TLS.
+func mailbox(t *testing.T) (alarms.Channels, chan []byte) {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	must(t, err)
+	t.Cleanup(func() { must(t, l.Close()) })
+	got := make(chan []byte, 10)
+	go func() {
+		for conn, err := l.Accept(); err == nil; conn, err = l.Accept() {
+			receive(textproto.NewConn(conn), got)
+		}
+	}()
+	return alarms.Channels{Server: l.Addr().String(), Security: "none", From: "Vùng Xa <may@tinh.invalid>", To: "a@tinh.invalid, b@tinh.invalid"}, got
+}
+
+func receive(c *textproto.Conn, got chan []byte) {
+	defer c.Close()
+	for answer := "220 hello"; c.PrintfLine("%s", answer) == nil; answer = "250 ok" {
+		line, err := c.ReadLine()
+		if err != nil {
+			return
+		}
+		if line == "DATA" && c.PrintfLine("354 go on") == nil {
+			b, _ := c.ReadDotBytes() // a broken message fails the test later
+			got <- b
+		}
+	}
+}
+
+func TestEachAlarmIsSentOnce(t *testing.T) {
+	channels, mails := mailbox(t)
+	var calls atomic.Int32
+	hook := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if calls.Add(1) == 1 {
+			http.Redirect(w, r, "/elsewhere", http.StatusTemporaryRedirect)
+		}
+	}))
+	defer hook.Close()
+	channels.Webhook = hook.URL
+	var disk []byte
+	must(t, sender(&disk).Set(channels))
+	full := []alarms.Alarm{{ID: "disk/1", Text: "Xã Mẫu: đĩa đầy\r\nBcc: c@tinh.invalid"}}
+	for _, step := range []struct {
+		name         string
+		open         []alarms.Alarm
+		mails, calls int
+	}{{"the webhook fails", full, 1, 1}, {"it alone is tried again", full, 1, 2}, {"nothing new", full, 1, 2}, {"over", nil, 1, 2}, {"again", full, 2, 3}} {
+		must(t, sender(&disk).Raise(t.Context(), step.open)) // after a restart each time
+		if len(mails) != step.mails || int(calls.Load()) != step.calls {
+			t.Fatalf("%s: %d mails, %d calls", step.name, len(mails), calls.Load())
+		}
+	}
+	m, err := mail.ReadMessage(bytes.NewReader(<-mails))
+	must(t, err)
+	body, err := io.ReadAll(quotedprintable.NewReader(m.Body))
+	if err != nil || !strings.Contains(string(body), "Xã Mẫu: đĩa đầy") || m.Header.Get("Bcc") != "" {
+		t.Errorf("%v\n%s\n%v", m.Header, body, err)
+	}
+}
+
+func TestSettingsAndThePassword(t *testing.T) {
+	good, mails := mailbox(t)
+	good.Security, good.User, good.Password = "starttls", "may", "bí mật"
+	s := sender(new([]byte))
+	must(t, s.Set(good))
+	must(t, s.Test(t.Context()))
+	shown, last, err := s.State()
+	if err != nil || shown.Password != "" || len(mails) > 0 || last[0].Error == "" {
+		t.Fatalf("a server without TLS got %d mails; the page gets %+v, %+v, %v", len(mails), shown, last, err)
+	}
+	must(t, s.Set(shown))
+	other, _ := mailbox(t)
+	for name, spoil := range map[string]func(*alarms.Channels){
+		"the old password for another server": func(c *alarms.Channels) { c.Server = other.Server },
+		"a password in the clear":             func(c *alarms.Channels) { c.Security = "none" },
+		"no sender":                           func(c *alarms.Channels) { c.From = "may" },
+		"no recipient":                        func(c *alarms.Channels) { c.To = "" },
+		"no web address":                      func(c *alarms.Channels) { c.Webhook = "ftp://" + other.Server },
+	} {
+		bad := shown
+		if spoil(&bad); node.CodeOf(s.Set(bad)) != node.Invalid {
+			t.Errorf("%s was accepted", name)
+		}
+	}
+}
