@@ -71,6 +71,8 @@ var deeds = map[string]deed{
 	"join-province":  deedOf(acts.Join, func(_ *joinInput, out *joiningOutput) string { return out.Body.Province }),
 	"enter-province": deedOf(acts.Join, func(_ *enterProvinceInput, out *joiningOutput) string { return out.Body.Province }),
 	"join-by-stick":  deedOf(acts.Join, func(_ *joinStickInput, out *joiningOutput) string { return out.Body.Province }),
+	"set-alarms":     deedOf(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" }),
+	"open-metrics":   deedOf(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" }),
 	"back-up":        deedOf(acts.Backup, func(in *backupInput, _ *backupOutput) string { return in.Body.To }),
 	"invite":         deedOf(acts.Invite, func(_ *inviteInput, out *invitedOutput) string { return communes(out.Body.Communes) }),
 	"certify": deedOf(acts.Certify, func(_ *certifyInput, out *certifyOutput) string {

@@ -45,6 +45,7 @@ import (
 	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/alarms"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
@@ -148,6 +149,9 @@ type Config struct {
 	Rules  *rules.Book
 	// Writers lists the machines whose saves belong in the figures; nil: none is known.
 	Writers func() ([]overview.Machine, error)
+	// Watch and Alarms are nil but on a province's hub.
+	Watch  Watch
+	Alarms *alarms.Sender
 	// Inviting lets further machines into the office.
 	Inviting Inviting
 	// Arriving says how much of the office's records a new machine has; nil: it has all.
@@ -208,6 +212,7 @@ func New(cfg Config) http.Handler {
 	s.streams.open = map[*auth.Session]int{}
 	s.register(s.mux)
 	s.mux.HandleFunc("POST "+prefix+"/jobs/{job}", s.job)
+	s.mux.HandleFunc("GET /metrics", s.metrics)
 	s.mux.HandleFunc("/api/", s.noSuchRoute)
 	s.mux.HandleFunc("/", s.page)
 	return s
@@ -285,6 +290,8 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerAsks(api)
 	s.registerRules(api)
 	s.registerOffices(api)
+	s.registerWatch(api)
+	s.registerAlarms(api)
 	s.registerCutting(api)
 	s.registerActs(api)
 	s.registerVisits(api)

@@ -22,16 +22,18 @@ type Offices interface {
 
 // ProvinceOffices is how a province's offices are.
 type ProvinceOffices struct {
-	NowMS   int64        `json:"now_ms"`
-	Offices list[Office] `json:"offices"`
-	Unsent  list[int]    `json:"unsent" doc:"How many saves had not reached the province on each of the last 30 days, as the machines said; the last is today."`
+	NowMS    int64         `json:"now_ms"`
+	Offices  list[Office]  `json:"offices"`
+	Unsent   list[int]     `json:"unsent" doc:"How many saves had not reached the province on each of the last 30 days, as the machines said; the last is today."`
+	Silences list[Silence] `json:"silences" doc:"Why offices are silent, the largest group first."`
+	Notices  list[Notice]  `json:"notices" doc:"Works and storms that were entered and aren't long over."`
 }
 
 // Office is how an office is.
 type Office struct {
 	Code      string           `json:"code"`
 	Name      string           `json:"name"`
-	State     string           `json:"state" enum:"well,due,late,explained,silent,cut,new" doc:"due: it is expected now; late: it was, and may still be silent; explained: silent for longer than it may be, and it had said that it stops; silent: the same without a reason."`
+	State     string           `json:"state" enum:"well,due,late,explained,silent,cut,new" doc:"due: it is expected now; late: it was, and may still be silent; explained: missed for a reason that is among the silences; silent: silent for longer than it may be, without one."`
 	SinceMS   int64            `json:"since_ms" doc:"Since when it is in this state."`
 	Connected bool             `json:"connected"`
 	LastMS    *int64           `json:"last_ms" doc:"When it was last in touch; null: never."`
@@ -45,6 +47,7 @@ type Office struct {
 	Version   string           `json:"version" doc:"The oldest that one of its machines runs; empty: unknown."`
 	Machines  int              `json:"machines"`
 	Needs     list[OfficeNeed] `json:"needs" doc:"What needs a hand, the most urgent first."`
+	Site      Site             `json:"site"`
 }
 
 // Expected says when an office is to be in touch, and whom to call if it isn't.
@@ -66,11 +69,13 @@ func (e Expected) Contract() fleet.Contract {
 
 // OfficeNeed is something of an office that needs a hand.
 type OfficeNeed struct {
-	Kind    string `json:"kind" enum:"silent,disk,refused,clock,power,backup"`
+	Kind    string `json:"kind" enum:"lost,version,silent,missing,disk,refused,clock,power,backup" doc:"lost: reported lost and not cut off; version: silent since an update, like others; missing: the box is silent and other machines aren't."`
 	Device  string `json:"device" doc:"Of the machine; empty: the whole office."`
 	Machine string `json:"machine" doc:"Its name."`
 	SinceMS int64  `json:"since_ms"`
-	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused."`
+	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many offices a version has silenced; how many on a silent office's feeder or line were heard since."`
+	LastMS  int64  `json:"last_ms,omitempty" doc:"When a lost or missing machine was last in touch."`
+	Version string `json:"version,omitempty" doc:"The one that is suspected."`
 	Days    *int   `json:"days" doc:"In how many days a disk is full if it fills on as it did; null: unknown."`
 }
 
@@ -93,6 +98,7 @@ type OfficeMachine struct {
 	Role      string              `json:"role" enum:"box,laptop,province"`
 	Connected bool                `json:"connected"`
 	Cut       bool                `json:"cut" doc:"The province has cut it off."`
+	Lost      bool                `json:"lost" doc:"It was reported lost."`
 	LastMS    *int64              `json:"last_ms" doc:"When it was last in touch."`
 	SaidMS    *int64              `json:"said_ms" doc:"When it last said how it is; null: never, as an older program."`
 	Bye       bool                `json:"bye" doc:"It said that it stops."`

@@ -30,6 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -78,6 +79,7 @@ type Daemon struct {
 	office    *officers.Office
 	numbers   *reception.Numbers
 	health    *health.Keeper
+	watch     *watch.Watch
 	desk      *provinceDesk // nil but on a province's hub
 	joins     joining
 	deciding  deciding

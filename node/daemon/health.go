@@ -18,6 +18,7 @@ import (
 
 // openHealth reads how this machine and others were.
 func (d *Daemon) openHealth() (err error) {
+	d.watch = d.newWatch()
 	d.health, err = health.Open(health.Config{
 		Own: d.self.Claims.Device, Store: d.store, Sign: d.sign, Claims: d.self.Directory.ByDevice, Now: d.opts.Now, Boot: bootID(), Log: d.opts.Log,
 	})

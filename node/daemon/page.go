@@ -89,6 +89,7 @@ func (d *Daemon) apiConfig() api.Config {
 	}
 	if d.desk != nil {
 		cfg.Province, cfg.Cutting, cfg.Offices = d.desk, d, d
+		cfg.Watch, cfg.Alarms = d.watch, d.watch.Alarms
 		cfg.Communes = communes{d}
 	}
 	return cfg
@@ -236,6 +237,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.leaveStuck(ctx) })
 	group.Go(func() error { return d.care(ctx) })
 	group.Go(func() error { return d.sayHow(ctx) })
+	group.Go(func() error { return d.watchOffices(ctx) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
 	group.Go(func() error { return d.keepJoining(ctx) })
 	d.front.begin()

@@ -34,6 +34,12 @@ func OpenPast(ctx context.Context, dir, passphrase string, opts Options) (*Past,
 	if err == nil {
 		err = d.hub.Ready(ctx)
 	}
+	// As at a real province's first start: a scope's first checkpoint is costly once there are records.
+	for _, scope := range d.self.Config.Scopes {
+		if err == nil {
+			err = d.decide(scope, nil)
+		}
+	}
 	if err != nil {
 		return nil, errors.Join(err, d.Close())
 	}
@@ -73,8 +79,15 @@ func (p *Past) Expect(by, commune string, e api.Expected) error { return p.d.Exp
 // Together writes all that machines say while f runs at once.
 func (p *Past) Together(f func() error) error { return p.d.health.Together(f) }
 
-// Say takes a machine's word about how it is.
-func (p *Past) Say(by crdt.Device, word []byte) error { return p.d.health.Read(by, word) }
+// Say takes a machine's word about how it is, as over a line.
+func (p *Past) Say(by crdt.Device, word []byte) error {
+	talk := p.d.health.Talk(by)
+	defer talk.Close(true)
+	return talk.Heard(word)
+}
+
+// Watch is where the administrator enters what is known of offices.
+func (p *Past) Watch() api.Watch { return p.d.watch }
 
 // Touch notes that a machine is in touch; no device: the province's own runs.
 func (p *Past) Touch(device crdt.Device) {

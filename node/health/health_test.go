@@ -180,3 +180,21 @@ func TestWhatWasLostComesWithTheNextBeat(t *testing.T) {
 		t.Errorf("the province has %d of 3 beats", v.held(hub, boxID))
 	}
 }
+
+func TestAStickIsAContactButTellsNothingOfTheClock(t *testing.T) {
+	v := newValley(t)
+	box, boxID := v.open(1, identity.RoleBox)
+	hub, hubID := v.open(9, identity.RoleHub)
+	v.beats(box, 1)
+	words, err := box.Write(hubID, 8)
+	if err != nil {
+		t.Fatal(err)
+	}
+	v.now = v.now.Add(5 * time.Hour)
+	if err := hub.Read(boxID, words[0]); err != nil {
+		t.Fatal(err)
+	}
+	if m := hub.Machines()[boxID]; len(m.Troubles) > 0 || m.TouchMS != v.now.UnixMilli() {
+		t.Errorf("after five hours on a motorbike: troubles %v, in touch at %d", m.Troubles, m.TouchMS)
+	}
+}

@@ -172,7 +172,7 @@ func (t *talk) Heard(word []byte) error {
 	k := t.k
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	held, gap, err := k.read(t.peer, word)
+	held, gap, err := k.read(t.peer, word, true)
 	if err != nil {
 		return err
 	}
@@ -189,8 +189,8 @@ func (t *talk) Heard(word []byte) error {
 
 // read takes what a peer said. It gives what to answer, and a gap that it wants to have filled;
 // zero values: nothing. What can't be read or believed is passed over: no line ends for it.
-// The caller holds mu.
-func (k *Keeper) read(by crdt.Device, word []byte) (answer, gap fleet.Held, err error) {
+// Only a word that came live, not on a stick, shows how the sender's clock goes. The caller holds mu.
+func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet.Held, err error) {
 	said, err := fleet.Read(word, by, k.cfg.Own)
 	if err != nil {
 		k.cfg.Log.Warn("a peer said something about how a machine is that can't be read", "peer", by, "error", err)
@@ -206,7 +206,10 @@ func (k *Keeper) read(by crdt.Device, word []byte) (answer, gap fleet.Held, err 
 		if m := k.machine(w.Device); !k.hub && len(m.Held) == 0 && w.From > 1 {
 			m.Held, _ = m.Held.Add(1, w.From-1) // who carries begins with what comes first
 		}
-		fresh, err := k.take(w, w.Device == by)
+		if m := k.machine(w.Device); k.hub && w.To() > m.Last.Number {
+			m.Touch(k.cfg.Now()) // news of a machine is a contact, whoever brings it
+		}
+		fresh, err := k.take(w, live && w.Device == by)
 		if answer = k.holds(w.Device); fresh && answer.First == 0 && w.Beats[len(w.Beats)-1].Bye == 0 {
 			answer = fleet.Held{} // all is well, and nobody waits for it
 		}
@@ -312,7 +315,7 @@ func (k *Keeper) Write(to crdt.Device, most int) (words [][]byte, err error) {
 func (k *Keeper) Read(by crdt.Device, word []byte) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	_, _, err := k.read(by, word) // the answer goes with the next bundle
+	_, _, err := k.read(by, word, false) // the answer goes with the next bundle
 	return err
 }
 

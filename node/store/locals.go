@@ -81,6 +81,7 @@ var localKinds = map[string]LocalKind{
 	// What people have entered on this machine.
 	"officers":   {true, Newest, NoValues},
 	"cut":        {true, Newest, NoValues},
+	"watch":      {true, Newest, NoValues},
 	"expected":   {true, Newest, NoValues},
 	"invitation": {true, Newest, NoValues},
 	"province":   {true, Newest, NoValues},

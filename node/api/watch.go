@@ -1,0 +1,118 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Watch takes what a province's administrator knows of offices, and serves metrics.
+type Watch interface {
+	// Announce enters a notice, or replaces the one with its ID.
+	Announce(Notice) error
+	Withdraw(id string) error
+	SetSite(commune string, s Site) error
+	// ImportSites reads a table of communes. It takes all rows or none.
+	ImportSites(file []byte) (SitesImported, error)
+	ReportLost(device string, lost bool) error
+
+	// Metrics are in Prometheus's text format, for whoever has the token.
+	Metrics(token string) ([]byte, error)
+	MetricsOpen() (bool, error)
+	// OpenMetrics makes a new token, which ends the last one.
+	OpenMetrics() (token string, err error)
+	CloseMetrics() error
+}
+
+// Site is where an office lies and what it depends on.
+type Site struct {
+	Region int    `json:"region" minimum:"0" maximum:"3" doc:"Region I to III of disadvantaged areas, as of today; 0: none."`
+	Feeder string `json:"feeder" maxLength:"60" doc:"The power line that it shares with others."`
+	Line   string `json:"line" maxLength:"60" doc:"The cable or mast that it shares with others."`
+}
+
+// SitesImported counts the rows of a table of communes.
+type SitesImported struct {
+	Taken     int `json:"taken"`
+	Elsewhere int `json:"elsewhere" doc:"Rows of other provinces, which were passed over."`
+}
+
+// Notice is an outage that the administrator knows of.
+type Notice struct {
+	ID       string   `json:"id,omitempty" maxLength:"16" doc:"Left out of a new one."`
+	Kind     string   `json:"kind" enum:"power,line,storm,works"`
+	Text     string   `json:"text" maxLength:"200"`
+	FromMS   int64    `json:"from_ms" minimum:"0"`
+	UntilMS  int64    `json:"until_ms" minimum:"0"`
+	Communes []string `json:"communes" nullable:"false" maxItems:"256"`
+}
+
+// Silence is one reason and the offices that it explains.
+type Silence struct {
+	Cause    string       `json:"cause" enum:"notice,province,power,line,together,bye"`
+	Name     string       `json:"name" doc:"Of the feeder or line, or the notice's id."`
+	Sure     string       `json:"sure" enum:"sure,likely,possible"`
+	Over     bool         `json:"over" doc:"The cause seems to have ended, but these offices haven't been due since."`
+	FirstMS  int64        `json:"first_ms" doc:"The earliest of their last contacts."`
+	LastMS   int64        `json:"last_ms" doc:"The latest."`
+	Communes list[string] `json:"communes"`
+}
+
+type noticeInput struct{ Body Notice }
+
+type withdrawNoticeInput struct {
+	ID string `path:"id" maxLength:"16"`
+}
+
+type siteInput struct {
+	Commune string `path:"commune" maxLength:"8"`
+	Body    Site
+}
+
+type sitesInput struct {
+	RawBody []byte `contentType:"application/octet-stream"`
+}
+
+type sitesOutput struct{ Body SitesImported }
+
+type reportLostInput struct {
+	Device string `path:"device" maxLength:"64"`
+	Body   struct {
+		Lost bool `json:"lost"`
+	}
+}
+
+// addWatch registers an operation of a province's administrator.
+func addWatch[I, O any](s *server, api huma.API, method, path, id, summary string, f func(context.Context, *I) (*O, error)) {
+	add(s, api, s.signedIn(schema.Manage, method, "/province"+path, id, summary), func(ctx context.Context, in *I) (*O, error) {
+		if s.Watch == nil {
+			return nil, errNoProvince
+		}
+		return f(ctx, in)
+	})
+}
+
+func (s *server) registerWatch(api huma.API) {
+	addWatch(s, api, http.MethodPost, "/notices", "announce-outage", "Enter or change works or a storm, which then explain silences.",
+		func(_ context.Context, in *noticeInput) (*struct{}, error) { return nil, s.Watch.Announce(in.Body) })
+	addWatch(s, api, http.MethodDelete, "/notices/{id}", "withdraw-outage", "Take a notice back.",
+		func(_ context.Context, in *withdrawNoticeInput) (*struct{}, error) {
+			return nil, s.Watch.Withdraw(in.ID)
+		})
+	addWatch(s, api, http.MethodPut, "/sites/{commune}", "set-site", "Set a commune's region, feeder and line.",
+		func(_ context.Context, in *siteInput) (*struct{}, error) {
+			return nil, s.Watch.SetSite(in.Commune, in.Body)
+		})
+	addWatch(s, api, http.MethodPost, "/sites", "import-sites", "Import regions, feeders and lines from Excel or CSV.",
+		func(_ context.Context, in *sitesInput) (*sitesOutput, error) {
+			done, err := s.Watch.ImportSites(in.RawBody)
+			return &sitesOutput{done}, err
+		})
+	addWatch(s, api, http.MethodPut, "/machines/{device}/lost", "report-lost", "Note that a machine was reported lost, or found. This cuts nothing off.",
+		func(_ context.Context, in *reportLostInput) (*struct{}, error) {
+			return nil, s.Watch.ReportLost(in.Device, in.Body.Lost)
+		})
+}

@@ -1,0 +1,66 @@
+package watch
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// sentences are the alarms by kind. Machines aren't named: people call them after their owners.
+// Notices and goodbyes have no sentence, since somebody knows of them already.
+var sentences = map[string]node.Text{
+	needLost:    {VI: "một máy được báo mất và chưa bị cắt", EN: "a machine was reported lost and isn't cut off"},
+	needVersion: {VI: "im ngay sau khi lên phiên bản {name}", EN: "silent since the update to {name}"},
+	needSilent:  {VI: "im quá hạn, không rõ lý do", EN: "silent for too long, for no known reason"},
+	needMissing: {VI: "hộp cơ quan im, máy khác vẫn nối", EN: "the box is silent, while other machines are in touch"},
+	"disk":      {VI: "đĩa đầy {n} %", EN: "a disk is {n} % full"},
+	"refused":   {VI: "máy khác không nhận việc lưu ở đây", EN: "other machines refuse its saves"},
+	"clock":     {VI: "đồng hồ sai", EN: "a clock is wrong"},
+	"power":     {VI: "mất điện nhiều lần trong tuần", EN: "several power cuts within a week"},
+	"backup":    {VI: "bản sao lưu đã cũ {n} ngày", EN: "the newest backup is {n} days old"},
+
+	"outage-power":    {VI: "{n} xã cùng im, có lẽ mất điện ({name})", EN: "{n} offices are silent, perhaps from a power cut ({name})"},
+	"outage-line":     {VI: "{n} xã cùng im, có lẽ đứt đường truyền ({name})", EN: "{n} offices are silent, perhaps from a broken line ({name})"},
+	"outage-together": {VI: "{n} xã im cùng một lúc", EN: "{n} offices fell silent at the same moment"},
+	"outage-province": {VI: "không nghe được xã nào; hãy xem đường truyền của tỉnh", EN: "no office is heard; check the province's own line"},
+	"server-disk":     {VI: "đĩa của máy chủ tỉnh đầy {n} %", EN: "the disk of the province's server is {n} % full"},
+}
+
+// alarms are those that hold now: one for each need, and one for a whole outage.
+func (s *survey) alarms() (all []alarms.Alarm) {
+	raise := func(kind, of, where, name string, n int, communes []string) {
+		if text, known := sentences[kind]; known {
+			fill := strings.NewReplacer("{name}", name, "{n}", strconv.Itoa(n)).Replace
+			all = append(all, alarms.Alarm{ID: kind + "/" + of, Kind: kind, Communes: communes, Text: where + ": " + fill(text.VI) + ".", English: where + ": " + fill(text.EN) + "."})
+		}
+	}
+	byCode := map[string]*office{}
+	for _, o := range s.offices {
+		byCode[o.Code] = o
+		for _, need := range o.Needs {
+			raise(need.Kind, o.Code+"/"+need.Device, o.Name, need.Version, need.Value, []string{o.Code})
+		}
+	}
+	for _, g := range s.silences() {
+		if slices.ContainsFunc(g.Communes, func(code string) bool { return byCode[code].trulyGone(s.Now) }) {
+			raise("outage-"+g.Cause, g.Name, byCode[g.Communes[0]].Name+", …", g.Name, len(g.Communes), g.Communes)
+		}
+	}
+	if _, full := s.Hub.Troubles[fleet.TroubleDisk]; full {
+		raise("server-disk", "", "Vùng Xa", "", int(s.Hub.Last.Full), []string{})
+	}
+	return all
+}
+
+// lateStart is how late neighbours may open on the same morning without an alarm.
+const lateStart = 3 * time.Hour
+
+func (o *office) trulyGone(now time.Time) bool {
+	w := o.witness(now)
+	return w.Dropped || now.Sub(w.Missed) >= lateStart
+}

@@ -1,0 +1,71 @@
+package watch
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// Office implements api.Offices. It surveys all, since an office's reason depends on the others.
+func (w *Watch) Office(commune string) (out api.OfficeHistory, err error) {
+	s, err := w.survey()
+	if err != nil {
+		return out, err
+	}
+	at := slices.IndexFunc(s.offices, func(o *office) bool { return o.Code == commune })
+	if at < 0 {
+		return out, node.Errorf(node.NotFound, "Không có xã nào mang mã %q đã vào tỉnh.", "no office with the code %q has joined the province", commune)
+	}
+	o := s.offices[at]
+	out.Office, out.NowMS = o.Office, s.Now.UnixMilli()
+	out.Propose(o.proposed)
+	o.known.Touched.Each(func(t time.Time) { out.Touched = append(out.Touched, t.UnixMilli()) })
+	for _, m := range o.all {
+		beats, err := w.cfg.Beats(m.Device)
+		if err != nil {
+			return out, err
+		}
+		out.Machines = append(out.Machines, s.history(m, beats))
+	}
+	return out, nil
+}
+
+// mostPoints is how many points of a graph a machine has at most.
+const mostPoints = 180
+
+var keyNames = map[fleet.Keys]string{fleet.KeysNone: "none", fleet.KeysEnvironment: "environment", fleet.KeysFile: "key-file", fleet.KeysPassword: "password"}
+
+func (s *survey) history(m Machine, beats []fleet.Heard) api.OfficeMachine {
+	last := m.Last
+	out := api.OfficeMachine{
+		Device: m.Device.String(), Name: m.Name, Role: m.Role, Connected: m.Connected, Cut: m.CutMS != 0, Lost: s.Lost[m.Device.String()] != 0,
+		LastMS: orNil(m.TouchMS), SaidMS: orNil(minMS(last.GotMin)), Bye: m.FarewellMS() > 0, Unsent: m.unsent(), Full: int(last.Full), FreeMiB: int(last.FreeMiB),
+		BackupMS: m.backupMS(), Cuts: int(last.Cuts), Keys: cmp.Or(keyNames[last.Keys], "unknown"), Version: last.Version,
+	}
+	for i, b := range beats {
+		beats[i] = b.Dated()
+	}
+	for _, part := range fleet.Timeline(beats, uint64(m.lastMS(s.Now)/minMS(1)), uint64(s.Now.Unix()/60)) {
+		out.Stretches = append(out.Stretches, api.OfficeStretch{Kind: string(part.Kind), FromMS: minMS(part.FromMin), UntilMS: minMS(part.UntilMin)})
+	}
+	slices.SortFunc(beats, func(a, b fleet.Heard) int { return cmp.Compare(a.Number, b.Number) })
+	for some := range slices.Chunk(beats, len(beats)/mostPoints+1) {
+		p := api.OfficePoint{AtMS: minMS(some[len(some)-1].AtMin)}
+		for _, b := range some {
+			p.Unsent, p.Full = max(p.Unsent, int(b.Unsent)), max(p.Full, int(b.Full))
+		}
+		out.Points = append(out.Points, p)
+	}
+	return out
+}
+
+func orNil(ms int64) *int64 {
+	if ms == 0 {
+		return nil
+	}
+	return &ms
+}

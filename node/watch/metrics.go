@@ -1,0 +1,142 @@
+package watch
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"crypto/subtle"
+	"encoding/hex"
+	"fmt"
+	"io"
+
+	"github.com/prometheus/client_golang/prometheus"
+	"github.com/prometheus/common/expfmt"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// OpenMetrics implements api.Watch. Only the token's hash is kept.
+func (w *Watch) OpenMetrics() (string, error) {
+	secret := make([]byte, 24)
+	if _, err := io.ReadFull(w.cfg.Rand, secret); err != nil {
+		return "", fmt.Errorf("draw a token: %w", err)
+	}
+	token := hex.EncodeToString(secret)
+	hash := sha256.Sum256([]byte(token))
+	return token, w.save(kindWatch, nameToken, hash[:])
+}
+
+// CloseMetrics implements api.Watch.
+func (w *Watch) CloseMetrics() error { return w.save(kindWatch, nameToken, nil) }
+
+// MetricsOpen implements api.Watch.
+func (w *Watch) MetricsOpen() (bool, error) {
+	var hash []byte
+	err := w.load(kindWatch, nameToken, &hash)
+	return hash != nil, err
+}
+
+func (w *Watch) admit(token string) error {
+	var want []byte
+	if err := w.load(kindWatch, nameToken, &want); err != nil {
+		return err
+	}
+	if got := sha256.Sum256([]byte(token)); subtle.ConstantTimeCompare(got[:], want) != 1 {
+		return node.Errorf(node.Unauthenticated, "Cần mã truy cập (Bearer), tạo ở Cài đặt › Cảnh báo.", "this needs the bearer token from Settings › Alarms")
+	}
+	return nil
+}
+
+// Metrics implements api.Watch. The process's own come from the library's default registry.
+func (w *Watch) Metrics(token string) ([]byte, error) {
+	if err := w.admit(token); err != nil {
+		return nil, err
+	}
+	s, err := w.survey()
+	if err != nil {
+		return nil, err
+	}
+	_, deliveries, err := w.Alarms.State()
+	if err != nil {
+		return nil, err
+	}
+	g := gauges{prometheus.NewRegistry()}
+	g.ofProvince(s, deliveries)
+	g.ofOffices(s.offices)
+	families, err := prometheus.Gatherers{g, prometheus.DefaultGatherer}.Gather()
+	var out bytes.Buffer
+	for _, family := range families {
+		if _, err := expfmt.MetricFamilyToText(&out, family); err != nil {
+			return nil, err
+		}
+	}
+	return out.Bytes(), err
+}
+
+// gauges are made anew for each scrape, so nothing stale remains.
+type gauges struct{ *prometheus.Registry }
+
+func (g gauges) add(name, help string, labels ...string) func(values ...string) prometheus.Gauge {
+	vector := prometheus.NewGaugeVec(prometheus.GaugeOpts{Namespace: "vungxa", Name: name, Help: help}, labels)
+	g.MustRegister(vector)
+	return vector.WithLabelValues
+}
+
+func (g gauges) ofProvince(s *survey, deliveries []alarms.Delivery) {
+	states := g.add("offices", "Offices in each state.", "state")
+	for _, state := range []fleet.State{fleet.Well, fleet.Due, fleet.Late, fleet.Explained, fleet.Silent, fleet.CutOff, fleet.New} {
+		states(string(state)).Set(0)
+	}
+	for _, o := range s.offices {
+		states(o.State).Inc()
+	}
+	silences := g.add("silence_offices", "Offices whose silence one reason explains.", "cause", "name")
+	for _, one := range s.silences() {
+		silences(one.Cause, one.Name).Set(float64(len(one.Communes)))
+	}
+	failing := g.add("alarm_channel_failing", "1 if the last alarm on a channel wasn't accepted.", "channel")
+	for _, d := range deliveries {
+		failing(d.Channel).Set(float64(min(1, len(d.Error))))
+	}
+	g.add("server_disk_used_ratio", "How full the disk of the province's server is, measured hourly.")().Set(float64(s.Hub.Last.Full) / 100)
+}
+
+// officeGauges have a value for each office of which it is known.
+var officeGauges = []struct {
+	name, help string
+	value      func(*office) (float64, bool)
+}{
+	{"last_contact_timestamp_seconds", "When the office was last in touch.", func(o *office) (float64, bool) { return seconds(o.LastMS) }},
+	{"oldest_unsent_timestamp_seconds", "When its oldest unsent save was made.", func(o *office) (float64, bool) { return seconds(o.OldestMS) }},
+	{"backup_timestamp_seconds", "When its newest backup was made.", func(o *office) (float64, bool) { return seconds(o.BackupMS) }},
+	{"unsent_saves", "Saves that hadn't reached the province, by its last word.", func(o *office) (float64, bool) { return float64(o.Unsent), true }},
+	{"conflicts", "Records in which a person has to choose.", func(o *office) (float64, bool) { return float64(o.Conflicts), true }},
+	{"disk_used_ratio", "How full its fullest disk is.", func(o *office) (float64, bool) { return float64(o.Full) / 100, o.Full > 0 }},
+}
+
+func seconds(ms *int64) (float64, bool) {
+	if ms == nil {
+		return 0, false
+	}
+	return float64(*ms / 1000), true
+}
+
+func (g gauges) ofOffices(all []*office) {
+	info := g.add("office_info", "Always 1; the labels describe the office.", "commune", "name", "state", "version", "region")
+	needs := g.add("office_needs", "What needs a hand at an office.", "commune", "name", "kind")
+	for _, o := range all {
+		info(o.Code, o.Name, o.State, o.Version, "III"[:o.Site.Region]).Set(1)
+		for _, need := range o.Needs {
+			needs(o.Code, o.Name, need.Kind).Inc()
+		}
+	}
+	for _, one := range officeGauges {
+		gauge := g.add("office_"+one.name, one.help, "commune", "name")
+		for _, o := range all {
+			if value, known := one.value(o); known {
+				gauge(o.Code, o.Name).Set(value)
+			}
+		}
+	}
+}

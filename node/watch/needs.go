@@ -1,0 +1,108 @@
+package watch
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// Kinds of needs beside a machine's own troubles.
+const (
+	needLost    = "lost"
+	needVersion = "version"
+	needSilent  = "silent"
+	needMissing = "missing"
+)
+
+var urgency = append([]fleet.Trouble{needLost, needVersion, needSilent, needMissing}, fleet.Order...)
+
+func (s *survey) findNeeds() {
+	alike, supplied := map[fleet.Reason]int{}, map[api.Site][]*office{}
+	for _, o := range s.offices {
+		alike[o.reason]++
+		if by := o.supply(); by != (api.Site{}) {
+			supplied[by] = append(supplied[by], o)
+		}
+	}
+	for _, o := range s.offices {
+		if o.reason.Cause == fleet.CauseVersion {
+			o.Needs = append(o.Needs, api.OfficeNeed{Kind: needVersion, SinceMS: o.since().UnixMilli(), Value: alike[o.reason], Version: o.reason.Name})
+		} else if o.is(fleet.Silent) {
+			o.Needs = append(o.Needs, api.OfficeNeed{Kind: needSilent, SinceMS: o.SinceMS, Value: heardAfter(supplied[o.supply()], o.since().AddDate(0, 0, 1))})
+		}
+		for _, m := range o.alive {
+			for _, need := range append(s.whereabouts(o, m), m.troubles(s.Now)...) {
+				need.Device, need.Machine = m.Device.String(), m.Name
+				o.Needs = append(o.Needs, need)
+			}
+		}
+		slices.SortStableFunc(o.Needs, func(a, b api.OfficeNeed) int {
+			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
+		})
+	}
+}
+
+// supply is what makes others the office's neighbours: its feeder, else its line.
+func (o *office) supply() api.Site {
+	if o.Site.Feeder != "" {
+		return api.Site{Feeder: o.Site.Feeder}
+	}
+	return api.Site{Line: o.Site.Line}
+}
+
+func heardAfter(all []*office, t time.Time) (n int) {
+	for _, o := range all {
+		if o.known.Last.After(t) {
+			n++
+		}
+	}
+	return n
+}
+
+// whereabouts finds a machine that was reported lost, or a box whose silence a laptop would hide.
+func (s *survey) whereabouts(o *office, m *Machine) []api.OfficeNeed {
+	last := m.lastMS(s.Now)
+	if at := s.Lost[m.Device.String()]; at != 0 {
+		return []api.OfficeNeed{{Kind: needLost, SinceMS: at, LastMS: last}}
+	}
+	if m.Role != "box" || last == 0 || o.since().UnixMilli()-last < dayMS {
+		return nil
+	}
+	own := o.known
+	own.Last, own.Reason = time.UnixMilli(last), time.Time{}
+	// After an outage the laptop may be back first, so it must have been heard for a while without the box.
+	standing, without := o.contract.Judge(own, s.Now), 0
+	own.Touched.Each(func(hour time.Time) {
+		if hour.After(own.Last) {
+			without++
+		}
+	})
+	if standing.State != fleet.Silent || without < 3 || o.since().Before(standing.Since) {
+		return nil
+	}
+	return []api.OfficeNeed{{Kind: needMissing, SinceMS: standing.Since.UnixMilli(), LastMS: last}}
+}
+
+func (m *Machine) troubles(now time.Time) (all []api.OfficeNeed) {
+	for kind, since := range m.Needs(now) {
+		need := api.OfficeNeed{Kind: string(kind), SinceMS: since}
+		switch kind {
+		case fleet.TroubleDisk:
+			need.Value = int(m.Last.Full)
+			if days, ok := m.DiskDays(); ok {
+				need.Days = &days
+			}
+		case fleet.TroubleClock:
+			need.Value = int(m.Last.AheadMin)
+		case fleet.TroubleBackup:
+			need.Value = int(m.Last.BackupDay) - 1
+		case fleet.TroubleRefused:
+			need.Value = int(m.Last.Refused)
+		}
+		all = append(all, need)
+	}
+	return all
+}

@@ -1,0 +1,139 @@
+package watch
+
+import (
+	"time"
+
+	"golang.org/x/mod/semver"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// office is what the page shows of one, with what that rests on.
+type office struct {
+	api.Office
+	all      []Machine
+	alive    []*Machine // not cut off
+	known    fleet.Known
+	contract fleet.Contract
+	proposed *api.Expected
+	reason   fleet.Reason
+	over     bool // the reason is only remembered
+}
+
+func (o *office) is(s fleet.State) bool { return o.State == string(s) }
+
+// since is when the office's silence began.
+func (o *office) since() time.Time {
+	if o.known.Last.IsZero() {
+		return o.known.Joined
+	}
+	return o.known.Last
+}
+
+func (s *survey) office(c Commune, said expected) *office {
+	o := &office{
+		Office: api.Office{Code: c.Code, Name: c.Name, Set: said.Set, Site: s.Sites[c.Code].on(s.Now)}, all: c.Machines,
+		known: fleet.Known{Joined: time.UnixMilli(c.JoinedMS), Set: said.Set, DaysOff: s.DaysOff, Ran: s.Hub.Touched},
+	}
+	var last, cut int64
+	for i := range c.Machines {
+		m := &c.Machines[i]
+		o.known.Touched = o.known.Touched.With(m.Touched)
+		last, cut = max(last, m.lastMS(s.Now)), max(cut, m.CutMS)
+		if m.CutMS == 0 {
+			o.add(m)
+		}
+	}
+	if last > 0 {
+		o.LastMS, o.known.Last = &last, time.UnixMilli(last)
+	}
+	if o.Machines == 0 && cut > 0 {
+		o.known.Cut = time.UnixMilli(cut)
+	}
+	o.agree(said, s.Now)
+	return o
+}
+
+// agree finds the contract: what people said, else what the office does, else what is usual.
+func (o *office) agree(said expected, now time.Time) {
+	o.contract = fleet.Usual
+	if c, ok := fleet.Propose(o.known.Touched, o.known.Ran, now); ok {
+		o.contract, o.proposed = c, new(expectedAs(c))
+	}
+	if said.Set {
+		o.contract = said.Contract()
+	}
+	o.Expected = expectedAs(o.contract)
+	o.Expected.Phone, o.Expected.Note = said.Phone, said.Note
+}
+
+func expectedAs(c fleet.Contract) api.Expected {
+	return api.Expected{Days: int(c.Days), From: c.From, To: c.To, SilentHours: c.SilentHours}
+}
+
+// add adds up what the office's machines said.
+func (o *office) add(m *Machine) {
+	o.alive, o.Machines, o.Connected = append(o.alive, m), o.Machines+1, o.Connected || m.Connected
+	last := m.Last.Dated()
+	if last.Number == 0 {
+		return
+	}
+	if unsent := m.unsent(); unsent > 0 {
+		o.Unsent = max(o.Unsent, unsent) // colleagues count the same saves
+		if oldest := minMS(last.AtMin - min(last.AtMin, last.OldestMin)); o.OldestMS == nil || oldest < *o.OldestMS {
+			o.OldestMS = &oldest
+		}
+	}
+	o.Full, o.Conflicts = max(o.Full, int(last.Full)), max(o.Conflicts, int(last.Conflicts))
+	if at := m.backupMS(); at != nil && (o.BackupMS == nil || *at > *o.BackupMS) {
+		o.BackupMS = at
+	}
+	if o.Version == "" || semver.Compare(last.Version, o.Version) < 0 {
+		o.Version = last.Version
+	}
+}
+
+// witness describes an office that has a machine.
+func (o *office) witness(now time.Time) fleet.Witness {
+	m := o.alive[0]
+	for _, other := range o.alive {
+		if other.TouchMS > m.TouchMS {
+			m = other
+		}
+	}
+	bye := m.FarewellMS() > 0
+	w := fleet.Witness{
+		Code: o.Code, Feeder: o.Site.Feeder, Line: o.Site.Line, Last: o.since(),
+		Bye: bye && !m.RoutineBye(), Version: m.Last.Version, Updated: time.UnixMilli(m.UpdatedMS),
+	}
+	if deadline := o.contract.Deadline(o.known, w.Last, now); !now.Before(deadline) {
+		w.Missed = deadline
+	}
+	w.Dropped = !bye && o.known.Dropped(now)
+	return w
+}
+
+func (m *Machine) lastMS(now time.Time) int64 {
+	if m.Connected && m.CutMS == 0 {
+		return now.UnixMilli()
+	}
+	return m.TouchMS
+}
+
+// unsent is what the machine had not sent, unless the province has all of its saves by now.
+func (m *Machine) unsent() int {
+	if m.Last.Unsent <= m.Last.Saves && m.Entries >= m.Last.Saves {
+		return 0
+	}
+	return int(m.Last.Unsent)
+}
+
+func (m *Machine) backupMS() *int64 {
+	if m.Last.BackupDay == 0 {
+		return nil
+	}
+	return new(minMS(m.Last.Dated().AtMin) - int64(m.Last.BackupDay-1)*dayMS)
+}
+
+func minMS(min uint64) int64 { return int64(min) * time.Minute.Milliseconds() }

@@ -1,0 +1,78 @@
+package watch
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// site is api.Site with the region's history: regions are decreed for a period.
+type site struct {
+	Regions []period `json:"regions,omitempty"` // in the order of From
+	Feeder  string   `json:"feeder,omitempty"`
+	Line    string   `json:"line,omitempty"`
+}
+
+// period includes both its days; an empty one leaves that end open.
+type period struct {
+	Region int    `json:"region"`
+	From   string `json:"from,omitempty"`
+	Until  string `json:"until,omitempty"`
+}
+
+func (s site) on(now time.Time) api.Site {
+	out, day := api.Site{Feeder: s.Feeder, Line: s.Line}, now.Format(time.DateOnly)
+	for _, p := range s.Regions {
+		if p.From <= day && (p.Until == "" || day <= p.Until) {
+			out.Region = p.Region
+		}
+	}
+	return out
+}
+
+// add replaces the period that begins on the same day. One without dates replaces all.
+func (s *site) add(p period) {
+	s.Regions = append(slices.DeleteFunc(s.Regions, func(old period) bool { return old.From == p.From || p.From+p.Until == "" }), p)
+	slices.SortFunc(s.Regions, func(a, b period) int { return strings.Compare(a.From, b.From) })
+}
+
+// plain is a name without accents, case and punctuation.
+func plain(name string) string { return strings.Join(schema.Words(name), " ") }
+
+// spellings makes "lo 371" and "Lộ 371" one feeder: the first spelling stands.
+type spellings map[string]string
+
+func (n notes) spellings(except string) spellings {
+	known := spellings{}
+	for code, s := range n.Sites {
+		if code != except {
+			known.of(s.Feeder)
+			known.of(s.Line)
+		}
+	}
+	return known
+}
+
+func (s spellings) of(name string) string {
+	key := plain(name)
+	if key != "" && s[key] == "" {
+		s[key] = strings.Join(strings.Fields(name), " ")
+	}
+	return s[key]
+}
+
+// SetSite implements api.Watch. A new region holds from today.
+func (w *Watch) SetSite(commune string, to api.Site) error {
+	return w.edit(func(f Facts, n *notes) error {
+		s, names := n.Sites[commune], n.spellings(commune)
+		s.Feeder, s.Line = names.of(to.Feeder), names.of(to.Line)
+		if s.on(f.Now).Region != to.Region {
+			s.add(period{Region: to.Region, From: f.Now.Format(time.DateOnly)})
+		}
+		n.Sites[commune] = s
+		return f.has(commune)
+	})
+}

@@ -1,0 +1,168 @@
+package watch
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+	"time"
+	"unicode/utf8"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// headings are the columns of a table of communes, by what people call them.
+var headings = map[string]string{
+	"ma xa": "code", "ma": "code", "code": "code",
+	"xa": "name", "ten xa": "name", "commune": "name",
+	"khu vuc": "region", "region": "region",
+	"tu ngay": "from", "from": "from",
+	"den ngay": "until", "until": "until",
+	"duong dien": "feeder", "feeder": "feeder",
+	"duong truyen": "line", "line": "line",
+}
+
+var regions = map[string]int{"i": 1, "ii": 2, "iii": 3, "1": 1, "2": 2, "3": 3, "0": 0, "khong": 0, "none": 0}
+
+// Limits of a table.
+const (
+	mostRows    = 20_000
+	mostPeriods = 20
+	longestName = 60
+)
+
+var errNoTable = node.Errorf(node.Invalid,
+	"Bảng cần có cột “Mã xã” hoặc “Xã”, và ít nhất một cột “Khu vực”, “Đường điện”, “Đường truyền”.",
+	"the table needs a column “Code” or “Commune”, and at least one of “Region”, “Feeder”, “Line”")
+
+// table is an import under way.
+type table struct {
+	api.SitesImported
+	columns map[string]int    // nil until the headings are found
+	codes   map[string]string // by code and plain name; empty where two communes share a name
+	country map[string]bool
+	names   spellings
+	sites   map[string]site
+}
+
+// ImportSites implements api.Watch. An empty cell changes nothing.
+func (w *Watch) ImportSites(file []byte) (api.SitesImported, error) {
+	book, err := sheet.Open(sheet.Bytes(file), sheet.Hint{})
+	if err != nil {
+		return api.SitesImported{}, err
+	}
+	defer book.Close()
+	t := table{country: map[string]bool{}}
+	for c := range places.All() {
+		t.country[c.Code] = true
+	}
+	err = w.edit(func(f Facts, n *notes) error {
+		t.codes, t.names, t.sites = codesOf(f.Communes), n.spellings(""), n.Sites
+		for _, s := range book.Sheets {
+			if err := t.read(s); err != nil || t.columns != nil {
+				return err
+			}
+		}
+		return errNoTable
+	})
+	return t.SitesImported, err
+}
+
+func codesOf(all []Commune) map[string]string {
+	codes := map[string]string{}
+	for _, c := range all {
+		_, short, _ := strings.Cut(plain(c.Name), " ")
+		for _, key := range []string{c.Code, plain(c.Name), short} {
+			if _, taken := codes[key]; taken {
+				codes[key] = ""
+			} else {
+				codes[key] = c.Code
+			}
+		}
+	}
+	return codes
+}
+
+func (t *table) read(s *sheet.Sheet) error {
+	for row, err := range s.Rows() {
+		switch {
+		case err != nil:
+			return err
+		case row.Number > mostRows:
+			return node.Errorf(node.Invalid, "Bảng có hơn %d dòng.", "the table has more than %d rows", mostRows)
+		case t.columns == nil:
+			t.columns = columnsOf(row)
+		default:
+			if vi, en := t.take(row); vi != "" {
+				return &node.Error{Code: node.Invalid, Message: node.Text{
+					VI: fmt.Sprintf("Dòng %d: %s. Chưa nhập dòng nào.", row.Number, vi), EN: fmt.Sprintf("row %d: %s; nothing was imported", row.Number, en),
+				}}
+			}
+		}
+	}
+	return nil
+}
+
+// columnsOf returns the columns of a row of headings, counted from 1, or nil for any other row.
+func columnsOf(row sheet.Row) map[string]int {
+	at := map[string]int{}
+	for i, c := range row.Cells {
+		at[headings[plain(c.Text)]] = i + 1
+	}
+	if at["code"]+at["name"] == 0 || at["region"]+at["feeder"]+at["line"] == 0 {
+		return nil
+	}
+	return at
+}
+
+// take applies a row, or says what is wrong with it.
+func (t *table) take(row sheet.Row) (vi, en string) {
+	cell := func(column string) string {
+		if t.columns[column] == 0 {
+			return ""
+		}
+		return row.At(t.columns[column] - 1).Text
+	}
+	key := plain(cell("name"))
+	if cell("code") != "" {
+		key = fmt.Sprintf("%05s", cell("code")) // Excel drops leading zeros
+	}
+	code := t.codes[key]
+	s := t.sites[code]
+	region, known := regions[strings.TrimSpace(strings.TrimPrefix(strings.TrimPrefix(plain(cell("region")), "khu vuc"), "kv"))]
+	from, goodFrom := dayOf(cell("from"))
+	until, goodUntil := dayOf(cell("until"))
+	switch {
+	case code == "" && t.country[key]:
+		t.Elsewhere++
+		return "", ""
+	case code == "":
+		return "không rõ là xã nào của tỉnh; hãy ghi đúng mã xã", "this isn't clearly one commune of the province; give its code"
+	case !known && cell("region") != "":
+		return "khu vực phải là I, II, III hoặc “không”", "the region must be I, II, III or “none”"
+	case !goodFrom || !goodUntil || until != "" && until < from:
+		return "ngày cần có dạng 31/12/2026, ngày đầu trước ngày cuối", "write days as 31/12/2026, the first before the last"
+	case max(utf8.RuneCountInString(cell("feeder")), utf8.RuneCountInString(cell("line"))) > longestName:
+		return "tên đường điện hoặc đường truyền quá dài", "the name of the feeder or line is too long"
+	case known:
+		s.add(period{region, from, until})
+	}
+	if len(s.Regions) > mostPeriods {
+		return "xã này có quá nhiều giai đoạn", "this commune has too many periods"
+	}
+	s.Feeder, s.Line = cmp.Or(t.names.of(cell("feeder")), s.Feeder), cmp.Or(t.names.of(cell("line")), s.Line)
+	t.sites[code] = s
+	t.Taken++
+	return "", ""
+}
+
+func dayOf(text string) (day string, ok bool) {
+	for _, layout := range []string{"2/1/2006", time.DateOnly, sheet.DateLayout} {
+		if t, err := time.Parse(layout, text); err == nil {
+			return t.Format(time.DateOnly), true
+		}
+	}
+	return "", text == ""
+}

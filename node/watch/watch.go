@@ -1,0 +1,139 @@
+// Package watch is how a province watches its offices. It applies the rules of package fleet to
+// what machines have said and the administrator has entered, and gives the result to the page, to
+// Prometheus and to package alarms. All three therefore agree.
+package watch
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"log/slog"
+	"maps"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// Facts is what the province has observed up to a moment.
+type Facts struct {
+	Now      time.Time // in the offices' zone
+	Hub      fleet.Machine
+	DaysOff  map[string]bool
+	Communes []Commune
+}
+
+// Commune is one of the province's.
+type Commune struct {
+	Code, Name string
+	JoinedMS   int64 // 0 if it hasn't
+	Machines   []Machine
+}
+
+// Machine is one of an office's.
+type Machine struct {
+	fleet.Machine
+	Device     crdt.Device
+	Name, Role string
+	Connected  bool
+	CutMS      int64  // 0 unless it was cut off
+	Entries    uint64 // its saves that the province holds
+}
+
+// Store keeps items that belong to this machine.
+type Store interface {
+	Local(kind, name string) ([]byte, error)
+	StoreLocal(kind, name string, value []byte) error
+}
+
+// Kinds and names of these items.
+const (
+	kindExpected = "expected" // by commune
+	kindWatch    = "watch"
+	nameNotes    = "notes"
+	nameExcuses  = "excuses"
+	nameAlarms   = "alarms"
+	nameToken    = "token"
+)
+
+// Config is what a Watch works with.
+type Config struct {
+	Store Store
+	Facts func() (Facts, error)
+	Beats func(crdt.Device) ([]fleet.Heard, error)
+	Now   func() time.Time
+	Rand  io.Reader
+	Log   *slog.Logger
+}
+
+// Watch implements api.Offices and api.Watch. It is safe for concurrent use.
+type Watch struct {
+	Alarms  *alarms.Sender
+	cfg     Config
+	editing sync.Mutex // held while the notes are read, changed and written
+}
+
+// New makes a Watch. It reads nothing yet.
+func New(cfg Config) *Watch {
+	return &Watch{cfg: cfg, Alarms: alarms.New(alarms.Config{
+		Load: func() ([]byte, error) { return cfg.Store.Local(kindWatch, nameAlarms) },
+		Save: func(b []byte) error { return cfg.Store.StoreLocal(kindWatch, nameAlarms, b) },
+		Now:  cfg.Now,
+	})}
+}
+
+// every is the time between rounds. The first waits too, so offices can reconnect after a start.
+const every = 5 * time.Minute
+
+// Run makes rounds until ctx ends.
+func (w *Watch) Run(ctx context.Context) {
+	tick := time.NewTicker(every)
+	defer tick.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			return
+		case <-tick.C:
+		case <-w.Alarms.Changed():
+		}
+		if err := w.round(ctx); err != nil {
+			w.cfg.Log.Error("checking the offices for alarms failed; the next round tries again", "error", err)
+		}
+	}
+}
+
+// round remembers who is excused, and sends what is new.
+func (w *Watch) round(ctx context.Context) error {
+	s, err := w.survey()
+	if err != nil {
+		return err
+	}
+	if next := s.nextExcuses(); !maps.Equal(next, s.excuses) {
+		err = w.save(kindWatch, nameExcuses, next)
+	}
+	return errors.Join(err, w.Alarms.Raise(ctx, s.alarms()))
+}
+
+// load leaves the value as it is if there is no such item.
+func (w *Watch) load(kind, name string, into any) error {
+	b, err := w.cfg.Store.Local(kind, name)
+	if err != nil || b == nil {
+		return err
+	}
+	if err := json.Unmarshal(b, into); err != nil {
+		return fmt.Errorf("read the item %s/%s: %w", kind, name, err)
+	}
+	return nil
+}
+
+func (w *Watch) save(kind, name string, value any) error {
+	b, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	return w.cfg.Store.StoreLocal(kind, name, b)
+}
