@@ -106,7 +106,8 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 			return fmt.Errorf("tell what %s did: %w", n.office.Commune.Name, err)
 		}
 	}
-	return nil
+	clock = o.Now
+	return s.enter(all)
 }
 
 // neighbourStream is the source of chance for them, apart from those of package sample.

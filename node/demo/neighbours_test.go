@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 )
 
-var communes = flag.Int("communes", 24, "of the province that is made")
+var communes = flag.Int("communes", 20, "of the province that is made")
 
 // A province of many communes has each kind of trouble, and none of its offices is there twice.
 func TestNeighbours(t *testing.T) {
@@ -50,11 +50,14 @@ func TestNeighbours(t *testing.T) {
 			seen[need.Kind]++
 		}
 	}
+	for _, s := range all.Silences {
+		seen["by "+s.Cause] += len(s.Communes)
+	}
 	t.Log(seen)
 	if len(all.Offices) != o.Communes {
 		t.Errorf("%d offices", len(all.Offices))
 	}
-	for _, kind := range []string{"well", "silent", "new", "disk", "clock", "power", "backup"} {
+	for _, kind := range []string{"well", "silent", "new", "disk", "clock", "power", "backup", "lost", "version", "by power", "by notice", "by bye"} {
 		if seen[kind] == 0 {
 			t.Errorf("no office is or has %q", kind)
 		}

@@ -1,6 +1,7 @@
 package demo
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"errors"
@@ -32,7 +33,8 @@ type machine struct {
 
 	number, starts, cuts uint64 // of its beats, starts and power cuts so far
 	began, stopped       time.Time
-	reached              int // how many of its saves had reached the province
+	reached              int    // how many of its saves had reached the province
+	waiting              uint64 // saves that it told of before it fell silent
 }
 
 // story tells the province what its offices did.
@@ -64,11 +66,10 @@ func (s *story) tell(ctx context.Context, n *neighbour) error {
 		for i, m := range n.machines {
 			h := n.habit
 			if i > 0 { // a laptop goes home in the evening
-				h = habit{days: h.days, often: h.often, bye: h.bye, valley: h.valley, version: h.version}
+				h = habit{days: h.days, often: h.often, bye: h.bye, version: h.version, update: h.update}
 			}
 			for day := midnight(n.joined); day.Before(n.ends); day = day.AddDate(0, 0, 1) {
-				last := h.valley && day.Equal(midnight(n.ends)) // when its power went away it was on
-				if last || h.on(day) && s.draw.Float64() < h.often {
+				if h.on(day) && s.draw.Float64() < h.often {
 					if err := s.day(n, h, m, day); err != nil {
 						return err
 					}
@@ -83,6 +84,12 @@ func (s *story) tell(ctx context.Context, n *neighbour) error {
 // switched off.
 func (s *story) day(n *neighbour, h habit, m *machine, day time.Time) error {
 	from, until := day.Add(7*time.Hour+time.Duration(s.draw.IntN(60))*time.Minute), day.Add(16*time.Hour+time.Duration(30+s.draw.IntN(60))*time.Minute)
+	if h.always {
+		from, until = day, day.Add(24*time.Hour-time.Minute)
+	}
+	if day.Equal(midnight(n.ends)) && n.ends.Before(s.now) {
+		h.version, m.waiting = cmp.Or(h.update, h.version), uint64(s.draw.IntN(8))
+	}
 	if from.Before(n.joined) {
 		from = n.joined.Add(time.Minute)
 	}
@@ -94,9 +101,6 @@ func (s *story) day(n *neighbour, h habit, m *machine, day time.Time) error {
 	}
 	if err := s.say(h, m, from, 0); err != nil {
 		return err
-	}
-	if h.always {
-		until = day.Add(24 * time.Hour)
 	}
 	last := n.ends
 	if until.Before(last) {
@@ -140,12 +144,16 @@ func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 		full = uint64(max(20, 94-h.fills*int(s.now.Sub(at).Hours()/24)/10))
 	}
 	b := fleet.Beat{
-		AtMin: minutesOf(at.Add(time.Duration(h.ahead) * time.Minute)), UpMin: minutesOf(at) - minutesOf(m.began), Starts: m.starts, Cuts: m.cuts,
+		AtMin: minutesOf(at), UpMin: minutesOf(at) - minutesOf(m.began), Starts: m.starts, Cuts: m.cuts,
 		OffMin: max(0, minutesOf(m.began)-min(minutesOf(m.began), minutesOf(m.stopped))), Bye: bye, Unsent: uint64(saved - m.reached), Full: full,
 		FreeMiB: (100 - full) * diskMiB / 100, BackupDay: uint64(1 + at.YearDay()%7), Keys: m.protected, Saves: uint64(saved), Version: h.runs(),
 	}
 	if b.Unsent > 0 {
 		b.OldestMin = uint64(at.Sub(m.saved[m.reached]).Minutes())
+	}
+	b.Unsent, b.Saves = b.Unsent+m.waiting, b.Saves+m.waiting
+	if h.reset && at.After(s.now.AddDate(0, 0, -4)) {
+		b.AtMin = b.UpMin
 	}
 	if h.backup > 0 {
 		b.BackupDay = uint64(max(1, h.backup-int(s.now.Sub(at).Hours()/24)))
