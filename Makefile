@@ -179,6 +179,18 @@ ROWS ?= 100000
 long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory
 	@sh $(WORKSHOP)/long-list.sh bin/vungxa $(ROWS)
 
+.PHONY: fleet comeback monitoring
+fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
+	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 200
+	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/fleet.mjs
+
+COMMUNES ?= 168
+comeback: ## COMMUNES (168) offices of 300 saves each come back within a minute; needs 10 GB of memory
+	@go test -count=1 -timeout 0 -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'
+
+monitoring: ## try /metrics, the alert rules and the dashboard's queries with Prometheus (Debian: prometheus)
+	@go test -count=1 -run '^TestPrometheus$$' -v ./node/systemtest -prometheus
+
 LAPSED ?= 10000
 lapsed: ## let a device come back after a year with LAPSED saves (10000)
 	@go test -count=1 -timeout 0 -run '^TestALapsed' -v ./node/engine -lapsed.saves $(LAPSED)
