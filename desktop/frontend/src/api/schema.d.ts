@@ -1348,6 +1348,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/alarms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Where alarms go, and how the last attempts went.
+         * @description Needs the right manage.
+         */
+        get: operations["alarms"];
+        /**
+         * Set where alarms go.
+         * @description Needs the right manage.
+         */
+        put: operations["set-alarms"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/alarms/test": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a test on each channel. The deliveries show the outcome.
+         * @description Needs the right manage.
+         */
+        post: operations["test-alarms"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/asks": {
         parameters: {
             query?: never;
@@ -1533,6 +1577,90 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/machines/{device}/lost": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Note that a machine was reported lost, or found. This cuts nothing off.
+         * @description Needs the right manage.
+         */
+        put: operations["report-lost"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/metrics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a token for /metrics, in place of the last one.
+         * @description Needs the right manage.
+         */
+        post: operations["open-metrics"];
+        /**
+         * End the token for /metrics.
+         * @description Needs the right manage.
+         */
+        delete: operations["close-metrics"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Enter or change works or a storm, which then explain silences.
+         * @description Needs the right manage.
+         */
+        post: operations["announce-outage"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/notices/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take a notice back.
+         * @description Needs the right manage.
+         */
+        delete: operations["withdraw-outage"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/offices": {
         parameters: {
             query?: never;
@@ -1631,6 +1759,46 @@ export interface paths {
          * @description Needs the right manage.
          */
         post: operations["end-rule"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/sites": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import regions, feeders and lines from Excel or CSV.
+         * @description Needs the right manage.
+         */
+        post: operations["import-sites"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/sites/{commune}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Set a commune's region, feeder and line.
+         * @description Needs the right manage.
+         */
+        put: operations["set-site"];
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -2230,6 +2398,12 @@ export interface components {
             /** Format: int64 */
             until_ms: number;
         };
+        Alarms: {
+            /** @description Without the password. */
+            channels: components["schemas"]["Channels"];
+            deliveries: components["schemas"]["Delivery"][];
+            metrics_open: boolean;
+        };
         Arriving: {
             /**
              * Format: int64
@@ -2410,6 +2584,20 @@ export interface components {
             };
             /** @description Of the record that the form was opened on: what came since is not overwritten. */
             version: string;
+        };
+        Channels: {
+            from: string;
+            /** @description Empty keeps the stored one for the same server and user. */
+            password?: string;
+            /** @enum {string} */
+            security: "starttls" | "tls" | "none";
+            /** @description The mail server as host:port; empty: no mail. */
+            server: string;
+            /** @description Addresses, separated by commas. */
+            to: string;
+            user: string;
+            /** @description Gets a POST with JSON; empty: none. */
+            webhook: string;
         };
         Checking: {
             /**
@@ -2635,6 +2823,14 @@ export interface components {
             at_ms: number;
             device_name: string;
             officer: string;
+        };
+        Delivery: {
+            /** Format: int64 */
+            at_ms: number;
+            /** @enum {string} */
+            channel: "mail" | "webhook";
+            /** @description Empty if it was accepted. */
+            error: string;
         };
         DigitInputBody: {
             /**
@@ -3559,6 +3755,10 @@ export interface components {
             urgent: boolean;
             vi: string;
         };
+        MetricsTokenOutputBody: {
+            /** @description The bearer token for /metrics. It is shown only once. */
+            token: string;
+        };
         MissingRow: {
             about: string;
             code: string;
@@ -3630,6 +3830,18 @@ export interface components {
             /** @description The page is seen from another machine. */
             visited: boolean;
         };
+        Notice: {
+            communes: string[];
+            /** Format: int64 */
+            from_ms: number;
+            /** @description Left out of a new one. */
+            id?: string;
+            /** @enum {string} */
+            kind: "power" | "line" | "storm" | "works";
+            text: string;
+            /** Format: int64 */
+            until_ms: number;
+        };
         Office: {
             /**
              * Format: int64
@@ -3668,8 +3880,9 @@ export interface components {
              * @description Since when it is in this state.
              */
             since_ms: number;
+            site: components["schemas"]["Site"];
             /**
-             * @description due: it is expected now; late: it was, and may still be silent; explained: silent for longer than it may be, and it had said that it stops; silent: the same without a reason.
+             * @description due: it is expected now; late: it was, and may still be silent; explained: missed for a reason that is among the silences; silent: silent for longer than it may be, without one.
              * @enum {string}
              */
             state: "well" | "due" | "late" | "explained" | "silent" | "cut" | "new";
@@ -3719,6 +3932,8 @@ export interface components {
              * @description When it was last in touch.
              */
             last_ms: number | null;
+            /** @description It was reported lost. */
+            lost: boolean;
             name: string;
             points: components["schemas"]["OfficePoint"][];
             /** @enum {string} */
@@ -3742,17 +3957,27 @@ export interface components {
             days: number | null;
             /** @description Of the machine; empty: the whole office. */
             device: string;
-            /** @enum {string} */
-            kind: "silent" | "disk" | "refused" | "clock" | "power" | "backup";
+            /**
+             * @description lost: reported lost and not cut off; version: silent since an update, like others; missing: the box is silent and other machines aren't.
+             * @enum {string}
+             */
+            kind: "lost" | "version" | "silent" | "missing" | "disk" | "refused" | "clock" | "power" | "backup";
+            /**
+             * Format: int64
+             * @description When a lost or missing machine was last in touch.
+             */
+            last_ms?: number;
             /** @description Its name. */
             machine: string;
             /** Format: int64 */
             since_ms: number;
             /**
              * Format: int64
-             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused.
+             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many offices a version has silenced; how many on a silent office's feeder or line were heard since.
              */
             value: number;
+            /** @description The one that is suspected. */
+            version?: string;
         };
         OfficeOfficer: {
             /** @description Fields of work: codes of the list LinhVuc. */
@@ -4266,9 +4491,13 @@ export interface components {
             office: string;
         };
         ProvinceOffices: {
+            /** @description Works and storms that were entered and aren't long over. */
+            notices: components["schemas"]["Notice"][];
             /** Format: int64 */
             now_ms: number;
             offices: components["schemas"]["Office"][];
+            /** @description Why offices are silent, the largest group first. */
+            silences: components["schemas"]["Silence"][];
             /** @description How many saves had not reached the province on each of the last 30 days, as the machines said; the last is today. */
             unsent: number[];
         };
@@ -4477,6 +4706,9 @@ export interface components {
             /** @enum {string} */
             origin: "register" | "last" | "typed" | "empty";
             value: string;
+        };
+        ReportLostInputBody: {
+            lost: boolean;
         };
         ReportOrder: {
             /** @description None: all. */
@@ -4855,9 +5087,50 @@ export interface components {
             /** @description For the header X-Vungxa-Session; keep it in this tab only. */
             secret: string;
         };
+        Silence: {
+            /** @enum {string} */
+            cause: "notice" | "province" | "power" | "line" | "together" | "bye";
+            communes: string[];
+            /**
+             * Format: int64
+             * @description The earliest of their last contacts.
+             */
+            first_ms: number;
+            /**
+             * Format: int64
+             * @description The latest.
+             */
+            last_ms: number;
+            /** @description Of the feeder or line, or the notice's id. */
+            name: string;
+            /** @description The cause seems to have ended, but these offices haven't been due since. */
+            over: boolean;
+            /** @enum {string} */
+            sure: "sure" | "likely" | "possible";
+        };
         Similar: {
             /** @description Newest first. */
             records: components["schemas"]["Record"][];
+        };
+        Site: {
+            /** @description The power line that it shares with others. */
+            feeder: string;
+            /** @description The cable or mast that it shares with others. */
+            line: string;
+            /**
+             * Format: int64
+             * @description Region I to III of disadvantaged areas, as of today; 0: none.
+             */
+            region: number;
+        };
+        SitesImported: {
+            /**
+             * Format: int64
+             * @description Rows of other provinces, which were passed over.
+             */
+            elsewhere: number;
+            /** Format: int64 */
+            taken: number;
         };
         Slip: {
             /** Format: int64 */
@@ -7872,6 +8145,93 @@ export interface operations {
             };
         };
     };
+    alarms: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Alarms"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-alarms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Channels"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "test-alarms": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "province-asks": {
         parameters: {
             query?: {
@@ -8220,6 +8580,155 @@ export interface operations {
             };
         };
     };
+    "report-lost": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                device: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReportLostInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "open-metrics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MetricsTokenOutputBody"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "close-metrics": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "announce-outage": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Notice"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "withdraw-outage": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "province-offices": {
         parameters: {
             query?: never;
@@ -8391,6 +8900,72 @@ export interface operations {
         requestBody: {
             content: {
                 "application/json": components["schemas"]["EndRuleInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "import-sites": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SitesImported"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-site": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                commune: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Site"];
             };
         };
         responses: {

@@ -16,6 +16,7 @@ import { provinceEn } from './province'
 import type { vi } from './vi'
 
 import { officesEn } from './offices'
+import { watchEn } from './watch'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
 import { sheetsEn } from './sheets'
@@ -334,6 +335,7 @@ export const en: typeof vi = {
   ...provinceEn,
   ...cuttingEn,
   ...officesEn,
+  ...watchEn,
   ...todayEn,
   ...figuresEn,
   copies: copiesEn,

@@ -13,6 +13,7 @@ import { receptionVi } from './reception'
 import { menuVi } from './menu'
 import { officeVi } from './office'
 import { officesVi } from './offices'
+import { watchVi } from './watch'
 import { portalVi } from './portal'
 import { provinceVi } from './province'
 import { registersVi } from './registers'
@@ -332,6 +333,7 @@ export const vi = {
   ...provinceVi,
   ...cuttingVi,
   ...officesVi,
+  ...watchVi,
   ...todayVi,
   ...figuresVi,
   copies: copiesVi,

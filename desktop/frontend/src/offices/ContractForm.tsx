@@ -1,23 +1,19 @@
 // When an office is expected, how long it may be silent, and whom to call.
 import { Button, Checkbox, NumberInput, TextInput } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../api/queries'
 import type { Expected, Office } from '../api/types'
 import { useWords } from '../i18n'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './offices.module.css'
+import { useChange } from './useOffices'
 import { expectedText, weekdays } from './words'
 
 export function ContractForm({ office, proposed }: { office: Office; proposed: Expected | null }) {
   const { t } = useWords()
   const api = useApi()
-  const client = useQueryClient()
   const [form, setForm] = useState(office.expected)
-  const save = useMutation({
-    mutationFn: (body: Expected) => api.expectOffice(office.code, body),
-    onSuccess: () => client.invalidateQueries({ queryKey: ['offices'] }),
-  })
+  const save = useChange((body: Expected) => api.expectOffice(office.code, body))
   const set = (part: Partial<Expected>) => setForm((before) => ({ ...before, ...part }))
   const number = (value: string | number, otherwise: number) => (typeof value === 'number' ? value : otherwise)
   return (
@@ -27,7 +23,9 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
         className={css.form}
         onSubmit={(event) => {
           event.preventDefault()
-          save.mutate(form)
+          // Entering only a telephone number must not stop the learning of habits.
+          const same = (['days', 'from', 'to', 'silent_hours'] as const).every((key) => form[key] === office.expected[key])
+          save.mutate(same && !office.set && (form.phone !== office.expected.phone || form.note !== office.expected.note) ? { ...form, usual: true } : form)
         }}
       >
         <p className={css.soft}>{t(`offices.contractHow.${office.set ? 'set' : proposed === null ? 'usual' : 'habit'}`)}</p>

@@ -15,8 +15,11 @@ import { Reading } from '../ui/Reading'
 import { reasonText } from './columns'
 import { ContractForm } from './ContractForm'
 import { PointGraphs, TimelineGraph, TouchedGraph } from './graphs'
+import { ReportLost } from './Lost'
 import css from './offices.module.css'
-import { heapOf, lastText, needText, oldestText } from './words'
+import { SiteForm } from './Sites'
+import { useOffices } from './useOffices'
+import { heapOf, lastText, needText, oldestText, silenceText } from './words'
 
 const lookMs = 20_000
 const shownMs = 90 * 86_400_000
@@ -43,6 +46,7 @@ export function OfficePage({ commune }: { commune: string }) {
           </b>{' · '}
           {office.connected ? t('offices.connectedNow') : t('offices.lastSeen', { at: lastText(office, now, t) })}
         </p>
+        <Why commune={commune} />
       </header>
       <div className={css.columns}>
         <div className={css.left}>
@@ -62,6 +66,7 @@ export function OfficePage({ commune }: { commune: string }) {
         </div>
         <div className={css.right}>
           <ContractForm key={office.code} office={office} proposed={proposed} />
+          <SiteForm office={office} />
           <section className={css.card}>
             <TouchedGraph hours={touched} now={now} />
           </section>
@@ -69,6 +74,15 @@ export function OfficePage({ commune }: { commune: string }) {
       </div>
     </div>
   )
+}
+
+function Why({ commune }: { commune: string }) {
+  const { t } = useWords()
+  const province = useOffices().data
+  const silence = province?.silences.find(({ communes }) => communes.includes(commune))
+  if (province === undefined || silence === undefined) return null
+  const { chip, why, sure } = silenceText(silence, province, t)
+  return <p className={css.soft}>{`${chip} (${sure}), ${t('offices.count', { n: silence.communes.length })}: ${why}.`}</p>
 }
 
 function Waiting({ office, now }: { office: Office; now: number }) {
@@ -112,6 +126,7 @@ function Machine({ machine, from, now }: { machine: OfficeMachine; from: number;
         <h3>
           {machine.name} <small>{machine.cut ? t('offices.wasCut') : lastText(machine, now, t)}</small>
         </h3>
+        {!machine.cut && <ReportLost machine={machine} />}
         {machine.connected && !machine.cut && <OpenPage machine={machine} />}
       </div>
       <p className={css.soft}>{facts.join(' · ')}</p>

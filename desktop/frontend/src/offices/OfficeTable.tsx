@@ -1,4 +1,5 @@
 // The offices that were found, a row each. A column's head sorts by it.
+import { useState } from 'react'
 import type { Office } from '../api/types'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
@@ -9,8 +10,12 @@ import { heapOf } from './words'
 
 type Props = { offices: Office[]; now: number; shown: Shown; change: (part: Partial<Shown>) => void }
 
+/** Rows drawn at once: more than any province has. */
+const page = 200
+
 export function OfficeTable({ offices, now, shown, change }: Props) {
   const { t } = useWords()
+  const [most, setMost] = useState(page)
   return (
     <div className={css.scroll}>
       <table className={css.table}>
@@ -30,7 +35,7 @@ export function OfficeTable({ offices, now, shown, change }: Props) {
           </tr>
         </thead>
         <tbody>
-          {offices.map((office, n) => (
+          {offices.slice(0, most).map((office, n) => (
             <tr key={office.code} data-heap={heapOf(office)}>
               {columns.map(({ id, number, text }) =>
                 id === 'name' ? (
@@ -49,6 +54,11 @@ export function OfficeTable({ offices, now, shown, change }: Props) {
           ))}
         </tbody>
       </table>
+      {offices.length > most && (
+        <button type="button" className={css.more} onClick={() => setMost(most + page)}>
+          {t('watch.showMore', { n: Math.min(page, offices.length - most) })}
+        </button>
+      )}
     </div>
   )
 }

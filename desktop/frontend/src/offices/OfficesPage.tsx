@@ -17,6 +17,7 @@ import { useShown } from './address'
 import { csvOf, sorted } from './columns'
 import { UnsentGraph } from './graphs'
 import { Needs } from './Needs'
+import { Notices } from './Notices'
 import css from './offices.module.css'
 import { OfficeTable } from './OfficeTable'
 import { Quiet } from './Quiet'
@@ -110,7 +111,7 @@ function Province({ province }: { province: ProvinceOffices }) {
         <div className={css.columns}>
           <div className={css.left}>
             <Needs offices={offices} now={now} />
-            <Quiet offices={offices} show={(q) => change({ q })} />
+            <Quiet province={province} show={(q) => change({ q })} />
             <Awaited />
           </div>
           <div className={css.right}>
@@ -136,6 +137,7 @@ function Province({ province }: { province: ProvinceOffices }) {
               </p>
             </section>
             <UnsentGraph days={province.unsent} />
+            <Notices province={province} />
           </div>
         </div>
       )}

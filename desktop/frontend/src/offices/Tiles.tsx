@@ -7,7 +7,7 @@ import { columns, reasonText } from './columns'
 import css from './offices.module.css'
 import { heapOf, type Heap } from './words'
 
-export const colourings = ['state', 'unsent', 'full', 'backup', 'last'] as const
+export const colourings = ['state', 'unsent', 'full', 'backup', 'last', 'conflicts', 'region'] as const
 
 const heaps: Heap[] = ['well', 'wait', 'bad', 'quiet']
 const dayMs = 86_400_000
@@ -15,6 +15,8 @@ const dayMs = 86_400_000
 /** How much of a figure an office has, from 0 to 1; null: unknown. */
 const shares: Record<string, (office: Office, most: number, now: number) => number | null> = {
   unsent: ({ unsent }, most) => unsent / Math.max(1, most),
+  conflicts: ({ conflicts }, most) => conflicts / Math.max(1, most),
+  region: ({ site }) => (site.region === 0 ? null : site.region / 3),
   full: ({ full }) => full / 100,
   backup: ({ backup_ms }, _, now) => (backup_ms === null ? null : (now - backup_ms) / (60 * dayMs)),
   last: ({ connected, last_ms }, _, now) => (connected ? 0 : last_ms === null ? null : (now - last_ms) / (7 * dayMs)),
@@ -27,7 +29,7 @@ type Props = { offices: Office[]; now: number; by: string }
 export function Tiles({ offices, now, by }: Props) {
   const { t } = useWords()
   const share = shares[by]
-  const most = Math.max(0, ...offices.map(({ unsent }) => unsent))
+  const most = Math.max(0, ...offices.map(({ unsent, conflicts }) => (by === 'conflicts' ? conflicts : unsent)))
   const column = columns.find(({ id }) => id === by)
   return (
     <>

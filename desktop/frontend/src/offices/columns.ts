@@ -2,17 +2,18 @@
 import type { Office } from '../api/types'
 import type { Translate } from '../i18n'
 import { compareVersions } from './search'
-import { dayText, heapOf, lastText, needText } from './words'
+import { dayText, heapOf, lastText, needText, regionText } from './words'
 
 export type Column = {
-  id: 'name' | 'state' | 'last' | 'unsent' | 'full' | 'backup' | 'version' | 'machines'
+  id: 'name' | 'state' | 'last' | 'unsent' | 'full' | 'backup' | 'version' | 'machines' | 'conflicts' | 'region'
   number?: boolean
   text: (office: Office, now: number, t: Translate) => string
   order: (a: Office, b: Office) => number
 }
 
 const heaps = ['bad', 'wait', 'quiet', 'well']
-const byName = (a: Office, b: Office) => a.name.localeCompare(b.name, 'vi')
+const alphabet = new Intl.Collator('vi')
+const byName = (a: Office, b: Office) => alphabet.compare(a.name, b.name)
 const by = (value: (office: Office) => number) => (a: Office, b: Office) => value(a) - value(b)
 
 export const columns: Column[] = [
@@ -23,6 +24,8 @@ export const columns: Column[] = [
   { id: 'full', number: true, text: ({ full }) => `${full} %`, order: by(({ full }) => full) },
   { id: 'backup', text: ({ backup_ms }, _, t) => dayText(backup_ms, t), order: by(({ backup_ms }) => backup_ms ?? 0) },
   { id: 'version', text: ({ version }, _, t) => (version === '' ? t('offices.unknown') : version), order: (a, b) => compareVersions(a.version, b.version) },
+  { id: 'region', text: ({ site }) => regionText(site.region), order: by(({ site }) => site.region) },
+  { id: 'conflicts', number: true, text: ({ conflicts }) => String(conflicts), order: by(({ conflicts }) => conflicts) },
   { id: 'machines', number: true, text: ({ machines }) => String(machines), order: by(({ machines }) => machines) },
 ]
 
@@ -45,5 +48,9 @@ const cell = (text: string) => `"${text.replace(/^(?=[=+\-@\t\r])/, "'").replace
 export function csvOf(offices: Office[], now: number, t: Translate): string {
   const head = [...columns.map(({ id }) => t(`offices.column.${id}`)), t('offices.column.phone')]
   const rows = offices.map((office) => [...columns.map(({ text }) => text(office, now, t)), office.expected.phone])
-  return `\uFEFF${[head, ...rows].map((row) => row.map(cell).join(',')).join('\r\n')}\r\n`
+  return csv([head, ...rows])
+}
+
+export function csv(rows: string[][]): string {
+  return `\uFEFF${rows.map((row) => row.map(cell).join(',')).join('\r\n')}\r\n`
 }

@@ -12,7 +12,7 @@ const now = Date.UTC(2026, 11, 23, 5)
 const dayMs = 86_400_000
 const fridays: Expected = { days: 16, from: 7, to: 9, silent_hours: 190, phone: '0206 000 512', note: 'Xe máy thứ Sáu' }
 const coBa = office('Xã Cô Ba', { state: 'silent', last_ms: now - 8 * dayMs, expected: fridays, needs: [{ kind: 'silent', device: '', machine: '', since_ms: now - dayMs, value: 0, days: null }] })
-const province: ProvinceOffices = { now_ms: now, unsent: [0, 4, 2], offices: [office('Xã Bảo Lâm'), coBa, office('Xã Bảo Lạc', { state: 'late', last_ms: now - dayMs, unsent: 4 })] }
+const province: ProvinceOffices = { now_ms: now, unsent: [0, 4, 2], silences: [], notices: [], offices: [office('Xã Bảo Lâm'), coBa, office('Xã Bảo Lạc', { state: 'late', last_ms: now - dayMs, unsent: 4 })] }
 
 beforeEach(() => history.replaceState(null, '', '/'))
 
@@ -43,7 +43,7 @@ it('writes a file that Excel takes for no formula', () => {
 it('shows one office, and takes when it is expected', async () => {
   const one: OfficeHistory = { now_ms: now, office: coBa, proposed: null, touched: [now - 8 * dayMs], machines: [] }
   const expectOffice = vi.fn(() => Promise.resolve(undefined))
-  await draw(<OfficePage commune="01" />, { api: fakeApi({ office: () => Promise.resolve(one), expectOffice }) })
+  await draw(<OfficePage commune="01" />, { api: fakeApi({ office: () => Promise.resolve(one), offices: () => Promise.resolve(province), expectOffice }) })
   await userEvent.click(await screen.findByLabelText('thứ Hai'))
   await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
   expect(await screen.findByText('Đã lưu.')).toBeDefined()

@@ -1,7 +1,7 @@
 // The line that finds offices: words for how they are, figures with a bound, names. What it can't
-// read as either is looked for in the names.
+// read as either is looked for in the names of offices, feeders and lines.
 //
-//   trễ · phiên bản<1.2 · chưa gửi>3 ngày · không mới · bảo lạc
+//   trễ · phiên bản<1.2 · chưa gửi>3 ngày · khu vực III · không mới · bảo lạc
 import type { Office } from '../api/types'
 import { folded } from '../format/fold'
 
@@ -20,6 +20,7 @@ const words: [string[], Test][] = [
   [['da cat', 'cat', 'cut off'], ({ state }) => state === 'cut'],
   [['moi', 'new'], ({ state }) => state === 'new'],
   [['dang noi', 'noi', 'connected'], ({ connected }) => connected],
+  ...[1, 2, 3].map((n): [string[], Test] => [['khu vuc', 'kv', 'region'].flatMap((word) => [`${word} ${n}`, `${word} ${'i'.repeat(n)}`]), ({ site }) => site.region === n]),
 ]
 
 /** A figure that an office has: plain, or an age in hours where a time is asked for. */
@@ -63,6 +64,7 @@ export function readSearch(line: string): Test {
 
 function readPart(text: string): Test[] {
   if (text === '') return []
+  if (/^\d{5}( \d{5})+$/.test(text)) return [({ code }) => text.includes(code)]
   const not = /^(?:khong|not) (.+)$/.exec(text)
   if (not?.[1] !== undefined) {
     const tests = readPart(not[1])
@@ -77,7 +79,7 @@ function readPart(text: string): Test[] {
   if (known !== undefined) return [known[1]]
   const figure = figures.find(({ names }) => names.includes(text))
   if (figure !== undefined) return [(office, now) => figure.value(office, now) > 0]
-  return bySpaces(text) ?? [({ name, code }) => folded(name).includes(text) || code === text]
+  return bySpaces(text) ?? [({ name, code, site }) => folded(`${name}\n${site.feeder}\n${site.line}`).includes(text) || code === text]
 }
 
 /** Several words in a row with nothing between them, as people type: "trễ bảo lạc". */

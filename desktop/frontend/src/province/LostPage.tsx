@@ -110,7 +110,7 @@ function WhoHeard({ cut }: { cut: NonNullable<ProvinceMachine['cut']> }) {
   )
 }
 
-function CutForm({ machine, done }: { machine: ProvinceMachine; done: (revoked: Revoked) => void }) {
+export function CutForm({ machine, done }: { machine: { device: string }; done: (revoked: Revoked) => void }) {
   const { t } = useWords()
   const api = useApi()
   const client = useQueryClient()

@@ -7,6 +7,8 @@ import { Link, navigate, paths } from '../app/router'
 import shell from '../app/shell.module.css'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
+import { AlarmsPage } from '../offices/AlarmsPage'
+import { SitesPage } from '../offices/Sites'
 import { OrderPage } from '../portal/OrderPage'
 import { Heading } from '../ui/Heading'
 import { Note } from '../ui/Note'
@@ -39,11 +41,13 @@ const parts = [
   { part: 'backup', page: BackupPage },
   { part: 'province', page: JoinPage },
   { part: 'lost', page: LostPage },
+  { part: 'sites', page: SitesPage },
+  { part: 'alarms', page: AlarmsPage },
   { part: 'acts', page: ActsPage },
 ] as const
 
 /** Parts that only an office has, or only a province. */
-const only = { province: 'office', suggestions: 'office', lost: 'province' } as const
+const only = { province: 'office', suggestions: 'office', lost: 'province', sites: 'province', alarms: 'province' } as const
 
 const belongs = (part: string, atProvince: boolean) => (part in only ? (only[part as keyof typeof only] === 'province') === atProvince : true)
 

@@ -19,6 +19,7 @@ export function office(name: string, rest: Partial<Office> = {}): Office {
     version: 'v1.2.0',
     machines: 1,
     needs: [],
+    site: { region: 0, feeder: '', line: '' },
     ...rest,
   }
 }

@@ -1,0 +1,109 @@
+// Works and storms that the administrator knows of. While one lasts, its offices raise no alarm.
+import { Button, Modal, MultiSelect, NativeSelect, TextInput } from '@mantine/core'
+import { useState, type SyntheticEvent } from 'react'
+import { useApi } from '../api/queries'
+import type { Office, ProvinceOffices } from '../api/types'
+import type { Notice } from '../api/watch'
+import { DateInput } from '../fields/DateInput'
+import { inFull, parseDateTime, showMoment, showSince } from '../format/time'
+import { useWords } from '../i18n'
+import dialog from '../ui/dialog.module.css'
+import { ProblemNote } from '../ui/ProblemNote'
+import css from './offices.module.css'
+import { useChange } from './useOffices'
+import { namesText, supplies } from './words'
+
+const kinds = ['power', 'line', 'storm', 'works'] as const
+
+/** A notice as it is typed. */
+type Draft = Omit<Notice, 'from_ms' | 'until_ms'> & { from: string; until: string }
+
+export function Notices({ province }: { province: ProvinceOffices }) {
+  const { t } = useWords()
+  const { notices, offices, now_ms: now } = province
+  const [draft, setDraft] = useState<Draft | null>(null)
+  const [opened, setOpened] = useState(false)
+  // What was typed before Esc comes back.
+  const open = ({ from_ms: from, until_ms: until, ...rest }: Notice) => {
+    if (draft === null || draft.id !== rest.id) setDraft({ ...rest, from: showMoment(from), until: until === 0 ? '' : showMoment(until) })
+    setOpened(true)
+  }
+  const shown = notices.filter(({ id, until_ms: until }) => until > now || province.silences.some(({ cause, name }) => cause === 'notice' && name === id))
+  return (
+    <section className={css.card}>
+      <h2>
+        {t('watch.notices')}
+        <Button size="compact-sm" variant="default" onClick={() => open({ kind: 'power', text: '', from_ms: now, until_ms: 0, communes: [] })}>
+          {t('watch.announce')}
+        </Button>
+      </h2>
+      <ul className={css.lines}>
+        {shown.map((notice) => (
+          <li key={notice.id}>
+            <button type="button" className={css.link} onClick={() => open(notice)}>
+              {t(`watch.kind.${notice.kind}`)}: {showSince(notice.from_ms, now)} – {showSince(notice.until_ms, now)}
+            </button>
+            <p className={css.soft}>{namesText(offices.filter(({ code }) => notice.communes.includes(code)), t)}</p>
+          </li>
+        ))}
+        {shown.length === 0 && <li className={css.soft}>{t('watch.noNotices')}</li>}
+      </ul>
+      <Modal opened={opened && draft !== null} onClose={() => setOpened(false)} title={t('watch.notices')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+        {draft !== null && <NoticeForm draft={draft} setDraft={setDraft} offices={offices} now={now} />}
+      </Modal>
+    </section>
+  )
+}
+
+/** A day without an hour is the whole day. */
+function momentOf(typed: string, hour: string, now: number): number {
+  const full = inFull(typed, true, now)
+  return Date.parse(parseDateTime(full) ?? parseDateTime(`${full} ${hour}`) ?? '')
+}
+
+function NoticeForm({ draft, setDraft, offices, now }: { draft: Draft; setDraft: (draft: Draft | null) => void; offices: Office[]; now: number }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [tried, setTried] = useState(false)
+  const save = useChange(api.announce)
+  const withdraw = useChange(api.withdrawNotice)
+  const done = { onSuccess: () => setDraft(null) }
+  const set = (part: Partial<Draft>) => setDraft({ ...draft, ...part })
+  const { from, until, ...rest } = draft
+  const notice = { ...rest, from_ms: momentOf(from, '00:00', now), until_ms: momentOf(until, '23:59', now) }
+  const unread = (ms: number) => tried && Number.isNaN(ms) && t('watch.badMoment')
+  const submit = (event: SyntheticEvent) => {
+    event.preventDefault()
+    setTried(true)
+    if (!Number.isNaN(notice.from_ms + notice.until_ms)) save.mutate(notice, done)
+  }
+  const choices = [
+    ...offices.map((office) => ({ value: office.code, label: office.name, all: [office] })),
+    ...(['feeder', 'line'] as const).flatMap((by) => supplies(offices, by).map((name) => ({ value: `${by}/${name}`, label: `${t(`watch.${by}`)}: ${name}`, all: offices.filter(({ site }) => site[by] === name) }))),
+    { value: 'all', label: t('watch.wholeProvince'), all: offices },
+  ]
+  const choose = (values: string[]) => set({ communes: [...new Set(choices.filter(({ value }) => values.includes(value)).flatMap(({ all }) => all.map(({ code }) => code)))] })
+  const error = save.error ?? withdraw.error
+  return (
+    <form onSubmit={submit}>
+      <div className={dialog.fields}>
+        <NativeSelect label={t('watch.what')} data={kinds.map((value) => ({ value, label: t(`watch.kind.${value}`) }))} value={draft.kind} onChange={(e) => set({ kind: e.currentTarget.value as Notice['kind'] })} data-autofocus />
+        <MultiSelect label={t('watch.where')} description={t('watch.whereHint')} data={choices} value={draft.communes} onChange={choose} searchable selectFirstOptionOnChange hidePickedOptions openOnFocus={false} />
+        <DateInput moment label={t('offices.from')} typed={from} onType={(typed) => set({ from: typed })} error={unread(notice.from_ms)} />
+        <DateInput moment label={t('offices.to')} typed={until} onType={(typed) => set({ until: typed })} error={unread(notice.until_ms)} />
+        <TextInput label={t('watch.text')} maxLength={200} value={draft.text} onChange={(e) => set({ text: e.currentTarget.value })} />
+        {error !== null && <ProblemNote error={error} />}
+      </div>
+      <div className={dialog.buttons}>
+        {draft.id !== undefined && (
+          <Button variant="default" loading={withdraw.isPending} onClick={() => withdraw.mutate(draft.id ?? '', done)}>
+            {t('watch.withdraw')}
+          </Button>
+        )}
+        <Button type="submit" loading={save.isPending}>
+          {t('offices.save')}
+        </Button>
+      </div>
+    </form>
+  )
+}

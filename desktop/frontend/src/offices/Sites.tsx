@@ -1,0 +1,107 @@
+// Region, feeder and line: of one office in a form, or of all from a table.
+import { Autocomplete, Button, FileButton, NativeSelect } from '@mantine/core'
+import { useRef, useState } from 'react'
+import { useApi } from '../api/queries'
+import type { Office } from '../api/types'
+import type { Site } from '../api/watch'
+import { useWords } from '../i18n'
+import { Part } from '../settings/Part'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import { saveFile } from '../ui/saveFile'
+import { csv } from './columns'
+import css from './offices.module.css'
+import { useChange, useOffices } from './useOffices'
+import { regionText, supplies } from './words'
+
+export function SiteForm({ office }: { office: Office }) {
+  const { t } = useWords()
+  const api = useApi()
+  const offices = useOffices().data?.offices ?? []
+  const [site, setSite] = useState(office.site)
+  const save = useChange((body: Site) => api.setSite(office.code, body))
+  return (
+    <section className={css.card}>
+      <h2>{t('settings.sites')}</h2>
+      <form
+        className={css.form}
+        onSubmit={(event) => {
+          event.preventDefault()
+          save.mutate(site)
+        }}
+      >
+        <div className={css.fields}>
+          <NativeSelect size="xs" label={t('offices.column.region')} data={[0, 1, 2, 3].map((n) => ({ value: String(n), label: regionText(n) || '–' }))} value={String(site.region)} onChange={(e) => setSite({ ...site, region: Number(e.currentTarget.value) })} />
+          {(['feeder', 'line'] as const).map((by) => (
+            <Autocomplete key={by} size="xs" label={t(`watch.${by}`)} maxLength={60} data={supplies(offices, by)} value={site[by]} onChange={(name) => setSite({ ...site, [by]: name })} />
+          ))}
+        </div>
+        {save.isError && <ProblemNote error={save.error} />}
+        <div className={css.row}>
+          <Button type="submit" size="compact-sm" variant="default" loading={save.isPending}>
+            {t('watch.saveSite')}
+          </Button>
+          <span role="status">{save.isSuccess && t('offices.saved')}</span>
+        </div>
+      </form>
+    </section>
+  )
+}
+
+export function SitesPage() {
+  const { t } = useWords()
+  const take = useChange(useApi().importSites)
+  const offices = useOffices().data?.offices ?? []
+  const forget = useRef<() => void>(null)
+  const head = [t('watch.code'), t('offices.column.name'), t('offices.column.region'), t('watch.feeder'), t('watch.line')]
+  const rows = offices.map(({ code, name, site }) => [code, name, regionText(site.region), site.feeder, site.line])
+  const chosen = (file: File | null) => {
+    if (file !== null) take.mutate(file)
+    forget.current?.() // so that the same file can be chosen again after a correction
+  }
+  return (
+    <Part title={t('settings.sites')} hint={t('settings.sitesHint')}>
+      <div className={css.left}>
+        <p>{t('watch.tableHow')}</p>
+        <div className={css.row}>
+          <FileButton resetRef={forget} onChange={chosen} accept=".xlsx,.csv,.txt">
+            {(props) => (
+              <Button {...props} loading={take.isPending}>
+                {t('watch.import')}
+              </Button>
+            )}
+          </FileButton>
+          <Button variant="default" onClick={() => saveFile(new Blob([csv([head, ...rows])], { type: 'text/csv' }), 'khu-vuc.csv')}>
+            {t('watch.template')}
+          </Button>
+        </div>
+        {take.isError && <ProblemNote error={take.error} />}
+        {take.isSuccess && (
+          <Note tone="plain" title={t('watch.imported', { n: take.data.taken })} alert>
+            {take.data.elsewhere > 0 && t('watch.elsewhere', { n: take.data.elsewhere })}
+          </Note>
+        )}
+        <div className={css.card}>
+          <table className={css.table}>
+            <thead>
+              <tr>
+                {head.map((text) => (
+                  <th key={text}>{text}</th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>
+              {rows.map((row) => (
+                <tr key={row[0]}>
+                  {head.map((column, n) => (
+                    <td key={column}>{row[n]}</td>
+                  ))}
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </div>
+      </div>
+    </Part>
+  )
+}
