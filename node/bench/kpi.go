@@ -104,18 +104,19 @@ func Overview(ctx context.Context, dir string, records int, now func() time.Time
 		}
 		return errors.Join(do(o), o.Close())
 	}
-	b, one := overviewBench{ctx, pack, now, report}, []crdt.Scope{benchScope}
-	if err := with("office", one, func(o *engine.Bare) error { return b.fill(o, records) }); err != nil {
+	b, one := overviewBench{ctx, pack, now, report, records}, []crdt.Scope{benchScope}
+	if err := with("office", one, b.fill); err != nil {
 		return err
 	}
 	return errors.Join(with("office", one, b.office), with("province", append(one, "c/00000"), b.province))
 }
 
 type overviewBench struct {
-	ctx    context.Context
-	pack   *schema.Pack
-	now    func() time.Time
-	report Report
+	ctx     context.Context
+	pack    *schema.Pack
+	now     func() time.Time
+	report  Report
+	records int
 }
 
 func (b overviewBench) time(name string, do func() error) error {
@@ -125,8 +126,8 @@ func (b overviewBench) time(name string, do func() error) error {
 	return err
 }
 
-func (b overviewBench) fill(o *engine.Bare, records int) error {
-	for some := range slices.Chunk(twoYears(b.pack, b.now(), records), 25) {
+func (b overviewBench) fill(o *engine.Bare) error {
+	for some := range slices.Chunk(twoYears(b.pack, b.now(), b.records), 25) {
 		save := engine.Save{Officer: "bench", Class: crdt.ClassRecords}
 		for _, values := range some {
 			save.Changes = append(save.Changes, engine.Change{Collection: "dossiers", Values: values})
@@ -168,10 +169,10 @@ func (b overviewBench) office(o *engine.Bare) error {
 	)
 }
 
-// province hands the view 8,000 dossiers of each commune without storing them: adding up reads none.
+// province hands the view up to 8,000 dossiers of each commune without storing them: adding up reads none.
 func (b overviewBench) province(o *engine.Bare) error {
 	c, _ := b.pack.Collection("dossiers")
-	dossiers := twoYears(b.pack, b.now(), 8000)
+	dossiers := twoYears(b.pack, b.now(), min(b.records, 8000))
 	empty := heapMiB()
 	var machines []overview.Machine
 	for i := range 168 {
