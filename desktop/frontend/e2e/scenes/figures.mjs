@@ -41,12 +41,13 @@ export const scenes = [
     await accessible(page, 'morning')
     await picture(page, 'morning')
 
-    const waiting = await panel(page, 'Chờ duyệt').locator('li').first().getAttribute('data-task')
+    const waiting = await panel(page, 'Chờ duyệt').locator('[data-task]').first().getAttribute('data-task')
     await press(panel(page, 'Chờ duyệt'), 'Duyệt hoàn thành')
     await panel(page, 'Chờ duyệt').locator(`[data-task="${waiting}"]`).waitFor({ state: 'detached' })
 
     const pdf = await page.pdf({ preferCSSPageSize: true, ...(process.env.PICTURES && { path: `${process.env.PICTURES}/morning.pdf` }) })
     assert.match(pdf.toString('latin1'), /MediaBox \[0 0 59[45][.\d]* 84[12]/)
+    assert.match(pdf.toString('latin1'), /\/Count 1\b/, 'one sheet')
     await page.emulateMedia({ media: 'print' })
     await page.locator('[data-coverage="incomplete"]').waitFor()
     await page.emulateMedia({ media: null })
@@ -73,7 +74,7 @@ export const scenes = [
   ['a directive on one procedure shows before and after, beside the others', async () => {
     const { page } = chairman
     await as.toSection(chairman, 'Tổng quan')
-    await page.getByLabel('Kỳ', { exact: true }).selectOption('half')
+    await press(page, 'Kỳ trước')
     await picture(page, 'overview')
     await page.locator('[data-figure="dossiers.on_time"] a').click()
     await press(page, 'Loại việc')

@@ -1,5 +1,7 @@
+import { useNode } from '../api/queries'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
+import { useReports } from '../reports/queries'
 import css from './kpi.module.css'
 import { useLeaderRows } from './queries'
 import { Rows } from './Rows'
@@ -9,10 +11,20 @@ export function Approvals({ limit }: { limit: number }) {
   const { t } = useWords()
   const waiting = useLeaderRows('approvals', limit)
   const { data } = waiting
+  const node = useNode().data
+  const reports = useReports(node !== undefined && node.province !== '').data?.filter(({ missing }) => missing > 0 && node?.role !== 'province') ?? []
   return (
-    <Panel title={t('figures.approvals')} aside={data?.more ? <Link to={paths.approvals}>{t('figures.firstOf', { n: data.rows.length, all: data.total })}</Link> : <small className={css.number}>{data?.total}</small>}>
+    <Panel title={t('figures.approvals')} aside={data?.more ? <Link to={paths.approvals}>{t('figures.firstOf', { n: data.rows.length, all: data.total })}</Link> : null}>
       <Awaited query={waiting} />
-      {data && <Rows rows={data.rows} empty={t('figures.noApprovals')} />}
+      {data && (data.rows.length > 0 || reports.length === 0) && <Rows rows={data.rows} empty={t('figures.noApprovals')} />}
+      <ul className={css.rows}>
+        {reports.slice(0, limit).map(({ id, title }) => (
+          <li key={id}>
+            <span className={css.what}>{title}</span>
+            <Link to={paths.report(id)}>{t('figures.sendReport')}</Link>
+          </li>
+        ))}
+      </ul>
     </Panel>
   )
 }

@@ -1,20 +1,22 @@
 // A province's communes side by side, each with what is missing of it.
 import { Button, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { Card, CommuneFigures, Period } from '../api/figures'
+import type { Card, CommuneFigures, Period, Reach } from '../api/figures'
 import { Link, paths } from '../app/router'
 import { folded } from '../format/fold'
 import { useWords } from '../i18n'
 import { useJoined } from '../province/useJoined'
+import { ExportTable } from '../sheets/Export'
 import { Value } from './Cards'
 import css from './kpi.module.css'
-import { periodText } from './periods'
+import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery, type Ask } from './queries'
 import { missingText } from './Reach'
 import { Awaited, Panel } from './Sheet'
+import { useFigureWords } from './words'
 
 export function Communes({ cards, period, ask }: { cards: Card[]; period: Period; ask: Ask }) {
-  const { t, label } = useWords()
+  const { t, label, amount } = useFigureWords()
   const ids = cards.map(({ id }) => id)
   const communes = useFigures(['communes', ids, period], (api) => api.figuresByCommune(ids, periodText(period)))
   const [words, setWords] = useState('')
@@ -25,7 +27,17 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
     return value === null ? Number.MAX_VALUE : order.up ? value : -value
   }
   const rows = (communes.data ?? []).filter(({ name }) => folded(name).includes(folded(words.trim()))).sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'vi'))
-  const search = <TextInput className={css.tools} size="xs" aria-label={t('figures.findCommune')} placeholder={t('figures.findCommune')} value={words} onChange={(event) => setWords(event.currentTarget.value)} />
+  const missing = (reach: Reach) => reach.missing.map((machine) => missingText(machine, t)).join('; ') || t('figures.nothingMissing')
+  const table = () => ({
+    columns: [t('figures.commune'), ...cards.map((card) => label(card.label)), t('figures.missing')].map((heading) => ({ heading })),
+    rows: rows.map(({ name, values, reach }) => [name, ...values.map((one) => (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(2)))), missing(reach)]),
+  })
+  const search = (
+    <div className={css.tools}>
+      <TextInput size="xs" aria-label={t('figures.findCommune')} placeholder={t('figures.findCommune')} value={words} onChange={(event) => setWords(event.currentTarget.value)} />
+      <ExportTable title={`${t('figures.communes')} ${showPeriod(period)}`} table={table} />
+    </div>
+  )
   return (
     <Panel title={t('figures.communes')} aside={search}>
       <Awaited query={communes} />
@@ -60,7 +72,7 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
                   </td>
                 ))}
                 <td>
-                  <small>{reach.missing.map((machine) => missingText(machine, t)).join('; ') || t('figures.nothingMissing')}</small>
+                  <small>{missing(reach)}</small>
                 </td>
               </tr>
             ))}

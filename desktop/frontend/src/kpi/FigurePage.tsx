@@ -5,6 +5,7 @@ import { dimensions, type Explanation, type Question } from '../api/figures'
 import { useRights } from '../api/queries'
 import { Link, paths } from '../app/router'
 import { IssueButton } from '../directives/IssueDialog'
+import { ExportTasks } from '../sheets/ExportTasks'
 import { Judged, Value } from './Cards'
 import { Communes, OneCommune } from './Communes'
 import { Graph } from './Graph'
@@ -139,8 +140,15 @@ function Behind({ figure: { card, listed }, question }: Props) {
   const page = useFigures(['rows', card.id, question, skip], (api) => api.figureRows(card.id, { ...question, skip, limit }))
   const { data } = page
   const hidden = data && !data.more && !page.isFetching && listed.unit === 'count' && listed.definition.every((clause) => !clause.startsWith('sum')) && skip + data.rows.length < (listed.now.value ?? 0)
+  const title = capital(label(listed.label))
+  const aside = (
+    <div className={css.line}>
+      <small>{amount(listed.now, listed.unit)}</small>
+      <div className={css.tools}>{data && <ExportTasks title={title} tasks={data.rows.map(({ task }) => task)} />}</div>
+    </div>
+  )
   return (
-    <Panel title={capital(label(listed.label))} aside={<small data-listed>{amount(listed.now, listed.unit)}</small>}>
+    <Panel title={title} aside={aside}>
       <Awaited query={page} />
       {data && <Rows rows={data.rows} empty={t('figures.noRows')} />}
       {hidden && <p className={css.remark}>{t('figures.hidden')}</p>}
