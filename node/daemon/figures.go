@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	leaders "github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -21,13 +21,13 @@ func OpenFigures(dir string, opts Options) (*Daemon, error) {
 }
 
 // Figures answers `vungxa kpi`, once the records have been counted.
-func (d *Daemon) Figures(ctx context.Context, o leaders.Order, _ func(any) error) ([]leaders.Answer, error) {
+func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) error) ([]overview.Answer, error) {
 	d.engine.Figures().Wait()
 	machines, err := d.Writers()
 	if err != nil {
 		return nil, err
 	}
-	desk, err := leaders.Open(d.engine, d.Pack(), machines)
+	desk, err := overview.Open(d.engine, d.Pack(), machines)
 	if err != nil {
 		return nil, err
 	}
@@ -36,7 +36,7 @@ func (d *Daemon) Figures(ctx context.Context, o leaders.Order, _ func(any) error
 
 // Writers returns the offices' machines that haven't been cut off, each with the saves that its
 // last health beat declared and that aren't here.
-func (d *Daemon) Writers() (all []leaders.Machine, err error) {
+func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	devices, err := d.engine.Devices()
 	held, beats, connected := map[crdt.Device]engine.Device{}, d.health.Machines(), d.inTouch()
 	for _, of := range devices {
@@ -48,7 +48,7 @@ func (d *Daemon) Writers() (all []leaders.Machine, err error) {
 			if !ok || packs.Organisation(code) != "" || c.Role == identity.RoleHub || !d.self.Claims.Covers(scope) || d.wasCut(c.Device) {
 				continue
 			}
-			m := leaders.Machine{Name: c.Name, Commune: code, Office: leaders.CommuneName(code), Connected: connected[c.Device]}
+			m := overview.Machine{Name: c.Name, Commune: code, Office: overview.CommuneName(code), Connected: connected[c.Device]}
 			m.Hear(held[c.Device], beats[c.Device], d.opts.Now())
 			all = append(all, m)
 		}
