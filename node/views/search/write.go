@@ -78,6 +78,11 @@ func shown(r *views.Record) int {
 func (x *Index) put(tx *store.Tx, made *parts, changes []rowChange) error {
 	counts, p := map[string]int{}, newPacker(tx)
 	for _, c := range changes {
+		if made == x.today { // an older index may have no slots at all
+			if err := c.addIfSkipped(tx); err != nil {
+				return err
+			}
+		}
 		c.before, c.after = made.shared(x.today, c.before), made.shared(x.today, c.after)
 		if err := p.put(c); err != nil {
 			return err
@@ -88,6 +93,22 @@ func (x *Index) put(tx *store.Tx, made *parts, changes []rowChange) error {
 		return err
 	}
 	return addCounts(tx, counts)
+}
+
+// addIfSkipped treats a record as new if it should have rows but has no slot: it was damaged
+// when the index was built.
+func (c *rowChange) addIfSkipped(tx *store.Tx) error {
+	if len(c.before) == 0 {
+		return nil
+	}
+	if _, has, err := readNumber(tx, slotName(c.Hit)); has || err != nil {
+		return err
+	}
+	c.before, c.shown = nil, 0
+	if c.visible {
+		c.shown = 1
+	}
+	return nil
 }
 
 // addCounts keeps how many records of each collection are shown.
