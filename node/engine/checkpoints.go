@@ -112,10 +112,15 @@ func (e *Engine) flip(old, now decisions.Authorities, c *crdt.Checkpoint, from [
 		if len(places) == 0 {
 			break
 		}
-		at = places[len(places)-1]
-		if err := e.flipSome(old, now, c, before.Reach(c), places); err != nil {
+		err = e.flipSome(old, now, c, before.Reach(c), places)
+		for errors.Is(err, store.ErrTooBig) && len(places) > 1 {
+			places = places[:len(places)/2]
+			err = e.flipSome(old, now, c, before.Reach(c), places)
+		}
+		if err != nil {
 			return fmt.Errorf("read anew what a checkpoint changes: %w", err)
 		}
+		at = places[len(places)-1]
 	}
 	if err := e.decided.Obeyed(c, now); err != nil {
 		return err

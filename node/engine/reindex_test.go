@@ -282,3 +282,45 @@ func indexUntilKilled(t *testing.T, dir string) {
 		p.close()
 	}
 }
+
+func TestARecordThatWasDamagedDuringIndexingIsListedOnceMended(t *testing.T) {
+	p := testEngine(t, "box", identity.RoleBox, map[crdt.Device]identity.Role{})
+	id := p.create(map[string]any{"subject": "Việc một"})
+	p.create(map[string]any{"subject": "Việc hai"})
+	if err := p.Store.Update(func(tx *store.Tx) error { return tx.Put(recordKey(id), []byte("hỏng")) }); err != nil {
+		t.Fatal(err)
+	}
+	p.close()
+	p.openWith(laterPack)
+	if err := p.Mend(); err != nil {
+		t.Fatal(err)
+	}
+	for _, text := range []string{"", "viec"} {
+		if page := p.search(Query{Text: text}); page.Total != 2 || len(page.Items) != 2 {
+			t.Errorf("%q finds %d records of %d; want both", text, len(page.Items), page.Total)
+		}
+	}
+	p.sound()
+}
+
+func TestACheckpointHidesMoreWordsThanFitATransaction(t *testing.T) {
+	others := map[crdt.Device]identity.Role{}
+	laptop, box := testEngine(t, "laptop", identity.RoleLaptop, others), testEngine(t, "box", identity.RoleBox, others)
+	for i := range crdt.MaxRecords {
+		var words []string
+		for j := range 280 {
+			words = append(words, fmt.Sprintf("a%db%d", i, j))
+		}
+		laptop.create(map[string]any{"subject": "Dài", "note": strings.Join(words, " ")})
+	}
+	box.pull(laptop)
+	c := (&province{ms: testNow.UnixMilli()}).checkpoint(crdt.Checkpoint{Cuts: []crdt.Cut{cutDevice(laptop)}})
+	if err := box.applyCheckpoint(c, hashOf(c), nil); err != nil {
+		t.Error(err)
+	}
+	box.create(map[string]any{"subject": "Sau đó"})
+	if n := box.search(Query{}).Total; n != 1 {
+		t.Errorf("%d records; want only the box's own", n)
+	}
+	box.sound()
+}
