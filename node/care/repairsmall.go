@@ -22,7 +22,7 @@ type localItem struct {
 	value      []byte
 }
 
-// smallPiece is how many items one transaction takes over.
+// smallPiece is how many items one transaction takes over at most.
 const smallPiece = 512
 
 // loadSmall takes over what is in no log.
@@ -48,20 +48,34 @@ func (m *mender) loadSmall(s *store.Store) error {
 	if err == nil {
 		err = s.Update(m.loadMeta)
 	}
-	for piece := range slices.Chunk(items, smallPiece) {
-		if err != nil {
-			return err
-		}
-		err = s.Update(func(tx *store.Tx) error {
-			for _, item := range piece {
+	if err != nil {
+		return err
+	}
+	return m.takeAllSmall(s, items, whole)
+}
+
+// takeAllSmall takes items over in pieces, and halves a piece that is too large for a transaction.
+func (m *mender) takeAllSmall(s *store.Store, items []localItem, whole bool) error {
+	for n := smallPiece; len(items) > 0; {
+		n = min(n, len(items))
+		err := s.Update(func(tx *store.Tx) error {
+			for _, item := range items[:n] {
 				if err := m.takeSmall(tx, item, whole); err != nil {
 					return err
 				}
 			}
 			return nil
 		})
+		switch {
+		case err == nil:
+			items, n = items[n:], smallPiece
+		case errors.Is(err, store.ErrTooBig) && n > 1:
+			n /= 2
+		default:
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // kindAside is of items of a good MAC that this program can't decode: a fault of the
