@@ -9,12 +9,12 @@ import { useShortcuts } from '../app/shortcuts'
 import find from '../find/find.module.css'
 import { useWords } from '../i18n'
 import { whenUncovered } from '../ui/focus'
+import { ExportTable } from '../sheets/Export'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
-import { saveFile } from '../ui/saveFile'
 import { useShown } from './address'
-import { csvOf, sorted } from './columns'
+import { sorted, tableOf } from './columns'
 import { UnsentGraph } from './graphs'
 import { Needs } from './Needs'
 import { Notices } from './Notices'
@@ -97,9 +97,7 @@ function Province({ province }: { province: ProvinceOffices }) {
           <h2>
             <span role="status">{t('offices.found', { n: found.length })}</span>
             <span className={css.tools}>
-              <Button size="compact-sm" variant="default" disabled={found.length === 0} onClick={() => saveFile(new Blob([csvOf(found, now, t)], { type: 'text/csv' }), 'cac-xa.csv')}>
-                {t('offices.file')}
-              </Button>
+              {found.length > 0 && <ExportTable title={t('offices.title')} table={() => tableOf(found, now, t)} />}
               <Button size="compact-sm" variant="subtle" onClick={() => change({ q: '', view: 'tiles' })}>
                 {t('offices.clear')}
               </Button>

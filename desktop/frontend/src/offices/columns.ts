@@ -1,4 +1,5 @@
 // The table of offices: what its columns show, how they sort, and the file that it becomes.
+import type { Table } from '../api/sheets'
 import type { Office } from '../api/types'
 import type { Translate } from '../i18n'
 import { compareVersions } from './search'
@@ -41,15 +42,22 @@ export function sorted(offices: Office[], id: string, desc: boolean): Office[] {
   return [...offices].sort((a, b) => (desc ? column.order(b, a) : column.order(a, b)) || byName(a, b))
 }
 
+/** The offices for Excel, with real numbers and moments. */
+export function tableOf(offices: Office[], now: number, t: Translate): Table {
+  const cell = ({ id, number, text }: Column, office: Office) => {
+    if (id === 'last') return office.connected ? now : office.last_ms
+    if (id === 'backup') return office.backup_ms
+    return number === true ? parseFloat(text(office, now, t)) : text(office, now, t)
+  }
+  const heads = columns.map(({ id }) => ({ heading: t(`offices.column.${id}`) + (id === 'full' ? ' (%)' : ''), moment: id === 'last' || id === 'backup' }))
+  return {
+    columns: [...heads, { heading: t('offices.column.phone') }],
+    rows: offices.map((office) => [...columns.map((column) => cell(column, office)), office.expected.phone]),
+  }
+}
+
 /** Text that Excel would take for a formula begins with an apostrophe there. */
 const cell = (text: string) => `"${text.replace(/^(?=[=+\-@\t\r])/, "'").replaceAll('"', '""')}"`
-
-/** The offices as a file that Excel opens with its accents. */
-export function csvOf(offices: Office[], now: number, t: Translate): string {
-  const head = [...columns.map(({ id }) => t(`offices.column.${id}`)), t('offices.column.phone')]
-  const rows = offices.map((office) => [...columns.map(({ text }) => text(office, now, t)), office.expected.phone])
-  return csv([head, ...rows])
-}
 
 export function csv(rows: string[][]): string {
   return `\uFEFF${rows.map((row) => row.map(cell).join(',')).join('\r\n')}\r\n`

@@ -4,7 +4,7 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import type { Expected, OfficeHistory, ProvinceOffices } from '../api/types'
 import { office } from '../testing/offices'
 import { draw, fakeApi } from '../testing/render'
-import { csvOf } from './columns'
+import { tableOf } from './columns'
 import { OfficePage } from './OfficePage'
 import { OfficesPage } from './OfficesPage'
 
@@ -34,10 +34,9 @@ it('finds by a line that stays in the address, by the keyboard alone', async () 
   expect(document.activeElement?.textContent).toBe('Xã Bảo Lạc')
 })
 
-it('writes a file that Excel takes for no formula', () => {
-  const text = csvOf([office('=1+1')], now, ((key: string) => key) as never)
-  expect(text).toMatch(/^\uFEFF/)
-  expect(text).toContain(`"'=1+1"`)
+it('gives Excel numbers and moments, not their words', () => {
+  const { rows } = tableOf([{ ...office('Xã Thử'), full: 42, backup_ms: now - 1 }], now, ((key: string) => key) as never)
+  expect(rows[0]).toEqual(expect.arrayContaining(['Xã Thử', 42, now - 1]))
 })
 
 it('shows one office, and takes when it is expected', async () => {
