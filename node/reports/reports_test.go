@@ -207,7 +207,9 @@ func TestDisasterReportsAreDailySnapshotsAndGoFirstOnAStick(t *testing.T) {
 
 	// Files of 4 KiB stand for a stick that is all but full: only what goes first has room.
 	stick := w.write(w.office, w.province, 4096)
-	t.Logf("%d bytes on the stick", must(must(os.ReadDir(stick))[0].Info()).Size())
+	size := must(must(os.ReadDir(stick))[0].Info()).Size()
+	t.Logf("%d bytes on the stick", size)
+	w.same("within 1 KiB", size <= 1024, true)
 	must(w.province.daemon.ImportStick(ctx, daemon.StickOrder{Path: stick}))
 	w.same("older petitions that had room", must(w.province.daemon.Engine().Search(ctx, engine.Query{Collection: "petitions", Limit: 1})).Total, 0)
 	total := w.open(w.province, asked)

@@ -49,8 +49,8 @@ func newMeteredLine(c *commune, province string) *meteredLine {
 	return l
 }
 
-// A disaster report with every number filled in is one packet on the thin link. It overtakes what
-// was saved before it, so it arrives over a line that fails after 3,000 bytes.
+// A disaster report with every number filled in overtakes what was saved before it,
+// so it arrives over a line that fails after 3,000 bytes.
 func TestADisasterReportGoesFirstOnTheThinLink(t *testing.T) {
 	c := newCommune(t)
 	province := freeUDP(t)

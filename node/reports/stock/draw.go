@@ -1,4 +1,6 @@
-// Package stock has the report templates that come with the program, drawn from text.
+// Package stock has the report templates that come with the program, drawn from text: the disaster
+// form, which a commune needs when no line can bring one, and the demo's monthly report. A sketch
+// such as "!Cây|Diện tích\n|Lúa|" can be reviewed and compared, which a stored workbook can't.
 package stock
 
 import (
