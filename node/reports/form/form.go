@@ -120,12 +120,18 @@ func Read(content []byte, marks Values) (*Form, error) {
 		return nil, err
 	}
 	f := understand(sheets, false)
-	if !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.Kind == Number }) {
-		f = understand(sheets, true) // last period's report serves as the template
+	if !slices.ContainsFunc(f.inputs, func(in *Input) bool { return in.Kind == Number && f.cell(in.Ref).text == "" }) {
+		if emptied := understand(sheets, true); emptied.numbers() > 2*f.numbers() {
+			f = emptied // last period's report serves as the template
+		}
 	}
 	f.content, f.Computable = content, computable(sheets)
 	f.correct(marks)
 	return f, nil
+}
+
+func (f *Form) numbers() int {
+	return len(slices.DeleteFunc(slices.Clone(f.inputs), func(in *Input) bool { return in.Kind != Number }))
 }
 
 func understand(sheets []*sheet, overwrite bool) *Form {

@@ -51,7 +51,7 @@ type column struct {
 	leaf   string // the lowest heading, plain
 	role   role
 	summed bool
-	gaps   bool // some row of it is empty
+	gaps   bool // it has no figures of its own, beyond an example
 }
 
 type role int
@@ -147,16 +147,16 @@ func (b *block) assignRoles() {
 	}
 	leading := true
 	for col := b.left; col <= b.right; col++ {
-		k, words, filled := b.columns[col], 0, 0
+		k, words, filled, zeros := b.columns[col], 0, 0, true
 		k.summed = b.at(b.bottom, col).addsRows() || b.at(b.body, col).addsRows()
 		for _, row := range rows {
 			if c := b.at(row, col); c.worded() {
 				words++
 			} else if c.text != "" {
-				filled++
+				filled, zeros = filled+1, zeros && c.text == "0"
 			}
 		}
-		k.gaps = 3*filled < 2*len(rows)
+		k.gaps = zeros || 3*filled < 2*len(rows)
 		switch {
 		case serialHead.MatchString(k.leaf):
 			k.role = serial
@@ -290,7 +290,7 @@ func (f *Form) addTable(b *block, overwrite bool) {
 			case b.hiddenCol[c.left] && !(t.Shape == Hamlets && codeHead.MatchString(k.leaf)):
 			case closed || c.crossed() || c.shaded && !c.unlocked:
 			case k.role == label && len(l.labels) == 0,
-				k.role == asked && (!c.number || c.text == "0" || c.unlocked || k.gaps || overwrite):
+				k.role == asked && (!c.number || c.unlocked || k.gaps || overwrite):
 				f.inputs = append(f.inputs, b.input(t, c, path))
 			}
 		}
