@@ -15,6 +15,7 @@ package packs
 import (
 	"embed"
 	"io/fs"
+	"sync"
 
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -26,8 +27,17 @@ var files embed.FS
 const CodeItems = "code_items"
 
 // Commune is the pack of a commune office, with the collections and code lists
-// of the overlays added to it.
+// of the overlays added to it. Callers share the pack, and must not change it.
 func Commune(overlays ...fs.FS) (*schema.Pack, error) {
+	if len(overlays) == 0 {
+		return shipped()
+	}
+	return load(overlays)
+}
+
+var shipped = sync.OnceValues(func() (*schema.Pack, error) { return load(nil) })
+
+func load(overlays []fs.FS) (*schema.Pack, error) {
 	base, err := fs.Sub(files, "commune")
 	if err != nil {
 		return nil, err

@@ -8,7 +8,6 @@
 package yamlfile
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"strconv"
@@ -66,7 +65,7 @@ func Read(name string, b []byte, v any) (*File, error) {
 	if err := f.plain(); err != nil {
 		return nil, err
 	}
-	if err := yaml.NewDecoder(bytes.NewReader(b), yaml.Strict()).Decode(v); err != nil {
+	if err := yaml.NodeToValue(root.Docs[0].Body, v, yaml.Strict()); err != nil {
 		return nil, problem(name, err)
 	}
 	return f, nil
