@@ -309,7 +309,8 @@ func (s *server) store(ctx context.Context, c *schema.Collection, change engine.
 	if err != nil {
 		return nil, at("values.", err)
 	}
-	ids, err := s.Engine.Save(ctx, engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: changes})
+	// Complete has checked that the officer sees the record. What follows may reach others.
+	ids, err := s.sight.Engine.Save(ctx, engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: changes})
 	if err != nil {
 		return nil, at("values.", err)
 	}

@@ -22,7 +22,7 @@ func (s *server) registerRegisters(api huma.API) {
 }
 
 func (s *server) registers(ctx context.Context) *registers.Office {
-	o := &registers.Office{Engine: s.Engine, Desk: s.desk(), Officers: s.Auth.Officers()}
+	o := &registers.Office{Engine: s.Engine, Whole: s.sight.Engine, Desk: s.desk(), Officers: s.Auth.Officers()}
 	if session := sessionOf(ctx); session != nil {
 		o.Me = s.Auth.Officer(session)
 	}

@@ -211,6 +211,27 @@ func TestWholeOfficeMineAndConcerningMe(t *testing.T) {
 	}
 }
 
+func TestMyCopiesAreThoseWhoseFeeITook(t *testing.T) {
+	o := staffed(t)
+	o.signIn("clerk").put("copies", fieldValues{"NguoiYeuCau": "A", "GiayTo": "Căn cước", "SoBan": 1, "NguoiThu": "Cán bộ clerk"})
+	for who, want := range map[string]float64{"clerk": 1, "head": 0} {
+		if got := o.signIn(who).ask("POST", "/api/v0/collections/copies/search", fieldValues{"whose": "mine"}).is(200).json["total"]; got != want {
+			t.Errorf("%s has %v, want %v", who, got, want)
+		}
+	}
+}
+
+func TestNamingTheAccusedReachesTasksThatTheClerkCannotSee(t *testing.T) {
+	o := staffed(t)
+	clerk, chairman := o.signIn("clerk"), o.signIn("chairman")
+	letter := clerk.put("letters", fieldValues{"NoiDung": "x", "Loai": "denunciation", "NguoiLam": "head"})
+	task := chairman.put("tasks", fieldValues{"TuDonThu": letter.ID, "NguoiLam": "deputy", "HanChe": false})
+	clerk.ask("GET", task.path(), nil).problem(node.NotFound)
+	clerk.edit(letter, fieldValues{"VeCanBo": "deputy"}).is(200)
+	o.signIn("deputy").ask("GET", task.path(), nil).problem(node.NotFound)
+	chairman.fresh(task).has(t, fieldValues{"VeCanBo": "deputy", "NguoiLam": nil})
+}
+
 // Every route that shows a complaint to those who may see it shows nothing of it to the others.
 func TestAComplaintAboutAnOfficerIsSeenByFew(t *testing.T) {
 	o := staffed(t)

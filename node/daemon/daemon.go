@@ -318,7 +318,7 @@ func (d *Daemon) Pack() *schema.Pack {
 	items, err := rules.Items(d.engine, d.pack, day)
 	if err == nil && ownUnits {
 		var units []schema.ListItem
-		units, err = registers.Items(d.engine, d.pack)
+		units, err = registers.Items(d.engine, d.pack, day)
 		items = append(items, units...)
 	}
 	if err != nil {

@@ -10,8 +10,8 @@ import (
 )
 
 // Items returns the items of all code lists that are filled by records, sorted by name.
-// Namesakes are told apart by their codes.
-func Items(records rules.Records, p *schema.Pack) (all []schema.ListItem, err error) {
+// Namesakes are told apart by their codes, and what has ended by the day is marked.
+func Items(records rules.Records, p *schema.Pack, day string) (all []schema.ListItem, err error) {
 	for id, list := range p.CodeLists {
 		c, ok := p.Collection(list.Records)
 		if !ok {
@@ -21,6 +21,8 @@ func Items(records rules.Records, p *schema.Pack) (all []schema.ListItem, err er
 		named := map[string]int{}
 		err := records.EachRecord(c.ID, func(_ crdt.RecordID, _ int64, values map[string]any) error {
 			if item := ItemOf(c, values); item.Code != "" {
+				ends := text(values, list.Ends)
+				item.Ended = ends != "" && ends <= day
 				items = append(items, item)
 				named[item.Label.VI]++
 			}

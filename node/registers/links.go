@@ -163,7 +163,11 @@ func (o *Office) hideBelow(ctx context.Context, c *schema.Collection, id crdt.Re
 			if err != nil {
 				return nil, err
 			}
-			all = append(append(all, below...), engine.Change{Collection: child.Collection, Record: &child.ID, Values: maps.Clone(secret)})
+			said, holder := maps.Clone(secret), link.Collection.AssignedField
+			if same(text(secret, link.Collection.Secret.About), text(child.Values, holder)) {
+				said[holder] = nil // or its reminders would go to the one officer who can't see it
+			}
+			all = append(append(all, below...), engine.Change{Collection: child.Collection, Record: &child.ID, Values: said})
 		}
 	}
 	return all, nil

@@ -27,6 +27,7 @@ type Engine interface {
 // Office answers one request of one officer.
 type Office struct {
 	Engine   Engine
+	Whole    Engine // leaves out nothing; used only to pass secrecy on
 	Desk     *reception.Desk
 	Officers []auth.Officer // all who work here today
 	Me       auth.Officer

@@ -124,6 +124,7 @@ func (s *saving) inherit(ctx context.Context) (err error) {
 		return err
 	}
 	maps.Copy(values, s.said)
+	maps.Copy(values, secrecy(s.c, s.collection(s.from.View), s.from.View.Values))
 	if s.said = values; link.Field.Link.Counts == "" {
 		return nil
 	}
@@ -286,13 +287,15 @@ func (s *saving) markOrigin(ctx context.Context) (err error) {
 	return err
 }
 
-// hide passes a record's new secrecy on to its tasks, which repeat its text.
+// hide passes a record's new secrecy on to its tasks, which repeat its text, including those
+// that this officer can't see.
 func (s *saving) hide(ctx context.Context) error {
 	after := s.after()
 	if s.id == nil || !s.c.IsSecret(after) || s.c.IsSecret(s.before) && !s.changes(s.c.Secret.About) {
 		return nil
 	}
-	below, err := s.hideBelow(ctx, s.c, *s.id, after, map[crdt.RecordID]bool{})
+	whole := Office{Engine: s.Whole, Desk: s.Desk}
+	below, err := whole.hideBelow(ctx, s.c, *s.id, after, map[crdt.RecordID]bool{})
 	s.others = append(s.others, below...)
 	return err
 }

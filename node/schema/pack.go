@@ -436,6 +436,8 @@ type CodeList struct {
 	Fill string `yaml:"fill"`
 	// Records names the collection whose records are the items of this open list, or nothing.
 	Records string `yaml:"records"`
+	// Ends names a date of those records, from which an item is no longer offered.
+	Ends string `yaml:"ends"`
 }
 
 // What fills a code list: ids and labels of all open lists, of a commune's roles, or of the
@@ -457,7 +459,7 @@ type Item struct {
 	Source     string     `yaml:"source"`
 	Confidence Confidence `yaml:"confidence"`
 
-	Ended bool `yaml:"-" json:"-"` // by a rule of the province: it is no longer suggested
+	Ended bool `yaml:"-" json:"-"` // by a rule of the province or CodeList.Ends: it is no longer suggested
 }
 
 // Has says whether the list has an item with that code.

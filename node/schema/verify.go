@@ -85,8 +85,9 @@ func (v *verifier) codeList(key, id string, l *CodeList) {
 	v.label(l.Label, key+".label")
 	v.founded(l.Source, l.Confidence, key)
 	v.want(slices.Contains([]string{"", FillOpenLists, FillRoles, FillRegisters, FillFigures}, l.Fill), key+".fill", "want %s, %s, %s, %s or nothing, not %q", FillOpenLists, FillRoles, FillRegisters, FillFigures, l.Fill)
-	if l.Records != "" {
-		v.find(l.Records, key+".records")
+	if l.Records != "" || l.Ends != "" {
+		_, fields := v.find(l.Records, key+".records")
+		v.optional(fields, l.Ends, key+".ends", Date)
 		v.want(l.Open, key+".records", "records come and go, so their list takes any code; say open: true")
 	}
 	v.want(l.Fill == "" || (!l.Open && len(l.Items) == 0), key+".fill", "a list that the program fills is closed and has no items of its own; delete open and items")

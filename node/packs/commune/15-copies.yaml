@@ -40,6 +40,7 @@ collections:
     confidence: S
     title: NguoiYeuCau
     code: SoChungThuc
+    assigned: NguoiThu
     columns: [SoChungThuc, NgayChungThuc, NguoiYeuCau, GiayTo, SoBan, Phi, NguoiKy]
     sort: {field: NgayChungThuc, desc: true}
     kpi: {received: NgayChungThuc, resolved: NgayChungThuc}

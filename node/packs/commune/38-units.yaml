@@ -3,7 +3,7 @@
 code_lists:
   Thon: {label: {vi: "Thôn, tổ dân phố", en: Hamlets}, open: true, records: hamlets}
   BoPhan: {label: {vi: Bộ phận, en: Departments}, open: true, records: departments}
-  CanBo: {label: {vi: Cán bộ, en: Officers}, open: true, records: officers}
+  CanBo: {label: {vi: Cán bộ, en: Officers}, open: true, records: officers, ends: NgayThoi}
 
 collections:
   - id: hamlets
