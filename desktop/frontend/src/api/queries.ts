@@ -188,3 +188,8 @@ export function useAcceptRecord() {
     void client.invalidateQueries({ queryKey: ['inbox'] })
   }
 }
+
+/** Another organisation, with a code such as 03646/front, has no province. */
+export function useApart(): boolean {
+  return useNode().data?.commune?.code.includes('/') === true
+}

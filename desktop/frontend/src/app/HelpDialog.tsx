@@ -1,7 +1,7 @@
 // The shortcuts and what the ticks mean.
 import { Modal } from '@mantine/core'
 import { useWords } from '../i18n'
-import { TickMark, ticks, useTickHint } from '../ui/Tick'
+import { TickMark, useTickHint, useTicks } from '../ui/Tick'
 import css from './shell.module.css'
 
 const keys = [
@@ -24,6 +24,7 @@ const keys = [
 export function HelpDialog({ opened, close }: { opened: boolean; close: () => void }) {
   const { t } = useWords()
   const hint = useTickHint()
+  const ticks = useTicks()
   return (
     <Modal opened={opened} onClose={close} title={t('help.title')} size="lg" closeButtonProps={{ 'aria-label': t('app.close') }}>
       <dl className={css.help}>

@@ -1,10 +1,11 @@
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useApi, useNode } from '../api/queries'
+import { useApart, useApi, useNode } from '../api/queries'
 
-/** In a commune's own office. Another organisation, with a code such as 03646/front, has no province. */
+/** In a commune's own office. */
 export function useInOffice(): boolean {
   const node = useNode().data
-  return node !== undefined && node.role !== 'province' && node.commune?.code.includes('/') !== true
+  const apart = useApart()
+  return node !== undefined && node.role !== 'province' && !apart
 }
 
 /** Keys under "records" are read again whenever the node's records change. */

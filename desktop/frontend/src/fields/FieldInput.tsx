@@ -84,7 +84,8 @@ type WithList = InputProps & { list: CodeList }
 
 function useChoices(list: CodeList, chosen: string[]) {
   const { language } = useWords()
-  const known = list.items.map((item) => ({ value: item.code, label: pick(item.label, language) }))
+  const offered = list.items.filter((item) => item.ended !== true || chosen.includes(item.code))
+  const known = offered.map((item) => ({ value: item.code, label: pick(item.label, language) }))
   const strange = chosen.filter((code) => !list.items.some((item) => item.code === code))
   // A stored code that the list no longer has stays visible and selected.
   return [...known, ...strange.map((code) => ({ value: code, label: code }))]

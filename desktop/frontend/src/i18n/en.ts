@@ -114,6 +114,7 @@ export const en: typeof vi = {
     carriedBy: 'On the way, not arrived: {{who}}.',
     hereHint: 'Written durably on this device. No other device has given a receipt yet.',
     officeHint: 'The office’s box has signed a receipt. The province has not.',
+    apartHint: 'Durably written on the organisation’s main machine.',
     boxHint: 'Durably written on this machine, the office’s main one. It hasn’t reached the province.',
     provinceHint: 'The province signed a receipt after its commit.',
     coveredHint: 'Covered by a checkpoint of the province, which most of its machines have signed.',

@@ -112,6 +112,7 @@ export const vi = {
     carriedBy: 'Đang mang đi, chưa tới nơi: {{who}}.',
     hereHint: 'Đã ghi chắc chắn trên máy này. Chưa có biên nhận của máy nào khác.',
     officeHint: 'Hộp của cơ quan đã ký biên nhận. Tỉnh chưa ký.',
+    apartHint: 'Đã ghi chắc chắn trên máy chính của tổ chức.',
     boxHint: 'Đã ghi chắc chắn trên máy này, máy chính của cơ quan. Chưa tới tỉnh.',
     provinceHint: 'Tỉnh đã ký biên nhận sau khi ghi chắc chắn vào sổ của tỉnh.',
     coveredHint: 'Nằm trong một điểm chốt của tỉnh: phần lớn các máy của tỉnh đã ký.',

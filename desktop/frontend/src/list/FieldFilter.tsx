@@ -51,7 +51,9 @@ function TextFilter({ schema, field, condition, set }: Props) {
 type SuggestionProps = AutocompleteProps & { codes: CodeList; typed: string; onType: (typed: string) => void }
 
 function SuggestionFilter({ codes, typed, onType, ...common }: SuggestionProps) {
-  return <Autocomplete {...common} openOnFocus={false} {...useSuggestions(codes, typed, onType)} />
+  // Old records are still found by what has ended, such as an officer who has left.
+  const items = codes.items.map((item) => ({ ...item, ended: false }))
+  return <Autocomplete {...common} openOnFocus={false} {...useSuggestions({ ...codes, items }, typed, onType)} />
 }
 
 function RangeFilter({ field, condition, set }: Props) {

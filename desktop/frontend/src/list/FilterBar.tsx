@@ -5,7 +5,7 @@ import type { Collection, SearchedTick } from '../api/types'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { activeFields, isNarrowed, type Condition, type ListState, type QuickFilter } from '../schema/search'
-import { ticks } from '../ui/Tick'
+import { useTicks } from '../ui/Tick'
 import { FieldFilter } from './FieldFilter'
 import css from './list.module.css'
 import { SearchBox } from './SearchBox'
@@ -81,6 +81,7 @@ function QuickFilters({ offered, state, set }: QuickProps) {
 
 function TickFilter({ tick, choose }: { tick: SearchedTick | null; choose: (tick: SearchedTick | null) => void }) {
   const { t } = useWords()
+  const ticks = useTicks()
   const data = ticks.map((value) => ({ value, label: t(`tick.${value}`) }))
   return (
     <Select

@@ -2,7 +2,7 @@
 import { Button } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
 import { asProblem } from '../api/problem'
-import { useApi, useNode, useReadOnly, useRecord, useSearchPage } from '../api/queries'
+import { useApart, useApi, useReadOnly, useRecord, useSearchPage } from '../api/queries'
 import type { Collection, Rec, Schema, Values } from '../api/types'
 import { useNotice } from '../app/notices'
 import { Link, navigate, paths } from '../app/router'
@@ -26,8 +26,7 @@ export type CollectionProps = { schema: Schema; collection: Collection }
 function useSaved() {
   const { t } = useWords()
   const notice = useNotice()
-  // Another organisation of the commune joins no province.
-  const apart = useNode().data?.commune?.code.includes('/') === true
+  const apart = useApart()
   return (record: Rec) => {
     notice(t('record.saved'), apart || record.tick === 'province' || record.tick === 'covered' ? undefined : t('record.savedLater'))
     navigate(paths.record(record.collection, record.id), { replace: true, unguarded: true })

@@ -1,14 +1,17 @@
 // Where a record has got to, in words with a picture. The province's tick stands
 // only for a receipt that the province signed after its commit.
 import { Tooltip } from '@mantine/core'
-import { useNode } from '../api/queries'
+import { useApart, useNode } from '../api/queries'
 import type { Load, SearchedTick, Tick } from '../api/types'
 import { showCount } from '../format/number'
 import { useWords, type Language } from '../i18n'
 import { Icon } from './icons'
 import css from './tick.module.css'
 
-export const ticks: readonly SearchedTick[] = ['here', 'office', 'province']
+/** The stages that a record can reach from this machine. */
+export function useTicks(): readonly SearchedTick[] {
+  return useApart() ? ['here', 'office'] : ['here', 'office', 'province']
+}
 
 const hints = { here: 'tick.hereHint', office: 'tick.officeHint', province: 'tick.provinceHint', covered: 'tick.coveredHint' } as const
 const icons = { here: 'here', office: 'office', province: 'province', covered: 'locked' } as const
@@ -22,7 +25,9 @@ export function carriersText(loads: readonly Load[], language: Language): string
 export function useTickHint(): (tick: Tick) => string {
   const { t } = useWords()
   const isBox = useNode().data?.role === 'box'
-  return (tick) => t(tick === 'office' && isBox ? 'tick.boxHint' : hints[tick])
+  const apart = useApart()
+  const office = apart ? 'tick.apartHint' : isBox ? 'tick.boxHint' : hints.office
+  return (tick) => t(tick === 'office' ? office : hints[tick])
 }
 
 export function TickMark({ tick, carried = [] }: { tick: Tick; carried?: readonly Load[] }) {
@@ -42,6 +47,7 @@ export function TickMark({ tick, carried = [] }: { tick: Tick; carried?: readonl
 export function TickSteps({ tick, carried }: { tick: Tick; carried: readonly Load[] }) {
   const { t } = useWords()
   const hint = useTickHint()
+  const ticks = useTicks()
   const shown: readonly Tick[] = tick === 'covered' ? [...ticks, tick] : ticks
   const reached = shown.indexOf(tick)
   const names = carried.map(({ name }) => name).join(', ')
