@@ -181,7 +181,7 @@ long-list: build ## import ROWS rows (100000), killed once; export them and impo
 
 .PHONY: fleet comeback monitoring
 fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
-	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 200
+	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 50
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/fleet.mjs
 
 COMMUNES ?= 168

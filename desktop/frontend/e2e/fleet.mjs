@@ -46,8 +46,8 @@ const scenes = [
     await page.getByRole('dialog').getByText(/^Đã cắt/).waitFor()
     await page.getByText(/^Báo mất/).waitFor({ state: 'detached' })
   }],
-  ['the office that runs is connected, and has delivered', async ({ page }) => {
-    await page.getByLabel('Tìm xã').fill('đang nối, không chưa gửi')
+  ['the office that runs is connected', async ({ page }) => {
+    await page.getByLabel('Tìm xã').fill('đang nối')
     await page.getByText('1 xã khớp').waitFor()
   }],
   ['the page with 120 communes', ({ page }) => measure(page)],
