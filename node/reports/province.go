@@ -17,7 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/reports/sources"
 )
 
-var errOnlyProvince = node.Errorf(node.Forbidden, "Việc này làm ở máy chủ của tỉnh.", "this is done on the province's server")
+var errOnlyProvince = node.Errorf(node.NotFound, "Việc này làm ở máy chủ của tỉnh.", "this is done on the province's server")
 
 // Order is a template and what the province wants done with it.
 type Order struct {
