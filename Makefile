@@ -89,6 +89,7 @@ staticcheck: ## staticcheck, in the version that go.mod pins
 
 PACKAGES := $$(go list ./... | grep -v /deploy/)
 unit: bin/testsum ## all Go tests
+	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3" || true # without it, the comparison with SQL is skipped
 	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(PACKAGES) | bin/testsum -o bin/test/unit)
 
 race: bin/testsum ## those in which goroutines meet, with the race detector
