@@ -50,6 +50,7 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 			}
 			m := overview.Machine{Name: c.Name, Commune: code, Office: overview.CommuneName(code), Connected: connected[c.Device]}
 			m.Hear(held[c.Device], beats[c.Device], d.opts.Now())
+			m.Single = m.Single && d.self.Claims.Role == identity.RoleHub // an office may lack other saves than the province does
 			all = append(all, m)
 		}
 	}

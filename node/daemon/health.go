@@ -149,8 +149,19 @@ func (d *Daemon) measure() (b fleet.Beat, err error) {
 			b.Saves = of.Entries
 		}
 	}
-	b.Version = d.opts.Program
+	b.Version, b.Single = d.opts.Program, d.single(b)
 	return b, err
+}
+
+// single lets the province bound its figures. Where logs are refused, the two sides may not
+// count the same saves, so nothing is promised.
+func (d *Daemon) single(b fleet.Beat) uint64 {
+	if b.Unsent > 0 && b.Refused == 0 {
+		if single, err := d.engine.UnsentAreSingle(); err == nil && single {
+			return 1
+		}
+	}
+	return 0
 }
 
 // mostWaiting is how many conflicts are counted.

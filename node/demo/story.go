@@ -151,7 +151,7 @@ func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 	if b.Unsent > 0 {
 		b.OldestMin = uint64(at.Sub(m.saved[m.reached]).Minutes())
 	}
-	b.Unsent, b.Saves = b.Unsent+m.waiting, b.Saves+m.waiting
+	b.Unsent, b.Saves, b.Single = b.Unsent+m.waiting, b.Saves+m.waiting, min(1, m.waiting)
 	if h.reset && at.After(s.now.AddDate(0, 0, -4)) {
 		b.AtMin = b.UpMin
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/overview"
@@ -17,6 +18,10 @@ const window = 28
 
 // few is the number of records below which a share or a mean is mostly chance.
 const few = 20
+
+// silence is how much of the days after a directive a commune may have left unreported and still
+// be compared. In a silent one nothing seems to get done, which would flatter any directive.
+const silence = 7 * 24 * time.Hour
 
 // Effect is what one figure did. It says nothing of causes: units aren't chosen at random.
 type Effect struct {
@@ -119,7 +124,10 @@ func (b *Book) effect(ctx context.Context, d *Directive, q figures.Query, f *sch
 // others returns a query for the units that had none of the directives.
 func (b *Book) others(ctx context.Context, d *Directive, q figures.Query, f *schema.Figure, alongside []*Directive) (_ figures.Query, found bool, err error) {
 	if d.Collection == OfProvince {
-		rest := b.Communes()
+		rest := slices.DeleteFunc(b.Communes(), func(code string) bool {
+			reach := b.Reach(b.Within(q, []string{code}))
+			return reach.SilentSince(reach.AsOfMS - silence.Milliseconds())
+		})
 		for _, other := range alongside {
 			directed := other.communes()
 			rest = slices.DeleteFunc(rest, func(code string) bool { return slices.Contains(directed, code) })

@@ -142,6 +142,11 @@ func (e *Engine) Heard(d crdt.Device, atMS int64) { e.arrival.Heard(d, atMS) }
 // Devices calls [ticks.Tracker.Devices].
 func (e *Engine) Devices() ([]Device, error) { return e.arrival.Devices() }
 
+// UnsentAreSingle calls [ticks.Tracker.UnsentAreSingle] for this device and what figures count.
+func (e *Engine) UnsentAreSingle() (bool, error) {
+	return e.arrival.UnsentAreSingle(e.cfg.Device, func(collection string) bool { return e.cfg.Pack.Counted[collection] != nil })
+}
+
 // What a carrier has, and what is known of a device.
 type (
 	Load   = ticks.Load

@@ -93,7 +93,7 @@ func (d *Desk) cards(ctx context.Context, q figures.Query, ids ...string) ([]Car
 	for i, id := range ids {
 		f, _ := d.Pack.Figure(id)
 		c := &cards[i]
-		c.About, c.Before, c.Target = AboutOf(f), AmountOf(before[i]), d.target(f, q.Range)
+		c.About, c.Before, c.Target = AboutOf(f), AmountOf(before[i]), d.target(f, q)
 		if c.Now.Value != nil {
 			c.Band = f.Band(*c.Now.Value)
 		}

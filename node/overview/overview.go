@@ -7,10 +7,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -18,7 +18,7 @@ import (
 // Records is what an overview needs of the engine.
 type Records interface {
 	Figures() *figures.Figures
-	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
+	EachPlaced(collection string, f func(engine.Placed) error) error
 }
 
 // Desk answers one request.
@@ -87,7 +87,9 @@ func (d *Desk) Within(q figures.Query, communes []string) figures.Query {
 	for _, code := range communes {
 		q.Scopes = append(q.Scopes, scopePrefix+code)
 	}
-	q.Unsent = d.Reach(q).Unsent
+	reach := d.Reach(q)
+	q.Unsent = reach.Unsent
+	q.Unbounded = slices.ContainsFunc(reach.Missing, func(m Machine) bool { return orZero(m.Unsent) > 0 && !m.Single })
 	return q
 }
 
@@ -97,7 +99,7 @@ const scopePrefix = "c/"
 type Amount struct {
 	State string   `json:"state" enum:"known,unknown,not_applicable"`
 	Value *float64 `json:"value" doc:"null unless it is known."`
-	Low   *float64 `json:"low" doc:"With high, where the true value lies if each save that was declared unsent touches one record. null: nothing bounds it."`
+	Low   *float64 `json:"low" doc:"With high, where the true value lies given the saves that were declared unsent. null: nothing bounds it."`
 	High  *float64 `json:"high"`
 }
 
@@ -125,17 +127,17 @@ func PeriodOf(r tally.Range) Period {
 
 // target is one that the office has set in its settings.
 type target struct {
-	figure, from string
-	madeMS       int64
-	value        *float64
+	scope, figure, from string
+	madeMS              int64
+	value               *float64
 }
 
 func (d *Desk) readTargets(records Records) error {
-	err := records.EachRecord("targets", func(_ crdt.RecordID, madeMS int64, values map[string]any) error {
-		t := target{madeMS: madeMS}
-		t.figure, _ = values["ChiSo"].(string)
-		t.from, _ = values["TuNgay"].(string)
-		if n, ok := values["MucTieu"].(int64); ok {
+	err := records.EachPlaced("targets", func(p engine.Placed) error {
+		t := target{scope: string(p.Scope), madeMS: p.MadeMS}
+		t.figure, _ = p.Values["ChiSo"].(string)
+		t.from, _ = p.Values["TuNgay"].(string)
+		if n, ok := p.Values["MucTieu"].(int64); ok {
 			t.value = new(float64(n))
 		}
 		d.targets = append(d.targets, t)
@@ -146,9 +148,13 @@ func (d *Desk) readTargets(records Records) error {
 }
 
 // target returns the one in force at the end of a range: the office's, or else the pack's.
-func (d *Desk) target(f *schema.Figure, r tally.Range) *float64 {
+// One commune's target says nothing about another, nor about several together.
+func (d *Desk) target(f *schema.Figure, q figures.Query) *float64 {
+	if q.Scopes == nil {
+		q = d.Within(q, d.Communes())
+	}
 	for _, t := range d.targets {
-		if t.figure == f.ID && t.from <= r.To.String() {
+		if t.figure == f.ID && t.from <= q.Range.To.String() && !slices.ContainsFunc(q.Scopes, func(scope string) bool { return scope != t.scope }) {
 			return t.value
 		}
 	}

@@ -2,6 +2,7 @@ package overview_test
 
 import (
 	"crypto/ed25519"
+	"encoding/json"
 	"flag"
 	"fmt"
 	"math"
@@ -229,7 +230,7 @@ func TestTheTruthLiesBetweenTheBounds(t *testing.T) {
 	bounded := 0
 	for round := range 40 {
 		unsent, silent := 1+round%3, overview.Machine{}
-		silent.Hear(engine.Device{Entries: 10}, fleet.Machine{Last: fleet.Heard{Number: 1, Beat: fleet.Beat{Saves: uint64(10 + unsent)}}}, time.Time{})
+		silent.Hear(engine.Device{Entries: 10}, fleet.Machine{Last: fleet.Heard{Number: 1, Beat: fleet.Beat{Saves: uint64(10 + unsent), Single: 1}}}, time.Time{})
 		desk := o.desk(overview.Machine{Connected: true}, silent)
 		q, err := desk.Query(overview.Question{})
 		o.must(err)
@@ -251,6 +252,30 @@ func TestTheTruthLiesBetweenTheBounds(t *testing.T) {
 	}
 }
 
+func TestAnUnsentImportLeavesCountsWithoutBounds(t *testing.T) {
+	o := newOffice(t)
+	petition := engine.Change{Collection: "petitions", Values: map[string]any{"NoiDung": "Đèn hỏng", "NgayTiepNhan": o.now.Load()}}
+	for _, records := range []int{1, 2} {
+		_, err := o.Save(t.Context(), engine.Save{Officer: "thu", Class: crdt.ClassRecords, Changes: slices.Repeat([]engine.Change{petition}, records)})
+		o.must(err)
+		single, err := o.UnsentAreSingle()
+		o.must(err)
+		desk := o.desk(overview.Machine{Connected: true, Unsent: new(1), Single: single})
+		answers, err := desk.Answer(t.Context(), overview.Order{IDs: []string{"petitions.received", "all.received"}})
+		o.must(err)
+		for _, a := range answers {
+			if (a.Card.Now.High != nil) != (records == 1) {
+				t.Errorf("with %d records in a save, %s is at most %v", records, a.Card.ID, shown(a.Card.Now.High))
+			}
+		}
+		q, err := desk.Query(overview.Question{})
+		o.must(err)
+		cards, _ := o.cards(desk, q)
+		_, err = json.Marshal(cards) // no bound is infinite or NaN
+		o.must(err)
+	}
+}
+
 func TestUnknownZeroAndNotApplicableDiffer(t *testing.T) {
 	desk := newOffice(t).desk(overview.Machine{Commune: "03646", Connected: true}, overview.Machine{Commune: "01290"})
 	for _, c := range []struct{ id, period, commune, want string }{
@@ -268,6 +293,20 @@ func TestUnknownZeroAndNotApplicableDiffer(t *testing.T) {
 		}
 		if now := answers[0].Card.Now; fmt.Sprint(now.State, " ", shown(now.Value)) != c.want {
 			t.Errorf("%+v: %s %v", c, now.State, shown(now.Value))
+		}
+	}
+}
+
+func TestATargetHoldsOnlyForTheCommuneThatSetIt(t *testing.T) {
+	o := newOffice(t)
+	target := engine.Change{Collection: "targets", Values: map[string]any{"ChiSo": "all.on_time", "MucTieu": int64(50), "TuNgay": "2025-01-01"}}
+	_, err := o.Save(t.Context(), engine.Save{Officer: "thu", Class: crdt.ClassRecords, Changes: []engine.Change{target}})
+	o.must(err)
+	desk := o.desk(overview.Machine{Commune: "03646"}, overview.Machine{Commune: "01290"})
+	for commune, want := range map[string]float64{"03646": 50, "01290": 95, "": 95} {
+		answers, err := desk.Answer(t.Context(), overview.Order{Question: overview.Question{Commune: commune}, IDs: []string{"all.on_time"}})
+		if o.must(err); *answers[0].Card.Target != want {
+			t.Errorf("the target of %q is %v", commune, *answers[0].Card.Target)
 		}
 	}
 }

@@ -19,6 +19,7 @@ type Machine struct {
 	Connected bool   `json:"connected"`
 	HeardMS   *int64 `json:"heard_ms" doc:"When it was last heard from; null: never."`
 	Unsent    *int   `json:"unsent" doc:"Saves that it declared and that aren't here; null: it has declared nothing."`
+	Single    bool   `json:"-"` // each of those changes at most one counted record
 }
 
 // Reach says what figures cover.
@@ -48,8 +49,11 @@ func (d *Desk) Reach(q figures.Query) Reach {
 
 // Unheard reports whether nothing at all has come from the machines. Their figures are then
 // unknown, not zero.
-func (r Reach) Unheard() bool {
-	return r.Machines > 0 && len(r.Missing) == r.Machines && !slices.ContainsFunc(r.Missing, func(m Machine) bool { return m.Connected || m.HeardMS != nil })
+func (r Reach) Unheard() bool { return r.SilentSince(0) }
+
+// SilentSince reports whether none of the machines has been heard from after a moment.
+func (r Reach) SilentSince(ms int64) bool {
+	return r.Machines > 0 && len(r.Missing) == r.Machines && !slices.ContainsFunc(r.Missing, func(m Machine) bool { return m.Connected || orZero(m.HeardMS) > ms })
 }
 
 func orZero[T any](p *T) (v T) {
@@ -73,6 +77,7 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	last := beats.Last
 	if last.Number > 0 {
 		m.Unsent = new(int(min(last.Saves-min(last.Saves, held.Entries), math.MaxInt32)))
+		m.Single = last.Single == 1
 	}
 	// A beat or a save that came by way of another machine is word from it too.
 	heard := max(beats.TouchMS, orZero(held.LastHeardMS), orZero(held.NewestEntryMS), int64(min(last.AtMin, last.GotMin))*time.Minute.Milliseconds())

@@ -28,6 +28,7 @@ type Beat struct {
 	Refused   uint64 // logs that another machine doesn't take
 	Saves     uint64 // saves of this machine's own, sent or not
 	Version   string // of the program, at most VersionMax bytes
+	Single    uint64 // 1: none of its own unsent saves changes more than one record that figures count
 }
 
 // VersionMax is how much of a version a beat has room for.
@@ -49,7 +50,7 @@ const (
 func (b *Beat) fields() []any {
 	return []any{
 		&b.AtMin, &b.UpMin, &b.Starts, &b.Cuts, &b.OffMin, &b.Bye, &b.Unsent, &b.OldestMin, &b.Full, &b.FreeMiB, &b.BackupDay,
-		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version,
+		&b.Keys, &b.Conflicts, &b.Refused, &b.Saves, &b.Version, &b.Single,
 	}
 }
 

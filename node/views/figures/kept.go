@@ -63,7 +63,7 @@ func (f *Figures) counting() []any {
 		if counted := f.of.Pack.Counted[c.ID]; counted != nil {
 			all = append(all, counted.Dimensions, c.StatusField, c.Working().First, c.Checks)
 			for _, field := range c.Fields {
-				all = append(all, field.ID, field.Policy)
+				all = append(all, field.ID, field.Name, field.Type, field.Policy)
 			}
 		}
 	}

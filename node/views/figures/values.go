@@ -19,9 +19,10 @@ type Query struct {
 	Scopes []string // as "c/03646"; nil means all that are here
 	By     string   // one of tally.Dimensions, or empty
 	Keys   []string // only records with one of these values of By; "" stands for none
-	// Unsent is how many saves are known to be missing here. It gives values their bounds, on
-	// the assumption that a save makes, changes or deletes one record.
+	// Unsent is how many saves are known to be missing here. It gives values their bounds.
 	Unsent int
+	// Unbounded says that one of those saves may change many records, as an import does.
+	Unbounded bool
 }
 
 // Part is a figure for one value of a dimension.
@@ -152,7 +153,7 @@ func (s *sums) value(figure *schema.Figure, takes func(string) bool, done map[*s
 		}
 		v = figure.Formula(inputs)
 	}
-	if figure.Disjoint { // a save is in one register, not in each
+	if figure.Disjoint && !s.Unbounded { // a save is in one register, not in each
 		v.Low, v.High = max(v.Low, v.N-float64(s.Unsent)), min(v.High, v.N+float64(s.Unsent))
 	}
 	done[figure] = v
@@ -170,7 +171,7 @@ func (s *sums) count(figure *schema.Figure, takes func(string) bool) formula.Val
 	switch {
 	case doubt == 0:
 		return formula.Exactly(n)
-	case figure.Sum != "":
+	case figure.Sum != "" || s.Unbounded:
 		return formula.Unbounded(n)
 	}
 	return formula.Between(n, max(0, n-doubt), n+doubt)

@@ -1,0 +1,93 @@
+package directives_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/ed25519"
+	"fmt"
+	"math/rand/v2"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/directives"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+func must(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestCommunesWithADirectiveBesideThoseWithout(t *testing.T) {
+	now, dir := time.Date(2026, 12, 1, 5, 0, 0, 0, time.UTC), t.TempDir()
+	daysAgo := func(n int) int64 { return now.AddDate(0, 0, -n).UnixMilli() }
+	pack, err := packs.Commune()
+	must(t, err)
+	chance := rand.NewChaCha8([32]byte{})
+	open := func(role identity.Role, scopes ...crdt.Scope) *engine.Bare {
+		e, err := engine.OpenBare(dir, ed25519.NewKeyFromSeed(bytes.Repeat([]byte{1}, 32)), engine.Config{
+			Pack: pack, Role: role, Scopes: scopes, Now: func() time.Time { return now }, Rand: chance,
+		})
+		must(t, err)
+		e.Figures().Wait()
+		return e
+	}
+
+	// The communes write into one store in turn, which the province then opens.
+	var machines []overview.Machine
+	var scopes []crdt.Scope
+	for _, c := range []struct {
+		code                      string
+		before, after, silentDays int // before and after: of four petitions, those in time
+	}{{"00001", 1, 4, 0}, {"00002", 2, 3, 3}, {"00003", 0, 0, 0}, {"00004", 0, 0, 15}} {
+		save := engine.Save{Officer: "thu", Class: crdt.ClassRecords}
+		for at, inTime := range map[int64]int{daysAgo(40): c.before, daysAgo(20): c.after} {
+			for i := range 4 {
+				values := map[string]any{"NoiDung": "Đèn hỏng", "NgayTiepNhan": at - 9, "HanGiaiQuyet": at + int64(inTime-1-i), "NgayGiaiQuyet": at}
+				save.Changes = append(save.Changes, engine.Change{Collection: "petitions", Values: values})
+			}
+		}
+		scope := crdt.Scope("c/" + c.code)
+		office := open(identity.RoleBox, scope)
+		_, err := office.Save(t.Context(), save)
+		must(t, err)
+		must(t, office.Close())
+		scopes, machines = append(scopes, scope), append(machines, overview.Machine{Commune: c.code, HeardMS: new(daysAgo(c.silentDays))})
+	}
+	province := open(identity.RoleHub, scopes...)
+	defer func() { must(t, province.Close()) }()
+	desk, err := overview.Open(province, pack, machines)
+	must(t, err)
+	var index uint64
+	book := directives.Book{Desk: desk, Records: province, Officer: "lan", SaveIn: func(ctx context.Context, saves []engine.Save) ([][]crdt.RecordID, error) {
+		segment, ids, err := province.Compose(ctx, saves[0])
+		must(t, err)
+		index++
+		return [][]crdt.RecordID{ids}, province.ApplySegments(index, []*wire.Segment{segment})
+	}}
+	var id string
+	for _, code := range []string{"00003", "00001"} {
+		id, err = book.Issue(t.Context(), directives.Draft{
+			Text: "Trả lời đúng hạn", Owner: "Chủ tịch", Issued: "2026-11-01", Deadline: "2026-12-31",
+			Units: []string{code}, Aims: []directives.Aim{{Figure: "petitions.on_time", Target: 90}},
+		})
+		must(t, err)
+	}
+	d, err := book.Get(t.Context(), id)
+	must(t, err)
+
+	// Only the second commune compares: the third has its own directive, and the fourth is silent.
+	e := d.Effects[0]
+	got := fmt.Sprint(*e.Baseline, *e.Directed.After.Value, e.Others.Units, *e.Others.Before.Value, *e.Others.After.Value)
+	if want := "25 100 1 50 75"; got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+	must(t, book.Share(t.Context(), d))
+}
