@@ -90,7 +90,7 @@ type figureRowsInput struct {
 	ID string `path:"id" maxLength:"64"`
 	overview.Question
 	Skip  int `query:"skip" minimum:"0"`
-	Limit int `query:"limit" minimum:"1" maximum:"200" doc:"50 if absent."`
+	Limit int `query:"limit" minimum:"1" maximum:"5000" doc:"50 if absent."`
 }
 
 func (s *server) figureRows(ctx context.Context, in *figureRowsInput) (*answered[leaderRows], error) {

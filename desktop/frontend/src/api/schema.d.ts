@@ -4056,7 +4056,7 @@ export interface components {
             high: number | null;
             /**
              * Format: double
-             * @description With high, where the true value lies if each save that was declared unsent touches one record. null: nothing bounds it.
+             * @description With high, where the true value lies given the saves that were declared unsent. null: nothing bounds it.
              */
             low: number | null;
             /** @enum {string} */

@@ -2,7 +2,8 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { dimensions, type Explanation, type Question } from '../api/figures'
-import { useRights } from '../api/queries'
+import { Problem } from '../api/problem'
+import { useApi, useRights } from '../api/queries'
 import { Link, paths } from '../app/router'
 import { IssueButton } from '../directives/IssueDialog'
 import { ExportTasks } from '../sheets/ExportTasks'
@@ -133,18 +134,25 @@ function Why({ figure, question }: Props) {
 }
 
 const limit = 50
+const mostExported = 5000
 
 function Behind({ figure: { card, listed }, question }: Props) {
-  const { t, label, amount } = useFigureWords()
+  const { t, label, amount, plain } = useFigureWords()
+  const { figureRows } = useApi()
   const [skip, setSkip] = useState(0)
   const page = useFigures(['rows', card.id, question, skip], (api) => api.figureRows(card.id, { ...question, skip, limit }))
   const { data } = page
   const hidden = data && !data.more && !page.isFetching && listed.unit === 'count' && listed.definition.every((clause) => !clause.startsWith('sum')) && skip + data.rows.length < (listed.now.value ?? 0)
   const title = capital(label(listed.label))
+  const all = async () => {
+    const { rows, more } = await figureRows(card.id, { ...question, skip: 0, limit: mostExported })
+    if (more) throw new Problem('invalid', 0, t('figures.tooManyRows', { n: plain(mostExported) }))
+    return rows.map(({ task }) => task)
+  }
   const aside = (
     <div className={css.line}>
       <small>{amount(listed.now, listed.unit)}</small>
-      <div className={css.tools}>{data && <ExportTasks title={title} tasks={data.rows.map(({ task }) => task)} />}</div>
+      <div className={css.tools}>{data && <ExportTasks title={title} tasks={data.rows.map(({ task }) => task)} all={all} />}</div>
     </div>
   )
   return (

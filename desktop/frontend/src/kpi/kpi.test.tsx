@@ -1,9 +1,10 @@
-import { screen } from '@testing-library/react'
-import { expect, it } from 'vitest'
-import type { About, Amount, Effect } from '../api/figures'
+import { fireEvent, screen } from '@testing-library/react'
+import { expect, it, vi } from 'vitest'
+import type { About, Amount, Effect, Explanation, LeaderRow } from '../api/figures'
 import { verdict } from '../directives/verdict'
-import { draw } from '../testing/render'
+import { draw, fakeApi } from '../testing/render'
 import { Value } from './Cards'
+import { FigurePage } from './FigurePage'
 import { beside, showPeriod } from './periods'
 import { ReachLine } from './Reach'
 import { useFigureWords } from './words'
@@ -56,3 +57,23 @@ it.each([
   ['2026-01-01', '2026-03-31', 'Q4/2025'],
   ['2026-03-03', '2026-03-05', '28/02 – 02/03/2026'],
 ])('goes back from %s..%s to %s', (from, to, before) => expect(showPeriod(beside({ from, to }, -1))).toBe(before))
+
+vi.mock('./Graph', () => ({ Graph: () => null })) // there is no canvas here
+
+it.each([120, 5001])('exports all %i rows behind a figure, or says why not', async (n) => {
+  const period = { from: '2026-12-01', to: '2026-12-31' }
+  const listed = { ...figure, now: known(n), direct: false, counts: true, file: '', definition: [] }
+  const frame = { period, before: period, periods: [], reach: { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 } }
+  const card = { ...listed, before: known(0), target: null, trend: [] }
+  const explained: Explanation = { ...frame, card, listed, note: words, source: '', confidence: '', pack: 1, parts: [], dimensions: [], split: [] }
+  const api = fakeApi({
+    explainFigure: () => Promise.resolve(explained),
+    figureRows: (_, { limit }) => Promise.resolve({ rows: Array.from({ length: Math.min(n, limit) }, () => ({ task: {} }) as LeaderRow), more: n > limit }),
+  })
+  await draw(<FigurePage id={figure.id} />, { api, language: 'en' })
+  fireEvent.click(await screen.findByText(/^Export/))
+  fireEvent.click(await screen.findByText(/CSV/))
+  const said = await screen.findByRole('dialog') // the fake node makes no file
+  expect(vi.mocked(api.exportTable).mock.calls.map(([{ rows }]) => rows.length)).toEqual(n > 5000 ? [] : [n])
+  expect(said.textContent.includes('more than 5,000 rows')).toBe(n > 5000)
+})

@@ -39,10 +39,10 @@ export function ListFiles({ collection, search, printed }: ListProps) {
 }
 
 /** For any other list. The title goes into the log of administration, so it must not name a citizen. */
-export function ExportTable({ title, table }: { title: string; table: () => Table }) {
+export function ExportTable({ title, table, name }: { title: string; table: () => Table | Promise<Table>; name?: string | undefined }) {
   const { t } = useWords()
   const api = useApi()
-  return <ExportMenu title={title} offers={[{ name: t('sheets.rowsShown'), make: (format, watch) => api.exportTable({ ...table(), title: title.slice(0, 100), format }, watch) }]} />
+  return <ExportMenu title={title} offers={[{ name: name ?? t('sheets.rowsShown'), make: async (format, watch) => api.exportTable({ ...(await table()), title: title.slice(0, 100), format }, watch) }]} />
 }
 
 type Offer = { name: string; make: (format: Format, watch: Watch) => Promise<Made<Written>> }
