@@ -10,7 +10,7 @@ const (
 
 	maxSheets   = 256
 	maxMerges   = 200_000   // of cells across rows, in one sheet
-	maxUnzipped = 512 << 20 // bytes of a workbook's parts together; sheets are streamed
+	maxUnzipped = 256 << 20 // bytes of a workbook's parts together; sheets are streamed
 	maxPart     = 16 << 20  // bytes of a part that is read whole, such as the styles
 	maxStrings  = 64 << 20  // bytes of a workbook's distinct texts, which stay in memory
 
