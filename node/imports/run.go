@@ -107,16 +107,21 @@ func (j Job) open() (v *converter, err error) {
 			return nil, err
 		}
 	}
-	if v.book, err = sheet.Open(j.File, sheet.Hint{Delimiter: delimiter, IsHeading: names.knows}); err != nil {
-		return nil, err
+	return v, v.openTable(names, delimiter, assign)
+}
+
+// openTable leaves the book open unless it fails.
+func (v *converter) openTable(names lexicon, delimiter byte, assign func() error) (err error) {
+	if v.book, err = sheet.Open(v.File, sheet.Hint{Delimiter: delimiter, IsHeading: names.knows}); err != nil {
+		return err
 	}
-	if v.table, err = findTable(v.book, names, j.Choices); err == nil {
+	if v.table, err = findTable(v.book, names, v.Choices); err == nil {
 		err = assign()
 	}
 	if err != nil {
-		return nil, errors.Join(err, v.book.Close())
+		return errors.Join(err, v.book.Close())
 	}
-	return v, nil
+	return nil
 }
 
 // nothingWentIn says of a file that is refused as a whole that it has changed nothing.

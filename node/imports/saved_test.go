@@ -158,3 +158,17 @@ func TestWhatIsNoList(t *testing.T) {
 		}
 	}
 }
+
+func TestPlainStillServesOlderCallers(t *testing.T) {
+	m, c := mapping(t, exportMapping), collection(t, "dossiers")
+	table, err := imports.Plain(asWorkbook(t), m)
+	if err != nil {
+		t.Fatal(err)
+	}
+	table.Rewrite("Chủ hồ sơ", strings.ToUpper)
+	sink := newShelf(c)
+	report, err := imports.Run(t.Context(), table.Open(m), m, c, sink)
+	if err != nil || report.Created != 2 || sink.records["H01.23-261223-0002"]["ChuHoSo"] != "ĐẶNG VĂN ƯỚC" || table.Number(3) != 6 || table.Has("Ghi chú") {
+		t.Errorf("%+v, %v: %v", report, err, sink.records)
+	}
+}
