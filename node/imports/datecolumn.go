@@ -105,13 +105,23 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 		finding = cmp.Or(finding, maybeSwapped.found())
 	}
 	if c.field.Type == schema.Date {
-		return wall.Format(time.DateOnly), finding
+		return v.dayOf(wall, w.zone), finding
 	}
 	t, odd := moment(wall, cmp.Or(w.zone, v.zone))
 	if why, is := oddClocks[odd]; is {
 		finding = cmp.Or(finding, why.found())
 	}
 	return t.UnixMilli(), finding
+}
+
+// dayOf is the office's day: web systems export its midnight as 17:00Z of the day before.
+// A mapping takes the day as it is written.
+func (v *converter) dayOf(wall time.Time, zone *time.Location) string {
+	if zone != nil && v.Mapping == nil && !wall.Equal(wall.Truncate(24*time.Hour)) {
+		t, _ := moment(wall, zone)
+		wall = t.In(v.zone)
+	}
+	return wall.Format(time.DateOnly)
 }
 
 var oddClocks = map[clockOdd]cause{clockTwice: timeTwice, clockSkipped: timeSkipped}

@@ -33,7 +33,7 @@ func readDate(text string) (w written, ok bool) {
 		if t, err := time.Parse("20060102", text); err == nil {
 			return writtenAs(t), true
 		}
-		return writtenAs(sheet.FromSerial(days)), days >= from && days < to
+		return writtenAs(sheet.FromSerial(days)), days >= from && days < to && text[0] != '0' // 041126 is a typed date, not a count of days
 	}
 	text = strings.ToLower(norm.NFKC.String(text))
 	if clock := clockTime.FindStringSubmatch(text); clock != nil {

@@ -110,6 +110,8 @@ func TestAValueIsReadRightOrPointedOut(t *testing.T) {
 		{received, "5/11/2026 hoặc 6/11/2026", "", "not-a-date"},
 		{"NgayHenTra", "05/11/2062", "2062-11-05", "odd-year"},
 		{"NgaySinh", "05/11/30", "1930-11-05", ""},
+		{"NgaySinh", "010190", "", "not-a-date"},
+		{"NgaySinh", "1990-11-04T17:00:00.000Z", "1990-11-05", ""},
 		{"NgaySinh", "1985", "", "year-alone"},
 		{"ChuHoSo", "Nguy?n V?n B?nh", "", "lost-letters"},
 		{"ChuHoSo", "Nguyá»…n", "", "lost-letters"},
