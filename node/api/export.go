@@ -19,7 +19,7 @@ func (s *server) registerExport(api huma.API) {
 	addStream[exports.Written](s, api, s.signedIn(schema.Read, http.MethodPost, "/collections/{c}/export", "export-list",
 		"All pages of a list, as the pieces of a file. It is noted in the log of administration."), s.exportList)
 	op := s.signedIn(anyone, http.MethodPost, "/export", "export-table", "A table that the page already has, as the pieces of a file. It is noted too.")
-	op.MaxBodyBytes = maxImport
+	op.MaxBodyBytes = 2 * maxImport // 10,000 rows of work
 	addStream[exports.Written](s, api, op, s.exportTable)
 }
 

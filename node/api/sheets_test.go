@@ -142,3 +142,16 @@ func TestFilesObeyTheRulesOfRegisters(t *testing.T) {
 		t.Errorf("a department that is there: %+v", r)
 	}
 }
+
+func TestTodayGivesAWholeListToExport(t *testing.T) {
+	b := staffed(t).signIn("chairman")
+	file := "Mã hồ sơ,Thủ tục,Họ tên,Trạng thái,Hẹn trả\n"
+	for i := range engine.MaxPage + 1 {
+		file += fmt.Sprintf("h%d,Đăng ký khai sinh,Lê Thử,9,23/11/2026 9:30\n", i)
+	}
+	b.imported("dossiers", file)
+	tasks := items(b.ask("GET", "/api/v0/today?heap=ready&limit=10000", nil).is(200), "tasks")
+	if len(tasks) != engine.MaxPage+1 || tasks[0]["due_ms"] != 1795401000000.0 {
+		t.Errorf("%d rows, beginning with %v", len(tasks), tasks[:min(1, len(tasks))])
+	}
+}

@@ -24,7 +24,7 @@ func (s *server) registerToday(api huma.API) {
 type todayInput struct {
 	Heap  string `query:"heap" enum:"today,overdue,papers,ready,official,mine" doc:"Whose records are listed; absent: all that has a due date."`
 	Whose string `query:"whose" enum:"mine,concerning" doc:"As in a search."`
-	Limit int    `query:"limit" minimum:"1" maximum:"200" doc:"30 if absent."`
+	Limit int    `query:"limit" minimum:"1" maximum:"10000" doc:"30 if absent."`
 }
 
 type todayAnswer struct {
@@ -53,6 +53,7 @@ type task struct {
 	Department string                 `json:"department,omitempty"`
 	Secret     bool                   `json:"secret,omitempty" doc:"Only a few may see it."`
 	Phone      string                 `json:"phone"`
+	DueMS      *int64                 `json:"due_ms,omitempty"`
 	Due        optional[mark]         `json:"due" doc:"null: nothing is due."`
 	Next       optional[possibleMove] `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
 }
@@ -130,6 +131,7 @@ func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 	said := func(field string) string { text, _ := v.Values[field].(string); return text }
 	t := task{Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: said(c.CodeField), About: beginning(s.about(v))}
 	t.Holder, t.Department, t.Secret = s.nameIn(c, c.AssignedField, v.Values), s.nameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
+	_, _, t.DueMS = c.Fact(v.Values)
 	if c.Person != nil {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
 	}

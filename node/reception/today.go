@@ -118,8 +118,8 @@ func (d *Desk) results(ctx context.Context, who Officer, limit int) (all engine.
 			if !ready(c, status) {
 				continue
 			}
-			page, err := d.Engine.Search(ctx, engine.Query{
-				Collection: c.ID, Limit: max(1, limit), SortField: c.KPI.Resolved, Tags: who.Tags,
+			page, err := d.firstOf(ctx, limit, engine.Query{
+				Collection: c.ID, SortField: c.KPI.Resolved, Tags: who.Tags,
 				Filters: []engine.Filter{{Field: c.StatusField, Op: engine.Equal, Value: status}},
 			})
 			if err != nil {
@@ -130,6 +130,18 @@ func (d *Desk) results(ctx context.Context, who Officer, limit int) (all engine.
 	}
 	all.Items = all.Items[:min(limit, len(all.Items))]
 	return all, nil
+}
+
+// firstOf reads pages of a search until it has at least limit records, or all.
+func (d *Desk) firstOf(ctx context.Context, limit int, q engine.Query) (all engine.Page, _ error) {
+	q.Limit = min(max(1, limit), engine.MaxPage)
+	for {
+		page, err := d.Engine.Search(ctx, q)
+		all.Items, all.Total, q.Cursor = append(all.Items, page.Items...), page.Total, page.Next
+		if err != nil || page.Next == "" || len(all.Items) >= limit {
+			return all, err
+		}
+	}
 }
 
 // Next is the step that an officer most likely takes with a record: the first that the pack

@@ -5334,6 +5334,8 @@ export interface components {
             department?: string;
             /** @description null: nothing is due. */
             due: components["schemas"]["Mark"] | null;
+            /** Format: int64 */
+            due_ms?: number;
             /** @description The name of who holds it. */
             holder?: string;
             id: string;

@@ -147,12 +147,12 @@ function Behind({ figure: { card, listed }, question }: Props) {
   const all = async () => {
     const { rows, more } = await figureRows(card.id, { ...question, skip: 0, limit: mostExported })
     if (more) throw new Problem('invalid', 0, t('figures.tooManyRows', { n: plain(mostExported) }))
-    return rows.map(({ task }) => task)
+    return { items: rows.map(({ task }) => task), cut: false }
   }
   const aside = (
     <div className={css.line}>
       <small>{amount(listed.now, listed.unit)}</small>
-      <div className={css.tools}>{data && <ExportTasks title={title} tasks={data.rows.map(({ task }) => task)} all={all} />}</div>
+      <div className={css.tools}>{data && data.rows.length > 0 && <ExportTasks title={title} read={all} />}</div>
     </div>
   )
   return (

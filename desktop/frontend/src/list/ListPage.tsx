@@ -13,6 +13,7 @@ import { fromTyped, linksTo, listOf, toTyped } from '../schema/fields'
 import { firstState, isNarrowed, pageSize, toSearch, type ListState } from '../schema/search'
 import { valueText } from '../fields/FieldValue'
 import { ListFiles } from '../sheets/Export'
+import { ExportDeleted } from '../sheets/ExportDeleted'
 import { Heading } from '../ui/Heading'
 import { Icon } from '../ui/icons'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -62,7 +63,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <div className={css.head}>
         <Heading document={label(collection.label)}>{label(collection.label)}</Heading>
         {page.data !== undefined && <Totals page={page.data} />}
-        {!state.deleted && <ListFiles collection={collection} search={toSearch(collection, state)} printed={view === 'register'} />}
+        {state.deleted ? <ExportDeleted schema={schema} collection={collection} /> : <ListFiles collection={collection} search={toSearch(collection, state)} printed={view === 'register'} />}
         {mayCreate && <NewButton create={create} />}
       </div>
       {!state.deleted && collection.place === undefined && <ViewBar schema={schema} collection={collection} state={state} set={set} />}

@@ -7,6 +7,7 @@ import { useShortcuts } from '../app/shortcuts'
 import { showDate } from '../format/time'
 import { useWords } from '../i18n'
 import { receives } from '../reception/state'
+import { ExportTasks } from '../sheets/ExportTasks'
 import { Tasks } from '../today/Tasks'
 import css from '../today/today.module.css'
 import { Heading } from '../ui/Heading'
@@ -40,6 +41,7 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
       </div>
       <Tasks ofOne schema={schema} title={t('person.open')} tasks={data.tasks.filter((task) => !done(task))} empty={t('person.nothing')} />
       {data.tasks.some(done) && <Tasks ofOne schema={schema} title={t('person.done')} tasks={data.tasks.filter(done)} empty={null} />}
+      <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
     </div>
   )
 }

@@ -38,14 +38,20 @@ export function ListFiles({ collection, search, printed }: ListProps) {
   )
 }
 
+type Listed = Table & { cut?: boolean }
+
 /** For any other list. The title goes into the log of administration, so it must not name a citizen. */
-export function ExportTable({ title, table, name }: { title: string; table: () => Table | Promise<Table>; name?: string | undefined }) {
+export function ExportTable({ title, table }: { title: string; table: () => Listed | Promise<Listed> }) {
   const { t } = useWords()
   const api = useApi()
-  return <ExportMenu title={title} offers={[{ name: name ?? t('sheets.rowsShown'), make: async (format, watch) => api.exportTable({ ...(await table()), title: title.slice(0, 100), format }, watch) }]} />
+  const make: Offer['make'] = async (format, watch) => {
+    const { columns, rows, cut = false } = await table()
+    return { ...(await api.exportTable({ columns, rows, title: title.slice(0, 100), format }, watch)), cut }
+  }
+  return <ExportMenu title={title} offers={[{ name: t('sheets.thisList'), make }]} />
 }
 
-type Offer = { name: string; make: (format: Format, watch: Watch) => Promise<Made<Written>> }
+type Offer = { name: string; make: (format: Format, watch: Watch) => Promise<Made<Written> & { cut?: boolean }> }
 
 const formats: Format[] = ['xlsx', 'csv']
 
@@ -53,9 +59,9 @@ function ExportMenu({ title, offers }: { title: string; offers: Offer[] }) {
   const { t, language } = useWords()
   const notice = useNotice()
   const work = useWork(async ({ offer, format }: { offer: Offer; format: Format }, watch) => {
-    const { result, file } = await offer.make(format, watch)
+    const { result, file, cut = false } = await offer.make(format, watch)
     saveFile(file, fileName(title, format))
-    notice(result.damaged > 0 ? t('sheets.damaged', { n: result.damaged }) : t('sheets.exported', { n: showCount(result.rows, language) }))
+    notice(result.damaged > 0 ? t('sheets.damaged', { n: result.damaged }) : t(cut ? 'sheets.cut' : 'sheets.exported', { n: showCount(result.rows, language) }))
   })
   return (
     <span className={css.buttons}>

@@ -1,15 +1,22 @@
 import type { Task } from '../api/types'
 import { useWords } from '../i18n'
 import { ExportTable } from './Export'
+import type { Gathered } from './gather'
 
-const headings = ['sheets.code', 'today.table.who', 'sheets.phone', 'today.table.what', 'sheets.status', 'today.table.due'] as const
+const headings = ['sheets.code', 'today.table.who', 'sheets.phone', 'today.table.what', 'sheets.status', 'remind.who', 'today.table.due', 'sheets.remark'] as const
 
-/** For rows of work that come from several registers. Where only one page of them is shown, `all` fetches the whole list. */
-export function ExportTasks({ title, tasks, all }: { title: string; tasks: Task[]; all?: () => Promise<Task[]> }) {
+type Tasks = Gathered<Omit<Task, 'next'> & { remark?: string }>
+
+/** For rows of work that come from several registers. */
+export function ExportTasks({ title, read }: { title: string; read: () => Tasks | Promise<Tasks> }) {
   const { t, label } = useWords()
-  const table = async () => ({
-    columns: headings.map((key) => ({ heading: t(key) })),
-    rows: (all ? await all() : tasks).map(({ code, who, phone, about, status, due }) => [code, who, phone, about, status && label(status), due && label(due)]),
-  })
-  return tasks.length > 0 && <ExportTable title={title} table={table} name={all && t('figures.allRows')} />
+  const table = async () => {
+    const { items, cut } = await read()
+    return {
+      columns: headings.map((key) => ({ heading: t(key), moment: key === 'today.table.due' })),
+      rows: items.map(({ code, who, phone, about, status, holder, department, due_ms, due, remark }) => [code, who, phone, about, status && label(status), holder ?? department ?? null, due_ms ?? null, remark ?? (due && label(due))]),
+      cut,
+    }
+  }
+  return <ExportTable title={title} table={table} />
 }

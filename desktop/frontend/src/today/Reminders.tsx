@@ -8,6 +8,7 @@ import { useSession } from '../app/session'
 import { showDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { Switch } from '../list/ViewBar'
+import { ExportTasks } from '../sheets/ExportTasks'
 import { Chip } from '../ui/Chip'
 import { Heading } from '../ui/Heading'
 import { OnPaper, Sheet } from '../ui/Paper'
@@ -63,6 +64,10 @@ export function RemindersPage({ schema }: { schema: Schema }) {
   const [everyone, setEveryone] = useState(false)
   const { data, error, isPending } = useReminders(everyone, 1000)
   const whose = everyone ? t('whose.all') : officer.name
+  const listed = ({ items, total, partial }: Reminders) => ({
+    items: items.map(({ record, reason }) => ({ ...record, remark: t(`remind.${reason}`) })),
+    cut: partial || items.length < total,
+  })
   return (
     <div className={css.page}>
       <div className={css.top}>
@@ -71,6 +76,7 @@ export function RemindersPage({ schema }: { schema: Schema }) {
         <Button onClick={() => window.print()} disabled={data === undefined}>
           {t('remind.print')}
         </Button>
+        {data !== undefined && <ExportTasks title={t('remind.title')} read={() => listed(data)} />}
       </div>
       {error !== null && <ProblemNote error={error} />}
       {isPending && <Reading />}

@@ -1,7 +1,7 @@
 // An officer's first page: what do I do next? One bar, one sentence, figures that open their lists, and the most urgent first.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import { useNode, useToday } from '../api/queries'
+import { useApi, useNode, useToday } from '../api/queries'
 import type { Heap, Schema, Today } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
@@ -14,6 +14,7 @@ import { WhoseSwitch } from '../list/ViewBar'
 import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
 import { ExportTasks } from '../sheets/ExportTasks'
+import { maxRows } from '../sheets/gather'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
@@ -21,7 +22,7 @@ import { RemindersCard } from './Reminders'
 import { Tasks } from './Tasks'
 import css from './today.module.css'
 
-/** How many rows are read at first, and at each “show more”; the node gives no more than the last. */
+/** How many rows are read at first, and at each “show more”. */
 const sizes = [30, 100, 200] as const
 
 /** Lists in which what has lain longest is first, whenever it is due. */
@@ -33,6 +34,8 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
   const [more, setMore] = useState(0)
   const { whose, setWhose } = useListMemory()
   const today = useToday(heap, sizes[more] ?? 200, whose)
+  const api = useApi()
+  const readAll = () => api.today(heap, maxRows, whose).then(({ tasks, total }) => ({ items: tasks, cut: tasks.length < total }))
   const title = heap === null ? t('today.first') : t(`today.heap.${heap}`)
   const data = today.data
   const receiving = schema.collections.find(receives)
@@ -77,7 +80,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
               </p>
             )}
           </Tasks>
-          <ExportTasks title={title} tasks={data.tasks} />
+          {data.total > 0 && <ExportTasks title={title} read={readAll} />}
         </>
       )}
     </div>
