@@ -122,7 +122,8 @@ var (
 	grouped   = regexp.MustCompile(`^-?[1-9]\d{0,2}([. ]\d{3}){1,4}(,\d+)?$`)
 	ungrouped = regexp.MustCompile(`^-?\d{1,15}([.,]\d+)?$`)
 	nothing   = regexp.MustCompile(`(?i)^([-–—]|không( có| phát sinh)?|khong)$`)
-	pending   = regexp.MustCompile(`^(dang|chua) |^khong ro|^$`)
+	pending   = regexp.MustCompile(`^(dang|chua) |^khong ro|^$|\d`)
+	english   = regexp.MustCompile(`^-?[1-9]\d{0,2},000$`) // meant as thousands, but reads as a fraction of zero
 	ungroup   = strings.NewReplacer(".", "", " ", "")
 )
 
@@ -144,7 +145,7 @@ func FormatNumber(n float64) string {
 	return strings.Replace(s, ".", ",", 1)
 }
 
-// unknown says whether words stand for a number that isn't known yet: "Đang thống kê".
+// unknown says whether words stand for a number that isn't known yet: "Đang thống kê", "khoảng 20".
 func unknown(s string) bool {
 	_, number := ParseNumber(s)
 	return s != "" && !number && pending.MatchString(Plain(s))
@@ -173,6 +174,8 @@ func (in *Input) Clean(typed string) (string, *node.Text) {
 	}
 	n, ok := ParseNumber(s)
 	switch {
+	case english.MatchString(s):
+		return s, &node.Text{VI: "Dấu phẩy là dấu thập phân. Hai mươi nghìn ghi là 20.000.", EN: "The comma is the decimal mark. Write twenty thousand as 20.000."}
 	case ok && in.whole && n != math.Trunc(n):
 		return s, &node.Text{VI: "Ô này cần số nguyên.", EN: "This cell takes a whole number."}
 	case ok:
