@@ -9,6 +9,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"sync"
@@ -44,7 +45,7 @@ type Config struct {
 type Sender struct {
 	cfg     Config
 	changed chan struct{}
-	sending sync.Mutex // one round at a time; State never waits for it
+	sending sync.Mutex // one round or change at a time; State never waits for it
 
 	mu   sync.Mutex // guards kept
 	kept *state     // nil until loaded
@@ -103,8 +104,11 @@ func (s *Sender) State() (c Channels, last []Delivery, err error) {
 }
 
 // Set replaces the channels. An empty password keeps the stored one, but only for the same
-// server and user: nobody can have it sent elsewhere.
+// server and user: nobody can have it sent elsewhere. A channel with new recipients starts
+// afresh, so they get the alarms that are open.
 func (s *Sender) Set(c Channels) error {
+	s.sending.Lock()
+	defer s.sending.Unlock()
 	err := s.with(func(st *state) error {
 		c.Server, c.Webhook = strings.TrimSpace(c.Server), strings.TrimSpace(c.Webhook)
 		if c.Password == "" && c.Server == st.Channels.Server && c.User == st.Channels.User {
@@ -113,10 +117,17 @@ func (s *Sender) Set(c Channels) error {
 		if err := c.check(); err != nil {
 			return err
 		}
-		if err := s.save(&state{c, st.Sent, st.Last}); err != nil {
+		next := state{c, maps.Clone(st.Sent), maps.Clone(st.Last)}
+		for _, old := range st.Channels.active() {
+			if !slices.ContainsFunc(c.active(), func(ch channel) bool { return ch.to == old.to }) {
+				delete(next.Sent, old.name)
+				delete(next.Last, old.name)
+			}
+		}
+		if err := s.save(&next); err != nil {
 			return err
 		}
-		st.Channels = c
+		*st = next
 		return nil
 	})
 	select {
@@ -143,8 +154,8 @@ func (s *Sender) Raise(ctx context.Context, open []Alarm) error {
 		if len(fresh) == 0 {
 			return old, nil
 		}
-		d := s.deliver(ctx, ch, fresh)
-		if d.Error != "" {
+		d, ok := s.deliver(ctx, ch, fresh)
+		if !ok {
 			return old, d
 		}
 		return all, d
@@ -157,7 +168,10 @@ func (s *Sender) Test(ctx context.Context) error {
 		return node.Errorf(node.Invalid, "Hãy điền máy chủ thư hoặc địa chỉ webhook trước.", "enter a mail server or a webhook first")
 	}
 	test := Alarm{ID: "test", Kind: "test", Communes: []string{}, Text: "Tin thử: cảnh báo sẽ tới đây.", English: "A test: alarms will arrive here."}
-	return s.each(func(ch channel, sent []string) ([]string, *Delivery) { return sent, s.deliver(ctx, ch, []Alarm{test}) })
+	return s.each(func(ch channel, sent []string) ([]string, *Delivery) {
+		d, _ := s.deliver(ctx, ch, []Alarm{test})
+		return sent, d
+	})
 }
 
 // each runs a round on every channel that is on. Its outcome is kept in memory even if it can't
@@ -188,13 +202,14 @@ func (s *Sender) each(round func(ch channel, sent []string) ([]string, *Delivery
 // patience is how long one delivery may take.
 const patience = 12 * time.Second
 
-func (s *Sender) deliver(ctx context.Context, ch channel, all []Alarm) *Delivery {
+func (s *Sender) deliver(ctx context.Context, ch channel, all []Alarm) (*Delivery, bool) {
 	ctx, cancel := context.WithTimeout(ctx, patience)
 	defer cancel()
 	now := s.cfg.Now()
 	d := &Delivery{Channel: ch.name, AtMS: now.UnixMilli()}
-	if err := ch.send(ctx, all, now); err != nil {
+	err := ch.send(ctx, all, now)
+	if err != nil {
 		d.Error = fmt.Sprintf("%.300s", err)
 	}
-	return d
+	return d, delivered(err)
 }

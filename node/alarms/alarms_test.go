@@ -45,10 +45,13 @@ func mailbox(t *testing.T) (alarms.Channels, chan []byte) {
 
 func receive(c *textproto.Conn, got chan []byte) {
 	defer c.Close()
-	for answer := "220 hello"; c.PrintfLine("%s", answer) == nil; answer = "250 ok" {
+	for answer := "220 hello"; c.PrintfLine("%s", answer) == nil; {
 		line, err := c.ReadLine()
 		if err != nil {
 			return
+		}
+		if answer = "250 ok"; strings.Contains(line, "<gone@") {
+			answer = "550 no such mailbox"
 		}
 		if line == "DATA" && c.PrintfLine("354 go on") == nil {
 			b, _ := c.ReadDotBytes() // a broken message fails the test later
@@ -85,6 +88,29 @@ func TestEachAlarmIsSentOnce(t *testing.T) {
 	body, err := io.ReadAll(quotedprintable.NewReader(m.Body))
 	if err != nil || !strings.Contains(string(body), "Xã Mẫu: đĩa đầy") || m.Header.Get("Bcc") != "" {
 		t.Errorf("%v\n%s\n%v", m.Header, body, err)
+	}
+}
+
+func TestRecipientsComeAndGo(t *testing.T) {
+	channels, mails := mailbox(t)
+	s := sender(new([]byte))
+	for _, step := range []struct {
+		to      string
+		mails   int
+		failing bool
+	}{
+		{"gone@tinh.invalid", 0, true},
+		{"gone@tinh.invalid, a@tinh.invalid", 1, true},
+		{"gone@tinh.invalid, a@tinh.invalid", 1, true},
+		{"b@tinh.invalid", 2, false},
+	} {
+		channels.To = step.to
+		must(t, s.Set(channels))
+		must(t, s.Raise(t.Context(), []alarms.Alarm{{ID: "disk/1"}}))
+		_, last, err := s.State()
+		if err != nil || len(mails) != step.mails || (last[0].Error != "") != step.failing {
+			t.Fatalf("to %s: %d mails, %+v, %v", step.to, len(mails), last, err)
+		}
 	}
 }
 

@@ -31,15 +31,16 @@ const (
 
 type channel struct {
 	name string
+	to   string
 	send func(context.Context, []Alarm, time.Time) error
 }
 
 func (c Channels) active() (all []channel) {
 	if c.Server != "" {
-		all = append(all, channel{"mail", c.mail})
+		all = append(all, channel{"mail", c.To, c.mail})
 	}
 	if c.Webhook != "" {
-		all = append(all, channel{"webhook", c.post})
+		all = append(all, channel{"webhook", c.Webhook, c.post})
 	}
 	return all
 }

@@ -31,7 +31,11 @@ func (c Channels) mail(ctx context.Context, all []Alarm, now time.Time) error {
 	if err != nil {
 		return err
 	}
-	w, err := envelope(client, from, to)
+	refused := envelope(client, from, to)
+	if !delivered(refused) {
+		return refused
+	}
+	w, err := client.Data()
 	if err != nil {
 		return err
 	}
@@ -39,7 +43,7 @@ func (c Channels) mail(ctx context.Context, all []Alarm, now time.Time) error {
 		return err
 	}
 	_ = client.Quit() // the message was accepted, and must not be sent again
-	return nil
+	return refused
 }
 
 // greet secures the connection and signs in. It never falls back to plain text.
@@ -59,16 +63,25 @@ func (c Channels) greet(conn net.Conn) (*smtp.Client, error) {
 	return client, err
 }
 
-func envelope(client *smtp.Client, from *mail.Address, to []*mail.Address) (io.WriteCloser, error) {
+// errSomeRefused means that the other recipients get the message: one closed mailbox silences nobody else.
+var errSomeRefused = errors.New("sent, but not to everyone")
+
+func delivered(err error) bool { return err == nil || errors.Is(err, errSomeRefused) }
+
+func envelope(client *smtp.Client, from *mail.Address, to []*mail.Address) error {
 	if err := client.Mail(from.Address); err != nil {
-		return nil, err
+		return err
 	}
-	for _, one := range to {
+	var refused []error
+	for i, one := range to {
 		if err := client.Rcpt(one.Address); err != nil {
-			return nil, err
+			refused = append(refused, fmt.Errorf("recipient %d: %w", i+1, err))
 		}
 	}
-	return client.Data()
+	if len(refused) > 0 && len(refused) < len(to) {
+		return fmt.Errorf("%w: %w", errSomeRefused, errors.Join(refused...))
+	}
+	return errors.Join(refused...)
 }
 
 func compose(w io.Writer, from *mail.Address, to []*mail.Address, all []Alarm, now time.Time) error {
