@@ -19,7 +19,7 @@ groups:
         annotations: {summary: "{{ $labels.name }} cần xử lý: {{ $labels.kind }}"}
       # One alert for a whole valley, and none for what somebody has announced.
       - alert: VungxaOutage
-        expr: vungxa_silence_offices{cause!~"notice|bye"} > 0
+        expr: vungxa_outage_offices > 0
         for: 10m
         labels: {severity: info}
         annotations: {summary: "{{ $value }} xã cùng im: {{ $labels.cause }} {{ $labels.name }}"}

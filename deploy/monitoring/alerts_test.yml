@@ -5,7 +5,7 @@ tests:
       - {series: 'up{job="vungxa"}', values: 0x20}
       - {series: vungxa_server_disk_used_ratio, values: 0.95x20}
       - {series: 'vungxa_office_needs{kind="disk"}', values: 1x20}
-      - {series: 'vungxa_silence_offices{cause="power"}', values: 9x20}
+      - {series: 'vungxa_outage_offices{cause="power"}', values: 9x20}
       - {series: 'vungxa_silence_offices{cause="notice"}', values: 4x20}
       - {series: 'vungxa_alarm_channel_failing{channel="mail"}', values: 1x20}
       - {series: 'vungxa_alarm_channel_failing{channel="webhook"}', values: 0x20}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -39,22 +40,33 @@ func (s *survey) alarms() (all []alarms.Alarm) {
 			all = append(all, alarms.Alarm{ID: kind + "/" + of, Kind: kind, Communes: communes, Text: where + ": " + fill(text.VI) + ".", English: where + ": " + fill(text.EN) + "."})
 		}
 	}
-	byCode := map[string]*office{}
+	names := map[string]string{}
 	for _, o := range s.offices {
-		byCode[o.Code] = o
+		names[o.Code] = o.Name
 		for _, need := range o.Needs {
 			raise(need.Kind, o.Code+"/"+need.Device, o.Name, need.Version, need.Value, []string{o.Code})
 		}
 	}
-	for _, g := range s.silences() {
-		if slices.ContainsFunc(g.Communes, func(code string) bool { return byCode[code].trulyGone(s.Now) }) {
-			raise("outage-"+g.Cause, g.Name, byCode[g.Communes[0]].Name+", …", g.Name, len(g.Communes), g.Communes)
-		}
+	for _, g := range s.alarming() {
+		raise("outage-"+g.Cause, g.Name, names[g.Communes[0]]+", …", g.Name, len(g.Communes), g.Communes)
 	}
 	if _, full := s.Hub.Troubles[fleet.TroubleDisk]; full {
 		raise("server-disk", "", "Vùng Xa", "", int(s.Hub.Last.Full), []string{})
 	}
 	return all
+}
+
+// alarming returns the silences that are worth an alarm. One whose cause is over isn't: an office
+// that is only due next week would keep the alarm open, and so hide the next outage.
+func (s *survey) alarming() []api.Silence {
+	gone := map[string]bool{}
+	for _, o := range s.offices {
+		gone[o.Code] = o.is(fleet.Explained) && !o.over && o.trulyGone(s.Now)
+	}
+	return slices.DeleteFunc(s.silences(), func(g api.Silence) bool {
+		_, unannounced := sentences["outage-"+g.Cause]
+		return !unannounced || !slices.ContainsFunc(g.Communes, func(code string) bool { return gone[code] })
+	})
 }
 
 // lateStart is how late neighbours may open on the same morning without an alarm.

@@ -95,6 +95,10 @@ func (g gauges) ofProvince(s *survey, deliveries []alarms.Delivery) {
 	for _, one := range s.silences() {
 		silences(one.Cause, one.Name).Set(float64(len(one.Communes)))
 	}
+	outages := g.add("outage_offices", "Offices in an unannounced outage that is worth an alarm.", "cause", "name")
+	for _, one := range s.alarming() {
+		outages(one.Cause, one.Name).Set(float64(len(one.Communes)))
+	}
 	failing := g.add("alarm_channel_failing", "1 if the last alarm on a channel wasn't accepted.", "channel")
 	for _, d := range deliveries {
 		failing(d.Channel).Set(float64(min(1, len(d.Error))))

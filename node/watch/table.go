@@ -42,12 +42,14 @@ type table struct {
 	api.SitesImported
 	columns map[string]int    // nil until the headings are found
 	codes   map[string]string // by code and plain name; empty where two communes share a name
+	now     time.Time
 	country map[string]bool
 	names   spellings
 	sites   map[string]site
 }
 
-// ImportSites implements api.Watch. An empty cell changes nothing.
+// ImportSites implements api.Watch. An empty cell changes nothing. Nor does today's region without
+// dates, so the table that the page offers can come back without erasing the periods.
 func (w *Watch) ImportSites(file []byte) (api.SitesImported, error) {
 	book, err := sheet.Open(sheet.Bytes(file), sheet.Hint{})
 	if err != nil {
@@ -59,7 +61,7 @@ func (w *Watch) ImportSites(file []byte) (api.SitesImported, error) {
 		t.country[c.Code] = true
 	}
 	err = w.edit(func(f Facts, n *notes) error {
-		t.codes, t.names, t.sites = codesOf(f.Communes), n.spellings(""), n.Sites
+		t.now, t.codes, t.names, t.sites = f.Now, codesOf(f.Communes), n.spellings(""), n.Sites
 		for _, s := range book.Sheets {
 			if err := t.read(s); err != nil || t.columns != nil {
 				return err
@@ -146,7 +148,7 @@ func (t *table) take(row sheet.Row) (vi, en string) {
 		return "ngày cần có dạng 31/12/2026, ngày đầu trước ngày cuối", "write days as 31/12/2026, the first before the last"
 	case max(utf8.RuneCountInString(cell("feeder")), utf8.RuneCountInString(cell("line"))) > longestName:
 		return "tên đường điện hoặc đường truyền quá dài", "the name of the feeder or line is too long"
-	case known:
+	case known && (from+until != "" || region != s.on(t.now).Region):
 		s.add(period{region, from, until})
 	}
 	if len(s.Regions) > mostPeriods {

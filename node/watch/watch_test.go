@@ -23,6 +23,7 @@ var scenes = []struct {
 		p.fail(0, 1, 2, 4, 5)
 		p.pass(3)
 		p.shows("power of 3, likely")
+		p.alerts(true)
 		p.pass(3*24 + 17)
 		p.shows("power of 5, likely")
 		clear(p.down) // in the evening, when two are closed
@@ -30,6 +31,15 @@ var scenes = []struct {
 		p.shows("power of 2, likely")
 		p.pass(12)
 		p.shows()
+	}},
+	{"a second outage before the Friday office is back", "outage-power outage-power", func(p *province) {
+		p.share(api.Site{Feeder: "Lộ 371"}, 0, 1, 2, 6)
+		for _, days := range []int{5, 1} {
+			p.fail(0, 1, 2, 6)
+			p.pass(days * 24)
+			clear(p.down)
+			p.pass(48)
+		}
 	}},
 	{"one stays away after the line is back", "outage-line silent", func(p *province) {
 		p.share(api.Site{Line: "Cáp 1"}, 0, 1)
@@ -44,6 +54,8 @@ var scenes = []struct {
 		p.share(api.Site{Feeder: "Lộ 371"}, 4, 5)
 		p.fail(4, 5)
 		p.pass(10)
+		p.shows("power of 2, possible")
+		p.alerts(false)
 		clear(p.down)
 		p.pass(1)
 		p.shows()
@@ -146,6 +158,18 @@ var scenes = []struct {
 	}},
 }
 
+// alerts checks whether Prometheus is told of an outage.
+func (p *province) alerts(want bool) {
+	p.t.Helper()
+	token, err := p.OpenMetrics()
+	p.must(err)
+	text, err := p.Metrics(token)
+	p.must(err)
+	if got := strings.Contains(string(text), "vungxa_outage_offices{"); got != want {
+		p.t.Errorf("an outage in the metrics: %v, want %v", got, want)
+	}
+}
+
 func TestScenes(t *testing.T) {
 	for _, scene := range scenes {
 		t.Run(scene.name, func(t *testing.T) {
@@ -180,6 +204,8 @@ func TestATableOfRegions(t *testing.T) {
 	if all := p.page().Offices; all[0].Site.Region != 3 || all[1].Site != (api.Site{Region: 1, Feeder: "Lộ 371"}) {
 		t.Errorf("%+v, %+v", all[0].Site, all[1].Site)
 	}
+	_, err = p.ImportSites([]byte(head + "90000;;III;;;Lộ 372\n"))
+	p.must(err)
 	if p.Now = p.Now.AddDate(0, 2, 0); p.page().Offices[0].Site.Region != 2 {
 		t.Error("the next period hasn't begun")
 	}
