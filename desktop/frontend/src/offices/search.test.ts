@@ -27,6 +27,9 @@ it.each([
   ['duc hanh', 'Đức Hạnh'],
   ['trễ bảo', 'Bảo Lạc'],
   ['late, version>1.2', 'Bảo Lạc'],
+  ['phiên bản>1.1 trễ', 'Bảo Lạc'],
+  ['chưa gửi>3 ngày phiên bản>1.1', 'Bảo Lạc'],
+  ['không im, có lý do', 'Bảo Lạc, Cô Ba, Thục Phán, Đức Hạnh'],
   ['im lặng quá', ''],
 ])('“%s” finds %s', (line, want) => {
   const fits = readSearch(line)

@@ -15,7 +15,7 @@ const words: [string[], Test][] = [
   [['tot', 'binh thuong', 'well'], ({ state }) => state === 'well'],
   [['den hen', 'due'], ({ state }) => state === 'due'],
   [['tre', 'late'], ({ state }) => state === 'late'],
-  [['im co ly do', 'im, co ly do', 'explained'], ({ state }) => state === 'explained'],
+  [['im co ly do', 'explained'], ({ state }) => state === 'explained'],
   [['im', 'silent'], ({ state }) => state === 'silent' || state === 'explained'],
   [['da cat', 'cat', 'cut off'], ({ state }) => state === 'cut'],
   [['moi', 'new'], ({ state }) => state === 'new'],
@@ -56,9 +56,16 @@ export function needsHand({ needs }: Office): boolean {
   return needs.length > 0
 }
 
+/** A bound ends after its number or unit, so a space is enough before the next words. */
+const anyUnit = ['%', ...Object.keys(units)].join('|')
+const endOfBound = new RegExp(`([<>=≤≥] ?v?[\\d.]+(?: ?(?:${anyUnit}))?) (?!(?:${anyUnit})(?: |$))`, 'g')
+
 /** Which offices a line means. */
 export function readSearch(line: string): Test {
-  const tests = line.split(/[·;,]/).flatMap((part) => readPart(folded(part).replace(/\s+/g, ' ').trim()))
+  const tests = line
+    .split(/[·;]/)
+    .flatMap((part) => folded(part).replace(/\s+/g, ' ').replace('im, co ly do', 'im co ly do').replace(endOfBound, '$1,').split(','))
+    .flatMap((part) => readPart(part.trim()))
   return (office, now) => tests.every((test) => test(office, now))
 }
 
