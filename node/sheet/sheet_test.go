@@ -101,3 +101,11 @@ func FuzzRows(f *testing.F) {
 		}
 	})
 }
+
+func TestNoFormulaBeginsAfterASemicolon(t *testing.T) {
+	for text, want := range map[string]string{"a;=1+1": "a;'=1+1", "=a;'@b;;-c": "'=a;''@b;;'-c", "a; b;'c": "a; b;'c"} {
+		if got := guard(text); got != want || unguard(got) != text {
+			t.Errorf("%q goes out as %q and comes back as %q", text, got, unguard(got))
+		}
+	}
+}

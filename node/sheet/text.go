@@ -206,7 +206,10 @@ func (s *splitter) quoted(inside string, column int) (string, error) {
 // guard puts an apostrophe before text that a spreadsheet would run as a formula, and before
 // text that unguard would otherwise shorten.
 func guard(text string) string {
-	if text != "" && strings.IndexByte("=+-@\t\r", text[0]) >= 0 || unguard(text) != text {
+	if strings.Contains(text, ";") {
+		text = afterSemicolon.ReplaceAllString(text, ";'$1")
+	}
+	if text != "" && strings.IndexByte("=+-@\t\r", text[0]) >= 0 || unguardStart(text) != text {
 		return "'" + text
 	}
 	return text
@@ -214,6 +217,19 @@ func guard(text string) string {
 
 // unguard takes off what keeps text from becoming a formula or a number: '=1+1, '0123, ="0123".
 func unguard(text string) string {
+	if strings.Contains(text, ";'") {
+		text = guardedSemicolon.ReplaceAllString(text, ";$1")
+	}
+	return unguardStart(text)
+}
+
+// With Vietnamese regional settings Excel splits CSV at semicolons, so a cell may begin there.
+var (
+	afterSemicolon   = regexp.MustCompile(`;(['"]*[-=+@])`)
+	guardedSemicolon = regexp.MustCompile(`;'(['"]*[-=+@])`)
+)
+
+func unguardStart(text string) string {
 	if bare := strings.TrimLeft(text, "'"); bare != text && bare != "" && strings.IndexByte("=+-@\t\r0123456789", bare[0]) >= 0 {
 		return text[1:]
 	}
