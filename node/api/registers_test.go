@@ -75,6 +75,9 @@ func TestTermsFollowTheKindAndTheDayOfReceipt(t *testing.T) {
 	p.has(t, fieldValues{"HanGiaiQuyet": "2026-12-09T07:30:00Z"}) // 56 hours
 	b.edit(p, fieldValues{"LinhVuc": "an ninh"}).is(200)
 	b.fresh(p).has(t, fieldValues{"LinhVuc": "security", "HanGiaiQuyet": "2026-12-02T03:00:00Z", "HanDau": nil}) // 16
+	late := b.put("petitions", fieldValues{"NoiDung": "x", "LinhVuc": "security", "NgayTiepNhan": "2026-11-02T02:00:00Z"})
+	b.edit(late, fieldValues{"LinhVuc": nil}).is(200)
+	b.fresh(late).has(t, fieldValues{"HanDau": "2026-11-04T03:00:00Z"})
 	b.put("petitions", fieldValues{"NoiDung": "x", "LinhVuc": "security", "NgayTiepNhan": "2026-12-01T02:00:00Z"}).has(t, fieldValues{"HanGiaiQuyet": "2026-12-01T03:00:00Z"})
 	b.put("letters", fieldValues{"NoiDung": "x", "Loai": "complaint"}).has(t, fieldValues{"So": "1-1/2026", "Han": "2026-11-30T07:00:00Z"})
 	b.put("letters", fieldValues{"NoiDung": "x", "Loai": "request"}).has(t, fieldValues{"So": "2-1/2026", "Han": nil})

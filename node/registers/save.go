@@ -256,8 +256,14 @@ func (s *saving) date(context.Context) error {
 		return err
 	}
 	next, err := terms.deadline(s.c, s.after())
-	if next != nil {
-		s.said[due] = next
+	now, has := next.(int64)
+	if !has {
+		return err
+	}
+	s.said[due] = now
+	// Another kind doesn't undo a deadline that was missed; a corrected day of receipt does.
+	if was, had := old.(int64); had && was < min(now, s.Desk.Now().UnixMilli()) && !s.changes(s.c.KPI.Received) {
+		s.fill(s.w.First, was)
 	}
 	return err
 }
