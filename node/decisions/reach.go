@@ -17,7 +17,17 @@ const Portion = crdt.MaxRecords
 // change. The first checkpoint of a scope may change any, as from then on a claim far
 // in the future isn't believed, and so may one by which others go void.
 func (d *Book) Reached(scope crdt.Scope, before *crdt.Authority, reach crdt.Reach) (next func(after []byte) ([][]byte, error), err error) {
-	if before.Newest == (crdt.Cite{}) || reach.Voids {
+	var all []string
+	listed := true
+	err = d.Store.View(func(tx *store.Tx) error {
+		if before.Newest == (crdt.Cite{}) || reach.Voids {
+			all, listed, err = d.written(tx, scope)
+		} else {
+			all, err = reached(tx, scope, reach)
+		}
+		return err
+	})
+	if err == nil && !listed {
 		return func(after []byte) (places [][]byte, err error) {
 			err = d.Store.View(func(tx *store.Tx) error {
 				places, err = tx.NextPlaces(after, Portion)
@@ -26,11 +36,6 @@ func (d *Book) Reached(scope crdt.Scope, before *crdt.Authority, reach crdt.Reac
 			return places, err
 		}, nil
 	}
-	var all []string
-	err = d.Store.View(func(tx *store.Tx) error {
-		all, err = reached(tx, scope, reach)
-		return err
-	})
 	return func(after []byte) (places [][]byte, _ error) {
 		i, found := slices.BinarySearch(all, string(after))
 		if found {
@@ -41,6 +46,25 @@ func (d *Book) Reached(scope crdt.Scope, before *crdt.Authority, reach crdt.Reac
 		}
 		return places, nil
 	}, err
+}
+
+// written lists the sorted places of a scope's records by its entries, so that a province
+// doesn't read all communes' records for one of them. It lists nothing where the store has no
+// other scope, or entries may be missing.
+func (d *Book) written(tx *store.Tx, scope crdt.Scope) (all []string, listed bool, err error) {
+	others, whole := false, len(d.Store.Damage()) == 0
+	err = tx.Logs(func(l store.Log) error {
+		others, whole = others || l.ID.Scope != scope, whole && l.Dropped.Seq == 0
+		return nil
+	})
+	if err != nil || !others || !whole {
+		return nil, false, err
+	}
+	places := map[string]bool{}
+	err = tx.LogsOf(scope, func(l store.Log) error {
+		return reachedBy(tx, l, crdt.Range{Log: l.ID, From: 1, To: l.Head.Seq}, places)
+	})
+	return slices.Sorted(maps.Keys(places)), true, err
 }
 
 // MayChange says whether a record may read differently: something of it is cut or
