@@ -268,7 +268,7 @@ const story = [
     await as.search(province, plain(applicant))
     await province.page.locator('main tbody tr', { hasText: applicant }).waitFor()
     await as.until('received at the province', () => as.figure(province, 'dossiers', 'received'), (n) => n === known.received + 5)
-    await province.page.locator('[data-coverage] tbody tr').first().waitFor()
+    await province.page.locator('[data-coverage]', { hasText: 'Số liệu tới' }).waitFor()
   }],
 
   ['both values of the conflict stand on both pages, with who, where and when', async ({ laptop, box }) => {

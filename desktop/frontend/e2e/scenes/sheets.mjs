@@ -1,5 +1,6 @@
 // A list from Excel goes in, goes out, and comes in again.
 import assert from 'node:assert/strict'
+import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { accessible } from '../accessible.mjs'
 

@@ -39,7 +39,7 @@ export function Sheet({ title, tools, children }: { title: string; tools?: React
     if (!large) return
     document.addEventListener('fullscreenchange', endWithFullScreen)
     document.body.dataset.meeting = ''
-    return () => void delete document.body.dataset.meeting
+    return () => document.body.removeAttribute('data-meeting')
   }, [large])
   return (
     <div className={css.page}>
