@@ -155,3 +155,18 @@ func TestTodayGivesAWholeListToExport(t *testing.T) {
 		t.Errorf("%d rows, beginning with %v", len(tasks), tasks[:min(1, len(tasks))])
 	}
 }
+
+func TestAnOrderLeavesOutSecretRecordsUnlessAsked(t *testing.T) {
+	o := newOffice(t)
+	o.counted("letters", fieldValues{"NguoiGui": "Lê Thử", "NoiDung": "Xin mở đường", "Loai": "complaint"})
+	o.counted("letters", fieldValues{"NguoiGui": "Lê Kín", "NoiDung": "Thu sai", "Loai": "denunciation"})
+	for asked, want := range map[bool]exports.Written{false: {Rows: 1, Secret: 1}, true: {Rows: 2}} {
+		l, err := exports.Order{Query: engine.Query{Collection: "letters"}, Format: "csv", Restricted: asked}.List(o.pack, o.Now())
+		o.must(err)
+		var file strings.Builder
+		got, err := l.Write(t.Context(), o.engine, &file, func(int, int) error { return nil })
+		if o.must(err); got != want || strings.Contains(file.String(), "Lê Kín") != asked {
+			t.Errorf("asked %v: %+v\n%s", asked, got, &file)
+		}
+	}
+}

@@ -25,12 +25,14 @@ type List struct {
 	Columns    []string // fields; none means all
 	Format     sheet.Format
 	English    bool
+	SkipSecret bool
 }
 
 // Written counts the records of a finished export.
 type Written struct {
 	Rows    int `json:"rows"`
-	Damaged int `json:"damaged"` // left out because they can't be read
+	Damaged int `json:"damaged"`                        // left out because they can't be read
+	Secret  int `json:"secret,omitempty" hidden:"true"` // left out by SkipSecret, which only the command line sets
 }
 
 // Write writes the whole list, and tells after each page how far it is.
@@ -48,6 +50,10 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 		for _, record := range page.Items {
 			if record.Damaged {
 				n.Damaged++
+				continue
+			}
+			if l.SkipSecret && l.Collection.IsSecret(record.Values) {
+				n.Secret++
 				continue
 			}
 			for i, value := range values {

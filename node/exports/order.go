@@ -14,11 +14,12 @@ import (
 
 // Order describes a list in the words of the command line.
 type Order struct {
-	Query   engine.Query // without filters; its sort field may be a label
-	Where   []string     // FIELD=VALUE, FIELD>=VALUE, FIELD<=VALUE, or FIELD= for an empty one
-	Columns []string     // fields, or just "list" or "printed"
-	Format  sheet.Format
-	English bool
+	Query      engine.Query // without filters; its sort field may be a label
+	Where      []string     // FIELD=VALUE, FIELD>=VALUE, FIELD<=VALUE, or FIELD= for an empty one
+	Columns    []string     // fields, or just "list" or "printed"
+	Format     sheet.Format
+	English    bool
+	Restricted bool // secret records too
 }
 
 // List holds the order to the pack.
@@ -27,7 +28,7 @@ func (o Order) List(pack *schema.Pack, now time.Time) (List, error) {
 	if !ok {
 		return List{}, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", o.Query.Collection)
 	}
-	l := List{Pack: pack, Collection: c, Query: o.Query, Columns: o.fields(c), Format: o.Format, English: o.English}
+	l := List{Pack: pack, Collection: c, Query: o.Query, Columns: o.fields(c), Format: o.Format, English: o.English, SkipSecret: !o.Restricted}
 	if o.Query.SortField != "" {
 		f, err := imports.Field(c, o.Query.SortField)
 		if err != nil {

@@ -5,6 +5,7 @@ import type { Page, Search } from '../api/types'
 import { boat, boats, nodeState, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { ListPage } from './ListPage'
+import { Register } from './Register'
 
 const page = <ListPage schema={schema} collection={boats} />
 
@@ -151,4 +152,11 @@ describe('a list', () => {
     await screen.findByText('Sao Mai')
     expect(screen.queryByRole('button', { name: /Thêm mới/ })).toBeNull()
   })
+})
+
+it('masks secret records in the printed register', async () => {
+  const printed = { title: boats.label, columns: ['So', 'Ten', 'GhiChu'].map((field) => ({ field, label: boats.label })) }
+  const records = [false, true].map((secret) => boat({ So: '7', Ten: 'Sao Mai', GhiChu: 'Chở gỗ' }, { id: String(secret), secret }))
+  await draw(<Register schema={schema} collection={{ ...boats, printed }} records={records} />)
+  expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual(['7', 'Sao Mai', 'Chở gỗ', '7', 'Hạn chế người xem', '•••'])
 })

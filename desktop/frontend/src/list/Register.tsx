@@ -25,6 +25,9 @@ export function Register({ schema, collection, records, below = '' }: Collection
     return field === undefined ? [] : [{ ...field, label: column.label }]
   })
   const text = (record: Rec, field: Field) => {
+    // Anyone may pick up a sheet, so a secret record keeps only its number, dates and status.
+    const harmless = [collection.code, collection.status].includes(field.name) || field.type === 'datetime'
+    if (record.secret === true && !harmless) return field.name === collection.title ? t('links.secret') : '•••'
     const value = record.values[field.name]
     return field.type === 'datetime' && typeof value === 'string' ? showDay(Date.parse(value)) : valueText(schema, field, value, language, t)
   }
