@@ -3,6 +3,7 @@ package reports
 import (
 	"cmp"
 	"context"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -171,7 +172,30 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	}
 	page := newPage(d.summary(r), f, book, nil)
 	page.Communes = communes
+	for _, c := range communes {
+		if c.SentMS == 0 {
+			continue
+		}
+		rows, err := d.doubts(ctx, r, r.parts[crdt.Scope("c/"+c.Code)])
+		if err != nil {
+			return nil, err
+		}
+		if len(rows) > 0 {
+			page.Doubts = append(page.Doubts, c.Name+" ("+strings.Join(rows, ", ")+")")
+		}
+	}
 	return page, nil
+}
+
+// doubts are the rows of a commune's latest answer that fail a check, which a total can hide.
+func (d *Desk) doubts(ctx context.Context, r *report, p *part) ([]string, error) {
+	return cached(&d.kept, "doubts "+r.id+string(p.scope), p.latest().id.String(), func() ([]string, error) {
+		page, err := d.sentPage(ctx, r, p, p.latest(), nil)
+		if err != nil {
+			return nil, err
+		}
+		return page.Doubts, nil
+	})
 }
 
 func (d *Desk) draftPage(w *filling) (*ReportPage, error) {

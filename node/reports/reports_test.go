@@ -153,6 +153,10 @@ func TestAReportGoesThereAndBackByStick(t *testing.T) {
 	total := w.open(w.province, id)
 	w.shows(total, "E6=1|D7=4|D12=1.205")
 	w.same("missing", total.Report.Missing, 0)
+	w.same("doubts", total.Doubts, "[]")
+	check(w.send(id, "H10=5000", false))
+	w.carry(w.office, w.province)
+	w.same("doubts", w.open(w.province, id).Doubts, []string{"Căn cước", c.Name + " (Căn cước)"})
 }
 
 func TestALargeTemplateByHamlet(t *testing.T) {
