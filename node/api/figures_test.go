@@ -2,6 +2,7 @@ package api
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
@@ -94,5 +95,19 @@ func TestADirectiveAndItsEffectAMonthLater(t *testing.T) {
 	got := fmt.Sprintln(d.Early, *e.Baseline, *e.Directed.Before.Value, *e.Directed.After.Value, e.Directed.Few, e.Others.Units, *e.Others.Before.Value, *e.Others.After.Value, d.Copies[0].Tasks, d.Copies[0].Done, d.Withdrawn)
 	if want := "false 25 50 100 true 1 50 75 1 0 2026-12-23\n"; got != want {
 		t.Errorf("got %swant %s", got, want)
+	}
+}
+
+func TestADirectiveBecomesItsOwnersTask(t *testing.T) {
+	o := newOffice(t)
+	o.must(o.auth.Follow(o.staff("lanh-dao")))
+	o.engine.Figures().Wait()
+	b := o.signIn("thu")
+	draft := directives.Draft{Text: "Trả lời đúng hạn", Owner: "Cán bộ thử", Deadline: "2026-12-31", Units: []string{}, Aims: []directives.Aim{{Figure: "petitions.on_time", Target: 90}}}
+	var d directives.Directive
+	b.ask("POST", "/api/v0/directives", draft).is(200).read(&d)
+	mine := b.exported("tasks", "csv", fieldValues{"whose": "mine"}, "NoiDung", "Han")
+	if d.Copies[0].Tasks != 1 || !strings.Contains(mine, draft.Text+",2026-12-31 23:59") {
+		t.Errorf("%d linked tasks; the owner has %s", d.Copies[0].Tasks, mine)
 	}
 }
