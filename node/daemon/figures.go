@@ -54,6 +54,9 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 			all = append(all, m)
 		}
 	}
+	if d.self.Claims.Role == identity.RoleHub {
+		overview.ConnectRelayed(all, d.opts.Now())
+	}
 	return all, err
 }
 

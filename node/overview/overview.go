@@ -88,7 +88,12 @@ func (d *Desk) Within(q figures.Query, communes []string) figures.Query {
 		q.Scopes = append(q.Scopes, scopePrefix+code)
 	}
 	reach := d.Reach(q)
-	q.Unsent = reach.Unsent
+	q.Unsent, q.UnsentIn = reach.Unsent, map[string]int{}
+	for _, m := range reach.Missing {
+		if n := orZero(m.Unsent); n > 0 {
+			q.UnsentIn[scopePrefix+m.Commune] += n
+		}
+	}
 	q.Unbounded = slices.ContainsFunc(reach.Missing, func(m Machine) bool { return orZero(m.Unsent) > 0 && !m.Single })
 	return q
 }

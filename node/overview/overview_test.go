@@ -229,7 +229,7 @@ func TestTheTruthLiesBetweenTheBounds(t *testing.T) {
 	o.now.Add(20 * 24 * hourMS)
 	bounded := 0
 	for round := range 40 {
-		unsent, silent := 1+round%3, overview.Machine{}
+		unsent, silent := 1+round%3, overview.Machine{Commune: "03646"}
 		silent.Hear(engine.Device{Entries: 10}, fleet.Machine{Last: fleet.Heard{Number: 1, Beat: fleet.Beat{Saves: uint64(10 + unsent), Single: 1}}}, time.Time{})
 		desk := o.desk(overview.Machine{Connected: true}, silent)
 		q, err := desk.Query(overview.Question{})
@@ -307,6 +307,32 @@ func TestATargetHoldsOnlyForTheCommuneThatSetIt(t *testing.T) {
 		answers, err := desk.Answer(t.Context(), overview.Order{Question: overview.Question{Commune: commune}, IDs: []string{"all.on_time"}})
 		if o.must(err); *answers[0].Card.Target != want {
 			t.Errorf("the target of %q is %v", commune, *answers[0].Card.Target)
+		}
+	}
+}
+
+func TestUnsentSavesLowerOnlyTheirOwnCommunesCount(t *testing.T) {
+	o := newOffice(t)
+	petition := engine.Change{Collection: "petitions", Values: map[string]any{"NoiDung": "Đèn hỏng", "NgayTiepNhan": o.now.Load()}}
+	_, err := o.Save(t.Context(), engine.Save{Officer: "thu", Class: crdt.ClassRecords, Changes: slices.Repeat([]engine.Change{petition}, 3)})
+	o.must(err)
+	for commune, want := range map[string]string{"03646": "1 5", "01290": "3 5"} {
+		desk := o.desk(overview.Machine{Commune: commune, Connected: true, Unsent: new(2), Single: true})
+		answers, err := desk.Answer(t.Context(), overview.Order{IDs: []string{"all.received"}})
+		o.must(err)
+		if got := fmt.Sprint(shown(answers[0].Card.Now.Low), shown(answers[0].Card.Now.High)); got != want {
+			t.Errorf("with saves unsent in %s the bounds are %s", commune, got)
+		}
+	}
+}
+
+func TestALaptopIsInTouchThroughItsBox(t *testing.T) {
+	just, earlier := new(int64(2*hourMS)), new(int64(hourMS))
+	all := []overview.Machine{{Commune: "a", Connected: true}, {Commune: "a", HeardMS: just}, {Commune: "a", HeardMS: earlier}, {Commune: "b", HeardMS: just}}
+	overview.ConnectRelayed(all, time.UnixMilli(*just))
+	for i, want := range []bool{true, true, false, false} {
+		if all[i].Connected != want {
+			t.Errorf("machine %d: connected is %v", i, !want)
 		}
 	}
 }

@@ -85,3 +85,18 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 		m.HeardMS = new(min(heard, now.UnixMilli()))
 	}
 }
+
+// justHeard is how long word that came through a colleague counts as being in touch.
+const justHeard = 5 * time.Minute
+
+// ConnectRelayed is for a province, which hears of a laptop only through its office's box. A
+// machine counts as connected if it has just been heard from and its office is connected.
+func ConnectRelayed(all []Machine, now time.Time) {
+	online := map[string]bool{}
+	for _, m := range all {
+		online[m.Commune] = online[m.Commune] || m.Connected
+	}
+	for i, m := range all {
+		all[i].Connected = m.Connected || online[m.Commune] && orZero(m.HeardMS) > now.Add(-justHeard).UnixMilli()
+	}
+}

@@ -32,8 +32,8 @@ figures:
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: tỷ lệ đúng hạn, en: on time}
     note:
-      vi: Trong số việc có hạn và đã xong trong kỳ. Hồ sơ tính theo ngày hẹn trả hiện có; các sổ khác theo hạn ban đầu.
-      en: Of what had a deadline and was resolved in the period. Dossiers go by their current due date, other registers by their first.
+      vi: Trong số việc có hạn và đã xong trong kỳ. Hạn để tính (first_due) của hồ sơ là ngày hẹn trả hiện có; của các sổ khác là hạn ban đầu.
+      en: Of what had a deadline and was resolved in the period. The deadline that counts (first_due) is the current due date for dossiers, and the first one in other registers.
     value: share(in_time, in_time + late)
     rows: late
     unit: percent

@@ -21,6 +21,8 @@ type Query struct {
 	Keys   []string // only records with one of these values of By; "" stands for none
 	// Unsent is how many saves are known to be missing here. It gives values their bounds.
 	Unsent int
+	// UnsentIn splits Unsent by scope; nil if that isn't known.
+	UnsentIn map[string]int
 	// Unbounded says that one of those saves may change many records, as an import does.
 	Unbounded bool
 }
@@ -107,10 +109,11 @@ type sums struct {
 	Query
 	begun bool
 	of    map[*schema.Figure]map[string]int64
+	fall  map[*schema.Figure]int64 // the most that unsent saves can take from a count
 }
 
 func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*sums, error) {
-	s := &sums{Query: q, of: map[*schema.Figure]map[string]int64{}}
+	s := &sums{Query: q, fall: map[*schema.Figure]int64{}, of: map[*schema.Figure]map[string]int64{}}
 	for _, figure := range figures {
 		for _, count := range figure.Counts() {
 			s.of[count] = nil
@@ -119,6 +122,10 @@ func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*
 	err := f.withTable(q, func(t *tally.Table, scopes []string) {
 		s.begun = q.Range.From <= t.Clock().Today()
 		for count := range s.of {
+			s.fall[count] = int64(q.Unsent)
+			for scope, unsent := range q.UnsentIn { // a commune can't lose more than it has
+				s.fall[count] -= max(0, int64(unsent)-t.Sum(count.Measure, q.Range, []string{scope}))
+			}
 			if q.By == "" {
 				s.of[count] = map[string]int64{"": t.Sum(count.Measure, q.Range, scopes)}
 			} else if t.Splits() {
@@ -174,7 +181,7 @@ func (s *sums) count(figure *schema.Figure, takes func(string) bool) formula.Val
 	case figure.Sum != "" || s.Unbounded:
 		return formula.Unbounded(n)
 	}
-	return formula.Between(n, max(0, n-doubt), n+doubt)
+	return formula.Between(n, max(0, n-float64(s.fall[figure])), n+doubt)
 }
 
 // Values returns figures by their ids. Those of a range that hasn't begun are unknown.
