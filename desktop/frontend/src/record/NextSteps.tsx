@@ -7,6 +7,7 @@ import { useAcceptRecord, useApi, useRecord } from '../api/queries'
 import type { Collection, Field, Move, Rec, Schema, Values } from '../api/types'
 import { useNotice } from '../app/notices'
 import { FieldInput } from '../fields/FieldInput'
+import { showDate, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { printHtml } from '../reception/print'
@@ -124,6 +125,7 @@ function StepDialog({ schema, collection, record, move, whose, error, saving, go
         {fields.map((field) => {
           const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }
           if (receives(collection) && field.name === known.missing) return <PapersToBring key={field.name} {...common} record={record} />
+          if (field.name === collection.due && move.asks.includes(field.name)) return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
           return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
         })}
         {problem !== null && Object.keys(said.fields).length === 0 && <ProblemNote error={problem} title={t('problem.notSaved')} />}
@@ -145,6 +147,14 @@ function PapersToBring({ record, ...rest }: Omit<ComponentProps<typeof MissingPa
   const values = useRecord(record.collection, record.id).data?.values
   const [code, held] = [values?.[known.code], values?.[known.papers]]
   return <MissingPapers {...rest} code={typeof code === 'string' ? code : ''} held={Array.isArray(held) ? held : []} />
+}
+
+/** Shows the deadline in force instead of the field's hint, which is about new records. */
+function NewDeadline({ record, field, ...rest }: ComponentProps<typeof FieldInput> & { record: Stepping }) {
+  const { t } = useWords()
+  const due = useRecord(record.collection, record.id).data?.values[field.name]
+  const hint = typeof due === 'string' ? t('links.currentDue', { at: field.type === 'date' ? showDate(due) : showMoment(Date.parse(due)) }) : ''
+  return <FieldInput {...rest} field={{ ...field, hint: { vi: hint, en: hint } }} />
 }
 
 function readField(schema: Schema, field: Field, draft: Draft, move: Move) {
