@@ -82,7 +82,7 @@ export async function unsent({ page }) {
 /** By the menu, or by what stands under "other registers". */
 export async function toSection({ page }, name) {
   const menu = page.getByRole('navigation', { name: 'Các mục' })
-  await menu.getByRole('link', { name: 'Sổ khác' }).waitFor()
+  await menu.and(page.locator('[aria-busy=false]')).waitFor()
   if ((await menu.getByRole('link', { name, exact: true }).count()) > 0) await menu.getByRole('link', { name, exact: true }).click()
   else {
     await menu.getByRole('link', { name: 'Sổ khác' }).click()

@@ -1,6 +1,6 @@
 // The left edge of every page: whose office this is, where one can go, how the line is, and who works here.
 import { Menu } from '@mantine/core'
-import { useNode, useRights } from '../api/queries'
+import { useNode, useRights, useSchema } from '../api/queries'
 import { AskHelp } from '../asks/AskHelp'
 import { useInOffice } from '../asks/queries'
 import { useWords } from '../i18n'
@@ -17,10 +17,12 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
   const { t } = useWords()
   const node = useNode().data
   const { menu, inSettings } = useMenu(route)
+  const schema = useSchema().data
+  const settled = useRights().known && node !== undefined && schema !== undefined
   const whose = node?.commune?.name ?? (node?.role === 'province' && node.province !== '' ? node.province : undefined)
   useShortcuts(Object.fromEntries(menu.map(({ to }, i) => [String(i + 1), () => navigate(to)])))
   return (
-    <nav className={css.nav} aria-label={t('app.menu')}>
+    <nav className={css.nav} aria-label={t('app.menu')} aria-busy={!settled}>
       <div className={css.who} data-role={node?.role}>
         <b>{whose ?? node?.name ?? 'Vùng Xa'}</b>
         {whose !== undefined && node?.name}
