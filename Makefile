@@ -13,6 +13,8 @@ UI := desktop/frontend
 MAIN := ./node/cmd/vungxa
 WORKSHOP := deploy/workshop
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
+# Without paths in what is compiled, a fresh clone finds it in Go's cache.
+export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
 BUILD := CGO_ENABLED=0 go build -trimpath -ldflags "-s -w -X main.version=$(VERSION)"
 
 .PHONY: help
