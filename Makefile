@@ -72,7 +72,8 @@ fresh:
 
 # step NAME,COMMAND: COMMAND has no single quotes.
 step = @$(WORKSHOP)/step.sh $(1) bash -euo pipefail -c '$(2)'
-gotest = go test -json -vet=off -count=1 -timeout 10m
+# Compiler and tests spend much of their time collecting garbage unless they get room.
+gotest = env GOGC=400 GOMEMLIMIT=1500MiB go test -json -vet=off -count=1 -timeout 10m
 
 bin/testsum: $(wildcard deploy/cmd/testsum/*.go)
 	@go build -o $@ ./deploy/cmd/testsum
@@ -92,7 +93,7 @@ staticcheck: ## staticcheck, in the version that go.mod pins
 PACKAGES := $$(go list ./... | grep -v /deploy/)
 unit: bin/testsum ## all Go tests
 	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3" || true # without it, the comparison with SQL is skipped
-	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(PACKAGES) | bin/testsum -o bin/test/unit)
+	$(call step,unit,CGO_ENABLED=0 $(WORKSHOP)/in-memory.sh $(gotest) $(PACKAGES) | bin/testsum -o bin/test/unit)
 
 race: bin/testsum ## those in which goroutines meet, with the race detector
 	$(call step,race,$(WORKSHOP)/in-memory.sh $(gotest) -race $$($(WORKSHOP)/race.sh) | bin/testsum -o bin/test/race)

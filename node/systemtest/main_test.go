@@ -32,6 +32,11 @@ func TestMain(m *testing.M) {
 		}
 		return
 	}
+	for _, name := range []string{"GOGC", "GOMEMLIMIT"} { // the program under test keeps its own limits
+		if err := os.Unsetenv(name); err != nil {
+			panic(err)
+		}
+	}
 	os.Exit(test(m))
 }
 
