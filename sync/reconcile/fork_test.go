@@ -309,3 +309,30 @@ func TestWithoutAProvinceTheHistoryOfTheBoxStands(t *testing.T) {
 		t.Errorf("%d entries in the log and %d in all; want the box's 5, and 9", got, all)
 	}
 }
+
+// A second log that has parted waits for the search in the first, without being read over and over.
+func TestTwoLogsHaveParted(t *testing.T) {
+	laptop, clone := clones(t, 3, 2, 5)
+	for n, more := range map[*memlog.Node]int{laptop: 2, clone: 5} {
+		save(t, n, crdt.ClassBulk, 3)
+		heads(t, n)
+		for range more {
+			if _, err := n.Save(scope, crdt.ClassBulk, fmt.Sprint("one of ", more)); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	box, hub := newNode(t, "box", identity.RoleBox), newNode(t, "hub", identity.RoleHub)
+	for _, pair := range [][2]*memlog.Node{{laptop, box}, {clone, hub}, {box, hub}} {
+		x, y := connect(t, pair[0], pair[1])
+		for range 30 { // each comes to rest while the other is silent
+			settle(t, x)
+			settle(t, y)
+		}
+	}
+	for _, class := range []crdt.Class{crdt.ClassRecords, crdt.ClassBulk} {
+		if log := clone.Log(scope, class); heads(t, box)[log] != heads(t, clone)[log] {
+			t.Errorf("the box doesn't hold the province's history of %v", log)
+		}
+	}
+}

@@ -19,6 +19,7 @@ package main
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"flag"
 	"fmt"
@@ -51,6 +52,9 @@ type finder struct {
 	dir  string
 	args []string
 }
+
+// testedBy names the package whose tests cover one that has none of its own.
+var testedBy = map[string]string{"node/ledger": "node/engine", "node/ticks": "node/engine"}
 
 // rapidTests is how a test file names the library that writes fail files.
 const rapidTests = `"pgregory.net/rapid"`
@@ -172,7 +176,7 @@ func (f fault) noticed(overlay string, sound map[string]bool) (by, test string, 
 		finders = finders[:1]
 	}
 	if *tests {
-		finders = append([]finder{{"tests", filepath.Dir(f.file), []string{"-failfast"}}}, finders...)
+		finders = append([]finder{{"tests", cmp.Or(testedBy[filepath.Dir(f.file)], filepath.Dir(f.file)), []string{"-failfast"}}}, finders...)
 	}
 	for _, who := range finders {
 		if of := who.name + " " + who.dir; !sound[of] {
