@@ -133,6 +133,7 @@ const story = [
   }],
 
   ['edit it: saving goes on, and says that it waits', async ({ laptop }) => {
+    await as.openRecord(laptop, known.created) // the count on the open page may lack the last step's save
     const before = await as.unsent(laptop)
     await as.editField(laptop, 'Số điện thoại', '0912345678')
     await laptop.page.locator('[data-field="SoDienThoai"]').getByText('0912345678').waitFor()
