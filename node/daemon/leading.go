@@ -1,0 +1,25 @@
+package daemon
+
+import (
+	"context"
+)
+
+// Leads says whether this machine does what only one of a province's members may do. A machine
+// that is alone always does.
+func (d *Daemon) Leads() bool { return d.hub == nil || d.hub.Leads() }
+
+// WhileLeading runs a job whenever this machine leads and holds all that was committed, until ctx
+// ends or the job returns by itself. The job's context ends when another member may lead: for a
+// moment two can believe that they do, so what must happen once is noted by SaveIn or Share first.
+func (d *Daemon) WhileLeading(ctx context.Context, job func(context.Context) error) error {
+	if d.hub == nil {
+		return job(ctx)
+	}
+	return d.hub.WhileLeading(ctx, job)
+}
+
+// Share writes a local item on every member of a province; it is durable on return, and read by
+// the engine's Local. Its kind has to be among sharedKinds.
+func (d *Daemon) Share(_ context.Context, kind, name string, value []byte) error {
+	return d.engine.StoreLocal(kind, name, value)
+}
