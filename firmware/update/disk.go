@@ -1,0 +1,76 @@
+package update
+
+import (
+	"errors"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"runtime"
+)
+
+// disk is one directory. What is written to a file is durable after its Sync, and names are after
+// the disk's. Tests have one whose power can be cut.
+type disk interface {
+	Open(name string) (file, error)
+	Create(name string) (file, error) // or open to write; it keeps what is in the file
+	Rename(from, to string) error
+	Remove(name string) error
+	Names() ([]string, error)
+	Sync() error
+}
+
+type file interface {
+	io.ReaderAt
+	io.WriterAt
+	io.Closer
+	Sync() error
+}
+
+// directory is made when the first file is.
+type directory string
+
+func (d directory) path(name string) string { return filepath.Join(string(d), name) }
+
+func (d directory) Open(name string) (file, error) { return os.Open(d.path(name)) }
+
+func (d directory) Create(name string) (file, error) {
+	switch err := os.Mkdir(string(d), 0o700); {
+	case err == nil:
+		if err := directory(filepath.Dir(string(d))).Sync(); err != nil {
+			return nil, err
+		}
+	case !errors.Is(err, fs.ErrExist):
+		return nil, err
+	}
+	return os.OpenFile(d.path(name), os.O_RDWR|os.O_CREATE, 0o700)
+}
+
+func (d directory) Rename(from, to string) error { return os.Rename(d.path(from), d.path(to)) }
+func (d directory) Remove(name string) error     { return os.Remove(d.path(name)) }
+
+func (d directory) Names() (names []string, err error) {
+	all, err := os.ReadDir(string(d))
+	for _, e := range all {
+		names = append(names, e.Name())
+	}
+	return names, unlessAbsent(err)
+}
+
+func (d directory) Sync() error {
+	if runtime.GOOS == "windows" {
+		return nil // it can't be asked to; NTFS journals names in order
+	}
+	f, err := os.Open(string(d))
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Sync(), f.Close())
+}
+
+func unlessAbsent(err error) error {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	return err
+}

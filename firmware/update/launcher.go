@@ -1,0 +1,236 @@
+package update
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gofrs/flock"
+)
+
+// What a launcher and its program say to each other. It stays so for ever.
+const (
+	// Launched is set in the program's environment. Its standard input has one line from the
+	// launcher, and ends when the program is to stop.
+	Launched = "VUNGXA_LAUNCHED"
+	// ExitAgain is the exit code of a program that has changed the State.
+	ExitAgain = 75
+)
+
+// TrialTime is how long a program has to prove itself.
+const TrialTime = 10 * time.Minute
+
+// A program that crashes so often within crashesWithin gives way to the former.
+const (
+	mostCrashes   = 3
+	crashesWithin = 24 * time.Hour
+)
+
+// ErrAgain is ExitAgain of the installed program, which runs in the launcher's own process.
+var ErrAgain = errors.New("the program is to be started again")
+
+// Why a launcher starts nothing.
+var (
+	ErrTaken   = errors.New("another launcher uses the directory")
+	ErrForeign = errors.New("the programs belong to another user")
+)
+
+// Launcher is the installed program, which starts the one that the shelf names.
+type Launcher struct {
+	Shelf     *Shelf
+	Version   string                      // its own
+	Installed func(context.Context) error // runs in this process
+	Format    func() uint32               // of the store
+
+	Args     []string
+	Line     []byte // for a program's standard input, without a line feed
+	Out, Err io.Writer
+	Patience time.Duration // for a trial
+
+	lock *flock.Flock
+}
+
+// Run returns when ctx ends or a program does, other than by a crash or to give way. An
+// *exec.ExitError means that the program has said why.
+func (l *Launcher) Run(ctx context.Context) (err error) {
+	defer func() {
+		if l.lock != nil {
+			err = errors.Join(err, l.lock.Unlock())
+		}
+	}()
+	// A trial is begun only by the program that has just ended, never by a start of the machine:
+	// that may be in office hours, and the trial may be what took the machine down.
+	for asked := false; ctx.Err() == nil; {
+		if err := l.reserve(); err != nil {
+			return err
+		}
+		p, trial := l.choose(asked)
+		if p == nil {
+			err = l.Installed(ctx)
+		} else {
+			err = l.start(ctx, p, trial)
+		}
+		if asked = errors.Is(err, ErrAgain); !asked && !errors.Is(err, errFailed) {
+			return err
+		}
+	}
+	return nil
+}
+
+// reserve makes this the only launcher, once there is something to launch.
+func (l *Launcher) reserve() error {
+	if state, _ := l.Shelf.State(); l.lock != nil || state.Running == nil && !state.Trial {
+		return nil
+	}
+	if !mine(string(l.Shelf.dir)) {
+		return ErrForeign // else a user who has taken over the node could have root run anything
+	}
+	lock := flock.New(l.Shelf.dir.path("lock"))
+	switch held, err := lock.TryLock(); {
+	case held:
+		l.lock = lock
+	case err == nil:
+		return ErrTaken
+	}
+	return nil // on a disk that takes nothing, the node's own lock has to do
+}
+
+// choose gives a program whose file is whole; nil: the installed one. It doesn't depend on being
+// able to write: the program that it chooses sees what is left over, and reports it.
+func (l *Launcher) choose(asked bool) (p *Program, trial bool) {
+	s := l.Shelf
+	state, _ := s.State() // what can't be read is the installed program's turn
+	if state.Running != nil && Compare(l.Version, state.Running.Version) >= 0 {
+		_ = s.change(func(state *State) error { *state = State{}; return nil }) // a package has overtaken it
+		return nil, false
+	}
+	if asked && state.Trial {
+		if s.holds(state.Next.name(), state.Next.Hash) == nil {
+			return state.Next, true
+		}
+		_ = s.Fail(*state.Next, Damaged, "")
+	}
+	for _, p := range []*Program{state.Running, state.Former} {
+		if p == nil || s.holds(p.name(), p.Hash) == nil {
+			return p, false
+		}
+		_ = s.Back(l.Format(), Damaged, "")
+	}
+	return nil, false
+}
+
+// errFailed says that a program has ended badly, and that the shelf names the one to go on.
+var errFailed = errors.New("the program has failed")
+
+func (l *Launcher) start(ctx context.Context, p *Program, trial bool) error {
+	hung, err := l.watch(ctx, p, trial)
+	var exit *exec.ExitError
+	code := -1
+	if errors.As(err, &exit) {
+		code = exit.ExitCode()
+	}
+	switch {
+	case err == nil || ctx.Err() != nil:
+		return err
+	case trial && l.unproved(p):
+		why := Start
+		if hung {
+			why = Silent
+		}
+		_ = l.Shelf.Fail(*p, why, err.Error()) // else it is told as interrupted
+		return errFailed
+	case code == ExitAgain:
+		return ErrAgain
+	case code == 1: // a wrong password, a port that is taken: the former would say the same
+		return err
+	}
+	if state, _ := l.Shelf.State(); state.Running == nil || state.Running.Hash != p.Hash {
+		return errFailed // it had given way already
+	}
+	return l.crashed(err)
+}
+
+func (l *Launcher) unproved(p *Program) bool {
+	state, _ := l.Shelf.State()
+	return state.Trial && state.Next.Hash == p.Hash
+}
+
+// watch runs a program to its end, and ends a trial that takes too long.
+func (l *Launcher) watch(ctx context.Context, p *Program, trial bool) (hung bool, err error) {
+	cmd := exec.Command(l.Shelf.Path(p), l.Args...)
+	cmd.Env, cmd.Stdout, cmd.Stderr = append(os.Environ(), Launched+"=1"), l.Out, l.Err
+	unseen(cmd)
+	in, err := cmd.StdinPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		return false, err
+	}
+	_, _ = in.Write(append(slices.Clone(l.Line), '\n')) // or it has ended already
+	ended := make(chan error, 1)
+	go func() { ended <- cmd.Wait() }()
+	var late <-chan time.Time
+	if trial {
+		t := time.NewTimer(l.Patience)
+		defer t.Stop()
+		late = t.C
+	}
+	for stop := ctx.Done(); ; {
+		select {
+		case err := <-ended:
+			return hung, err
+		case <-stop:
+			stop, _ = nil, in.Close()
+		case <-late:
+			if hung = l.unproved(p); hung {
+				_ = cmd.Process.Kill() // or it has just ended
+			}
+		}
+	}
+}
+
+// crashed counts a crash of the running program, and goes back after too many.
+func (l *Launcher) crashed(how error) error {
+	s, often := l.Shelf, false
+	err := s.change(func(state *State) error {
+		now := s.now()
+		state.CrashesMS = slices.DeleteFunc(append(state.CrashesMS, now.UnixMilli()), func(ms int64) bool {
+			return now.Sub(time.UnixMilli(ms)).Abs() > crashesWithin
+		})
+		state.CrashesMS = state.CrashesMS[max(0, len(state.CrashesMS)-mostCrashes):]
+		often = len(state.CrashesMS) == mostCrashes
+		return nil
+	})
+	if err == nil && often {
+		err = s.Back(l.Format(), Crashes, how.Error())
+	}
+	if err != nil {
+		return fmt.Errorf("the program has crashed (%s): %w", how.Error(), err)
+	}
+	return errFailed
+}
+
+// Greet runs a program's command `version`, which disturbs nobody, and says if it doesn't answer
+// with the version that it should have.
+func (s *Shelf) Greet(ctx context.Context, p *Program) error {
+	ctx, stop := context.WithTimeout(ctx, time.Minute)
+	defer stop()
+	cmd := exec.CommandContext(ctx, s.Path(p), "version")
+	unseen(cmd)
+	out, err := cmd.CombinedOutput()
+	said, _, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
+	if err != nil {
+		return fmt.Errorf("%w: %s", err, said)
+	}
+	if Compare(said[strings.LastIndexByte(said, ' ')+1:], p.Version) != 0 {
+		return fmt.Errorf("it calls itself %q", said)
+	}
+	return nil
+}

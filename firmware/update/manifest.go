@@ -1,0 +1,231 @@
+// Package update renews the program of a machine that nobody can travel to.
+//
+// A release is a signed [Manifest] and parts, each named by its hash: for every system the whole
+// file, and deltas from older ones. Whoever is in charge of the machines says by a [Grant] whose
+// releases they take. Parts need no trust, and may come by any way.
+//
+// A machine keeps parts and programs on its [Shelf]: the former, the running and the next. The
+// program that was installed is never written to. It is the [Launcher] of the others, watches the
+// next one prove itself, and is what runs when nothing else does. A machine that boots whole
+// images has [Slots] instead. FORMAT.md has the files, and what a power cut leaves.
+package update
+
+import (
+	"crypto/ed25519"
+	"encoding/hex"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+
+	"golang.org/x/mod/semver"
+)
+
+// Hash is the SHA-256 of a file.
+type Hash [32]byte
+
+func (h Hash) String() string { return hex.EncodeToString(h[:]) }
+
+// MarshalText implements encoding.TextMarshaler.
+func (h Hash) MarshalText() ([]byte, error) { return []byte(h.String()), nil }
+
+// UnmarshalText implements encoding.TextUnmarshaler.
+func (h *Hash) UnmarshalText(text []byte) error {
+	b, err := hex.DecodeString(string(text))
+	if err != nil || len(b) != len(h) {
+		return errors.New("a hash has 64 hexadecimal digits")
+	}
+	*h = Hash(b)
+	return nil
+}
+
+// Manifest is what a release consists of.
+type Manifest struct {
+	Version string   `json:"version"`
+	Minimum string   `json:"minimum,omitempty"` // the oldest version that may change to it
+	Reads   []uint32 `json:"reads"`             // the formats of a store on which it runs without converting it
+	Notes   string   `json:"notes,omitempty"`
+	MadeMS  int64    `json:"made_ms"`
+	Files   []File   `json:"files"`
+}
+
+// File is the program for a system such as "linux/amd64", or an image: "image/amd64".
+type File struct {
+	System string `json:"system"`
+	Size   int64  `json:"size"`
+	Hash   Hash   `json:"hash"`
+	Parts  []Part `json:"parts"`
+}
+
+// Part is a way to get a file: a delta from an older one, or from nothing.
+type Part struct {
+	From Hash  `json:"from,omitzero"`
+	Size int64 `json:"size"`
+	Hash Hash  `json:"hash"`
+}
+
+// Whole says that the part needs no older file.
+func (p Part) Whole() bool { return p.From == Hash{} }
+
+// File finds that of a system.
+func (m *Manifest) File(system string) (File, bool) {
+	for _, f := range m.Files {
+		if f.System == system {
+			return f, true
+		}
+	}
+	return File{}, false
+}
+
+// Parts are those of all its files.
+func (m *Manifest) Parts() (all []Part) {
+	for _, f := range m.Files {
+		all = append(all, f.Parts...)
+	}
+	return all
+}
+
+// For gives the parts of which a machine that has a file can make this one, the smallest first.
+func (f File) For(has Hash) []Part {
+	fit := slices.DeleteFunc(slices.Clone(f.Parts), func(p Part) bool { return !p.Whole() && p.From != has })
+	slices.SortFunc(fit, func(a, b Part) int { return int(a.Size - b.Size) })
+	return fit
+}
+
+// Compare orders versions as semver.org does. What is no version, such as "dev", comes before all.
+func Compare(a, b string) int { return semver.Compare(withV(a), withV(b)) }
+
+func withV(version string) string {
+	if len(version) > 0 && version[0] == 'v' {
+		return version
+	}
+	return "v" + version
+}
+
+// Limits of a release, in bytes. A version fits a machine's beat, and a manifest a record.
+const (
+	MaxVersion = 16
+	MaxSigned  = 8000
+	MaxFile    = 1 << 30
+)
+
+// IsVersion says whether a text can name a release: 1.2.0, or 1.2.0-rc.1.
+func IsVersion(v string) bool { return len(v) <= MaxVersion && semver.Canonical("v"+v) == "v"+v }
+
+// IsSystem says whether a text can name the system of a file.
+func IsSystem(s string) bool { return system.MatchString(s) }
+
+var system = regexp.MustCompile(`^[a-z0-9]{1,12}/[a-z0-9]{1,12}$`)
+
+// What can be wrong with something signed.
+var (
+	ErrMalformed = errors.New("not a signed release")
+	ErrSignature = errors.New("not signed by a key that is trusted")
+)
+
+func (m *Manifest) check() error {
+	if !IsVersion(m.Version) || m.Minimum != "" && !IsVersion(m.Minimum) || len(m.Reads) == 0 || len(m.Files) == 0 {
+		return fmt.Errorf("%w: it needs a version, formats and files", ErrMalformed)
+	}
+	for _, f := range m.Files {
+		unfit := func(p Part) bool { return p.Size <= 0 || p.Size > MaxFile }
+		if !IsSystem(f.System) || f.Size <= 0 || f.Size > MaxFile || !slices.ContainsFunc(f.Parts, Part.Whole) || slices.ContainsFunc(f.Parts, unfit) {
+			return fmt.Errorf("%w: the file for %q", ErrMalformed, f.System)
+		}
+	}
+	return nil
+}
+
+// Sign gives the manifest as it travels.
+func (m *Manifest) Sign(key ed25519.PrivateKey) ([]byte, error) {
+	if err := m.check(); err != nil {
+		return nil, err
+	}
+	return seal(releaseDomain, m, key)
+}
+
+// Open reads a manifest that one of the keys has signed.
+func Open(signed []byte, keys []ed25519.PublicKey) (*Manifest, error) {
+	if err := verify(releaseDomain, signed, keys); err != nil {
+		return nil, err
+	}
+	return Peek(signed)
+}
+
+// Peek reads a manifest without asking who signed it: for who only passes it on.
+func Peek(signed []byte) (*Manifest, error) {
+	m := &Manifest{}
+	if err := body(signed, m); err != nil {
+		return nil, err
+	}
+	return m, m.check()
+}
+
+// Grant names the keys whose releases a province's machines take. The province's own key signs it,
+// which its server can't use without a person: who breaks into the server can't send a program.
+// A later grant ends the earlier ones.
+type Grant struct {
+	Keys   []ed25519.PublicKey `json:"keys"`
+	MadeMS int64               `json:"made_ms"`
+}
+
+// Sign gives the grant as it travels.
+func (g Grant) Sign(key ed25519.PrivateKey) ([]byte, error) { return seal(grantDomain, g, key) }
+
+// OpenGrant reads a grant that one of the keys has signed.
+func OpenGrant(signed []byte, keys []ed25519.PublicKey) (g Grant, err error) {
+	if err := verify(grantDomain, signed, keys); err != nil {
+		return g, err
+	}
+	return g, body(signed, &g)
+}
+
+const (
+	releaseDomain = "vungxa release 1\n"
+	grantDomain   = "vungxa release keys 1\n"
+)
+
+type envelope struct {
+	Body      json.RawMessage `json:"body"`
+	Signature []byte          `json:"signature"`
+}
+
+func seal(domain string, v any, key ed25519.PrivateKey) ([]byte, error) {
+	b, err := json.Marshal(v)
+	if err != nil {
+		return nil, err
+	}
+	signed, err := json.Marshal(envelope{b, ed25519.Sign(key, append([]byte(domain), b...))})
+	if len(signed) > MaxSigned {
+		return nil, fmt.Errorf("%w: it has %d bytes, and may have %d", ErrMalformed, len(signed), MaxSigned)
+	}
+	return signed, err
+}
+
+func unseal(signed []byte) (e envelope, err error) {
+	if len(signed) > MaxSigned || json.Unmarshal(signed, &e) != nil {
+		return e, ErrMalformed
+	}
+	return e, nil
+}
+
+func verify(domain string, signed []byte, keys []ed25519.PublicKey) error {
+	e, err := unseal(signed)
+	if err != nil {
+		return err
+	}
+	for _, key := range keys {
+		if len(key) == ed25519.PublicKeySize && ed25519.Verify(key, append([]byte(domain), e.Body...), e.Signature) {
+			return nil
+		}
+	}
+	return ErrSignature
+}
+
+func body(signed []byte, into any) error {
+	if e, err := unseal(signed); err != nil || json.Unmarshal(e.Body, into) != nil {
+		return ErrMalformed
+	}
+	return nil
+}
