@@ -55,6 +55,7 @@ import (
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
@@ -139,10 +140,12 @@ type Config struct {
 	Joining Joining
 	// Province is nil but on a province's hub.
 	Province Province
-	Cutting  Cutting   // likewise
-	Offices  Offices   // likewise
-	Communes Communes  // likewise
-	Acts     *acts.Log // nil: nothing is noted
+	Cutting  Cutting           // likewise
+	Offices  Offices           // likewise
+	Communes Communes          // likewise
+	Acts     *acts.Log         // nil: nothing is noted
+	Releases *updates.Province // nil but at a province
+
 	// A province is Asking and an office is Asked; the other one is nil. Both have Rules.
 	Asking *asks.Province
 	Asked  *asks.Office

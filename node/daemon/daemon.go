@@ -84,6 +84,7 @@ type Daemon struct {
 	joins     joining
 	deciding  deciding
 	errands   errands
+	updating  updating
 	composing sync.Mutex // held while saves for communes are on their way through raft
 	front     *front
 	page      http.Handler

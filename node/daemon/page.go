@@ -84,6 +84,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	cfg.Writers = d.Writers
+	cfg.Releases = d.releases()
 	if d.self.Config.Demo {
 		cfg.Lines = d
 	}

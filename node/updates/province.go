@@ -1,0 +1,264 @@
+package updates
+
+import (
+	"bytes"
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"io/fs"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// Province keeps releases, and offers them to its communes.
+type Province struct {
+	Records Records
+	SaveIn  func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
+	Shelf   *update.Shelf
+	Keys    []ed25519.PublicKey // the province's own, which signs its grant
+	Now     func() time.Time
+}
+
+// Release is one that a province has.
+type Release struct {
+	Version    string   `json:"version"`
+	Minimum    string   `json:"minimum"`
+	Notes      string   `json:"notes"`
+	MadeMS     int64    `json:"made_ms"`
+	Systems    []string `json:"systems" nullable:"false"`
+	WholeBytes int64    `json:"whole_bytes" doc:"The most that a machine without a delta has to fetch."`
+	DeltaBytes int64    `json:"delta_bytes" doc:"The most that one with a delta has to; 0: there is none."`
+}
+
+func releaseOf(m *update.Manifest) Release {
+	r := Release{Version: m.Version, Minimum: m.Minimum, Notes: m.Notes, MadeMS: m.MadeMS}
+	for _, f := range m.Files {
+		r.Systems = append(r.Systems, f.System)
+	}
+	for _, p := range m.Parts() {
+		if p.Whole() {
+			r.WholeBytes = max(r.WholeBytes, p.Size)
+		} else {
+			r.DeltaBytes = max(r.DeltaBytes, p.Size)
+		}
+	}
+	return r
+}
+
+// Files on the shelf: the newest grant, and at a province the manifests.
+const (
+	grantFile     = "grant.json"
+	releasePrefix = "release-"
+)
+
+func releaseFile(version string) string { return releasePrefix + version + ".json" }
+
+// Trust has the province's key say whose releases its machines take from now on.
+func (p *Province) Trust(own ed25519.PrivateKey, keys []ed25519.PublicKey) error {
+	before, _, _ := p.grant() // there may be none
+	signed, err := update.Grant{Keys: keys, MadeMS: max(p.Now().UnixMilli(), before.MadeMS+1)}.Sign(own)
+	if err != nil {
+		return err
+	}
+	return p.Shelf.Put(grantFile, signed)
+}
+
+func (p *Province) grant() (g update.Grant, signed []byte, err error) {
+	if signed, err = p.Shelf.Get(grantFile); err != nil {
+		return g, nil, err
+	}
+	if g, err = update.OpenGrant(signed, p.Keys); err != nil {
+		err = node.Errorf(node.Invalid, "Tỉnh chưa tin khóa phát hành nào. Hãy chạy vungxa update trust trước.", "the province trusts no release key yet; run vungxa update trust first")
+	}
+	return g, signed, err
+}
+
+// open verifies a manifest, and gives the grant by which it is believed.
+func (p *Province) open(signed []byte) (m *update.Manifest, grant []byte, err error) {
+	g, grant, err := p.grant()
+	if err != nil {
+		return nil, nil, err
+	}
+	m, err = update.Open(signed, g.Keys)
+	return m, grant, worded(err)
+}
+
+// worded puts what is wrong with a release's folder into a sentence.
+func worded(err error) error {
+	switch {
+	case errors.Is(err, update.ErrSignature):
+		return node.Errorf(node.Forbidden, "Bản phát hành này không do khóa mà tỉnh tin ký, hoặc đã bị sửa.", "this release isn't signed by a key that the province trusts, or has been changed")
+	case errors.Is(err, update.ErrMalformed), errors.Is(err, fs.ErrNotExist):
+		return node.Errorf(node.Invalid, "Thư mục này không có bản phát hành (release.json) đọc được.", "this folder has no release (release.json) that can be read")
+	case errors.Is(err, update.ErrContent):
+		return node.Errorf(node.Damaged, "Một tệp của bản phát hành bị hỏng; hãy chép lại thư mục: %w", "a file of the release is damaged; copy the folder again: %w", err)
+	}
+	return err
+}
+
+// Add takes in the release in a folder.
+func (p *Province) Add(folder string) (Release, error) {
+	signed, err := update.ReadSigned(folder)
+	if err != nil {
+		return Release{}, worded(err)
+	}
+	m, _, err := p.open(signed)
+	if err != nil {
+		return Release{}, err
+	}
+	before, err := p.Shelf.Get(releaseFile(m.Version))
+	if other, unread := update.Peek(before); unread == nil && !slices.Equal(other.Parts(), m.Parts()) {
+		err = node.Errorf(node.Conflict, "Tỉnh đã có một bản %s khác. Hãy phát hành với số phiên bản mới.", "the province has another release %s; give this one a new version", m.Version)
+	}
+	if err != nil {
+		return Release{}, err
+	}
+	missing, err := p.Shelf.Take(folder, m.Parts())
+	if err == nil && missing > 0 {
+		err = node.Errorf(node.Invalid, "Thư mục thiếu %d tệp của bản phát hành; hãy chép lại cả thư mục.", "the folder lacks %d of the release's files; copy all of it again", missing)
+	}
+	if err != nil {
+		return Release{}, worded(err)
+	}
+	return releaseOf(m), p.Shelf.Put(releaseFile(m.Version), signed)
+}
+
+// Releases are those that have been added, the highest version first.
+func (p *Province) Releases() (all []Release, err error) {
+	names, err := p.Shelf.Names()
+	for _, name := range names {
+		if !strings.HasPrefix(name, releasePrefix) {
+			continue
+		}
+		signed, err := p.Shelf.Get(name)
+		if err != nil {
+			return nil, err
+		}
+		if m, err := update.Peek(signed); err == nil { // a damaged one is added again
+			all = append(all, releaseOf(m))
+		}
+	}
+	slices.SortFunc(all, func(a, b Release) int { return update.Compare(b.Version, a.Version) })
+	return all, err
+}
+
+// Offer has the machines of some communes change to a version: outside office hours, unless atOnce.
+// For a commune that has the same offer already it does nothing. Otherwise a new round begins, in
+// which machines that have failed try again.
+func (p *Province) Offer(ctx context.Context, by, version string, communes []string, atOnce bool) error {
+	var signed []byte
+	var err error
+	if update.IsVersion(version) {
+		signed, err = p.Shelf.Get(releaseFile(version))
+	}
+	if signed == nil {
+		return cmp.Or[error](err, node.Errorf(node.NotFound, "Tỉnh không có bản %q. Hãy thêm nó bằng vungxa update add.", "the province has no release %q; add it with vungxa update add", version))
+	}
+	_, grant, err := p.open(signed)
+	if err != nil {
+		return err
+	}
+	all, err := readOffers(p.Records)
+	if err != nil {
+		return err
+	}
+	before := map[string]offer{}
+	for _, o := range all {
+		if o.version == version {
+			before[o.commune()] = o
+		}
+	}
+	var saves []engine.Save
+	for _, code := range slices.Compact(slices.Sorted(slices.Values(communes))) {
+		o := before[code]
+		if !o.withdrawn && o.atOnce == atOnce && bytes.Equal(o.grant, grant) && bytes.Equal(o.signed, signed) {
+			continue
+		}
+		saves = append(saves, save(by, crdt.Scope("c/"+code), engine.Change{Collection: Offers, Key: version, Values: map[string]any{
+			"PhienBan": version, "BanKe": string(signed), "UyQuyen": string(grant), "Luot": max(p.Now().UnixMilli(), o.round+1), "Ngay": atOnce, "DaRut": false, "NguoiGui": by,
+		}}))
+	}
+	_, err = p.SaveIn(ctx, saves)
+	return err
+}
+
+func save(by string, scope crdt.Scope, change engine.Change) engine.Save {
+	return engine.Save{Officer: by, Keeper: keeper, Class: crdt.ClassRecords, Scope: scope, Changes: []engine.Change{change}}
+}
+
+// Withdraw takes a version back from some communes, or from all if none is named. Machines that run
+// it return to their former program as soon as they hear of it, also in office hours.
+func (p *Province) Withdraw(ctx context.Context, by, version string, communes []string) error {
+	all, err := readOffers(p.Records)
+	if err != nil {
+		return err
+	}
+	var saves []engine.Save
+	for _, o := range all {
+		if o.version == version && !o.withdrawn && (len(communes) == 0 || slices.Contains(communes, o.commune())) {
+			saves = append(saves, save(by, o.record.Scope, engine.Change{Collection: Offers, Record: &o.record.ID, Values: map[string]any{"DaRut": true}}))
+		}
+	}
+	_, err = p.SaveIn(ctx, saves)
+	return err
+}
+
+// Outcome is what has become of a version in one office.
+type Outcome struct {
+	Commune   string   `json:"commune"`
+	Version   string   `json:"version"`
+	OfferedMS int64    `json:"offered_ms"`
+	Withdrawn bool     `json:"withdrawn"`
+	State     State    `json:"state" doc:"failed if a machine has; else that of the machine which is furthest behind."`
+	Reason    Reason   `json:"reason"`
+	AtMS      int64    `json:"at_ms"`
+	Machines  []Report `json:"machines" nullable:"false" doc:"Those that have spoken of this round."`
+}
+
+// behind orders states: the first decides an office's.
+var behind = []State{Failed, Fetching, Waiting, Running, Back}
+
+// Outcomes are those of a version, or of all if it is empty: the highest first, then by commune.
+func (p *Province) Outcomes(version string) ([]Outcome, error) { return outcomes(p.Records, version) }
+
+func outcomes(r Records, version string) (all []Outcome, err error) {
+	offers, errOffers := readOffers(r)
+	reports, errReports := readReports(r)
+	type round struct {
+		scope   crdt.Scope
+		version string
+		round   int64
+	}
+	said := map[round][]Report{}
+	for _, r := range reports {
+		at := round{r.scope, r.version, r.round}
+		said[at] = append(said[at], r)
+	}
+	for _, o := range offers {
+		if version == "" || o.version == version {
+			all = append(all, outcomeOf(o, said[round{o.record.Scope, o.version, o.round}]))
+		}
+	}
+	return all, errors.Join(errOffers, errReports)
+}
+
+func outcomeOf(o offer, machines []Report) Outcome {
+	out := Outcome{Commune: o.commune(), Version: o.version, OfferedMS: o.round, Withdrawn: o.withdrawn, State: Queued, Machines: append([]Report{}, machines...)}
+	if o.record.Arrived {
+		out.State = Arrived
+	}
+	if len(machines) > 0 {
+		last := slices.MinFunc(machines, func(a, b Report) int {
+			return cmp.Or(slices.Index(behind, a.State)-slices.Index(behind, b.State), cmp.Compare(b.AtMS, a.AtMS))
+		})
+		out.State, out.Reason, out.AtMS = last.State, last.Reason, last.AtMS
+	}
+	return out
+}

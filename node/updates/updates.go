@@ -1,0 +1,150 @@
+// Package updates brings releases (package firmware/update) from a province to its offices' machines.
+//
+// A [Province] offers a version to some communes, and each [Machine] reports what became of it.
+// Both are records in the commune's scope, so they travel by any line, colleague or stick. The
+// parts of a release travel as attachments do ([Carrier]), but no record points to them: a
+// machine fetches only the one that it needs, and a box also those that its laptops report.
+package updates
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// The collections.
+const (
+	Offers  = "program_offers"
+	Reports = "program_reports"
+)
+
+const keeper = "updates"
+
+// Dir is the shelf's, in a node's directory.
+const Dir = "programs"
+
+// State is how far a version has come.
+type State string
+
+// The states. The first two are an office's of which no machine has spoken.
+const (
+	Queued   State = "queued"
+	Arrived  State = "arrived"
+	Fetching State = "fetching"
+	Waiting  State = "waiting"
+	Running  State = "running" // it has proved itself
+	Failed   State = "failed"  // the old program goes on
+	Back     State = "back"    // it was withdrawn, and the machine doesn't run it
+)
+
+// Reason is why a machine waits or has failed.
+type Reason = update.Reason
+
+// Report is what a machine says of a version.
+type Report struct {
+	Device    string `json:"device"`
+	Name      string `json:"name"`
+	System    string `json:"system"`
+	MemoryMiB int64  `json:"memory_mib" doc:"0: unknown."`
+	State     State  `json:"state"`
+	Reason    Reason `json:"reason"`
+	Detail    string `json:"detail"`
+	AtMS      int64  `json:"at_ms" doc:"By the machine's clock."`
+	Bytes     int64  `json:"bytes" doc:"Of what it has to fetch."`
+
+	version, part string
+	round         int64
+	scope         crdt.Scope
+}
+
+// Records are a province's or an office's.
+type Records interface {
+	EachPlaced(collection string, f func(engine.Placed) error) error
+	Revision(collection string) uint64
+}
+
+// offer is a version for one commune. Each time that it is offered is a round, named by its time.
+type offer struct {
+	version           string
+	signed, grant     []byte
+	round             int64
+	atOnce, withdrawn bool
+	record            engine.Placed
+}
+
+func (o offer) commune() string { return strings.TrimPrefix(string(o.record.Scope), "c/") }
+
+// readOffers gives the highest version first.
+func readOffers(r Records) (all []offer, err error) {
+	err = r.EachPlaced(Offers, func(p engine.Placed) error {
+		all = append(all, offer{
+			version: text(p, "PhienBan"), signed: []byte(text(p, "BanKe")), grant: []byte(text(p, "UyQuyen")), round: number(p, "Luot"),
+			atOnce: p.Values["Ngay"] == true, withdrawn: p.Values["DaRut"] == true, record: p,
+		})
+		return nil
+	})
+	slices.SortFunc(all, func(a, b offer) int {
+		return cmp.Or(update.Compare(b.version, a.version), cmp.Compare(a.record.Scope, b.record.Scope))
+	})
+	return all, err
+}
+
+// readReports gives them by the machines' names.
+func readReports(r Records) (all []Report, err error) {
+	err = r.EachPlaced(Reports, func(p engine.Placed) error {
+		all = append(all, Report{
+			Device: text(p, "May"), Name: text(p, "TenMay"), System: text(p, "HeThong"), MemoryMiB: number(p, "BoNho"),
+			State: State(text(p, "TrangThai")), Reason: Reason(text(p, "LyDo")), Detail: text(p, "ChiTiet"), AtMS: number(p, "Luc"), Bytes: number(p, "SoByte"),
+			version: text(p, "PhienBan"), part: text(p, "Phan"), round: number(p, "Luot"), scope: p.Scope,
+		})
+		return nil
+	})
+	slices.SortFunc(all, func(a, b Report) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Device, b.Device)) })
+	return all, err
+}
+
+func text(p engine.Placed, name string) string  { s, _ := p.Values[name].(string); return s }
+func number(p engine.Placed, name string) int64 { n, _ := p.Values[name].(int64); return n }
+
+var reasons = map[Reason]node.Text{
+	update.Hours:       {VI: "chờ hết giờ làm việc", EN: "it waits for the office to close"},
+	update.Metered:     {VI: "phải tải cả chương trình qua đường truyền tính theo dung lượng", EN: "the whole program would have to come over a metered line"},
+	update.Signature:   {VI: "chữ ký không phải của khóa mà tỉnh tin", EN: "it isn't signed by a key that the province trusts"},
+	update.System:      {VI: "bản này không có chương trình cho loại máy này", EN: "the release has no program for this kind of machine"},
+	update.Minimum:     {VI: "cần cài một bản cũ hơn trước", EN: "an earlier release has to be installed first"},
+	update.Format:      {VI: "chương trình kia không đọc được định dạng của kho này", EN: "the other program doesn't read this store's format"},
+	update.Damaged:     {VI: "tệp chương trình bị hỏng", EN: "the program's file is damaged"},
+	update.Disk:        {VI: "không ghi được lên đĩa", EN: "it can't be written to the disk"},
+	update.Start:       {VI: "chương trình mới không khởi động được", EN: "the new program doesn't start"},
+	update.Store:       {VI: "chương trình mới không mở được dữ liệu", EN: "the new program doesn't open the data"},
+	update.Page:        {VI: "chương trình mới không hiện được trang", EN: "the new program doesn't show its page"},
+	update.Peer:        {VI: "chương trình mới không liên lạc được với máy nào", EN: "the new program meets no other machine"},
+	update.Silent:      {VI: "chương trình mới bị treo", EN: "the new program hangs"},
+	update.Interrupted: {VI: "máy bị tắt khi đang thử chương trình mới", EN: "the machine was stopped while it tried the new program"},
+	update.Crashes:     {VI: "chương trình mới bị sập ba lần trong một ngày", EN: "the new program crashed three times in a day"},
+}
+
+// Says gives a reason in words; that of a later program as it is.
+func Says(r Reason) node.Text {
+	return cmp.Or(reasons[r], node.Text{VI: string(r), EN: string(r)})
+}
+
+// Save is how a machine reports of a version. round is the time of the offer (Outcome.OfferedMS).
+func (r Report) Save(version string, round int64) engine.Save {
+	return save(keeper, "", engine.Change{Collection: Reports, Key: r.Device + " " + version, Values: map[string]any{
+		"PhienBan": version, "May": r.Device, "TenMay": r.Name, "HeThong": r.System, "BoNho": r.MemoryMiB, "Luot": round,
+		"TrangThai": string(r.State), "LyDo": orNil(string(r.Reason)), "ChiTiet": orNil(r.Detail), "Luc": r.AtMS, "Phan": orNil(r.part), "SoByte": r.Bytes,
+	}})
+}
+
+func orNil(s string) any {
+	if s == "" {
+		return nil
+	}
+	return s
+}
