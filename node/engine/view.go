@@ -76,7 +76,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 		return nil, err
 	}
 	v := &View{
-		ID: id, Collection: collection, Scope: r.Scope, Version: seen, Values: read.Values, Flags: read.Flags, Edited: !read.Shown(),
+		ID: id, Collection: collection, Scope: r.Scope, Version: seen, Values: read.Values, Flags: read.Flags, Edited: !read.Shown(), Imported: r.Ref.ByKey(),
 		Conflicts: read.Conflicts, Provisional: read.Provisional, Tick: e.recordTick(r), Carried: e.arrival.LoadsOf(r),
 	}
 	setDates(v, r)

@@ -12,6 +12,7 @@ import (
 const (
 	FromOffice   = "office"
 	FromProvince = "province"
+	FromBoth     = "both" // of a field only
 )
 
 // WrittenBy says whether a side makes and deletes the records of the collection.
@@ -19,7 +20,7 @@ func (c *Collection) WrittenBy(side string) bool { return cmp.Or(c.From, FromOff
 
 // FieldBy says whether a side writes a field.
 func (c *Collection) FieldBy(f *Field, side string) bool {
-	return cmp.Or(f.From, c.From, FromOffice) == side
+	return f.From == FromBoth || cmp.Or(f.From, c.From, FromOffice) == side
 }
 
 // MayWrite refuses what the other side writes: its records, if they are made or deleted,
@@ -49,8 +50,8 @@ func (v *verifier) from(key string, c *Collection) {
 	sides := []string{"", FromOffice, FromProvince}
 	v.want(slices.Contains(sides, c.From), key+".from", "want %s, %s or nothing, not %q", FromOffice, FromProvince, c.From)
 	for i, f := range c.Fields {
-		if f != nil {
-			v.want(slices.Contains(sides, f.From), fmt.Sprintf("%s.fields[%d].from", key, i), "want %s, %s or nothing, not %q", FromOffice, FromProvince, f.From)
+		if f != nil && f.From != FromBoth {
+			v.want(slices.Contains(sides, f.From), fmt.Sprintf("%s.fields[%d].from", key, i), "want %s, %s, %s or nothing, not %q", FromOffice, FromProvince, FromBoth, f.From)
 		}
 	}
 }

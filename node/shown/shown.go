@@ -25,6 +25,7 @@ type View struct {
 	Edited bool
 	// Damaged says that the record is here and can't be read; nothing else is set.
 	Damaged   bool
+	Imported  bool // it has the key of another system, from which it came
 	Tick      node.Tick
 	Carried   []ticks.Load // who has writes of it that the province isn't known to have received
 	CreatedMS int64

@@ -210,7 +210,7 @@ collections:
       - {id: 24, name: LyDo, label: {vi: Lý do, en: Reason}, type: multiline, max: 2000, policy: lww,
          hint: {vi: "Bắt buộc nêu khi không tiếp nhận, yêu cầu bổ sung hoặc dừng xử lý", en: "To be given when a dossier is not accepted, sent back for papers or stopped"}}
       # Ours too: what a reception at the counter needs.
-      - {id: 25, name: MaTrenCong, label: {vi: Mã trên Cổng, en: Official code}, type: text, max: 64, filter: true, sortable: true, search: true, policy: review,
+      - {id: 25, name: MaTrenCong, label: {vi: Mã trên Cổng, en: Official code}, type: text, max: 64, filter: true, sortable: true, search: true, policy: review, from: both,
          hint: {vi: "Mã của Cổng dịch vụ công, khi đã có", en: "The code of the national portal, once it is known"}}
       - {id: 26, name: HenTraLanDau, label: {vi: Hẹn trả lần đầu, en: First due}, type: datetime, policy: min,
          hint: {vi: "Ngày hẹn trước khi gia hạn", en: "The due date before it was extended"}}
@@ -237,6 +237,14 @@ collections:
          hint: {vi: "Điều thủ tục cần hỏi và người dân trả lời", en: "What the procedure has to know, and what the citizen said"}}
       - {id: 60, name: PhieuDaIn, label: {vi: Phiếu đã in, en: Slips printed}, type: list, max: 8000, kept_by: slips}
       - {id: 61, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      # A submission to the authority; DESIGN.md beside package node/submit explains them.
+      - {id: 70, name: XinGuiLan, label: {vi: Xin gửi lần thứ, en: Handover asked for}, type: integer, sortable: true, policy: max, kept_by: submissions, from: both}
+      - {id: 71, name: DaGuiLan, label: {vi: Đã gửi lần thứ, en: Handovers made}, type: integer, policy: max, kept_by: submissions, from: province}
+      - {id: 72, name: LienThong, label: {vi: Liên thông, en: Submission}, type: text, max: 32, filter: true, kept_by: submissions, from: province}
+      - {id: 73, name: GuiLuc, label: {vi: Gửi lúc, en: Handed over at}, type: datetime, kept_by: submissions, from: province}
+      - {id: 74, name: VeGui, label: {vi: Vé của lần gửi, en: Ticket of the handover}, type: text, max: 32, kept_by: submissions, from: province}
+      - {id: 75, name: GuiBang, label: {vi: Gửi bằng bộ chuyển, en: Adapter used}, type: text, max: 64, kept_by: submissions, from: province}
+      - {id: 76, name: CongTraLoi, label: {vi: Cổng trả lời, en: The authority's reason}, type: text, max: 500, kept_by: submissions, from: province}
 
     sections:
       - label: {vi: Hồ sơ, en: Dossier}

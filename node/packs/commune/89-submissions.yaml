@@ -1,0 +1,18 @@
+# Whether the province hands dossiers to an authority. Package node/submit alone writes it, and
+# the dossiers' own fields say how far each has got.
+
+collections:
+  # One record for each commune. It holds no address and no password.
+  - id: submission_offer
+    label: {vi: Liên thông, en: Submissions}
+    place: settings
+    kept_by: submissions
+    from: province
+    title: BoChuyen
+    columns: [BoChuyen]
+    sort: {field: BoChuyen}
+    fields:
+      - {id: 1, name: BoChuyen, label: {vi: Bộ chuyển, en: Adapter}, type: text, max: 64, sortable: true}
+    sections:
+      - label: {vi: Liên thông, en: Submissions}
+        fields: [BoChuyen]

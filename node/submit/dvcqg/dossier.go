@@ -1,0 +1,54 @@
+package dvcqg
+
+import (
+	"regexp"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/submit"
+)
+
+var (
+	vietnam  = time.FixedZone("+07", 7*60*60)
+	national = regexp.MustCompile(`^[0-9]\.[0-9]{6}(\.|$)`)
+
+	// Fields that go under their own names, as they stand.
+	texts = []string{"MaTTHC", "TenTTHC", "MaLinhVuc", "ChuHoSo", "MaDoiTuong", "Email", "SoDienThoai", "TrangThaiHoSo"}
+	dates = []string{"NgayTiepNhan", "NgayHenTra", "NgayKetThucXuLy", "NgayTra"}
+
+	// applicants are the codes of 2020 for today's: a citizen, an enterprise.
+	applicants = map[string]string{"0": "1", "1": "2"}
+)
+
+// encode leaves empty what the dossier doesn't say.
+func encode(d submit.Dossier) object {
+	o := object{"MaHoSo": d.Code, "SoBienNhan": d.Text("MaHoSo"), "DonViXuLy": d.Office, "LoaiDoiTuong": applicants[d.Text("LoaiDoiTuong")]}
+	for _, name := range texts {
+		o[name] = d.Text(name)
+	}
+	for _, name := range dates {
+		o[name] = ""
+		if at, known := d.Time(name); known {
+			o[name] = at.In(vietnam).Format("20060102150405")
+		}
+	}
+	return o
+}
+
+func lacks(d submit.Dossier) (all []node.Text) {
+	for _, need := range []struct {
+		met    bool
+		vi, en string
+	}{
+		{national.MatchString(d.Text("MaTTHC")), "Thủ tục chưa có mã quốc gia", "The procedure has no national code"},
+		{d.Text("ChuHoSo") != "", "Thiếu tên chủ hồ sơ", "The applicant's name is missing"},
+		{d.Text("TrangThaiHoSo") != "", "Thiếu trạng thái", "The status is missing"},
+		{d.Values["NgayTiepNhan"] != nil, "Thiếu ngày tiếp nhận; hãy điền ngày thật", "The date of receipt is missing; fill in the true date"},
+		{d.Values["NgayHenTra"] != nil, "Thiếu ngày hẹn trả; hãy điền ngày thật", "The due date is missing; fill in the true date"},
+	} {
+		if !need.met {
+			all = append(all, node.Text{VI: need.vi, EN: need.en})
+		}
+	}
+	return all
+}

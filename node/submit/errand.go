@@ -1,0 +1,222 @@
+package submit
+
+import (
+	"cmp"
+	"context"
+	"encoding/hex"
+	"errors"
+	"io"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// Program is who saves, in a dossier's history.
+const Program = "liên thông"
+
+const (
+	mostHandovers = 5                  // after so many, only a person has it sent again
+	askedFor      = 7 * 24 * time.Hour // how long an undecided dossier is still asked for
+
+	maxNumber, maxReason = 64, 400 // characters, within what the pack's fields take
+)
+
+var (
+	errOvertaken = errors.New("another server has claimed the handover")
+	errNoContact = errors.New("the authority isn't spoken to now")
+)
+
+// errand is one turn of one dossier.
+type errand struct {
+	*Sender
+	progress
+	v         *engine.View
+	set       Settings
+	adapter   *Adapter // nil: submissions are off
+	authority Authority
+}
+
+func (e *errand) begin(ctx context.Context, id crdt.RecordID) (err error) {
+	if err := e.read(ctx, id); err != nil {
+		return err
+	}
+	e.set, err = e.settings()
+	e.adapter = e.Adapters.Find(e.set.Adapter)
+	return err
+}
+
+func (e *errand) read(ctx context.Context, id crdt.RecordID) (err error) {
+	if e.v, err = e.Engine.Get(ctx, Collection, id); err == nil {
+		e.progress = progressOf(e.v.Values)
+	}
+	return err
+}
+
+// step always asks the authority before it sends anything.
+func (e *errand) step(ctx context.Context) error {
+	if e.wish == 0 || e.v.Edited {
+		return nil
+	}
+	if e.official != "" || e.state == Confirmed || !e.wanted() && !e.state.mayBeThere() {
+		return e.write(ctx, map[string]any{fieldWish: int64(0)}) // settled by hand, or a wish that is fulfilled already
+	}
+	if e.wanted() && e.Now().Before(e.handFrom) {
+		return nil
+	}
+	over := e.over(e.set.wait()) // judged before the question: a "no" from within the wait proves nothing
+	number, err := e.ask(ctx)
+	switch {
+	case number != "":
+		return e.confirm(ctx, number)
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case !e.wanted():
+		return e.follow(ctx, over, err)
+	case err == nil || errors.Is(err, ErrCannotAsk):
+		return e.hand(ctx)
+	}
+	return nil
+}
+
+// follow goes on with a dossier that has left and wasn't found. asking is nil where the
+// authority says that it doesn't have it.
+func (e *errand) follow(ctx context.Context, over bool, asking error) error {
+	unreached := asking != nil && !errors.Is(asking, ErrCannotAsk)
+	waits := !over || unreached && !e.over(2*e.set.wait())
+	switch {
+	case e.state == Undecided && e.over(askedFor):
+		return e.write(ctx, map[string]any{fieldWish: int64(0)})
+	case e.state == Undecided: // a person may be typing it in by now
+		return nil
+	case e.state == Taken && errors.Is(asking, ErrCannotAsk): // accepted, so it is filed under our code
+		return e.confirm(ctx, Code(e.v))
+	case waits && e.state == Handed: // who handed it over was stopped
+		return e.become(ctx, Unknown, "")
+	case waits:
+		return nil
+	case e.state != Taken && asking == nil && e.made < mostHandovers:
+		return e.hand(ctx)
+	}
+	return e.become(ctx, Undecided, "")
+}
+
+// over reports whether the last handover is longer ago than a time.
+func (e *errand) over(d time.Duration) bool { return e.Now().After(time.UnixMilli(e.atMS).Add(d)) }
+
+// rest is how long nothing is to be done after this turn.
+func (e *errand) rest() time.Duration {
+	if e.state == Undecided && !e.wanted() {
+		return cmp.Or(e.set.wait(), time.Hour)
+	}
+	return cmp.Or(e.set.patience(), time.Minute)
+}
+
+// ask signs in anew for each dossier, so that a session's end is never taken for a refusal.
+func (e *errand) ask(ctx context.Context) (number string, err error) {
+	if e.adapter == nil || e.authority == nil && e.Now().Before(e.askFrom) {
+		return "", errNoContact
+	}
+	ctx, cancel := context.WithTimeout(ctx, e.set.patience())
+	defer cancel()
+	if e.authority == nil {
+		e.authority, err = e.adapter.Open(ctx, e.set)
+	}
+	if err == nil {
+		number, err = e.authority.Ask(ctx, Code(e.v))
+	}
+	if e.heard(err); err != nil && !errors.Is(err, ErrCannotAsk) {
+		e.askFrom = e.Now().Add(e.set.patience())
+	}
+	return number, err
+}
+
+// hand commits that the dossier leaves, sends it, and commits the answer.
+func (e *errand) hand(ctx context.Context) error {
+	if len(lacks(e.v, e.adapter)) > 0 {
+		return e.become(ctx, Held, "")
+	}
+	dossier, doubted := dossierOf(e.v), e.state.mayBeThere()
+	// The time runs from before the claim: a server that stalls behind it sends nothing late.
+	sending, cancel := context.WithTimeout(ctx, e.set.patience())
+	defer cancel()
+	if err := e.claim(ctx); err != nil {
+		return err
+	}
+	answer, err := e.authority.Hand(sending, dossier)
+	if err != nil {
+		e.handFrom = e.Now().Add(e.set.patience())
+		defer e.heard(err) // whatever asking brings, the administrator sees this
+	}
+	number, asking := e.ask(ctx) // also after a refusal, which may be that of a repeated request
+	reason := cmp.Or(oneLine(answer.Reason, maxReason), "?")
+	switch {
+	case number != "":
+		return e.confirm(ctx, number)
+	case err != nil:
+		return e.become(ctx, Unknown, "")
+	case !answer.Refused && errors.Is(asking, ErrCannotAsk):
+		return e.confirm(ctx, dossier.Code)
+	case !answer.Refused:
+		return e.become(ctx, Taken, "")
+	case asking != nil && (doubted || !errors.Is(asking, ErrCannotAsk)):
+		return e.become(ctx, Undecided, reason)
+	}
+	return e.become(ctx, Refused, reason)
+}
+
+// claim commits a handover with a ticket of its own, and reads it back. If another server has
+// claimed the same one, both tickets stand in the field, and whoever sees that doesn't send.
+func (e *errand) claim(ctx context.Context) error {
+	drawn := make([]byte, 8)
+	if _, err := io.ReadFull(e.Rand, drawn); err != nil {
+		return err
+	}
+	ticket := hex.EncodeToString(drawn)
+	err := e.write(ctx, map[string]any{
+		fieldState: string(Handed), fieldMade: e.made + 1, fieldAt: e.Now().UnixMilli(), fieldTicket: ticket, fieldAdapter: e.adapter.ID, fieldReason: nil,
+	})
+	if err == nil && (text(e.v.Values, fieldTicket) != ticket || len(e.v.Cells[fieldTicket].Siblings) != 1) {
+		return errOvertaken
+	}
+	return err
+}
+
+func (e *errand) confirm(ctx context.Context, number string) error {
+	values := map[string]any{fieldState: string(Confirmed), fieldWish: int64(0), fieldReason: nil}
+	if number = cmp.Or(oneLine(number, maxNumber), Code(e.v)); e.official == "" {
+		values[fieldOfficial] = number
+	}
+	return e.write(ctx, values)
+}
+
+func (e *errand) become(ctx context.Context, state State, reason string) error {
+	values := map[string]any{fieldState: string(state), fieldReason: nil}
+	if reason != "" {
+		values[fieldReason] = reason
+	}
+	if !state.mayBeThere() {
+		values[fieldWish] = int64(0)
+	}
+	return e.write(ctx, values)
+}
+
+// write commits values over those that were read, and no others, and reads the dossier again.
+func (e *errand) write(ctx context.Context, values map[string]any) error {
+	_, err := e.SaveIn(ctx, []engine.Save{{
+		Officer: Program, Class: crdt.ClassRecords, Scope: e.v.Scope,
+		Changes: []engine.Change{{Collection: Collection, Record: &e.v.ID, Seen: e.v.Version, Values: values}},
+	}})
+	if err != nil {
+		return err
+	}
+	return e.read(ctx, e.v.ID)
+}
+
+// oneLine makes an authority's words fit a field.
+func oneLine(said string, most int) string {
+	runes := []rune(strings.Join(strings.FieldsFunc(said, func(r rune) bool { return r == ' ' || r == unicode.ReplacementChar || !unicode.IsPrint(r) }), " "))
+	return strings.TrimSpace(string(runes[:min(len(runes), most)]))
+}

@@ -1,0 +1,98 @@
+package submit
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// Office is an officer's side. It needs no line.
+type Office struct {
+	Records  Records
+	Save     func(context.Context, engine.Save) ([]crdt.RecordID, error)
+	Adapters Adapters
+}
+
+// Standing is what an officer is told of a dossier's submission.
+type Standing struct {
+	State     State
+	On        bool        // the province takes submissions, as far as this machine has heard
+	Code      string      // ours
+	Number    string      // the authority's
+	Reason    string      // of a refusal, in the authority's words
+	Adapter   string      // of the last handover
+	AtMS      int64       // of the last handover; 0: there was none
+	Handovers int64       // how many were begun
+	Lacks     []node.Text // why it can't be sent as it is
+}
+
+// Sendable reports whether an officer may ask for it now.
+func (s *Standing) Sendable() bool { return s.On && len(s.Lacks) == 0 && s.atRest() }
+
+func (s *Standing) atRest() bool {
+	return s.State == Unsent || s.State == Held || s.State == Refused || s.State == Undecided
+}
+
+// Standing is nil where there is nothing to tell: of other registers, of imported dossiers, of
+// those whose code was entered by hand, and while submissions are off.
+func (o Office) Standing(ctx context.Context, v *engine.View) (*Standing, error) {
+	state := StateOf(v.Values)
+	if v.Collection != Collection || v.Damaged || v.Edited || v.Imported || state == "" {
+		return nil, nil
+	}
+	offered, err := offerIn(ctx, o.Records, v.Scope)
+	if err != nil || offered == "" && state == Unsent {
+		return nil, err
+	}
+	p := progressOf(v.Values)
+	s := &Standing{
+		State: state, On: offered != "", Code: Code(v), Number: p.official,
+		Adapter: text(v.Values, fieldAdapter), AtMS: p.atMS, Handovers: p.made,
+	}
+	if s.atRest() {
+		s.Reason, s.Lacks = text(v.Values, fieldReason), lacks(v, o.Adapters.Find(offered))
+	}
+	return s, nil
+}
+
+// Prepare asks the province to send dossiers: all of them, or none. Asking twice is asking once.
+// With absent the officer says that she has looked for them at the authority and they aren't
+// there, which an undecided one needs.
+func (o Office) Prepare(ctx context.Context, officer string, ids []crdt.RecordID, absent bool) error {
+	save := engine.Save{Officer: officer, Class: crdt.ClassRecords}
+	for _, id := range ids {
+		v, err := o.Records.Get(ctx, Collection, id)
+		if err != nil {
+			return err
+		}
+		s, err := o.Standing(ctx, v)
+		if err != nil {
+			return err
+		}
+		if s != nil && s.State == Prepared {
+			continue
+		}
+		if why, refused := s.refusal(absent); refused {
+			return node.Errorf(node.Conflict, "Chưa gửi được hồ sơ %[1]s. %[2]s.", "dossier %[1]s can't be sent. %[3]s", text(v.Values, "MaHoSo"), why.VI, why.EN)
+		}
+		save.Changes = append(save.Changes, engine.Change{Collection: Collection, Record: &id, Seen: v.Version, Values: map[string]any{fieldWish: s.Handovers + 1}})
+	}
+	_, err := o.Save(ctx, save)
+	return err
+}
+
+func (s *Standing) refusal(absent bool) (why node.Text, refused bool) {
+	switch {
+	case s == nil || !s.On:
+		why = node.Text{VI: "Tỉnh chưa bật liên thông, hoặc hồ sơ đã có trên Cổng", EN: "The province has submissions off, or the authority has the dossier already"}
+	case !s.atRest():
+		why = node.Text{VI: "Hồ sơ đã được gửi rồi", EN: "It has been sent already"}
+	case len(s.Lacks) > 0:
+		why = s.Lacks[0]
+	case s.State == Undecided && !absent:
+		why = node.Text{VI: "Không rõ hồ sơ đã tới chưa; hãy tìm trên Cổng trước khi gửi lại", EN: "It may have arrived; look for it on the portal before sending it again"}
+	}
+	return why, why.VI != ""
+}

@@ -1,0 +1,192 @@
+package submit
+
+import (
+	"context"
+	"errors"
+	"io"
+	"log/slog"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// Engine is what a province's server needs of its own.
+type Engine interface {
+	Records
+	Local(kind, name string) ([]byte, error)
+	Revision(collection string) uint64
+	Changed() <-chan struct{}
+}
+
+// Config is what a Sender works with.
+type Config struct {
+	Engine   Engine
+	SaveIn   func(context.Context, []engine.Save) ([][]crdt.RecordID, error)  // returns when they are committed, and applied here
+	Share    func(ctx context.Context, kind, name string, value []byte) error // stores a local item on all of the province's servers
+	Scopes   []crdt.Scope                                                     // of the communes
+	Adapters Adapters
+	Now      func() time.Time
+	Rand     io.Reader
+	Log      *slog.Logger
+}
+
+// Sender is the province's side. What it holds in memory only spares the authority requests.
+type Sender struct {
+	Config
+	wake    chan struct{}
+	changed atomic.Bool // the settings have, since the last pass
+
+	// Only Pass uses these. After a failure the authority isn't asked, or is given no further
+	// dossier, for a while.
+	next              map[crdt.RecordID]turn
+	askFrom, handFrom time.Time
+
+	mu      sync.Mutex // guards contact
+	contact Contact
+}
+
+// turn is when a dossier is looked at again, unless it changes.
+type turn struct {
+	at time.Time
+	as progress
+}
+
+// Contact is how the last dealing with the authority went.
+type Contact struct {
+	AtMS    int64  // 0: there was none since the start
+	Trouble string // empty: none
+}
+
+// NewSender returns one that sends nothing until it is configured.
+func NewSender(cfg Config) *Sender { return &Sender{Config: cfg, wake: make(chan struct{}, 1)} }
+
+const (
+	// Passes lie apart, the more so the longer the queue is: a busy province doesn't read it at
+	// each save.
+	passesApart, apartByDossier = 300 * time.Millisecond, 2 * time.Millisecond
+	// lookAgain is how soon a server tries again that couldn't read or save.
+	lookAgain = 10 * time.Second
+)
+
+// Run sends until ctx ends, on the server that leads. With nothing to do it waits for a change of dossiers or offers.
+func (s *Sender) Run(ctx context.Context) {
+	revision := func() uint64 { return s.Engine.Revision(Collection) + s.Engine.Revision(Offers) }
+	for ctx.Err() == nil {
+		seen := revision()
+		again, err := s.Pass(ctx)
+		if err != nil && ctx.Err() == nil {
+			s.Log.Warn("submissions go on later", "error", err)
+			again = lookAgain
+		}
+		var due <-chan time.Time
+		if again > 0 {
+			due = time.After(again)
+		}
+		select {
+		case <-time.After(passesApart + time.Duration(len(s.next))*apartByDossier):
+		case <-ctx.Done():
+		}
+		s.await(ctx, due, func() bool { return revision() != seen })
+	}
+}
+
+func (s *Sender) await(ctx context.Context, due <-chan time.Time, differs func() bool) {
+	for changed := s.Engine.Changed(); !differs(); changed = s.Engine.Changed() {
+		select {
+		case <-changed:
+			continue
+		case <-due:
+		case <-s.wake:
+		case <-ctx.Done():
+		}
+		return
+	}
+}
+
+func (s *Sender) reconfigured() {
+	s.mu.Lock()
+	s.contact = Contact{}
+	s.mu.Unlock()
+	s.changed.Store(true)
+	select {
+	case s.wake <- struct{}{}:
+	default:
+	}
+}
+
+// queue asks for the dossiers with which the province has something to do.
+func queue(limit int) engine.Query {
+	return engine.Query{Collection: Collection, SortField: fieldWish, Limit: limit, Filters: []engine.Filter{{Field: fieldWish, Op: engine.From, Value: int64(1)}}}
+}
+
+// Pass takes each waiting dossier as far as it can go now. It returns how soon another pass has
+// something to do; 0: not before something changes. Passes must not overlap.
+func (s *Sender) Pass(ctx context.Context) (again time.Duration, err error) {
+	rested := s.next
+	if s.changed.Swap(false) {
+		rested, s.askFrom, s.handFrom = nil, time.Time{}, time.Time{}
+	}
+	s.next = map[crdt.RecordID]turn{}
+	var failed error // the first; one dossier's failure doesn't hold up the others
+	for q := queue(engine.MaxPage); ; {
+		page, err := s.Engine.Search(ctx, q)
+		if node.CodeOf(err) == node.Unavailable { // the index is being made
+			return lookAgain, nil
+		}
+		if err != nil {
+			return 0, err
+		}
+		for _, v := range page.Items {
+			if ctx.Err() != nil {
+				return 0, ctx.Err()
+			}
+			if t := rested[v.ID]; t.as == progressOf(v.Values) && s.Now().Before(t.at) {
+				s.next[v.ID] = t
+			} else if err := s.advance(ctx, v.ID); failed == nil {
+				failed = err
+			}
+		}
+		if q.Cursor = page.Next; page.Next == "" {
+			return s.soonest(), failed
+		}
+	}
+}
+
+func (s *Sender) soonest() (again time.Duration) {
+	for _, t := range s.next {
+		if in := max(t.at.Sub(s.Now()), time.Millisecond); again == 0 || in < again {
+			again = in
+		}
+	}
+	return again
+}
+
+// advance takes one dossier a step further, and notes when its next turn is.
+func (s *Sender) advance(ctx context.Context, id crdt.RecordID) error {
+	e := &errand{Sender: s}
+	err := e.begin(ctx, id)
+	if err == nil {
+		err = e.step(ctx)
+	}
+	if errors.Is(err, errOvertaken) || node.CodeOf(err) == node.NotFound { // or deleted meanwhile
+		return nil
+	}
+	if err == nil && e.wish > 0 {
+		s.next[id] = turn{s.Now().Add(e.rest()), e.progress}
+	}
+	return err
+}
+
+// heard notes how a request went.
+func (s *Sender) heard(err error) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.contact = Contact{AtMS: s.Now().UnixMilli()}
+	if err != nil {
+		s.contact.Trouble = err.Error()
+	}
+}

@@ -1,0 +1,139 @@
+package submit
+
+import (
+	"context"
+	"encoding/json"
+	"net"
+	"net/url"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// Settings say where dossiers go. None has a default. They are an item that the province's
+// servers share, and no record: the password reaches no office.
+type Settings struct {
+	Adapter  string `json:"adapter" maxLength:"64" doc:"Empty: submissions are off."`
+	SignIn   string `json:"sign_in" maxLength:"1000" doc:"The address for signing in."`
+	Address  string `json:"address" maxLength:"1000" doc:"The address of the services."`
+	User     string `json:"user" maxLength:"200"`
+	Password string `json:"password,omitempty" maxLength:"200" doc:"Never shown. Left out, it stays as long as the addresses and the user do."`
+	Unit     string `json:"unit" maxLength:"64" doc:"The province's code at the authority."`
+	WaitS    int    `json:"wait_s" minimum:"0" maximum:"604800" doc:"How long after a handover the authority may still file it. Only then does its not having a dossier count."`
+}
+
+// Kind is that of the item with the settings.
+const Kind = "submit"
+
+const (
+	nameSettings = "settings"
+
+	leastWaitS = 120 // but for an authority on this machine
+)
+
+// Where names the adapter and the authority's host, for the log of administration.
+func (s Settings) Where() string {
+	u, err := url.Parse(s.Address)
+	if err != nil || s.Adapter == "" {
+		return "off"
+	}
+	return s.Adapter + ", " + oneLine(u.Host, 200)
+}
+
+func (s Settings) wait() time.Duration { return time.Duration(s.WaitS) * time.Second }
+
+// patience is how long a request may take: it is over well before the wait is.
+func (s Settings) patience() time.Duration { return min(time.Minute, s.wait()/2) }
+
+func (s Settings) check(adapters Adapters) error {
+	goodSignIn, _ := judge(s.SignIn)
+	goodAddress, here := judge(s.Address)
+	for _, rule := range []struct {
+		broken bool
+		vi, en string
+	}{
+		{adapters.Find(s.Adapter) == nil, "Chương trình này không có bộ chuyển đó.", "this program has no such adapter"},
+		{!goodSignIn || !goodAddress, "Hai địa chỉ cần bắt đầu bằng https:// và không chứa mật khẩu; http:// chỉ dùng trên chính máy này.", "both addresses begin with https:// and hold no password; http:// is only for this machine"},
+		{s.User == "" || s.Unit == "", "Hãy nhập tài khoản và mã đơn vị mà Cổng cấp.", "enter the user and the unit's code that the authority gave"},
+		{s.Password == "", "Hãy nhập mật khẩu cho địa chỉ này.", "enter the password for this address"},
+		{s.WaitS < 2 || s.WaitS < leastWaitS && !here, "Thời gian chờ cần ít nhất 2 phút.", "the wait is at least 2 minutes"},
+	} {
+		if rule.broken {
+			return &node.Error{Code: node.Invalid, Message: node.Text{VI: rule.vi, EN: rule.en}}
+		}
+	}
+	return nil
+}
+
+// judge says whether citizens' data may go to an address, and whether that is on this machine.
+func judge(address string) (good, here bool) {
+	u, err := url.Parse(address)
+	if err != nil || u.Hostname() == "" || u.User != nil {
+		return false, false
+	}
+	here = net.ParseIP(u.Hostname()).IsLoopback()
+	return u.Scheme == "https" || u.Scheme == "http" && here, here
+}
+
+func (s *Sender) settings() (set Settings, err error) {
+	b, err := s.Engine.Local(Kind, nameSettings)
+	if err == nil && b != nil {
+		err = json.Unmarshal(b, &set)
+	}
+	return set, err
+}
+
+// Configure keeps the settings and tells every commune, also those that join later. Without an
+// adapter it switches submissions off, and keeps the rest as it was.
+func (s *Sender) Configure(ctx context.Context, officer string, set Settings) error {
+	before, err := s.settings()
+	if err != nil {
+		return err
+	}
+	told := map[string]any{offerAdapter: nil}
+	if set.Adapter == "" {
+		set = before
+		set.Adapter = ""
+	} else {
+		if set.Password == "" && set.SignIn == before.SignIn && set.Address == before.Address && set.User == before.User {
+			set.Password = before.Password
+		}
+		if err := set.check(s.Adapters); err != nil {
+			return err
+		}
+		told[offerAdapter] = set.Adapter
+	}
+	b, err := json.Marshal(set)
+	if err != nil {
+		return err
+	}
+	if err := s.Share(ctx, Kind, nameSettings, b); err != nil {
+		return err
+	}
+	defer s.reconfigured()
+	return s.tell(ctx, officer, told)
+}
+
+// tell writes the offer of each commune that has another one.
+func (s *Sender) tell(ctx context.Context, officer string, told map[string]any) error {
+	var saves []engine.Save
+	for _, scope := range s.Scopes {
+		has, err := offerIn(ctx, s.Engine, scope)
+		if err != nil {
+			return err
+		}
+		if has != text(told, offerAdapter) {
+			saves = append(saves, engine.Save{
+				Officer: officer, Class: crdt.ClassRecords, Keeper: Keeper, Scope: scope,
+				Changes: []engine.Change{{Collection: Offers, Key: offerKey, Values: told}},
+			})
+		}
+	}
+	if saves == nil {
+		return nil
+	}
+	_, err := s.SaveIn(ctx, saves)
+	return err
+}

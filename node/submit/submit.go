@@ -1,0 +1,151 @@
+// Package submit hands an office's dossiers to an authority (liên thông), each once. An officer
+// asks for it, with or without a line (office.go); the province's leading server sends
+// (sender.go, errand.go). How far a dossier has got is written in the dossier itself, so it goes
+// through raft and back to the office like any save. DESIGN.md says why it leaves only once.
+package submit
+
+import (
+	"context"
+	"encoding/base32"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/places"
+)
+
+// Names in the pack.
+const (
+	Collection = "dossiers"
+	Offers     = "submission_offer"
+	Keeper     = "submissions"
+
+	fieldOfficial = "MaTrenCong"
+	fieldWish     = "XinGuiLan" // which handover is wanted; 0: the province has nothing to do
+	fieldMade     = "DaGuiLan"  // how many were begun
+	fieldState    = "LienThong"
+	fieldAt       = "GuiLuc"
+	fieldTicket   = "VeGui"
+	fieldAdapter  = "GuiBang"
+	fieldReason   = "CongTraLoi"
+
+	offerKey     = "offer"
+	offerAdapter = "BoChuyen"
+)
+
+// State is how far a submission has got.
+type State string
+
+// The states. The first two follow from the other fields, and are never stored.
+const (
+	Unsent    State = "unsent"    // nobody has asked for it
+	Prepared  State = "prepared"  // an officer has
+	Held      State = "held"      // it wasn't ready when its turn came
+	Handed    State = "handed"    // written before the request leaves
+	Taken     State = "taken"     // accepted, and its number isn't known yet
+	Confirmed State = "confirmed" // with the authority's number
+	Refused   State = "refused"   // with a reason
+	Unknown   State = "unknown"   // the answer was lost, and the authority is being asked
+	Undecided State = "undecided" // asking settles nothing: a person decides
+)
+
+// Stored are the states that the province writes.
+var Stored = []State{Handed, Taken, Unknown, Undecided, Refused, Held, Confirmed}
+
+// mayBeThere reports whether a dossier has left, and the outcome is open.
+func (s State) mayBeThere() bool { return s == Handed || s == Taken || s == Unknown || s == Undecided }
+
+// Records reads dossiers and offers; *engine.Engine does.
+type Records interface {
+	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+	Search(context.Context, engine.Query) (engine.Page, error)
+}
+
+// progress is what a dossier's fields say of its submission.
+type progress struct {
+	state            State
+	wish, made, atMS int64
+	official         string
+}
+
+func progressOf(values map[string]any) progress {
+	number := func(field string) int64 { n, _ := values[field].(int64); return n }
+	return progress{State(text(values, fieldState)), number(fieldWish), number(fieldMade), number(fieldAt), text(values, fieldOfficial)}
+}
+
+// wanted reports whether an officer has asked for a handover that wasn't begun.
+func (p progress) wanted() bool { return p.wish > p.made }
+
+// StateOf is the state of a dossier's values. It is "" where an officer has entered the official
+// code, which ends any submission.
+func StateOf(values map[string]any) State {
+	switch p := progressOf(values); {
+	case p.state == Confirmed:
+		return Confirmed
+	case p.official != "":
+		return ""
+	case p.wanted():
+		return Prepared
+	case p.state == "":
+		return Unsent
+	default:
+		return p.state
+	}
+}
+
+// Step is the state that writing a value means, for a record's history; "" for bookkeeping.
+func Step(field string, value any) State {
+	if state, _ := value.(string); field == fieldState {
+		return State(state)
+	}
+	if wish, _ := value.(int64); field == fieldWish && wish > 0 {
+		return Prepared
+	}
+	return ""
+}
+
+// Code is what we call a dossier before the authority. It is made of the record's id, since an
+// office's own numbers can be edited and recur in other communes.
+func Code(v *engine.View) string {
+	return "VX" + communeOf(v) + "-" + base32.StdEncoding.EncodeToString(v.ID[:10])
+}
+
+func communeOf(v *engine.View) string { return strings.TrimPrefix(string(v.Scope), "c/") }
+
+func dossierOf(v *engine.View) Dossier {
+	commune, _ := places.Find(communeOf(v))
+	return Dossier{Code: Code(v), Office: commune.Name, Values: v.Values}
+}
+
+// lacks says what keeps a dossier from going out: what the pack's checks mark, what two officers
+// disagree on, and what the adapter needs, if this program has it.
+func lacks(v *engine.View, by *Adapter) (all []node.Text) {
+	for _, flag := range v.Flags {
+		all = append(all, flag.Message)
+	}
+	if len(v.Conflicts) > 0 {
+		all = append(all, node.Text{VI: "Có ô mang hai giá trị khác nhau; hãy chọn một", EN: "A field has two different values; choose one"})
+	}
+	if by != nil {
+		all = append(all, by.Lacks(dossierOf(v))...)
+	}
+	return all
+}
+
+// offerIn is the adapter that the province has named to a commune; "": submissions are off.
+func offerIn(ctx context.Context, r Records, scope crdt.Scope) (string, error) {
+	v, err := r.Get(ctx, Offers, crdt.RefByKey(scope, Offers, offerKey).ID())
+	if node.CodeOf(err) == node.NotFound {
+		return "", nil
+	}
+	if err != nil {
+		return "", err
+	}
+	return text(v.Values, offerAdapter), nil
+}
+
+func text(values map[string]any, field string) string {
+	s, _ := values[field].(string)
+	return s
+}
