@@ -178,6 +178,10 @@ powercut: ## cut the power N times (100) from SEED: of a store, and a sixth each
 kill9: ## kill province, box and laptop at random N times (100), from SEED
 	@go test -count=1 -timeout 0 -run '^TestKill9$$' -v ./node/systemtest -kills $(N) -seed $(SEED)
 
+.PHONY: submissions
+submissions: ## kill a province around each request of a submission, and N times (100) at random, from SEED
+	@go test -count=1 -timeout 0 -run '^TestSubmissionsUnderKill9$$' -v ./node/systemtest -submissions $(N) -seed $(SEED)
+
 .PHONY: long-list
 ROWS ?= 100000
 long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory

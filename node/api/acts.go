@@ -68,13 +68,14 @@ var deeds = map[string]deed{
 	"officer-code": deedOf(acts.OfficerCode, func(in *codeInput, out *codeOutput) string {
 		return strings.Trim(in.ID+", "+out.Body.DeviceName, ", ")
 	}),
-	"join-province":  deedOf(acts.Join, func(_ *joinInput, out *joiningOutput) string { return out.Body.Province }),
-	"enter-province": deedOf(acts.Join, func(_ *enterProvinceInput, out *joiningOutput) string { return out.Body.Province }),
-	"join-by-stick":  deedOf(acts.Join, func(_ *joinStickInput, out *joiningOutput) string { return out.Body.Province }),
-	"set-alarms":     deedOf(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" }),
-	"open-metrics":   deedOf(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" }),
-	"back-up":        deedOf(acts.Backup, func(in *backupInput, _ *backupOutput) string { return in.Body.To }),
-	"invite":         deedOf(acts.Invite, func(_ *inviteInput, out *invitedOutput) string { return communes(out.Body.Communes) }),
+	"join-province":   deedOf(acts.Join, func(_ *joinInput, out *joiningOutput) string { return out.Body.Province }),
+	"enter-province":  deedOf(acts.Join, func(_ *enterProvinceInput, out *joiningOutput) string { return out.Body.Province }),
+	"join-by-stick":   deedOf(acts.Join, func(_ *joinStickInput, out *joiningOutput) string { return out.Body.Province }),
+	"set-alarms":      deedOf(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" }),
+	"set-submissions": deedOf(acts.Export, func(in *setSubmissionsInput, _ *struct{}) string { return "liên thông: " + in.Body.Where() }),
+	"open-metrics":    deedOf(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" }),
+	"back-up":         deedOf(acts.Backup, func(in *backupInput, _ *backupOutput) string { return in.Body.To }),
+	"invite":          deedOf(acts.Invite, func(_ *inviteInput, out *invitedOutput) string { return communes(out.Body.Communes) }),
 	"certify": deedOf(acts.Certify, func(_ *certifyInput, out *certifyOutput) string {
 		if out.Body.Certified == 0 {
 			return ""

@@ -55,6 +55,7 @@ import (
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -155,6 +156,9 @@ type Config struct {
 	// Watch and Alarms are nil but on a province's hub.
 	Watch  Watch
 	Alarms *alarms.Sender
+	// Adapters speak to authorities. Sender is nil but on a province's hub.
+	Adapters submit.Adapters
+	Sender   *submit.Sender
 	// Inviting lets further machines into the office.
 	Inviting Inviting
 	// Arriving says how much of the office's records a new machine has; nil: it has all.
@@ -271,6 +275,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerRegisters(api)
 	s.registerFind(api)
 	s.registerPortal(api)
+	s.registerSubmissions(api)
 	s.registerAccents(api)
 	s.registerImportFile(api)
 	s.registerExport(api)

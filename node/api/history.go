@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/submit"
 )
 
 type historyInput struct {
@@ -51,7 +52,7 @@ type wrote struct {
 // Said says what one operation did.
 type Said struct {
 	Field string `json:"field,omitempty" doc:"Absent: the record itself, or a field that this pack doesn't know."`
-	What  string `json:"what" enum:"created,restored,deleted,written,added,removed,unread,erased,printed,attached,detached" doc:"unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is."`
+	What  string `json:"what" enum:"created,restored,deleted,written,added,removed,unread,erased,printed,attached,detached,submitted" doc:"submitted: a submission's state, which value is; unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is."`
 	Value any    `json:"value,omitempty" doc:"What was written; of a set, the item."`
 }
 
@@ -92,7 +93,10 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 	}
 	for _, w := range v.Wrote {
 		answer := wrote{Said: saidOf(c, w.Said), Hidden: whys[w.Why], Stands: w.Stands, Conflict: w.Conflict, Lost: w.Lost}
-		if answer.What == "printed" {
+		if answer.What == "submitted" && answer.Value == submit.State("") {
+			continue
+		}
+		if answer.What == "printed" || answer.What == "submitted" {
 			w.Replaced, answer.Lost = nil, 0 // it stands beside those before
 		}
 		for _, p := range w.Replaced {
@@ -130,6 +134,8 @@ func whatOf(c *schema.Collection, v engine.Said) (what string, value any) {
 		return "unread", nil
 	case f.KeptBy == schema.KeeperSlips:
 		return "printed", slipTitle(v.Value)
+	case f.KeptBy == submit.Keeper:
+		return "submitted", submit.Step(v.Field, v.Value)
 	case f.Type == schema.Files:
 		item, _ := v.Elem.(string)
 		file, _ := schema.ParseFile(item) // of one that can't be read there is no name

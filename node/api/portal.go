@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/submit"
 )
 
 // What is typed a second time, into the official system, and what comes back from there.
@@ -29,6 +30,9 @@ func (s *server) checkOfficial(ctx context.Context, c *schema.Collection, change
 			return err
 		}
 		before = v
+	}
+	if before != nil && submit.StateOf(before.Values) == submit.Undecided && change.Values[c.OfficialField] == submit.Code(before) {
+		return nil // she has found it under the code that it was sent with
 	}
 	return s.desk().Official(ctx, c, before, change.Values)
 }

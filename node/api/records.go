@@ -78,6 +78,8 @@ type recordAnswer struct {
 
 	Files   *list[RecordFile]  `json:"files,omitempty" doc:"Its scans and other files, by name. Not in lists; absent where its collection keeps none."`
 	Printed *list[PrintedSlip] `json:"printed,omitempty" doc:"Slips that were printed of it, newest first. Not in lists; absent where none is printed of its collection."`
+
+	Submission *submission `json:"submission,omitempty" doc:"Its way to the authority. Not in lists; absent where there is nothing to tell."`
 }
 
 type flag struct {
@@ -356,6 +358,9 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out *recordOutput, err error) {
 	out = &recordOutput{s.recordOf(c, v)}
 	if out.Body.Moves, err = s.movesOf(ctx, c, v); err != nil {
+		return nil, err
+	}
+	if out.Body.Submission, err = s.submissionOf(ctx, v); err != nil {
 		return nil, err
 	}
 	if c.Slips != nil {

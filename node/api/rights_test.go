@@ -76,6 +76,8 @@ var needs = map[string]schema.Right{
 
 	"GET /api/v0/province/joined": anyone,
 
+	"GET /api/v0/submissions": schema.Manage, "POST /api/v0/submissions": schema.Write, "PUT /api/v0/province/submissions": schema.Manage,
+
 	"GET /api/v0/asks": anyone, "POST /api/v0/asks/{id}/replies": anyone, "POST /api/v0/help": anyone, "POST /api/v0/help/{id}/read": anyone,
 	"GET /api/v0/province/asks": schema.Manage, "POST /api/v0/province/asks": schema.Manage, "PUT /api/v0/province/help/{id}": schema.Manage,
 	"GET /api/v0/province/asks/{id}": schema.Manage, "DELETE /api/v0/province/asks/{id}": schema.Manage,

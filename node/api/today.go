@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/submit"
 )
 
 // What an officer has to do, on one page.
@@ -56,6 +57,7 @@ type task struct {
 	DueMS      *int64                 `json:"due_ms,omitempty"`
 	Due        optional[mark]         `json:"due" doc:"null: nothing is due."`
 	Next       optional[possibleMove] `json:"next" doc:"The step that is most likely next; null: there is none, or the officer may take none. With an empty id, the fields that it asks for are saved as any."`
+	Submission *submission            `json:"submission,omitempty" doc:"Its way to the authority; only in the heap official."`
 }
 
 type mark struct {
@@ -93,8 +95,14 @@ func (s *server) today(ctx context.Context, in *todayInput) (*todayOutput, error
 		if err != nil {
 			return nil, err
 		}
-		if in.Heap == reception.OfficialFigure && s.mayStep(ctx) {
-			t.Next.value = s.official(v.Collection)
+		if in.Heap == reception.OfficialFigure {
+			if t.Submission, err = s.submissionOf(ctx, v); err != nil {
+				return nil, err
+			}
+			t.Next.value = nil // a submission is looked at on its dossier's page
+			if s.mayStep(ctx) && (t.Submission == nil || t.Submission.State == string(submit.Unsent)) {
+				t.Next.value = s.official(v.Collection)
+			}
 		}
 		out.Tasks = append(out.Tasks, t)
 	}

@@ -30,6 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -80,7 +81,8 @@ type Daemon struct {
 	numbers   *reception.Numbers
 	health    *health.Keeper
 	watch     *watch.Watch
-	desk      *provinceDesk // nil but on a province's hub
+	desk      *provinceDesk  // nil but on a province's hub
+	sender    *submit.Sender // likewise
 	joins     joining
 	deciding  deciding
 	errands   errands
@@ -142,6 +144,7 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.openReplica,
 		d.openSticks,
 		d.openDesk,
+		d.openSender,
 		d.listenJoin,
 		d.openAuth,
 		func() error { return d.orLater(d.noteChanges) },

@@ -84,6 +84,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	cfg.Writers = d.Writers
+	cfg.Adapters, cfg.Sender = adapters(), d.sender
 	cfg.Releases = d.releases()
 	if d.self.Config.Demo {
 		cfg.Lines = d
@@ -240,6 +241,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.sayHow(ctx) })
 	group.Go(func() error { return d.watchOffices(ctx) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
+	group.Go(func() error { return d.submitDossiers(ctx) })
 	group.Go(func() error { return d.keepJoining(ctx) })
 	d.front.begin()
 	d.front.show(d.page)

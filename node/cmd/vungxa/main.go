@@ -56,6 +56,8 @@ type cli struct {
 	Version  versionCmd  `cmd:"" help:"Print the version." vi:"In số phiên bản."`
 	Open     openCmd     `cmd:"" help:"Open the page of another node, over the lines of the one that runs here." vi:"Mở trang của một nút khác, qua đường truyền của nút đang chạy ở đây."`
 
+	TestAuthority testAuthorityCmd `cmd:"" help:"Play an authority on this machine that loses, delays, repeats and refuses, to try submissions." vi:"Đóng vai một Cổng trên máy này, biết làm mất, làm chậm, lặp và từ chối, để thử liên thông."`
+
 	Lang string `placeholder:"vi|en" help:"Language of messages; without it, English where LC_ALL, LC_MESSAGES or LANG begins with en, else Vietnamese." vi:"Ngôn ngữ; không có thì tiếng Anh nếu LC_ALL, LC_MESSAGES hoặc LANG bắt đầu bằng en, còn lại tiếng Việt."`
 }
 

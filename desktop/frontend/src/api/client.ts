@@ -71,6 +71,7 @@ import type {
   Values,
   Whose,
 } from './types'
+import { submissionCalls } from './submissions'
 import { watchCalls } from './watch'
 
 export type ApiOptions = {
@@ -175,6 +176,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     joinedCommunes: () => run<{ code: string; name: string }[]>(client.GET('/api/v0/province/joined')),
     ...asksApi(client, run),
     ...watchCalls(client, run),
+    ...submissionCalls(client, run),
     offices: () => run<ProvinceOffices>(client.GET('/api/v0/province/offices')),
     office: (commune: string) => run<OfficeHistory>(client.GET('/api/v0/province/offices/{commune}', { params: { path: { commune } } })),
     expectOffice: (commune: string, body: Expected) => run<undefined>(client.PUT('/api/v0/province/offices/{commune}', { params: { path: { commune } }, body })),

@@ -1805,6 +1805,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/submissions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Set where dossiers go, and try to sign in there.
+         * @description Needs the right manage.
+         */
+        put: operations["set-submissions"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/reminders": {
         parameters: {
             query?: never;
@@ -2292,6 +2312,30 @@ export interface paths {
          * @description Needs the right write.
          */
         post: operations["swap-stick"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/submissions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The adapters with what each assumes; at a province also its settings, and what is under way.
+         * @description Needs the right manage.
+         */
+        get: operations["submissions"];
+        put?: never;
+        /**
+         * Have the province hand dossiers to the authority: all of them, or none. It needs no line.
+         * @description Needs the right write.
+         */
+        post: operations["prepare-submissions"];
         delete?: never;
         options?: never;
         head?: never;
@@ -4242,10 +4286,10 @@ export interface components {
             /** @description What was written; of a set, the item. */
             value?: unknown;
             /**
-             * @description unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is.
+             * @description submitted: a submission's state, which value is; unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is.
              * @enum {string}
              */
-            what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached";
+            what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached" | "submitted";
         };
         Peer: {
             connected: boolean;
@@ -4321,6 +4365,11 @@ export interface components {
             values: {
                 [key: string]: unknown;
             };
+        };
+        PrepareSubmissionsInputBody: {
+            /** @description The officer has looked for them at the authority, and they aren't there. An undecided one needs that. */
+            absent?: boolean;
+            dossiers: string[];
         };
         PrintedColumn: {
             field: string;
@@ -4540,6 +4589,8 @@ export interface components {
             progress?: components["schemas"]["LinkProgress"];
             /** @description Only a few may see it. */
             secret?: boolean;
+            /** @description Its way to the authority. Not in lists; absent where there is nothing to tell. */
+            submission?: components["schemas"]["Submission"];
             /** @enum {string} */
             tick: "here" | "office" | "province" | "covered";
             title: string;
@@ -4922,10 +4973,10 @@ export interface components {
             /** @description What was written; of a set, the item. */
             value?: unknown;
             /**
-             * @description unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is.
+             * @description submitted: a submission's state, which value is; unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is.
              * @enum {string}
              */
-            what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached";
+            what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached" | "submitted";
         };
         SameWordsInputBody: {
             /** @description The four words are the same on both machines. */
@@ -5296,6 +5347,99 @@ export interface components {
             /** @description The stick can't be written on. */
             read_only: boolean;
         };
+        Submission: {
+            adapter?: string;
+            /**
+             * Format: int64
+             * @description Of the last handover.
+             */
+            at_ms?: number;
+            /** @description Ours, by which the authority is asked. */
+            code: string;
+            /** @description Why it can't go as it is. */
+            lacks: components["schemas"]["Label"][];
+            /** @description The authority's. */
+            number?: string;
+            /** @description The province takes submissions, as far as this machine has heard. */
+            on: boolean;
+            /** @description In the authority's words. */
+            reason?: string;
+            sendable: boolean;
+            /**
+             * @description held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides.
+             * @enum {string}
+             */
+            state: "unsent" | "prepared" | "held" | "handed" | "taken" | "confirmed" | "refused" | "unknown" | "undecided";
+        };
+        Submissions: {
+            adapters: components["schemas"]["SubmitAdapter"][];
+            province?: components["schemas"]["SubmitOverview"];
+        };
+        SubmitAdapter: {
+            assumes: components["schemas"]["SubmitAssumption"][];
+            /** @description Its name and version. */
+            id: string;
+            title: components["schemas"]["Label"];
+        };
+        SubmitAssumption: {
+            /** @enum {string|null} */
+            confidence: "V" | "S" | "?" | null;
+            /** @description When the source was true, or when one was looked for. */
+            dated: string;
+            says: components["schemas"]["Label"];
+            /** @description Empty: none was found. */
+            source: string;
+        };
+        SubmitOpen: {
+            /**
+             * Format: int64
+             * @description Of the last handover; 0: there was none.
+             */
+            at_ms: number;
+            code: string;
+            office: string;
+            /** @enum {string} */
+            state: "unsent" | "prepared" | "held" | "handed" | "taken" | "confirmed" | "refused" | "unknown" | "undecided";
+        };
+        SubmitOverview: {
+            /**
+             * Format: int64
+             * @description When this server last dealt with the authority; 0: not since it started.
+             */
+            contact_ms: number;
+            /** @description By state, of dossiers that have had their turn. */
+            counts: {
+                [key: string]: number;
+            };
+            /** @description The first of them. */
+            open: components["schemas"]["SubmitOpen"][];
+            settings: components["schemas"]["SubmitSettings"];
+            /** @description What went wrong then. */
+            trouble: string;
+            /**
+             * Format: int64
+             * @description Dossiers that the province isn't done with.
+             */
+            waiting: number;
+        };
+        SubmitSettings: {
+            /** @description Empty: submissions are off. */
+            adapter: string;
+            /** @description The address of the services. */
+            address: string;
+            /** @description Never shown. Left out, it stays as long as the addresses and the user do. */
+            password?: string;
+            /** @description The address for signing in. */
+            sign_in: string;
+            /** @description The province's code at the authority. */
+            unit: string;
+            user: string;
+            /**
+             * Format: int64
+             * @description How long after a handover the authority may still file it. Only then does its not having a dossier count.
+             */
+            wait_s: number;
+        };
         Sureness: {
             /**
              * Format: double
@@ -5347,6 +5491,8 @@ export interface components {
             /** @description Only a few may see it. */
             secret?: boolean;
             status: components["schemas"]["Label"] | null;
+            /** @description Its way to the authority; only in the heap official. */
+            submission?: components["schemas"]["Submission"];
             version: string;
             /** @description Whom it is about; empty: unknown. */
             who: string;
@@ -5454,10 +5600,10 @@ export interface components {
             /** @description What was written; of a set, the item. */
             value?: unknown;
             /**
-             * @description unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is.
+             * @description submitted: a submission's state, which value is; unread: in a form of another pack; erased: by law; printed: a slip, whose title value is; attached, detached: a file, whose name it is.
              * @enum {string}
              */
-            what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached";
+            what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached" | "submitted";
         };
     };
     responses: never;
@@ -8989,6 +9135,37 @@ export interface operations {
             };
         };
     };
+    "set-submissions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SubmitSettings"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     reminders: {
         parameters: {
             query?: {
@@ -9993,6 +10170,66 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["StickSwapped"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    submissions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Submissions"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "prepare-submissions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PrepareSubmissionsInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {

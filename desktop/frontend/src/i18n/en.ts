@@ -22,6 +22,7 @@ import { registersEn } from './registers'
 import { sheetsEn } from './sheets'
 import { reportsEn } from './reports'
 import { stickEn } from './stick'
+import { submitEn } from './submit'
 import { todayEn } from './today'
 
 export const en: typeof vi = {
@@ -380,6 +381,7 @@ export const en: typeof vi = {
     done: 'The password was set.',
   },
   ai: aiEn,
+  submit: submitEn,
   help: {
     title: 'Shortcuts',
     notTyping: 'Letter keys work only while you are not typing in a field.',

@@ -20,6 +20,7 @@ import { registersVi } from './registers'
 import { sheetsVi } from './sheets'
 import { reportsVi } from './reports'
 import { stickVi } from './stick'
+import { submitVi } from './submit'
 import { todayVi } from './today'
 
 export const vi = {
@@ -378,6 +379,7 @@ export const vi = {
     done: 'Đã đặt mật khẩu.',
   },
   ai: aiVi,
+  submit: submitVi,
   help: {
     title: 'Phím tắt',
     notTyping: 'Phím chữ chỉ có tác dụng khi không gõ trong ô nhập.',

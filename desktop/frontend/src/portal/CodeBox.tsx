@@ -12,7 +12,7 @@ import { officialField } from './entry'
 import { codeInput } from './Fields'
 import css from './portal.module.css'
 
-export function CodeBox({ record, system, done }: { record: Rec; system: string; done: () => void }) {
+export function CodeBox({ record, system, hint, done }: { record: Rec; system: string; hint?: string; done: () => void }) {
   const { t } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
@@ -43,7 +43,7 @@ export function CodeBox({ record, system, done }: { record: Rec; system: string;
       <TextInput
         id={codeInput}
         label={t('portal.code', { system })}
-        description={typeof has === 'string' ? t('portal.hasCode', { code: has }) : t('portal.codeHint')}
+        description={typeof has === 'string' ? t('portal.hasCode', { code: has }) : (hint ?? t('portal.codeHint'))}
         value={typed}
         error={why}
         autoComplete="off"

@@ -7,6 +7,7 @@ import type { Schema, Task } from '../api/types'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
 import { fields, leftForLater, unlisted } from '../reception/state'
+import { underWay } from '../submit/state'
 import { Heading } from '../ui/Heading'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -27,7 +28,7 @@ export function CopyPage({ schema, first }: { schema: Schema; first?: Which | un
   const [passed, setPassed] = useState<string[]>([])
   const waiting = useToday('official', most)
   const order = useOrder(schema)
-  const left = (waiting.data?.tasks ?? []).filter(({ id }) => !passed.includes(id))
+  const left = (waiting.data?.tasks ?? []).filter(({ id, submission }) => !passed.includes(id) && !underWay(submission))
   const current = shown ?? left[0]
   const rest = left.filter(({ id }) => id !== current?.id)
   const pass = () => {
@@ -85,6 +86,11 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
           </Button>
         )}
       </div>
+      {record.submission !== undefined && underWay(record.submission) && (
+        <Note tone="bad" title={`${t('submit.title')}: ${t(`submit.state.${record.submission.state}`)}`}>
+          {t(`submit.means.${record.submission.state}`)}
+        </Note>
+      )}
       {open.length > 0 && (
         <Note tone="wait" title={t('reception.stillOpen')}>
           {open.join(' · ')}

@@ -1,13 +1,15 @@
-// Above the dossiers that wait for an official code: the two ways to get them one.
+// Above the dossiers that wait for an official code: the ways to get them one.
 import { Button } from '@mantine/core'
+import type { ReactNode } from 'react'
 import { navigate, paths } from '../app/router'
 import { useWords } from '../i18n'
 import css from './portal.module.css'
 
-export function PortalButtons({ waiting }: { waiting: boolean }) {
+export function PortalButtons({ waiting, children }: { waiting: boolean; children?: ReactNode }) {
   const { t } = useWords()
   return (
     <div className={css.buttons}>
+      {children}
       {waiting && (
         <Button size="sm" onClick={() => navigate(paths.portal)}>
           {t('portal.open')}

@@ -7,6 +7,7 @@ import { useShortcuts } from '../app/shortcuts'
 import { showCount } from '../format/number'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { states } from '../submit/state'
 import { Pager } from '../list/Pager'
 import { findField } from '../schema/fields'
 import { Icon } from '../ui/icons'
@@ -133,6 +134,12 @@ function WroteItem({ schema, collection, wrote }: CollectionProps & { wrote: Wro
     return (
       <li data-what={wrote.what}>
         <b>{t(`history.${wrote.what}`)}</b> {String(wrote.value ?? '')}
+      </li>
+    )
+  if (wrote.what === 'submitted')
+    return (
+      <li data-what="submitted">
+        <b>{t('submit.title')}</b> {states.map((state) => state === wrote.value && t(`submit.state.${state}`))}
       </li>
     )
   const text = saidText(schema, collection, wrote, language, t)

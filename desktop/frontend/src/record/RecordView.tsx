@@ -6,6 +6,7 @@ import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { isConflicted, layout } from '../schema/fields'
+import { SubmissionCard } from '../submit/SubmissionCard'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
 import { TickSteps } from '../ui/Tick'
@@ -73,6 +74,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
       </div>
       <aside className={css.aside}>
         {!readOnly && !deleted && <StatusMoves schema={schema} collection={collection} record={record} />}
+        {record.submission !== undefined && <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />}
         {!deleted && <SlipsCard collection={collection} record={record} readOnly={readOnly} />}
         <Ticks record={record} />
         <Flags record={record} />

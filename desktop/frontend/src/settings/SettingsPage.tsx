@@ -10,6 +10,7 @@ import { useWords } from '../i18n'
 import { AlarmsPage } from '../offices/AlarmsPage'
 import { SitesPage } from '../offices/Sites'
 import { OrderPage } from '../portal/OrderPage'
+import { SubmissionsPage } from '../submit/SubmissionsPage'
 import { Heading } from '../ui/Heading'
 import { Note } from '../ui/Note'
 import { SourceMark } from '../ui/SourceMark'
@@ -36,6 +37,7 @@ const parts = [
   { part: 'machines', page: MachinesPage },
   { part: 'calendar', page: CalendarPage },
   { part: 'portal', page: OrderPage },
+  { part: 'submissions', page: SubmissionsPage },
   { part: 'suggestions', page: SwitchesPage },
   { part: 'keys', page: KeysPage },
   { part: 'backup', page: BackupPage },

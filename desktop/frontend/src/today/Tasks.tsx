@@ -6,6 +6,7 @@ import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
 import { useTakeStep } from '../record/NextSteps'
+import { StateChip } from '../submit/state'
 import css from './today.module.css'
 
 type Props = {
@@ -100,8 +101,8 @@ function Row({ schema, collection, task, ofOne }: { schema: Schema; collection: 
         <small>{below}</small>
       </td>
       <td>
-        {task.about}
-        <small>{[state, task.holder ?? task.department].filter(Boolean).join(' · ')}</small>
+        {task.about} {task.submission !== undefined && task.submission.state !== 'unsent' && <StateChip state={task.submission.state} />}
+        <small>{[state, task.holder ?? task.department, task.submission?.reason, ...(task.submission?.lacks ?? []).map(label)].filter(Boolean).join(' · ')}</small>
       </td>
       <td className={css.button}>
         <Button variant="default" data-next={task.next?.id ?? ''} onClick={act}>

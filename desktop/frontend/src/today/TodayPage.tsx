@@ -15,6 +15,7 @@ import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
 import { ExportTasks } from '../sheets/ExportTasks'
 import { maxRows } from '../sheets/gather'
+import { SendReady } from '../submit/SendReady'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
@@ -67,7 +68,11 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
         <>
           <Heaps heaps={data.heaps} shown={heap} />
           {heap === null && <RemindersCard schema={schema} />}
-          {heap === 'official' && node?.read_only === false && <PortalButtons waiting={data.total > 0} />}
+          {heap === 'official' && node?.read_only === false && (
+            <PortalButtons waiting={data.total > 0}>
+              <SendReady tasks={data.tasks} />
+            </PortalButtons>
+          )}
           <Tasks schema={schema} title={title} tools={<WhoseSwitch whose={whose} choose={setWhose} />} aside={data.tasks.length === 0 ? undefined : [...(byAge.includes(heap) ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')} tasks={data.tasks} empty={<Nothing whole={heap === null} />}>
             {data.tasks.length < data.total && (
               <p className={css.more}>

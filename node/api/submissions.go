@@ -1,0 +1,136 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/submit"
+)
+
+func (s *server) registerSubmissions(api huma.API) {
+	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/submissions", "submissions", "The adapters with what each assumes; at a province also its settings, and what is under way."), s.submissions)
+	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/submissions", "prepare-submissions", "Have the province hand dossiers to the authority: all of them, or none. It needs no line."), s.prepareSubmissions)
+	add(s, api, s.signedIn(schema.Manage, http.MethodPut, "/province/submissions", "set-submissions", "Set where dossiers go, and try to sign in there."), s.setSubmissions)
+}
+
+// submission is how far a dossier has got on its way to the authority.
+type submission struct {
+	State    string      `json:"state" enum:"unsent,prepared,held,handed,taken,confirmed,refused,unknown,undecided" doc:"held: it wasn't ready when its turn came; taken: accepted, without a number yet; unknown: the answer was lost, and the authority is being asked; undecided: that settles nothing, and a person decides."`
+	On       bool        `json:"on" doc:"The province takes submissions, as far as this machine has heard."`
+	Sendable bool        `json:"sendable"`
+	Code     string      `json:"code" doc:"Ours, by which the authority is asked."`
+	Number   string      `json:"number,omitempty" doc:"The authority's."`
+	Reason   string      `json:"reason,omitempty" doc:"In the authority's words."`
+	Adapter  string      `json:"adapter,omitempty"`
+	AtMS     int64       `json:"at_ms,omitempty" doc:"Of the last handover."`
+	Lacks    list[label] `json:"lacks" doc:"Why it can't go as it is."`
+}
+
+func (s *server) submitting() submit.Office {
+	return submit.Office{Records: s.Engine, Save: s.Engine.Save, Adapters: s.Adapters}
+}
+
+// submissionOf is nil where there is nothing to tell.
+func (s *server) submissionOf(ctx context.Context, v *engine.View) (*submission, error) {
+	st, err := s.submitting().Standing(ctx, v)
+	if st == nil {
+		return nil, err
+	}
+	out := &submission{State: string(st.State), On: st.On, Sendable: st.Sendable() && s.mayStep(ctx), Code: st.Code, Number: st.Number, Reason: st.Reason, Adapter: st.Adapter, AtMS: st.AtMS}
+	for _, why := range st.Lacks {
+		out.Lacks = append(out.Lacks, labelOf(why))
+	}
+	return out, nil
+}
+
+type prepareSubmissionsInput struct {
+	Body struct {
+		Dossiers list[string] `json:"dossiers" minItems:"1" maxItems:"200"`
+		Absent   bool         `json:"absent,omitempty" doc:"The officer has looked for them at the authority, and they aren't there. An undecided one needs that."`
+	}
+}
+
+func (s *server) prepareSubmissions(ctx context.Context, in *prepareSubmissionsInput) (_ *struct{}, err error) {
+	ids := make([]crdt.RecordID, len(in.Body.Dossiers))
+	for i, id := range in.Body.Dossiers {
+		if ids[i], err = recordID(id); err != nil {
+			return nil, err
+		}
+	}
+	return nil, s.submitting().Prepare(ctx, sessionOf(ctx).Officer.Name, ids, in.Body.Absent)
+}
+
+type setSubmissionsInput struct{ Body submit.Settings }
+
+func (s *server) setSubmissions(ctx context.Context, in *setSubmissionsInput) (*struct{}, error) {
+	if s.Sender == nil {
+		return nil, errNoProvince
+	}
+	// A closed tab must not leave half the communes untold.
+	if err := s.Sender.Configure(context.WithoutCancel(ctx), sessionOf(ctx).Officer.Name, in.Body); err != nil {
+		return nil, err
+	}
+	return nil, s.Sender.Try(ctx)
+}
+
+type submissionsAnswer struct {
+	Adapters list[submitAdapter] `json:"adapters"`
+	Province *submitOverview     `json:"province,omitempty"`
+}
+
+type submitAdapter struct {
+	ID      string                 `json:"id" doc:"Its name and version."`
+	Title   label                  `json:"title"`
+	Assumes list[submitAssumption] `json:"assumes"`
+}
+
+type submitAssumption struct {
+	Says       label      `json:"says"`
+	Source     string     `json:"source" doc:"Empty: none was found."`
+	Dated      string     `json:"dated" doc:"When the source was true, or when one was looked for."`
+	Confidence confidence `json:"confidence"`
+}
+
+type submitOverview struct {
+	Settings  submit.Settings  `json:"settings"`
+	ContactMS int64            `json:"contact_ms" doc:"When this server last dealt with the authority; 0: not since it started."`
+	Trouble   string           `json:"trouble" doc:"What went wrong then."`
+	Counts    map[string]int   `json:"counts" doc:"By state, of dossiers that have had their turn."`
+	Waiting   int              `json:"waiting" doc:"Dossiers that the province isn't done with."`
+	Open      list[submitOpen] `json:"open" doc:"The first of them."`
+}
+
+type submitOpen struct {
+	Office string `json:"office"`
+	Code   string `json:"code"`
+	State  string `json:"state" enum:"unsent,prepared,held,handed,taken,confirmed,refused,unknown,undecided"`
+	AtMS   int64  `json:"at_ms" doc:"Of the last handover; 0: there was none."`
+}
+
+func (s *server) submissions(ctx context.Context, _ *struct{}) (*answered[submissionsAnswer], error) {
+	var out submissionsAnswer
+	for _, a := range s.Adapters {
+		adapter := submitAdapter{ID: a.ID, Title: labelOf(a.Title)}
+		for _, x := range a.Assumes {
+			adapter.Assumes = append(adapter.Assumes, submitAssumption{labelOf(x.Says), x.Source, x.Dated, confidence(x.Confidence)})
+		}
+		out.Adapters = append(out.Adapters, adapter)
+	}
+	if s.Sender == nil {
+		return answerWith(out, nil)
+	}
+	o, err := s.Sender.Overview(ctx)
+	out.Province = &submitOverview{Settings: o.Settings, ContactMS: o.Contact.AtMS, Trouble: o.Contact.Trouble, Counts: map[string]int{}, Waiting: o.Waiting}
+	for state, n := range o.Counts {
+		out.Province.Counts[string(state)] = n
+	}
+	for _, open := range o.Open {
+		out.Province.Open = append(out.Province.Open, submitOpen{open.Office, open.Code, string(open.State), open.AtMS})
+	}
+	return answerWith(out, err)
+}

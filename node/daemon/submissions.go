@@ -1,0 +1,38 @@
+package daemon
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/submit"
+	"github.com/vungxa/vungxa/node/submit/dvcqg"
+)
+
+// adapters are the authorities that this program can speak to.
+func adapters() submit.Adapters { return submit.Adapters{dvcqg.Adapter()} }
+
+// openSender prepares submissions, where the node is a province's.
+func (d *Daemon) openSender() error {
+	if d.desk == nil {
+		return nil
+	}
+	var scopes []crdt.Scope
+	for _, c := range d.desk.Desk.Communes {
+		scopes = append(scopes, ScopeOf(c.Code))
+	}
+	d.sender = submit.NewSender(submit.Config{
+		Engine: d.engine, SaveIn: d.SaveIn, Share: d.Share, Scopes: scopes, Adapters: adapters(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+	})
+	return nil
+}
+
+// submitDossiers sends while this member leads, until ctx ends.
+func (d *Daemon) submitDossiers(ctx context.Context) error {
+	if d.sender == nil {
+		return nil
+	}
+	return d.WhileLeading(ctx, func(ctx context.Context) error {
+		d.sender.Run(ctx)
+		return nil
+	})
+}
