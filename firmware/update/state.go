@@ -63,6 +63,10 @@ type Reason string
 const (
 	Hours   Reason = "hours"   // the office is open
 	Metered Reason = "metered" // there is no delta, and the line is paid by the byte
+	Locked  Reason = "locked"  // the node couldn't open its store again without a person
+	Trying  Reason = "trying"
+
+	Packaged Reason = "packaged" // it is the installed program, so there is no former
 
 	Signature Reason = "signature"
 	System    Reason = "system"  // the release has no file for this kind of machine
@@ -79,18 +83,6 @@ const (
 	Interrupted Reason = "interrupted" // the machine was stopped during the trial
 	Crashes     Reason = "crashes"     // after it had proved itself
 )
-
-// Slots is a machine that boots whole images, and whose firmware falls back by itself.
-type Slots interface {
-	// Image is the path of the running image, from which deltas start.
-	Image() string
-	// Install puts a verified file into the spare slot, so that the next boot tries it.
-	Install(file, version string) error
-	// Good says that the running image works.
-	Good() error
-	// Back has the next boot take the former slot.
-	Back() error
-}
 
 const stateFile = "state.json"
 
@@ -229,6 +221,9 @@ func (s *Shelf) Back(format uint32, why Reason, detail string) error {
 			state.fail(*state.Running, why, detail, s.now())
 		}
 		*state = State{Installed: state.Installed, Image: state.Image, Running: state.Former, Failure: state.Failure}
+		if state.Image {
+			state.Running = nil // the other slot has the one that was given up
+		}
 		return nil
 	})
 }

@@ -234,3 +234,20 @@ func TestAReplacementThatFailsChangesNothing(t *testing.T) {
 	withLaterFormats(t)
 	wantMigrated(t, dir, 100)
 }
+
+func TestAProgramOnTrialLeavesTheFormatAlone(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "store")
+	oldStore(t, dir, 100)
+	withLaterFormats(t)
+	opts := testOptions()
+	opts.Unconverted = true
+	s, err := Open(dir, opts)
+	if err != nil {
+		t.Fatal(err)
+	}
+	update(t, s, func(tx *Tx) error { return tx.PutMeta("clock", []byte{7}) })
+	if c, err := ReadCurrent(dir); errors.Join(err, s.Close()) != nil || c.Format != 1 {
+		t.Fatalf("the format is %d (%v); want 1", c.Format, err)
+	}
+	wantMigrated(t, dir, 100)
+}

@@ -40,9 +40,12 @@ type Options struct {
 	Pause func() // nil: 20 ms
 	// Without switches rules off, for tests only: deploy/tidy sees to that.
 	Without Rules
-	format  uint32 // 0: the newest
-	early   bool   // hold all tables to their digests before the first answer
-	held    bool   // nothing is read behind the answers
+	// Unconverted opens a store of an older format as it is, so that the former program can still read it.
+	Unconverted bool
+
+	format uint32 // 0: the newest
+	early  bool   // hold all tables to their digests before the first answer
+	held   bool   // nothing is read behind the answers
 	// replace writes the tables file; nil: replaceFile.
 	replace func(name string, b []byte) error
 }
@@ -63,6 +66,9 @@ func (o Options) layout() uint32 {
 func Open(dir string, opts Options) (*Store, error) {
 	if err := opts.check(); err != nil {
 		return nil, fmt.Errorf("open the store %s: %w", dir, err)
+	}
+	if c, err := ReadCurrent(dir); err == nil && opts.Unconverted && uint32(c.Format) < newest {
+		return OpenAs(dir, opts, uint32(c.Format))
 	}
 	if err := migrate(dir, opts); err != nil {
 		return nil, err

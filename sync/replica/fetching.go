@@ -159,6 +159,17 @@ func (f *fetching) append(d *drive, files Files, a reconcile.Append) error {
 	return err
 }
 
+// Came tells peers that asked in vain for a file that it has come here by another way.
+func (r *Replica) Came(hash [32]byte) {
+	f := r.fetching
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	for d := range f.drives {
+		f.drives[d] = append(f.drives[d], hash)
+	}
+	f.wake(nil)
+}
+
 // came is what has arrived since a session last asked.
 func (f *fetching) came(d *drive) [][32]byte {
 	f.mu.Lock()

@@ -31,7 +31,11 @@ const window = 4 << 20
 func Make(from, to []byte) ([]byte, error) {
 	m := maker{from: from, to: to}
 	m.walk(newIndex(from))
-	z, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedBestCompression), zstd.WithWindowSize(window), zstd.WithEncoderConcurrency(1))
+	level := zstd.SpeedBestCompression
+	if len(to) < 64<<10 {
+		level = zstd.SpeedFastest // the best takes longer to set up than to run
+	}
+	z, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(level), zstd.WithLowerEncoderMem(true), zstd.WithWindowSize(window), zstd.WithEncoderConcurrency(1))
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,41 @@
+package keyring
+
+import (
+	"encoding/json"
+	"errors"
+)
+
+// handed is a Secret on its way through a pipe, from a launcher to a program that may be years
+// newer: the names stay.
+type handed struct {
+	Kind     Kind   `json:"kind"`
+	Password string `json:"password"`
+	Key      []byte `json:"key"`
+}
+
+// Hand writes secrets as one line, for a pipe to a child process and nothing else.
+func Hand(secrets []Secret) ([]byte, error) {
+	var line struct {
+		Secrets []handed `json:"secrets"`
+	}
+	for _, s := range secrets {
+		line.Secrets = append(line.Secrets, handed{s.Kind, s.password, s.key[:]})
+	}
+	return json.Marshal(line)
+}
+
+// Handed reads what Hand wrote.
+func Handed(b []byte) (secrets []Secret, err error) {
+	var line struct {
+		Secrets []handed `json:"secrets"`
+	}
+	if json.Unmarshal(b, &line) != nil {
+		return nil, errors.New("the launcher's line can't be read") // the cause would quote it
+	}
+	for _, h := range line.Secrets {
+		s := Secret{Kind: h.Kind, password: h.Password}
+		copy(s.key[:], h.Key)
+		secrets = append(secrets, s)
+	}
+	return secrets, nil
+}
