@@ -43,6 +43,7 @@ const (
 	Backup         = "backup"
 	Restore        = "restore"
 	Keys           = "keys"
+	Update         = "update"
 )
 
 // Act is something that an administrator has done.

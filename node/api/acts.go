@@ -74,6 +74,7 @@ var deeds = map[string]deed{
 	"set-alarms":      deedOf(acts.Export, func(*alarmsInput, *struct{}) string { return "e-mail, webhook" }),
 	"set-submissions": deedOf(acts.Export, func(in *setSubmissionsInput, _ *struct{}) string { return "liên thông: " + in.Body.Where() }),
 	"open-metrics":    deedOf(acts.Export, func(*struct{}, *metricsTokenOutput) string { return "/metrics" }),
+	"update-now":      deedOf(acts.Update, func(_ *struct{}, out *updateOutput) string { return out.Body.Offered }),
 	"back-up":         deedOf(acts.Backup, func(in *backupInput, _ *backupOutput) string { return in.Body.To }),
 	"invite":          deedOf(acts.Invite, func(_ *inviteInput, out *invitedOutput) string { return communes(out.Body.Communes) }),
 	"certify": deedOf(acts.Certify, func(_ *certifyInput, out *certifyOutput) string {

@@ -146,6 +146,7 @@ type Config struct {
 	Communes Communes          // likewise
 	Acts     *acts.Log         // nil: nothing is noted
 	Releases *updates.Province // nil but at a province
+	Updating *updates.Machine  // nil where no province sends programs
 
 	// A province is Asking and an office is Asked; the other one is nil. Both have Rules.
 	Asking *asks.Province
@@ -292,6 +293,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerOffice(api)
 	s.registerMachines(api)
 	s.registerCare(api)
+	s.registerUpdate(api)
 	s.registerJoining(api)
 	s.registerProvince(api)
 	s.registerCommunes(api)

@@ -115,6 +115,8 @@ var needs = map[string]schema.Right{
 	"PUT /api/v0/office/invitation/words":    schema.Manage,
 	"GET /api/v0/office/backup":              schema.Manage,
 	"POST /api/v0/office/backup":             schema.Manage,
+	"GET /api/v0/office/update":              schema.Manage,
+	"POST /api/v0/office/update":             schema.Manage,
 	"GET /api/v0/office/province":            schema.Manage,
 	"POST /api/v0/office/province":           schema.Manage,
 	"PUT /api/v0/office/province":            schema.Manage,

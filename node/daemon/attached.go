@@ -12,7 +12,6 @@ import (
 func (d *Daemon) openAttachments() (err error) {
 	d.attached, err = d.attachmentsAt(d.dir)
 	d.travels = &files{d: d}
-	d.openUpdates()
 	return err
 }
 

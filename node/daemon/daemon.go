@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
@@ -57,6 +58,11 @@ type Options struct {
 	Network string
 
 	Room func(dir string) (store.Room, error) // of the store's disk; nil asks the system
+
+	// Again ends Run, for whoever then starts the program that the shelf names; nil: the node
+	// doesn't change its program. Slots are those of a machine that boots whole images.
+	Again func()
+	Slots update.Slots
 }
 
 // Daemon is an open node.
@@ -234,7 +240,7 @@ func (d *Daemon) openStoreAlone() (err error) {
 		return err
 	}
 	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{
-		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy, Room: d.opts.Room,
+		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy, Room: d.opts.Room, Unconverted: d.onTrial(),
 	})
 	if err != nil {
 		return err
@@ -259,6 +265,7 @@ func (d *Daemon) openEngine() (err error) {
 			"the data in %s can't be read; perhaps another version of the program wrote them: use that version, or another --dir: %w", d.dir, err)
 	}
 	d.onClose(d.engine.Close)
+	d.openUpdates()
 	d.self.Directory.ObeyCuts(d.wasCut)
 	d.numbers = &reception.Numbers{Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil}
 	if commune := d.self.Config.Commune; commune != nil {

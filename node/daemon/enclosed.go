@@ -1,24 +1,6 @@
 package daemon
 
-import (
-	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/node/attach"
-	"github.com/vungxa/vungxa/node/engine"
-)
-
-// Named implements replica.Parcels.
-func (f *files) Named(seg *wire.Segment) (all [][32]byte, err error) {
-	entries, err := seg.Open()
-	if err != nil {
-		return nil, err
-	}
-	for _, entry := range entries {
-		for _, h := range engine.Named(entry) {
-			all = append(all, h)
-		}
-	}
-	return all, nil
-}
+import "github.com/vungxa/vungxa/node/attach"
 
 // Have implements replica.Parcels.
 func (f *files) Have(hash [32]byte) (uint64, bool, error) {

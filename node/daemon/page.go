@@ -85,7 +85,7 @@ func (d *Daemon) apiConfig() api.Config {
 	}
 	cfg.Writers = d.Writers
 	cfg.Adapters, cfg.Sender = adapters(), d.sender
-	cfg.Releases = d.releases()
+	cfg.Releases, cfg.Updating = d.releases(), d.updating.machine
 	if d.self.Config.Demo {
 		cfg.Lines = d
 	}
@@ -236,6 +236,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.followOfficers(ctx) })
 	group.Go(func() error { return d.followProvince(ctx) })
 	group.Go(func() error { return d.followArriving(ctx) })
+	group.Go(func() error { return d.followUpdates(ctx) })
 	group.Go(func() error { return d.leaveStuck(ctx) })
 	group.Go(func() error { return d.care(ctx) })
 	group.Go(func() error { return d.sayHow(ctx) })

@@ -17,7 +17,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 )
 
-// Province keeps releases, and offers them to its communes.
+// Province keeps releases, and offers them to its communes. A machine whose office has no province
+// is its own, as far as Trust and Add go: what is added there is on offer.
 type Province struct {
 	Records Records
 	SaveIn  func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
@@ -75,7 +76,7 @@ func (p *Province) grant() (g update.Grant, signed []byte, err error) {
 		return g, nil, err
 	}
 	if g, err = update.OpenGrant(signed, p.Keys); err != nil {
-		err = node.Errorf(node.Invalid, "Tỉnh chưa tin khóa phát hành nào. Hãy chạy vungxa update trust trước.", "the province trusts no release key yet; run vungxa update trust first")
+		err = node.Errorf(node.Invalid, "Chưa có khóa phát hành nào được tin. Hãy chạy vungxa update trust trước.", "no release key is trusted yet; run vungxa update trust first")
 	}
 	return g, signed, err
 }
@@ -94,7 +95,7 @@ func (p *Province) open(signed []byte) (m *update.Manifest, grant []byte, err er
 func worded(err error) error {
 	switch {
 	case errors.Is(err, update.ErrSignature):
-		return node.Errorf(node.Forbidden, "Bản phát hành này không do khóa mà tỉnh tin ký, hoặc đã bị sửa.", "this release isn't signed by a key that the province trusts, or has been changed")
+		return node.Errorf(node.Forbidden, "Bản phát hành này không do khóa được tin ký, hoặc đã bị sửa.", "this release isn't signed by a trusted key, or has been changed")
 	case errors.Is(err, update.ErrMalformed), errors.Is(err, fs.ErrNotExist):
 		return node.Errorf(node.Invalid, "Thư mục này không có bản phát hành (release.json) đọc được.", "this folder has no release (release.json) that can be read")
 	case errors.Is(err, update.ErrContent):
@@ -115,7 +116,7 @@ func (p *Province) Add(folder string) (Release, error) {
 	}
 	before, err := p.Shelf.Get(releaseFile(m.Version))
 	if other, unread := update.Peek(before); unread == nil && !slices.Equal(other.Parts(), m.Parts()) {
-		err = node.Errorf(node.Conflict, "Tỉnh đã có một bản %s khác. Hãy phát hành với số phiên bản mới.", "the province has another release %s; give this one a new version", m.Version)
+		err = node.Errorf(node.Conflict, "Ở đây đã có một bản %s khác. Hãy phát hành với số phiên bản mới.", "there is another release %s here; give this one a new version", m.Version)
 	}
 	if err != nil {
 		return Release{}, err
@@ -132,21 +133,26 @@ func (p *Province) Add(folder string) (Release, error) {
 
 // Releases are those that have been added, the highest version first.
 func (p *Province) Releases() (all []Release, err error) {
-	names, err := p.Shelf.Names()
+	err = eachAdded(p.Shelf, func(m *update.Manifest, _ []byte) { all = append(all, releaseOf(m)) })
+	slices.SortFunc(all, func(a, b Release) int { return update.Compare(b.Version, a.Version) })
+	return all, err
+}
+
+func eachAdded(shelf *update.Shelf, f func(m *update.Manifest, signed []byte)) error {
+	names, err := shelf.Names()
 	for _, name := range names {
 		if !strings.HasPrefix(name, releasePrefix) {
 			continue
 		}
-		signed, err := p.Shelf.Get(name)
+		signed, err := shelf.Get(name)
 		if err != nil {
-			return nil, err
+			return err
 		}
 		if m, err := update.Peek(signed); err == nil { // a damaged one is added again
-			all = append(all, releaseOf(m))
+			f(m, signed)
 		}
 	}
-	slices.SortFunc(all, func(a, b Release) int { return update.Compare(b.Version, a.Version) })
-	return all, err
+	return err
 }
 
 // Offer has the machines of some communes change to a version: outside office hours, unless atOnce.
@@ -226,11 +232,9 @@ type Outcome struct {
 var behind = []State{Failed, Fetching, Waiting, Running, Back}
 
 // Outcomes are those of a version, or of all if it is empty: the highest first, then by commune.
-func (p *Province) Outcomes(version string) ([]Outcome, error) { return outcomes(p.Records, version) }
-
-func outcomes(r Records, version string) (all []Outcome, err error) {
-	offers, errOffers := readOffers(r)
-	reports, errReports := readReports(r)
+func (p *Province) Outcomes(version string) (all []Outcome, err error) {
+	offers, errOffers := readOffers(p.Records)
+	reports, errReports := readReports(p.Records)
 	type round struct {
 		scope   crdt.Scope
 		version string

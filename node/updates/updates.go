@@ -114,6 +114,9 @@ func number(p engine.Placed, name string) int64 { n, _ := p.Values[name].(int64)
 var reasons = map[Reason]node.Text{
 	update.Hours:       {VI: "chờ hết giờ làm việc", EN: "it waits for the office to close"},
 	update.Metered:     {VI: "phải tải cả chương trình qua đường truyền tính theo dung lượng", EN: "the whole program would have to come over a metered line"},
+	update.Locked:      {VI: "khóa của kho đã đổi từ khi chương trình chạy; hãy khởi động lại chương trình", EN: "the store's keys have changed since the program was started; start it again"},
+	update.Trying:      {VI: "đang thử chương trình mới", EN: "the new program is being tried"},
+	update.Packaged:    {VI: "bản này do bộ cài đặt, nên không có bản trước để quay về", EN: "a package has installed it, so there is no former program"},
 	update.Signature:   {VI: "chữ ký không phải của khóa mà tỉnh tin", EN: "it isn't signed by a key that the province trusts"},
 	update.System:      {VI: "bản này không có chương trình cho loại máy này", EN: "the release has no program for this kind of machine"},
 	update.Minimum:     {VI: "cần cài một bản cũ hơn trước", EN: "an earlier release has to be installed first"},
@@ -147,4 +150,26 @@ func orNil(s string) any {
 		return nil
 	}
 	return s
+}
+
+var states = map[State]node.Text{
+	Queued:   {VI: "chờ lần nối tới", EN: "waits for the next contact"},
+	Arrived:  {VI: "đã tới xã, chưa có trả lời", EN: "has arrived, without an answer yet"},
+	Fetching: {VI: "đang tải", EN: "is fetching it"},
+	Waiting:  {VI: "chưa cài", EN: "not installed yet"},
+	Running:  {VI: "đang chạy bản này", EN: "runs it"},
+	Failed:   {VI: "không cài được, vẫn chạy bản cũ", EN: "failed, and goes on with the old program"},
+	Back:     {VI: "đã về bản trước", EN: "is back on the former program"},
+}
+
+// Text gives a state in words.
+func (s State) Text() node.Text { return cmp.Or(states[s], node.Text{VI: string(s), EN: string(s)}) }
+
+// Text gives a report's state and reason in words.
+func (r Report) Text() node.Text {
+	state, why := r.State.Text(), Says(r.Reason)
+	if r.Reason == "" {
+		return state
+	}
+	return node.Text{VI: state.VI + ": " + why.VI, EN: state.EN + ": " + why.EN}
 }

@@ -15,6 +15,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
+	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -45,6 +46,7 @@ type cli struct {
 	Province provinceCmd `cmd:"" help:"A province's server: found it, invite communes, certify their offices." vi:"Máy chủ tỉnh: lập, mời các xã, chứng nhận văn phòng."`
 	Revoke   revokeCmd   `cmd:"" help:"Cut a lost machine off, for good." vi:"Cắt một máy bị mất, vĩnh viễn."`
 	Join     joinCmd     `cmd:"" help:"Let an office join its province, by the code on its letter." vi:"Đưa văn phòng vào tỉnh, bằng mã trên thư mời."`
+	Update   updateCmd   `cmd:"" help:"Signed updates: make a release, give it to a province, see what became of it." vi:"Cập nhật có chữ ký: tạo bản phát hành, đưa cho tỉnh, xem kết quả."`
 	Verify   verifyCmd   `cmd:"" help:"Read everything that a node has stored, or a directory of backups, and say what is wrong." vi:"Đọc mọi thứ nút đã lưu, hoặc một thư mục sao lưu, và nói chỗ nào hỏng."`
 	Repair   repairCmd   `cmd:"" help:"Rebuild a damaged store from what can be read of it, a backup, or another node." vi:"Dựng lại kho hỏng từ phần còn đọc được, bản sao lưu, hoặc một nút khác."`
 	KPI      kpiCmd      `cmd:"" name:"kpi" help:"Figures: list them, work them out, explain one, check definitions." vi:"Chỉ số: liệt kê, tính, giải thích, kiểm định nghĩa."`
@@ -117,6 +119,10 @@ func (c *console) end(ctx context.Context, parsed *kong.Context, err error) int 
 		return exitRowsLeft
 	case errors.Is(err, errDamage):
 		return exitDamage
+	case errors.Is(err, update.ErrAgain):
+		return update.ExitAgain
+	case errors.Is(err, errTold):
+		return exitFailed
 	}
 	if ctx.Err() == nil || !errors.Is(err, ctx.Err()) {
 		fmt.Fprintln(os.Stderr, "vungxa:", explain(c, err))

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/desktop/frontend"
+	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -41,6 +42,9 @@ type opened struct {
 
 // Run runs one node until it is told to stop.
 func (r runCmd) Run(ctx context.Context, c *console) error {
+	if os.Getenv(update.Launched) != "" {
+		return r.launched(ctx, c)
+	}
 	ask := newAsker(c, r.PasswordStdin)
 	if r.Ask {
 		ask = newAsker(c, true)
@@ -50,13 +54,20 @@ func (r runCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	opts.Network, opts.Listen = r.Network, r.Listen
 	if r.UntilEOF {
 		ctx = untilEOF(ctx, os.Stdin)
 	}
+	return r.launch(ctx, c, opts)
+}
+
+// serve runs the node in this process. It is update.ErrAgain where that gives way to another program.
+func (r runCmd) serve(ctx context.Context, c *console, opts daemon.Options) error {
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	opts.Network, opts.Listen, opts.Again = r.Network, r.Listen, func() { stop(update.ErrAgain) }
 	d, err := r.open(ctx, c, opts)
 	if d == nil || err != nil {
-		return err
+		return daemon.FailTrial(r.Dir, opts, err)
 	}
 	o, err := describe(d, r.Dir)
 	if err != nil {
@@ -72,6 +83,9 @@ func (r runCmd) Run(ctx context.Context, c *console) error {
 		return errors.Join(err, d.Close())
 	}
 	err = errors.Join(d.Run(ctx), d.Close())
+	if errors.Is(context.Cause(ctx), update.ErrAgain) {
+		return errors.Join(update.ErrAgain, err)
+	}
 	if err == nil && !r.JSON {
 		c.say("\nĐã dừng. Lần chạy sau tiếp tục với dữ liệu trong %s.", "\nStopped. The next start continues with the data in %s.", r.Dir)
 	}

@@ -17,6 +17,7 @@ code_lists:
       - {code: officer, label: {vi: Thêm hoặc sửa cán bộ và vai trò, en: Added or changed an officer and their roles}}
       - {code: officer-code, label: {vi: Cấp mã đăng nhập, en: Gave out a sign-in code}}
       - {code: export, label: {vi: Xuất dữ liệu, en: Exported data}}
+      - {code: update, label: {vi: Cập nhật chương trình, en: Updated the program}}
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}
       - {code: restore, label: {vi: "Khôi phục, hoặc chép kho sang chỗ khác", en: "Restored the store, or copied it elsewhere"}}
       - {code: keys, label: {vi: Đổi cách mở kho, en: Changed what opens the store}}

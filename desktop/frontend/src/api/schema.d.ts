@@ -1111,6 +1111,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/update": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Which program runs, what the province offers, and how far the office's machines are.
+         * @description Needs the right manage.
+         */
+        get: operations["update"];
+        put?: never;
+        /**
+         * Update this machine now, also in office hours. Everybody has to sign in again.
+         * @description Needs the right manage.
+         */
+        post: operations["update-now"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/officers": {
         parameters: {
             query?: never;
@@ -4061,6 +4085,25 @@ export interface components {
             /** Format: int64 */
             until_ms: number;
         };
+        OfficeUpdate: {
+            /**
+             * Format: int64
+             * @description Bytes that it has, while it is fetching.
+             */
+            fetched: number;
+            /** @description The one that it would go back to; empty: none. */
+            former: string;
+            /** @description Those of the office that have spoken of the offer. */
+            machines: components["schemas"]["UpdatingMachine"][];
+            notes: string;
+            /** @description What the province has offered; empty: nothing. */
+            offered: string;
+            /** @description This machine can be told to update now. */
+            ready: boolean;
+            /** @description This machine's version. */
+            running: string;
+            withdrawn: boolean;
+        };
         OfficerBody: {
             id: string;
             name: string;
@@ -5528,6 +5571,21 @@ export interface components {
             count: number;
             /** Format: int64 */
             oldest_ms: number | null;
+        };
+        UpdatingMachine: {
+            /** Format: int64 */
+            at_ms: number;
+            /**
+             * Format: int64
+             * @description Of what it has to fetch.
+             */
+            bytes: number;
+            detail: string;
+            device: string;
+            name: string;
+            says: components["schemas"]["Label"];
+            /** @description fetching, waiting, running, failed or back. */
+            state: string;
         };
         VersionBody: {
             /** @description Of the record that was looked at: what came since is not deleted unseen. */
@@ -7890,6 +7948,64 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["JoiningState"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    update: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfficeUpdate"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "update-now": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OfficeUpdate"];
                 };
             };
             /** @description A problem */

@@ -1,0 +1,70 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"runtime"
+	"runtime/debug"
+
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// errTold is the failure of a launched program, which has said why.
+var errTold = errors.New("the program has ended with an error")
+
+// launch runs the node with the program that its shelf names, which at first is this one.
+func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) error {
+	shelf := daemon.ShelfOf(r.Dir, opts)
+	if image := os.Getenv(update.SlotVariable); image != "" {
+		opts.Slots = update.Ordering{Shelf: shelf, Running: image, Version: version}
+		return r.serve(ctx, c, opts)
+	}
+	line, err := keyring.Hand(opts.Secrets)
+	if err != nil {
+		return err
+	}
+	l := update.Launcher{
+		Shelf: shelf, Version: version, Format: func() uint32 { return daemon.StoreFormat(r.Dir) },
+		Args: os.Args[1:], Line: line, Out: os.Stdout, Err: os.Stderr, Patience: update.TrialTime,
+		Installed: func(ctx context.Context) error {
+			err := r.serve(ctx, c, opts)
+			if errors.Is(err, update.ErrAgain) {
+				runtime.GC() // the first round only empties the pools
+				debug.FreeOSMemory()
+			}
+			return err
+		},
+	}
+	var exit *exec.ExitError
+	switch err = l.Run(ctx); {
+	case errors.Is(err, update.ErrTaken):
+		return node.Errorf(node.Unavailable, "Một chương trình khác đang dùng thư mục %s. Hãy đóng nó trước, hoặc chọn thư mục khác.",
+			"another program is using the directory %s; close it first, or choose another directory", r.Dir)
+	case errors.Is(err, update.ErrForeign):
+		return node.Errorf(node.Forbidden, "Thư mục %s là của người dùng khác. Hãy chạy lệnh bằng người dùng đó.", "the directory %s belongs to another user; run the command as that user", r.Dir)
+	case errors.As(err, &exit) && exit.ExitCode() == exitFailed:
+		return errTold
+	}
+	return err
+}
+
+// launched runs the node for a launcher, which has asked for the secrets already.
+func (r runCmd) launched(ctx context.Context, c *console) error {
+	in := bufio.NewReader(os.Stdin)
+	line, err := in.ReadBytes('\n')
+	if err = errors.Join(err, os.Unsetenv(update.Launched)); err != nil {
+		return fmt.Errorf("hear from the launcher: %w", err)
+	}
+	opts := options(c, r.Packs)
+	if opts.Secrets, err = keyring.Handed(line); err != nil {
+		return err
+	}
+	return r.serve(untilEOF(ctx, in), c, opts)
+}

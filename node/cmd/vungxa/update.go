@@ -1,0 +1,181 @@
+package main
+
+import (
+	"context"
+	"crypto/ed25519"
+	"encoding/hex"
+	"encoding/json"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api/client"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/updates"
+)
+
+type updateCmd struct {
+	Key      updateKey      `cmd:"" help:"Make a key that signs releases, and print its public half." vi:"Tạo khóa ký các bản phát hành, và in khóa công khai."`
+	Sign     updateSign     `cmd:"" help:"Make a signed release of built programs, with deltas from earlier ones." vi:"Tạo bản phát hành có chữ ký từ các chương trình đã dựng, kèm chênh lệch với các bản trước."`
+	Trust    updateTrust    `cmd:"" help:"Say whose releases a province's offices take, or a machine that has no province." vi:"Cho biết các xã của tỉnh, hoặc một máy không thuộc tỉnh nào, nhận bản phát hành của khóa nào."`
+	Add      updateAdd      `cmd:"" help:"Give a release to a province, to an office that was offered it, or to a machine that has no province." vi:"Đưa bản phát hành cho tỉnh, cho xã đã được gửi bản đó, hoặc cho máy không thuộc tỉnh nào."`
+	Offer    updateOffer    `cmd:"" help:"Have the machines of communes change to a version." vi:"Cho máy của các xã chuyển lên một phiên bản."`
+	Withdraw updateWithdraw `cmd:"" help:"Take a version back: machines return to their former program." vi:"Rút một phiên bản: các máy quay về chương trình trước."`
+	Status   updateStatus   `cmd:"" help:"Which machine runs what, waits, or has failed and why." vi:"Máy nào chạy bản nào, đang chờ, hay không cài được và vì sao."`
+	Now      updateNow      `cmd:"" help:"Update this machine now, also in office hours." vi:"Cập nhật máy này ngay, kể cả trong giờ làm việc."`
+}
+
+// atRunning are the flags of who speaks to a node about updates.
+type atRunning struct {
+	Dir  string `required:"" type:"path" help:"The node's directory; it has to run." vi:"Thư mục của nút; nút phải đang chạy."`
+	JSON bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
+}
+
+// order has the node do something, and tells how things stand then.
+func (a atRunning) order(ctx context.Context, c *console, o daemon.UpdateOrder, tell func(daemon.UpdateAnswer)) error {
+	running, err := daemon.Running(a.Dir)
+	if err != nil {
+		return err
+	}
+	if running == nil {
+		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.", "the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", a.Dir)
+	}
+	var answer daemon.UpdateAnswer
+	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
+	if err := door.Do(ctx, "update", o, nil, &answer); err != nil {
+		return err
+	}
+	if a.JSON {
+		return json.NewEncoder(c.out).Encode(answer)
+	}
+	tell(answer)
+	return nil
+}
+
+type updateTrust struct {
+	Keys          []string `arg:"" help:"Public keys, as vungxa update key prints them. Keys that aren't named are trusted no longer." vi:"Các khóa công khai, như lệnh vungxa update key in ra. Khóa không được nêu thì không còn được tin."`
+	Stick         string   `type:"existingdir" help:"Where the province's key lies, if that is neither the directory nor a stick that is mounted as usual." vi:"Nơi có khóa của tỉnh, nếu không phải thư mục của tỉnh hay USB gắn ở nơi thường dùng."`
+	PasswordStdin bool     `help:"Read the passphrase from standard input." vi:"Đọc câu mật khẩu từ đầu vào."`
+	atRunning
+}
+
+// Run signs a grant.
+func (u updateTrust) Run(ctx context.Context, c *console) (err error) {
+	o := daemon.UpdateOrder{Do: "trust", Folder: u.Stick}
+	for _, text := range u.Keys {
+		key, err := hex.DecodeString(text)
+		if err != nil || len(key) != ed25519.PublicKeySize {
+			return node.Errorf(node.Invalid, "%q không phải khóa công khai: cần 64 chữ số thập lục phân.", "%q is no public key: that has 64 hexadecimal digits", text)
+		}
+		o.Keys = append(o.Keys, key)
+	}
+	config, err := daemon.ReadConfig(u.Dir)
+	if err == nil && config.Province != nil {
+		o.Passphrase, err = newAsker(c, u.PasswordStdin).line("Câu mật khẩu của khóa tỉnh: ", "Passphrase of the province's key: ")
+	}
+	if err != nil {
+		return err
+	}
+	return u.order(ctx, c, o, func(daemon.UpdateAnswer) {
+		c.say("Số khóa phát hành được tin, từ bản cập nhật kế tiếp: %d.", "Release keys that are trusted, from the next update on: %d.", len(o.Keys))
+	})
+}
+
+type updateAdd struct {
+	Release string `arg:"" type:"existingdir" help:"The release's folder." vi:"Thư mục của bản phát hành."`
+	atRunning
+}
+
+// Run copies a release.
+func (u updateAdd) Run(ctx context.Context, c *console) error {
+	return u.order(ctx, c, daemon.UpdateOrder{Do: "add", Folder: u.Release}, func(a daemon.UpdateAnswer) {
+		c.say("Đã nhận bản %s, cho %s.", "Took in %s, for %s.", a.Added.Version, strings.Join(a.Added.Systems, ", "))
+	})
+}
+
+// toCommunes is a version and whom it concerns.
+type toCommunes struct {
+	Version  string   `arg:"" help:"The version." vi:"Phiên bản."`
+	Communes []string `arg:"" optional:"" help:"Communes: codes, or names that only one of them has." vi:"Các xã: mã, hoặc tên chỉ một xã có."`
+	All      bool     `help:"All communes that have joined." vi:"Mọi xã đã vào tỉnh."`
+	atRunning
+}
+
+func (t toCommunes) order(ctx context.Context, c *console, o daemon.UpdateOrder) error {
+	if t.All == (len(t.Communes) > 0) {
+		return node.Errorf(node.Invalid, "Hãy nêu các xã, hoặc --all.", "name the communes, or give --all")
+	}
+	own := ""
+	if config, err := daemon.ReadConfig(t.Dir); err == nil && config.Province != nil { // else the node says why
+		own = config.Province.Code
+	}
+	for _, text := range t.Communes {
+		commune, err := communeOf(text, own)
+		if err != nil {
+			return err
+		}
+		o.Communes = append(o.Communes, commune.Code)
+	}
+	o.Version = t.Version
+	return t.atRunning.order(ctx, c, o, func(a daemon.UpdateAnswer) { c.outcomes(a.Outcomes) })
+}
+
+type updateOffer struct {
+	toCommunes
+	Now bool `help:"Also in office hours, and over metered lines." vi:"Kể cả trong giờ làm việc, và qua đường truyền tính theo dung lượng."`
+}
+
+// Run offers a version.
+func (u updateOffer) Run(ctx context.Context, c *console) error {
+	return u.order(ctx, c, daemon.UpdateOrder{Do: "offer", AtOnce: u.Now})
+}
+
+type updateWithdraw struct{ toCommunes }
+
+// Run takes a version back.
+func (u updateWithdraw) Run(ctx context.Context, c *console) error {
+	return u.order(ctx, c, daemon.UpdateOrder{Do: "withdraw"})
+}
+
+type updateNow struct{ atRunning }
+
+// Run asks for the update.
+func (u updateNow) Run(ctx context.Context, c *console) error {
+	return u.order(ctx, c, daemon.UpdateOrder{Do: "now"}, func(a daemon.UpdateAnswer) {
+		c.say("Máy này đang chuyển lên bản %s. Xem kết quả bằng vungxa update status.", "This machine is changing to %s. See the outcome with vungxa update status.", a.Office.Offered)
+	})
+}
+
+type updateStatus struct{ atRunning }
+
+// Run tells how things stand.
+func (u updateStatus) Run(ctx context.Context, c *console) error {
+	return u.order(ctx, c, daemon.UpdateOrder{Do: "status"}, func(a daemon.UpdateAnswer) {
+		if s := a.Office; s != nil {
+			c.say("Máy này chạy bản %s.", "This machine runs %s.", s.Running)
+			if s.Offered != "" {
+				c.outcomes([]updates.Outcome{{Version: s.Offered, Withdrawn: s.Withdrawn, Machines: s.Machines}})
+			}
+			return
+		}
+		for _, r := range a.Releases {
+			c.say("Bản %s: %s; cả tệp %s, chênh lệch %s", "Release %s: %s; whole %s, delta %s", r.Version, strings.Join(r.Systems, ", "), c.bytes(uint64(r.WholeBytes)), c.bytes(uint64(r.DeltaBytes)))
+		}
+		c.outcomes(a.Outcomes)
+	})
+}
+
+func (c *console) outcomes(all []updates.Outcome) {
+	if len(all) == 0 {
+		c.say("Chưa gửi cho xã nào.", "No commune has been offered it.")
+	}
+	for _, o := range all {
+		line := strings.TrimSpace(o.Version + "  " + o.Commune + "  " + c.text(o.State.Text()))
+		if o.Withdrawn {
+			line += c.text(node.Text{VI: " (tỉnh đã rút)", EN: " (withdrawn)"})
+		}
+		c.say("%s", "%s", line)
+		for _, r := range o.Machines {
+			c.say("    %s, %s: %s", "    %s, %s: %s", r.Name, c.when(r.AtMS), strings.TrimSpace(c.text(r.Text())+" "+r.Detail))
+		}
+	}
+}

@@ -1,0 +1,390 @@
+package updates
+
+import (
+	"cmp"
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+// Machine follows its province's offers: it fetches, stages, gives way, and reports.
+type Machine struct {
+	Records Records
+	Save    func(context.Context, engine.Save) ([]crdt.RecordID, error)
+	Carrier *Carrier
+	Node    Node
+	Now     func() time.Time
+	Wake    func() // has Step called soon
+
+	Self    Report // its device, name, system and memory
+	Dir     string // the node's, which reports leave out
+	Version string
+	File    string       // the running program or image
+	Format  uint32       // of the store
+	Slots   update.Slots // nil but where it boots whole images
+
+	mu    sync.Mutex // held during a step
+	hash  update.Hash
+	asked time.Time // when an administrator last said "now"
+}
+
+// Node is what a Machine asks of the program around it.
+type Node interface {
+	// ProvinceKeys may say whose releases it takes.
+	ProvinceKeys() []ed25519.PublicKey
+	// Working says whether people are at work, or about to be.
+	Working() (bool, error)
+	// Reopens says whether the store would open again with what the program was given.
+	Reopens() bool
+	// Connected says whether a peer has spoken over a line that still holds.
+	Connected() bool
+	// Greet is update.Shelf.Greet.
+	Greet(context.Context, *update.Program) error
+	// Again ends the program, so that the launcher starts the one that the shelf names.
+	Again()
+}
+
+// What may be the line's or the power's fault is tried so often, with a pause.
+const (
+	mostTries = 3
+	pause     = time.Hour
+)
+
+var passing = []Reason{update.Peer, update.Interrupted, update.Disk}
+
+// askedFor is how long "now" holds: a file that comes tomorrow isn't what the person meant.
+const askedFor = time.Hour
+
+// step is one look at the offers.
+type step struct {
+	*Machine
+	ctx   context.Context
+	shelf *update.Shelf
+	state update.State
+	said  map[string]Report // by this machine, by version
+	waits bool              // for time to pass
+	ended bool              // the program is giving way
+}
+
+// Step does what there is to do. It says whether it has to be called again later even if no
+// record changes and no part arrives.
+func (m *Machine) Step(ctx context.Context) (waits bool, err error) {
+	m.mu.Lock()
+	defer m.mu.Unlock()
+	offers, err := m.offers()
+	if err != nil || len(offers) == 0 {
+		return false, err
+	}
+	s, err := m.begin(ctx)
+	if err != nil {
+		return false, err
+	}
+	next := "" // the highest version that this machine can change to
+	for _, o := range offers {
+		switch {
+		case s.ended:
+		case o.withdrawn:
+			err = errors.Join(err, s.withdrawn(o))
+		case update.Compare(o.version, m.Version) <= 0:
+			err = errors.Join(err, s.reached(o))
+		case next != "":
+			err = errors.Join(err, s.unless(o, Report{State: Waiting}))
+		default:
+			fit, failed := s.pursue(o, offers)
+			if err = errors.Join(err, failed); fit {
+				next = o.version
+			}
+		}
+	}
+	if s.ended || err != nil {
+		return s.waits, err
+	}
+	return s.waits, s.sweep(offers, next)
+}
+
+// offers are the province's, or else the releases that were added here; the highest first.
+func (m *Machine) offers() ([]offer, error) {
+	all, err := readOffers(m.Records)
+	if err != nil || len(all) > 0 {
+		return all, err
+	}
+	err = eachAdded(m.Carrier.Shelf, func(r *update.Manifest, signed []byte) {
+		all = append(all, offer{version: r.Version, signed: signed, round: r.MadeMS})
+	})
+	slices.SortFunc(all, func(a, b offer) int { return update.Compare(b.version, a.version) })
+	return all, err
+}
+
+func (m *Machine) begin(ctx context.Context) (s *step, err error) {
+	s = &step{Machine: m, ctx: ctx, shelf: m.Carrier.Shelf, said: map[string]Report{}}
+	reports, err := readReports(m.Records)
+	if err != nil {
+		return nil, err
+	}
+	for _, r := range reports {
+		if r.Device == m.Self.Device {
+			s.said[r.version] = r
+		}
+	}
+	s.state, err = s.shelf.State()
+	return s, err
+}
+
+// say reports, if that is news.
+func (s *step) say(o offer, r Report) error {
+	was := s.said[o.version]
+	r.Device, r.Name, r.System, r.MemoryMiB = s.Self.Device, s.Self.Name, s.Self.System, s.Self.MemoryMiB
+	r.Bytes, r.AtMS = cmp.Or(r.Bytes, was.Bytes), cmp.Or(r.AtMS, s.Now().UnixMilli())
+	if was.round == o.round && was.State == r.State && was.Reason == r.Reason && was.part == r.part {
+		return nil
+	}
+	_, err := s.Save(s.ctx, r.Save(o.version, o.round))
+	return err
+}
+
+// unless reports of an offer that this machine was busy with, unless that has come to an end.
+func (s *step) unless(o offer, r Report) error {
+	if was := s.said[o.version].State; was != Fetching && was != Waiting {
+		return nil
+	}
+	return s.say(o, r)
+}
+
+func (s *step) reached(o offer) error {
+	if update.Compare(o.version, s.Version) == 0 {
+		return s.say(o, Report{State: Running})
+	}
+	return s.unless(o, Report{State: Running, Detail: s.Version})
+}
+
+// failure is how a version has failed here in this round; nil: it hasn't.
+func (s *step) failure(o offer) *update.Failure {
+	if f := s.state.Failure; f != nil && f.Version == o.version && f.Round == o.round {
+		return f
+	}
+	return nil
+}
+
+func (s *step) withdrawn(o offer) error {
+	order, f := update.Compare(o.version, s.Version), s.failure(o)
+	was, spoke := s.said[o.version]
+	switch {
+	case order != 0 && f != nil:
+		return s.say(o, Report{State: Failed, Reason: f.Reason, Detail: f.Detail, AtMS: f.AtMS})
+	case order > 0 && spoke && was.State != Failed:
+		return s.say(o, Report{State: Back})
+	case order != 0:
+		return s.unless(o, Report{State: Back})
+	case s.state.Running == nil || s.state.Running.Version != o.version:
+		return s.say(o, Report{State: Running, Reason: update.Packaged})
+	case !s.Node.Reopens():
+		return s.say(o, Report{State: Running, Reason: update.Locked})
+	}
+	err := s.shelf.Back(s.Format, "", "")
+	if errors.Is(err, update.ErrNoWayBack) {
+		return s.say(o, Report{State: Running, Reason: update.Format})
+	}
+	if err == nil && s.Slots != nil {
+		err = s.Slots.Back()
+	}
+	return s.giveWay(err)
+}
+
+func (s *step) giveWay(unless error) error {
+	if s.ended = unless == nil; s.ended {
+		s.Node.Again()
+	}
+	return unless
+}
+
+// pursue takes the next step towards a version, if this machine can run it at all.
+func (s *step) pursue(o offer, all []offer) (fit bool, err error) {
+	keys, err := s.trusted(all)
+	if err != nil {
+		return true, err
+	}
+	m, f, why := s.judge(o, keys)
+	if why != "" {
+		return false, s.say(o, Report{State: Failed, Reason: why})
+	}
+	next := update.Program{Version: m.Version, Hash: f.Hash, Reads: m.Reads, Round: o.round}
+	r, err := s.approach(o, next, f)
+	if err != nil || s.ended {
+		return true, err
+	}
+	s.waits = r.State == Waiting
+	return true, s.say(o, r)
+}
+
+// trusted are the keys of the newest grant that this machine has ever seen.
+func (s *step) trusted(all []offer) ([]ed25519.PublicKey, error) {
+	kept, err := s.shelf.Get(grantFile)
+	if err != nil {
+		return nil, err
+	}
+	province := s.Node.ProvinceKeys()
+	newest, err := update.OpenGrant(kept, province)
+	if err != nil {
+		newest = update.Grant{}
+	}
+	for _, o := range all {
+		if g, err := update.OpenGrant(o.grant, province); err == nil && g.MadeMS > newest.MadeMS {
+			if err := s.shelf.Put(grantFile, o.grant); err != nil {
+				return nil, err
+			}
+			newest = g
+		}
+	}
+	return newest.Keys, nil
+}
+
+func (s *step) judge(o offer, keys []ed25519.PublicKey) (m *update.Manifest, f update.File, why Reason) {
+	m, err := update.Open(o.signed, keys)
+	if err != nil || m.Version != o.version {
+		return nil, f, update.Signature
+	}
+	f, ok := m.File(s.Self.System)
+	switch {
+	case !ok:
+		why = update.System
+	case m.Minimum != "" && update.Compare(s.Version, m.Minimum) < 0:
+		why = update.Minimum
+	case !slices.Contains(m.Reads, s.Format):
+		why = update.Format
+	}
+	return m, f, why
+}
+
+func (s *step) urged(o offer) bool { return o.atOnce || s.Now().Sub(s.asked).Abs() < askedFor }
+
+// approach fetches, stages and gives way, as far as it gets now.
+func (s *step) approach(o offer, next update.Program, f update.File) (Report, error) {
+	if failed := s.failure(o); failed != nil {
+		r := Report{State: Failed, Reason: failed.Reason, Detail: failed.Detail, AtMS: failed.AtMS}
+		if failed.Tries >= mostTries || !slices.Contains(passing, failed.Reason) {
+			return r, nil
+		}
+		if r.State = Waiting; s.Now().Sub(time.UnixMilli(failed.AtMS)).Abs() < pause {
+			return r, nil
+		}
+	}
+	if staged := s.state.Next; staged == nil || staged.Hash != next.Hash || staged.Round != next.Round {
+		return s.stage(o, next, f)
+	}
+	working, err := s.Node.Working()
+	switch {
+	case err != nil || working && !s.urged(o):
+		return Report{State: Waiting, Reason: update.Hours}, err
+	case !s.Node.Reopens():
+		return Report{State: Waiting, Reason: update.Locked}, nil
+	}
+	running := update.Program{Version: s.Version, Reads: []uint32{s.Format}}
+	if err = s.shelf.Begin(running, s.Node.Connected(), s.Slots != nil); err == nil && s.Slots != nil {
+		err = s.Slots.Install(s.shelf.Path(&next), next.Version)
+	}
+	return Report{}, s.giveWay(err)
+}
+
+// choose gives a part that is here, or else the smallest.
+func (s *step) choose(f update.File) (p update.Part, here bool, err error) {
+	if s.hash == (update.Hash{}) {
+		if s.hash, err = update.HashFile(s.File); err != nil {
+			return p, false, err
+		}
+	}
+	fit := f.For(s.hash)
+	for _, p := range fit {
+		if have, err := s.shelf.Have(p); err != nil || have == p.Size {
+			return p, true, err
+		}
+	}
+	return fit[0], false, nil
+}
+
+func (s *step) stage(o offer, next update.Program, f update.File) (Report, error) {
+	p, here, err := s.choose(f)
+	if err != nil {
+		return Report{}, err
+	}
+	fetching := Report{State: Fetching, part: p.Hash.String(), Bytes: p.Size}
+	switch begun := s.said[o.version].part == fetching.part; {
+	case !here && p.Whole() && s.Carrier.Metered && !begun && !s.urged(o):
+		return Report{State: Waiting, Reason: update.Metered, Bytes: p.Size}, nil
+	case !here:
+		return fetching, nil
+	}
+	why, err := s.build(next, f, p)
+	switch {
+	case s.ctx.Err() != nil:
+		return Report{}, s.ctx.Err()
+	case why == update.Disk && errors.Is(err, fs.ErrNotExist): // it was damaged here
+		return fetching, nil
+	case err != nil:
+		if unwritten := s.shelf.Fail(next, why, Detail(err, s.Dir)); unwritten != nil {
+			return Report{State: Waiting, Reason: update.Disk}, nil
+		}
+	}
+	if s.state, err = s.shelf.State(); err != nil {
+		return Report{}, err
+	}
+	if f := s.failure(o); s.state.Next == nil && f == nil {
+		return Report{}, errors.New("the shelf doesn't keep what is written to it")
+	}
+	r, err := s.approach(o, next, f)
+	r.Bytes = p.Size
+	return r, err
+}
+
+// build makes the next program, and sees it start while this one goes on working.
+func (s *step) build(next update.Program, f update.File, p update.Part) (Reason, error) {
+	running, err := os.Open(s.File)
+	if err != nil {
+		return update.Damaged, err
+	}
+	switch err = errors.Join(s.shelf.Stage(next, f, p, running), running.Close()); {
+	case errors.Is(err, update.ErrContent):
+		return update.Damaged, err
+	case err != nil:
+		return update.Disk, err
+	case s.Slots != nil:
+		return "", nil
+	}
+	return update.Start, s.Node.Greet(s.ctx, &next)
+}
+
+// Detail is an error as a report has it: short, and without the directory, which may name a person.
+func Detail(err error, dir string) string {
+	line, _, _ := strings.Cut(strings.ReplaceAll(err.Error(), dir, "."), "\n")
+	letters := []rune(strings.Join(strings.Fields(line), " "))
+	return string(letters[:min(len(letters), 250)])
+}
+
+// sweep keeps the parts of the newest offers, since a colleague may ask for them.
+func (s *step) sweep(offers []offer, next string) error {
+	if staged := s.state.Next; staged != nil && staged.Version != next {
+		if err := s.shelf.Unstage(); err != nil {
+			return err
+		}
+	}
+	needed, err := s.Carrier.Needed()
+	if err != nil {
+		return err
+	}
+	kept := slices.Clone(needed)
+	for i, o := range offers {
+		if i < 2 || o.version == next {
+			kept = append(kept, o.parts()...)
+		}
+	}
+	return s.shelf.Sweep(kept)
+}
