@@ -3,6 +3,7 @@ import { addMachineEn } from './addmachine'
 import { aiEn } from './ai'
 import { copiesEn } from './copies'
 import { cuttingEn } from './cutting'
+import { updateEn } from './update'
 import { figuresEn } from './figures'
 import { filesEn } from './files'
 import { pickerEn } from './picker'
@@ -336,6 +337,7 @@ export const en: typeof vi = {
   ...officeEn,
   ...provinceEn,
   ...cuttingEn,
+  update: updateEn,
   ...officesEn,
   ...watchEn,
   ...todayEn,

@@ -3,6 +3,7 @@ import { addMachineVi } from './addmachine'
 import { aiVi } from './ai'
 import { copiesVi } from './copies'
 import { cuttingVi } from './cutting'
+import { updateVi } from './update'
 import { figuresVi } from './figures'
 import { filesVi } from './files'
 import { pickerVi } from './picker'
@@ -334,6 +335,7 @@ export const vi = {
   ...officeVi,
   ...provinceVi,
   ...cuttingVi,
+  update: updateVi,
   ...officesVi,
   ...watchVi,
   ...todayVi,

@@ -21,6 +21,7 @@ import { BackupPage } from './BackupPage'
 import { CalendarPage } from './CalendarPage'
 import { KeysPage, MachinesPage } from './MachinesPage'
 import { OfficersPage } from './OfficersPage'
+import { UpdatePage } from './UpdatePage'
 import css from './settings.module.css'
 
 export function SettingsPage({ schema, part }: { schema: Schema; part: string | undefined }) {
@@ -41,6 +42,7 @@ const parts = [
   { part: 'suggestions', page: SwitchesPage },
   { part: 'keys', page: KeysPage },
   { part: 'backup', page: BackupPage },
+  { part: 'update', page: UpdatePage },
   { part: 'province', page: JoinPage },
   { part: 'lost', page: LostPage },
   { part: 'sites', page: SitesPage },
@@ -49,7 +51,7 @@ const parts = [
 ] as const
 
 /** Parts that only an office has, or only a province. */
-const only = { province: 'office', suggestions: 'office', lost: 'province', sites: 'province', alarms: 'province' } as const
+const only = { update: 'office', province: 'office', suggestions: 'office', lost: 'province', sites: 'province', alarms: 'province' } as const
 
 const belongs = (part: string, atProvince: boolean) => (part in only ? (only[part as keyof typeof only] === 'province') === atProvince : true)
 

@@ -1,0 +1,28 @@
+// What is said about new programs, in both languages.
+export const updateVi = {
+  running: 'Máy này đang chạy bản {{version}}.',
+  former: 'Bản trước, {{version}}, vẫn được giữ để quay về.',
+  none: 'Tỉnh chưa gửi bản cập nhật nào.',
+  offered: 'Tỉnh đã gửi bản {{version}}',
+  withdrawn: 'Tỉnh đã rút bản {{version}}',
+  self: 'máy này',
+  fetched: '{{have}} trên {{all}}',
+  now: 'Cập nhật ngay',
+  nowHow: 'Chương trình dừng vài giây, rồi mọi người ở máy này đăng nhập lại. Nếu bản mới không chạy được, bản cũ chạy tiếp.',
+  asked: 'Máy đang cập nhật. Khi trang hỏi, hãy đăng nhập lại.',
+  how: 'Mỗi máy tự cập nhật ngoài giờ làm việc, kể cả giờ nghỉ trưa. Máy chưa trả lời thì chưa có trong danh sách.',
+}
+
+export const updateEn: typeof updateVi = {
+  running: 'This machine runs {{version}}.',
+  former: 'The former one, {{version}}, is kept to go back to.',
+  none: 'The province has sent no update yet.',
+  offered: 'The province has sent {{version}}',
+  withdrawn: 'The province has taken back {{version}}',
+  self: 'this machine',
+  fetched: '{{have}} of {{all}}',
+  now: 'Update now',
+  nowHow: 'The program stops for some seconds, and everybody at this machine signs in again. If the new one doesn’t work, the old one goes on.',
+  asked: 'The machine is updating. Sign in again when the page asks.',
+  how: 'Each machine updates itself outside office hours, also in the lunch break. One that hasn’t answered isn’t listed yet.',
+}
