@@ -207,6 +207,16 @@ CUTS ?= 10000
 cuts: ## cut the line between two devices CUTS times (10000) at random
 	@go test -count=1 -timeout 0 -run '^TestRandomCuts$$' -v ./sync/reconcile -cuts $(CUTS)
 
+.PHONY: update-cuts updates
+update-cuts: ## cut the power under a machine that changes its program, CUTS times (10000) from SEED
+	@go test -count=1 -timeout 0 -run '^TestPowerCuts$$' -v ./firmware/update -cuts $(CUTS) -seed $(SEED)
+
+OLDER ?= .
+updates: $(UI)/dist/index.html ## update real nodes from a build of the checkout OLDER to this one: by line, by stick, and as root at 40 kbit/s
+	@cd $(OLDER) && CGO_ENABLED=0 go build -ldflags "-s -w -X main.version=1.0.0" -o $(CURDIR)/bin/vungxa-1.0.0 $(MAIN)
+	@CGO_ENABLED=0 go build -ldflags "-s -w -X main.version=1.1.0" -o bin/vungxa-1.1.0 $(MAIN)
+	@go test -count=1 -timeout 0 -run '^TestUpdates$$' -v ./node/systemtest -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
+
 machines: ## read a kept backup on other kinds of machine, under qemu (Debian: qemu-user)
 	@go test -count=1 -v -run '^TestOtherMachines$$' ./node/store/backup -machines
 

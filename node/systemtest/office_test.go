@@ -69,14 +69,17 @@ func TestOffice(t *testing.T) {
 
 // begin starts the node's process where the node is.
 func (p *place) begin(args ...string) (*process, error) {
-	if p.end == nil {
-		return begin(args...)
+	words := append([]string{p.program}, args...)
+	if p.program == "" {
+		path, err := program()
+		if err != nil {
+			return nil, err
+		}
+		words[0] = path
 	}
-	path, err := program()
-	if err != nil {
-		return nil, err
+	if p.end != nil {
+		words = append(p.end.Wrap(), words...)
 	}
-	words := append(append(p.end.Wrap(), path), args...)
 	return start(exec.Command(words[0], words[1:]...), "")
 }
 

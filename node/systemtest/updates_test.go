@@ -1,0 +1,263 @@
+//go:build linux
+
+package systemtest
+
+import (
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"flag"
+	"fmt"
+	"log/slog"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/sync/linetest"
+	"github.com/vungxa/vungxa/sync/linetest/line"
+)
+
+var (
+	older = flag.String("older", "", "a build of the program that calls itself 1.0.0")
+	newer = flag.String("newer", "", "another that calls itself 1.1.0")
+)
+
+// rollout is a commune in its province, whose machines have the older build installed.
+type rollout struct {
+	*commune
+	key, public string
+	releases    string
+	looks       *time.Ticker // each look at a node is a process
+}
+
+// do runs a command of the installed program at a place, or anywhere.
+func (r *rollout) do(p *place, input string, args ...string) string {
+	r.t.Helper()
+	words := append([]string{*older, "--lang", "en"}, args...)
+	if p != nil {
+		words = append(words, "--dir", p.dir)
+	}
+	if p != nil && p.end != nil {
+		words = append(p.end.Wrap(), words...)
+	}
+	cmd, said := exec.Command(words[0], words[1:]...), &strings.Builder{}
+	cmd.Stdin, cmd.Stderr = strings.NewReader(input), said
+	out, err := cmd.Output()
+	if err != nil {
+		r.t.Logf("%v: %v: %s", args, err, said)
+	}
+	return string(out)
+}
+
+func (r *rollout) sign(version, file string, more ...string) {
+	r.t.Log(r.do(nil, passphrase, append([]string{
+		"update", "sign", "--key", r.key, "--password-stdin", "--version", version, "--out", filepath.Join(r.releases, version), runtime.GOOS + "/" + runtime.GOARCH + "=" + file,
+	}, more...)...))
+}
+
+// in makes the nodes for a test.
+func (r rollout) in(t *testing.T) *rollout {
+	r.commune = communeIn(t, t.TempDir())
+	r.must(demo.Make(t.Context(), r.dir, demo.Order{Seed: 1, Now: time.Now()}, rand.Reader, slog.New(slog.DiscardHandler)))
+	r.must(demo.Address(r.dir, "127.0.0.1:0"))
+	for _, p := range r.places() {
+		p.program = *older
+	}
+	return &r
+}
+
+// open has the office work day and night, or never, and gives the province a release.
+func (r *rollout) open(always bool) {
+	hours := values{"TuNgay": "2020-01-01", "Thu": []string{"1", "2", "3", "4", "5", "6", "7"}, "SangTu": "00:00", "SangDen": "23:59"}
+	_, err := r.box.page.create("office_hours", hours)
+	r.must(err)
+	for _, ahead := range []time.Duration{7, 8} { // in Vietnam, now and in an hour
+		_, err := r.box.page.create("office_days", values{"Ngay": time.Now().UTC().Add(ahead * time.Hour).Format(time.DateOnly), "LamViec": always, "Ten": "Ngày thử"})
+		r.must(err)
+	}
+	r.do(r.province, demo.Passphrase, "update", "trust", r.public, "--password-stdin")
+	r.do(r.province, "", "update", "add", filepath.Join(r.releases, "1.1.0"))
+	inTheEnd(r.t, "the office's records at the province", r.unsent)
+}
+
+func (r *rollout) status(p *place) (a daemon.UpdateAnswer, err error) {
+	<-r.looks.C
+	err = json.Unmarshal([]byte(r.do(p, "", "update", "status", "--json")), &a)
+	return a, err
+}
+
+// hears waits until the province has these words of the office's machines, in the order of their names.
+func (r *rollout) hears(version, want string) {
+	r.t.Helper()
+	inTheEnd(r.t, "the province's word of "+version, func() error {
+		var got []string
+		a, err := r.status(r.province)
+		for _, o := range a.Outcomes {
+			for _, m := range o.Machines {
+				if o.Version == version {
+					got = append(got, strings.Trim(string(m.State)+"/"+string(m.Reason), "/"))
+				}
+			}
+		}
+		if err == nil && strings.Join(got, " ") != want {
+			err = fmt.Errorf("it has %v; want %s", got, want)
+		}
+		return err
+	})
+}
+
+// runs waits until a place has a version that isn't on trial, and signs in there.
+func (r *rollout) runs(p *place, version string) {
+	r.t.Helper()
+	inTheEnd(r.t, version+" at "+p.name, func() error {
+		a, err := r.status(p)
+		if state, _ := daemon.ShelfOf(p.dir, restOptions()).State(); err == nil && (a.Office.Running != version || state.Trial) {
+			err = fmt.Errorf("it runs %s, and has fetched %d bytes", a.Office.Running, a.Office.Fetched)
+		}
+		return errors.Join(err, p.process.running())
+	})
+	var link struct {
+		SignIn string `json:"sign_in"`
+	}
+	err := json.Unmarshal([]byte(r.do(p, "", "signin", "--json")), &link)
+	r.must(err)
+	p.page, err = signInBy(p.loopback(), link.SignIn)
+	r.must(err)
+}
+
+func TestUpdates(t *testing.T) {
+	if *older == "" || *newer == "" {
+		t.Skip("needs two more builds of the program: make updates")
+	}
+	r := rollout{commune: &commune{t: t}, key: filepath.Join(t.TempDir(), "key"), releases: t.TempDir(), looks: time.NewTicker(time.Second / 2)}
+	defer r.looks.Stop()
+	r.public = strings.TrimSpace(r.do(nil, passphrase, "update", "key", "--key", r.key, "--password-stdin"))
+	r.sign("1.0.0", *older)
+	r.sign("1.1.0", *newer, "--from", filepath.Join(r.releases, "1.0.0"))
+	t.Run("line", func(t *testing.T) { r.in(t).byLine() })
+	t.Run("stick", func(t *testing.T) { r.in(t).byStick() })
+	t.Run("40kbit", func(t *testing.T) { r.in(t).bySlowLine(false) })
+	t.Run("40kbit-thin-killed", func(t *testing.T) { r.in(t).bySlowLine(true) })
+}
+
+// byLine goes up, is sent a broken release, and goes back, and loses nothing on the way.
+func (r *rollout) byLine() {
+	t := r.t
+	r.run()
+	r.open(true)
+	inTheEnd(t, "the office's hours at the laptop", func() error { return r.alike("office_days") })
+	r.do(r.province, "", "update", "offer", "1.1.0", "--all")
+	r.hears("1.1.0", "waiting/hours waiting/hours")
+	began := time.Now()
+	r.must(r.box.page.ask("POST", "/office/update", nil, nil))
+	r.runs(r.box, "1.1.0")
+	t.Logf("from the button to the new program's proof: %v", time.Since(began))
+	r.hears("1.1.0", "running waiting/hours")
+	r.do(r.laptop, "", "update", "now")
+	r.runs(r.laptop, "1.1.0")
+	saved := r.laptop.dossier(t, "Nông Văn Mẫu")
+	r.province.has(t, saved)
+	r.stop(r.box)
+	r.run(r.box)
+	r.runs(r.box, "1.1.0")
+
+	broken := filepath.Join(t.TempDir(), "broken")
+	r.must(os.WriteFile(broken, []byte("#!/bin/sh\n[ $1 = version ] && echo vungxa 1.2.0 || kill -SEGV $$\n"), 0o600))
+	r.sign("1.2.0", broken)
+	r.do(r.province, "", "update", "add", filepath.Join(r.releases, "1.2.0"))
+	r.do(r.province, "", "update", "offer", "1.2.0", "--all", "--now")
+	r.hears("1.2.0", "failed/start failed/start")
+	r.runs(r.box, "1.1.0")
+
+	r.do(r.province, "", "update", "withdraw", "1.1.0", "--all")
+	r.hears("1.1.0", "back back")
+	for _, p := range []*place{r.box, r.laptop} {
+		r.runs(p, "1.0.0")
+		p.has(t, saved)
+	}
+	t.Log("\n" + r.do(r.province, "", "update", "status"))
+	r.stop()
+}
+
+// byStick needs one journey to the office, where nobody asks for the update, and one back.
+func (r *rollout) byStick() {
+	stick := r.t.TempDir()
+	r.run(r.province, r.box)
+	r.open(false)
+	r.must(r.box.page.cut("province", true))
+	r.do(r.province, "", "update", "offer", "1.1.0", "--all")
+	box, err := daemon.ReadDevice(r.box.dir)
+	r.must(err)
+	r.do(r.province, "", "bundle", "export", "--to", stick, "--for", box.String())
+	r.do(r.box, "", "bundle", "import", "--from", stick)
+	r.runs(r.box, "1.1.0")
+	eventually(r.t, "the outcome at the province", func() error {
+		r.do(r.box, "", "bundle", "export", "--to", stick)
+		r.do(r.province, "", "bundle", "import", "--from", stick)
+		a, err := r.status(r.province)
+		if err == nil && a.Outcomes[0].State != updates.Running {
+			err = fmt.Errorf("it is %+v", a.Outcomes)
+		}
+		return err
+	})
+}
+
+// bySlowLine takes the time at 40 kbit/s with 300 ms and 2 % loss. On the thin link the box is
+// killed half way, and doesn't fetch again what it has.
+func (r *rollout) bySlowLine(thin bool) {
+	t := r.t
+	e, err := linetest.New(time.Now)
+	if errors.Is(err, linetest.ErrMissing) {
+		t.Skipf("SKIPPED: %v", err)
+	}
+	r.must(err)
+	t.Cleanup(func() { r.must(e.Close()) })
+	r.box.end, r.province.end = e.A, e.B
+	at := net.JoinHostPort(e.B.Address, "8703")
+	r.reconfigure(r.province, func(c *daemon.Config) { c.Sync, c.Thin, c.MDNSOff = at, at, true })
+	r.reconfigure(r.box, func(c *daemon.Config) {
+		for i, p := range c.Peers {
+			if p.Address != "" && thin {
+				c.Peers[i].Address, c.Peers[i].Thin = "", at
+			} else if p.Address != "" {
+				c.Peers[i].Address, c.Peers[i].Thin = at, ""
+			}
+		}
+	})
+	r.run(r.province, r.box)
+	r.open(false)
+	slow := line.Shape{BitsPerSecond: 40e3, Delay: 150 * time.Millisecond, Jitter: 20 * time.Millisecond, Loss: 0.02, QueueBytes: 32 << 10}
+	e.Shape(line.Both{Up: slow, Down: slow}, *seed)
+	a, err := r.status(r.province)
+	r.must(err)
+	size, began := a.Releases[0].DeltaBytes, time.Now()
+	_, before := e.Counts()
+	r.do(r.province, "", "update", "offer", "1.1.0", "--all")
+	if thin {
+		inTheEnd(t, "half of the delta", func() error {
+			a, err := r.status(r.box)
+			if err == nil && a.Office.Fetched < size/2 && a.Office.Running == "1.0.0" {
+				err = fmt.Errorf("it has %d bytes", a.Office.Fetched)
+			}
+			return err
+		})
+		r.box.kill()
+		r.run(r.box)
+	}
+	r.runs(r.box, "1.1.0")
+	r.hears("1.1.0", "running")
+	_, after := e.Counts()
+	sent := int64(after.Sub(before).Bytes)
+	t.Logf("a delta of %d bytes: %v from the offer until the province has heard, %d bytes down the line", size, time.Since(began).Round(time.Second), sent)
+	if info, err := os.Stat(*newer); err != nil || size > info.Size()/10 || sent > size*13/10+50_000 {
+		t.Errorf("want a delta of at most a tenth of the program, sent once (%v)", err)
+	}
+}
