@@ -3,6 +3,7 @@
 package systemtest
 
 import (
+	"cmp"
 	"crypto/rand"
 	"encoding/json"
 	"errors"
@@ -28,6 +29,7 @@ import (
 var (
 	older = flag.String("older", "", "a build of the program that calls itself 1.0.0")
 	newer = flag.String("newer", "", "another that calls itself 1.1.0")
+	kept  = flag.String("releases", "", "a folder in which their key and releases stay for the next run")
 )
 
 // rollout is a commune in its province, whose machines have the older build installed.
@@ -58,6 +60,9 @@ func (r *rollout) do(p *place, input string, args ...string) string {
 }
 
 func (r *rollout) sign(version, file string, more ...string) {
+	if _, err := os.Stat(filepath.Join(r.releases, version, "release.json")); err == nil {
+		return
+	}
 	r.t.Log(r.do(nil, passphrase, append([]string{
 		"update", "sign", "--key", r.key, "--password-stdin", "--version", version, "--out", filepath.Join(r.releases, version), runtime.GOOS + "/" + runtime.GOARCH + "=" + file,
 	}, more...)...))
@@ -137,7 +142,8 @@ func TestUpdates(t *testing.T) {
 	if *older == "" || *newer == "" {
 		t.Skip("needs two more builds of the program: make updates")
 	}
-	r := rollout{commune: &commune{t: t}, key: filepath.Join(t.TempDir(), "key"), releases: t.TempDir(), looks: time.NewTicker(time.Second / 2)}
+	r := rollout{commune: &commune{t: t}, releases: cmp.Or(*kept, t.TempDir()), looks: time.NewTicker(time.Second)}
+	r.key = filepath.Join(r.releases, "key")
 	defer r.looks.Stop()
 	r.public = strings.TrimSpace(r.do(nil, passphrase, "update", "key", "--key", r.key, "--password-stdin"))
 	r.sign("1.0.0", *older)
