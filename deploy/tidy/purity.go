@@ -12,7 +12,7 @@ import (
 // pure tells whether a folder promises to compute and nothing else: the same
 // bytes in give the same bytes out, on any machine, at any time.
 func pure(dir string) bool {
-	return slices.Contains([]string{"crdt", "kpi"}, top(dir)) || dir == "sync/fleet" ||
+	return slices.Contains([]string{"crdt", "kpi"}, top(dir)) || dir == "sync/fleet" || dir == "node/waves" ||
 		dir == "sync/reconcile" || strings.HasPrefix(dir, "sync/reconcile/")
 }
 
