@@ -192,6 +192,11 @@ fleet: build ## a province of 120 communes in a browser, how fast its page is, a
 	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 50
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/fleet.mjs
 
+.PHONY: roadmap
+roadmap: build ## 60 communes get a good release, a bad one and a phase: who is reached by day, and the page in a browser
+	@$(WORKSHOP)/in-memory.sh go test -count=1 -v -run '^TestRoadmapsStory$$' ./node/demo -roadmap 60
+	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/roadmap.mjs
+
 COMMUNES ?= 168
 comeback: ## COMMUNES (168) offices of 300 saves each come back within a minute; needs 10 GB of memory
 	@go test -count=1 -timeout 0 -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'

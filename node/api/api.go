@@ -53,6 +53,7 @@ import (
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
@@ -152,6 +153,9 @@ type Config struct {
 	Asking *asks.Province
 	Asked  *asks.Office
 	Rules  *rules.Book
+	// A province runs the Roadmap, and an office that is Asked is OnRoad.
+	Roadmap *roadmap.Province
+	OnRoad  *roadmap.Office
 	// Writers lists the machines whose saves belong in the figures; nil: none is known.
 	Writers func() ([]overview.Machine, error)
 	// Watch and Alarms are nil but on a province's hub.
@@ -299,6 +303,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerCommunes(api)
 	s.registerAsks(api)
 	s.registerRules(api)
+	s.registerRoadmap(api)
 	s.registerOffices(api)
 	s.registerWatch(api)
 	s.registerAlarms(api)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -46,12 +47,13 @@ type asksAnswer struct {
 	Asks        list[*asks.Ask]        `json:"asks" doc:"Open ones first, then the newest. They list their offices if the answer is about one commune."`
 	Helps       list[asks.HelpRequest] `json:"helps" doc:"Unanswered ones first."`
 	UnseenRules int                    `json:"unseen_rules" doc:"In an office: rules of the province that no officer has looked at."`
+	Roadmap     *roadmap.OfficePhase   `json:"roadmap,omitempty" doc:"In an office that its province has given a phase."`
 }
 
 type asksOutput struct{ Body asksAnswer }
 
 func asksOf(all []*asks.Ask, helps []asks.HelpRequest, unseen int) *asksOutput {
-	return &asksOutput{asksAnswer{all[:min(len(all), maxAsks)], helps[:min(len(helps), maxAsks)], unseen}}
+	return &asksOutput{asksAnswer{Asks: all[:min(len(all), maxAsks)], Helps: helps[:min(len(helps), maxAsks)], UnseenRules: unseen}}
 }
 
 type provinceAsksInput struct {
@@ -129,7 +131,12 @@ func (s *server) officeAsks(ctx context.Context, _ *struct{}) (*asksOutput, erro
 		return nil, err
 	}
 	unseen, err := s.Rules.Unseen()
-	return asksOf(all, helps, unseen), err
+	if err != nil {
+		return nil, err
+	}
+	out := asksOf(all, helps, unseen)
+	out.Body.Roadmap, err = s.OnRoad.Read()
+	return out, err
 }
 
 func (s *server) replyToProvince(ctx context.Context, in *askReplyInput) (*struct{}, error) {

@@ -81,6 +81,7 @@ var needs = map[string]schema.Right{
 	"GET /api/v0/asks": anyone, "POST /api/v0/asks/{id}/replies": anyone, "POST /api/v0/help": anyone, "POST /api/v0/help/{id}/read": anyone,
 	"GET /api/v0/province/asks": schema.Manage, "POST /api/v0/province/asks": schema.Manage, "PUT /api/v0/province/help/{id}": schema.Manage,
 	"GET /api/v0/province/asks/{id}": schema.Manage, "DELETE /api/v0/province/asks/{id}": schema.Manage,
+	"GET /api/v0/province/roadmap": schema.Manage, "POST /api/v0/province/roadmap": schema.Manage, "PUT /api/v0/roadmap/{id}/trouble": anyone,
 	"GET /api/v0/rules": anyone, "POST /api/v0/rules/seen": anyone,
 	"POST /api/v0/province/rules": schema.Manage, "POST /api/v0/province/rules/try": schema.Manage, "POST /api/v0/province/rules/{id}/end": schema.Manage,
 	"POST /api/v0/province/notices":               schema.Manage,

@@ -63,6 +63,7 @@ type ruleDraft struct {
 	Basis    string         `json:"basis" maxLength:"300"`
 	Communes []string       `json:"communes,omitempty" maxItems:"256" nullable:"false" doc:"None: the whole province, including offices that join later."`
 	Replaces string         `json:"replaces,omitempty" maxLength:"64" doc:"A rule that ends where this one begins."`
+	Waves    bool           `json:"waves,omitempty" doc:"Send it in waves, which the roadmap follows."`
 }
 
 // ruleDraftOf reads a draft, and chooses the first of its communes as the example.
@@ -152,7 +153,14 @@ func (s *server) sendRule(ctx context.Context, in *sendRuleInput) (*sentRuleOutp
 	if _, err := trial.Try(s.Rules, d, trial.Example{}); err != nil {
 		return nil, at("values.", err)
 	}
-	id, err := s.Rules.Send(ctx, sessionOf(ctx).Officer.Name, d)
+	send := s.Rules.Send
+	if in.Body.Waves {
+		if s.Roadmap == nil {
+			return nil, errNoProvince
+		}
+		send = s.Roadmap.SendRule
+	}
+	id, err := send(ctx, sessionOf(ctx).Officer.Name, d)
 	return &sentRuleOutput{sentRule{id}}, err
 }
 

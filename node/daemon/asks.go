@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/journal"
+	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -92,10 +93,11 @@ func (d *Daemon) runErrands(ctx context.Context) bool {
 	e.Lock()
 	defer e.Unlock()
 	revision := d.engine.Revision(asks.Collection) + d.engine.Revision(rules.Collection)
+	revision += d.engine.Revision(roadmap.Phases) + d.engine.Revision(roadmap.News)
 	if !d.canBeAsked() || e.settled && e.revision == revision {
 		return true
 	}
-	confirming := d.ruleBook().Confirm(ctx)
+	confirming := errors.Join(d.ruleBook().Confirm(ctx), d.onRoad().Confirm(ctx))
 	waits, err := d.asked().Work(ctx)
 	if err = errors.Join(confirming, err); err != nil && ctx.Err() == nil {
 		d.opts.Log.Warn("what the province has asked for is tried again later", "error", err)

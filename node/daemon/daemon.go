@@ -57,6 +57,9 @@ type Options struct {
 	// "": every one that it has.
 	Network string
 
+	// Roadmap is the file of deploy/roadmap; nil: a province runs none.
+	Roadmap []byte
+
 	Room func(dir string) (store.Room, error) // of the store's disk; nil asks the system
 
 	// Again ends Run, for whoever then starts the program that the shelf names; nil: the node
@@ -93,6 +96,7 @@ type Daemon struct {
 	deciding  deciding
 	errands   errands
 	updating  updating
+	road      road
 	composing sync.Mutex // held while saves for communes are on their way through raft
 	front     *front
 	page      http.Handler

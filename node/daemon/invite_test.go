@@ -24,7 +24,12 @@ func inviting() daemon.Options {
 // running runs a node until the test ends.
 func running(t *testing.T, dir string) *daemon.Daemon {
 	t.Helper()
-	d, err := daemon.New(dir, inviting())
+	return runningWith(t, dir, inviting())
+}
+
+func runningWith(t *testing.T, dir string, opts daemon.Options) *daemon.Daemon {
+	t.Helper()
+	d, err := daemon.New(dir, opts)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -81,6 +81,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Visit:   d.Visit, Proxy: d.self.Config.Proxy,
 		Asking: d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
+		Roadmap: d.Roadmap(), OnRoad: d.onRoad(),
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	cfg.Writers = d.Writers
@@ -241,6 +242,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.care(ctx) })
 	group.Go(func() error { return d.sayHow(ctx) })
 	group.Go(func() error { return d.watchOffices(ctx) })
+	group.Go(func() error { return d.WhileLeading(ctx, d.followRoad) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
 	group.Go(func() error { return d.submitDossiers(ctx) })
 	group.Go(func() error { return d.keepJoining(ctx) })

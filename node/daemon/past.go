@@ -8,7 +8,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -88,6 +90,20 @@ func (p *Past) Say(by crdt.Device, word []byte) error {
 
 // Watch is where the administrator enters what is known of offices.
 func (p *Past) Watch() api.Watch { return p.d.watch }
+
+// Roadmap is the province's. Its rounds are the caller's to make.
+func (p *Past) Roadmap() *roadmap.Province { return p.d.Roadmap() }
+
+// Trust has the province believe the releases that a key signs.
+func (p *Past) Trust(key ed25519.PublicKey) error {
+	return p.d.releases().Trust(p.key, []ed25519.PublicKey{key})
+}
+
+// Engine has the province's records, among them what its Device has written for offices.
+func (p *Past) Engine() *engine.Engine { return p.d.engine }
+
+// Device is the province's server.
+func (p *Past) Device() crdt.Device { return p.d.self.Claims.Device }
 
 // Touch notes that a machine is in touch; no device: the province's own runs.
 func (p *Past) Touch(device crdt.Device) {

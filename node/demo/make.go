@@ -21,6 +21,8 @@ type Order struct {
 	Seed     uint64
 	Now      time.Time
 	Communes int // that the province has, with the demo's own; 0 is 1
+	// Roadmap is the file of deploy/roadmap. With it the other communes get releases and a phase in waves.
+	Roadmap []byte
 }
 
 // Make makes a whole demo in a directory: the nodes, and on the office's box the half year
@@ -33,7 +35,7 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 	if err := provision(dir, home, Nodes[founder:], rand); err != nil {
 		return err
 	}
-	opts := daemon.Options{Now: func() time.Time { return o.Now }, Rand: rand, Log: log}
+	opts := daemon.Options{Now: func() time.Time { return o.Now }, Rand: rand, Log: log, Roadmap: o.Roadmap}
 	early := opts
 	if o.Communes > 1 {
 		early.Now = func() time.Time { return o.Now.AddDate(0, 0, -daysKnown) }

@@ -87,10 +87,12 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 	if err != nil {
 		return err
 	}
-	if err := work(ctx, all, o, pack, opts); err != nil {
+	clock := o.Now
+	if o.Roadmap != nil {
+		clock = o.Now.AddDate(0, 0, -daysKnown) // what the province writes is never dated before its last entry
+	} else if err := work(ctx, all, o, pack, opts); err != nil {
 		return fmt.Errorf("make the neighbours' saves: %w", err)
 	}
-	clock := o.Now
 	opts.Now = func() time.Time { return clock }
 	p, err := daemon.OpenPast(ctx, filepath.Join(dir, Nodes[0].Name), Passphrase, opts)
 	if err != nil {
@@ -100,6 +102,9 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 	s := &story{past: p, clock: &clock, now: o.Now.In(pack.Zone()), draw: draw}
 	if err := s.ownPast(filepath.Join(dir, Nodes[founder].Name)); err != nil {
 		return err
+	}
+	if o.Roadmap != nil {
+		return s.travel(ctx, all, o, pack, opts.Rand)
 	}
 	for _, n := range all {
 		if err := s.tell(ctx, n); err != nil {

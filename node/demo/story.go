@@ -5,6 +5,7 @@ import (
 	"context"
 	"crypto/ed25519"
 	"errors"
+	"io"
 	"log/slog"
 	"math/rand/v2"
 	"os"
@@ -162,9 +163,14 @@ func (s *story) say(h habit, m *machine, at time.Time, bye uint64) error {
 	if bye == 1 {
 		m.stopped = at
 	}
-	m.number++
-	device := m.keys.Device()
-	run, err := fleet.Sign(device, m.number, 0, []fleet.Beat{b}, func(message []byte) []byte { return ed25519.Sign(m.keys.Seal, message) })
+	return s.hand(m, 0, b)
+}
+
+// hand gives the province a machine's next beats, the last of which is some minutes old.
+func (s *story) hand(m *machine, agoMin uint64, beats ...fleet.Beat) error {
+	device, from := m.keys.Device(), m.number+1
+	m.number += uint64(len(beats))
+	run, err := fleet.Sign(device, from, agoMin, beats, func(message []byte) []byte { return ed25519.Sign(m.keys.Seal, message) })
 	if err != nil {
 		return err
 	}
@@ -201,21 +207,12 @@ func (n *neighbour) save(ctx context.Context, dir string, records []sample.Recor
 	m := n.machines[0]
 	clock := n.ends
 	now := func() time.Time { return clock }
-	s, err := store.Open(dir, store.Options{Log: slog.New(slog.DiscardHandler), Keys: keyring.Keys{Data: [keyring.KeySize]byte(m.keys.Seal)}, Ballast: -1, Now: now})
+	e, closeStore, err := n.open(dir, pack, now, opts.Rand)
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, s.Close(), os.RemoveAll(dir)) }()
+	defer func() { err = errors.Join(err, closeStore()) }()
 	scope := daemon.ScopeOf(n.office.Commune.Code)
-	e, err := engine.Open(engine.Config{
-		Store: s, Pack: pack, Device: m.keys.Device(), Role: identity.RoleBox, Scopes: []crdt.Scope{scope}, Now: now, Rand: opts.Rand,
-		Sign:   func(message []byte) []byte { return ed25519.Sign(m.keys.Seal, message) },
-		RoleOf: func(crdt.Device) (identity.Role, bool) { return "", false },
-	})
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, e.Close()) }()
 	for some := range slices.Chunk(records, neighbourSaves) {
 		save := engine.Save{Officer: some[0].Officer, Class: crdt.ClassRecords, Keeper: reports.Keeper}
 		for _, r := range some {
@@ -239,3 +236,22 @@ func (n *neighbour) save(ctx context.Context, dir string, records []sample.Recor
 
 // neighbourSaves is how many records one save of a neighbour has.
 const neighbourSaves = 3
+
+// open gives the office's first machine a store, which is removed when it is closed. The only
+// other machine that it can meet is the province's.
+func (n *neighbour) open(dir string, pack *schema.Pack, now func() time.Time, random io.Reader) (*engine.Engine, func() error, error) {
+	m := n.machines[0]
+	s, err := store.Open(dir, store.Options{Log: slog.New(slog.DiscardHandler), Keys: keyring.Keys{Data: [keyring.KeySize]byte(m.keys.Seal)}, Ballast: -1, Now: now})
+	if err != nil {
+		return nil, nil, err
+	}
+	e, err := engine.Open(engine.Config{
+		Store: s, Pack: pack, Device: m.keys.Device(), Role: identity.RoleBox, Scopes: []crdt.Scope{daemon.ScopeOf(n.office.Commune.Code)}, Now: now, Rand: random,
+		Sign:   func(message []byte) []byte { return ed25519.Sign(m.keys.Seal, message) },
+		RoleOf: func(d crdt.Device) (identity.Role, bool) { return identity.RoleHub, d != m.keys.Device() },
+	})
+	if err != nil {
+		return nil, nil, errors.Join(err, s.Close())
+	}
+	return e, func() error { return errors.Join(e.Close(), s.Close(), os.RemoveAll(dir)) }, nil
+}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -16,6 +17,7 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
+	"github.com/vungxa/vungxa/deploy/roadmap"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
@@ -28,6 +30,7 @@ type demoCmd struct {
 	Apart    bool     `help:"Run each node as a process of its own." vi:"Chạy mỗi nút thành một tiến trình riêng."`
 	Seed     uint64   `default:"1" help:"Random seed of the generated office, used when it is first filled." vi:"Hạt giống của dữ liệu mẫu, khi tạo lần đầu."`
 	Communes int      `help:"Communes of the province, with the one that runs. The others have a past of up to 90 days. Used when the demo is first made." vi:"Số xã của tỉnh, kể cả xã đang chạy. Các xã khác có lịch sử đến 90 ngày. Dùng khi tạo lần đầu."`
+	Roadmap  bool     `help:"The other communes get a good release, a bad one and a phase, in waves. Used when the demo is first made; 60 communes unless --communes says otherwise." vi:"Các xã khác nhận một bản tốt, một bản lỗi và một bước mới, theo đợt. Dùng khi tạo lần đầu; 60 xã nếu không có --communes."`
 	Packs    []string `type:"existingdir" help:"Directories of further collections (YAML)." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
 }
 
@@ -90,7 +93,7 @@ func (r demoCmd) prepare(ctx context.Context, c *console) error {
 		if !r.JSON {
 			c.say("Tạo một văn phòng mẫu trong %s (lần đầu mất vài giây)…", "Making a sample office in %s (takes a few seconds the first time)…", r.Dir)
 		}
-		if err := demo.Make(ctx, r.Dir, demo.Order{Seed: r.Seed, Now: time.Now(), Communes: int(r.Communes)}, rand.Reader, c.log); err != nil {
+		if err := demo.Make(ctx, r.Dir, r.order(), rand.Reader, c.log); err != nil {
 			return err
 		}
 	}
@@ -101,6 +104,14 @@ func (r demoCmd) prepare(ctx context.Context, c *console) error {
 		return err
 	}
 	return demo.Address(r.Dir, r.Listen)
+}
+
+func (r demoCmd) order() demo.Order {
+	o := demo.Order{Seed: r.Seed, Now: time.Now(), Communes: r.Communes}
+	if r.Roadmap {
+		o.Communes, o.Roadmap = cmp.Or(r.Communes, 60), roadmap.File
+	}
+	return o
 }
 
 // together runs the nodes in this process.

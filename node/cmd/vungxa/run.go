@@ -10,6 +10,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/vungxa/vungxa/deploy/roadmap"
 	"github.com/vungxa/vungxa/desktop/frontend"
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/api"
@@ -128,6 +129,7 @@ func untilEOF(ctx context.Context, in io.Reader) context.Context {
 
 func options(c *console, packs []string) daemon.Options {
 	o := daemon.Options{UI: frontend.Files(), Importer: importer(), Program: version, Now: time.Now, Rand: rand.Reader, Log: c.log}
+	o.Roadmap = roadmap.File
 	for _, dir := range packs {
 		o.Packs = append(o.Packs, os.DirFS(dir))
 	}

@@ -4,6 +4,7 @@ import { asksApi } from './asks'
 import { figureCalls } from './figures'
 import { asProblem, Problem, problemFrom } from './problem'
 import { reportCalls } from './reports'
+import { roadmapCalls } from './roadmap'
 import type { paths } from './schema'
 import { readSession } from './session'
 import { sheetCalls } from './sheets'
@@ -180,6 +181,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     ...asksApi(client, run),
     ...watchCalls(client, run),
     ...submissionCalls(client, run),
+    ...roadmapCalls(client, run),
     offices: () => run<ProvinceOffices>(client.GET('/api/v0/province/offices')),
     office: (commune: string) => run<OfficeHistory>(client.GET('/api/v0/province/offices/{commune}', { params: { path: { commune } } })),
     expectOffice: (commune: string, body: Expected) => run<undefined>(client.PUT('/api/v0/province/offices/{commune}', { params: { path: { commune } }, body })),

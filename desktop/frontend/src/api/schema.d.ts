@@ -1729,6 +1729,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/roadmap": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Each commune's phase and what it lacks, and what goes out in waves.
+         * @description Needs the right manage.
+         */
+        get: operations["roadmap"];
+        put?: never;
+        /**
+         * Set phases, begin waves, pause them or go back.
+         * @description Needs the right manage.
+         */
+        post: operations["steer-roadmap"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/rules": {
         parameters: {
             query?: never;
@@ -2050,6 +2074,23 @@ export interface paths {
          */
         get: operations["report-workbook"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/roadmap/{id}/trouble": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Tell the province what is wrong with a rule or a phase that came in a wave. No text: all is well again. */
+        put: operations["tell-trouble"];
         post?: never;
         delete?: never;
         options?: never;
@@ -2548,6 +2589,8 @@ export interface components {
             asks: components["schemas"]["Ask"][];
             /** @description Unanswered ones first. */
             helps: components["schemas"]["HelpRequest"][];
+            /** @description In an office that its province has given a phase. */
+            roadmap?: components["schemas"]["OfficePhase"];
             /**
              * Format: int64
              * @description In an office: rules of the province that no officer has looked at.
@@ -2757,6 +2800,22 @@ export interface components {
         Commune: {
             code: string;
             name: string;
+        };
+        CommunePhase: {
+            code: string;
+            /** @description For the next phase or, in the last one, to prove it. */
+            lacks: components["schemas"]["Lack"][];
+            name: string;
+            /** Format: int64 */
+            phase: number;
+            /** @description The day since which it lacks nothing; empty: it lacks something. */
+            ready: string;
+            /** Format: int64 */
+            region: number;
+            /** @description The day on which it came to the phase. */
+            since: string;
+            /** Format: int64 */
+            trained: number;
         };
         Comparison: {
             /**
@@ -3647,6 +3706,16 @@ export interface components {
             en: string;
             vi: string;
         };
+        Lack: {
+            check: string;
+            /** @description The day on which the province first saw it. */
+            since: string;
+            /**
+             * Format: double
+             * @description null: unknown, or not told to an office.
+             */
+            value: number | null;
+        };
         LeaderRow: {
             /** @description Its name, at a province. */
             commune: string;
@@ -4047,6 +4116,14 @@ export interface components {
             /** @description The one that is suspected. */
             version?: string;
         };
+        OfficeNews: {
+            id: string;
+            kind: string;
+            /** @description A rule's basis, or a phase's number. */
+            title: string;
+            /** @description What an officer has told the province. */
+            trouble: string;
+        };
         OfficeOfficer: {
             /** @description Fields of work: codes of the list LinhVuc. */
             fields: string[];
@@ -4065,6 +4142,16 @@ export interface components {
             roles: string[];
             /** @description Handle of who stands in for them; empty: nobody. */
             stand_in: string;
+        };
+        OfficePhase: {
+            lacks: components["schemas"]["Lack"][];
+            /** @description Rows of the menu that later phases bring. Their addresses work all the same. */
+            later: string[];
+            news: components["schemas"]["OfficeNews"][];
+            /** Format: int64 */
+            phase: number;
+            phases: components["schemas"]["Phase"][];
+            since: string;
         };
         OfficePoint: {
             /** Format: int64 */
@@ -4388,12 +4475,61 @@ export interface components {
             /** @description Everything that they have here, newest first. */
             tasks: components["schemas"]["Task"][];
         };
+        Phase: {
+            label: components["schemas"]["Text"];
+            needs: components["schemas"]["PhaseCheck"][];
+            proof: components["schemas"]["PhaseCheck"][];
+        };
+        PhaseCheck: {
+            /** Format: int64 */
+            at_least?: number;
+            /** Format: int64 */
+            at_most?: number;
+            figure?: string;
+            id: string;
+            label: components["schemas"]["Text"];
+            measure?: string;
+        };
         Piece: {
             data?: string;
             /** Format: int64 */
             done?: number;
             /** Format: int64 */
             total?: number;
+        };
+        Policy: {
+            /**
+             * Format: int64
+             * @description Percent of the offices that have answered.
+             */
+            fault_share: number;
+            /**
+             * Format: int64
+             * @description So many faults stop it, if they have a trait in common or reach the share.
+             */
+            faults: number;
+            /**
+             * Format: int64
+             * @description And at least so many, or half of a small wave.
+             */
+            least_well: number;
+            /** @description Percent of the communes in each wave but the last. */
+            shares: number[];
+            /**
+             * Format: int64
+             * @description An office that wasn't heard for so long is silent.
+             */
+            silent_days: number;
+            /**
+             * Format: int64
+             * @description Percent of a wave's offices, without the silent, that have to be well.
+             */
+            well: number;
+            /**
+             * Format: int64
+             * @description Days of work after which an office counts as well.
+             */
+            work_days: number;
         };
         PossibleMove: {
             /** @description Fields that have to be said with it. */
@@ -4599,6 +4735,24 @@ export interface components {
             required: boolean;
             /** @enum {string} */
             type: "text" | "date" | "code" | "number";
+        };
+        Reached: {
+            /** Format: int64 */
+            all: number;
+            /** Format: int64 */
+            hard: number;
+        };
+        Recipient: {
+            code: string;
+            hard: boolean;
+            /** @description It counts neither way. */
+            silent: boolean;
+            /** @enum {string} */
+            state: "waiting" | "took" | "well" | "fault" | "returned";
+            /** Format: int64 */
+            wave: number;
+            /** @description Of a fault. */
+            why: string;
         };
         Record: {
             /** @description Who has some of it on the way to the province. None of it has arrived. */
@@ -4912,12 +5066,94 @@ export interface components {
             /** @description It held the office's key, which certifies nothing further either: the office needs a new first machine, by a new invitation. */
             office_key: boolean;
         };
+        Roadmap: {
+            /** @description Those that have joined. */
+            communes: components["schemas"]["CommunePhase"][];
+            phases: components["schemas"]["Phase"][];
+            /** @description Sentences for the faults of releases. */
+            reasons: {
+                [key: string]: components["schemas"]["Text"];
+            };
+            /** @description The versions that the province can send, the newest first. */
+            releases: string[];
+            /** @description The newest first, the last 20 and all that haven't ended. */
+            rollouts: components["schemas"]["RolloutShown"][];
+        };
+        RoadmapOrder: {
+            /** @description For waves, none: all that have joined. */
+            communes?: string[];
+            /**
+             * @description set: the phase or trained officers of communes, at once; release, phase: begin waves; onward: open the next wave without waiting for evidence.
+             * @enum {string}
+             */
+            do: "set" | "release" | "phase" | "pause" | "resume" | "onward" | "back";
+            /** Format: int64 */
+            phase?: number;
+            rollout?: string;
+            /** Format: int64 */
+            trained?: number;
+            version?: string;
+            /**
+             * Format: int64
+             * @description For onward: how many waves were open when the person looked.
+             */
+            wave?: number;
+        };
         Role: {
             /** @description What the role is for. */
             hint: components["schemas"]["Label"];
             id: string;
             label: components["schemas"]["Label"];
             rights: ("read" | "write" | "figures" | "manage")[];
+        };
+        RolloutEvent: {
+            /** Format: int64 */
+            at_ms: number;
+            /** @description Absent: the program. */
+            by?: string;
+            commune?: string;
+            /**
+             * Format: int64
+             * @description Offices that were well when a wave opened, or had faults when it stopped.
+             */
+            count?: number;
+            hard?: boolean;
+            kind?: string;
+            /** Format: int64 */
+            of?: number;
+            policy?: components["schemas"]["Policy"];
+            subject?: string;
+            title?: string;
+            /** @description Of a commune; when it stopped, what all faults had in common and no office that was well. */
+            traits?: string[];
+            /** Format: int64 */
+            wave?: number;
+            what: string;
+            why?: string;
+        };
+        RolloutShown: {
+            /** @description It is still followed, and can be taken back. */
+            current: boolean;
+            /** @description Communes reached by the end of each day since it began. */
+            days: components["schemas"]["Reached"][];
+            id: string;
+            /** @enum {string} */
+            kind: "release" | "rule" | "phase";
+            /**
+             * Format: int64
+             * @description How many waves are open.
+             */
+            open: number;
+            policy: components["schemas"]["Policy"];
+            recipients: components["schemas"]["Recipient"][];
+            /** @enum {string} */
+            state: "going" | "paused" | "stopped" | "done" | "back";
+            /** @description What happened to the whole, and each fault. */
+            story: components["schemas"]["RolloutEvent"][];
+            /** @description The version, the rule's id or the phase's number. */
+            subject: string;
+            title: string;
+            waves: components["schemas"]["Wave"][];
         };
         Rule: {
             /** @description Communes in which a machine has confirmed that it follows the rule as it now stands. */
@@ -4961,6 +5197,8 @@ export interface components {
             values: {
                 [key: string]: unknown;
             };
+            /** @description Send it in waves, which the roadmap follows. */
+            waves?: boolean;
         };
         RuleExample: {
             /** @description Whose own settings count. Absent: the first of the rule's communes. */
@@ -5629,6 +5867,23 @@ export interface components {
             name: string;
             /** @description Its page, at this machine alone; officers of the other node sign in there. */
             url: string;
+        };
+        Wave: {
+            /**
+             * Format: int64
+             * @description How many have to be well for the next wave to open.
+             */
+            enough: number;
+            /** Format: int64 */
+            faults: number;
+            /** Format: int64 */
+            hard: number;
+            /** Format: int64 */
+            silent: number;
+            /** Format: int64 */
+            size: number;
+            /** Format: int64 */
+            well: number;
         };
         Written: {
             /** Format: int64 */
@@ -9086,6 +9341,66 @@ export interface operations {
             };
         };
     };
+    roadmap: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Roadmap"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "steer-roadmap": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RoadmapOrder"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "send-rule": {
         parameters: {
             query?: never;
@@ -9673,6 +9988,39 @@ export interface operations {
                 content: {
                     "application/json": string;
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "tell-trouble": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AskReplyInputBody"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {

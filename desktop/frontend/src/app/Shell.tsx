@@ -23,6 +23,8 @@ import { NewPage, RecordPage } from '../record/RecordPage'
 import { OfficePage } from '../offices/OfficePage'
 import { OfficesPage } from '../offices/OfficesPage'
 import { CommunesPage } from '../province/CommunesPage'
+import { OfficeRoadmap } from '../roadmap/OfficeRoadmap'
+import { RoadmapPage } from '../roadmap/RoadmapPage'
 import { RulesPage } from '../rules/RulesPage'
 import { ReportsPage } from '../reports/ReportsPage'
 import { Heading } from '../ui/Heading'
@@ -104,6 +106,7 @@ function RoutedPage({ route }: { route: Route }) {
   if (route.page === 'inbox') return <InboxPage schema={schema.data} />
   if (route.page === 'settings') return <SettingsPage schema={schema.data} part={route.part} />
   if (route.page === 'asks') return <AsksPage />
+  if (route.page === 'roadmap') return node.data?.role === 'province' ? <RoadmapPage /> : <OfficeRoadmap />
   if (route.page === 'rules') return <RulesPage schema={schema.data} />
   if (route.page === 'home' && hasToday === null) return <Reading />
   if (route.page === 'home' && hasToday === true) return <TodayPage key={route.heap} schema={schema.data} heap={route.heap ?? null} />

@@ -27,3 +27,12 @@ it.each([
   const reachable = (await screen.findByText(want)).title.split(' ')
   expect(reachable).toEqual(expect.arrayContaining(['/machine', ...collections.map(({ id }) => `/c/${id}`)]))
 })
+
+it('leaves out the pages that a later phase brings', async () => {
+  const roadmap = { phases: [], phase: 2, since: '', lacks: [], news: [], later: ['c/petitions', 'c/tasks', 'overview'] }
+  const officeAsks = () => Promise.resolve({ asks: [], helps: [], unseen_rules: 0, roadmap })
+  await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), officeAsks, ...may('read', 'write', 'figures') }) })
+  const reachable = (await screen.findByText('Hôm nay, A, B, Báo cáo, Sổ khác')).title
+  expect(reachable).toContain('/roadmap')
+  expect(reachable).not.toMatch(/petitions|tasks|kpi/)
+})

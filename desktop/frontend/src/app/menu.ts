@@ -1,7 +1,7 @@
-// What stands in the menu, at most six entries by the officer's seat and rights; everything else is found under "other registers".
+// What stands in the menu, six entries by the officer's seat and rights; everything else is found under "other registers".
 import { useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api/queries'
 import type { Collection } from '../api/types'
-import { useWaitingAsks } from '../asks/queries'
+import { useOfficeAsks, useWaitingAsks } from '../asks/queries'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
 import { useLeaderRows } from '../kpi/queries'
@@ -12,8 +12,8 @@ import { paths, type Route } from './router'
 
 export type Entry = { to: string; label: string; current: boolean; count?: string; hint?: string }
 
-/** A pinned row is in the menu whatever the seat. */
-type Row = Entry & { id: string; shown: boolean; pinned?: boolean }
+/** A pinned row is in the menu whatever the seat. A later one comes with a later phase of the roadmap, unless something waits in it. */
+type Row = Entry & { id: string; shown: boolean; pinned?: boolean; later?: boolean }
 
 type Seat = 'officer' | 'leader' | 'province'
 
@@ -23,7 +23,7 @@ const entries = 6
 const menus: Record<Seat, string[]> = {
   officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'reports', 'overview'],
   leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today'],
-  province: ['offices', 'reports', 'directives', 'rules', 'overview'],
+  province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap'],
 }
 
 /** Whether the first page is what the officer has to do: not at a province, nor for who sees no records. Null: not known yet. */
@@ -62,6 +62,7 @@ function useRows(route: Route): Row[] {
   const hasReports = may('read') && node !== undefined && node.province !== ''
   const owed = (useReports(hasReports && seat !== 'province').data ?? []).filter(({ missing }) => missing > 0).length
   const inbox = useInboxCounts().data
+  const road = useOfficeAsks().data?.roadmap
   const leads = useRights().roles.includes('lanh-dao')
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
@@ -82,25 +83,28 @@ function useRows(route: Route): Row[] {
     { id: 'reports', shown: hasReports, to: paths.reports, label: t('reports.title'), current: at('reports'), ...counted(seat === 'province' ? 0 : owed) },
     { ...tool('stick'), shown: may('write') && plugged, pinned: true },
     { id: 'rules', shown: inProvince && (may('read') || may('manage')), to: paths.rules, label: t(seat === 'province' ? 'rules.title' : 'rules.titleOffice'), hint: t('rules.menuHint'), current: at('rules') },
+    { id: 'roadmap', shown: hasOffices || road !== undefined, to: paths.roadmap, label: t('roadmap.title'), hint: t('roadmap.menuHint'), current: at('roadmap') },
     { id: 'asks', shown: seat === 'province' ? hasOffices : inProvince, to: paths.asks, label: t(seat === 'province' ? 'asks.title' : 'asks.titleOffice'), hint: t('asks.menuHint'), current: at('asks') },
     { ...tool('machine'), shown: true },
     { ...tool('settings'), shown: may('manage'), pinned: !may('read') },
     { ...tool('demo'), shown: node?.demo === true && may('write') },
   ]
-  return rows.filter(({ shown }) => shown)
+  return rows.filter(({ shown }) => shown).map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
 }
 
-export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; inSettings: boolean } {
+export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {
   const { t } = useWords()
-  const rows = useRows(route)
+  const all = useRows(route)
+  const rows = all.filter((row) => row.later !== true)
   const collections = useSchema().data?.collections ?? []
   const pinned = rows.filter((row) => row.pinned === true)
   const wanted = menus[useSeat()].flatMap((id) => rows.filter((row) => row.id === id))
   const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))
-  const menu = [...[...wanted, ...spare].slice(0, entries - 1 - pinned.length), ...pinned]
+  const room = wanted.some(({ id }) => id === 'roadmap') ? entries : entries - 1 // a province's administrator has one more
+  const menu = [...[...wanted, ...spare].slice(0, room - pinned.length), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))
   const count = others.find(({ id }) => id === 'inbox')?.count
   const current = route.page === 'other' || others.some((row) => row.current && row.id !== 'settings')
   const inSettings = route.page === 'settings' || ('collection' in route && collections.some((c) => c.id === route.collection && c.place === 'settings'))
-  return { menu: [...menu, { to: paths.other, label: t('app.other'), current, ...(count === undefined ? {} : { count }) }], others, inSettings }
+  return { menu: [...menu, { to: paths.other, label: t('app.other'), current, ...(count === undefined ? {} : { count }) }], others, later: all.filter((row) => row.later === true), inSettings }
 }

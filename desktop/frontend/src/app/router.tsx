@@ -6,7 +6,7 @@ import type { Heap } from '../api/types'
 /** The lists behind the figures of the first page. */
 const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official', 'mine']
 
-const singles = ['reminders', 'kpi', 'morning', 'approvals', 'directives', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes', 'asks', 'rules'] as const
+const singles = ['reminders', 'kpi', 'morning', 'approvals', 'directives', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes', 'asks', 'roadmap', 'rules'] as const
 type Single = (typeof singles)[number]
 
 export type Route =
@@ -49,6 +49,7 @@ export const paths = {
   machine: '/machine',
   asks: '/asks',
   rules: '/rules',
+  roadmap: '/roadmap',
   other: '/other',
   communes: '/communes',
   /** One of a province's offices. */

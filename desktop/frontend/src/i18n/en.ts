@@ -8,6 +8,7 @@ import { figuresEn } from './figures'
 import { filesEn } from './files'
 import { pickerEn } from './picker'
 import { asksEn } from './asks'
+import { roadmapEn } from './roadmap'
 import { rulesEn } from './rules'
 import { inboxEn } from './inbox'
 import { receptionEn } from './reception'
@@ -349,6 +350,7 @@ export const en: typeof vi = {
   picker: pickerEn,
   asks: asksEn,
   rules: rulesEn,
+  roadmap: roadmapEn,
   signIn: {
     title: 'Sign in',
     officer: 'Officer',

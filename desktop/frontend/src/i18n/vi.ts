@@ -8,6 +8,7 @@ import { figuresVi } from './figures'
 import { filesVi } from './files'
 import { pickerVi } from './picker'
 import { asksVi } from './asks'
+import { roadmapVi } from './roadmap'
 import { rulesVi } from './rules'
 import { inboxVi } from './inbox'
 import { receptionVi } from './reception'
@@ -347,6 +348,7 @@ export const vi = {
   picker: pickerVi,
   asks: asksVi,
   rules: rulesVi,
+  roadmap: roadmapVi,
   signIn: {
     title: 'Đăng nhập',
     officer: 'Cán bộ',

@@ -74,6 +74,11 @@ export function RuleForm(props: RuleFormProps) {
             <Button disabled={form.tried === undefined || form.sending} onClick={form.submit}>
               {form.communes.length === 0 ? t('rules.sendAll') : t('asks.sendTo', { n: form.communes.length })}
             </Button>
+            {form.replaces === '' && (
+              <Button variant="default" title={t('roadmap.sendRuleHint')} disabled={form.tried === undefined || form.sending} onClick={form.inWaves}>
+                {t('roadmap.sendRule')}
+              </Button>
+            )}
             <Button variant="default" onClick={cancel}>
               {t('record.cancel')}
             </Button>

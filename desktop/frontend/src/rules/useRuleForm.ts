@@ -59,8 +59,8 @@ export function useRuleForm(props: RuleFormProps) {
     mutationFn: (both: [RuleDraft, RuleExample]) => api.tryRule(...both),
     onError: (error) => setErrors(placeErrors(collection, asProblem(error)).fields),
   })
-  const send = useSend(api.sendRule, () => {
-    notice(t('asks.queued'))
+  const send = useSend(async (sent: RuleDraft) => ({ ...sent, ...(await api.sendRule(sent)) }), ({ waves }) => {
+    notice(t(waves === true ? 'roadmap.ruleSent' : 'asks.queued'))
     close()
   })
   const complete = Object.keys(reading.complaints).length === 0
@@ -74,6 +74,7 @@ export function useRuleForm(props: RuleFormProps) {
     if (tried === undefined) tryOut()
     else if (!send.isPending) send.mutate(rule)
   }
+  const inWaves = () => send.mutate({ ...rule, waves: true })
   const type = (name: string, text: string) => {
     setDraft((last) => {
       // A slip begins as the one that ships, unless somebody has worked on its text.
@@ -83,5 +84,5 @@ export function useRuleForm(props: RuleFormProps) {
     setErrors((last) => Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)))
   }
   const dirty = changedFields(opened, draft).length > 0
-  return { fields, replaces, draft, type, errors, dirty, communes, setCommunes, where, setWhere, tried, tryOut, submit, sending: send.isPending, problem: send.error ?? trial.error }
+  return { fields, replaces, draft, type, errors, dirty, communes, setCommunes, where, setWhere, tried, tryOut, submit, inWaves, sending: send.isPending, problem: send.error ?? trial.error }
 }

@@ -1,0 +1,98 @@
+// An office's own place on the roadmap, and its word on what has come in a wave.
+import { Button, TextInput } from '@mantine/core'
+import { useState, type SyntheticEvent } from 'react'
+import { useApi } from '../api/queries'
+import type { OfficeNews } from '../api/roadmap'
+import { useMenu } from '../app/menu'
+import { Link } from '../app/router'
+import asks from '../asks/asks.module.css'
+import { useOfficeAsks, useSend } from '../asks/queries'
+import { showDate } from '../format/time'
+import { useWords } from '../i18n'
+import node from '../node/node.module.css'
+import offices from '../offices/offices.module.css'
+import { Heading } from '../ui/Heading'
+import { ProblemNote } from '../ui/ProblemNote'
+import { Reading } from '../ui/Reading'
+import css from './roadmap.module.css'
+import { bounds, checkOf, titleOf } from './words'
+
+export function OfficeRoadmap() {
+  const { t, label } = useWords()
+  const { data, error, isLoading } = useOfficeAsks()
+  const { later } = useMenu({ page: 'roadmap' })
+  if (isLoading) return <Reading />
+  const road = data?.roadmap
+  const lacks = (road?.lacks ?? []).flatMap((lack) => {
+    const check = checkOf(road?.phases ?? [], lack)
+    return check === undefined ? [] : [{ check, since: lack.since }]
+  })
+  return (
+    <div className={offices.page}>
+      <Heading document={t('roadmap.title')}>{t('roadmap.title')}</Heading>
+      {error !== null ? <ProblemNote error={error} /> : road === undefined && <p>{t('roadmap.unplaced')}</p>}
+      <ol className={css.phases}>
+        {road?.phases.map((phase, i) => (
+          <li key={i} aria-current={road.phase === i + 1 && 'step'}>
+            <h2>{`${i + 1} · ${label(phase.label)}`}</h2>
+            {road.phase === i + 1 && <small>{[t('roadmap.here'), road.since === '' ? '' : t('roadmap.since', { day: showDate(road.since) })].join(' ')}</small>}
+          </li>
+        ))}
+      </ol>
+      {road !== undefined && road.news.length > 0 && (
+        <section className={node.card}>
+          <h2>{t('roadmap.news')}</h2>
+          <p className={offices.soft}>{t('roadmap.newsHint')}</p>
+          {road.news.map((news) => (
+            <News key={news.id} news={news} />
+          ))}
+        </section>
+      )}
+      {lacks.length > 0 && (
+        <section className={node.card}>
+          <h2>{t('roadmap.lacks')}</h2>
+          {lacks.map(({ check, since }) => (
+            <p key={check.id}>
+              {`${label(check.label)}: ${bounds(check, t)}`} <span className={offices.soft}>{t('roadmap.since', { day: showDate(since) })}</span>
+            </p>
+          ))}
+        </section>
+      )}
+      {later.length > 0 && (
+        <p className={css.later}>
+          {t('roadmap.later')}
+          {later.map((page) => (
+            <Link key={page.to} to={page.to}>
+              {page.label}
+            </Link>
+          ))}
+        </p>
+      )}
+    </div>
+  )
+}
+
+function News({ news }: { news: OfficeNews }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [text, setText] = useState('')
+  const tell = useSend(
+    (words: string) => api.tellTrouble(news.id, words),
+    () => setText(''),
+  )
+  const told = news.trouble !== ''
+  const submit = (event: SyntheticEvent) => {
+    event.preventDefault()
+    tell.mutate(told ? '' : text)
+  }
+  return (
+    <form className={asks.buttons} onSubmit={submit}>
+      <b>{titleOf(news, t)}</b>
+      {told ? t('roadmap.told', { text: news.trouble }) : <TextInput flex={1} maxLength={300} aria-label={t('roadmap.trouble')} placeholder={t('roadmap.trouble')} value={text} onChange={(e) => setText(e.currentTarget.value)} />}
+      <Button type="submit" variant="default" disabled={tell.isPending || (!told && text.trim() === '')}>
+        {t(told ? 'roadmap.fine' : 'roadmap.tell')}
+      </Button>
+      {tell.isError && <ProblemNote error={tell.error} />}
+    </form>
+  )
+}

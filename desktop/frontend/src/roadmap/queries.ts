@@ -1,0 +1,16 @@
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useApi } from '../api/queries'
+
+/** The roadmap moves by days. */
+const lookMs = 60_000
+
+export function useRoadmap(enabled = true) {
+  const api = useApi()
+  return useQuery({ queryKey: ['roadmap'], queryFn: api.roadmap, refetchInterval: lookMs, staleTime: 0, enabled })
+}
+
+export function useOrder() {
+  const api = useApi()
+  const client = useQueryClient()
+  return useMutation({ mutationFn: api.steerRoadmap, onSettled: () => client.invalidateQueries({ queryKey: ['roadmap'] }) })
+}

@@ -1,0 +1,181 @@
+package demo
+
+import (
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/sample"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/waves"
+)
+
+// The releases of the story: offices begin with the first, and the last doesn't start in 1 GiB.
+const releaseOld, releaseGood, releaseBad = "1.3.0", "1.4.0", "1.5.0"
+
+const system = "linux/amd64"
+
+// The days of the story on which the administrator does something.
+const (
+	dayGood  = 22
+	dayBad   = 54
+	dayPhase = 64
+)
+
+// road plays a province's last months day by day, for the roadmap. The province is the real
+// program and decides everything itself; its administrator only gives the orders of [road.steer].
+type road struct {
+	*story
+	offices []*traveller
+	room    string
+}
+
+// travel is tell for all offices at once.
+func (s *story) travel(ctx context.Context, all []*neighbour, o Order, pack *schema.Pack, random io.Reader) (err error) {
+	r, first := &road{story: s}, midnight(s.now).AddDate(0, 0, 1-daysKnown)
+	if r.room, err = os.MkdirTemp("", "vungxa-demo-"); err != nil {
+		return fmt.Errorf("make room for the neighbours' saves: %w", err)
+	}
+	defer func() {
+		for _, t := range r.offices {
+			err = errors.Join(err, t.close())
+		}
+		err = errors.Join(err, os.RemoveAll(r.room))
+	}()
+	*s.clock = first
+	records := slices.Collect(sample.Generate(o.Seed+1, o.Now, pack))
+	for i, n := range all {
+		t, err := r.set(n, i, records, pack, random)
+		if err != nil {
+			return err
+		}
+		r.offices = append(r.offices, t)
+		if err := s.past.Join(Nodes[0].Officer.Name, n.office, [][]byte{n.machines[0].certificate}); err != nil {
+			return err
+		}
+	}
+	if err := errors.Join(s.importSites(all), r.publish(random)); err != nil {
+		return err
+	}
+	for n, day := 0, first; day.Add(closing).Before(s.now); n, day = n+1, day.AddDate(0, 0, 1) {
+		if err := r.play(ctx, n, day); err != nil {
+			return fmt.Errorf("day %d of the roadmap's story: %w", n, err)
+		}
+	}
+	return nil
+}
+
+// publish gives the province two signed releases. Their files are no programs, and are for a
+// system that no machine is, so that none can be installed by mistake.
+func (r *road) publish(random io.Reader) error {
+	public, key, err := ed25519.GenerateKey(random)
+	if err != nil {
+		return err
+	}
+	if err := r.past.Trust(public); err != nil {
+		return err
+	}
+	for _, version := range []string{releaseGood, releaseBad} {
+		file, err := update.Pack(r.room, "sample/none", []byte("sample "+version), nil)
+		if err != nil {
+			return err
+		}
+		m := update.Manifest{Version: version, Reads: []uint32{1}, Notes: "Dữ liệu mẫu", MadeMS: r.clock.UnixMilli(), Files: []update.File{file}}
+		signed, err := m.Sign(key)
+		if err == nil {
+			err = os.WriteFile(filepath.Join(r.room, update.ManifestFile), signed, 0o600)
+		}
+		if err == nil {
+			_, err = r.past.Roadmap().Releases.Add(r.room)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// closing is when offices end their day, and those with a line call.
+const closing = 17 * time.Hour
+
+func (r *road) play(ctx context.Context, n int, day time.Time) error {
+	var calling []*traveller
+	var segments []*wire.Segment
+	for _, t := range r.offices {
+		if !day.Before(t.ends) {
+			continue
+		}
+		*r.clock = day.Add(closing)
+		if err := t.work(ctx); err != nil {
+			return err
+		}
+		if t.on(day) && r.draw.Float64() < t.often {
+			sent, err := unsent(t.engine, t.scope(), t.sent, t.machines[0].keys.Device())
+			if err != nil {
+				return err
+			}
+			calling, segments = append(calling, t), append(segments, sent...)
+		}
+	}
+	if err := r.past.Take(ctx, segments); err != nil {
+		return err
+	}
+	err := r.past.Together(func() (err error) {
+		for _, t := range calling {
+			err = errors.Join(err, t.speak(r.story, day))
+		}
+		return err
+	})
+	for _, t := range calling {
+		*r.clock = day.Add(closing + time.Minute)
+		err = errors.Join(err, t.listen(ctx, r.past))
+	}
+	if *r.clock = day.Add(closing + 5*time.Minute); err != nil || n < dayGood {
+		return err
+	}
+	r.past.Engine().Figures().Wait()
+	if err := r.past.Roadmap().Round(ctx); err != nil {
+		return err
+	}
+	return r.steer(ctx, n)
+}
+
+// steer is the administrator, who also takes back what has stopped by itself, two days later.
+func (r *road) steer(ctx context.Context, day int) error {
+	province := r.past.Roadmap()
+	codes := func(every int) (some []string) {
+		for i, t := range r.offices {
+			if i%8 < every {
+				some = append(some, t.office.Commune.Code)
+			}
+		}
+		return some
+	}
+	orders := map[int][]roadmap.RoadmapOrder{
+		dayGood: {
+			{Do: "set", Communes: codes(7), Trained: new(1)}, {Do: "set", Communes: codes(6), Trained: new(2)},
+			{Do: roadmap.Release, Version: releaseGood, Communes: codes(8)},
+		},
+		dayBad:   {{Do: roadmap.Release, Version: releaseBad, Communes: codes(8)}},
+		dayPhase: {{Do: roadmap.NextPhase, Phase: 3, Communes: codes(8)}},
+	}[day]
+	page, err := province.Read(ctx)
+	for _, going := range page.Rollouts {
+		if last := going.Story[len(going.Story)-1]; going.State == waves.Stopped && r.clock.Sub(time.UnixMilli(last.AtMS)) >= 48*time.Hour {
+			orders = append(orders, roadmap.RoadmapOrder{Do: "back", Rollout: going.ID})
+		}
+	}
+	for _, order := range orders {
+		err = errors.Join(err, province.Do(ctx, Nodes[0].Officer.Name, order))
+	}
+	return err
+}

@@ -1,0 +1,126 @@
+package roadmap
+
+import (
+	"context"
+	"slices"
+	"strconv"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/waves"
+)
+
+// What goes out in waves.
+const (
+	Release   = "release"
+	Rule      = "rule"
+	NextPhase = "phase"
+)
+
+// cargo is how one kind of thing reaches communes. Doing something twice does no harm.
+type cargo interface {
+	offer(ctx context.Context, by string, r *rollout, communes []string) error
+	takeBack(ctx context.Context, by string, r *rollout) error
+	// evidence is what the offices have said of it, by commune.
+	evidence(r *rollout) (map[string]waves.Evidence, error)
+}
+
+func (p *Province) cargo(kind string) cargo {
+	return map[string]cargo{Release: releaseCargo{p}, Rule: ruleCargo{news{p}}, NextPhase: phaseCargo{news{p}}}[kind]
+}
+
+// news tells offices that something has come in a wave. They answer in the same record.
+type news struct{ *Province }
+
+func (n news) announce(ctx context.Context, by string, r *rollout, communes []string, withdrawn bool) error {
+	var saves []engine.Save
+	for _, code := range communes {
+		values := map[string]any{"Dot": r.ID, "Loai": r.Kind, "Ten": r.Title, "DaRut": withdrawn}
+		saves = append(saves, saveFor(by, code, engine.Change{Collection: News, Key: r.ID, Values: values}))
+	}
+	return n.save(ctx, saves...)
+}
+
+func (n news) evidence(r *rollout) (map[string]waves.Evidence, error) {
+	said := map[string]waves.Evidence{}
+	return said, n.Engine.EachPlaced(News, func(p engine.Placed) error {
+		if text(p, "Dot") == r.ID {
+			said[communeOf(p)] = waves.Evidence{TookMS: number(p, "NhanLuc"), Fault: text(p, "TrucTrac"), Returned: p.Values["DaRut"] == true && p.Arrived}
+		}
+		return nil
+	})
+}
+
+type ruleCargo struct{ news }
+
+var errRuleChanged = node.Errorf(node.Conflict, "Quy định này đã được sửa hoặc ngừng ở trang Quy định, nên không gửi tiếp được.",
+	"this rule was changed or ended on the page of rules, so it can't go further")
+
+func (c ruleCargo) offer(ctx context.Context, by string, r *rollout, communes []string) error {
+	if err := c.post(ctx, r, communes); err != nil {
+		return err
+	}
+	return c.announce(ctx, by, r, communes, false)
+}
+
+func (c ruleCargo) post(ctx context.Context, r *rollout, communes []string) error {
+	holders, err := c.Rules.Holders(r.Subject)
+	if err != nil {
+		return err
+	}
+	if r.Open > 0 && len(holders) == 0 {
+		return errRuleChanged
+	}
+	return c.Rules.Post(ctx, r.letter, slices.DeleteFunc(slices.Clone(communes), func(code string) bool { return slices.Contains(holders, code) }))
+}
+
+// finish gives a rule for the whole province to the communes that were in no wave.
+func (c ruleCargo) finish(ctx context.Context, r *rollout) error {
+	if !r.letter.Everyone {
+		return nil
+	}
+	var everyone []string
+	for _, commune := range c.Rules.Communes {
+		everyone = append(everyone, commune.Code)
+	}
+	return c.post(ctx, r, everyone)
+}
+
+func (c ruleCargo) takeBack(ctx context.Context, by string, r *rollout) error {
+	if err := c.Rules.End(ctx, by, r.Subject, ""); err != nil && node.CodeOf(err) != node.NotFound {
+		return err
+	}
+	return c.announce(ctx, by, r, r.Communes(r.Offered), true)
+}
+
+type phaseCargo struct{ news }
+
+func (c phaseCargo) offer(ctx context.Context, by string, r *rollout, communes []string) error {
+	return c.move(ctx, by, r, communes, false)
+}
+
+func (c phaseCargo) takeBack(ctx context.Context, by string, r *rollout) error {
+	return c.move(ctx, by, r, r.Communes(r.Offered), true)
+}
+
+// move leaves alone the communes that somebody has put into another phase meanwhile.
+func (c phaseCargo) move(ctx context.Context, by string, r *rollout, communes []string, back bool) error {
+	m, err := c.Map()
+	if err != nil {
+		return err
+	}
+	to, _ := strconv.Atoi(r.Subject) // checked when it was planned
+	from := to - 1
+	if back {
+		from, to = to, from
+	}
+	_, err = c.keepPhases(ctx, m, by, func(commune *CommunePhase) {
+		if commune.Phase == from && to <= len(m.Phases) && slices.Contains(communes, commune.Code) {
+			commune.moveTo(to)
+		}
+	})
+	if err != nil {
+		return err
+	}
+	return c.announce(ctx, by, r, communes, back)
+}

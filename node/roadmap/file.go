@@ -1,0 +1,134 @@
+// Package roadmap takes a province's communes through the phases of deploy/roadmap, and sends
+// releases, rules and phases out in the waves that package waves decides on.
+//
+// A [Province] measures each commune from what it holds anyway: beats, figures and records. It
+// keeps a commune's phase as a record in that commune's scope, so an [Office] learns by any line
+// or stick which pages to show. The events of rollouts are records in the province's own scope.
+// Everything is written through raft, and a round that was cut short is simply made again.
+package roadmap
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/schema/yamlfile"
+	"github.com/vungxa/vungxa/node/waves"
+)
+
+// FileName is the file in a province's directory that replaces the roadmap that ships.
+const FileName = "roadmap.yaml"
+
+// Map is the roadmap.
+type Map struct {
+	Phases []Phase      `yaml:"phases"`
+	Waves  waves.Policy `yaml:"waves"`
+}
+
+// Phase is one step of it. Phases are numbered from 1.
+type Phase struct {
+	Label node.Text    `json:"label" yaml:"label"`
+	Pages []string     `json:"-" yaml:"pages"`
+	Needs []PhaseCheck `json:"needs" yaml:"needs" nullable:"false"`
+	Proof []PhaseCheck `json:"proof" yaml:"proof" nullable:"false"`
+}
+
+// PhaseCheck is a bound on a measure or a figure.
+type PhaseCheck struct {
+	ID      string    `json:"id" yaml:"id"`
+	Label   node.Text `json:"label" yaml:"label"`
+	Measure string    `json:"measure,omitempty" yaml:"measure"`
+	Figure  string    `json:"figure,omitempty" yaml:"figure"`
+	AtLeast *int      `json:"at_least,omitempty" yaml:"at_least"`
+	AtMost  *int      `json:"at_most,omitempty" yaml:"at_most"`
+}
+
+func (c PhaseCheck) of() string { return c.Measure + c.Figure }
+
+// holds is false for what is unknown.
+func (c PhaseCheck) holds(values map[string]float64) bool {
+	v, known := values[c.of()]
+	return known && (c.AtLeast == nil || v >= float64(*c.AtLeast)) && (c.AtMost == nil || v <= float64(*c.AtMost))
+}
+
+// Read reads a roadmap, and says by key what is wrong with it.
+func Read(b []byte, pack *schema.Pack) (*Map, error) {
+	m := &Map{}
+	_, err := yamlfile.Read(FileName, b, m)
+	if err == nil {
+		err = m.check(pack)
+	}
+	if err != nil {
+		return nil, node.Errorf(node.Invalid, "Tệp lộ trình có chỗ cần sửa: %v", "the roadmap has to be corrected: %v", err.Error())
+	}
+	return m, nil
+}
+
+func (m *Map) check(pack *schema.Pack) error {
+	wrong := func(key, what string) error { return &yamlfile.Problem{File: FileName, Key: key, What: what} }
+	seen := map[string]bool{}
+	for i, p := range m.Phases {
+		key := fmt.Sprintf("phases[%d]", i)
+		m.Phases[i].Needs, m.Phases[i].Proof = append([]PhaseCheck{}, p.Needs...), append([]PhaseCheck{}, p.Proof...)
+		for _, c := range slices.Concat(p.Needs, p.Proof) {
+			_, figure := pack.Figure(c.Figure)
+			switch {
+			case c.ID == "" || seen[c.ID] || c.Label.VI == "" || p.Label.VI == "":
+				return wrong(key, "a phase needs a label, and each check a label and an id of its own")
+			case !(figure && c.Measure == "" || c.Figure == "" && measures[c.Measure] != nil):
+				return wrong(key, fmt.Sprintf("%s: name one measure or one figure that exists", c.ID))
+			case c.AtLeast == nil && c.AtMost == nil:
+				return wrong(key, fmt.Sprintf("%s: give at_least or at_most", c.ID))
+			}
+			seen[c.ID] = true
+		}
+	}
+	w := m.Waves
+	switch {
+	case len(m.Phases) == 0:
+		return wrong("phases", "there is none")
+	case slices.Min(append([]int{w.WorkDays, w.Well, w.LeastWell, w.Faults, w.FaultShare, w.SilentDays}, w.Shares...)) < 1 || w.Well > 100:
+		return wrong("waves", "give every number, from 1; well is at most 100")
+	}
+	return nil
+}
+
+// toLeave returns what stands between a phase and the next: its proof, and the next one's needs.
+func (m *Map) toLeave(phase int) []PhaseCheck {
+	if phase >= len(m.Phases) {
+		return m.Phases[len(m.Phases)-1].Proof
+	}
+	return slices.Concat(m.Phases[phase-1].Proof, m.Phases[phase].Needs)
+}
+
+// proved is the last of the phases that some values prove without a gap, or the first.
+func (m *Map) proved(values map[string]float64) int {
+	for i, p := range m.Phases {
+		if slices.ContainsFunc(p.Proof, func(c PhaseCheck) bool { return !c.holds(values) }) {
+			return max(1, i)
+		}
+	}
+	return len(m.Phases)
+}
+
+// pagesAfter lists the pages that later phases bring.
+func (m *Map) pagesAfter(phase int) string {
+	var pages []string
+	for _, p := range m.Phases[phase:] {
+		pages = append(pages, p.Pages...)
+	}
+	return strings.Join(pages, " ")
+}
+
+func (m *Map) figures() (ids []string) {
+	for _, p := range m.Phases {
+		for _, c := range slices.Concat(p.Needs, p.Proof) {
+			if c.Figure != "" && !slices.Contains(ids, c.Figure) {
+				ids = append(ids, c.Figure)
+			}
+		}
+	}
+	return ids
+}

@@ -1,0 +1,162 @@
+package roadmap
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/formula"
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/views/figures"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// Commune is what a province knows of one of its communes.
+type Commune struct {
+	Code, Name string
+	Joined     bool
+	Region     int
+	Line       string // the cable or mast that it shares
+	HeardMS    int64
+	BackupMS   *int64
+	Machines   map[crdt.Device]fleet.Machine // that aren't cut off
+}
+
+// observed is a commune with what its records say.
+type observed struct {
+	Commune
+	now                                     time.Time
+	record                                  engine.Placed // of its phase; without values: there is none yet
+	suggestions, suggestionsOff, directives int
+}
+
+// measures return a value, and whether it is known.
+var measures = map[string]func(*observed) (int, bool){
+	"machines":    func(o *observed) (int, bool) { return len(o.Machines), true },
+	"trained":     func(o *observed) (int, bool) { return int(number(o.record, "TapHuan")), true },
+	"suggestions": func(o *observed) (int, bool) { return o.suggestions - o.suggestionsOff, true },
+	"directives":  func(o *observed) (int, bool) { return o.directives, true },
+	"power_cuts":  (*observed).powerCuts,
+	"disk_full": func(o *observed) (int, bool) {
+		return o.most(func(m fleet.Machine) int { return int(m.Last.Full) })
+	},
+	"contact_weeks": func(o *observed) (int, bool) { return o.contacts(7), true },
+	"backup_days": func(o *observed) (int, bool) {
+		if o.BackupMS == nil {
+			return 0, false
+		}
+		return int(max(0, o.now.Sub(time.UnixMilli(*o.BackupMS))/day)), true
+	},
+}
+
+const day = 24 * time.Hour
+
+// most is the largest value among the machines that have said how they are.
+func (o *observed) most(value func(fleet.Machine) int) (n int, known bool) {
+	for _, m := range o.Machines {
+		if m.Last.Number > 0 {
+			n, known = max(n, value(m)), true
+		}
+	}
+	return n, known
+}
+
+func (o *observed) powerCuts() (int, bool) {
+	since := uint64(o.now.Add(-7*day).Unix() / 60)
+	return o.most(func(m fleet.Machine) int {
+		return len(slices.DeleteFunc(slices.Clone(m.CutsMin), func(at uint64) bool { return at < since }))
+	})
+}
+
+// contacts cuts the last four weeks into parts of some days, and counts those with a contact.
+func (o *observed) contacts(days time.Duration) int {
+	parts := map[time.Duration]bool{}
+	for _, m := range o.Machines {
+		m.Touched.Each(func(hour time.Time) {
+			if ago := o.now.Sub(hour); ago >= 0 && ago < 28*day {
+				parts[ago/(days*day)] = true
+			}
+		})
+	}
+	return len(parts)
+}
+
+// observe returns all communes, whether or not they have joined.
+func (p *Province) observe() (list []*observed, err error) {
+	communes, err := p.Communes()
+	if err != nil {
+		return nil, err
+	}
+	byCode, now := map[string]*observed{}, p.Now().In(p.Pack.Zone())
+	for _, c := range communes {
+		byCode[c.Code] = &observed{Commune: c, now: now, suggestions: p.kindsOfSuggestions()}
+		list = append(list, byCode[c.Code])
+	}
+	for collection, take := range map[string]func(*observed, engine.Placed){
+		Phases:                func(o *observed, r engine.Placed) { o.record = r },
+		"suggestions":         (*observed).takeSwitches,
+		"directives":          (*observed).takeDirective,
+		"province_directives": (*observed).takeDirective,
+	} {
+		err = cmp.Or(err, p.Engine.EachPlaced(collection, func(r engine.Placed) error {
+			if o := byCode[communeOf(r)]; o != nil {
+				take(o, r)
+			}
+			return nil
+		}))
+	}
+	return list, err
+}
+
+func (p *Province) kindsOfSuggestions() (n int) {
+	c, _ := p.Pack.Collection("suggestions")
+	for _, f := range c.Fields {
+		if f.Type == "bool" {
+			n++
+		}
+	}
+	return n
+}
+
+func (o *observed) takeSwitches(r engine.Placed) {
+	for _, v := range r.Values {
+		if on, is := v.(bool); is && !on {
+			o.suggestionsOff++
+		}
+	}
+}
+
+// takeDirective counts one that the office has issued or acknowledged, and whose four weeks of
+// measuring have ended within the last 90 days.
+func (o *observed) takeDirective(r engine.Placed) {
+	issued, taken := text(r, "NgayGiao"), text(r, "Ma") == "" || number(r, "NgayNhan") != 0
+	ago := func(days int) string { return o.now.AddDate(0, 0, -days).Format(time.DateOnly) }
+	if taken && text(r, "NgayRut") == "" && ago(28+90) <= issued && issued <= ago(28) {
+		o.directives++
+	}
+}
+
+// values returns what is known of a commune, by measure and figure.
+func (p *Province) values(ctx context.Context, m *Map, o *observed) (map[string]float64, error) {
+	values := map[string]float64{}
+	for name, measure := range measures {
+		if n, known := measure(o); known {
+			values[name] = float64(n)
+		}
+	}
+	clock, err := p.Engine.Figures().Clock()
+	if err != nil {
+		return nil, err
+	}
+	ids, q := m.figures(), figures.Query{Range: tally.Range{From: clock.Today() - 29, To: clock.Today()}, Scopes: []string{"c/" + o.Code}}
+	found, err := p.Engine.Figures().Values(ctx, q, ids...)
+	for i, v := range found {
+		if v.State == formula.Known {
+			values[ids[i]] = v.N
+		}
+	}
+	return values, err
+}

@@ -1,0 +1,144 @@
+package roadmap
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Office reads its place on the roadmap, and tells the province what has come and how it goes.
+type Office struct {
+	Engine interface {
+		Records
+		Save(context.Context, engine.Save) ([]crdt.RecordID, error)
+	}
+	Pack *schema.Pack
+	Map  func() (*Map, error) // only for its words: the province may have another
+	Now  func() time.Time
+}
+
+// OfficePhase is what an office sees of the roadmap.
+type OfficePhase struct {
+	Phases []Phase      `json:"phases" nullable:"false"`
+	Phase  int          `json:"phase"`
+	Since  string       `json:"since"`
+	Lacks  []Lack       `json:"lacks" nullable:"false"`
+	Later  []string     `json:"later" nullable:"false" doc:"Rows of the menu that later phases bring. Their addresses work all the same."`
+	News   []OfficeNews `json:"news" nullable:"false"`
+}
+
+// OfficeNews is a rule or a phase that came in a wave.
+type OfficeNews struct {
+	ID      string `json:"id"`
+	Kind    string `json:"kind"`
+	Title   string `json:"title" doc:"A rule's basis, or a phase's number."`
+	Trouble string `json:"trouble" doc:"What an officer has told the province."`
+}
+
+// What an office was when its phase first reached it.
+const starting, working = "starting", "working"
+
+// Read returns nil until a province has placed the office.
+func (o *Office) Read() (*OfficePhase, error) {
+	placed, err := all(o.Engine, Phases)
+	if err != nil || len(placed) == 0 {
+		return nil, err
+	}
+	record := placed[0]
+	out := &OfficePhase{Phases: []Phase{}, Phase: int(number(record, "Buoc")), Since: text(record, "TuNgay"), Lacks: []Lack{}, Later: []string{}, News: []OfficeNews{}}
+	if m, err := o.Map(); err == nil { // the menu doesn't depend on it
+		out.Phases = m.Phases
+	}
+	if text(record, "BatDau") == starting {
+		out.Later = append(out.Later, strings.Fields(text(record, "TrangSau"))...)
+	}
+	days := daysOf(record)
+	for _, check := range slices.Sorted(maps.Keys(days)) {
+		if check != readyKey {
+			out.Lacks = append(out.Lacks, Lack{Check: check, Since: days[check]})
+		}
+	}
+	news, err := all(o.Engine, News)
+	for _, n := range news {
+		if n.Values["DaRut"] != true && o.Now().Sub(time.UnixMilli(number(n, "NhanLuc"))) < followed {
+			out.News = append(out.News, OfficeNews{text(n, "Dot"), text(n, "Loai"), text(n, "Ten"), text(n, "TrucTrac")})
+		}
+	}
+	return out, err
+}
+
+// Confirm notes since when the office has what came in a wave. It also notes, once, whether the
+// office was at work before it had a phase: such an office never loses a page.
+func (o *Office) Confirm(ctx context.Context) error {
+	placed, errPhases := all(o.Engine, Phases)
+	news, errNews := all(o.Engine, News)
+	if err := errors.Join(errPhases, errNews); err != nil {
+		return err
+	}
+	var changes []engine.Change
+	for _, p := range placed {
+		if text(p, "BatDau") == "" && text(p, "TrangSau") != "" {
+			was, err := o.was()
+			if err != nil {
+				return err
+			}
+			changes = append(changes, engine.Change{Collection: Phases, Record: &p.ID, Values: map[string]any{"BatDau": was}})
+		}
+	}
+	for _, n := range news {
+		if n.Values["NhanLuc"] == nil && n.Values["DaRut"] != true {
+			changes = append(changes, engine.Change{Collection: News, Record: &n.ID, Values: map[string]any{"NhanLuc": o.Now().UnixMilli()}})
+		}
+	}
+	return o.save(ctx, keeper, changes)
+}
+
+var errFound = errors.New("there is a record")
+
+func (o *Office) was() (string, error) {
+	for _, c := range o.Pack.Collections {
+		if c.Place != "" || c.KeptBy != "" {
+			continue
+		}
+		if err := o.Engine.EachPlaced(c.ID, func(engine.Placed) error { return errFound }); errors.Is(err, errFound) {
+			return working, nil
+		} else if err != nil {
+			return "", err
+		}
+	}
+	return starting, nil
+}
+
+// Tell says what is wrong with something that came in a wave. Without words it takes that back.
+func (o *Office) Tell(ctx context.Context, by, id, words string) error {
+	news, err := all(o.Engine, News)
+	if err != nil {
+		return err
+	}
+	at := slices.IndexFunc(news, func(n engine.Placed) bool { return text(n, "Dot") == id })
+	if at < 0 {
+		return errNoRollout
+	}
+	c, _ := o.Pack.Collection(News)
+	field, _ := c.Field("TrucTrac")
+	value, fault := field.Parse(words)
+	if fault != nil {
+		return &node.Error{Code: node.Invalid, Message: fault.Message}
+	}
+	return o.save(ctx, by, []engine.Change{{Collection: News, Record: &news[at].ID, Values: map[string]any{"TrucTrac": value}}})
+}
+
+func (o *Office) save(ctx context.Context, by string, changes []engine.Change) (err error) {
+	if len(changes) > 0 {
+		_, err = o.Engine.Save(ctx, engine.Save{Officer: by, Keeper: keeper, Class: crdt.ClassRecords, Changes: changes})
+	}
+	return err
+}

@@ -1,0 +1,122 @@
+package roadmap
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/node/waves"
+)
+
+type releaseCargo struct{ *Province }
+
+func (c releaseCargo) offer(ctx context.Context, by string, r *rollout, communes []string) error {
+	return c.Releases.Offer(ctx, by, r.Subject, communes, false)
+}
+
+func (c releaseCargo) takeBack(ctx context.Context, by string, r *rollout) error {
+	return c.Releases.Withdraw(ctx, by, r.Subject, nil)
+}
+
+// hold spares the offices that don't run a release yet, while it is paused or stopped.
+func (c releaseCargo) hold(ctx context.Context, by string, r *rollout) error {
+	said, err := c.evidence(r) // since the last round too
+	spared := r.Communes(func(to waves.Recipient) bool {
+		return r.Offered(to) && to.State == waves.Waiting && said[to.Code].TookMS == 0
+	})
+	if err != nil || len(spared) == 0 {
+		return err
+	}
+	return c.Releases.Withdraw(ctx, by, r.Subject, spared)
+}
+
+func (c releaseCargo) evidence(r *rollout) (map[string]waves.Evidence, error) {
+	outcomes, err := c.Releases.Outcomes(r.Subject)
+	said := map[string]waves.Evidence{}
+	for _, o := range outcomes {
+		e := waves.Evidence{Returned: o.State == updates.Back}
+		switch o.State {
+		case updates.Running:
+			e.TookMS = max(1, o.AtMS)
+		case updates.Failed:
+			e.Fault = cmp.Or(string(o.Reason), string(updates.Failed))
+		}
+		for _, m := range o.Machines {
+			if m.State == o.State {
+				e.Traits = append(e.Traits, traitsOf(m)...)
+			}
+		}
+		said[o.Commune] = e
+	}
+	return said, err
+}
+
+// traitsOf rounds memory up to GiB: a system reports somewhat less than is built in.
+func traitsOf(m updates.Report) (traits []string) {
+	if m.MemoryMiB > 0 {
+		traits = append(traits, fmt.Sprint("memory:", (m.MemoryMiB+1023)/1024))
+	}
+	if m.System != "" {
+		traits = append(traits, "system:"+m.System)
+	}
+	return traits
+}
+
+// beginRelease leaves out the offices whose machines all run that version, or a later one.
+func (p *Province) beginRelease(ctx context.Context, m *Map, by, version string, chosen []*CommunePhase) error {
+	versions, err := p.versions()
+	if err != nil {
+		return err
+	}
+	if !slices.Contains(versions, version) {
+		return node.Errorf(node.NotFound, "Tỉnh không có bản %q. Hãy thêm nó bằng vungxa update add.", "the province has no release %q; add it with vungxa update add", version)
+	}
+	behind := slices.DeleteFunc(chosen, func(c *CommunePhase) bool {
+		for _, machine := range c.observed.Machines {
+			if update.Compare(machine.Last.Version, version) < 0 {
+				return false
+			}
+		}
+		return true
+	})
+	return p.begin(ctx, m, waves.RolloutEvent{By: by, Kind: Release, Subject: version, Title: version}, rules.Letter{}, behind)
+}
+
+func (p *Province) versions() ([]string, error) {
+	releases, err := p.Releases.Releases()
+	versions := []string{}
+	for _, r := range releases {
+		versions = append(versions, r.Version)
+	}
+	return versions, err
+}
+
+// smallMachines finds the communes in which a machine has ever reported 1 GiB of memory or less.
+func (p *Province) smallMachines() (map[string]bool, error) {
+	outcomes, err := p.Releases.Outcomes("")
+	small := map[string]bool{}
+	for _, o := range outcomes {
+		if slices.ContainsFunc(o.Machines, func(m updates.Report) bool { return m.MemoryMiB > 0 && m.MemoryMiB <= 1024 }) {
+			small[o.Commune] = true
+		}
+	}
+	return small, err
+}
+
+// reasons words the faults of releases.
+func reasons(shown []RolloutShown) map[string]node.Text {
+	said := map[string]node.Text{}
+	for _, r := range shown {
+		for _, e := range r.Story {
+			if r.Kind == Release && e.What == waves.Fault {
+				said[e.Why] = updates.Says(updates.Reason(e.Why))
+			}
+		}
+	}
+	return said
+}
