@@ -3,7 +3,6 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/submit/dvcqg"
 )
@@ -16,10 +15,7 @@ func (d *Daemon) openSender() error {
 	if d.desk == nil {
 		return nil
 	}
-	var scopes []crdt.Scope
-	for _, c := range d.desk.Desk.Communes {
-		scopes = append(scopes, ScopeOf(c.Code))
-	}
+	scopes := d.self.Config.Scopes[1:] // the first is the province's own
 	d.sender = submit.NewSender(submit.Config{
 		Engine: d.engine, SaveIn: d.SaveIn, Share: d.Share, Scopes: scopes, Adapters: adapters(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})

@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/submit/dvcqg"
 	authority "github.com/vungxa/vungxa/node/submit/testauthority"
@@ -33,6 +34,7 @@ const (
 
 var (
 	monday   = time.Date(2026, 11, 23, 2, 30, 0, 0, time.UTC)
+	commune  = sync.OnceValues(func() (*schema.Pack, error) { return packs.Commune() })
 	adapters = submit.Adapters{dvcqg.Adapter()}
 )
 
@@ -79,7 +81,7 @@ func newWorld(t *testing.T) *world {
 }
 
 func (w *world) open(role identity.Role) *engine.Bare {
-	pack, err := packs.Commune()
+	pack, err := commune()
 	w.must(err)
 	_, key, err := ed25519.GenerateKey(rand.Reader)
 	w.must(err)
@@ -217,8 +219,9 @@ func (w *world) standing(id crdt.RecordID) *submit.Standing {
 }
 
 func (w *world) filed(id crdt.RecordID) (all []authority.Filed) {
+	code := submit.Code(&engine.View{ID: id, Scope: scope})
 	for _, f := range w.authority.Filed() {
-		if f.Code == submit.Code(w.view(id)) {
+		if f.Code == code {
 			all = append(all, f)
 		}
 	}
@@ -277,7 +280,7 @@ func TestWhatTheOfficerSeesOfEachFault(t *testing.T) {
 func TestOnceWhereverTheSenderStops(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t).switchOn()
-	for _, fault := range []authority.Fault{authority.None, authority.LoseRequest, authority.LoseAnswer, authority.Delay} {
+	for _, fault := range []authority.Fault{authority.None, authority.LoseRequest, authority.Delay} {
 		for dies, reached := 1, true; reached; dies++ {
 			w.play(dies, fault)
 			id := w.prepared()

@@ -27,6 +27,8 @@ var assumes = []submit.Assumption{
 		"Moments are yyyyMMddHHmmss in Vietnam's time, and empty where there is none. The date of receipt and the due date are required."),
 	seen("LoaiDoiTuong 1 là công dân, 2 là doanh nghiệp. Tệp, lệ phí và giấy tờ không bắt buộc, và không được gửi.",
 		"LoaiDoiTuong is 1 for a citizen and 2 for an enterprise. Files, fees and papers are optional, and aren't sent."),
+	guessed("Sau khi nhận, hồ sơ được xử lý tiếp trên Cổng. Bộ chuyển không gửi cập nhật (isUpdating True, CapNhatTienDoHoSoMC), không dùng các dịch vụ danh mục và hỏi đáp.",
+		"Once filed, a dossier is worked on in the portal. The adapter sends no updates (isUpdating True, CapNhatTienDoHoSoMC), and uses neither the catalogues nor questions and answers."),
 	guessed("Cổng nhận mã dạng VX01290-…, và nhận hồ sơ không có TenLinhVuc, TrichYeuHoSo, HinhThuc. Số của xã đi trong SoBienNhan.",
 		"The portal takes codes such as VX01290-…, and dossiers without TenLinhVuc, TrichYeuHoSo and HinhThuc. The office's number goes in SoBienNhan."),
 	guessed("Số của Cổng là MaHoSo ở dòng đầu của kết quả tra cứu; nếu không có thì là mã đã gửi.",
