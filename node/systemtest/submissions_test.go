@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/submit"
-	authority "github.com/vungxa/vungxa/node/submit/testauthority"
+	"github.com/vungxa/vungxa/node/submit/testauthority"
 )
 
 var submissions = flag.Int("submissions", 0, "kill the province around each request of a submission, and so many times at random")
@@ -20,12 +20,12 @@ var submissions = flag.Int("submissions", 0, "kill the province around each requ
 // killer ends the province's process at a request of the authority's.
 type killer struct {
 	sync.Mutex
-	fault authority.Fault // of the next handover
-	steps int             // until the kill: each request has one before and one after its work
+	fault testauthority.Fault // of the next handover
+	steps int                 // until the kill: each request has one before and one after its work
 	kill  func()
 }
 
-func (k *killer) arm(fault authority.Fault, steps int, kill func()) {
+func (k *killer) arm(fault testauthority.Fault, steps int, kill func()) {
 	k.Lock()
 	defer k.Unlock()
 	k.fault, k.steps, k.kill = fault, steps, kill
@@ -39,10 +39,10 @@ func (k *killer) step(string, bool) {
 	}
 }
 
-func (k *killer) next(string) (f authority.Fault) {
+func (k *killer) next(string) (f testauthority.Fault) {
 	k.Lock()
 	defer k.Unlock()
-	f, k.fault = k.fault, authority.None
+	f, k.fault = k.fault, testauthority.None
 	return f
 }
 
@@ -51,29 +51,29 @@ func (k *killer) next(string) (f authority.Fault) {
 func TestSubmissionsUnderKill9(t *testing.T) {
 	t.Parallel()
 	rng, k := chance(t), &killer{}
-	portal := &authority.Authority{Now: time.Now, Late: time.Second, Fault: k.next, Step: k.step}
+	portal := &testauthority.Authority{Now: time.Now, Late: time.Second, Fault: k.next, Step: k.step}
 	server := httptest.NewServer(portal)
 	defer server.Close()
 	province, box := joinedPair(t)
 	c := &commune{t: t}
 	c.must(province.page.ask("PUT", "province/submissions", submit.Settings{
-		Adapter: "dvcqg-2020/1", SignIn: server.URL + authority.SignInPath, Address: server.URL + authority.ServicePath,
-		User: authority.User, Password: authority.Password, Unit: authority.Unit, WaitS: 3,
+		Adapter: "dvcqg-2020/1", SignIn: server.URL + testauthority.SignInPath, Address: server.URL + testauthority.ServicePath,
+		User: testauthority.User, Password: testauthority.Password, Unit: testauthority.Unit, WaitS: 3,
 	}, nil))
 
 	type round struct {
-		fault authority.Fault
+		fault testauthority.Fault
 		step  int // 1 and 2: signing in; 3 and 4: asking; 5 and 6: handing over; 7 and 8: asking; 0: at random
 	}
-	rounds := []round{{authority.None, 6}}
+	rounds := []round{{testauthority.None, 6}}
 	if *submissions > 0 {
-		rounds = []round{{authority.LoseRequest, 5}, {authority.Delay, 6}}
+		rounds = []round{{testauthority.LoseRequest, 5}, {testauthority.Delay, 6}}
 		for step := range 8 {
-			rounds = append(rounds, round{authority.None, step + 1})
+			rounds = append(rounds, round{testauthority.None, step + 1})
 		}
 	}
 	for range *submissions {
-		rounds = append(rounds, round{[]authority.Fault{authority.None, authority.LoseRequest, authority.LoseAnswer, authority.Delay, authority.Repeat}[rng.IntN(5)], 0})
+		rounds = append(rounds, round{[]testauthority.Fault{testauthority.None, testauthority.LoseRequest, testauthority.LoseAnswer, testauthority.Delay, testauthority.Repeat}[rng.IntN(5)], 0})
 	}
 	for i, r := range rounds {
 		running, asked := province.process, make(chan struct{})
