@@ -110,11 +110,14 @@ func rolesOf(o *officeOfficer) string {
 func communes(codes []string) string {
 	const few = 5
 	if len(codes) > few {
+		if c, _ := places.Member(codes[0]); c.Province == places.Country {
+			return fmt.Sprintf("%d tỉnh", len(codes))
+		}
 		return fmt.Sprintf("%d xã", len(codes))
 	}
 	var names []string
 	for _, code := range codes {
-		if c, known := places.Find(code); known {
+		if c, known := places.Member(code); known {
 			names = append(names, c.Name)
 		}
 	}

@@ -140,6 +140,7 @@ type Config struct {
 	Sticks  Sticks // nil: nothing is carried
 	Care    Care
 	Joining Joining
+	Upwards Upwards // nil but on a province's hub
 	// Province is nil but on a province's hub.
 	Province Province
 	Cutting  Cutting           // likewise
@@ -301,6 +302,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerJoining(api)
 	s.registerProvince(api)
 	s.registerCommunes(api)
+	s.registerCentre(api)
 	s.registerAsks(api)
 	s.registerRules(api)
 	s.registerRoadmap(api)

@@ -158,5 +158,5 @@ func packagePrefix(t reflect.Type) string {
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-	return map[string]string{"overview": "Overview", "directives": "Directives", "submit": "Submit"}[path.Base(t.PkgPath())]
+	return map[string]string{"overview": "Overview", "directives": "Directives", "submit": "Submit", "centre": "Centre"}[path.Base(t.PkgPath())]
 }

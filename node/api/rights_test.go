@@ -75,6 +75,7 @@ var needs = map[string]schema.Right{
 	"POST /api/v0/demo/lines/{device}":                       schema.Write,
 
 	"GET /api/v0/province/joined": anyone,
+	"GET /api/v0/province/centre": schema.Manage, "POST /api/v0/province/centre": schema.Manage,
 
 	"GET /api/v0/submissions": schema.Manage, "POST /api/v0/submissions": schema.Write, "PUT /api/v0/province/submissions": schema.Manage,
 

@@ -93,6 +93,7 @@ type Daemon struct {
 	desk      *provinceDesk  // nil but on a province's hub
 	sender    *submit.Sender // likewise
 	joins     joining
+	envoy     envoy
 	deciding  deciding
 	errands   errands
 	updating  updating
@@ -155,6 +156,7 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.openSticks,
 		d.openDesk,
 		d.openSender,
+		d.openEnvoy,
 		d.listenJoin,
 		d.openAuth,
 		func() error { return d.orLater(d.noteChanges) },

@@ -35,7 +35,7 @@ func (d *Daemon) offered(a *province.Answer) (name string, err error) {
 	if name, err = a.Signed(identity.Public(d.self.Keys.Office)); err != nil {
 		return "", err
 	}
-	own, listed := places.Find(d.self.Config.Commune.Code)
+	own, listed := places.Member(d.self.Config.Commune.Code)
 	if listed && schema.Fold(own.Province.Name) != schema.Fold(name) {
 		return "", node.Errorf(node.Forbidden,
 			"Mã này dẫn tới %s, còn %s thuộc %s. Văn phòng không vào, và không có gì được gửi đi. Hãy gọi điện hỏi tỉnh mình về thư mời này.",
@@ -90,6 +90,8 @@ type JoinOrder struct {
 // Without a code or a stick it says how far the office has come.
 func (d *Daemon) JoinBy(ctx context.Context, o JoinOrder) (out api.JoiningState, err error) {
 	switch {
+	case d.hasEnvoy():
+		return upwards{d}.order(ctx, o)
 	case o.Into != "":
 		return d.EnterProvince(o.Into)
 	case o.Stick == "" && o.Code == "":

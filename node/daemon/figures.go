@@ -37,6 +37,9 @@ func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) erro
 // Writers returns the offices' machines that haven't been cut off, each with the saves that its
 // last health beat declared and that aren't here.
 func (d *Daemon) Writers() (all []overview.Machine, err error) {
+	if d.isCentre() {
+		return d.provinces()
+	}
 	devices, err := d.engine.Devices()
 	held, beats, connected := map[crdt.Device]engine.Device{}, d.health.Machines(), d.inTouch()
 	for _, of := range devices {

@@ -91,9 +91,10 @@ func Found(ctx context.Context, dir string, f Founding, opts Options) (r Founded
 		Scopes: []crdt.Scope{ScopeOf(commune.Code)}, Commune: &Commune{Code: commune.Code, Name: commune.Name}, HTTP: f.HTTP, Sync: alone,
 		Officers: []Officer{{ID: handle, Name: f.Officer}},
 	}
-	if r, err = found(ctx, dir, config, f, opts); err != nil {
+	if r, err = found(ctx, dir, config, f, keyring.BesideSecret(), opts); err != nil {
 		return Founded{}, errors.Join(err, home.ClearAway(dir, ""))
 	}
+	r.Officer = handle
 	return r, home.Finish(dir)
 }
 
@@ -109,8 +110,8 @@ func checkMachine(name string) error {
 // ScopeOf is the scope of a commune's records.
 func ScopeOf(commune string) crdt.Scope { return crdt.Scope("c/" + commune) }
 
-func found(ctx context.Context, dir string, c *Config, f Founding, opts Options) (r Founded, err error) {
-	r = Founded{Officer: c.Officers[0].ID, Office: Office{Commune: *c.Commune}}
+func found(ctx context.Context, dir string, c *Config, f Founding, opens keyring.Secret, opts Options) (r Founded, err error) {
+	r = Founded{Office: Office{Commune: *c.Commune}}
 	if r.Office.Key, err = identity.NewKey(opts.Rand); err != nil {
 		return r, err
 	}
@@ -132,7 +133,7 @@ func found(ctx context.Context, dir string, c *Config, f Founding, opts Options)
 			return r, err
 		}
 	}
-	ring, err := keyring.Create(dir, keyring.BesideSecret(), "", opts.Rand)
+	ring, err := keyring.Create(dir, opens, "", opts.Rand)
 	if err != nil {
 		return r, err
 	}

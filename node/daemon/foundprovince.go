@@ -33,7 +33,7 @@ const (
 
 // ProvinceFounding is what founds a province's hub.
 type ProvinceFounding struct {
-	Province   string // its code in the national list
+	Province   string // its code in the national list; that of places.Country founds the centre
 	Machine    string // what people call this machine; "": a name for the first one
 	Officer    string // the first administrator's name
 	Password   string // theirs; without one they sign in by the links that the console prints
@@ -49,10 +49,13 @@ const firstHub = "Máy chủ tỉnh"
 // somebody moves it, and its hub, which that key certifies for the province and each of its
 // communes, and as the one that signs their checkpoints. It gives the handle of the first administrator. An error leaves the directory empty.
 func FoundProvince(ctx context.Context, dir string, f ProvinceFounding, opts Options) (officer string, err error) {
-	p, communes, ok := places.FindProvince(f.Province)
+	p, communes, ok := places.Members(f.Province)
 	if !ok {
 		return "", node.Errorf(node.Invalid, "Không có tỉnh nào mang mã %q. Hãy chọn trong danh sách tỉnh của cả nước.",
 			"no province has the code %q; choose one of the national list", f.Province)
+	}
+	if f.Machine == "" && p == places.Country {
+		f.Machine = "Máy chủ trung ương"
 	}
 	if f.Machine == "" {
 		f.Machine = firstHub
@@ -86,6 +89,9 @@ func FoundProvince(ctx context.Context, dir string, f ProvinceFounding, opts Opt
 // scopesOf are the province's own and those of its communes, its own first.
 func scopesOf(p places.Province, communes []places.Commune) []crdt.Scope {
 	scopes := []crdt.Scope{crdt.Scope("p/" + p.Code)}
+	if p == places.Country {
+		scopes[0] = "n"
+	}
 	for _, c := range communes {
 		scopes = append(scopes, ScopeOf(c.Code))
 	}

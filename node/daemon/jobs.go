@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/centre"
 )
 
 // jobs are what the command line may have the running node do.
@@ -22,6 +23,8 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.opts.Importer, o) })),
 		"province-letters": job(atDesk(d, api.Province.Letters)),
 		"province-certify": job(atDesk(d, api.Province.Certify)),
+		"centre-list":      job(func(context.Context, struct{}, func(any) error) (centre.List, error) { return d.ForCentre() }),
+		"centre-send":      job(d.SendFromConsole),
 		"kpi":              job(d.Figures),
 		"join":             job(d.joinJob),
 		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {

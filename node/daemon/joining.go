@@ -149,6 +149,8 @@ func splitCode(typed string) (address string, c join.Code, err error) {
 // mayJoin says why this machine can't ask for its office.
 func (d *Daemon) mayJoin() error {
 	switch {
+	case d.isCentre():
+		return node.Errorf(node.Conflict, "Đây là máy chủ trung ương; nó không vào nơi nào khác.", "this is the centre's server; it joins nobody")
 	case d.self.Config.Commune == nil || d.self.Claims.Role == identity.RoleHub:
 		return node.Errorf(node.Conflict, "Đây là máy chủ của tỉnh; chỉ văn phòng xã mới vào tỉnh.", "this is a province's server; only offices of communes join a province")
 	case packs.Organisation(d.self.Config.Commune.Code) != "":

@@ -77,7 +77,7 @@ func ignoreClosed(err error) error {
 func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
 		Hosts: hosts(d.front.listener),
-		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Auth: d.auth, Office: d.office, Numbers: d.numbers, Node: d, Sticks: d, Care: d, Joining: d, Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
+		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Auth: d.auth, Office: d.office, Numbers: d.numbers, Node: d, Sticks: d, Care: d, Joining: d.joiner(), Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Visit:   d.Visit, Proxy: d.self.Config.Proxy,
 		Asking: d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
@@ -87,6 +87,9 @@ func (d *Daemon) apiConfig() api.Config {
 	cfg.Writers = d.Writers
 	cfg.Adapters, cfg.Sender = adapters(), d.sender
 	cfg.Releases, cfg.Updating = d.releases(), d.updating.machine
+	if d.hasEnvoy() {
+		cfg.Upwards = d
+	}
 	if d.self.Config.Demo {
 		cfg.Lines = d
 	}
@@ -246,6 +249,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.letOfficesIn(ctx) })
 	group.Go(func() error { return d.submitDossiers(ctx) })
 	group.Go(func() error { return d.keepJoining(ctx) })
+	group.Go(func() error { return d.runEnvoy(ctx) })
 	d.front.begin()
 	d.front.show(d.page)
 	group.Go(func() error {

@@ -41,7 +41,7 @@ func (d *Daemon) openDesk() error {
 	if c.Province == nil {
 		return nil
 	}
-	p, communes, ok := places.FindProvince(c.Province.Code)
+	p, communes, ok := places.Members(c.Province.Code)
 	if !ok {
 		return node.Errorf(node.Invalid, "node.json: không có tỉnh nào mang mã %q.", "node.json: no province has the code %q", c.Province.Code)
 	}
@@ -59,7 +59,7 @@ func OpenDesk(dir string, opts Options) (*Daemon, error) {
 	if err != nil {
 		return nil, err
 	}
-	return d.open(d.openDesk)
+	return d.open(d.openDesk, d.openEnvoy)
 }
 
 // Province is where this node invites offices; node.NotFound where it is no province's.

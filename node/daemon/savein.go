@@ -19,6 +19,9 @@ const composeTries = 3
 // next. Only collections and fields that the pack marks with `from: province` can be written. An error
 // may leave some of the saves done, each of them whole.
 func (d *Daemon) SaveIn(ctx context.Context, saves []engine.Save) (ids [][]crdt.RecordID, err error) {
+	if d.isCentre() {
+		return nil, errNoWayDown
+	}
 	if d.hub == nil {
 		return nil, node.Errorf(node.ReadOnly, "Chỉ máy chủ của tỉnh mới ghi được cho các xã.", "only the province's server writes for communes")
 	}

@@ -68,7 +68,7 @@ func (d *Desk) before(r tally.Range) tally.Range {
 func (d *Desk) Values(ctx context.Context, q figures.Query, r tally.Range, ids ...string) ([]formula.Value, error) {
 	q.Range = r
 	values, err := d.Figures.Values(ctx, q, ids...)
-	if d.Reach(q).Unheard() {
+	if d.unknown(q) {
 		clear(values)
 	}
 	return values, err
@@ -173,7 +173,7 @@ func (d *Desk) Offices(ctx context.Context, r tally.Range, ids []string) (office
 
 // CommuneName returns the name in the national list, or else the code.
 func CommuneName(code string) string {
-	if c, ok := places.Find(code); ok {
+	if c, ok := places.Member(code); ok {
 		return c.Name
 	}
 	return code

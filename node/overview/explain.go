@@ -50,6 +50,9 @@ func (d *Desk) Explain(ctx context.Context, q figures.Query, id string) (e Expla
 	}
 	f, _ := d.Pack.Figure(id)
 	e = Explanation{Frame: d.frame(q), Card: cards[0], Note: f.Note, Pack: d.Pack.Version, Dimensions: Dimensions(f)}
+	if d.Figures.Summed() {
+		e.Dimensions = []string{}
+	}
 	for _, set := range d.Pack.FigureSets {
 		if set.Source != "" && slices.Contains(set.All(), id) {
 			e.Source, e.Confidence = set.Source, string(set.Confidence)
@@ -73,7 +76,7 @@ func (d *Desk) parts(ctx context.Context, q figures.Query, of *schema.Figure, al
 	values, err := d.Values(ctx, q, q.Range, ids...)
 	for i, v := range values {
 		f := all[i]
-		p := Part{About: AboutOf(f), Now: AmountOf(v), Direct: slices.Contains(of.Inputs, f), Counts: len(f.Counts()) > 0, File: f.File}
+		p := Part{About: AboutOf(f), Now: AmountOf(v), Direct: slices.Contains(of.Inputs, f), Counts: len(f.Counts()) > 0 && !d.Figures.Summed(), File: f.File}
 		if f.Counted != nil {
 			p.Definition = []string{"of: " + f.Counted.ID}
 		}

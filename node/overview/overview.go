@@ -64,6 +64,9 @@ func (d *Desk) Query(ask Question) (q figures.Query, err error) {
 			return q, node.Errorf(node.Invalid, "%[1]q không phải một kỳ. Hãy viết 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, hoặc ĐẦU..CUỐI.", "%[2]v", ask.Period, err)
 		}
 	}
+	if ask.By != "" && d.Figures.Summed() {
+		return q, node.Errorf(node.Invalid, "Trung ương chỉ có tổng của từng tỉnh, không chia nhỏ hơn được.", "the centre has only each province's sums, and can't split them further")
+	}
 	if ask.Key == NoKey {
 		q.Keys = []string{""}
 	} else if ask.Key != "" {

@@ -20,6 +20,7 @@ type Machine struct {
 	HeardMS   *int64 `json:"heard_ms" doc:"When it was last heard from; null: never."`
 	Unsent    *int   `json:"unsent" doc:"Saves that it declared and that aren't here; null: it has declared nothing."`
 	Single    bool   `json:"-"` // each of those changes at most one counted record
+	Cover     *Cover `json:"-"` // at the centre, where it stands for a province; nil: that has sent nothing
 }
 
 // Reach says what figures cover.
@@ -29,22 +30,29 @@ type Reach struct {
 	Missing  []Machine `json:"missing" nullable:"false" doc:"Out of touch, or with saves that aren't here; the longest silent first."`
 	Unsent   int       `json:"unsent" doc:"Declared saves that aren't here. Nobody knows what was saved after the declarations."`
 	Unread   uint64    `json:"unread" doc:"Damaged records, which are in no figure."`
+	Cover    *Cover    `json:"cover,omitempty" doc:"Only at the centre, where the machines are provinces."`
 }
 
 // Reach returns what a query's figures cover. A missing save may correct any period.
 func (d *Desk) Reach(q figures.Query) Reach {
-	r := Reach{AsOfMS: d.Clock.AsOf(q.Range), Missing: []Machine{}, Unread: d.unread}
-	for _, m := range d.machines {
-		if q.Scopes != nil && !slices.Contains(q.Scopes, scopePrefix+m.Commune) {
-			continue
-		}
-		r.Machines++
+	machines := d.machinesOf(q)
+	r := Reach{AsOfMS: d.Clock.AsOf(q.Range), Machines: len(machines), Missing: []Machine{}, Unread: d.unread, Cover: d.coverOf(q, machines)}
+	for _, m := range machines {
 		if r.Unsent += orZero(m.Unsent); !m.Connected || orZero(m.Unsent) > 0 {
 			r.Missing = append(r.Missing, m)
 		}
 	}
 	slices.SortStableFunc(r.Missing, func(a, b Machine) int { return cmp.Compare(orZero(a.HeardMS), orZero(b.HeardMS)) })
 	return r
+}
+
+func (d *Desk) machinesOf(q figures.Query) (machines []Machine) {
+	for _, m := range d.machines {
+		if q.Scopes == nil || slices.Contains(q.Scopes, scopePrefix+m.Commune) {
+			machines = append(machines, m)
+		}
+	}
+	return machines
 }
 
 // Unheard reports whether nothing at all has come from the machines. Their figures are then

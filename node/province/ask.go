@@ -62,6 +62,9 @@ func (a *Answer) refusal() error {
 	if a.Refused[0] == "" {
 		return nil
 	}
+	if a.Refused[2] == ErrCut.Message.EN {
+		return ErrCut
+	}
 	return &node.Error{Code: node.Code(a.Refused[0]), Message: node.Text{VI: a.Refused[1], EN: a.Refused[2]}}
 }
 

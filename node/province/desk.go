@@ -256,7 +256,7 @@ func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 	a := &Answer{Format: format, TimeMS: d.Now().UnixMilli()}
 	refused := i.admit(o, d.Now())
 	if refused == nil && d.wasCut(o) {
-		refused = errCut
+		refused = ErrCut
 	}
 	if refused != nil {
 		why := node.Reason(refused)

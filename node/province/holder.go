@@ -8,7 +8,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-var errCut = node.Errorf(node.Forbidden,
+// ErrCut refuses a machine that was cut off.
+var ErrCut = node.Errorf(node.Forbidden,
 	"Tỉnh đã cắt máy này vì được báo mất. Hãy lập văn phòng trên một máy khác (vungxa new) và xin tỉnh thư mời mới; hồ sơ tự về từ tỉnh.",
 	"the province has cut this machine off as lost; found the office on another one (vungxa new), and ask for a new invitation: the records come back from the province")
 

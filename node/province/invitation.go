@@ -75,7 +75,7 @@ func (o office) certifiesOnly(commune string) bool {
 
 // nameOf is what a commune is called.
 func nameOf(code string) string {
-	if c, ok := places.Find(code); ok {
+	if c, ok := places.Member(code); ok {
 		return c.Name
 	}
 	return code

@@ -6,6 +6,7 @@ import (
 	"html/template"
 	"time"
 
+	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/slips"
 )
 
@@ -37,6 +38,6 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 		all = append(all, printed{Commune: nameOf(i.Commune), Address: address, Code: i.Code, Until: until, By: i.By, QR: qr})
 	}
 	var out bytes.Buffer
-	err := lettersForm.Execute(&out, map[string]any{"Province": d.Province.Name, "Letters": all})
+	err := lettersForm.Execute(&out, map[string]any{"Province": d.Province.Name, "Letters": all, "Centre": d.Province == places.Country})
 	return out.Bytes(), err
 }

@@ -145,6 +145,10 @@ type Collection struct {
 	Secret  *Secret     `yaml:"secret"`  // nil: whoever reads the collection sees all of it
 	Printed *Printed    `yaml:"printed"` // nil: it prints as on screen
 
+	// Centre names the fields that may go to the centre, of records that meet CentreWhen.
+	Centre     []string   `yaml:"centre"`
+	CentreWhen *Condition `yaml:"centre_when"`
+
 	Copies *CopiesFields `yaml:"copies"` // nil: these are no certified copies
 
 	// Slips names the field behind each value that the forms of package slips ask for; nil:

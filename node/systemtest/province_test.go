@@ -123,7 +123,7 @@ func TestProvince(t *testing.T) {
 		{"mistyped", code[:len(code)-4] + "ZZZZ", "The code is mistyped", near},
 		{"half a code", code[:len(code)-5], "has 20 letters", near},
 		{"no address", code[len(address)+1:], "Type the address before the slash", near},
-		{"at the province", code, "only offices of communes join a province", province},
+		{"at the province", code, "This invitation is for Xã Bảo Lâm", province},
 	} {
 		t.Run(wrong.name, func(t *testing.T) {
 			command(t, "join", wrong.code, "--dir", wrong.at.dir, "--lang", "en").says(t, 1, wrong.says)

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/centre"
 )
 
 // console is where a command speaks to people.
@@ -17,6 +18,7 @@ type console struct {
 	out     io.Writer
 	log     *slog.Logger
 	english bool
+	raised  bool            // it speaks of the centre and provinces, where the sentences say province and communes
 	stopped <-chan struct{} // closed when someone stops the command
 }
 
@@ -29,6 +31,9 @@ func (c *console) warn(vi, en string, args ...any) { c.write(os.Stderr, vi, en, 
 func (c *console) write(w io.Writer, vi, en string, args []any) {
 	if c.english {
 		vi = en
+	}
+	if c.raised {
+		vi = centre.Raise(vi)
 	}
 	for i, arg := range args {
 		switch n := arg.(type) {

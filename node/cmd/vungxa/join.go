@@ -16,7 +16,7 @@ import (
 type joinCmd struct {
 	Code  string `arg:"" optional:"" help:"What stands on the province's letter: the address, a slash, the letters." vi:"Dòng mã trên thư mời của tỉnh: địa chỉ, dấu gạch chéo, các chữ."`
 	Stick string `type:"existingdir" help:"Where there is no line: a stick that takes the request to the province and brings the answer." vi:"Nơi không có mạng: USB mang yêu cầu lên tỉnh và mang câu trả lời về."`
-	Dir   string `required:"" type:"path" help:"The directory of the office's first machine; it may be running or not." vi:"Thư mục của máy đầu tiên của văn phòng; nút có thể đang chạy hoặc không."`
+	Dir   string `required:"" type:"path" help:"The directory of the office's first machine, or of the province's server; it may be running or not." vi:"Thư mục của máy đầu tiên của văn phòng, hoặc của máy chủ tỉnh; nút có thể đang chạy hoặc không."`
 	Yes   bool   `help:"Join whichever province the code leads to, without a question: for scripts." vi:"Vào tỉnh mà mã dẫn tới, không hỏi lại: dùng cho kịch bản."`
 	JSON  bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
@@ -29,11 +29,12 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 		state, err = j.enter(ctx, c, state)
 	}
 	if err == nil && j.Code == "" && j.Stick == "" && state.SinceMS == nil && state.Province == "" {
-		err = node.Errorf(node.Invalid, "Hãy gõ mã trên thư mời của tỉnh.", "type the code of the province's letter")
+		err = node.Errorf(node.Invalid, "Hãy gõ mã trên thư mời.", "type the code of the invitation")
 	}
 	if err != nil {
 		return err
 	}
+	c.raised = serverIn(j.Dir) != ""
 	if j.JSON {
 		return json.NewEncoder(c.out).Encode(state)
 	}
@@ -50,6 +51,12 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 		if state.Offer != "" {
 			c.say("Nếu đúng là tỉnh của mình, hãy gõ: vungxa join --yes --dir %s", "If that is your province, type: vungxa join --yes --dir %s", j.Dir)
 		}
+		return nil
+	}
+	if c.raised {
+		c.raised = false
+		c.say("Tỉnh đã vào %s. Số liệu tự gửi lên khi máy chủ chạy. Xem các bản ghi chờ gửi: vungxa province send --dir %s",
+			"The province has joined %s. Its figures go up while the server runs. See the records that wait: vungxa province send --dir %s", state.Province, j.Dir)
 		return nil
 	}
 	c.say("Văn phòng đã vào %s. Những gì đã lưu được gửi lên khi nút chạy; nơi không có mạng thì mang bằng USB (vungxa bundle export).",

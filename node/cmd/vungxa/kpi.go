@@ -150,6 +150,10 @@ func (k kpiQuestion) answer(ctx context.Context, c *console, order overview.Orde
 
 func (c *console) frame(f overview.Frame) {
 	c.say("%s..%s, tính đến %s; kỳ trước là %s..%s.", "%s..%s, as of %s; the period before is %s..%s.", f.Period.From, f.Period.To, c.when(f.Reach.AsOfMS), f.Before.From, f.Before.To)
+	if cover := f.Reach.Cover; cover != nil && cover.Provinces > 0 {
+		c.say("Số liệu của %d tỉnh, gồm %d trên %d xã, trong đó %d xã chưa gửi đủ; cũ nhất tính tới %s.", "Provinces: %d, covering %d of %d communes, of which %d are behind; the oldest figures are as of %s.",
+			cover.Provinces, cover.Heard, cover.Communes, cover.Behind, c.when(cover.AsOfMS))
+	}
 	for _, m := range f.Reach.Missing {
 		heard, unsent := "?", "?"
 		if m.HeardMS != nil {

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/signal"
 	"runtime/debug"
+	"strings"
 	"syscall"
 	_ "time/tzdata" // mappings name time zones; a bare machine has no database of them
 
@@ -17,6 +18,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -44,8 +46,9 @@ type cli struct {
 	Restore  restoreCmd  `cmd:"" help:"Rebuild a node from a backup, in an empty directory." vi:"Dựng lại nút từ bản sao lưu, trong một thư mục trống."`
 	Bundle   bundleCmd   `cmd:"" help:"Carry data on a USB stick where there is no line." vi:"Mang dữ liệu bằng USB nơi không có đường truyền."`
 	Province provinceCmd `cmd:"" help:"A province's server: found it, invite communes, certify their offices." vi:"Máy chủ tỉnh: lập, mời các xã, chứng nhận văn phòng."`
+	Centre   centreCmd   `cmd:"" help:"The centre's server: found it, invite provinces, certify them." vi:"Máy chủ trung ương: lập, mời và chứng nhận các tỉnh."`
 	Revoke   revokeCmd   `cmd:"" help:"Cut a lost machine off, for good." vi:"Cắt một máy bị mất, vĩnh viễn."`
-	Join     joinCmd     `cmd:"" help:"Let an office join its province, by the code on its letter." vi:"Đưa văn phòng vào tỉnh, bằng mã trên thư mời."`
+	Join     joinCmd     `cmd:"" help:"Let an office join its province, or a province the centre, by the code on its letter." vi:"Đưa văn phòng vào tỉnh, hoặc tỉnh vào trung ương, bằng mã trên thư mời."`
 	Update   updateCmd   `cmd:"" help:"Signed updates: make a release, give it to a province, see what became of it." vi:"Cập nhật có chữ ký: tạo bản phát hành, đưa cho tỉnh, xem kết quả."`
 	Verify   verifyCmd   `cmd:"" help:"Read everything that a node has stored, or a directory of backups, and say what is wrong." vi:"Đọc mọi thứ nút đã lưu, hoặc một thư mục sao lưu, và nói chỗ nào hỏng."`
 	Repair   repairCmd   `cmd:"" help:"Rebuild a damaged store from what can be read of it, a backup, or another node." vi:"Dựng lại kho hỏng từ phần còn đọc được, bản sao lưu, hoặc một nút khác."`
@@ -107,6 +110,7 @@ func run() int {
 	defer stop()
 	c.stopped = ctx.Done()
 	parsed.BindTo(ctx, (*context.Context)(nil))
+	c.raised = strings.HasPrefix(parsed.Command(), "centre ")
 	return c.end(ctx, parsed, parsed.Run(c))
 }
 
@@ -123,6 +127,9 @@ func (c *console) end(ctx context.Context, parsed *kong.Context, err error) int 
 		return update.ExitAgain
 	case errors.Is(err, errTold):
 		return exitFailed
+	}
+	if c.raised {
+		err = centre.Raised(err)
 	}
 	if ctx.Err() == nil || !errors.Is(err, ctx.Err()) {
 		fmt.Fprintln(os.Stderr, "vungxa:", explain(c, err))

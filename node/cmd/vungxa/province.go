@@ -22,12 +22,18 @@ type provinceCmd struct {
 	Invite  provinceInvite  `cmd:"" help:"Invite communes, each by a printed letter with a code of its own." vi:"Mời các xã, mỗi xã một thư in có mã riêng."`
 	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Xã nào đã vào, xã nào đang chờ, thư mời nào đã cũ."`
 	Certify provinceCertify `cmd:"" help:"Certify the offices that wait, by the passphrase of the province's key." vi:"Chứng nhận các văn phòng đang chờ, bằng câu mật khẩu của khóa tỉnh."`
+	Send    provinceSend    `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các bản ghi đang chờ."`
 	Key     provinceKey     `cmd:"" help:"The province's key: on this machine, a stick, or paper." vi:"Khóa của tỉnh: ở máy này, trên USB, hay trên giấy."`
 }
 
 type provinceNew struct {
+	Province string `required:"" help:"The province: its code in the national list, or its name." vi:"Tỉnh nào: mã trong danh mục quốc gia, hoặc tên tỉnh."`
+	serverNew
+}
+
+// serverNew are the flags that found a province's server, or the centre's.
+type serverNew struct {
 	Dir           string `required:"" type:"path" help:"A new directory for the province." vi:"Một thư mục mới cho tỉnh."`
-	Province      string `required:"" help:"The province: its code in the national list, or its name." vi:"Tỉnh nào: mã trong danh mục quốc gia, hoặc tên tỉnh."`
 	Admin         string `required:"" placeholder:"NAME" help:"The first administrator's name." vi:"Họ tên người quản trị đầu tiên."`
 	Machine       string `placeholder:"NAME" help:"What people call this machine." vi:"Tên gọi của máy này."`
 	Listen        string `placeholder:"IP:PORT" help:"Where offices call; they join at the port after it. Without it, all networks and port 8740." vi:"Nơi các xã gọi tới; cổng kế tiếp dành cho xã mới vào. Không có thì mọi mạng, cổng 8740."`
@@ -41,6 +47,10 @@ func (n provinceNew) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
+	return n.found(ctx, c, p)
+}
+
+func (n serverNew) found(ctx context.Context, c *console, p places.Province) error {
 	if err := daemon.MayFound(n.Dir); err != nil {
 		return err // before a question
 	}
@@ -108,6 +118,10 @@ type atProvince struct {
 }
 
 func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(api.Province) (R, error)) (R, error) {
+	if own := serverIn(a.Dir); c.raised != (own == places.Country.Code) && own != "" {
+		var none R
+		return none, otherLevel(c)
+	}
 	at := atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenDesk}
 	return ask(at, job, order, func(d *daemon.Daemon) (r R, err error) {
 		p, err := d.Province()
@@ -137,12 +151,9 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 			"the letters are written as a page to print: give a name that ends in .html; a browser prints it, or saves it as PDF")
 	}
 	o := api.InviteOrder{Days: p.Days, Address: p.Address, Communes: []string{}}
-	own := ""
-	if config, err := daemon.ReadConfig(p.Dir); err == nil && config.Province != nil { // else who opens the node says why
-		own = config.Province.Code
-	}
+	own := serverIn(p.Dir)
 	for _, text := range p.Communes {
-		commune, err := communeOf(text, own)
+		commune, err := memberOf(text, own)
 		if err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/places"
 )
 
 type revokeCmd struct {
@@ -28,6 +29,7 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 			"the node in %[1]s is not running, so it can tell nobody; start it first: vungxa run --dir %[1]s", r.Dir)
 	}
 	var done api.Revoked
+	c.raised = serverIn(r.Dir) == places.Country.Code
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
 	if err := door.Do(ctx, "revoke", api.RevokeOrder{Machine: r.Machine, Reason: r.Reason}, nil, &done); err != nil {
 		return err

@@ -13,6 +13,7 @@ import (
 	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -142,6 +143,9 @@ func (a *asker) line(vi, en string) (string, error) {
 	}
 	if a.console.english {
 		vi = en
+	}
+	if a.console.raised {
+		vi = centre.Raise(vi)
 	}
 	fmt.Fprint(os.Stderr, vi)
 	line, err := readSecretly(stdin, a.console.stopped)

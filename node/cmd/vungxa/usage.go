@@ -32,6 +32,7 @@ func newParser(c *console) *kong.Kong {
 	if !c.english {
 		inVietnamese(parser.Model.Node)
 	}
+	raiseCentre(parser.Model.Node)
 	return parser
 }
 

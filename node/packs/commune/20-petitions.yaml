@@ -79,6 +79,9 @@ collections:
     person: {name: NguoiGui, phone: SoDienThoai, address: DiaChi}
     work: {department: BoPhan, hamlet: Thon, kind: LinhVuc, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
     secret: {flag: HanChe, about: VeCanBo, when: [{field: LinhVuc, in: [conduct]}], roles: [lanh-dao, tinh-giam-sat]}
+    # Our own proposal, and no decree's: published petitions, without any name or free text.
+    centre: [MaPhanAnh, LinhVuc, NgayTiepNhan, NgayGiaiQuyet, HaiLong]
+    centre_when: {field: TrangThai, in: [published]}
     printed:
       title: {vi: "Sổ theo dõi phản ánh, kiến nghị", en: Register of petitions}
       columns:

@@ -26,6 +26,7 @@ type Figures struct {
 	mu       sync.Mutex // guards what follows
 	kpi      *kpi.Engine
 	table    *tally.Table
+	measures map[string]*tally.Measure // by their figures' ids; only for sums
 	ready    bool
 	position uint64 // of the store, up to which the changes are in
 	read     uint64 // records, while they are being read
@@ -113,7 +114,7 @@ func (f *Figures) calendar() kpi.Calendar {
 
 func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
 	for _, c := range f.of.Pack.Collections {
-		if c.KPI == nil && f.of.Pack.Counted[c.ID] == nil {
+		if c.KPI == nil && f.of.Pack.Counted[c.ID] == nil && c.ID != Sums {
 			continue
 		}
 		err := tx.Sound(c.ID, func(r *crdt.Record) error {
@@ -126,7 +127,7 @@ func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
 			if err != nil {
 				return err
 			}
-			return f.take(into, factOf(&read), f.rowOf(&read))
+			return f.take(into, &read)
 		}, f.skip)
 		if err != nil {
 			return err
@@ -135,7 +136,8 @@ func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
 	return nil
 }
 
-func (f *Figures) take(into *kpi.Engine, fact *kpi.Fact, row *tally.Row) error {
+func (f *Figures) take(into *kpi.Engine, r *views.Record) error {
+	fact, row := factOf(r), f.rowOf(r)
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.kpi != into {
@@ -143,6 +145,7 @@ func (f *Figures) take(into *kpi.Engine, fact *kpi.Fact, row *tally.Row) error {
 	}
 	f.read++
 	f.table.Apply(nil, row)
+	f.addSums(r, +1)
 	if fact != nil {
 		into.Apply(nil, fact)
 	}
@@ -175,6 +178,8 @@ func (f *Figures) Publish(changes []views.Change, position uint64) {
 	}
 	for _, c := range changes {
 		f.table.Apply(f.rowOf(c.Before), f.rowOf(c.After))
+		f.addSums(c.Before, -1)
+		f.addSums(c.After, +1)
 		if before, after := factOf(c.Before), factOf(c.After); before != nil || after != nil {
 			f.kpi.Apply(before, after)
 		}

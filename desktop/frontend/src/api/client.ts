@@ -1,6 +1,7 @@
 // The HTTP client: typed calls that return data or throw a Problem.
 import createClient, { type Middleware } from 'openapi-fetch'
 import { asksApi } from './asks'
+import { centreCalls } from './centre'
 import { figureCalls } from './figures'
 import { asProblem, Problem, problemFrom } from './problem'
 import { reportCalls } from './reports'
@@ -254,6 +255,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     inbox: (query: { kind?: InboxKind; cursor?: string }) => run<Inbox>(client.GET('/api/v0/inbox', { params: { query } })),
     dismiss: (id: string) => run<undefined>(client.POST('/api/v0/inbox/{id}/dismiss', { params: { path: { id } } })),
     ...figureCalls(client, run),
+    ...centreCalls(client, run),
     kpis: (month: string, signal?: AbortSignal) => run<Kpis>(client.GET('/api/v0/kpis', { params: { query: { month } }, ...until(signal) })),
     sticks: () => run<StickPlaces>(client.GET('/api/v0/sticks')),
     stick: (path: string) => run<StickContents>(client.POST('/api/v0/sticks/inspect', { body: { path } })),

@@ -24,7 +24,7 @@ export const dimensions = ['hamlet', 'department', 'kind', 'officer'] as const
 export type Dimension = (typeof dimensions)[number]
 export type Question = { period?: string; commune?: string; by?: Dimension; key?: string }
 
-type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
+export type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
 
 export const figureCalls = (client: Client<paths>, run: Run) => ({
   figureSet: (id: string, query: Question) => run<Board>(client.GET('/api/v0/overview/sets/{id}', { params: { path: { id }, query } })),

@@ -1464,6 +1464,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/centre": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What goes to the centre, and the records that wait for an administrator.
+         * @description Needs the right manage.
+         */
+        get: operations["for-centre"];
+        put?: never;
+        /**
+         * Send records of the list to the centre.
+         * @description Needs the right manage.
+         */
+        post: operations["send-to-centre"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/certify": {
         parameters: {
             query?: never;
@@ -2666,6 +2690,49 @@ export interface components {
             /** @description A person has to settle it. */
             review?: boolean;
             siblings: components["schemas"]["Sibling"][];
+        };
+        CentreItem: {
+            /** @description It has gone before, with another text. */
+            again: boolean;
+            commune: string;
+            /** @description Names the record with this very text. */
+            mark: string;
+            register: string;
+            text: string;
+        };
+        CentreList: {
+            /** @description The line to the centre is up. */
+            connected: boolean;
+            /** @description What is sent by itself, as sums by day over the whole province. */
+            counts: components["schemas"]["Text"][];
+            /**
+             * Format: int64
+             * @description As of when they were last sent; 0: never.
+             */
+            figures_ms: number;
+            /** @description The registers whose records may go. */
+            marked: components["schemas"]["CentreMarked"][];
+            /**
+             * Format: int64
+             * @description How many wait besides.
+             */
+            more: number;
+            /**
+             * Format: int64
+             * @description Records that have gone, and weren't withdrawn.
+             */
+            sent: number;
+            /**
+             * Format: int64
+             * @description Saves that the centre hasn't signed for yet.
+             */
+            unsent: number;
+            /** @description Records that go once somebody agrees, the newest first. */
+            waiting: components["schemas"]["CentreItem"][];
+        };
+        CentreMarked: {
+            fields: components["schemas"]["Text"][];
+            label: components["schemas"]["Text"];
         };
         CertifyOrder: {
             /** @description Opens the province's key for an hour; absent: only sticks are read. */
@@ -4276,6 +4343,45 @@ export interface components {
             /** @enum {string} */
             unit: "count" | "percent" | "points" | "days" | "minutes" | "dong";
         };
+        OverviewCover: {
+            /**
+             * Format: int64
+             * @description When the province added them up; of several, the earliest. 0: none has.
+             */
+            as_of_ms: number;
+            /**
+             * Format: int64
+             * @description Of those heard from, communes with a machine that was out of touch or had unsent saves.
+             */
+            behind: number;
+            /**
+             * Format: int64
+             * @description Of how many in the national list.
+             */
+            communes: number;
+            /** @description The province's pack defines its counts otherwise than the centre's. */
+            differs: boolean;
+            /**
+             * Format: int64
+             * @description Communes that their province has heard from. The others are in no figure.
+             */
+            heard: number;
+            /**
+             * Format: int64
+             * @description Those that have sent sums.
+             */
+            provinces: number;
+            /**
+             * Format: int64
+             * @description When the longest silent of those machines was last heard from; 0: not known.
+             */
+            since_ms: number;
+            /**
+             * Format: int64
+             * @description Damaged records, which are in no figure.
+             */
+            unread: number;
+        };
         OverviewExplanation: {
             /** @description The period before, cut to as many days as have passed of this one. */
             before: components["schemas"]["OverviewPeriod"];
@@ -4355,6 +4461,8 @@ export interface components {
         OverviewReach: {
             /** Format: int64 */
             as_of_ms: number;
+            /** @description Only at the centre, where the machines are provinces. */
+            cover?: components["schemas"]["OverviewCover"];
             /** Format: int64 */
             machines: number;
             /** @description Out of touch, or with saves that aren't here; the longest silent first. */
@@ -5326,6 +5434,10 @@ export interface components {
             fields: string[];
             label: components["schemas"]["Label"];
         };
+        SendOrder: {
+            /** @description From the list. A record that has changed since stays. */
+            marks: string[];
+        };
         SendReportInputBody: {
             /** @description The disaster is over. */
             final?: boolean;
@@ -5334,6 +5446,10 @@ export interface components {
         };
         SentRule: {
             id: string;
+        };
+        SentUp: {
+            /** Format: int64 */
+            sent: number;
         };
         Session: {
             /** @description A code has just signed them in: a password can be set without the old one. */
@@ -8864,6 +8980,68 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "for-centre": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["CentreList"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "send-to-centre": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SendOrder"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SentUp"];
+                };
             };
             /** @description A problem */
             default: {

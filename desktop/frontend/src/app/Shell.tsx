@@ -3,6 +3,7 @@ import { useEffect, useState } from 'react'
 import { AccentKey } from '../ai/AccentKey'
 import { useNode, useSchema } from '../api/queries'
 import { AsksPage } from '../asks/AsksPage'
+import { useAtCentre, useCentreWords } from '../centre/level'
 import { CopiesPage } from '../copies/CopiesPage'
 import { DirectivePage } from '../directives/DirectivePage'
 import { DirectivesPage } from '../directives/DirectivesPage'
@@ -50,6 +51,7 @@ export function Shell() {
   const route = useRoute()
   const bar = useSeat() === 'leader' ? paths.today : paths.home
   const live = useLiveUpdates()
+  useCentreWords()
   useShortcuts({ '?': () => setHelp(true), i: () => navigate(paths.inbox), ...(searched.includes(route.page) ? {} : { '/': () => navigate(bar) }) })
   useEffect(() => {
     // In braces: newer browsers return a promise from scrollTo, which is no clean-up function.
@@ -86,12 +88,13 @@ function RoutedPage({ route }: { route: Route }) {
   const node = useNode()
   const hasToday = useHasToday()
   const hasOffices = useHasOffices()
+  const atCentre = useAtCentre()
   if (useSeat() === 'leader' && location.pathname === paths.home) return <ToMorning />
   if (route.page === 'morning') return <MorningPage />
   if (route.page === 'approvals') return <ApprovalsPage />
   if (route.page === 'directives') return <DirectivesPage />
   if (route.page === 'figure') return <FigurePage key={route.id} id={route.id} />
-  if (route.page === 'kpi') return <KpiPage />
+  if (route.page === 'kpi' || (atCentre && route.page === 'home')) return <KpiPage />
   if (route.page === 'communes') return <CommunesPage />
   if (route.page === 'office') return <OfficePage key={route.commune} commune={route.commune} />
   if (route.page === 'home' && hasOffices) return <OfficesPage />

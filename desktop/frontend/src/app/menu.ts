@@ -2,6 +2,7 @@
 import { useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api/queries'
 import type { Collection } from '../api/types'
 import { useOfficeAsks, useWaitingAsks } from '../asks/queries'
+import { sentRecords, useAtCentre } from '../centre/level'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
 import { useLeaderRows } from '../kpi/queries'
@@ -23,8 +24,11 @@ const entries = 6
 const menus: Record<Seat, string[]> = {
   officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'reports', 'overview'],
   leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today'],
-  province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap'],
+  province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'provinces', 'sent'],
 }
+
+/** The centre has these rows and no others. */
+const ofCentre = ['overview', 'provinces', 'sent', 'machine', 'settings']
 
 /** Whether the first page is what the officer has to do: not at a province, nor for who sees no records. Null: not known yet. */
 export function useHasToday(): boolean | null {
@@ -37,7 +41,7 @@ export function useHasToday(): boolean | null {
 export function useHasOffices(): boolean {
   const { may } = useRights()
   const node = useNode().data
-  return node?.role === 'province' && node.province !== '' && may('manage')
+  return !useAtCentre() && node?.role === 'province' && node.province !== '' && may('manage')
 }
 
 /** A leader who also works at the counter has an officer's menu. */
@@ -61,6 +65,7 @@ function useRows(route: Route): Row[] {
   const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
   const hasReports = may('read') && node !== undefined && node.province !== ''
   const owed = (useReports(hasReports && seat !== 'province').data ?? []).filter(({ missing }) => missing > 0).length
+  const atCentre = useAtCentre()
   const inbox = useInboxCounts().data
   const road = useOfficeAsks().data?.roadmap
   const leads = useRights().roles.includes('lanh-dao')
@@ -76,7 +81,9 @@ function useRows(route: Route): Row[] {
     { ...tool('inbox'), shown: may('write'), ...(inbox === undefined ? {} : counted(total(inbox).count, total(inbox).more)) },
     { id: 'reminders', shown: hasToday && registers.some((c) => c.due !== undefined), to: paths.reminders, label: t('remind.title'), hint: t('remind.hint'), current: at('reminders') },
     ...registers.map((c) => ({ ...register(c), shown: true })),
-    { id: 'overview', shown: may('figures'), to: paths.kpi, label: t('app.kpi'), current: at('kpi', 'figure') },
+    { id: 'overview', shown: may('figures'), to: paths.kpi, label: t('app.kpi'), current: at('kpi', 'figure') || (atCentre && at('home')) },
+    { id: 'provinces', shown: atCentre && may('manage'), to: paths.communes, label: t('centre.provinces'), current: at('communes') },
+    { id: 'sent', shown: atCentre && may('read'), to: paths.list(sentRecords), label: t('centre.records'), current: open === sentRecords },
     { id: 'morning', shown: leads || (seat === 'province' && may('read')), to: paths.morning, label: t('figures.morning'), current: at('morning') },
     { id: 'approvals', shown: leads || approvals > 0, to: paths.approvals, label: t('figures.approvals'), current: at('approvals'), ...counted(approvals) },
     { id: 'directives', shown: may('read') && may('figures'), to: paths.directives, label: t('directives.title'), current: at('directives') || open?.endsWith('directives') === true },
@@ -89,7 +96,7 @@ function useRows(route: Route): Row[] {
     { ...tool('settings'), shown: may('manage'), pinned: !may('read') },
     { ...tool('demo'), shown: node?.demo === true && may('write') },
   ]
-  return rows.filter(({ shown }) => shown).map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
+  return rows.filter(({ id, shown }) => shown && (!atCentre || ofCentre.includes(id))).map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
 }
 
 export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {

@@ -14,6 +14,7 @@ import { inboxEn } from './inbox'
 import { receptionEn } from './reception'
 import { menuEn } from './menu'
 import { officeEn } from './office'
+import { centreEn } from './centre'
 import { provinceEn } from './province'
 import type { vi } from './vi'
 
@@ -337,6 +338,7 @@ export const en: typeof vi = {
   ...addMachineEn,
   ...officeEn,
   ...provinceEn,
+  centre: centreEn,
   ...cuttingEn,
   update: updateEn,
   ...officesEn,

@@ -17,6 +17,7 @@ import { officeVi } from './office'
 import { officesVi } from './offices'
 import { watchVi } from './watch'
 import { portalVi } from './portal'
+import { centreVi } from './centre'
 import { provinceVi } from './province'
 import { registersVi } from './registers'
 import { sheetsVi } from './sheets'
@@ -335,6 +336,7 @@ export const vi = {
   ...addMachineVi,
   ...officeVi,
   ...provinceVi,
+  centre: centreVi,
   ...cuttingVi,
   update: updateVi,
   ...officesVi,

@@ -3,6 +3,7 @@ import { Button, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import type { Card, CommuneFigures, Period, Reach } from '../api/figures'
 import { Link, paths } from '../app/router'
+import { useCoverText } from '../centre/Cover'
 import { folded } from '../format/fold'
 import { useWords } from '../i18n'
 import { useJoined } from '../province/useJoined'
@@ -27,7 +28,8 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
     return value === null ? Number.MAX_VALUE : order.up ? value : -value
   }
   const rows = (communes.data ?? []).filter(({ name }) => folded(name).includes(folded(words.trim()))).sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'vi'))
-  const missing = (reach: Reach) => reach.missing.map((machine) => missingText(machine, t)).join('; ') || t('figures.nothingMissing')
+  const covers = useCoverText()
+  const missing = (reach: Reach) => covers(reach) || reach.missing.map((machine) => missingText(machine, t)).join('; ') || t('figures.nothingMissing')
   const table = () => ({
     columns: [t('figures.commune'), ...cards.map((card) => label(card.label)), t('figures.missing')].map((heading) => ({ heading })),
     rows: rows.map(({ name, values, reach }) => [name, ...values.map((one) => (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(2)))), missing(reach)]),

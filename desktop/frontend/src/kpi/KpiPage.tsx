@@ -45,7 +45,7 @@ export function KpiPage() {
               </Panel>
             ))}
           </div>
-          {may('read') && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
+          {may('read') && data.reach.cover === undefined && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
         </>
       )}
     </Sheet>

@@ -1,6 +1,7 @@
 // What figures cover: as of when, and which machines are missing since when.
 import { useState } from 'react'
 import type { Reach } from '../api/figures'
+import { CoverLine } from '../centre/Cover'
 import { showMoment } from '../format/time'
 import { useWords, type Translate } from '../i18n'
 import css from './kpi.module.css'
@@ -17,6 +18,7 @@ export function ReachLine({ reach, children }: { reach: Reach; children?: string
   const { t } = useWords()
   const province = useAtProvince()
   const [all, setAll] = useState(false)
+  if (reach.cover !== undefined) return <CoverLine reach={reach} cover={reach.cover}>{children}</CoverLine>
   const missing = reach.missing.map((machine) => (province ? `${machine.office}: ` : '') + missingText(machine, t))
   const shown = all || !province ? missing.length : named
   return (

@@ -1,11 +1,12 @@
 // How an office joins its province: by the code on its letter, over the line or by a stick.
 import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState, type ReactNode, type SyntheticEvent } from 'react'
 import { useApi, useSticks } from '../api/queries'
 import type { Joining } from '../api/types'
 import { showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
+import { useAtProvince } from '../kpi/queries'
 import node from '../node/node.module.css'
 import { Part } from '../settings/Part'
 import { Note } from '../ui/Note'
@@ -14,7 +15,15 @@ import css from './province.module.css'
 
 const lookMs = 3_000
 
+/** A province joins the centre on the same page, in other words. */
+const useLevel = () => (useAtProvince() ? 'centre.join' : 'join')
+
 export function JoinPage() {
+  return <Join />
+}
+
+export function Join({ children }: { children?: ReactNode }) {
+  const of = useLevel()
   const { t, language } = useWords()
   const api = useApi()
   const client = useQueryClient()
@@ -24,33 +33,35 @@ export function JoinPage() {
     onSuccess: (state) => {
       client.setQueryData(['joining'], state)
       void client.invalidateQueries({ queryKey: ['node'] })
+      void client.invalidateQueries({ queryKey: ['centre'] })
     },
     onError: () => client.invalidateQueries({ queryKey: ['joining'] }),
   })
   const state = joining.data
   return (
-    <Part title={t('join.title')} hint={t('join.hint')}>
+    <Part title={t(`${of}.title`)} hint={t(`${of}.hint`)}>
       {joining.isError && <ProblemNote error={joining.error} />}
       {ask.isError && <ProblemNote error={ask.error} />}
       {state !== undefined && (
         <>
           {state.clock !== null && <Note tone="wait">{pick(state.clock, language)}</Note>}
           {state.province !== '' && (
-            <Note tone="plain" title={t('join.joined', { province: state.province })}>
-              {t('join.joinedHow')}
+            <Note tone="plain" title={t(`${of}.joined`, { province: state.province })}>
+              {t(`${of}.joinedHow`)}
             </Note>
           )}
           {state.province !== '' && state.can && state.since_ms === null && (
             <details>
-              <summary>{t('join.moved')}</summary>
-              <CodeForm about={t('join.movedHow')} busy={ask.isPending} submit={(code) => ask.mutate(() => api.join(code))} />
+              <summary>{t(`${of}.moved`)}</summary>
+              <CodeForm about={t(`${of}.movedHow`)} busy={ask.isPending} submit={(code) => ask.mutate(() => api.join(code))} />
             </details>
           )}
           {state.since_ms !== null && state.offer !== '' && <Offer state={state} busy={ask.isPending} ask={ask.mutate} />}
           {state.since_ms !== null && state.offer === '' && <Waiting state={state} written={ask.data?.on_stick !== undefined && ask.data.on_stick !== ''} busy={ask.isPending} ask={ask.mutate} />}
-          {state.province === '' && state.since_ms === null && (state.can ? <CodeForm about={t('join.about')} first busy={ask.isPending} submit={(code) => ask.mutate(() => api.join(code))} /> : <Cannot />)}
+          {state.province === '' && state.since_ms === null && (state.can ? <CodeForm about={t(`${of}.about`)} first busy={ask.isPending} submit={(code) => ask.mutate(() => api.join(code))} /> : <Cannot />)}
         </>
       )}
+      {children}
     </Part>
   )
 }
@@ -67,6 +78,7 @@ function Cannot() {
 type CodeProps = { about: string; first?: boolean; busy: boolean; submit: (code: string) => void }
 
 function CodeForm({ about, first = false, busy, submit }: CodeProps) {
+  const of = useLevel()
   const { t } = useWords()
   const [code, setCode] = useState('')
   const send = (event: SyntheticEvent) => {
@@ -78,7 +90,7 @@ function CodeForm({ about, first = false, busy, submit }: CodeProps) {
       <p>{about}</p>
       <TextInput label={t('join.code')} description={t('join.codeHint')} placeholder="vungxa.tinh.gov.vn/XXXX-XXXX-XXXX-XXXX-XXXX" name="code" value={code} onChange={(e) => setCode(e.currentTarget.value)} autoComplete="off" spellCheck={false} autoFocus={first} />
       <Button type="submit" className={css.submit}>
-        {busy ? t('join.working') : t('join.submit')}
+        {busy ? t(`${of}.working`) : t(`${of}.submit`)}
       </Button>
     </form>
   )
@@ -108,23 +120,25 @@ function Offer({ state, busy, ask }: OfferProps) {
 type WaitingProps = OfferProps & { written: boolean }
 
 function Waiting({ state, written, busy, ask }: WaitingProps) {
+  const of = useLevel()
   const { t, language } = useWords()
   const api = useApi()
   const [path, setPath] = useState('')
-  const sticks = useSticks().data?.sticks ?? []
+  const byStick = of === 'join'
+  const sticks = useSticks(byStick).data?.sticks ?? []
   return (
     <section className={node.card} data-joining>
-      <h2>{t('join.waiting', { since: state.since_ms === null ? '' : showMoment(state.since_ms) })}</h2>
+      <h2>{t(`${of}.waiting`, { since: state.since_ms === null ? '' : showMoment(state.since_ms) })}</h2>
       {state.why !== null && <p role="status">{pick(state.why, language)}</p>}
-      <h2>{t('join.noLine')}</h2>
-      <p>{t('join.noLineHow')}</p>
+      {byStick && <h2>{t('join.noLine')}</h2>}
+      {byStick && <p>{t('join.noLineHow')}</p>}
       <div className={css.form}>
-        {sticks.map(({ path, label }) => (
+        {byStick && sticks.map(({ path, label }) => (
           <Button key={path} disabled={busy} onClick={() => ask(() => api.joinByStick(path))}>
             {t('join.stick', { place: label === '' ? path : label })}
           </Button>
         ))}
-        {sticks.length === 0 && (
+        {byStick && sticks.length === 0 && (
           <>
             <TextInput className={css.address} label={t('join.path')} name="path" value={path} onChange={(e) => setPath(e.currentTarget.value)} />
             <Button disabled={busy || path.trim() === ''} onClick={() => ask(() => api.joinByStick(path.trim()))}>

@@ -6,6 +6,8 @@ import type { Collection, Schema } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
 import shell from '../app/shell.module.css'
 import { useShortcuts } from '../app/shortcuts'
+import { SendPage } from '../centre/SendPage'
+import { useAtCentre } from '../centre/level'
 import { useWords } from '../i18n'
 import { AlarmsPage } from '../offices/AlarmsPage'
 import { SitesPage } from '../offices/Sites'
@@ -44,6 +46,7 @@ const parts = [
   { part: 'backup', page: BackupPage },
   { part: 'update', page: UpdatePage },
   { part: 'province', page: JoinPage },
+  { part: 'centre', page: SendPage },
   { part: 'lost', page: LostPage },
   { part: 'sites', page: SitesPage },
   { part: 'alarms', page: AlarmsPage },
@@ -51,9 +54,12 @@ const parts = [
 ] as const
 
 /** Parts that only an office has, or only a province. */
-const only = { update: 'office', province: 'office', suggestions: 'office', lost: 'province', sites: 'province', alarms: 'province' } as const
+const only = { update: 'office', province: 'office', suggestions: 'office', centre: 'province', lost: 'province', sites: 'province', alarms: 'province' } as const
 
 const belongs = (part: string, atProvince: boolean) => (part in only ? (only[part as keyof typeof only] === 'province') === atProvince : true)
+
+/** The centre keeps no registers, and watches no offices. */
+const ofCentre = ['officers', 'keys', 'backup', 'lost', 'acts']
 
 /** Registers that have their place on one of the pages above. */
 const onPages = ['portal_form', 'portal_words', 'suggestions']
@@ -62,14 +68,15 @@ const hinted = ['office', 'office_hours', 'office_days', 'code_items'] as const
 
 function Index({ schema }: { schema: Schema }) {
   const { t, label } = useWords()
-  const registers = schema.collections.filter((c) => c.place === 'settings' && c.kept_by === undefined && !onPages.includes(c.id))
+  const atCentre = useAtCentre()
+  const registers = schema.collections.filter((c) => !atCentre && c.place === 'settings' && c.kept_by === undefined && !onPages.includes(c.id))
   const atProvince = useNode().data?.role === 'province'
   const hint = (id: string) => hinted.find((known) => known === id)
   return (
     <div className={shell.other}>
       <Heading document={t('settings.title')}>{t('settings.title')}</Heading>
       <ul className={shell.others}>
-        {parts.filter(({ part }) => belongs(part, atProvince)).map(({ part }) => (
+        {parts.filter(({ part }) => (atCentre ? ofCentre.includes(part) : belongs(part, atProvince))).map(({ part }) => (
           <li key={part}>
             <Link to={paths.setting(part)}>
               <b>{t(`settings.${part}`)}</b>
@@ -89,7 +96,7 @@ function Index({ schema }: { schema: Schema }) {
           )
         })}
       </ul>
-      <Unsure schema={schema} />
+      {!atCentre && <Unsure schema={schema} />}
     </div>
   )
 }

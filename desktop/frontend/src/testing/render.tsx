@@ -28,6 +28,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     sameWords: vi.fn(refuse),
     enterSticks: vi.fn(() => Promise.resolve([])),
     enterByStick: vi.fn(refuse),
+    forCentre: vi.fn(refuse),
+    sendToCentre: vi.fn(refuse),
     reports: vi.fn(() => Promise.resolve([])),
     report: vi.fn(refuse),
     reportWorkbook: vi.fn(refuse),

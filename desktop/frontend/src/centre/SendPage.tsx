@@ -1,0 +1,101 @@
+// Where a province joins the centre, and its administrator sees what goes there before it does.
+import { Button, Checkbox } from '@mantine/core'
+import { useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { CentreList } from '../api/centre'
+import { useApi } from '../api/queries'
+import { showMoment } from '../format/time'
+import { useWords } from '../i18n'
+import node from '../node/node.module.css'
+import { Join } from '../province/JoinPage'
+import css from '../province/province.module.css'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import own from './centre.module.css'
+
+const lookMs = 3_000
+
+/** Listing reads whole registers, so it is repeated only while something is on its way. */
+const underWay = (list?: CentreList) => list !== undefined && (list.figures_ms === 0 || (list.connected && list.unsent > 0))
+
+export function SendPage() {
+  const api = useApi()
+  const list = useQuery({ queryKey: ['centre'], queryFn: api.forCentre, refetchInterval: ({ state }) => underWay(state.data) && lookMs, refetchOnWindowFocus: false })
+  return (
+    <Join>
+      {list.isError && <ProblemNote error={list.error} />}
+      {list.data && <Figures list={list.data} />}
+      {list.data && <Records list={list.data} renew={list.refetch} />}
+    </Join>
+  )
+}
+
+function Figures({ list }: { list: CentreList }) {
+  const { t, label } = useWords()
+  return (
+    <section className={node.card} data-figures={list.figures_ms > 0}>
+      <h2>{t('centre.figures')}</h2>
+      <p>{t('centre.figuresHow')}</p>
+      {list.figures_ms > 0 && (
+        <p role="status">
+          {t('centre.figuresAt', { at: showMoment(list.figures_ms) })} {t(list.unsent === 0 ? 'centre.arrived' : list.connected ? 'centre.sending' : 'centre.noLine')}
+        </p>
+      )}
+      <details>
+        <summary>{t('centre.counts', { n: list.counts.length })}</summary>
+        <p className={css.soft}>{list.counts.map(label).join('; ')}</p>
+      </details>
+    </section>
+  )
+}
+
+function Records({ list, renew }: { list: CentreList; renew: () => Promise<unknown> }) {
+  const { t, label } = useWords()
+  const api = useApi()
+  // Nothing is chosen for her: what comes into the list while she reads it stays.
+  const [chosen, setChosen] = useState<string[]>([])
+  const send = useMutation({ mutationFn: api.sendToCentre, onSuccess: () => setChosen([]), onSettled: renew })
+  const marks = list.waiting.map(({ mark }) => mark)
+  const going = marks.filter((mark) => chosen.includes(mark))
+  const stayed = send.isSuccess ? send.variables.length - send.data.sent : 0
+  return (
+    <section className={node.card}>
+      <h2>{t('centre.waiting')}</h2>
+      <p>{t('centre.waitingHow')}</p>
+      {list.marked.map((one) => (
+        <p key={one.label.vi} className={css.soft}>
+          <b>{label(one.label)}:</b> {one.fields.map(label).join(', ')}
+        </p>
+      ))}
+      {send.isError && <ProblemNote error={send.error} />}
+      {send.isSuccess && (
+        <Note tone={stayed > 0 ? 'wait' : 'plain'} alert>
+          {t('centre.sent', { n: send.data.sent })} {stayed > 0 && t('centre.stayed', { n: stayed })}
+        </Note>
+      )}
+      {list.figures_ms > 0 && <p data-sent={list.sent}>{t('centre.standing', { sent: list.sent, waiting: marks.length + list.more })}</p>}
+      {marks.length > 0 && (
+        <>
+          <div className={own.choice}>
+            <Checkbox label={t('centre.all', { n: marks.length })} checked={going.length === marks.length} onChange={(e) => setChosen(e.currentTarget.checked ? marks : [])} />
+            <Button disabled={going.length === 0} loading={send.isPending} onClick={() => send.mutate(going)}>
+              {t('centre.send', { n: going.length })}
+            </Button>
+          </div>
+          <table className={`${node.table} ${own.list}`}>
+            <tbody>
+              {list.waiting.map(({ mark, commune, register, text, again }) => (
+                <tr key={mark} data-mark={mark}>
+                  <th scope="row">
+                    <Checkbox label={`${commune}, ${register}`} description={again && t('centre.again')} checked={chosen.includes(mark)} onChange={(e) => setChosen(e.currentTarget.checked ? [...chosen, mark] : chosen.filter((other) => other !== mark))} />
+                  </th>
+                  <td>{text.replaceAll('\n', ' · ')}</td>
+                </tr>
+              ))}
+            </tbody>
+          </table>
+        </>
+      )}
+    </section>
+  )
+}

@@ -1,0 +1,180 @@
+// Package centre is what a province sends to the centre, and how the centre reads it.
+//
+// Nothing of a commune's scope ever goes there. A province has an envoy, a small office that has
+// joined the centre as an office joins a province, and the centre gets what is saved at the envoy.
+// A [Post] is the one thing that saves there. DESIGN.md has the reasons.
+package centre
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// The collections besides figures.Sums, and who alone writes them.
+const (
+	covers  = "province_covers"
+	Records = "province_records"
+	keeper  = "centre"
+)
+
+// Refresh is how often a province sends its figures while nothing is saved: time alone moves them.
+const Refresh = time.Hour
+
+// Source is what a Post reads of its province's records.
+type Source interface {
+	overview.Records
+	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+	Revision(collection string) uint64
+}
+
+// Post carries from a province's records to its envoy's.
+type Post struct {
+	Province places.Province
+	Pack     func() *schema.Pack
+	From     Source
+	Machines func() ([]overview.Machine, error)
+	Envoy    *engine.Engine
+	Now      func() time.Time
+
+	mu      sync.Mutex // held while the envoy's records are compared and saved
+	checked *uint64    // the revision at which nothing was left to withdraw
+}
+
+// statement is what a province says about its sums.
+type statement struct {
+	overview.Cover
+	Unsent      int    `json:"unsent"`
+	Single      bool   `json:"single"`
+	Definitions string `json:"definitions"`
+}
+
+// SendFigures saves the days whose sums differ from what was sent, and then what they cover.
+func (p *Post) SendFigures(ctx context.Context) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	said, err := p.statement()
+	if err != nil {
+		return err
+	}
+	changes, err := p.changedDays()
+	if err != nil {
+		return err
+	}
+	sent, err := statements(p.Envoy)
+	if err != nil {
+		return err
+	}
+	last := sent[p.Province.Code]
+	age := time.Duration(said.AsOfMS-last.AsOfMS) * time.Millisecond
+	if last.AsOfMS = said.AsOfMS; len(changes) == 0 && last == said && age.Abs() < Refresh/2 {
+		return nil
+	}
+	b, err := json.Marshal(said)
+	if err != nil {
+		return err
+	}
+	values := map[string]any{"Tinh": p.Province.Name, "NoiDung": string(b)}
+	return p.save(ctx, append(changes, engine.Change{Collection: covers, Key: p.Province.Code, Values: values}))
+}
+
+func (p *Post) statement() (s statement, err error) {
+	machines, err := p.Machines()
+	if err != nil {
+		return s, err
+	}
+	desk, err := overview.Open(p.From, p.Pack(), machines)
+	if err != nil {
+		return s, err
+	}
+	s.Cover, s.Unsent, s.Single = desk.Cover()
+	s.Definitions = figures.Definitions(p.Pack())
+	return s, nil
+}
+
+// changedDays names each record by its day, so an envoy that replaces a lost one counts nothing twice.
+func (p *Post) changedDays() (changes []engine.Change, err error) {
+	days, err := p.From.Figures().DailySums()
+	if err != nil {
+		return nil, err
+	}
+	err = p.Envoy.Each(figures.Sums, func(values map[string]any) error {
+		day, _ := values["Ngay"].(string)
+		sent, _ := values["So"].([]string)
+		if slices.Equal(sent, days[day]) {
+			delete(days, day)
+		} else if days[day] == nil {
+			days[day] = nil // its records have gone, and so do its sums
+		}
+		return nil
+	})
+	for _, day := range slices.Sorted(maps.Keys(days)) {
+		values := map[string]any{"Ngay": day, "So": nil}
+		if days[day] != nil {
+			values["So"] = days[day]
+		}
+		changes = append(changes, engine.Change{Collection: figures.Sums, Key: day, Values: values})
+	}
+	return changes, err
+}
+
+// save saves changes in their order, as many at once as an entry has room for.
+func (p *Post) save(ctx context.Context, changes []engine.Change) error {
+	for n := 32; len(changes) > 0; {
+		n = min(n, len(changes))
+		_, err := p.Envoy.Save(ctx, engine.Save{Officer: keeper, Class: crdt.ClassBulk, Keeper: keeper, Changes: changes[:n]})
+		switch {
+		case err == nil:
+			changes = changes[n:]
+		case node.CodeOf(err) == node.TooLarge && n > 1:
+			n /= 2
+		default:
+			return err
+		}
+	}
+	return nil
+}
+
+// statements are by the provinces' codes. One that can't be read is none.
+func statements(in overview.Records) (map[string]statement, error) {
+	all := map[string]statement{}
+	return all, in.EachPlaced(covers, func(r engine.Placed) error {
+		var s statement
+		if text, _ := r.Values["NoiDung"].(string); json.Unmarshal([]byte(text), &s) == nil {
+			all[codeOf(r.Scope)] = s
+		}
+		return nil
+	})
+}
+
+func codeOf(scope crdt.Scope) string { return strings.TrimPrefix(string(scope), "c/") }
+
+// Provinces returns those that have joined as the centre's overview takes them: each in the place
+// of a machine. connected says by their codes whether they are in touch.
+func Provinces(in overview.Records, pack *schema.Pack, connected map[string]bool, now time.Time) (all []overview.Machine, err error) {
+	said, err := statements(in)
+	own := figures.Definitions(pack)
+	for _, code := range slices.Sorted(maps.Keys(connected)) {
+		name := overview.CommuneName(code)
+		m := overview.Machine{Name: name, Commune: code, Office: name}
+		if s, ok := said[code]; ok {
+			s.AsOfMS, s.Provinces, s.Differs = min(s.AsOfMS, now.UnixMilli()), 1, s.Definitions != own
+			m.Cover, m.HeardMS, m.Unsent, m.Single = &s.Cover, &s.AsOfMS, new(max(s.Unsent, 0)), s.Single
+			m.Connected = connected[code] && now.Sub(time.UnixMilli(s.AsOfMS)) < 2*Refresh
+		}
+		all = append(all, m)
+	}
+	return all, err
+}

@@ -1,0 +1,245 @@
+package centre
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// List is what a province's administrator sees of what goes to the centre.
+type List struct {
+	Counts    []node.Text `json:"counts" nullable:"false" doc:"What is sent by itself, as sums by day over the whole province."`
+	FiguresMS int64       `json:"figures_ms" doc:"As of when they were last sent; 0: never."`
+	Marked    []Marked    `json:"marked" nullable:"false" doc:"The registers whose records may go."`
+	Waiting   []Item      `json:"waiting" nullable:"false" doc:"Records that go once somebody agrees, the newest first."`
+	More      int         `json:"more" doc:"How many wait besides."`
+	Sent      int         `json:"sent" doc:"Records that have gone, and weren't withdrawn."`
+	Connected bool        `json:"connected" doc:"The line to the centre is up."`
+	Unsent    int         `json:"unsent" doc:"Saves that the centre hasn't signed for yet."`
+}
+
+// Marked is a register with the fields that may go.
+type Marked struct {
+	Label  node.Text   `json:"label"`
+	Fields []node.Text `json:"fields" nullable:"false"`
+}
+
+// Item is a record word for word as it would go.
+type Item struct {
+	Mark     string `json:"mark" doc:"Names the record with this very text."`
+	Commune  string `json:"commune"`
+	Register string `json:"register"`
+	Text     string `json:"text"`
+	Again    bool   `json:"again" doc:"It has gone before, with another text."`
+
+	origin string
+	madeMS int64
+	copy   *crdt.RecordID
+}
+
+// MaxItems is how many records a list shows.
+const MaxItems = 500
+
+// Announce returns what would go under a pack, before anything has.
+func Announce(pack *schema.Pack) List {
+	l := List{Counts: []node.Text{}, Marked: []Marked{}, Waiting: []Item{}}
+	for _, f := range pack.Figures {
+		if f.Counted != nil {
+			l.Counts = append(l.Counts, f.Label)
+		}
+	}
+	for _, c := range marked(pack) {
+		m := Marked{Label: c.Label}
+		for _, name := range c.Centre {
+			f, _ := c.Field(name)
+			m.Fields = append(m.Fields, f.Label)
+		}
+		l.Marked = append(l.Marked, m)
+	}
+	return l
+}
+
+func marked(pack *schema.Pack) []*schema.Collection {
+	return slices.DeleteFunc(slices.Clone(pack.Collections), func(c *schema.Collection) bool { return len(c.Centre) == 0 })
+}
+
+// List returns what goes, and what waits for somebody to agree.
+func (p *Post) List() (l List, err error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	l = Announce(p.Pack())
+	said, err := statements(p.Envoy)
+	if err != nil {
+		return l, err
+	}
+	waiting, sent, err := p.waiting()
+	if err != nil {
+		return l, err
+	}
+	shown := min(len(waiting), MaxItems)
+	l.FiguresMS, l.Sent = said[p.Province.Code].AsOfMS, sent
+	l.Waiting, l.More = append(l.Waiting, waiting[:shown]...), len(waiting)-shown
+	l.Unsent, _, err = p.Envoy.Unsent()
+	return l, err
+}
+
+// waiting returns the records that may go and haven't, as they read now, and counts those that have gone.
+func (p *Post) waiting() (items []Item, sent int, err error) {
+	copies := map[any]engine.Placed{}
+	err = p.Envoy.EachPlaced(Records, func(r engine.Placed) error {
+		copies[r.Values["Goc"]] = r
+		return nil
+	})
+	pack, names := p.Pack(), map[crdt.Scope]string{}
+	for _, c := range marked(pack) {
+		if err != nil {
+			break
+		}
+		err = p.From.EachPlaced(c.ID, func(r engine.Placed) error {
+			item := Item{Register: c.Label.VI, Text: textOf(pack, c, r.Values), origin: c.ID + "/" + r.ID.String(), madeMS: r.MadeMS}
+			held, again := copies[item.origin]
+			if item.Text == "" || held.Values["NoiDung"] == item.Text {
+				return nil
+			}
+			if item.Again = again; again {
+				item.copy = &held.ID
+			}
+			if names[r.Scope] == "" {
+				names[r.Scope] = overview.CommuneName(codeOf(r.Scope))
+			}
+			item.Commune, item.Mark = names[r.Scope], fmt.Sprintf("%.12x", sha256.Sum256([]byte(item.origin+"\n"+item.Text)))
+			items = append(items, item)
+			return nil
+		})
+	}
+	slices.SortFunc(items, func(a, b Item) int { return cmp.Or(cmp.Compare(b.madeMS, a.madeMS), strings.Compare(a.Mark, b.Mark)) })
+	return items, len(copies), err
+}
+
+// maxText is what the field NoiDung takes, in characters.
+const maxText = 8000
+
+// textOf writes what of a record may go, a field a line; "": nothing may.
+func textOf(pack *schema.Pack, c *schema.Collection, values map[string]any) string {
+	var lines []string
+	for _, f := range c.ForCentre(values) {
+		lines = append(lines, f.Label.VI+": "+valueOf(pack, f, values[f.Name]))
+	}
+	text := []rune(strings.Join(lines, "\n"))
+	if len(text) > maxText {
+		text = append(text[:maxText-1], '…')
+	}
+	return string(text)
+}
+
+func valueOf(pack *schema.Pack, f *schema.Field, value any) string {
+	switch v := value.(type) {
+	case bool:
+		return map[bool]string{true: "có", false: "không"}[v]
+	case int64:
+		if f.Type == schema.Datetime {
+			return time.UnixMilli(v).In(pack.Zone()).Format("02/01/2006 15:04")
+		}
+	case []string:
+		var all []string
+		for _, item := range v {
+			all = append(all, valueOf(pack, f, item))
+		}
+		return strings.Join(all, ", ")
+	case string:
+		if day, err := time.Parse(time.DateOnly, v); err == nil && f.Type == schema.Date {
+			return day.Format("02/01/2006")
+		}
+		if list := pack.CodeLists[f.List]; list != nil {
+			if item, ok := list.Item(v); ok {
+				return item.Label.VI
+			}
+		}
+	}
+	return fmt.Sprint(value)
+}
+
+// Send sends the records of some marks, and says how many went. One that has changed since it was
+// listed has another mark by now, and stays.
+func (p *Post) Send(ctx context.Context, marks []string) (sent int, err error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	waiting, _, err := p.waiting()
+	if err != nil {
+		return 0, err
+	}
+	var changes []engine.Change
+	for _, item := range waiting {
+		if slices.Contains(marks, item.Mark) {
+			changes = append(changes, engine.Change{Collection: Records, Record: item.copy, Values: map[string]any{
+				"Tinh": p.Province.Name, "Xa": item.Commune, "Loai": item.Register, "NoiDung": item.Text, "GuiLuc": p.Now().UnixMilli(), "Goc": item.origin,
+			}})
+		}
+	}
+	return len(changes), p.save(ctx, changes)
+}
+
+// Withdraw empties and deletes the copies of what may not go any more: it was deleted or
+// restricted, or the pack no longer marks it. That waits for nobody.
+func (p *Post) Withdraw(ctx context.Context) error {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	pack, revision := p.Pack(), p.Envoy.Revision(Records)
+	for _, c := range marked(pack) {
+		revision += p.From.Revision(c.ID)
+	}
+	if p.checked != nil && *p.checked == revision {
+		return nil
+	}
+	var emptied, deleted []engine.Change
+	seen := map[string]bool{} // an envoy that replaces a lost one may have sent a record again
+	err := p.Envoy.EachPlaced(Records, func(r engine.Placed) error {
+		origin, _ := r.Values["Goc"].(string)
+		stands, err := p.stands(ctx, pack, origin)
+		if err == nil && (!stands || seen[origin] || r.Values["NoiDung"] == nil) {
+			emptied = append(emptied, engine.Change{Collection: Records, Record: &r.ID, Values: map[string]any{"NoiDung": nil}})
+			deleted = append(deleted, engine.Change{Collection: Records, Record: &r.ID, Delete: true})
+			return nil
+		}
+		seen[origin] = true
+		return err
+	})
+	if err == nil {
+		err = p.save(ctx, emptied)
+	}
+	if err == nil {
+		err = p.save(ctx, deleted)
+	}
+	if err == nil {
+		p.checked = &revision
+	}
+	return err
+}
+
+// stands says whether the record that a copy was made of may still be at the centre.
+func (p *Post) stands(ctx context.Context, pack *schema.Pack, origin string) (bool, error) {
+	collection, name, _ := strings.Cut(origin, "/")
+	c, known := pack.Collection(collection)
+	id, err := crdt.ParseRecordID(name)
+	if !known || err != nil {
+		return false, nil
+	}
+	v, err := p.From.Get(ctx, collection, id)
+	switch node.CodeOf(err) {
+	case node.NotFound:
+		return false, nil
+	case node.Damaged: // nothing new is known of it until it is mended
+		return true, nil
+	}
+	return err == nil && len(c.ForCentre(v.Values)) > 0, err
+}

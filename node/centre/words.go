@@ -1,0 +1,42 @@
+package centre
+
+import (
+	"errors"
+	"regexp"
+	"sync"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// above are the words for the parties to a joining, one level up.
+var above = map[string]string{
+	"tỉnh": "trung ương", "Tỉnh": "Trung ương", "xã": "tỉnh", "Xã": "Tỉnh", "văn phòng": "tỉnh", "Văn phòng": "Tỉnh",
+	"a province": "the centre", "A province": "The centre", "another province": "another centre", "province": "centre",
+	"an office": "a province", "office": "province", "offices": "provinces", "Offices": "Provinces",
+	"commune": "province", "communes": "provinces", "Communes": "Provinces",
+}
+
+// A name (Tỉnh Cao Bằng) and a path are matched whole, so that they stay as they are.
+var parties = sync.OnceValue(func() *regexp.Regexp {
+	return regexp.MustCompile(`(?:Tỉnh|Xã) \p{Lu}|\S*[/\\]\S*|(?:[Aa]|another) province\b|an office\b|[Vv]ăn phòng|[\pL\pN_-]+`)
+})
+
+// Raise rewords a sentence about an office and its province for a province and the centre.
+// Joining is one mechanism at both levels, and so are its sentences.
+func Raise(sentence string) string {
+	return parties().ReplaceAllStringFunc(sentence, func(word string) string {
+		if raised, ok := above[word]; ok {
+			return raised
+		}
+		return word
+	})
+}
+
+// Raised is an error in those words.
+func Raised(err error) error {
+	var e *node.Error
+	if !errors.As(err, &e) {
+		return err
+	}
+	return &node.Error{Code: e.Code, Message: node.Text{VI: Raise(e.Message.VI), EN: Raise(e.Message.EN)}, Fields: e.Fields, Err: e.Err}
+}

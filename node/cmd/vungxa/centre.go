@@ -1,0 +1,144 @@
+package main
+
+import (
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"github.com/alecthomas/kong"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/places"
+)
+
+// centreCmd has a province's commands, whose words are raised by one level (centre.Raise).
+type centreCmd struct {
+	New     centreNew       `cmd:"" help:"Found the centre's server in a new directory, with the key that certifies provinces." vi:"Lập máy chủ trung ương trong một thư mục mới, cùng khóa chứng nhận các tỉnh."`
+	Invite  provinceInvite  `cmd:"" help:"Invite provinces, each by a printed letter with a code of its own." vi:"Mời các tỉnh, mỗi tỉnh một thư in có mã riêng."`
+	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Tỉnh nào đã vào, tỉnh nào đang chờ, thư mời nào đã cũ."`
+	Certify provinceCertify `cmd:"" help:"Certify the provinces that wait, by the passphrase of the centre's key." vi:"Chứng nhận các tỉnh đang chờ, bằng câu mật khẩu của khóa trung ương."`
+	Key     provinceKey     `cmd:"" help:"The centre's key: on this machine, a stick, or paper." vi:"Khóa của trung ương: ở máy này, trên USB, hay trên giấy."`
+}
+
+type centreNew struct{ serverNew }
+
+// Run founds the centre.
+func (n centreNew) Run(ctx context.Context, c *console) error { return n.found(ctx, c, places.Country) }
+
+// raiseCentre rewords the help that the centre's commands share with a province's.
+func raiseCentre(root *kong.Node) {
+	var raise func(*kong.Node)
+	raise = func(n *kong.Node) {
+		for _, f := range n.Flags {
+			f.Help = centre.Raise(f.Help)
+		}
+		for _, p := range n.Positional {
+			p.Help = centre.Raise(p.Help)
+		}
+		for _, child := range n.Children {
+			if n.Name != "centre" { // its own commands have their own words
+				child.Help = centre.Raise(child.Help)
+			}
+			raise(child)
+		}
+	}
+	for _, n := range root.Children {
+		if n.Name == "centre" {
+			raise(n)
+		}
+	}
+}
+
+// serverIn is the code of the province, or the country, whose server a directory is; else "", and
+// who opens the node says why.
+func serverIn(dir string) string {
+	if config, err := daemon.ReadConfig(dir); err == nil && config.Province != nil {
+		return config.Province.Code
+	}
+	return ""
+}
+
+// otherLevel refuses a province's command at the centre, and the centre's at a province.
+func otherLevel(c *console) error {
+	if c.raised {
+		c.raised = false
+		return node.Errorf(node.Conflict, "Đây là máy chủ của một tỉnh: hãy dùng vungxa province.", "this is a province's server: use vungxa province")
+	}
+	return node.Errorf(node.Conflict, "Đây là máy chủ trung ương: hãy dùng vungxa centre.", "this is the centre's server: use vungxa centre")
+}
+
+// memberOf finds whom the server of a code is to invite.
+func memberOf(text, own string) (places.Commune, error) {
+	if own != places.Country.Code {
+		return communeOf(text, own)
+	}
+	p, err := provinceOf(text)
+	if err != nil { // in words that are raised
+		err = node.Errorf(node.NotFound, "Không có xã nào là %q. Hãy viết mã hoặc tên, không cần dấu.", "no commune is %q; write its code or name, accents aren't needed", text)
+	}
+	return places.Commune{Code: p.Code, Name: p.Name}, err
+}
+
+type provinceSend struct {
+	List string `placeholder:"CODE" help:"Send the list that was printed with this code. Without it nothing is sent." vi:"Gửi danh sách đã in ra với mã này. Không có thì không gửi gì."`
+	atProvince
+}
+
+// Run prints the list, or sends the one that somebody has seen.
+func (p provinceSend) Run(ctx context.Context, c *console) error {
+	at := atNode{ctx: ctx, console: c, dir: p.Dir, unlock: p.unlock, open: daemon.OpenDesk}
+	list, err := ask(at, "centre-list", struct{}{}, (*daemon.Daemon).ForCentre, nil)
+	if err != nil {
+		return err
+	}
+	var o api.SendOrder
+	for _, item := range list.Waiting {
+		o.Marks = append(o.Marks, item.Mark)
+	}
+	code := fmt.Sprintf("%.5x", sha256.Sum256([]byte(strings.Join(o.Marks, " "))))
+	switch {
+	case p.List == "" && p.JSON:
+		return json.NewEncoder(c.out).Encode(map[string]any{"code": code, "list": list})
+	case p.List == "":
+		p.print(c, list, code)
+		return nil
+	case p.List != code:
+		return node.Errorf(node.Conflict, "Danh sách bây giờ không phải là %q, nên không có gì được gửi. Hãy xem lại, không kèm --list.",
+			"the list isn't %q any more, so nothing was sent; look at it again, without --list", p.List)
+	}
+	done, err := ask(at, "centre-send", o, func(d *daemon.Daemon) (api.SentUp, error) { return d.SendFromConsole(ctx, o, nil) }, nil)
+	if err != nil || p.JSON {
+		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
+	}
+	c.say("%d bản ghi sẽ tới trung ương khi máy chủ chạy và có đường truyền.", "Records that go to the centre while the server runs and has a line: %d.", done.Sent)
+	return nil
+}
+
+func (p provinceSend) print(c *console, list centre.List, code string) {
+	c.say("Tự gửi: %d số đếm, theo ngày, cộng cho cả tỉnh.", "Sent by themselves: %d counts, by day, over the whole province.", len(list.Counts))
+	if list.FiguresMS == 0 {
+		c.say("Chưa gửi số liệu lần nào: tỉnh chưa vào trung ương, hoặc máy chủ chưa chạy từ đó.", "No figures were sent yet: the province hasn't joined the centre, or the server hasn't run since.")
+	} else {
+		c.say("Số liệu tới %s. Bản ghi đã gửi: %d. Lần lưu trung ương chưa ký nhận: %d.", "Figures as of %s. Records sent: %d. Saves that the centre hasn't signed for: %d.", c.when(list.FiguresMS), list.Sent, list.Unsent)
+	}
+	for _, m := range list.Marked {
+		var fields []string
+		for _, f := range m.Fields {
+			fields = append(fields, c.text(f))
+		}
+		c.say("Gửi khi có người đồng ý: %s (%s).", "Sent once somebody agrees: %s (%s).", c.text(m.Label), strings.Join(fields, ", "))
+	}
+	for _, item := range list.Waiting {
+		c.say("\n%s, %s\n  %s", "\n%s, %s\n  %s", item.Commune, item.Register, strings.ReplaceAll(item.Text, "\n", "\n  "))
+	}
+	if len(list.Waiting) == 0 {
+		c.say("Không có bản ghi nào đang chờ.", "No record waits.")
+		return
+	}
+	c.say("\nGửi %d bản ghi trên (còn %d nữa): vungxa province send --list %s --dir %s", "\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More, code, p.Dir)
+}

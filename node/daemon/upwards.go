@@ -1,0 +1,175 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/views/figures"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// A change goes up after sendSoon. A busy province sends once in sendEvery, after a first
+// sendBurst: each sending stays in the centre's log.
+const (
+	sendSoon  = time.Second
+	sendEvery = 5 * time.Minute
+	sendBurst = 60
+)
+
+// keepSending sends the figures, and withdraws what may not stay, until ctx ends.
+func (d *Daemon) keepSending(ctx context.Context) error {
+	n, post := d.envoy.node, d.envoy.post
+	var debt time.Duration // sendEvery for each sending, less the time that has passed
+	for last := d.opts.Now(); ctx.Err() == nil; {
+		records, lines, own, ownLine := d.engine.Changed(), d.replica.Changed(), n.engine.Changed(), n.replica.Changed()
+		if n.provinceName() != "" {
+			err := errors.Join(post.Withdraw(ctx), post.SendFigures(ctx))
+			if err != nil && ctx.Err() == nil && !errors.Is(err, figures.ErrCounting) {
+				d.opts.Log.Warn("what goes to the centre is tried again later", "error", err)
+			}
+			debt, own = debt+sendEvery, nil // its own saves are no news
+		}
+		select {
+		case <-ctx.Done():
+		case <-records:
+		case <-lines:
+		case <-own:
+		case <-ownLine:
+		case <-time.After(centre.Refresh):
+		}
+		now := d.opts.Now()
+		debt, last = max(0, debt-now.Sub(last).Abs()), now
+		rest(ctx, min(sendEvery, max(sendSoon, debt-sendBurst*sendEvery)))
+	}
+	return nil
+}
+
+// upwards implements api.Joining and api.Upwards at a province, by its envoy.
+type upwards struct{ d *Daemon }
+
+// joiner is who joins for this node.
+func (d *Daemon) joiner() api.Joining {
+	if d.hasEnvoy() {
+		return upwards{d}
+	}
+	return d
+}
+
+var errByLine = node.Errorf(node.Conflict, "Tỉnh vào trung ương bằng đường truyền, không bằng USB.", "a province joins the centre over a line, not by stick")
+
+// order is JoinBy, one level up.
+func (u upwards) order(ctx context.Context, o JoinOrder) (out api.JoiningState, err error) {
+	if o.Stick != "" {
+		return out, errByLine
+	}
+	if _, _, err := splitCode(o.Code); err != nil && o.Code != "" {
+		return out, err // before anything is founded
+	}
+	n, err := u.d.theEnvoy(o.Code != "")
+	if n == nil {
+		return api.JoiningState{Can: true}, err
+	}
+	out, err = n.JoinBy(ctx, o)
+	if errors.Is(err, province.ErrCut) || err == nil && n.wasCut(n.self.Claims.Device) {
+		return out, u.d.envoyAnew(node.Errorf(node.Forbidden, "trung ương đã cắt máy này", "the centre has cut this machine off"))
+	}
+	out = out.Raised()
+	if out.Offer != "" {
+		out.Why = api.Trouble(node.Errorf(node.Conflict,
+			"Vào %s? Số liệu của cả tỉnh sẽ tự gửi tới đó; bản ghi thì chỉ gửi khi quản trị viên đã xem danh sách.",
+			"Join %s? The province's figures will go to it by themselves; records only once an administrator has seen the list.", out.Offer))
+	}
+	return out, centre.Raised(err)
+}
+
+func (u upwards) Joining() (api.JoiningState, error) {
+	return u.order(context.Background(), JoinOrder{})
+}
+
+func (u upwards) Join(ctx context.Context, code string) (api.JoiningState, error) {
+	return u.order(ctx, JoinOrder{Code: code})
+}
+
+func (u upwards) JoinByStick(context.Context, string) (api.JoiningState, error) {
+	return api.JoiningState{}, errByLine
+}
+
+func (u upwards) EnterProvince(name string) (api.JoiningState, error) {
+	return u.order(context.Background(), JoinOrder{Into: name})
+}
+
+func (u upwards) StopJoining() error {
+	n, err := u.d.theEnvoy(false)
+	if n == nil {
+		return err
+	}
+	return n.StopJoining()
+}
+
+// inCentre gives the envoy once it has joined; else nil.
+func (d *Daemon) inCentre() (*Daemon, error) {
+	if !d.hasEnvoy() {
+		return nil, api.ErrNoProvince
+	}
+	n, err := d.theEnvoy(false)
+	if n == nil || n.provinceName() == "" {
+		return nil, err
+	}
+	return n, nil
+}
+
+// ForCentre implements api.Upwards.
+func (d *Daemon) ForCentre() (centre.List, error) {
+	n, err := d.inCentre()
+	if n == nil {
+		return centre.Announce(d.Pack()), err
+	}
+	l, err := d.envoy.post.List()
+	for _, p := range n.replica.Peers() {
+		l.Connected = l.Connected || p.Connected
+	}
+	return l, err
+}
+
+// SendToCentre implements api.Upwards.
+func (d *Daemon) SendToCentre(ctx context.Context, by string, o api.SendOrder) (out api.SentUp, err error) {
+	n, err := d.inCentre()
+	if n == nil && err == nil {
+		err = node.Errorf(node.Conflict, "Tỉnh chưa vào trung ương. Hãy gõ mã trên thư mời trước (vungxa join).", "the province hasn't joined the centre; type the code of its letter first (vungxa join)")
+	}
+	if err != nil {
+		return out, err
+	}
+	if out.Sent, err = d.envoy.post.Send(ctx, o.Marks); err != nil || out.Sent == 0 {
+		return out, err
+	}
+	return out, d.acts().Note(ctx, acts.Act{Kind: acts.Export, By: by, About: fmt.Sprintf("%s: %d", places.Country.Name, out.Sent)})
+}
+
+// SendFromConsole is SendToCentre for the command line.
+func (d *Daemon) SendFromConsole(ctx context.Context, o api.SendOrder, _ func(any) error) (api.SentUp, error) {
+	return d.SendToCentre(ctx, d.atConsole(), o)
+}
+
+// provinces are the centre's Writers. One whose envoy was cut off keeps what it had sent.
+func (d *Daemon) provinces() ([]overview.Machine, error) {
+	inTouch, connected := d.inTouch(), map[string]bool{}
+	for _, c := range d.self.Directory.All() {
+		if code, ok := strings.CutPrefix(string(c.Scopes[0]), "c/"); ok && c.Role != identity.RoleHub {
+			connected[code] = connected[code] || inTouch[c.Device]
+		}
+	}
+	return centre.Provinces(d.engine, d.pack, connected, d.opts.Now())
+}
+
+var errNoWayDown = node.Errorf(node.ReadOnly, "Trung ương chỉ nhận từ các tỉnh, không gửi gì xuống.", "the centre only receives from provinces, and sends nothing down")

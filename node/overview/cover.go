@@ -1,0 +1,80 @@
+package overview
+
+import (
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+// Cover says what the sums that provinces have sent to the centre are made of.
+type Cover struct {
+	AsOfMS    int64  `json:"as_of_ms" doc:"When the province added them up; of several, the earliest. 0: none has."`
+	Provinces int    `json:"provinces" doc:"Those that have sent sums."`
+	Heard     int    `json:"heard" doc:"Communes that their province has heard from. The others are in no figure."`
+	Communes  int    `json:"communes" doc:"Of how many in the national list."`
+	Behind    int    `json:"behind" doc:"Of those heard from, communes with a machine that was out of touch or had unsent saves."`
+	SinceMS   int64  `json:"since_ms" doc:"When the longest silent of those machines was last heard from; 0: not known."`
+	Unread    uint64 `json:"unread" doc:"Damaged records, which are in no figure."`
+	Differs   bool   `json:"differs" doc:"The province's pack defines its counts otherwise than the centre's."`
+}
+
+// Cover returns what a province's own figures cover, with the saves that are known to be
+// missing, and whether each of those changes at most one record.
+func (d *Desk) Cover() (c Cover, unsent int, single bool) {
+	q := d.Within(figures.Query{}, nil)
+	c = Cover{AsOfMS: d.Clock.NowMS, Provinces: 1, Unread: d.unread}
+	for _, code := range d.Communes() {
+		reach := d.Reach(figures.Query{Scopes: []string{scopePrefix + code}})
+		if reach.Unheard() {
+			continue
+		}
+		c.Heard++
+		c.Behind += min(len(reach.Missing), 1)
+		for _, m := range reach.Missing {
+			c.SinceMS = earlier(c.SinceMS, orZero(m.HeardMS))
+		}
+	}
+	return c, q.Unsent, !q.Unbounded
+}
+
+// earlier takes 0 for no moment.
+func earlier(a, b int64) int64 {
+	if a == 0 || b != 0 && b < a {
+		return b
+	}
+	return a
+}
+
+// coverOf adds up what the provinces in a query cover; nil but at the centre.
+func (d *Desk) coverOf(q figures.Query, provinces []Machine) *Cover {
+	if !d.Figures.Summed() {
+		return nil
+	}
+	all := &Cover{}
+	for _, m := range provinces {
+		c := orZero(m.Cover)
+		all.AsOfMS, all.SinceMS = earlier(all.AsOfMS, c.AsOfMS), earlier(all.SinceMS, c.SinceMS)
+		all.Provinces, all.Heard, all.Behind = all.Provinces+c.Provinces, all.Heard+c.Heard, all.Behind+c.Behind
+		all.Unread, all.Differs = all.Unread+c.Unread, all.Differs || c.Differs
+		all.Communes += places.Count(m.Commune)
+	}
+	if q.Scopes == nil {
+		all.Communes = places.Count(places.Country.Code)
+	}
+	return all
+}
+
+// unknown reports whether nothing is known of a query's range: its machines were never heard
+// from, or at the centre, no province has sent sums since the range began.
+func (d *Desk) unknown(q figures.Query) bool {
+	if !d.Figures.Summed() {
+		return d.Reach(q).Unheard()
+	}
+	for _, m := range d.machinesOf(q) {
+		c := orZero(m.Cover)
+		if then := (tally.Clock{NowMS: c.AsOfMS, OffsetMinutes: d.Clock.OffsetMinutes}); c.Heard > 0 && q.Range.From <= then.Today() {
+			return false
+		}
+	}
+	return true
+}

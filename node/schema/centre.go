@@ -1,0 +1,27 @@
+package schema
+
+import "fmt"
+
+// ForCentre returns what of a record may go to the centre: the fields that the pack marks, and
+// nothing of a record that is secret or that doesn't meet the pack's condition.
+func (c *Collection) ForCentre(values map[string]any) (fields []*Field) {
+	if c.IsSecret(values) || c.CentreWhen != nil && !c.CentreWhen.met(values) {
+		return nil
+	}
+	for _, name := range c.Centre {
+		if values[name] != nil {
+			fields = append(fields, c.byName[name])
+		}
+	}
+	return fields
+}
+
+func (v *verifier) centre(key string, c *Collection, fields map[string]*Field) {
+	for i, name := range c.Centre {
+		v.named(fields, name, fmt.Sprintf("%s.centre[%d]", key, i), Text, Multiline, Code, Date, Datetime, Bool, Integer, List)
+	}
+	if c.CentreWhen != nil {
+		v.want(len(c.Centre) > 0, key+".centre_when", "it says when fields go to the centre, and none does; name them under centre")
+		v.condition(key+".centre_when", c.CentreWhen, fields)
+	}
+}

@@ -1,0 +1,171 @@
+//go:build linux
+
+package systemtest
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/overview"
+)
+
+// server is a province's or the centre's, founded and running.
+func server(t *testing.T, dir, name string, founding ...string) *place {
+	t.Helper()
+	p := &place{name: name, dir: filepath.Join(dir, name)}
+	told(t, "mật khẩu quản trị\n"+passphrase+"\n", append(founding, "--dir", p.dir, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")...)
+	p.begun(t)
+	told(t, passphrase+"\n", founding[0], "certify", "--dir", p.dir, "--password-stdin") // so that nobody waits
+	return p
+}
+
+// letterTo gives what stands on the centre's letter to a province.
+func (p *place) letterTo(t *testing.T, province string) string {
+	t.Helper()
+	to := filepath.Join(t.TempDir(), "letters.html")
+	command(t, "centre", "invite", province, "--dir", p.dir, "--to", to, "--lang", "en").says(t, 0, "Provinces invited: 1")
+	b, err := os.ReadFile(to)
+	found := typed.FindSubmatch(b)
+	if err != nil || found == nil {
+		t.Fatalf("no letter for %s: %v", province, err)
+	}
+	return string(found[1]) + string(found[2])
+}
+
+// petition saves one that was due on 10 March.
+func (p *place) petition(t *testing.T, code, status, resolved string, restricted bool) record {
+	t.Helper()
+	r, err := p.page.create("petitions", values{
+		"MaPhanAnh": code, "NoiDung": "lời riêng tư", "NguoiGui": "Hoàng Văn Kín", "TrangThai": status, "HanChe": restricted,
+		"NgayTiepNhan": "2026-03-04T03:00:00Z", "HanGiaiQuyet": "2026-03-10T03:00:00Z", "NgayGiaiQuyet": resolved + "T03:00:00Z",
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// shows waits until the centre's overview of March reads so: the country, then each province.
+func (p *place) shows(t *testing.T, want string) {
+	t.Helper()
+	eventually(t, "the overview of the country", func() error {
+		var all overview.Explanation
+		var each []overview.Office
+		err := errors.Join(p.page.ask("GET", "/figures/petitions.on_time?period=2026-03", nil, &all),
+			p.page.ask("GET", "/overview/communes?period=2026-03&figures=all.received,petitions.on_time", nil, &each))
+		if err != nil || all.Card.Now.Value == nil {
+			return errors.Join(err, errors.New("the country's figure is unknown"))
+		}
+		got := fmt.Sprintf("%g%% in %d/%d", *all.Card.Now.Value, all.Reach.Cover.Heard, all.Reach.Cover.Communes)
+		for _, o := range each {
+			if o.Values[1].Value == nil {
+				return fmt.Errorf("nothing is known of %s", o.Name)
+			}
+			got += fmt.Sprintf("; %s %g, %g%% in %d/%d, silent %d", o.Name, *o.Values[0].Value, *o.Values[1].Value, o.Reach.Cover.Heard, o.Reach.Cover.Communes, len(o.Reach.Missing))
+		}
+		if got != want {
+			return fmt.Errorf("it reads %q; want %q", got, want)
+		}
+		return nil
+	})
+}
+
+func (p *place) holdsSent(t *testing.T, want int) {
+	t.Helper()
+	eventually(t, "the records at the centre", func() error {
+		n, err := p.page.total("province_records", values{})
+		if err == nil && n != want {
+			err = fmt.Errorf("%d; want %d", n, want)
+		}
+		return err
+	})
+}
+
+var listCode = regexp.MustCompile(`--list (\w+)`)
+
+// listed gives the list that a province's administrator sees, and its code.
+func (p *place) listed(t *testing.T, want string) (list, code string) {
+	t.Helper()
+	eventually(t, want+" in the list", func() error {
+		if list = command(t, "province", "send", "--dir", p.dir).out.String(); !strings.Contains(list, want) {
+			return errors.New(list)
+		}
+		return nil
+	})
+	return list, listCode.FindStringSubmatch(list)[1]
+}
+
+// TestCentre has two provinces with an office each, which have worked before there was a centre.
+func TestCentre(t *testing.T) {
+	dir := t.TempDir()
+	centre := server(t, dir, "centre", "centre", "new")
+	north, south := server(t, dir, "north", "province", "new", "--province", "04"), server(t, dir, "south", "province", "new", "--province", "96")
+	a, b := founded(t, dir, "a", "01290"), founded(t, dir, "b", "31825")
+	told(t, "", "join", north.invited(t, "01290"), "--yes", "--dir", a.dir)
+	told(t, "", "join", south.invited(t, "31825"), "--yes", "--dir", b.dir)
+	public := a.petition(t, "PA-public", "published", "2026-03-05", false)
+	a.petition(t, "PA-restricted", "published", "2026-03-05", true)
+	a.petition(t, "PA-unpublished", "resolved", "2026-03-05", false)
+	b.petition(t, "PA-never-agreed", "published", "2026-03-20", false)
+	north.has(t, a.dossier(t, "Hoàng Văn Kín"))
+
+	letter := centre.letterTo(t, "cao bang")
+	for _, wrong := range []struct {
+		at   *place
+		says string
+	}{{south, "This invitation is for Tỉnh Cao Bằng"}, {a, "This invitation is for Tỉnh Cao Bằng"}, {centre, "it joins nobody"}} {
+		command(t, "join", letter, "--yes", "--dir", wrong.at.dir, "--lang", "en").says(t, 1, wrong.says)
+	}
+	command(t, "join", letter, "--dir", north.dir, "--lang", "en").says(t, 0, "Join Trung ương? The province's figures will go")
+	command(t, "join", "--yes", "--dir", north.dir, "--lang", "en").says(t, 0, "The province has joined Trung ương")
+	told(t, "", "join", centre.letterTo(t, "96"), "--yes", "--dir", south.dir)
+	// Three of four petitions were in time: the mean of the two shares would be 50.
+	centre.shows(t, "75% in 2/3321; Tỉnh Cao Bằng 4, 100% in 1/56, silent 0; Tỉnh Cà Mau 1, 0% in 1/64, silent 0")
+	centre.holdsSent(t, 0)
+
+	_, stale := north.listed(t, "PA-public")
+	public, err := a.page.change("petitions", public, values{"HaiLong": "good"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	list, code := north.listed(t, "hài lòng: ")
+	if n := strings.Count(list, "PA-"); n != 1 {
+		t.Errorf("%d petitions in the list; want the public one alone:\n%s", n, list)
+	}
+	command(t, "province", "send", "--list", stale, "--dir", north.dir, "--lang", "en").says(t, 1, "nothing was sent")
+	told(t, "", "province", "send", "--list", code, "--dir", north.dir)
+	centre.holdsSent(t, 1)
+
+	// The province loses its envoy, and joins anew: nothing counts twice, and it can still withdraw.
+	north.kill()
+	south.kill()
+	if err := os.RemoveAll(filepath.Join(north.dir, "centre")); err != nil {
+		t.Fatal(err)
+	}
+	told(t, "", "join", centre.letterTo(t, "04"), "--yes", "--dir", north.dir)
+	north.begun(t)
+	if _, err := a.page.change("petitions", public, values{"HanChe": true, "NgayTiepNhan": "2026-02-04T03:00:00Z"}); err != nil {
+		t.Fatal(err)
+	}
+	centre.holdsSent(t, 0)
+	const last = "75% in 2/3321; Tỉnh Cao Bằng 3, 100% in 1/56, silent %d; Tỉnh Cà Mau 1, 0% in 1/64, silent 1"
+	centre.shows(t, strings.Replace(last, "%d", "0", 1))
+
+	// It has its figures after a crash, and in all its logs nothing but what was agreed to.
+	north.kill()
+	centre.kill()
+	centre.begun(t)
+	centre.shows(t, strings.Replace(last, "%d", "1", 1))
+	logs := command(t, "dump", "--log", "--dir", centre.dir)
+	logs.says(t, 0, "PA-public")
+	for _, never := range []string{"PA-restricted", "PA-unpublished", "PA-never-agreed", "Hoàng Văn Kín", "lời riêng tư", "c/01290", "c/31825", "p/04"} {
+		if strings.Contains(logs.out.String(), never) {
+			t.Errorf("the centre's logs have %q", never)
+		}
+	}
+}
