@@ -134,16 +134,51 @@ func (d *Daemon) SignIn(officer string) (SignInLink, error) {
 type SignInLink struct {
 	URL     string `json:"sign_in"`
 	Officer string `json:"officer"` // the name of who signs in by it
+
+	Codes []MachineCode `json:"codes,omitempty"` // in the link's place, for other machines
+}
+
+// MachineCode signs an officer in at another machine of the office, once.
+type MachineCode struct {
+	Machine string `json:"machine"`
+	Code    string `json:"code"`
 }
 
 // SignInOrder says for which officer a link is wanted; empty: an administrator.
 type SignInOrder struct {
-	Officer string `json:"officer"`
+	Officer   string `json:"officer"`
+	Elsewhere bool   `json:"elsewhere,omitempty"`
 }
 
 // newSignIn is the job that makes another link: the first one is used up by then.
-func (d *Daemon) newSignIn(_ context.Context, o SignInOrder, _ func(any) error) (SignInLink, error) {
+func (d *Daemon) newSignIn(ctx context.Context, o SignInOrder, _ func(any) error) (SignInLink, error) {
+	if o.Elsewhere {
+		return d.codesElsewhere(ctx, o.Officer)
+	}
 	return d.SignIn(o.Officer)
+}
+
+// codesElsewhere is for a machine without a browser: nobody can sign in at its page to get them.
+func (d *Daemon) codesElsewhere(ctx context.Context, officer string) (link SignInLink, err error) {
+	who, err := d.office.Console(ctx, officer)
+	if err != nil {
+		return link, err
+	}
+	link.Officer = who.Name
+	for _, c := range d.self.Directory.All() {
+		if !d.colleague(c) || c.NoiseKey == nil {
+			continue
+		}
+		code, err := d.office.NewCode(ctx, d.opts.Importer, who.ID, c.Device.String())
+		if err != nil {
+			return SignInLink{}, err
+		}
+		link.Codes = append(link.Codes, MachineCode{Machine: c.Name, Code: code.Code})
+	}
+	if link.Codes == nil {
+		err = node.Errorf(node.NotFound, "Văn phòng chưa có máy nào khác. Hãy thêm máy trước.", "the office has no other machine yet; add one first")
+	}
+	return link, err
 }
 
 // unlessReadOnly is an error that isn't just a store, or its disk, that takes nothing now.

@@ -26,8 +26,11 @@ type inviteCmd struct {
 // Run invites another machine into the office, and waits until it has joined.
 func (i inviteCmd) Run(ctx context.Context, c *console) error {
 	answers := bufio.NewReader(os.Stdin)
-	for {
+	for looks := 0; ; looks++ {
 		door, err := i.door(c)
+		if err != nil && looks > 0 && looks < openingLooks && pause(ctx, openingLook) == nil {
+			continue // while it opens anew, the node has no door
+		}
 		if err != nil {
 			return err
 		}
@@ -60,6 +63,9 @@ func (i inviteCmd) Run(ctx context.Context, c *console) error {
 
 // openingLook is how long a node is left alone that opens its port for others.
 const openingLook = time.Second
+
+// openingLooks is how often it is looked for again: a slow machine takes many.
+const openingLooks = 120
 
 func pause(ctx context.Context, d time.Duration) error {
 	select {

@@ -10,9 +10,10 @@ import (
 )
 
 type signInCmd struct {
-	Dir     string `required:"" type:"path" help:"The directory of the running node." vi:"Thư mục của nút đang chạy."`
-	Officer string `placeholder:"ID" help:"Whose link; without it an administrator's." vi:"Liên kết cho ai (tên đăng nhập); không có thì cho người quản trị."`
-	JSON    bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
+	Dir       string `required:"" type:"path" help:"The directory of the running node." vi:"Thư mục của nút đang chạy."`
+	Officer   string `placeholder:"ID" help:"Whose link; without it an administrator's." vi:"Liên kết cho ai (tên đăng nhập); không có thì cho người quản trị."`
+	Elsewhere bool   `help:"In place of the link, a code for each other machine of the office." vi:"Thay cho liên kết: một mã cho từng máy khác của văn phòng."`
+	JSON      bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 }
 
 // Run prints a new link. Who can read the node's directory may sign in: the node's
@@ -28,11 +29,18 @@ func (s signInCmd) Run(ctx context.Context, c *console) error {
 	}
 	var link daemon.SignInLink
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
-	if err := door.Do(ctx, "signin", daemon.SignInOrder{Officer: s.Officer}, nil, &link); err != nil {
+	if err := door.Do(ctx, "signin", daemon.SignInOrder{Officer: s.Officer, Elsewhere: s.Elsewhere}, nil, &link); err != nil {
 		return err
 	}
 	if s.JSON {
 		return json.NewEncoder(c.out).Encode(link)
+	}
+	if s.Elsewhere {
+		c.say("Mã đăng nhập một lần của %s. Gõ ở trang đăng nhập của đúng máy đó:", "One-time codes for %s. Type each on the sign-in page of its machine:", link.Officer)
+		for _, m := range link.Codes {
+			c.say("    %s  %s", "    %s  %s", m.Code, m.Machine)
+		}
+		return nil
 	}
 	c.say("%s", "%s", link.URL)
 	c.say("Liên kết dùng được một lần, cho %s.", "The link signs in once, as %s.", link.Officer)
