@@ -1,0 +1,189 @@
+//go:build linux
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+func (b *box) found() {
+	commune := b.ask("Tên xã và tỉnh, không cần dấu (ví dụ: dong van, tuyen quang):", "The commune and its province, without accents (such as: dong van, tuyen quang):")
+	name := b.ask("Họ tên người quản trị, không cần dấu (sửa được sau, ở Cài đặt):", "The administrator's name, without accents (the settings can change it):")
+	password := b.askSecret("Mật khẩu của người đó:", "Their password:")
+	if password != b.askSecret("Gõ lại mật khẩu:", "The password again:") {
+		b.say("Hai lần gõ không giống nhau.", "The two passwords differ.")
+		return
+	}
+	var founded struct{ Officer string }
+	if b.result(&founded, password+"\n", "new", "--commune="+commune, "--officer="+name, "--machine=Hộp văn phòng", "--password-stdin") {
+		b.say("Đã lập văn phòng. Tên đăng nhập: %s", "The office is set up. Sign in as: %s", founded.Officer)
+		b.startNode()
+		b.invite()
+	}
+}
+
+func (b *box) enter() {
+	code := b.ask("Trên máy đã lập văn phòng: Cài đặt, Các máy, Thêm máy. Gõ mã hiện ở đó:", "On the office's first machine: Settings, Machines, Add a machine. Type its code:")
+	address := b.ask("Địa chỉ máy kia (bỏ trống cũng được):", "The other machine's address (may be empty):")
+	if code != "" && b.talk("", "new", "--join="+code, "--address="+address, "--machine=Hộp văn phòng") {
+		b.startNode()
+	}
+}
+
+// isUp waits for the node, or for somebody's patience to end.
+func (b *box) isUp() bool {
+	select {
+	case <-*b.node.up.Load():
+		return true
+	case <-b.lines:
+		b.say("Văn phòng chưa chạy. Hãy chờ rồi thử lại.", "The office isn't running yet. Wait, and try again.")
+		return false
+	}
+}
+
+func (b *box) invite() {
+	if b.isUp() {
+		b.say("Mã dùng được 10 phút. Gõ x rồi Enter để thôi.", "The code is good for 10 minutes. Type x, then Enter, to stop.")
+		b.talk("", "invite")
+	}
+}
+
+func (b *box) signIn() {
+	if b.isUp() {
+		b.talk("", "signin", "--elsewhere")
+	}
+}
+
+func (b *box) joinProvince() {
+	code := b.ask("Gõ mã trên thư mời của tỉnh:", "Type the code of the province's letter:")
+	if code == "" || strings.HasPrefix(code, "-") || !b.isUp() {
+		return
+	}
+	for order := []string{"join", code}; ; order = []string{"join", "--yes"} {
+		var state struct {
+			Offer, Province string
+			Why             *struct{ VI, EN string }
+		}
+		if !b.result(&state, "", order...) {
+			return
+		}
+		if state.Why == nil {
+			b.say("Văn phòng đã vào %s.", "The office has joined %s.", state.Province)
+			return
+		}
+		fmt.Fprintln(b, b.text(state.Why.VI, state.Why.EN))
+		if state.Offer == "" || !b.agrees("Đúng là tỉnh của mình?", "Is that your province?") {
+			return
+		}
+	}
+}
+
+func (b *box) agrees(vi, en string) bool {
+	return slices.Contains([]string{"co", "có", "yes"}, strings.ToLower(b.ask(vi+" Gõ co hoặc khong:", en+" Type yes or no:")))
+}
+
+// pick is the only one, or the one that somebody chooses; "" for none.
+func (b *box) pick(paths []string) string {
+	if len(paths) == 1 {
+		return paths[0]
+	}
+	for i, p := range paths {
+		fmt.Fprintf(b, "    %d  %s\n", i+1, strings.TrimPrefix(p, "/media/"))
+	}
+	if len(paths) > 0 {
+		if n, _ := strconv.Atoi(b.ask("Gõ một số rồi Enter:", "Type a number, then Enter:")); n >= 1 && n <= len(paths) {
+			return paths[n-1]
+		}
+	}
+	return ""
+}
+
+// foldersWith are those on sticks that have a file of some name.
+func foldersWith(name string) (folders []string) {
+	for _, file := range glob("/media/*/"+name, "/media/*/*/"+name, "/media/*/*/*/"+name) {
+		folders = append(folders, filepath.Dir(file))
+	}
+	return folders
+}
+
+// updateFromStick spares the line a release that the province has offered.
+func (b *box) updateFromStick() {
+	release := b.pick(foldersWith(update.ManifestFile))
+	if release == "" {
+		b.say("Hãy cắm USB có bản cập nhật của tỉnh, rồi chọn lại.", "Plug in the stick with the province's release, and choose again.")
+	} else if b.isUp() && b.talk("", "update", "add", release) &&
+		b.agrees("Hộp sẽ tự cập nhật ngoài giờ làm việc. Cập nhật ngay?", "The box updates itself outside office hours. Update now?") {
+		b.talk("", "update", "now")
+	}
+}
+
+func (b *box) restore() {
+	from := b.pick(foldersWith("set.key"))
+	if from == "" {
+		b.say("Hãy cắm USB có bản sao lưu (FAT32 hoặc exFAT), rồi chọn lại.", "Plug in the stick with the backup (FAT32 or exFAT), and choose again.")
+		return
+	}
+	const file = "/run/recovery"
+	defer os.Remove(file)
+	key := b.ask("%s\nGõ khóa khôi phục (AGE-SECRET-KEY-1…):", "%s\nType the recovery key (AGE-SECRET-KEY-1…):", filepath.Base(from))
+	if !b.fail(keepInMemory(file, strings.ToUpper(strings.Join(strings.Fields(key), "")))) && b.quietly("restore", "--from", from, "--identity", file) {
+		b.say("Đã khôi phục. Đừng bật máy cũ nữa; nếu nó có thể ở tay người khác, hãy báo tỉnh.",
+			"Restored. Don't turn the old machine on again; if it may be in other hands, tell the province.")
+		b.startNode()
+	}
+}
+
+// moveKey leaves the stick as the only way into the store, and then changes the data key: the former one
+// may still lie in a block of the disk. Cut short, it is chosen again.
+func (b *box) moveKey() {
+	b.say("Sau việc này, mỗi lần bật hộp đều phải cắm USB đó; mất nó thì chỉ còn bản sao lưu. Hãy sao lưu trước.",
+		"From then on the box needs that stick at each start; without it, only a backup is left. Make one first.")
+	stick := b.pick(sticks())
+	if stick == "" {
+		b.say("Hãy cắm một USB (FAT32 hoặc exFAT), rồi chọn lại.", "Plug in a stick (FAT32 or exFAT), and choose again.")
+		return
+	}
+	if !b.agrees("Chuyển khóa ra USB này?", "Move the key to this stick?") {
+		return
+	}
+	b.stopNode()
+	defer b.startNode()
+	file := filepath.Join(stick, keyName())
+	var added struct {
+		Slot  keyring.Slot
+		Slots []keyring.Slot
+	}
+	if !b.result(&added, "", keyed("keys", "add", "key-file", "--new-key-file", file)...) || b.fail(keepInMemory(keyInMemory, sysfs(file))) {
+		return
+	}
+	for _, s := range added.Slots {
+		if s.Number != added.Slot.Number && !b.quietly(keyed("keys", "remove", strconv.Itoa(s.Number))...) {
+			return
+		}
+	}
+	if b.quietly(keyed("keys", "rotate")...) {
+		b.say("Khóa đã ở trên USB. Khi hộp đã chạy, hãy rút ra và cất xa hộp.", "The key is on the stick. Once the box runs, take it out and keep it away from the box.")
+	}
+}
+
+func (b *box) setClock() {
+	typed := b.ask("Ngày giờ Việt Nam, ví dụ 25/12/2026 14:30:", "Date and time in Vietnam, such as 25/12/2026 14:30:")
+	now, err := time.ParseInLocation("2/1/2006 15:04", typed, vietnam)
+	if err != nil {
+		b.say("Không đọc được ngày giờ đó.", "That is no date and time.")
+		return
+	}
+	at := unix.NsecToTimeval(now.UnixNano())
+	b.fail(steps(func() error { return unix.Settimeofday(&at) }, func() error { return tool("", "hwclock", "-u", "-w") }))
+}

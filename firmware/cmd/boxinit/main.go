@@ -1,0 +1,181 @@
+//go:build linux
+
+// Command boxinit is the first and only service of an office's box (firmware/disk). From a stick it
+// installs the system. From a disk it keeps the node running, judges a new system, feeds the
+// watchdog, and offers the node's commands on screen and serial line. It does nothing to the
+// office's data but through those commands.
+package main
+
+import (
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"os/signal"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/sys/unix"
+
+	"github.com/vungxa/vungxa/firmware/disk"
+)
+
+// version is set when an image is built.
+var version = "dev"
+
+const (
+	officeDir = "/data/office"
+	program   = "/bin/vungxa"
+	officer   = 1000 // the user and group that run the node
+	slots     = disk.Slots("/boot/EFI/Linux")
+)
+
+// box is the running machine.
+type box struct {
+	*screen
+	devices  *devices
+	watchdog *watchdog
+	node     keeper
+
+	// patience is how long the node may be silent, or a new system take to start. The kernel's
+	// command line may set it.
+	patience time.Duration
+
+	mu      sync.Mutex // guards the slots and running; held for good once the machine goes down
+	running disk.Slot
+}
+
+func main() {
+	if os.Getpid() != 1 {
+		fmt.Fprintln(os.Stderr, "boxinit runs only as the first process of a box: see `make image`")
+		os.Exit(2)
+	}
+	// Where this ends, the kernel panics and starts the machine again: that counts as a try.
+	if err := mountKernel(); err != nil {
+		fmt.Fprintln(os.Stderr, "boxinit:", err)
+		os.Exit(1)
+	}
+	b := &box{screen: openScreen(), patience: setting("VUNGXA_PATIENCE", 10*time.Minute)}
+	b.say("\nVùng Xa %s đang khởi động…", "\nVùng Xa %s is starting…", version)
+	err := b.run()
+	b.say("Hộp không chạy được: %v\nHãy chụp màn hình này và gửi cho tỉnh.", "The box can't run: %v\nPhotograph this screen and send it to the province.", err)
+	b.failTrial()
+	b.watchdog.rest()
+	b.ask("Nhấn Enter để khởi động lại.", "Press Enter to start again.")
+	b.down(unix.LINUX_REBOOT_CMD_RESTART)
+}
+
+// run returns only if the box can't work.
+func (b *box) run() (err error) {
+	b.watchdog = &watchdog{}
+	if b.devices, err = watchDevices(b.screen); err != nil {
+		return err
+	}
+	if err := b.watchdog.start(b.screen); err != nil {
+		return err
+	}
+	b.watchdog.expect(b.patience)
+	go b.powerButton()
+	own, err := b.mountSystem()
+	if err != nil {
+		return err
+	}
+	data, installed := own.partition(disk.DataPartition)
+	if !installed {
+		b.watchdog.rest()
+		return b.install(own)
+	}
+	if !b.onTrial() {
+		b.watchdog.rest() // to check a large disk takes its time
+	}
+	if err := mountData(data); err != nil {
+		return err
+	}
+	b.devices.serve(own.name)
+	if b.obey() { // the power went before it could
+		b.restart()
+	}
+	b.startNode()
+	b.menu()
+	return nil
+}
+
+// setting is a duration from the kernel's command line, which hands unknown words over as variables.
+func setting(name string, usual time.Duration) time.Duration {
+	if d, err := time.ParseDuration(os.Getenv(name)); err == nil {
+		return d
+	}
+	return usual
+}
+
+func mountKernel() error {
+	const closed = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC
+	return errors.Join(
+		os.Setenv("PATH", "/sbin:/bin"),
+		unix.Mount("dev", "/dev", "devtmpfs", unix.MS_NOSUID, ""),
+		unix.Mount("proc", "/proc", "proc", closed, ""),
+		unix.Mount("sys", "/sys", "sysfs", closed, ""),
+		unix.Mount("tmp", "/tmp", "tmpfs", closed, ""),
+		tool("", "modprobe", "-a", "efivarfs", "crc32c_generic", "evdev", "realtek"), // no device asks for these by name
+		unix.Mount("efi", "/sys/firmware/efi/efivars", "efivarfs", closed|unix.MS_RDONLY, ""),
+		tool("", "ip", "link", "set", "lo", "up"),
+		unix.Sethostname([]byte("vungxa")),
+	)
+}
+
+func mountData(partition string) error {
+	if err := mended(tool("", "e2fsck", "-p", partition)); err != nil {
+		return err
+	}
+	if err := unix.Mount(partition, "/data", "ext4", unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, "errors=remount-ro"); err != nil {
+		return fmt.Errorf("mount %s: %w", partition, err)
+	}
+	return errors.Join(os.MkdirAll(officeDir, 0o700), os.Chown(officeDir, officer, officer))
+}
+
+// mended is the error of a file system's check, but for "errors were corrected".
+func mended(err error) error {
+	if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == 1 {
+		return nil
+	}
+	return err
+}
+
+// tool runs one of Debian's programs as root.
+func tool(input, name string, args ...string) error {
+	cmd := exec.Command(name, args...)
+	cmd.Stdin = strings.NewReader(input)
+	if said, err := cmd.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w: %s", name, err, strings.TrimSpace(string(said)))
+	}
+	return nil
+}
+
+// powerButton turns the box off in good order. acpid sends the signal.
+func (b *box) powerButton() {
+	pressed := make(chan os.Signal, 1)
+	signal.Notify(pressed, unix.SIGTERM)
+	go func() { _ = tool("", "acpid", "-f", "-l", "/dev/null") }() // a board without the button has the menu
+	<-pressed
+	b.down(unix.LINUX_REBOOT_CMD_POWER_OFF)
+}
+
+// down stops the node, and turns the machine off or starts it again.
+func (b *box) down(how int) {
+	b.say("Đang dừng…", "Stopping…")
+	b.stopNode()
+	b.mu.Lock()
+	b.halt(how)
+}
+
+// halt doesn't return.
+func (b *box) halt(how int) {
+	b.watchdog.expect(time.Minute)
+	unix.Sync()
+	for _, place := range append(sticks(), "/data") {
+		_ = unix.Unmount(place, 0) // what is busy has been synced
+	}
+	b.fail(unix.Reboot(how))
+	os.Exit(1)
+}

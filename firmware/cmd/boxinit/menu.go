@@ -1,0 +1,157 @@
+//go:build linux
+
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"io"
+	"net"
+	"slices"
+	"strings"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// choice is a line of the menu.
+type choice struct {
+	key, vi, en string
+	do          func(*box)
+}
+
+var (
+	beforeOffice = []choice{
+		{"1", "Lập văn phòng mới", "Set up a new office", (*box).found},
+		{"2", "Vào văn phòng đã có", "Join an office", (*box).enter},
+		{"3", "Khôi phục từ bản sao lưu", "Restore a backup", (*box).restore},
+	}
+	withOffice = []choice{
+		{"1", "Thêm máy", "Add a machine", (*box).invite},
+		{"2", "Mã đăng nhập", "Sign-in code", (*box).signIn},
+		{"3", "Vào tỉnh", "Join the province", (*box).joinProvince},
+		{"4", "Chuyển khóa ra USB", "Move the key to a stick", (*box).moveKey},
+		{"5", "Cập nhật từ USB", "Update from a stick", (*box).updateFromStick},
+	}
+	always = []choice{
+		{"8", "Đặt giờ", "Set the clock", (*box).setClock},
+		{"9", "Tắt hộp", "Turn the box off", func(b *box) { b.down(unix.LINUX_REBOOT_CMD_POWER_OFF) }},
+		{"e", "English", "Tiếng Việt", (*box).switchLanguage},
+	}
+)
+
+var vietnam = time.FixedZone("", 7*60*60)
+
+const clockLayout = "02/01/2006 15:04"
+
+// menu doesn't return. It is shown anew when the box's address changes.
+func (b *box) menu() {
+	moved := addressChanges()
+	for {
+		choices := slices.Concat(beforeOffice, always)
+		if hasOffice() {
+			choices = slices.Concat(withOffice, always)
+		}
+		shown := addresses()
+		b.status(shown)
+		for _, c := range choices {
+			fmt.Fprintf(b, "    %s  %s\n", c.key, b.text(c.vi, c.en))
+		}
+		b.say("Gõ một số rồi Enter:", "Type a number, then Enter:")
+		typed := b.typed(moved, shown)
+		if i := slices.IndexFunc(choices, func(c choice) bool { return c.key == typed }); i >= 0 {
+			choices[i].do(b)
+		}
+	}
+}
+
+// typed is empty if the box's address has changed first.
+func (b *box) typed(moved <-chan struct{}, shown string) string {
+	for addresses() == shown {
+		select {
+		case line := <-b.lines:
+			return strings.ToLower(strings.TrimSpace(line))
+		case <-moved:
+		}
+	}
+	return ""
+}
+
+func (b *box) status(address string) {
+	if address == "" {
+		address = b.text("chưa có; hãy cắm dây mạng", "none yet; plug the cable in")
+	}
+	b.say("\nHộp Vùng Xa %s, %s\n  Địa chỉ: %s", "\nVùng Xa box %s, %s\n  Address: %s", version, time.Now().In(vietnam).Format(clockLayout), address)
+	b.say("  Canh treo máy: %s", "  Watchdog: %s", b.watchdog.name)
+	if hasOffice() {
+		says := protection().Says()
+		fmt.Fprintln(b, " ", b.text(says.VI, says.EN))
+	}
+	b.tellOther()
+}
+
+func addresses() string {
+	found, _ := net.InterfaceAddrs() // none is shown then
+	var all []string
+	for _, a := range found {
+		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil && !n.IP.IsLoopback() {
+			all = append(all, n.IP.String())
+		}
+	}
+	return strings.Join(all, ", ")
+}
+
+// addressChanges is silent if the kernel won't tell: Enter shows the address, too.
+func addressChanges() <-chan struct{} {
+	moved := make(chan struct{}, 1)
+	news, err := unix.Socket(unix.AF_NETLINK, unix.SOCK_DGRAM|unix.SOCK_CLOEXEC, unix.NETLINK_ROUTE)
+	if err == nil && unix.Bind(news, &unix.SockaddrNetlink{Family: unix.AF_NETLINK, Groups: unix.RTMGRP_IPV4_IFADDR}) == nil {
+		go func() {
+			for {
+				_, _ = unix.Read(news, make([]byte, 1))
+				moved <- struct{}{}
+			}
+		}()
+	}
+	return moved
+}
+
+func (b *box) switchLanguage() { b.english.Store(!b.english.Load()) }
+
+// talk runs one of the node's commands on the screen, and says whether it has succeeded. What is typed
+// follows input; x stops it.
+func (b *box) talk(input string, args ...string) bool {
+	ctx, stop := context.WithCancel(context.Background())
+	defer stop()
+	cmd := b.command(ctx, args...)
+	cmd.Stdout, cmd.Stderr = b, b
+	in, err := cmd.StdinPipe()
+	if b.fail(err) || b.fail(cmd.Start()) {
+		return false
+	}
+	ended := make(chan error)
+	go func() { ended <- cmd.Wait() }()
+	for {
+		_, _ = io.WriteString(in, input) // it may have ended
+		select {
+		case err := <-ended:
+			return err == nil
+		case input = <-b.lines:
+			if input += "\n"; strings.EqualFold(input, "x\n") {
+				stop()
+			}
+		}
+	}
+}
+
+// result runs a command whose advice is for a terminal: only its failure is shown.
+func (b *box) result(into any, input string, args ...string) bool {
+	b.say("Đang làm…", "Working…")
+	cmd := b.command(context.Background(), append(args, "--json")...)
+	cmd.Stdin, cmd.Stderr = strings.NewReader(input), b
+	out, err := cmd.Output()
+	return err == nil && !b.fail(json.Unmarshal(out, into))
+}
+
+func (b *box) quietly(args ...string) bool { return b.result(&struct{}{}, "", args...) }

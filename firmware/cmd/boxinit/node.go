@@ -1,0 +1,229 @@
+//go:build linux
+
+package main
+
+import (
+	"bufio"
+	"bytes"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// keyInMemory is a stick's key from when it was seen until the power goes.
+const keyInMemory = "/run/key"
+
+// keeper holds the node that runs.
+type keeper struct {
+	mu   sync.Mutex // guards stop
+	stop func()     // nil while none is wanted
+
+	up atomic.Pointer[chan struct{}] // closed once the node has answered
+}
+
+func hasOffice() bool {
+	_, err := os.Stat(filepath.Join(officeDir, "node.json"))
+	return err == nil
+}
+
+// command is one of the node's, run as its user.
+func (b *box) command(ctx context.Context, args ...string) *exec.Cmd {
+	cmd := exec.CommandContext(ctx, program, append(args, "--dir", officeDir, "--lang", b.text("vi", "en"))...)
+	cmd.Env = []string{update.SlotVariable + "=" + runningImage}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Credential: &syscall.Credential{Uid: officer, Gid: officer}}
+	cmd.Cancel = func() error { return cmd.Process.Signal(syscall.SIGTERM) }
+	cmd.WaitDelay = 2 * time.Minute
+	return cmd
+}
+
+// keyed adds the key to a command that opens the store, if that lies on a stick.
+func keyed(args ...string) []string {
+	if _, err := os.Stat(keyInMemory); err == nil {
+		return append(args, "--key-file", keyInMemory)
+	}
+	return args
+}
+
+func protection() keyring.Class {
+	p, _ := keyring.Read(officeDir) // the class is unknown then, and the node says why
+	return p.Class
+}
+
+// keyName is the file of this store's key, in the root of a stick.
+func keyName() string {
+	p, _ := keyring.Read(officeDir) // as in protection
+	return fmt.Sprintf("VX%X.KEY", p.StoreID[:3])
+}
+
+// takeKey remembers this store's key, if a stick has it.
+func takeKey() bool {
+	found := glob("/media/*/" + keyName())
+	return len(found) > 0 && sysfs(found[0]) != "" && keepInMemory(keyInMemory, sysfs(found[0])) == nil
+}
+
+// keepInMemory gives the node's user a secret without a disk.
+func keepInMemory(file, secret string) error {
+	return errors.Join(os.RemoveAll(file), os.WriteFile(file, []byte(secret+"\n"), 0o600), os.Chown(file, officer, officer))
+}
+
+// waitForKey isn't the fault of a system on trial.
+func (b *box) waitForKey(ctx context.Context) {
+	for told := false; protection() == keyring.ClassKeyFile && sysfs(keyInMemory) == "" && ctx.Err() == nil; told = true {
+		changed := b.devices.next()
+		if takeKey() {
+			return
+		}
+		b.watchdog.rest()
+		if !told {
+			b.say("Hãy cắm USB giữ khóa của hộp này.", "Plug in the stick with this box's key.")
+		}
+		select {
+		case <-changed:
+		case <-ctx.Done():
+		}
+	}
+}
+
+// startNode keeps the office's node running, if there is an office.
+func (b *box) startNode() {
+	b.node.mu.Lock()
+	defer b.node.mu.Unlock()
+	if b.node.stop != nil || !hasOffice() {
+		return
+	}
+	ctx, cancel := context.WithCancel(context.Background())
+	ended, up := make(chan struct{}), make(chan struct{})
+	b.node.up.Store(&up)
+	b.node.stop = func() { cancel(); <-ended }
+	go func() {
+		defer close(ended)
+		b.keep(ctx, sync.OnceFunc(func() { close(up) }))
+	}()
+}
+
+func (b *box) stopNode() {
+	b.node.mu.Lock()
+	defer b.node.mu.Unlock()
+	if b.node.stop != nil {
+		b.node.stop()
+		b.node.stop = nil
+	}
+}
+
+// keep starts the node again whenever it ends, and ever more seldom.
+func (b *box) keep(ctx context.Context, up func()) {
+	for pause := 5 * time.Second; ; pause = min(2*pause, 5*time.Minute) {
+		b.waitForKey(ctx)
+		began := time.Now()
+		err := b.runNode(ctx, up)
+		b.watchdog.rest()
+		if ctx.Err() != nil {
+			return
+		}
+		if b.obey() {
+			b.restart()
+		}
+		if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == update.ExitAgain && !b.onTrial() {
+			continue // the slots are as they were, which the node sees and tells the province
+		}
+		b.say("Chương trình đã dừng: %v", "The program has stopped: %v", err)
+		b.failTrial()
+		if time.Since(began) > time.Hour {
+			pause = 5 * time.Second
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+// runNode runs it once. A version that has proved itself may take any time to open its store.
+func (b *box) runNode(ctx context.Context, up func()) error {
+	if b.onTrial() {
+		b.watchdog.expect(b.patience)
+	}
+	cmd := b.command(ctx, keyed("run", "--json")...)
+	said := &lastWords{}
+	cmd.Stderr = said
+	out, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		return err
+	}
+	alive, ended := context.WithCancel(ctx)
+	var watching sync.WaitGroup
+	var ready struct{ URL string } // beside it stands a sign-in link, which is not for the screen
+	if line, err := bufio.NewReader(out).ReadBytes('\n'); err == nil && json.Unmarshal(line, &ready) == nil {
+		watching.Go(func() { b.watchPage(alive, ready.URL, up) })
+	}
+	err = cmd.Wait()
+	ended()
+	watching.Wait()
+	if err != nil {
+		err = fmt.Errorf("%w\n%s", err, bytes.TrimSpace(said.kept))
+	}
+	return err
+}
+
+// watchPage feeds the watchdog with the answers of the node's page.
+func (b *box) watchPage(ctx context.Context, url string, up func()) {
+	first := sync.OnceFunc(func() {
+		b.say("Văn phòng đang chạy, bản %s.", "The office is running, version %s.", version)
+		up()
+	})
+	b.watchdog.expect(b.patience)
+	for {
+		if answers(ctx, url, b.patience/4) {
+			b.watchdog.expect(b.patience)
+			first()
+		}
+		pause := b.patience / 10
+		if b.onTrial() {
+			if pause = 3 * time.Second; b.obey() {
+				go b.down(syscall.LINUX_REBOOT_CMD_RESTART)
+			}
+		}
+		select {
+		case <-time.After(pause):
+		case <-ctx.Done():
+			return
+		}
+	}
+}
+
+func answers(ctx context.Context, url string, within time.Duration) bool {
+	ctx, cancel := context.WithTimeout(ctx, within)
+	defer cancel()
+	request, err := http.NewRequestWithContext(ctx, http.MethodGet, url, nil)
+	if err != nil {
+		return false
+	}
+	answer, err := http.DefaultClient.Do(request)
+	return err == nil && answer.Body.Close() == nil && answer.StatusCode == http.StatusOK
+}
+
+// lastWords keeps the end of what is written: as much as a screen shows.
+type lastWords struct{ kept []byte }
+
+// Write implements io.Writer.
+func (l *lastWords) Write(p []byte) (int, error) {
+	l.kept = append(l.kept, p...)
+	l.kept = l.kept[max(0, len(l.kept)-1000):]
+	return len(p), nil
+}

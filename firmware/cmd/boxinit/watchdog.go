@@ -1,0 +1,60 @@
+//go:build linux
+
+package main
+
+import (
+	"fmt"
+	"os"
+	"sync/atomic"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// watchdogSeconds is how long the board waits to be fed.
+const watchdogSeconds = 30
+
+// started is where the machine's own time begins, which nobody sets.
+var started = time.Now()
+
+// watchdog has the board reset the machine when the kernel or this program hangs, or when a sign of
+// life that was expected doesn't come.
+type watchdog struct {
+	due  atomic.Int64 // since started; 0: nothing is expected
+	name string
+}
+
+// expect wants to be called again, or rest, within a time.
+func (w *watchdog) expect(within time.Duration) { w.due.Store(int64(time.Since(started) + within)) }
+
+func (w *watchdog) rest() { w.due.Store(0) }
+
+func (w *watchdog) start(s *screen) error {
+	if _, err := os.Stat("/dev/watchdog0"); err != nil {
+		if err := tool("", "modprobe", "softdog"); err != nil {
+			return err
+		}
+	}
+	dog, err := unix.Open("/dev/watchdog0", unix.O_WRONLY|unix.O_CLOEXEC, 0)
+	if err != nil {
+		return fmt.Errorf("open the watchdog: %w", err)
+	}
+	w.name = sysfs("/sys/class/watchdog/watchdog0/identity")
+	_ = unix.IoctlSetPointerInt(dog, unix.WDIOC_SETTIMEOUT, watchdogSeconds) // some have a time of their own
+	seconds, err := unix.IoctlGetInt(dog, unix.WDIOC_GETTIMEOUT)
+	if err != nil || seconds < 1 {
+		seconds = 3
+	}
+	go w.feed(s, dog, time.Duration(seconds)*time.Second/3)
+	return nil
+}
+
+func (w *watchdog) feed(s *screen, dog int, every time.Duration) {
+	for due := w.due.Load(); due == 0 || time.Since(started) < time.Duration(due); due = w.due.Load() {
+		_ = unix.IoctlWatchdogKeepalive(dog) // if this fails, the board says so in its way
+		time.Sleep(every)
+	}
+	s.say("Chương trình không trả lời. Hộp sẽ tự khởi động lại.", "The program doesn't answer. The box will start again by itself.")
+	time.Sleep(4 * watchdogSeconds * time.Second)
+	_ = unix.Reboot(unix.LINUX_REBOOT_CMD_RESTART) // some boards' firmware disarms the watchdog
+}

@@ -1,0 +1,174 @@
+// Package disk is the disk of an office's box: which disk may be installed on, and the two
+// slots that hold its system. README.md has the layout, make.sh builds the image, and
+// firmware/cmd/boxinit is the program that runs on it.
+//
+// A slot is one file, with kernel and programs. systemd-boot starts the one with the highest
+// number that has tries left, and counts a try in the file's name before it does:
+//
+//	0007.efi       has proved itself
+//	0008+3-0.efi   on trial: three tries left, none made
+//	0008+0-3.efi   given up, unless its last try is running
+//
+// At every moment one slot is whole and has proved itself.
+package disk
+
+import (
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+)
+
+// Tries is how often a new system is started. A power cut takes one, too.
+const Tries = 3
+
+// Slot is what the name of a slot's file says.
+type Slot struct {
+	Number     int
+	Trial      bool
+	Left, Made int // tries, on trial
+}
+
+var slotName = regexp.MustCompile(`^(\d{4})(?:\+(\d)(?:-(\d))?)?\.efi$`)
+
+// ParseSlot reads a file's name, or the boot loader's name for it.
+func ParseSlot(name string) (Slot, bool) {
+	m := slotName.FindStringSubmatch(name)
+	if m == nil {
+		return Slot{}, false
+	}
+	number := func(digits string) int { n, _ := strconv.Atoi("0" + digits); return n }
+	return Slot{Number: number(m[1]), Trial: m[2] != "", Left: number(m[2]), Made: number(m[3])}, true
+}
+
+// Name is the file's. Names are short, so that the directory fits into one sector: FAT has no
+// other way to rename at once.
+func (s Slot) Name() string {
+	if s.Trial {
+		return fmt.Sprintf("%04d+%d-%d.efi", s.Number, s.Left, s.Made)
+	}
+	return fmt.Sprintf("%04d.efi", s.Number)
+}
+
+// Slots is the directory of the slots, EFI/Linux.
+type Slots string
+
+// Path is where a slot's file lies.
+func (d Slots) Path(s Slot) string { return filepath.Join(string(d), s.Name()) }
+
+// Read finds the slot with a number, and the others.
+func (d Slots) Read(number int) (found Slot, others []Slot, err error) {
+	files, err := os.ReadDir(string(d))
+	if err != nil {
+		return found, nil, err
+	}
+	err = fmt.Errorf("%s has no slot %d", d, number)
+	for _, f := range files {
+		if s, ok := ParseSlot(f.Name()); ok && s.Number == number {
+			found, err = s, nil
+		} else if ok {
+			others = append(others, s)
+		}
+	}
+	return found, others, err
+}
+
+// Bless ends a trial: the slot is started from now on.
+func (d Slots) Bless(s Slot) (Slot, error) {
+	return d.change(s, Slot{Number: s.Number})
+}
+
+// GiveUp has the other slot started from now on, if that one has proved itself.
+func (d Slots) GiveUp(s Slot) (Slot, error) {
+	_, others, err := d.Read(s.Number)
+	if err != nil {
+		return s, err
+	}
+	if !slices.ContainsFunc(others, func(o Slot) bool { return !o.Trial }) {
+		return s, errors.New("there is no former system to go back to")
+	}
+	return d.change(s, Slot{Number: s.Number, Trial: true, Made: Tries})
+}
+
+func (d Slots) change(from, to Slot) (Slot, error) {
+	if err := d.rename(d.Path(from), to); err != nil {
+		return from, err
+	}
+	return to, nil
+}
+
+// Put writes a system in the place of the slot that isn't running. The next start tries it. Whether
+// it was signed is for the caller to know.
+func (d Slots) Put(running Slot, file, version string) error {
+	if running.Trial {
+		return errors.New("the running system is still on trial")
+	}
+	if has, err := VersionOf(file); err != nil {
+		return err
+	} else if has != version {
+		return fmt.Errorf("the system of release %s calls itself %s", version, has)
+	}
+	_, others, err := d.Read(running.Number)
+	for _, s := range others {
+		err = errors.Join(err, os.Remove(d.Path(s)))
+	}
+	if err := errors.Join(err, d.sync()); err != nil {
+		return err
+	}
+	return d.write(Slot{Number: running.Number + 1, Trial: true, Left: Tries}, file)
+}
+
+// First writes the first system of a new disk.
+func (d Slots) First(file string) error { return d.write(Slot{Number: 1}, file) }
+
+// write gives a file a slot's name only after the disk has given it back whole: the firmware
+// stops for good at an image that it can't load.
+func (d Slots) write(s Slot, file string) error {
+	next := filepath.Join(string(d), "NEXT.TMP")
+	if err := Copy(next, file); err != nil {
+		return errors.Join(err, os.RemoveAll(next))
+	}
+	return d.rename(next, s)
+}
+
+func (d Slots) rename(from string, to Slot) error {
+	if err := os.Rename(from, d.Path(to)); err != nil {
+		return err
+	}
+	return d.sync()
+}
+
+func (d Slots) sync() error {
+	dir, err := os.Open(string(d))
+	if err != nil {
+		return err
+	}
+	return errors.Join(dir.Sync(), dir.Close())
+}
+
+// Copy copies a file, and reads the copy back from the disk itself.
+func Copy(to, from string) error {
+	in, err := os.Open(from)
+	if err != nil {
+		return err
+	}
+	defer in.Close()
+	out, err := os.Create(to)
+	if err != nil {
+		return err
+	}
+	written, read := crc32.NewIEEE(), crc32.NewIEEE()
+	size, err := io.CopyBuffer(out, io.TeeReader(in, written), make([]byte, 1<<20))
+	if err = errors.Join(err, out.Sync(), uncache(out)); err == nil {
+		_, err = io.Copy(read, io.NewSectionReader(out, 0, size))
+	}
+	if err == nil && read.Sum32() != written.Sum32() {
+		err = fmt.Errorf("the disk gives %s back otherwise than it was written", to)
+	}
+	return errors.Join(err, out.Close())
+}
