@@ -41,7 +41,7 @@ $(UI)/node_modules/.stamp: $(UI)/package-lock.json
 	@touch $@
 
 # Folders are listed beside files, so that a removed file counts as a change.
-UI_SOURCES := $(shell find $(UI)/src $(UI)/public 2>/dev/null) $(wildcard $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
+UI_SOURCES := $(shell find $(UI)/src $(UI)/public deploy/papers 2>/dev/null) $(wildcard $(UI)/*.json $(UI)/*.ts $(UI)/*.html)
 
 $(UI)/dist/index.html: $(UI)/node_modules/.stamp $(UI_SOURCES)
 	@echo "Building the page..."
@@ -252,6 +252,13 @@ packages: $(UI)/dist/index.html ## build what people install, with checksums, in
 
 packages-test: $(UI)/dist/index.html ## install, upgrade and remove the box's package in a fresh Debian that boots; needs root
 	@deploy/packages/test.sh
+
+.PHONY: image image-test
+image: $(UI)/dist/index.html ## build the stick that installs a box, and its system as VERSION, into bin/image
+	@firmware/disk/make.sh
+
+image-test: $(UI)/dist/index.html ## install, update, roll back and cut off a box under qemu
+	@firmware/disk/test.sh
 
 windows-test: $(UI)/dist/index.html ## install, start and remove the Windows program, as far as Wine carries it
 	@deploy/packages/windows/test.sh

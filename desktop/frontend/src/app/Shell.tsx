@@ -17,6 +17,7 @@ import { useWords } from '../i18n'
 import { DemoPage } from '../node/DemoPage'
 import { MachinePage } from '../node/MachinePage'
 import { StickPage } from '../node/StickPage'
+import { PapersPage } from '../papers/PapersPage'
 import { PersonPage } from '../people/PersonPage'
 import { CopyPage } from '../portal/CopyPage'
 import { OfficialListPage } from '../portal/OfficialListPage'
@@ -99,6 +100,7 @@ function RoutedPage({ route }: { route: Route }) {
   if (route.page === 'office') return <OfficePage key={route.commune} commune={route.commune} />
   if (route.page === 'home' && hasOffices) return <OfficesPage />
   if (route.page === 'reports') return <ReportsPage key={route.id} id={route.id} />
+  if (route.page === 'papers') return <PapersPage />
   if (route.page === 'stick') return <StickPage />
   if (route.page === 'machine') return <MachinePage />
   if (route.page === 'other') return <OtherPage route={route} />

@@ -93,6 +93,7 @@ function useRows(route: Route): Row[] {
     { id: 'roadmap', shown: hasOffices || road !== undefined, to: paths.roadmap, label: t('roadmap.title'), hint: t('roadmap.menuHint'), current: at('roadmap') },
     { id: 'asks', shown: seat === 'province' ? hasOffices : inProvince, to: paths.asks, label: t(seat === 'province' ? 'asks.title' : 'asks.titleOffice'), hint: t('asks.menuHint'), current: at('asks') },
     { ...tool('machine'), shown: true },
+    { id: 'papers', shown: true, to: paths.papers, label: t('papers.title'), hint: t('papers.hint'), current: at('papers') },
     { ...tool('settings'), shown: may('manage'), pinned: !may('read') },
     { ...tool('demo'), shown: node?.demo === true && may('write') },
   ]

@@ -6,7 +6,7 @@ import type { Heap } from '../api/types'
 /** The lists behind the figures of the first page. */
 const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official', 'mine']
 
-const singles = ['reminders', 'kpi', 'morning', 'approvals', 'directives', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes', 'asks', 'roadmap', 'rules'] as const
+const singles = ['papers', 'reminders', 'kpi', 'morning', 'approvals', 'directives', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes', 'asks', 'roadmap', 'rules'] as const
 type Single = (typeof singles)[number]
 
 export type Route =
@@ -44,6 +44,7 @@ export const paths = {
   directives: '/directives',
   figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
   inbox: '/inbox',
+  papers: '/papers',
   stick: '/stick',
   demo: '/demo',
   machine: '/machine',

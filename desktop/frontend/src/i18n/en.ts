@@ -20,6 +20,7 @@ import type { vi } from './vi'
 
 import { officesEn } from './offices'
 import { watchEn } from './watch'
+import { papersEn } from './papers'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
 import { sheetsEn } from './sheets'
@@ -321,6 +322,7 @@ export const en: typeof vi = {
     neverHeard: 'never heard from',
     self: 'this device',
   },
+  papers: papersEn,
   portal: portalEn,
   sheets: sheetsEn,
   stick: stickEn,

@@ -16,6 +16,7 @@ import { menuVi } from './menu'
 import { officeVi } from './office'
 import { officesVi } from './offices'
 import { watchVi } from './watch'
+import { papersVi } from './papers'
 import { portalVi } from './portal'
 import { centreVi } from './centre'
 import { provinceVi } from './province'
@@ -319,6 +320,7 @@ export const vi = {
     neverHeard: 'chưa nghe lần nào',
     self: 'chính máy này',
   },
+  papers: papersVi,
   portal: portalVi,
   sheets: sheetsVi,
   stick: stickVi,

@@ -1,0 +1,71 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/alecthomas/kong"
+)
+
+func textsOf(t *testing.T, patterns ...string) map[string]string {
+	texts := map[string]string{}
+	for _, pattern := range patterns {
+		files, _ := filepath.Glob("../../../" + pattern)
+		if len(files) == 0 {
+			t.Fatalf("no %s", pattern)
+		}
+		for _, file := range files {
+			b, err := os.ReadFile(file)
+			if err != nil {
+				t.Fatal(err)
+			}
+			texts[file] = string(b)
+		}
+	}
+	return texts
+}
+
+// What the papers set in bold, the program says; what they have people type, it understands.
+func TestPapersAreTrue(t *testing.T) {
+	var said strings.Builder
+	for _, text := range textsOf(t, "desktop/frontend/src/i18n/*.ts", "firmware/cmd/boxinit/*.go", "node/store/space.go", "node/store/keyring/protection.go") {
+		said.WriteString(text)
+	}
+	commands := newParser(&console{english: true}).Model.Node
+	for file, paper := range textsOf(t, "deploy/papers/*.md") {
+		for _, bold := range regexp.MustCompile(`\*\*(.+?)\*\*`).FindAllStringSubmatch(paper, -1) {
+			for words := range strings.SplitSeq(bold[1], " › ") {
+				if !regexp.MustCompile(strings.ReplaceAll(regexp.QuoteMeta(words), "…", `(…|\{\{\w+\}\}|%s)`)).MatchString(said.String()) {
+					t.Errorf("%s: the program never says %q", filepath.Base(file), words)
+				}
+			}
+		}
+		for _, typed := range regexp.MustCompile("`vungxa (.+?)`").FindAllStringSubmatch(paper, -1) {
+			if word := strange(commands, strings.Fields(typed[1])); word != "" {
+				t.Errorf("%s: %s: there is no %s", filepath.Base(file), typed[0], word)
+			}
+		}
+	}
+}
+
+// strange is the first command or flag of a line that doesn't exist.
+func strange(command *kong.Node, words []string) string {
+	for _, word := range words {
+		if flag, is := strings.CutPrefix(word, "--"); is {
+			if !slices.ContainsFunc(command.Flags, func(f *kong.Flag) bool { return f.Name == flag }) {
+				return word
+			}
+		} else if len(command.Children) > 0 {
+			i := slices.IndexFunc(command.Children, func(n *kong.Node) bool { return n.Name == word })
+			if i < 0 {
+				return word
+			}
+			command = command.Children[i]
+		}
+	}
+	return ""
+}
