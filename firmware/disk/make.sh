@@ -58,7 +58,7 @@ tools() {
   for tool in modprobe sh ip udhcpc acpid hwclock loadfont cat grep; do ln -s ../bin/busybox "$root/sbin/$tool"; done
   ln -s busybox "$root/bin/sh"
   ln -s ../run/resolv.conf "$root/etc/resolv.conf"
-  zcat "$debian/usr/share/consolefonts/Vietnamese-TerminusBold16.psf.gz" >"$root/etc/font.psf"
+  zcat "$debian/usr/share/consolefonts/Vietnamese-Fixed18.psf.gz" >"$root/etc/font.psf" # Terminus lacks most of the letters
 }
 
 modules() {
