@@ -137,6 +137,7 @@ func updates(t *testing.T) {
 	m.expect("Bản 1.1.0 chạy tốt")
 	hears(t, "1.1.0", "running")
 	m.plug("release", releaseStick(t, "1.1.0"))
+	m.photograph(at("updated.png"))
 	m.answer("Đã nhận USB1", "5")
 	m.answer("Đã nhận bản 1.1.0", "khong")
 
