@@ -117,7 +117,7 @@ func (d Slots) Put(running Slot, file, version string) error {
 	for _, s := range others {
 		err = errors.Join(err, os.Remove(d.Path(s)))
 	}
-	if err := errors.Join(err, d.sync()); err != nil {
+	if err := errors.Join(err, flush(string(d))); err != nil {
 		return err
 	}
 	return d.write(Slot{Number: running.Number + 1, Trial: true, Left: Tries}, file)
@@ -136,19 +136,20 @@ func (d Slots) write(s Slot, file string) error {
 	return d.rename(next, s)
 }
 
+// rename syncs the file before the directory: on FAT, Linux gives the new name an empty file until then.
 func (d Slots) rename(from string, to Slot) error {
 	if err := os.Rename(from, d.Path(to)); err != nil {
 		return err
 	}
-	return d.sync()
+	return errors.Join(flush(d.Path(to)), flush(string(d)))
 }
 
-func (d Slots) sync() error {
-	dir, err := os.Open(string(d))
+func flush(path string) error {
+	f, err := os.Open(path)
 	if err != nil {
 		return err
 	}
-	return errors.Join(dir.Sync(), dir.Close())
+	return errors.Join(f.Sync(), f.Close())
 }
 
 // Copy copies a file, and reads the copy back from the disk itself.

@@ -140,7 +140,8 @@ func (d *devices) mountStick(device string) (place string) {
 	}
 	owner := fmt.Sprintf("uid=%d,gid=%[1]d,umask=077", officer)
 	for _, fs := range [][2]string{{"vfat", owner + ",flush"}, {"exfat", owner}} {
-		if unix.Mount(device, place, fs[0], unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, fs[1]) == nil {
+		// Without dirsync, a file that was just renamed is empty on a stick that is pulled.
+		if unix.Mount(device, place, fs[0], unix.MS_DIRSYNC|unix.MS_NOSUID|unix.MS_NODEV|unix.MS_NOEXEC|unix.MS_NOATIME, fs[1]) == nil {
 			d.screen.say("Đã nhận %s.", "%s is plugged in.", filepath.Base(place))
 			return place
 		}
