@@ -18,12 +18,14 @@ import (
 
 	accents "github.com/vungxa/vungxa/node/infer/accents/train"
 	"github.com/vungxa/vungxa/node/infer/models"
+	petition "github.com/vungxa/vungxa/node/infer/petition/train"
 	procedure "github.com/vungxa/vungxa/node/infer/procedure/train"
 )
 
 // trainers make the sections "TASK/...". The same corpus must always give the same bytes.
 var trainers = map[string]func(corpus fs.FS) (models.Sections, error){
 	"accents":   accents.Train,
+	"petition":  petition.Train,
 	"procedure": procedure.Train,
 }
 

@@ -3,55 +3,21 @@ package procedure
 import (
 	"slices"
 	"strings"
-	"unicode"
 
-	"golang.org/x/text/unicode/norm"
-
-	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/infer/words"
 )
 
 // maxWords of a text are read. Nobody takes longer to say what they came for.
 const maxWords = 120
 
-// Word is one word of a text, in lower case.
-type Word struct {
-	Typed string
-	Plain string // without accents, in its usual spelling
-}
+// Word is one word of a text.
+type Word = words.Word
 
-var spellings = map[string]string{
-	"ki": "ky", "li": "ly", "ko": "khong", "k": "khong", "hok": "khong", "dc": "duoc", "dk": "dang ky", "dky": "dang ky",
-	"kd": "kinh doanh", "xd": "xay dung", "gp": "giay phep", "xn": "xac nhan", "vn": "viet nam", "ubnd": "uy ban", "cty": "cong ty",
-	"cccd": "can cuoc", "htx": "hop tac xa", "hkd": "ho kinh doanh", "bhyt": "bao hiem y te", "bhxh": "bao hiem xa hoi",
-	"sanh": "sinh", "qui": "quy", "j": "gi",
-}
-
-// Words splits a text into words and writes out common abbreviations.
-func Words(text string) (words []Word) {
-	apart := func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }
-	for typed := range strings.FieldsFuncSeq(strings.ToLower(norm.NFC.String(text)), apart) {
-		if len(words) >= maxWords {
-			break
-		}
-		plain := schema.Fold(typed)
-		if usual, has := spellings[plain]; has {
-			plain = usual
-		}
-		for part := range strings.FieldsSeq(plain) {
-			words = append(words, Word{typed, part})
-		}
-	}
-	return words
-}
+// Words returns the words of a text that the model reads.
+func Words(text string) []Word { return words.Split(text, maxWords) }
 
 // Plain joins words without their accents.
-func Plain(words []Word) string {
-	parts := make([]string, len(words))
-	for i, w := range words {
-		parts[i] = w.Plain
-	}
-	return strings.Join(parts, " ")
-}
+func Plain(all []Word) string { return words.Plain(all) }
 
 // The kinds of feature. A feature's key begins with its kind.
 const (

@@ -1,0 +1,218 @@
+// Package petition sorts what citizens report: its topic, who handles it, and whether it is
+// urgent.
+//
+// The shipped model is three softmaxes over words, pairs of words and notions, learned from
+// model-written petitions; package train makes it. An office's own petitions then outvote it
+// where they resemble the new one (office.go), and show who has reported the same before.
+package petition
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/models"
+)
+
+// Sections of the model file.
+const (
+	HeadSection     = "petition/head"     // Head, as JSON
+	FeaturesSection = "petition/features" // a models.Table: a feature's value (1 byte), then a signed weight (1) for each class
+	HeldOutSection  = "petition/heldout"  // lines of SET, TOPIC, UNIT, URGENT and TEXT, with tabs between
+)
+
+// The classes. Weights stand in this order: topics, units, urgencies.
+var (
+	Topics    = []string{"roads", "waste", "water", "electricity", "street_order", "security", "building", "pollution", "health_education", "officers", "food_safety", "other"}
+	Units     = []string{"Kinh tế", "Văn hóa - Xã hội", "Văn phòng", "Trung tâm hành chính công", "Công an xã", Elsewhere}
+	Urgencies = []string{"false", "true"}
+	Classes   = [...][]string{Topics, Units, Urgencies}
+)
+
+// Code returns the code of a topic in the commune's pack.
+func Code(topic string) string {
+	return cmp.Or(map[string]string{"street_order": "order", "health_education": "health", "officers": "conduct", "food_safety": "food"}[topic], topic)
+}
+
+// Elsewhere is the unit of what a commune isn't competent for.
+const Elsewhere = "ngoài thẩm quyền"
+
+// The three questions, as indexes of Classes.
+const (
+	topic = iota
+	unit
+	urgency
+)
+
+// urgentFrom is the chance from which a petition is called urgent. Missing one costs more than
+// a false alarm.
+const urgentFrom = 0.4
+
+// Head is the small part of the model, which is read into memory.
+type Head struct {
+	Bias    []float64 // of each class
+	Step    float64   // what 1 in a stored weight stands for
+	Unseen  float64   // the value of a feature that training never saw
+	Lexicon Lexicon
+}
+
+// Model sorts petitions. It is safe for concurrent use.
+type Model struct {
+	head     Head
+	features models.Table
+}
+
+// Shipped returns the program's own model.
+var Shipped = sync.OnceValues(func() (*Model, error) {
+	all, err := models.Shipped()
+	if err != nil {
+		return nil, err
+	}
+	return Open(all)
+})
+
+// Open uses the model in the sections that package train has made.
+func Open(all models.Sections) (*Model, error) {
+	m := &Model{features: models.Table(all[FeaturesSection])}
+	if err := json.Unmarshal([]byte(all[HeadSection]), &m.head); err != nil {
+		return nil, fmt.Errorf("read the model of petitions: %w", err)
+	}
+	return m, nil
+}
+
+// Sorted is how a petition is sorted.
+type Sorted struct {
+	Topic, Unit infer.Suggestion[string]
+	Urgent      infer.Suggestion[bool]
+}
+
+// Suggest sorts a petition by the shipped model alone.
+func (m *Model) Suggest(text string) Sorted {
+	return sorted(m.read(text).ballot)
+}
+
+func sorted(vote func(question int) ballot) Sorted {
+	b := vote(urgency)
+	urgent := b.votes["true"] >= urgentFrom*b.total()
+	said := b.suggest(fmt.Sprint(urgent))
+	return Sorted{vote(topic).best(), vote(unit).best(), infer.Suggestion[bool]{Value: urgent, Score: said.Score, Why: said.Why}}
+}
+
+// term is a feature with what the model knows of it.
+type term struct {
+	Feature
+	value   float64
+	weights string // empty if training never saw it
+}
+
+// reading is a text as the model has read it.
+type reading struct {
+	terms   []term // in the order of their keys
+	chances [len(Classes)][]float64
+}
+
+// MinLength is about the length of the vector of a short sentence. A text that says less gets
+// lower scores.
+const MinLength = 90
+
+func (m *Model) read(text string) (r reading) {
+	votes, squares := make([]float64, len(m.head.Bias)), 0.0
+	for _, f := range m.head.Lexicon.Features(text) {
+		t := term{Feature: f, value: m.head.Unseen}
+		if row := m.features.Get(f.Key); row != "" {
+			t.value, t.weights = f.Count*float64(row[0]), row[1:]
+			squares += t.value * t.value
+		}
+		for class := range len(t.weights) {
+			votes[class] += t.value * float64(int8(t.weights[class]))
+		}
+		r.terms = append(r.terms, t)
+	}
+	for class, bias := range m.head.Bias {
+		votes[class] = bias + m.head.Step*votes[class]/max(math.Sqrt(squares), MinLength)
+	}
+	r.chances = Chances(votes)
+	return r
+}
+
+// Chances turns the votes for all classes, in place, into probabilities for each question.
+func Chances(votes []float64) (chances [len(Classes)][]float64) {
+	for question, classes := range Classes {
+		chances[question], votes = votes[:len(classes)], votes[len(classes):]
+		var total float64
+		for i, vote := range chances[question] {
+			chances[question][i] = math.Exp(vote)
+			total += chances[question][i]
+		}
+		for i := range classes {
+			chances[question][i] /= total
+		}
+	}
+	return chances
+}
+
+// likeliest is the model's own answer to a question.
+func (r reading) likeliest(question int) string {
+	return Classes[question][slices.Index(r.chances[question], slices.Max(r.chances[question]))]
+}
+
+// ballot is the votes for the answers to one question, and why an answer has them.
+type ballot struct {
+	votes map[string]float64
+	why   func(answer string) node.Text
+}
+
+func (r reading) ballot(question int) ballot {
+	b := ballot{map[string]float64{}, func(answer string) node.Text { return r.why(question, answer) }}
+	for i, class := range Classes[question] {
+		b.votes[class] = r.chances[question][i]
+	}
+	return b
+}
+
+func (b ballot) total() (sum float64) {
+	for _, votes := range b.votes {
+		sum += votes
+	}
+	return sum
+}
+
+func (b ballot) best() infer.Suggestion[string] {
+	best := ""
+	for answer, votes := range b.votes {
+		if best == "" || votes > b.votes[best] || votes == b.votes[best] && answer < best {
+			best = answer
+		}
+	}
+	return b.suggest(best)
+}
+
+func (b ballot) suggest(answer string) infer.Suggestion[string] {
+	return infer.Suggestion[string]{Value: answer, Score: infer.Round(b.votes[answer] / b.total()), Why: b.why(answer)}
+}
+
+// why quotes the two expressions that spoke most for an answer.
+func (r reading) why(question int, answer string) node.Text {
+	class := len(slices.Concat(Classes[:question]...)) + slices.Index(Classes[question], answer)
+	weight := func(t term) float64 { return t.value * float64(int8(t.weights[class])) }
+	terms := slices.DeleteFunc(slices.Clone(r.terms), func(t term) bool { return t.weights == "" || weight(t) <= 0 || t.Key[:1] == KindWord })
+	slices.SortStableFunc(terms, func(a, b term) int { return cmp.Compare(weight(b), weight(a)) })
+	var quoted []string
+	for _, t := range terms {
+		overlaps := func(word string) bool { return strings.Contains(strings.Join(quoted, " "), word) }
+		if len(quoted) < 2 && weight(t) > weight(terms[0])/4 && !slices.ContainsFunc(strings.Fields(t.Typed), overlaps) {
+			quoted = append(quoted, "“"+t.Typed+"”")
+		}
+	}
+	if len(quoted) == 0 {
+		return node.Text{VI: "vì thường là như vậy", EN: "because that is the usual case"}
+	}
+	quote := strings.Join(quoted, ", ")
+	return node.Text{VI: "vì có " + quote, EN: "because of " + quote}
+}
