@@ -93,6 +93,7 @@ staticcheck: ## staticcheck, in the version that go.mod pins
 PACKAGES := $$(go list ./... | grep -v /deploy/)
 unit: bin/testsum ## all Go tests
 	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3" || true # without it, the comparison with SQL is skipped
+	@bash -c ". $(WORKSHOP)/install.sh; tesseract --list-langs 2>&1 | grep -qx vie || packages tesseract-ocr tesseract-ocr-vie" || true # without it, reading scans is skipped
 	$(call step,unit,CGO_ENABLED=0 $(WORKSHOP)/in-memory.sh $(gotest) $(PACKAGES) | bin/testsum -o bin/test/unit)
 
 race: bin/testsum ## those in which goroutines meet, with the race detector

@@ -1,0 +1,198 @@
+// Package extract finds a person's name, number, date of birth, address and telephone, and the
+// procedure asked for, in the text of a form, a letter or an identity card.
+//
+// It is rules, not a trained model: forms name their fields, so it looks for those labels
+// (labels.go), allowing for a scanner's mistakes, and reads what follows (values.go). A value is
+// given as it stands on the paper, with its place there.
+package extract
+
+import (
+	"slices"
+	"strings"
+	"unicode"
+
+	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/procedure"
+	"github.com/vungxa/vungxa/node/procedures"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// The fields.
+const (
+	Name      = "name"
+	Number    = "number"
+	Born      = "born" // as 1990-02-14
+	Address   = "address"
+	Phone     = "phone"
+	Procedure = "procedure" // its code
+)
+
+// Fields are the fields in the order of a form.
+var Fields = []string{Procedure, Name, Number, Born, Address, Phone}
+
+// MaxText is how many characters of a text are read.
+const MaxText = 20_000
+
+// Found is a value, and the characters From..To-1 of Paper.Text where it was read.
+type Found struct {
+	infer.Suggestion[string]
+	From, To int
+}
+
+// Paper is what a text says.
+type Paper struct {
+	Text   []rune // in NFC
+	Fields map[string]Found
+}
+
+// reader has a text twice, character for character: as it is, and in lower case without accents.
+type reader struct {
+	Paper
+	plain string // ASCII, so that its bytes count as the characters of Text
+}
+
+// Read finds the fields of a text. Where it names several people, it takes the first, who on
+// official forms is the applicant.
+func Read(text string) (Paper, error) {
+	runes := []rune(norm.NFC.String(text))
+	r := newReader(runes[:min(len(runes), MaxText)])
+	if r.card() {
+		return r.Paper, nil
+	}
+	r.labelled()
+	r.unlabelled()
+	r.compare()
+	return r.Paper, r.procedure()
+}
+
+func newReader(text []rune) *reader {
+	plain := make([]byte, len(text))
+	for i, c := range text {
+		switch folded := schema.Fold(string(c)); {
+		case c == '\n':
+			plain[i] = '\n'
+		case unicode.IsSpace(c):
+			plain[i] = ' '
+		case c == '…':
+			plain[i] = '_' // like a row of dots, it stands for an empty line to write on
+		case len(folded) == 1:
+			plain[i] = folded[0]
+		default:
+			plain[i] = '~'
+		}
+	}
+	return &reader{Paper{text, map[string]Found{}}, string(plain)}
+}
+
+// take notes a value unless the field has one.
+func (r *reader) take(field string, v value, score float64, why node.Text) {
+	if _, has := r.Fields[field]; !has && v.text != "" {
+		r.Fields[field] = Found{infer.Suggestion[string]{Value: v.text, Score: score, Why: why}, v.from, v.to}
+	}
+}
+
+// card reads an identity card's QR code: number|older number|name|born|sex|address|issued.
+func (r *reader) card() bool {
+	parts := strings.Split(r.plain, "|")
+	if len(parts) < 6 || !wholeNumber.MatchString(parts[0]) {
+		return false
+	}
+	from := 0
+	for i, field := range []string{Number, "", Name, Born, "", Address} {
+		to := from + len(parts[i])
+		if field != "" {
+			r.take(field, readers[field](r, from, to), 1, node.Text{VI: "từ mã QR của thẻ căn cước", EN: "from the identity card's QR code"})
+		}
+		from = to + 1
+	}
+	return true
+}
+
+// labelled reads what follows each label, up to the next.
+func (r *reader) labelled() {
+	labels := r.labels()
+	for i, l := range labels {
+		if l.field == Name && r.Fields[Name].Value != "" && r.name(l.to, r.end(labels, i)).text != r.Fields[Name].Value || l.field == another && len(r.Fields) > 0 {
+			r.plain = r.plain[:l.from] // the rest is about somebody else
+			return
+		}
+		if read := readers[l.field]; read != nil {
+			quote := "“" + string(r.Text[l.from:l.to]) + "”"
+			r.take(l.field, read(r, l.to, r.end(labels, i)), l.score, node.Text{VI: "đứng sau " + quote, EN: "it follows " + quote})
+		}
+	}
+}
+
+func (r *reader) end(labels []label, i int) int {
+	if i+1 < len(labels) {
+		return labels[i+1].from
+	}
+	return len(r.plain)
+}
+
+// unlabelled takes what is known by its form alone.
+func (r *reader) unlabelled() {
+	byForm := node.Text{VI: "theo dạng của nó", EN: "by its form"}
+	if v := r.number(0, len(r.plain)); len(v.text) == 12 {
+		r.take(Number, v, 0.7, byForm)
+	}
+	r.take(Phone, r.phone(0, len(r.plain)), 0.6, byForm)
+	if at := titled.FindStringIndex(r.plain); at != nil {
+		if v := r.name(at[1], len(r.plain)); v.text != "" && unicode.IsUpper(r.Text[v.from]) {
+			r.take(Name, v, 0.6, byForm)
+		}
+	}
+}
+
+// compare checks the year of birth against the fifth and sixth digit of a personal number.
+func (r *reader) compare() {
+	number, born := r.Fields[Number].Value, r.Fields[Born].Value
+	if len(number) != 12 || born == "" || number[4:6] == born[2:4] {
+		return
+	}
+	for _, field := range []string{Number, Born} {
+		f := r.Fields[field]
+		f.Score, f.Why = 0.3, node.Text{VI: "năm sinh không khớp với số định danh; hãy xem lại", EN: "the year of birth doesn't fit the number; look again"}
+		r.Fields[field] = f
+	}
+}
+
+// minProcedure is the score below which a title or request is about no known procedure.
+const minProcedure = 0.3
+
+// procedure looks at the paper's title and at what it asks for.
+func (r *reader) procedure() error {
+	model, err := procedure.Shipped()
+	if err != nil {
+		return err
+	}
+	list, err := procedures.All()
+	if err != nil {
+		return err
+	}
+	whole := newReader(r.Text)
+	for _, at := range request.FindAllStringSubmatchIndex(whole.plain, 6) {
+		v := whole.trimmed(at[2], at[3])
+		if len(schema.Words(v.text)) < 2 {
+			continue
+		}
+		said := model.Suggest(v.text, 1)
+		if named := list.Find(v.text, nil, 1); len(named) > 0 && isCalled(named[0], v.text, list) {
+			said = []infer.Suggestion[string]{{Value: named[0].Code, Score: 0.9, Why: node.Text{VI: "giấy ghi tên thủ tục", EN: "the paper names it"}}}
+		}
+		if len(said) > 0 && said[0].Score >= minProcedure && said[0].Score > r.Fields[Procedure].Score+0.2 {
+			r.Fields[Procedure] = Found{said[0], v.from, v.to}
+		}
+	}
+	return nil
+}
+
+func isCalled(f procedures.Found, text string, list *procedures.List) bool {
+	words := strings.Join(schema.Words(text), " ")
+	return slices.ContainsFunc(append([]string{f.Name}, list.Said(f.Code)...), func(name string) bool {
+		return strings.TrimPrefix(strings.Join(schema.Words(name), " "), "thu tuc ") == words
+	})
+}
