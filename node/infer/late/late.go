@@ -1,0 +1,137 @@
+// Package late estimates the chance that an open record will miss its deadline.
+//
+// Nothing ships: a logistic regression learns from the office's own records, each looked at
+// several times while it was open and using only what was known then (causes.go). It is first
+// tried on the newest quarter of them, having learned from those before. Unless it beats the
+// plain share of late ones by procedure there, it stays silent.
+package late
+
+import (
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// What a trial needs to count.
+const (
+	minCases = 100 // past their deadline
+	minLate  = 20  // and as many in time
+	minGain  = 0.02
+)
+
+// Trial is how the model did on records that it hadn't learned from. Errors are Brier scores:
+// the mean square of chance minus outcome.
+type Trial struct {
+	Cases        int // past their deadline, in all
+	Tried        int
+	Error, Plain float64
+}
+
+// Model gives chances for one office. It is safe for concurrent use.
+type Model struct {
+	Trial
+	// Silent says why it gives no chances; nil if it does.
+	Silent *node.Text
+
+	past *Past
+	fit  *fit
+}
+
+// Learn makes a model of the past, to which nothing may be added afterwards.
+func Learn(p *Past) *Model {
+	p.sort()
+	m := &Model{Trial: Trial{Cases: len(p.cases)}, past: p}
+	if late := count(p.cases).late; len(p.cases) < minCases || late < minLate || len(p.cases)-late < minLate {
+		m.Silent = &node.Text{
+			VI: fmt.Sprintf("Chưa đủ việc để học: cần %d việc đã tới hạn, trong đó ít nhất %d việc trễ và %[2]d việc đúng hạn.", minCases, minLate),
+			EN: fmt.Sprintf("There is too little to learn from: it takes %d records past their deadline, at least %d late and %[2]d in time.", minCases, minLate),
+		}
+		return m
+	}
+	if m.try(); m.Tried == 0 || m.Error > (1-minGain)*m.Plain {
+		m.Silent = &node.Text{
+			VI: "Thử trên các việc gần đây, máy không đoán tốt hơn tỷ lệ trễ chung của từng thủ tục, nên không báo.",
+			EN: "Tried on recent records, the estimates were no better than each procedure's plain share of late ones, so none are shown.",
+		}
+		return m
+	}
+	m.fit = p.learn(p.cases)
+	return m
+}
+
+// try learns from what was due before a moment, and is tested on what was still open then or
+// came later. The plain share is taken at the same moments as the model's lessons, so it knows
+// as well that what is still open is late more often.
+func (m *Model) try() {
+	cases := m.past.cases
+	split := cases[len(cases)*3/4].due
+	known := cases[:before(dues(cases), split)]
+	f := m.past.learn(known)
+	var all tally
+	byKind := map[[2]string]tally{}
+	for _, j := range known {
+		kind := [2]string{j.register, j.kind}
+		for range j.looks {
+			all, byKind[kind] = all.plus(j.late), byKind[kind].plus(j.late)
+		}
+	}
+	for _, j := range cases[len(known):] {
+		kind, outcome := byKind[[2]string{j.register, j.kind}], float64(tally{}.plus(j.late).late)
+		plain := (float64(kind.late) + looks*all.share()) / float64(kind.all+looks)
+		for t := range j.looks {
+			if t >= split {
+				m.Tried++
+				m.Error += math.Pow(f.chance(m.past.causes(j, t, f))-outcome, 2)
+				m.Plain += math.Pow(plain-outcome, 2)
+			}
+		}
+	}
+	m.Error, m.Plain = m.Error/float64(max(m.Tried, 1)), m.Plain/float64(max(m.Tried, 1))
+}
+
+func dues(cases []job) (all []int) {
+	for _, j := range cases {
+		all = append(all, j.due)
+	}
+	return all
+}
+
+// Level is a chance in a word.
+type Level string
+
+// The levels.
+const (
+	Low      Level = "low"
+	Possible Level = "possible" // from 1 in 4
+	Likely   Level = "likely"   // from 1 in 2
+)
+
+// Chance returns a record's chance of being late as the score, with the main reason. It
+// returns nil if the model is silent, or the record is done, overdue or without a deadline.
+func (m *Model) Chance(c *schema.Collection, values map[string]any, now time.Time) *infer.Suggestion[Level] {
+	_, resolved, deadline := c.Fact(values)
+	if m.fit == nil || deadline == nil || resolved != nil || c.Closed(values) || *deadline < now.UnixMilli() || m.fit.seen[cause{byRegister, c.ID, ""}].all < minOfRegister {
+		return nil
+	}
+	j, ok := m.past.job(c, values, *deadline)
+	t, known := m.past.ruler.At(now)
+	if !ok || !known {
+		return nil
+	}
+	causes := m.past.causes(j, max(t, j.received), m.fit)
+	s := infer.Suggestion[Level]{Value: Low, Score: math.Round(100*m.fit.chance(causes)) / 100}
+	if s.Score >= 0.5 {
+		s.Value = Likely
+	} else if s.Score >= 0.25 {
+		s.Value = Possible
+	}
+	s.Why = m.why(j, t, causes, s.Value != Low)
+	return &s
+}
+
+// minOfRegister is how many of a register's records it must have learned from.
+const minOfRegister = 10
