@@ -1,0 +1,71 @@
+package ask
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func office(t testing.TB) Office {
+	pack, err := packs.Commune()
+	if err != nil {
+		t.Fatal(err)
+	}
+	var items []schema.ListItem
+	for _, one := range [][2]string{{"Thon", "Thôn Nà Mẫu"}, {"Thon", "Thôn Đông"}, {"BoPhan", "Phòng Kinh tế"}, {"CanBo", "Lò Thị Lan"}, {"CanBo", "Vi Thị Lan"}} {
+		items = append(items, schema.ListItem{List: one[0], Item: schema.Item{Code: one[1], Label: node.Text{VI: one[1], EN: one[1]}}})
+	}
+	return Office{pack.WithItems(items), time.Date(2026, 11, 23, 5, 0, 0, 0, time.UTC), func(words string) (code, name string) {
+		return map[string]string{"khai sinh": "1.001193"}[schema.Fold(words)], "Khai sinh"
+	}}
+}
+
+func TestRead(t *testing.T) {
+	const birthsOverdue = "Hồ sơ · đang quá hạn · Thôn Nà Mẫu · thủ tục: Khai sinh · có hạn trong tháng 11/2026"
+	o := office(t)
+	for question, want := range map[string]string{ // readings that aren't sure begin with "?"
+		"hồ sơ khai sinh quá hạn tháng này của thôn Nà Mẫu":     birthsOverdue,
+		"HS KHAI SINH O BAN NA MAU TRE HAN TRONG THANG 11/2026": birthsOverdue,
+		"có bao nhiêu phản ánh về rác tuần trước?":              "Phản ánh · lĩnh vực: Rác thải · nhận từ 16/11/2026 đến 22/11/2026",
+		"phản ánh khẩn chưa xử lý":                              "Phản ánh · chưa xong · khẩn",
+		"nhiệm vụ của tôi sắp đến hạn":                          "Nhiệm vụ · chưa xong · giao cho tôi · có hạn từ 23/11/2026 đến 26/11/2026",
+		"văn bản đã xong từ 1/10 đến 15/10 của phòng kinh tế":   "Văn bản đến · bộ phận: Phòng Kinh tế · đã xong từ 01/10/2026 đến 15/10/2026",
+		"hồ sơ chờ bổ sung":                                     "Hồ sơ · trạng thái: Yêu cầu bổ sung giấy tờ",
+		"tỷ lệ đúng hạn của hồ sơ quý 3 theo thôn":              "Hồ sơ: tỷ lệ đúng hạn · theo thôn · từ 01/07/2026 đến 30/09/2026",
+		"thôn nào có nhiều phản ánh nhất năm nay":               "Phản ánh: tiếp nhận · theo thôn · từ 01/01/2026 đến 31/12/2026",
+		"nhiệm vụ của chị Lan":                                  "?Nhiệm vụ · người thực hiện: Lò Thị Lan\n?Nhiệm vụ · người thực hiện: Vi Thị Lan",
+		"hồ sơ của Vàng Văn Mẫu hôm qua":                        "?Hồ sơ · nhận ngày 22/11/2026 · có chữ “vàng văn mẫu”",
+		"tỷ lệ hài lòng của tôi":                                "?Phản ánh: tỷ lệ hài lòng · tháng này · không xét “của tôi”",
+		"khai sinh quá hạn":                                     "Hồ sơ · đang quá hạn · thủ tục: Khai sinh",
+		"hồ sơ tháng 13":                                        "?Hồ sơ · có chữ “tháng 13”",
+
+		"Lò Thị Hoa": "", "con tôi mới sinh": "", "con tôi mới sinh hôm qua": "", "khai sinh": "", "0912 000 118": "", "thôn Đông": "", "hồ sơ": "", "Trần Văn Tồn": "", "": "",
+	} {
+		var got []string
+		for _, r := range o.Read(question) {
+			got = append(got, map[bool]string{false: "?"}[r.Score >= Sure]+r.Why.VI)
+		}
+		if got := strings.Join(got, "\n"); got != want {
+			t.Errorf("%s:\n got %s\nwant %s", question, got, want)
+		}
+	}
+	if got := o.Read("quá hạn ở thôn Đông"); len(got) != 5 && len(got) != 4 || got[0].Score >= Sure {
+		t.Errorf("without a register it should ask which: %+v", got)
+	}
+}
+
+func FuzzRead(f *testing.F) {
+	o := office(f)
+	f.Add("tỷ lệ đúng hạn từ 31/2 đến 1/1/2099 của chị Lan 999 tháng qua")
+	f.Fuzz(func(t *testing.T, question string) {
+		for _, r := range o.Read(question) {
+			if (r.Value.Collection == "") == (r.Value.Figure == "") || r.Value.Dated != "" && r.Value.Period == nil {
+				t.Errorf("got %+v", r.Value)
+			}
+		}
+	})
+}

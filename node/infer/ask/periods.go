@@ -1,0 +1,139 @@
+package ask
+
+import (
+	"fmt"
+	"regexp"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/kpi/tally"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/infer/words"
+)
+
+// day matches 5/11 and 5/11/2026, whose slashes are spaces by now, and "5 tháng 11 năm 2026".
+const (
+	year = `(?: (?:nam )?(20\d\d|nay|ngoai|truoc))?`
+	day  = `(?:ngay )?(\d\d?) (?:thang )?(\d\d?)` + year
+)
+
+// periods are the ways to name one, the longer before those that they begin with.
+var periods = []struct {
+	says *regexp.Regexp
+	is   func(said []string, today tally.Day) tally.Range
+}{
+	{starts(`tu ` + day + ` (?:den|toi) ` + day), func(s []string, today tally.Day) tally.Range {
+		return tally.Range{From: date(s[1:], today), To: date(s[4:], today)}
+	}},
+	{starts(`tu ` + day + `(?: (?:den|toi) nay)?`), func(s []string, today tally.Day) tally.Range { return tally.Range{From: date(s[1:], today), To: today} }},
+	{starts(`tu dau (tuan|thang|quy|nam)(?: (?:den|toi) nay)?`), func(s []string, today tally.Day) tally.Range { return around(s[1], today) }},
+	{starts(`(?:6|sau) thang (dau|cuoi)(?: nam)?` + year), func(s []string, today tally.Day) tally.Range {
+		return parsed("%d-H%d", yearOf(s[2], today), map[string]int{"dau": 1, "cuoi": 2}[s[1]])
+	}},
+	{starts(`(\d{1,3}) (ngay|tuan|thang) (qua|gan day|gan nhat|vua qua|toi)`), func(s []string, today tally.Day) tally.Range {
+		days := tally.Day(number(s[1]) * map[string]int{"ngay": 1, "tuan": 7, "thang": 30}[s[2]])
+		if s[3] == "toi" {
+			return tally.Range{From: today, To: today + days}
+		}
+		return tally.Range{From: today - days + 1, To: today}
+	}},
+	{starts(`thang (\d\d?)` + year), func(s []string, today tally.Day) tally.Range {
+		return lately(s[2], today, func(year int) tally.Range { return parsed("%d-%02d", year, number(s[1])) })
+	}},
+	{starts(`quy ([1-4]|i{1,3}|iv)` + year), func(s []string, today tally.Day) tally.Range {
+		n := max(number(s[1]), map[string]int{"i": 1, "ii": 2, "iii": 3, "iv": 4}[s[1]])
+		return lately(s[2], today, func(year int) tally.Range { return parsed("%d-Q%d", year, n) })
+	}},
+	{starts(`nam (20\d\d)`), func(s []string, _ tally.Day) tally.Range { return parsed("%s", s[1]) }},
+	{starts(`(hom|ngay|sang|chieu|tuan|thang|quy|nam) (nay|truoc|qua|vua qua|roi|vua roi|ngoai|sau|toi|mai|kia)`), func(s []string, today tally.Day) tally.Range {
+		steps, ahead := map[string]int{"nay": 0, "sau": 1, "toi": 1, "mai": 1, "kia": -2}[s[2]]
+		if !ahead {
+			steps = -1
+		}
+		return around(s[1], today).Shift(steps)
+	}},
+	{starts(`trong (ngay|tuan|thang|quy|nam)$`), func(s []string, today tally.Day) tally.Range { return around(s[1], today) }},
+	{starts(day), func(s []string, today tally.Day) tally.Range { return around("ngay", date(s[1:], today)) }},
+}
+
+func starts(pattern string) *regexp.Regexp { return regexp.MustCompile(`^` + pattern + `\b`) }
+
+// readPeriod returns the period with which some words begin, and how many of them name it.
+func readPeriod(all []words.Word, today tally.Day) (_ tally.Range, n int) {
+	text := words.Plain(all)
+	for _, p := range periods {
+		if said := p.says.FindStringSubmatch(text); said != nil {
+			if r := p.is(said, today); r.From > 0 && r.From <= r.To {
+				return r, len(strings.Fields(said[0]))
+			}
+			break
+		}
+	}
+	return tally.Range{}, 0
+}
+
+// parsed is the zero Range if there is no such period.
+func parsed(format string, parts ...any) tally.Range {
+	r, err := tally.ParseRange(fmt.Sprintf(format, parts...))
+	if err != nil {
+		return tally.Range{}
+	}
+	return r
+}
+
+func number(digits string) int {
+	n, _ := strconv.Atoi(digits) // 0 if they are none
+	return n
+}
+
+func yearOf(said string, today tally.Day) int {
+	if n := number(said); n > 0 {
+		return n
+	}
+	if said == "ngoai" || said == "truoc" {
+		return today.Start(time.UTC).Year() - 1
+	}
+	return today.Start(time.UTC).Year()
+}
+
+// lately chooses the year: in January, "tháng 12" is last year's.
+func lately(said string, today tally.Day, in func(year int) tally.Range) tally.Range {
+	r := in(yearOf(said, today))
+	if said == "" && r.From > today+92 {
+		return in(yearOf(said, today) - 1)
+	}
+	return r
+}
+
+func date(said []string, today tally.Day) tally.Day {
+	return lately(said[2], today, func(year int) tally.Range { return parsed("%d-%02d-%02d", year, number(said[1]), number(said[0])) }).From
+}
+
+// around returns the week, month, quarter or year of a day, or else the day itself.
+func around(unit string, d tally.Day) tally.Range {
+	t := d.Start(time.UTC)
+	switch unit {
+	case "tuan":
+		year, week := t.ISOWeek()
+		return parsed("%d-W%02d", year, week)
+	case "thang":
+		return d.Month()
+	case "quy":
+		return parsed("%d-Q%d", t.Year(), (t.Month()+2)/3)
+	case "nam":
+		return parsed("%d", t.Year())
+	}
+	return tally.Range{From: d, To: d}
+}
+
+func periodWords(r tally.Range) node.Text {
+	from, to := r.From.Start(time.UTC).Format("02/01/2006"), r.To.Start(time.UTC).Format("02/01/2006")
+	switch r {
+	case r.From.Month():
+		return node.Text{VI: "trong tháng " + from[3:], EN: "in " + from[3:]}
+	case around("ngay", r.From):
+		return node.Text{VI: "ngày " + from, EN: "on " + from}
+	}
+	return node.Text{VI: "từ " + from + " đến " + to, EN: "from " + from + " to " + to}
+}

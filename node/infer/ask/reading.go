@@ -1,0 +1,148 @@
+package ask
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// figureOf names the figure that counts each state; a list can show all of them but the last two.
+var figureOf = map[string]string{"": "received", received: "received", open: "open", overdue: "overdue", resolved: "resolved", dueThen: "", doneLate: "late", inTime: "in_time"}
+
+var stateWords = map[string]node.Text{
+	open: {VI: "chưa xong", EN: "open"}, overdue: {VI: "đang quá hạn", EN: "overdue"}, dueThen: {VI: "chưa xong", EN: "open"},
+}
+
+func (q question) wantsFigure() bool {
+	return q.figure != "" || q.by != "" || q.state == doneLate || q.state == inTime
+}
+
+// begin chooses between a list and a figure.
+func (o Office) begin(c *schema.Collection, q question) (d draft, ok bool) {
+	if !q.wantsFigure() {
+		d.Collection, d.Open, d.Overdue, d.Mine = c.ID, q.state == open || q.state == dueThen, q.state == overdue, q.mine != ""
+		d = d.saying(c.Label.VI, c.Label.EN)
+		if said, has := stateWords[q.state]; has {
+			d = d.saying(said.VI, said.EN)
+		}
+		if d.Mine {
+			d = d.saying("giao cho tôi", "given to me")
+		}
+		return d, c.KPI.Due != "" || q.state == "" || q.state == received
+	}
+	id := "all." + cmp.Or(q.figure, figureOf[q.state])
+	if c != nil {
+		id = c.ID + strings.TrimPrefix(id, "all")
+	}
+	i := slices.IndexFunc(o.Pack.Figures, func(f *schema.Figure) bool { return f.ID == id })
+	if i < 0 {
+		return d, false
+	}
+	d.Figure, d.By = id, q.by
+	d = d.saying(o.Pack.Figures[i].Label.VI, o.Pack.Figures[i].Label.EN)
+	if q.by != "" {
+		d = d.saying(splitWords[q.by].VI, splitWords[q.by].EN)
+	}
+	if q.mine != "" {
+		d = d.leaving(q.mine)
+	}
+	return d, true
+}
+
+var splitWords = map[string]node.Text{
+	"hamlet": {VI: "theo thôn", EN: "by hamlet"}, "department": {VI: "theo bộ phận", EN: "by department"},
+	"kind": {VI: "theo loại", EN: "by kind"}, "officer": {VI: "theo cán bộ", EN: "by officer"},
+}
+
+// narrowed returns a draft for each meaning of a phrase that fits the register.
+func (d draft) narrowed(p *schema.Pack, c *schema.Collection, m mention) (all []draft) {
+	if c == nil { // all registers have the same hamlets, departments and officers
+		i := slices.IndexFunc(p.Collections, func(c *schema.Collection) bool { return c.Clock != nil })
+		c = p.Collections[max(i, 0)]
+	}
+	for _, meaning := range m.meanings {
+		i := slices.IndexFunc(c.Fields, func(f *schema.Field) bool {
+			return f.Name == meaning.list || f.List == meaning.list && (f.List != listOf(c, c.AssignedField) || f.Name == c.AssignedField)
+		})
+		if i < 0 {
+			continue
+		}
+		f := c.Fields[i]
+		if with, fits := d.with(c, f.Name, meaning.value); fits && meaning.value == true {
+			all = append(all, with.saying(strings.ToLower(f.Label.VI), strings.ToLower(f.Label.EN)))
+		} else if fits {
+			all = append(all, with.saying(labelled(f.Label.VI, meaning.label.VI), labelled(f.Label.EN, meaning.label.EN)))
+		}
+	}
+	if len(all) == 0 {
+		return []draft{d.leaving(m.typed)}
+	}
+	return all
+}
+
+func listOf(c *schema.Collection, field string) string {
+	if f, has := c.Field(field); has {
+		return f.List
+	}
+	return ""
+}
+
+// labelled writes "trạng thái: Đã đóng", but "Thôn Đông" alone.
+func labelled(field, value string) string {
+	if first, _, _ := strings.Cut(value, " "); strings.HasPrefix(field, first) {
+		return value
+	}
+	return strings.ToLower(field) + ": " + value
+}
+
+// with adds a condition. A list takes one for each field, a figure one in all.
+func (d draft) with(c *schema.Collection, field string, value any) (_ draft, fits bool) {
+	if d.Figure == "" {
+		f, has := c.Field(field)
+		if !has || !f.Filter || d.Equal[field] != nil {
+			return d, false
+		}
+		equal := map[string]any{field: value}
+		maps.Copy(equal, d.Equal)
+		d.Equal = equal
+		return d, true
+	}
+	w := c.Working()
+	by := map[string]string{w.Hamlet: "hamlet", w.Department: "department", w.Kind: "kind", c.AssignedField: "officer"}
+	if c.Clock != nil {
+		by[c.Clock.Procedure] = "kind"
+	}
+	if by[field] == "" || d.By != "" {
+		return d, false
+	}
+	d.By = by[field]
+	d.Key, fits = value.(string)
+	return d, fits
+}
+
+// during applies the period to the date that the state is about.
+func (d draft) during(c *schema.Collection, q question) draft {
+	if d.Period = q.period; q.period == nil && d.Figure != "" {
+		return d.saying("tháng này", "this month")
+	}
+	date := node.Text{}
+	switch {
+	case d.Figure != "":
+	case q.state == overdue || q.state == dueThen:
+		d.Dated, date = c.KPI.Due, node.Text{VI: "có hạn ", EN: "due "}
+	case q.state == resolved:
+		d.Dated, date = c.KPI.Resolved, node.Text{VI: "đã xong ", EN: "resolved "}
+	default:
+		d.Dated, date = c.KPI.Received, node.Text{VI: "nhận ", EN: "received "}
+	}
+	if q.period == nil {
+		d.Dated = ""
+		return d
+	}
+	when := periodWords(*q.period)
+	return d.saying(date.VI+when.VI, date.EN+when.EN)
+}
