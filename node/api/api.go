@@ -57,6 +57,7 @@ import (
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
+	"github.com/vungxa/vungxa/node/suggest"
 	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -200,6 +201,7 @@ type server struct {
 	streams streams
 	sight   guarded      // Config.Engine is this too
 	uploads atomic.Int32 // files that are being read
+	delays  suggest.Delays
 }
 
 // New makes the handler of everything that the node serves over HTTP.
@@ -282,7 +284,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerFind(api)
 	s.registerPortal(api)
 	s.registerSubmissions(api)
-	s.registerAccents(api)
+	s.registerSuggestions(api)
 	s.registerImportFile(api)
 	s.registerExport(api)
 	s.registerDrafts(api)

@@ -26,7 +26,8 @@ const (
 )
 
 type findAnswer struct {
-	Groups list[findGroup] `json:"groups" doc:"None is empty."`
+	Groups   list[findGroup] `json:"groups" doc:"None is empty."`
+	Readings list[reading]   `json:"readings" doc:"If the words are a question: the lists or figures that they may ask for."`
 }
 
 type findGroup struct {
@@ -78,7 +79,8 @@ func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) 
 		groups = slices.Insert(groups, 1, asked)
 	}
 	groups = slices.DeleteFunc(groups, func(g findGroup) bool { return len(g.Items) == 0 })
-	return &findOutput{findAnswer{groups}}, nil
+	readings, err := s.readings(ctx, in.Q)
+	return &findOutput{findAnswer{groups, readings}}, err
 }
 
 // receives is the collection in which procedures are asked for.

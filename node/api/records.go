@@ -308,6 +308,9 @@ func (s *server) save(ctx context.Context, collection string, change engine.Chan
 // officer has just handed it over and will not see it again.
 func (s *server) store(ctx context.Context, c *schema.Collection, change engine.Change) (*recordOutput, error) {
 	changes, err := s.registers(ctx).Complete(ctx, c, change)
+	if err == nil {
+		err = s.noteCorrections(ctx, c, &changes[0])
+	}
 	if err != nil {
 		return nil, at("values.", err)
 	}

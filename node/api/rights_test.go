@@ -14,7 +14,8 @@ import (
 const openDoor, commandLine schema.Right = "open", "control"
 
 var needs = map[string]schema.Right{
-	"POST /api/v0/suggestions/accents": schema.Read,
+	"POST /api/v0/suggestions/accents": schema.Read, "POST /api/v0/suggestions/petition": schema.Read,
+	"POST /api/v0/suggestions/late": schema.Read, "POST /api/v0/suggestions/paper": schema.Write,
 
 	"POST /api/v0/session": openDoor, "GET /api/v0/officers": openDoor, "POST /api/v0/import/{collection}": commandLine,
 	"GET /api/v0/setup": openDoor, "GET /api/v0/setup/communes": openDoor, "POST /api/v0/setup": openDoor,

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
+	"github.com/vungxa/vungxa/node/suggest"
 )
 
 // What an officer has to do, on one page.
@@ -25,6 +26,7 @@ func (s *server) registerToday(api huma.API) {
 type todayInput struct {
 	Heap  string `query:"heap" enum:"today,overdue,papers,ready,official,mine" doc:"Whose records are listed; absent: all that has a due date."`
 	Whose string `query:"whose" enum:"mine,concerning" doc:"As in a search."`
+	Order string `query:"order" enum:"risk" doc:"By the chance of being late, among the 1,000 due first. Without a heap, it lists what isn't overdue yet."`
 	Limit int    `query:"limit" minimum:"1" maximum:"10000" doc:"30 if absent."`
 }
 
@@ -53,6 +55,7 @@ type task struct {
 	Holder     string                 `json:"holder,omitempty" doc:"The name of who holds it."`
 	Department string                 `json:"department,omitempty"`
 	Secret     bool                   `json:"secret,omitempty" doc:"Only a few may see it."`
+	Urgent     bool                   `json:"urgent,omitempty" doc:"An officer has marked it as urgent."`
 	Phone      string                 `json:"phone"`
 	DueMS      *int64                 `json:"due_ms,omitempty"`
 	Due        optional[mark]         `json:"due" doc:"null: nothing is due."`
@@ -85,7 +88,7 @@ func (s *server) today(ctx context.Context, in *todayInput) (*todayOutput, error
 	for _, f := range figures {
 		out.Heaps = append(out.Heaps, heap(f))
 	}
-	page, err := d.Work(ctx, officer, in.Heap, cmp.Or(in.Limit, 30))
+	page, err := s.work(ctx, officer, in)
 	if err != nil {
 		return nil, err
 	}
@@ -107,6 +110,19 @@ func (s *server) today(ctx context.Context, in *todayInput) (*todayOutput, error
 		out.Tasks = append(out.Tasks, t)
 	}
 	return &todayOutput{out}, nil
+}
+
+func (s *server) work(ctx context.Context, officer reception.Officer, in *todayInput) (engine.Page, error) {
+	limit := cmp.Or(in.Limit, 30)
+	if in.Order == "" {
+		return s.desk().Work(ctx, officer, in.Heap, limit)
+	}
+	page, err := s.desk().Work(ctx, officer, cmp.Or(in.Heap, reception.Coming), max(limit, 1000))
+	if err == nil {
+		err = s.byRisk(ctx, page.Items)
+	}
+	page.Items = page.Items[:min(limit, len(page.Items))]
+	return page, err
 }
 
 // official is the step of writing down the national portal's code.
@@ -140,6 +156,7 @@ func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 	t := task{Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: said(c.CodeField), About: beginning(s.about(v))}
 	t.Holder, t.Department, t.Secret = s.nameIn(c, c.AssignedField, v.Values), s.nameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
 	_, _, t.DueMS = c.Fact(v.Values)
+	t.Urgent = v.Values[suggest.Urgent] == true
 	if c.Person != nil {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
 	}

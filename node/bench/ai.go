@@ -9,7 +9,7 @@ import (
 )
 
 // aiTasks each report a task's accuracy on data that its training never saw, and its speed.
-var aiTasks = []func(now func() time.Time, report Report) error{aiProcedure, aiAccents}
+var aiTasks = []func(now func() time.Time, report Report) error{aiProcedure, aiAccents, aiPetition, aiExtract, aiLate, aiAsk}
 
 // AI measures every task of package infer on one core, and the memory that they need together.
 func AI(now func() time.Time, report Report) error {

@@ -1,6 +1,7 @@
 package reception
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -48,6 +49,20 @@ func (d *Desk) Procedures(words string, limit int) ([]Asked, error) {
 		}
 	}
 	return all, err
+}
+
+// Named returns the procedure that some words name, without guessing; "" if there is none.
+func (d *Desk) Named(words string) (code, name string) {
+	found, err := d.Procedures(words, 1)
+	if err != nil || len(found) == 0 || found[0].Guess != nil {
+		return "", ""
+	}
+	list, _ := procedures.All() // Procedures has just read it
+	f, phrase := found[0].Found, " "+fold(words)+" "
+	if !slices.ContainsFunc(append([]string{f.Name, f.Short}, list.Said(f.Code)...), func(name string) bool { return strings.Contains(" "+fold(name)+" ", phrase) }) {
+		return "", ""
+	}
+	return f.Code, cmp.Or(f.Short, f.Name)
 }
 
 // byAccident reports whether the words are only scattered over the name of a rare procedure.

@@ -23,6 +23,9 @@ const readyFigure = "ready"
 // OfficialFigure counts what was received here and isn't known to the national portal yet.
 const OfficialFigure = "official"
 
+// Coming is what is open and not due yet. It is no figure of the first page.
+const Coming = "coming"
+
 // figure is what lies behind one: a heap of the engine's, and of which moments.
 type figure struct {
 	id   string
@@ -34,6 +37,7 @@ func ever(int64, int64) (from, to int64) { return math.MinInt64, math.MaxInt64 }
 
 var (
 	dated   = figure{"", engine.HeapDue, ever}
+	coming  = figure{Coming, engine.HeapDue, func(now, _ int64) (from, to int64) { return now, math.MaxInt64 }}
 	figures = []figure{
 		{"today", engine.HeapDue, func(now, midnight int64) (from, to int64) { return now, midnight }},
 		{"overdue", engine.HeapDue, func(now, _ int64) (from, to int64) { return math.MinInt64, now }},
@@ -73,10 +77,7 @@ func (d *Desk) Figures(ctx context.Context, who Officer) (all []Figure, err erro
 // Work is what lies behind a figure, or with "" all that has a due date: the most urgent
 // first, up to a limit, and how much there is.
 func (d *Desk) Work(ctx context.Context, who Officer, id string, limit int) (engine.Page, error) {
-	if id == "" {
-		return d.work(ctx, who, dated, limit)
-	}
-	for _, f := range figures {
+	for _, f := range append([]figure{dated, coming}, figures...) {
 		if f.id == id {
 			return d.work(ctx, who, f, limit)
 		}

@@ -18,6 +18,8 @@ import (
 type aiCmd struct {
 	Procedure aiProcedure `cmd:"" help:"The procedures that a citizen's words ask for." vi:"Thủ tục theo lời người dân."`
 	Accents   aiAccents   `cmd:"" help:"Accents for text that has none; names stay as they are." vi:"Thêm dấu cho chữ không dấu; tên riêng giữ nguyên."`
+	Petition  aiPetition  `cmd:"" help:"A petition's topic, who handles it, and whether it is urgent." vi:"Lĩnh vực của phản ánh, nơi xử lý, có khẩn không."`
+	Extract   aiExtract   `cmd:"" help:"Name, number, date of birth, address and procedure from a paper's text, in which \\n stands for a new line." vi:"Họ tên, số định danh, ngày sinh, địa chỉ và thủ tục từ chữ của giấy tờ; \\n là xuống dòng."`
 }
 
 // maxLine is the longest line that `vungxa ai` reads, in bytes.

@@ -126,7 +126,7 @@ collections:
         to: refused
         asks: [TraLoi]
         sets: [NgayGiaiQuyet]
-      - {id: sort, label: {vi: Phân loại, en: Sort}, from: [received], to: sorting, offers: [LinhVuc, Thon]}
+      - {id: sort, label: {vi: Phân loại, en: Sort}, from: [received], to: sorting, offers: [LinhVuc, Thon, Khan]}
       - {id: assign, label: {vi: Chuyển bộ phận, en: Pass to a department}, from: [received, sorting, assigned, processing], to: assigned, asks: [BoPhan], offers: [CanBoXuLy], sets: [NgayChuyen]}
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [assigned, processing, supplement], asks: [HanGiaiQuyet, LyDo], clock: extend}
       - {id: confirm, label: {vi: Hỏi lại người dân, en: Ask the citizen}, from: [resolved], to: confirming, sets: [NgayGiaiQuyet]}
@@ -172,11 +172,16 @@ collections:
          hint: {vi: Chỉ lãnh đạo và những người được ghi tên xử lý mới thấy, en: Only leaders and those named to work on it see it}}
       - {id: 26, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
          hint: {vi: "Người này không được xem, dù giữ vai trò nào", en: "This officer never sees it, whatever their role"}}
+      - {id: 27, name: Khan, label: {vi: Khẩn, en: Urgent}, type: bool, filter: true}
+      # What the program's model had said, where officers chose otherwise. Figures count them.
+      - {id: 50, name: GoiYLinhVuc, label: {vi: Lĩnh vực máy đã gợi ý, en: Category that was suggested}, type: code, list: LinhVucPhanAnh, sortable: true, kept_by: suggestions}
+      - {id: 51, name: GoiYBoPhan, label: {vi: Bộ phận máy đã gợi ý, en: Department that was suggested}, type: code, list: BoPhan, sortable: true, kept_by: suggestions}
+      - {id: 52, name: GoiYKhan, label: {vi: Máy đã gợi ý là khẩn, en: Suggested as urgent}, type: bool, sortable: true, kept_by: suggestions}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
 
     sections:
       - label: {vi: Phản ánh, en: Petition}
-        fields: [MaPhanAnh, MaNguon, Kenh, NguoiGui, SoDienThoai, DiaChi, LinhVuc, NoiDung, DiaDiem, Thon, HanChe, VeCanBo]
+        fields: [MaPhanAnh, MaNguon, Kenh, NguoiGui, SoDienThoai, DiaChi, NoiDung, DiaDiem, Thon, LinhVuc, Khan, HanChe, VeCanBo]
       - label: {vi: Xử lý, en: Handling}
         fields: [TrangThai, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, HanDau, NgayGiaiQuyet, BoPhan, CanBoXuLy, NguoiVaoSo, LyDo, PhoiHop]
       - label: {vi: Trả lời, en: Answer}

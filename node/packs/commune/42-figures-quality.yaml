@@ -37,6 +37,11 @@ figures:
     until: resolved
     mend: [status, resolved, due]
 
+  # Split by kind, these tell the next model which topics this one misses.
+  - {id: topic_corrected, of: [petitions], label: {vi: xếp lĩnh vực khác gợi ý, en: topic other than suggested}, at: received, where: has(GoiYLinhVuc)}
+  - {id: unit_corrected, of: [petitions], label: {vi: giao bộ phận khác gợi ý, en: department other than suggested}, at: received, where: has(GoiYBoPhan)}
+  - {id: urgency_corrected, of: [petitions], label: {vi: mức khẩn khác gợi ý, en: urgency other than suggested}, at: received, where: has(GoiYKhan)}
+
   - {id: quality.lacking, label: {vi: Dòng còn thiếu, en: Incomplete records}, value: all.incomplete + documents.incomplete}
   - {id: quality.unclean, label: {vi: Chỗ chưa sạch, en: Unclean values}, value: all.conflicting + all.bad_phone + dossiers.bad_number}
   - {id: quality.failing, label: {vi: chỗ cần sửa, en: things to mend}, value: all.wrong + quality.lacking + quality.unclean + all.stale}
@@ -57,6 +62,7 @@ figure_sets:
     figures: [quality.score, quality.right, quality.complete, quality.clean, quality.live]
     groups:
       - {label: {vi: Chỗ cần sửa, en: Things to mend}, figures: [all.wrong, all.incomplete, documents.incomplete, all.conflicting, all.bad_phone, dossiers.bad_number, all.stale]}
+      - {label: {vi: Cán bộ sửa gợi ý của máy, en: Suggestions that officers corrected}, figures: [petitions.topic_corrected, petitions.unit_corrected, petitions.urgency_corrected]}
   - id: morning
     label: {vi: Sáng nay, en: This morning}
     figures: [dossiers.on_time, dossiers.open, petitions.on_time, all.overdue, quality.score]

@@ -1,0 +1,178 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/late"
+	"github.com/vungxa/vungxa/node/infer/petition"
+	"github.com/vungxa/vungxa/node/infer/scan"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/suggest"
+)
+
+func (s *server) registerSuggestions(api huma.API) {
+	s.registerAccents(api)
+	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/suggestions/petition", "suggest-sorting", "How a petition would be sorted, and who has reported the same. Nothing is saved."), s.suggestSorting)
+	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/suggestions/late", "suggest-delays", "The chance of open records of being late."), s.suggestDelays)
+	op := s.signedIn(schema.Write, http.MethodPost, "/suggestions/paper", "read-paper", "A person and a procedure from a text or a picture. Nothing is saved.")
+	op.MaxBodyBytes, op.Middlewares = scan.MaxBytes*4/3+maxBody, append(op.Middlewares, unhurried)
+	add(s, api, op, s.readPaper)
+}
+
+type sortingInput struct {
+	Body struct {
+		ID     string            `json:"id,omitempty" maxLength:"64" doc:"Of the petition, once it is saved."`
+		Values map[string]string `json:"values" doc:"Its text, and if known its place, hamlet and topic, by field."`
+	}
+}
+
+type sortingAnswer struct {
+	Fields    list[suggestedField] `json:"fields" doc:"Topic, department, and whether it is urgent."`
+	Elsewhere optional[sureness]   `json:"elsewhere" doc:"Instead of a department: the commune may not be competent."`
+	Earlier   list[task]           `json:"earlier" doc:"The newest petitions about the same matter."`
+	People    int                  `json:"people" doc:"Who have reported it; each anonymous petition counts."`
+}
+
+type suggestedField struct {
+	Field     string   `json:"field"`
+	Value     any      `json:"value"`
+	Suggested sureness `json:"suggested"`
+}
+
+func (s *server) suggestSorting(ctx context.Context, in *sortingInput) (*answered[sortingAnswer], error) {
+	c, err := s.collection(suggest.Petitions)
+	if err = cmp.Or(err, infer.Petition.Require(s.Engine)); err != nil {
+		return nil, err
+	}
+	var self crdt.RecordID
+	if in.Body.ID != "" {
+		if self, err = recordID(in.Body.ID); err != nil {
+			return nil, err
+		}
+	}
+	values := map[string]any{}
+	for name, typed := range in.Body.Values {
+		values[name] = typed
+	}
+	got, err := suggest.Sort(ctx, s.Engine, s.Pack(), c, self, values, s.Now())
+	if err != nil {
+		return nil, err
+	}
+	out := sortingAnswer{People: got.People, Fields: list[suggestedField]{{c.Working().Kind, got.Topic.Value, *surenessOf(&got.Topic)}}}
+	if got.Unit.Value == petition.Elsewhere {
+		out.Elsewhere.value = surenessOf(&got.Unit)
+	} else {
+		out.Fields = append(out.Fields, suggestedField{c.Working().Department, got.Unit.Value, *surenessOf(&got.Unit)})
+	}
+	out.Fields = append(out.Fields, suggestedField{suggest.Urgent, got.Urgent.Value, *surenessOf(&got.Urgent)})
+	for _, v := range got.Earlier[:min(5, len(got.Earlier))] {
+		out.Earlier = append(out.Earlier, s.taskWords(c, v))
+	}
+	return answerWith(out, nil)
+}
+
+// noteCorrections adds to an officer's change what the model would have said instead.
+func (s *server) noteCorrections(ctx context.Context, c *schema.Collection, change *engine.Change) error {
+	var before map[string]any
+	if c.ID == suggest.Petitions && change.Record != nil {
+		v, err := s.Engine.Get(ctx, c.ID, *change.Record)
+		if err != nil {
+			return err
+		}
+		before = v.Values
+	}
+	noted, err := suggest.Corrections(s.Engine, s.Pack(), c, before, change.Values)
+	for name, value := range noted {
+		change.Values[name] = value
+	}
+	return err
+}
+
+type delaysInput struct {
+	Body struct {
+		Records []recordRef `json:"records" maxItems:"200" nullable:"false"`
+	}
+}
+
+type recordRef struct {
+	Collection string `json:"collection" maxLength:"48"`
+	ID         string `json:"id" maxLength:"64"`
+}
+
+type delaysAnswer struct {
+	Silent  optional[label] `json:"silent" doc:"Why there are no chances in this office."`
+	Chances list[delay]     `json:"chances" doc:"Of those records that are open and not overdue yet."`
+}
+
+type delay struct {
+	ID     string  `json:"id"`
+	Level  string  `json:"level" enum:"low,possible,likely"`
+	Chance float64 `json:"chance" doc:"From 0 to 1."`
+	Why    label   `json:"why"`
+}
+
+// delayModel learns from all records of the office, whoever asks first.
+func (s *server) delayModel(ctx context.Context) (*late.Model, error) {
+	if err := infer.Late.Require(s.Engine); err != nil {
+		return nil, err
+	}
+	return s.delays.Model(ctx, s.sight.Engine, s.Pack(), s.desk().Calendar, s.Now())
+}
+
+func (s *server) suggestDelays(ctx context.Context, in *delaysInput) (*answered[delaysAnswer], error) {
+	model, err := s.delayModel(ctx)
+	if err != nil {
+		return nil, err
+	}
+	var out delaysAnswer
+	if model.Silent != nil {
+		out.Silent.value = new(labelOf(*model.Silent))
+		return answerWith(out, nil)
+	}
+	for _, name := range in.Body.Records {
+		c, err := s.collection(name.Collection)
+		if err != nil {
+			return nil, err
+		}
+		id, err := recordID(name.ID)
+		if err != nil {
+			return nil, err
+		}
+		v, err := s.Engine.Get(ctx, c.ID, id)
+		if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
+			continue
+		} else if err != nil {
+			return nil, err
+		}
+		if chance := model.Chance(c, v.Values, s.Now()); chance != nil {
+			out.Chances = append(out.Chances, delay{name.ID, string(chance.Value), chance.Score, labelOf(chance.Why)})
+		}
+	}
+	return answerWith(out, nil)
+}
+
+// byRisk sorts records by their chance of being late. Those without one come last, as they stood.
+func (s *server) byRisk(ctx context.Context, views []*engine.View) error {
+	model, err := s.delayModel(ctx)
+	if err != nil {
+		return err
+	}
+	chances := map[*engine.View]float64{}
+	for _, v := range views {
+		c, _ := s.Pack().Collection(v.Collection)
+		if chance := model.Chance(c, v.Values, s.Now()); chance != nil {
+			chances[v] = 1 + chance.Score
+		}
+	}
+	slices.SortStableFunc(views, func(a, b *engine.View) int { return cmp.Compare(chances[b], chances[a]) })
+	return nil
+}

@@ -1,0 +1,175 @@
+package suggest
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/infer"
+	"github.com/vungxa/vungxa/node/infer/petition"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// The register of petitions, and those of its fields that the pack names nowhere else.
+const (
+	Petitions = "petitions"
+	Urgent    = "Khan"
+	place     = "DiaDiem"
+
+	// Where officers chose otherwise, these keep what the shipped model had said.
+	saidTopic, saidUnit, saidUrgent = "GoiYLinhVuc", "GoiYBoPhan", "GoiYKhan"
+)
+
+const (
+	newest    = 200 // petitions are learned from,
+	corrected = 100 // and so many more for each field that was corrected
+	// A resolved petition is the same matter as a new one for so long after it came.
+	sameMatterFor = 14 * 24 * time.Hour
+)
+
+// unitWords are the words by which an office's departments are recognised.
+var unitWords = map[string][]string{
+	"Kinh tế": {"kinh te"}, "Văn hóa - Xã hội": {"van hoa"}, "Văn phòng": {"van phong"},
+	"Trung tâm hành chính công": {"hanh chinh cong", "mot cua"}, "Công an xã": {"cong an"},
+}
+
+// namesIn returns the pack's codes for the model's topics, and the office's for its units.
+func namesIn(p *schema.Pack, c *schema.Collection) map[string]string {
+	names := map[string]string{}
+	for _, topic := range petition.Topics {
+		names[topic] = petition.Code(topic)
+	}
+	departments := itemsOf(p, c, c.Working().Department)
+	for unit, words := range unitWords {
+		i := slices.IndexFunc(departments, func(item schema.Item) bool {
+			return slices.ContainsFunc(words, func(w string) bool { return mentions(item.Label.VI, w) })
+		})
+		if i >= 0 {
+			names[unit] = departments[i].Code
+		}
+	}
+	return names
+}
+
+func itemsOf(p *schema.Pack, c *schema.Collection, field string) []schema.Item {
+	if f, has := c.Field(field); has && p.CodeLists[f.List] != nil {
+		return p.CodeLists[f.List].Items
+	}
+	return nil
+}
+
+func mentions(text, phrase string) bool {
+	spaced := func(s string) string { return " " + strings.Join(schema.Words(s), " ") + " " }
+	return strings.Contains(spaced(text), spaced(phrase))
+}
+
+// caseOf reads a petition. Its hamlet may be named only in its place or its text.
+func caseOf(p *schema.Pack, c *schema.Collection, values map[string]any) petition.Case {
+	w := c.Working()
+	one := petition.Case{Text: text(values, c.TitleField), Hamlet: text(values, w.Hamlet), Topic: text(values, w.Kind), Unit: text(values, w.Department)}
+	if urgent, said := values[Urgent].(bool); said {
+		one.Urgent = &urgent
+	}
+	one.Corrected = values[saidTopic] != nil || values[saidUnit] != nil || values[saidUrgent] != nil
+	if one.Hamlet == "" {
+		where := text(values, place) + " " + one.Text
+		hamlets := itemsOf(p, c, w.Hamlet)
+		if i := slices.IndexFunc(hamlets, func(item schema.Item) bool { return mentions(where, item.Label.VI) }); i >= 0 {
+			one.Hamlet = hamlets[i].Code
+		}
+	}
+	return one
+}
+
+// Sorting is how a petition would be sorted, in the office's codes, and who has reported the
+// same before.
+type Sorting struct {
+	petition.Sorted
+	Earlier []*engine.View // the newest first
+	People  int            // who sent those; each anonymous one counts
+}
+
+// Sort sorts the petition with these values; self is its id, once it has one. It learns from
+// and points to only what records shows, so a secret petition tells nobody else anything.
+func Sort(ctx context.Context, records Records, p *schema.Pack, c *schema.Collection, self crdt.RecordID, values map[string]any, now time.Time) (Sorting, error) {
+	model, err := petition.Shipped()
+	if err != nil {
+		return Sorting{}, err
+	}
+	views, err := teachers(ctx, records, c, self)
+	if err != nil {
+		return Sorting{}, err
+	}
+	office := petition.Office{Names: namesIn(p, c)}
+	for _, v := range views {
+		office.Cases = append(office.Cases, caseOf(p, c, v.Values))
+	}
+	sorted, same := model.SuggestIn(office, caseOf(p, c, values))
+	out, senders := Sorting{Sorted: sorted}, map[string]bool{}
+	for _, i := range same {
+		v := views[i]
+		if received, _, _ := c.Fact(v.Values); !c.Done(v.Values) || received != nil && now.Sub(time.UnixMilli(*received)) < sameMatterFor {
+			out.Earlier = append(out.Earlier, v)
+			senders[cmp.Or(schema.Fold(text(v.Values, c.Person.Name)), v.ID.String())] = true
+		}
+	}
+	out.People = len(senders)
+	return out, nil
+}
+
+// teachers returns the petitions to learn from, those saved last first.
+func teachers(ctx context.Context, records Records, c *schema.Collection, self crdt.RecordID) ([]*engine.View, error) {
+	byID := map[crdt.RecordID]*engine.View{}
+	keep := func(v *engine.View) { byID[v.ID] = v }
+	err := each(ctx, records, engine.Query{Collection: c.ID}, newest, keep)
+	for field, least := range map[string]any{saidTopic: "0", saidUnit: "0", saidUrgent: false} {
+		if err == nil {
+			err = each(ctx, records, engine.Query{Collection: c.ID, Filters: []engine.Filter{{Field: field, Op: engine.From, Value: least}}}, corrected, keep)
+		}
+	}
+	delete(byID, self)
+	return slices.SortedFunc(maps.Values(byID), func(a, b *engine.View) int {
+		return cmp.Or(cmp.Compare(b.UpdatedMS, a.UpdatedMS), slices.Compare(a.ID[:], b.ID[:]))
+	}), err
+}
+
+// Corrections returns what to save with an officer's change of a petition: the shipped model's
+// answers, where hers differ. Figures count them, and Sort gives such petitions more weight.
+func Corrections(records infer.Records, p *schema.Pack, c *schema.Collection, before, said map[string]any) (map[string]any, error) {
+	w := c.Working()
+	chose := func(field string) bool { return said[field] != nil && said[field] != before[field] }
+	if c.ID != Petitions || !chose(w.Kind) && !chose(w.Department) && !chose(Urgent) {
+		return nil, nil
+	}
+	model, err := petition.Shipped()
+	if err != nil {
+		return nil, nil // a damaged model must not keep anybody from saving; suggestions report it
+	}
+	if on, err := infer.Petition.On(records); !on || err != nil {
+		return nil, err
+	}
+	office, s := petition.Office{Names: namesIn(p, c)}, model.Suggest(cmp.Or(text(said, c.TitleField), text(before, c.TitleField)))
+	noted := map[string]any{}
+	note := func(field string, answer, hers any) {
+		if answer != hers && before[field] == nil {
+			noted[field] = answer
+		} else if answer == hers && before[field] != nil {
+			noted[field] = nil
+		}
+	}
+	if chose(w.Kind) {
+		note(saidTopic, office.Named(s.Topic.Value), said[w.Kind])
+	}
+	if chose(w.Department) {
+		note(saidUnit, office.Named(s.Unit.Value), said[w.Department])
+	}
+	if chose(Urgent) {
+		note(saidUrgent, s.Urgent.Value, said[Urgent])
+	}
+	return noted, nil
+}

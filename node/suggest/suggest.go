@@ -1,0 +1,36 @@
+// Package suggest gives the tasks of package infer an office's own records: the petitions that
+// it has sorted, and the work that it has finished. It saves nothing.
+package suggest
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/infer"
+)
+
+// Records are the office's records; the engine implements it.
+type Records interface {
+	infer.Records
+	Search(context.Context, engine.Query) (engine.Page, error)
+}
+
+// each passes on about the first so many records that a query finds, a page at a time.
+func each(ctx context.Context, records Records, q engine.Query, most int, f func(*engine.View)) error {
+	q.Limit = min(most, engine.MaxPage)
+	for ; most > 0; most -= q.Limit {
+		page, err := records.Search(ctx, q)
+		if err != nil {
+			return err
+		}
+		for _, v := range page.Items {
+			f(v)
+		}
+		if q.Cursor = page.Next; q.Cursor == "" {
+			break
+		}
+	}
+	return nil
+}
+
+func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }
