@@ -12,10 +12,10 @@ export function SuggestionMark({ score }: { score?: number | undefined }) {
   return <span className={css.mark}>{t('ai.mark') + sureness}</span>
 }
 
-type Props = { score?: number | undefined; why?: Label | undefined; onAccept: () => void; onRefuse: () => void; acceptKey?: string; children: ReactNode }
+type Props = { score?: number | undefined; why?: Label | undefined; onAccept: () => void; onRefuse: () => void; acceptKey?: string; unmarked?: boolean; children: ReactNode }
 
-/** Alt+Enter accepts and Esc refuses, wherever the cursor is. Of several, the last on the page gets the key. */
-export function Suggested({ score, why, onAccept, onRefuse, acceptKey = 'Alt+Enter', children }: Props) {
+/** Alt+Enter accepts and Esc refuses, wherever the cursor is. Of several, the last on the page gets the key. `unmarked`: each of its rows has a mark of its own. */
+export function Suggested({ score, why, onAccept, onRefuse, acceptKey = 'Alt+Enter', unmarked = false, children }: Props) {
   const { t, label } = useWords()
   const box = useRef<HTMLDivElement>(null)
   const onKey = useEffectEvent((event: KeyboardEvent) => {
@@ -34,7 +34,7 @@ export function Suggested({ score, why, onAccept, onRefuse, acceptKey = 'Alt+Ent
     <div ref={box} className={css.box} role="group" aria-label={t('ai.mark')} data-suggested>
       <div aria-live="polite">{children}</div>
       <div className={css.foot}>
-        <SuggestionMark score={score} />
+        {!unmarked && <SuggestionMark score={score} />}
         <small>{why !== undefined && label(why)}</small>
         <Button size="compact-sm" variant="default" onClick={onAccept} data-mantine-stop-propagation>
           {t('ai.accept')}&nbsp;<kbd>{acceptKey}</kbd>

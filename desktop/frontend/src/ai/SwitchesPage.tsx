@@ -6,6 +6,7 @@ import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './ai.module.css'
+import { useDelays } from './Delay'
 import { fields, switchesRegister, useSwitches } from './switches'
 
 export function SwitchesPage() {
@@ -17,6 +18,7 @@ export function SwitchesPage() {
     mutationFn: (values: Record<string, boolean>) => (record === undefined ? api.create(switchesRegister, values) : api.change(switchesRegister, record.id, { version: record.version, values })),
     onSettled: () => client.invalidateQueries(),
   })
+  const delays = useDelays([])
   const problem = turn.error ?? error
   return (
     <Part title={t('settings.suggestions')} hint={t('settings.suggestionsHint')}>
@@ -28,7 +30,7 @@ export function SwitchesPage() {
             role="switch"
             disabled={!known}
             label={label(field.label)}
-            description={field.hint === null ? undefined : label(field.hint)}
+            description={[field.hint && label(field.hint), field.name === fields.late && delays && (delays.silent === null ? t('ai.late.learned') : label(delays.silent))].filter(Boolean).join('. ')}
             checked={isOn(field.name)}
             onChange={(event) => {
               if (!turn.isPending) turn.mutate({ [field.name]: event.currentTarget.checked })

@@ -3,8 +3,8 @@ import { useSchema, useSearchPage } from '../api/queries'
 
 export const switchesRegister = 'suggestions'
 
-/** The tasks that the page offers. The settings show only their switches. */
-export const fields = { procedure: 'ThuTuc', accents: 'ThemDau' } as const
+/** The switch of each task. */
+export const fields = { procedure: 'ThuTuc', accents: 'ThemDau', petition: 'PhanAnh', paper: 'DocGiay', late: 'NguyCoTre', ask: 'HoiBangLoi' } as const
 
 export function useSwitches() {
   const register = useSchema().data?.collections.find(({ id }) => id === switchesRegister)

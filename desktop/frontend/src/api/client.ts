@@ -9,6 +9,7 @@ import { roadmapCalls } from './roadmap'
 import type { paths } from './schema'
 import { readSession } from './session'
 import { sheetCalls } from './sheets'
+import { suggestionCalls } from './suggestions'
 import type {
   Accents,
   Acts,
@@ -226,6 +227,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     similar: async (c: string, values: Values) =>
       (await run<{ records: Rec[] }>(client.POST('/api/v0/collections/{c}/similar', { params: { path: { c } }, body: { values } }))).records,
     procedures: (q: string, signal?: AbortSignal) => run<ProcedureFound[]>(client.GET('/api/v0/procedures', { params: { query: { q } }, ...until(signal) })),
+    ...suggestionCalls(client, run),
     accents: (text: string, name: boolean) => run<Accents>(client.POST('/api/v0/suggestions/accents', { body: { text, name } })),
     procedure: (code: string) => run<Procedure>(client.GET('/api/v0/procedures/{code}', { params: { path: { code } } })),
     due: (body: { procedure: string; received_ms: number; term?: number }) => run<DueAnswer>(client.POST('/api/v0/due', { body })),
@@ -262,9 +264,9 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     swapStick: (body: StickOrder) => run<StickSwapped>(client.POST('/api/v0/sticks/swap', { body })),
     links: (c: string, id: string) => run<Links>(client.GET('/api/v0/collections/{c}/records/{id}/links', { params: { path: { c, id } } })),
     reminders: (everyone: boolean, limit: number) => run<Reminders>(client.GET('/api/v0/reminders', { params: { query: { everyone, limit } } })),
-    today: (heap: Heap | null, limit: number, whose: Whose | null, signal?: AbortSignal) =>
-      run<Today>(client.GET('/api/v0/today', { params: { query: { limit, ...(heap === null ? {} : { heap }), ...(whose === null ? {} : { whose }) } }, ...until(signal) })),
-    find: async (q: string, signal?: AbortSignal) => (await run<Found>(client.GET('/api/v0/find', { params: { query: { q, limit: 4 } }, ...until(signal) }))).groups,
+    today: (heap: Heap | null, limit: number, whose: Whose | null, signal?: AbortSignal, byRisk = false) =>
+      run<Today>(client.GET('/api/v0/today', { params: { query: { limit, ...(byRisk ? { order: 'risk' } : {}), ...(heap === null ? {} : { heap }), ...(whose === null ? {} : { whose }) } }, ...until(signal) })),
+    find: (q: string, signal?: AbortSignal) => run<Found>(client.GET('/api/v0/find', { params: { query: { q, limit: 4 } }, ...until(signal) })),
     personOf: (c: string, id: string) => run<PersonOf>(client.GET('/api/v0/collections/{c}/records/{id}/person', { params: { path: { c, id } } })),
     /** Reads a list that the official system exported; nothing is changed by it. */
     compareList: (file: File) =>

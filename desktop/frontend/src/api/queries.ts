@@ -125,11 +125,11 @@ export function useInbox(kind: InboxKind | null, cursor: string | undefined) {
 }
 
 /** What the officer has to do. It is of the records, and read again with them; time alone moves it too. */
-export function useToday(heap: Heap | null, limit: number, whose: Whose | null = null) {
+export function useToday(heap: Heap | null, limit: number, whose: Whose | null = null, byRisk = false) {
   const api = useApi()
   return useQuery({
-    queryKey: ['records', 'today', heap, limit, whose],
-    queryFn: ({ signal }) => api.today(heap, limit, whose, signal),
+    queryKey: ['records', 'today', heap, limit, whose, byRisk],
+    queryFn: ({ signal }) => api.today(heap, limit, whose, signal, byRisk),
     placeholderData: keepPreviousData,
     refetchInterval: minuteMs,
   })

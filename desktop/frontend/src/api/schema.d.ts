@@ -2451,6 +2451,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/suggestions/late": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The chance of open records of being late.
+         * @description Needs the right read.
+         */
+        post: operations["suggest-delays"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/suggestions/paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A person and a procedure from a text or a picture. Nothing is saved.
+         * @description Needs the right write.
+         */
+        post: operations["read-paper"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/suggestions/petition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * How a petition would be sorted, and who has reported the same. Nothing is saved.
+         * @description Needs the right read.
+         */
+        post: operations["suggest-sorting"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/today": {
         parameters: {
             query?: never;
@@ -3002,6 +3062,26 @@ export interface components {
             /** Format: int64 */
             since_ms: number | null;
         };
+        Delay: {
+            /**
+             * Format: double
+             * @description From 0 to 1.
+             */
+            chance: number;
+            id: string;
+            /** @enum {string} */
+            level: "low" | "possible" | "likely";
+            why: components["schemas"]["Label"];
+        };
+        Delays: {
+            /** @description Of those records that are open and not overdue yet. */
+            chances: components["schemas"]["Delay"][];
+            /** @description Why there are no chances in this office. */
+            silent: components["schemas"]["Label"] | null;
+        };
+        DelaysInputBody: {
+            records: components["schemas"]["RecordRef"][];
+        };
         Deleted: {
             /** @description Newest deletion first. */
             items: components["schemas"]["Record"][];
@@ -3364,6 +3444,8 @@ export interface components {
         Find: {
             /** @description None is empty. */
             groups: components["schemas"]["FindGroup"][];
+            /** @description If the words are a question: the lists or figures that they may ask for. */
+            readings: components["schemas"]["Reading"][];
         };
         FindGroup: {
             /** @description Of records; of procedures, where one is received. Empty: none. */
@@ -4504,6 +4586,26 @@ export interface components {
             /** Format: int64 */
             total: number;
         };
+        PaperField: {
+            /** @description The end of what stands before it in its line. */
+            before: string;
+            /** @description That part of the picture, as PNG. */
+            cutout?: string;
+            /** @enum {string} */
+            field: "procedure" | "name" | "number" | "born" | "address" | "phone";
+            /** @description Of the procedure. */
+            name?: string;
+            /** @description The characters that it was read from. */
+            read: string;
+            suggested: components["schemas"]["Sureness"];
+            /** @description A procedure by its code, a day as 1990-02-14. */
+            value: string;
+        };
+        PaperInputBody: {
+            /** @description Instead of a text: a JPEG or PNG file of at most 12 MB and 13 megapixels. */
+            picture?: string;
+            text?: string;
+        };
         PapersCase: {
             /** @description Empty where there is only one. */
             name: string;
@@ -4850,6 +4952,36 @@ export interface components {
             /** Format: int64 */
             hard: number;
         };
+        Reading: {
+            by?: string;
+            /** @description Of a list. */
+            collection?: string;
+            /** @description The field that lies in the period. */
+            dated?: string;
+            /** @description Values by field. */
+            equal?: {
+                [key: string]: unknown;
+            };
+            figure?: string;
+            /** @description The period's first day. */
+            from?: string;
+            key?: string;
+            mine?: boolean;
+            open?: boolean;
+            overdue?: boolean;
+            /** @description Its reason says how it was understood. */
+            suggested: components["schemas"]["Sureness"];
+            /** @description It is the only reading, and uses every word. */
+            sure: boolean;
+            text?: string;
+            /** @description Its last. */
+            to?: string;
+            /**
+             * Format: int64
+             * @description Of a list.
+             */
+            total?: number;
+        };
         Recipient: {
             code: string;
             hard: boolean;
@@ -4930,6 +5062,10 @@ export interface components {
             id: string;
             /** @description What it was about. */
             title: string;
+        };
+        RecordRef: {
+            collection: string;
+            id: string;
         };
         Reminder: {
             /** Format: int64 */
@@ -5596,6 +5732,27 @@ export interface components {
             desc: boolean;
             field: string;
         };
+        Sorting: {
+            /** @description The newest petitions about the same matter. */
+            earlier: components["schemas"]["Task"][];
+            /** @description Instead of a department: the commune may not be competent. */
+            elsewhere: components["schemas"]["Sureness"] | null;
+            /** @description Topic, department, and whether it is urgent. */
+            fields: components["schemas"]["SuggestedField"][];
+            /**
+             * Format: int64
+             * @description Who have reported it; each anonymous petition counts.
+             */
+            people: number;
+        };
+        SortingInputBody: {
+            /** @description Of the petition, once it is saved. */
+            id?: string;
+            /** @description Its text, and if known its place, hamlet and topic, by field. */
+            values: {
+                [key: string]: string;
+            };
+        };
         StatusWord: {
             /** Format: int64 */
             rows: number;
@@ -5837,6 +5994,11 @@ export interface components {
              */
             wait_s: number;
         };
+        SuggestedField: {
+            field: string;
+            suggested: components["schemas"]["Sureness"];
+            value: unknown;
+        };
         Sureness: {
             /**
              * Format: double
@@ -5890,6 +6052,8 @@ export interface components {
             status: components["schemas"]["Label"] | null;
             /** @description Its way to the authority; only in the heap official. */
             submission?: components["schemas"]["Submission"];
+            /** @description An officer has marked it as urgent. */
+            urgent?: boolean;
             version: string;
             /** @description Whom it is about; empty: unknown. */
             who: string;
@@ -10917,6 +11081,105 @@ export interface operations {
             };
         };
     };
+    "suggest-delays": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DelaysInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Delays"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "read-paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaperInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PaperField"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "suggest-sorting": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SortingInputBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Sorting"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     today: {
         parameters: {
             query?: {
@@ -10924,6 +11187,8 @@ export interface operations {
                 heap?: "today" | "overdue" | "papers" | "ready" | "official" | "mine";
                 /** @description As in a search. */
                 whose?: "mine" | "concerning";
+                /** @description By the chance of being late, among the 1,000 due first. Without a heap, it lists what isn't overdue yet. */
+                order?: "risk";
                 /** @description 30 if absent. */
                 limit?: number;
             };

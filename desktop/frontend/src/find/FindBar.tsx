@@ -1,9 +1,10 @@
-// One bar that finds people, records and procedures by any words or digits, and begins a reception.
+// One bar that finds people, records and procedures by any words or digits, answers questions, and begins a reception.
 // What is found stands below in groups; Enter takes the first.
 import { Combobox, useCombobox } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { ProcedureFacts } from '../ai/ProcedureFacts'
+import { readingKey, Readings, useOpenReading } from '../ai/Readings'
 import { useApi } from '../api/queries'
 import type { FoundGroup, FoundItem, Schema } from '../api/types'
 import { navigate, paths } from '../app/router'
@@ -30,12 +31,20 @@ export function FindBar({ schema }: { schema: Schema }) {
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
   const ready = asked.length >= shortest
   const found = useQuery({ queryKey: ['records', 'find', asked], queryFn: ({ signal }) => api.find(asked, signal), enabled: ready && combobox.dropdownOpened, placeholderData: (last) => last })
-  const groups = ready ? (found.data ?? []) : []
+  const { groups, readings } = (ready ? found.data : undefined) ?? { groups: [], readings: [] }
   const choices = groups.flatMap(choicesOf)
+  // Words that were only partly understood as a question yield to what they find.
+  const asking = groups.length === 0 || (readings[0]?.suggested.score ?? 0) >= 0.5
+  const firstKey = asking && readings[0] !== undefined ? readingKey(readings[0]) : choices[0]?.key
+  const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
   const showList = useShowList(schema)
+  const openReading = useOpenReading(schema)
   useShortcuts({ '/': () => input.current?.focus() })
   useEffect(() => whenUncovered(() => input.current?.focus({ preventScroll: true })), [])
-  const take = (choice: Choice | undefined) => {
+  const take = (key: string | undefined) => {
+    const reading = readings.find((one) => readingKey(one) === key)
+    if (reading !== undefined) return openReading(reading)
+    const choice = choices.find((one) => one.key === key)
     if (choice === undefined) return
     combobox.closeDropdown()
     if (choice.item === null) showList(choice.group.collection, asked)
@@ -50,10 +59,10 @@ export function FindBar({ schema }: { schema: Schema }) {
     }
     if (event.key === 'Escape' && !combobox.dropdownOpened) input.current?.blur()
     // What was typed a moment ago isn't answered yet: what stands there is of other words.
-    if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !found.isPlaceholderData) take(choices[0])
+    if (event.key === 'Enter' && combobox.getSelectedOptionIndex() < 0 && !found.isPlaceholderData) take(firstKey)
   }
   return (
-    <Combobox store={combobox} transitionProps={{ duration: 0 }} onOptionSubmit={(key) => take(choices.find((choice) => choice.key === key))}>
+    <Combobox store={combobox} transitionProps={{ duration: 0 }} onOptionSubmit={take}>
       <Combobox.DropdownTarget>
         <label className={css.bar}>
           <kbd aria-hidden="true">/</kbd>
@@ -81,10 +90,12 @@ export function FindBar({ schema }: { schema: Schema }) {
       </Combobox.DropdownTarget>
       <Combobox.Dropdown hidden={!ready || found.data === undefined}>
         <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={t('find.label')}>
+          {asking && understood}
           {groups.map((group) => (
-            <Group key={`${group.kind} ${group.collection}`} schema={schema} group={group} first={choices[0]?.key} />
+            <Group key={`${group.kind} ${group.collection}`} schema={schema} group={group} first={firstKey} />
           ))}
-          {groups.length === 0 && <Combobox.Empty>{t('find.none')}</Combobox.Empty>}
+          {!asking && understood}
+          {groups.length + readings.length === 0 && <Combobox.Empty>{t('find.none')}</Combobox.Empty>}
         </Combobox.Options>
       </Combobox.Dropdown>
     </Combobox>

@@ -1,6 +1,7 @@
 // The conditions of a list: text, quick filters, and one filter per field that the pack marks for it.
 import { Button, Select } from '@mantine/core'
 import { useState } from 'react'
+import { SuggestionMark } from '../ai/Suggested'
 import type { Collection, SearchedTick } from '../api/types'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
@@ -23,11 +24,11 @@ function quickFilters(collection: Collection): QuickFilter[] {
 }
 
 export function FilterBar({ schema, collection, state, set, reset, toRows }: Props) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const fields = collection.fields.filter((field) => field.filter && field.link === undefined)
   const active = activeFields(state)
   const offered = quickFilters(collection)
-  const [shown, setShown] = useState(active.length > 0)
+  const [shown, setShown] = useState(active.length > 0 && state.understood === undefined)
   const setCondition = (name: string, condition: Condition) => set({ conditions: { ...state.conditions, [name]: condition } })
   return (
     <div role="search" className={css.filters}>
@@ -48,6 +49,11 @@ export function FilterBar({ schema, collection, state, set, reset, toRows }: Pro
           </Button>
         )}
       </div>
+      {state.understood !== undefined && (
+        <p data-understood>
+          <SuggestionMark /> {t('ai.understood')}: <b>{label(state.understood)}</b>
+        </p>
+      )}
       {shown && !state.deleted && (
         <div id="field-filters" className={css.fieldFilters}>
           {fields.map((field) => (

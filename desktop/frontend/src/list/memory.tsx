@@ -10,6 +10,9 @@ type Memory = {
   /** Whose work the first page shows. */
   whose: Whose | null
   setWhose: (whose: Whose | null) => void
+  /** Whether the first page is sorted by the chance of being late. */
+  byRisk: boolean
+  setByRisk: (byRisk: boolean) => void
   /** The record that was opened last, whose row takes the focus again. */
   markOpened: (id: string) => void
   takeOpened: () => string | null
@@ -20,6 +23,7 @@ const MemoryContext = createContext<Memory | null>(null)
 export function ListMemory({ children }: { children: ReactNode }) {
   const [lists, setLists] = useState<Record<string, ListState>>({})
   const [whose, setWhose] = useState<Whose | null>(null)
+  const [byRisk, setByRisk] = useState(false)
   const opened = useRef<string | null>(null)
   const remember = useCallback((collection: string, state: ListState) => setLists((last) => ({ ...last, [collection]: state })), [])
   const markOpened = useCallback((id: string) => {
@@ -30,7 +34,7 @@ export function ListMemory({ children }: { children: ReactNode }) {
     opened.current = null
     return id
   }, [])
-  const memory = useMemo(() => ({ lists, remember, whose, setWhose, markOpened, takeOpened }), [lists, remember, whose, markOpened, takeOpened])
+  const memory = useMemo(() => ({ lists, remember, whose, setWhose, byRisk, setByRisk, markOpened, takeOpened }), [lists, remember, whose, byRisk, markOpened, takeOpened])
   return <MemoryContext value={memory}>{children}</MemoryContext>
 }
 
@@ -44,6 +48,6 @@ export function useListMemory(): Memory {
 export function useListState(collection: Collection) {
   const { lists, remember } = useListMemory()
   const state = lists[collection.id] ?? firstState(collection)
-  const set = (change: Partial<ListState>) => remember(collection.id, { ...state, cursors: [], ...change })
+  const set = (change: Partial<ListState>) => remember(collection.id, { ...state, cursors: [], understood: 'cursors' in change ? state.understood : undefined, ...change })
   return { state, set, reset: () => remember(collection.id, { ...firstState(collection), sort: state.sort, view: state.view }) }
 }

@@ -3,6 +3,7 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState } from 'react'
+import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { Collection, DueAnswer, Values } from '../api/types'
 import { useNotice } from '../app/notices'
@@ -78,6 +79,11 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
   useSaveKeys(() => submit(true))
   const toStart = () => requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[name="procedure"]')?.focus())
   const toPerson = () => requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[name="person-name"]')?.focus())
+  const fromPaper = ({ procedure: code, what = '', ...person }: FromPaper) => {
+    set({ person: { ...draft.person, ...person }, ...(code === undefined || code === draft.code ? {} : { ...chosen, asked: what, code, what }) })
+    if (code === undefined && draft.what === '') toStart()
+    else toPerson()
+  }
   useAskedFor(begunWith.procedure, draft, set, toPerson)
   useAskedBy(begunWith.of, draft, set)
   return (
@@ -123,6 +129,7 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
         }}
       >
         <div className={css.column}>
+          <PaperReader wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']} onAccept={fromPaper} />
           <ProcedureFinder
             label={t('reception.what')}
             text={draft.asked}

@@ -1,6 +1,8 @@
 // The form of any collection, for a new record or an edit, laid out by the pack's sections.
 import { Button } from '@mantine/core'
 import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent as ReactKeyboardEvent, type SyntheticEvent } from 'react'
+import { PaperReader, type FromPaper } from '../ai/PaperReader'
+import { petitions, SortingSuggestion } from '../ai/Sorting'
 import type { Collection, Field, Rec, Schema, Values } from '../api/types'
 import { useLeaveGuard } from '../app/router'
 import { isEscapeTaken, isKeyTaken } from '../app/shortcuts'
@@ -54,6 +56,7 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
         <FormErrors collection={collection} form={form} />
         {form.nothingChanged && <Note tone="plain" title={t('record.nothingChanged')} alert />}
         {openedOn === null && collection.person !== null && !receives(collection) && <SimilarNote collection={collection} person={collection.person} typed={form.typed} />}
+        {openedOn === null && collection.person !== null && <PersonFromPaper person={collection.person} form={form} />}
         <Sections schema={schema} collection={collection} record={openedOn} form={form} />
         <div className={css.formButtons}>
           <Button type="submit" size="sm" aria-disabled={form.saving} aria-keyshortcuts="Control+Enter">
@@ -113,10 +116,16 @@ function useLastField() {
 function useFocusOnOpen() {
   const ref = useRef<HTMLFormElement>(null)
   useEffect(
-    () => whenUncovered(() => ref.current?.querySelector<HTMLElement>('input:not([type=hidden], [data-generated]), textarea')?.focus({ preventScroll: true })),
+    () => whenUncovered(() => ref.current?.querySelector<HTMLElement>('input:not([type=hidden], [data-generated], [name^=paper]), textarea')?.focus({ preventScroll: true })),
     [],
   )
   return ref
+}
+
+function PersonFromPaper({ person, form }: { person: NonNullable<Collection['person']>; form: FormState }) {
+  const wanted = (['name', 'number', 'born', 'address', 'phone'] as const).filter((part) => person[part] !== '')
+  const take = (read: FromPaper) => wanted.forEach((part) => read[part] !== undefined && form.type(person[part], read[part]))
+  return <PaperReader wanted={wanted} onAccept={take} />
 }
 
 type SectionsProps = { schema: Schema; collection: Collection; record: Rec | null; form: FormState }
@@ -138,6 +147,9 @@ function Sections({ schema, collection, record, form }: SectionsProps) {
               <MissingPapers field={field} code={form.typed(fields.code)} held={splitLines(form.typed(fields.papers))} typed={form.typed(field.name)} onType={form.type} error={form.errors[field.name]} />
             ) : (
               <FieldInput collection={collection} field={field} list={listOf(schema, field)} typed={form.typed(field.name)} onType={form.type} error={form.errors[field.name]} />
+            )}
+            {collection.id === petitions.register && field.name === petitions.text && (
+              <SortingSuggestion schema={schema} collection={collection} id={record?.id} typed={form.typed} onAccept={(values) => Object.entries(values).forEach(([name, value]) => form.type(name, String(value)))} />
             )}
           </div>
         ))}

@@ -1,5 +1,6 @@
 // A record as it stands: fields by section on the left, what is known about it on the right.
 import { useState } from 'react'
+import { petitions, SavedSorting } from '../ai/Sorting'
 import type { Field, Rec, Schema, Value } from '../api/types'
 import { Link, paths } from '../app/router'
 import { FieldValue } from '../fields/FieldValue'
@@ -39,6 +40,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {!deleted && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
         {!deleted && !readOnly && <OpenQuestions key={record.version} record={record} />}
+        {!deleted && !readOnly && collection.id === petitions.register && record.moves?.some(({ id }) => id === petitions.move) === true && <SavedSorting key={record.id} schema={schema} collection={collection} record={record} />}
         {record.secret === true && (
           <Note tone="plain" title={t('links.secret')}>
             {t('links.secretHint')}

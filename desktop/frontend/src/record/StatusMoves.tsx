@@ -3,6 +3,7 @@
 import { Button, Select } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { RecordDelay } from '../ai/Delay'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { CodeList, Rec } from '../api/types'
 import { useNotice } from '../app/notices'
@@ -29,6 +30,7 @@ export function StatusMoves({ schema, collection, record }: CollectionProps & { 
         <FieldValue schema={schema} field={field} value={record.values[field.name]} />
         <DueWords record={record} />
       </p>
+      {record.due?.late === false && <RecordDelay record={record} />}
       {collection.moves.length > 0 ? <NextSteps schema={schema} collection={collection} record={record} /> : next === null ? <AnyStatus key={record.version} list={list} now={record.values[field.name]} go={go} /> : <NextStatuses list={list} next={next} go={go} />}
       {move.isError && <ProblemNote error={move.error} title={t('problem.notSaved')} />}
     </section>

@@ -1,5 +1,5 @@
 // A list's conditions as a person sets them, and as the node is asked.
-import type { Collection, Field, Filter, Schema, Search, SearchedTick, Whose } from '../api/types'
+import type { Collection, Field, Filter, Label, Schema, Search, SearchedTick, Whose } from '../api/types'
 import { parseDate } from '../format/time'
 import { isClosed, listOf } from './fields'
 
@@ -22,6 +22,8 @@ export type ListState = {
   sort: { field: string; desc: boolean }
   /** Cursors of the pages after the first that were opened; the last is the one shown. */
   cursors: string[]
+  /** How the question was understood that set these conditions, until one is changed. */
+  understood?: Label | undefined
 }
 
 export function firstState(collection: Collection): ListState {

@@ -1,12 +1,15 @@
 // Records as rows of what has to be done: until when, who, what, and one button for the next step.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
+import { DelayWords } from '../ai/Delay'
+import type { Delay } from '../api/suggestions'
 import type { Collection, Schema, Task } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
 import { useTakeStep } from '../record/NextSteps'
 import { StateChip } from '../submit/state'
+import { Chip } from '../ui/Chip'
 import css from './today.module.css'
 
 type Props = {
@@ -15,13 +18,14 @@ type Props = {
   aside?: ReactNode
   tools?: ReactNode
   tasks: Task[]
+  delays?: Delay[] | undefined
   empty: ReactNode
   /** All are of one person, whose name needn't stand in every row. */
   ofOne?: boolean
   children?: ReactNode
 }
 
-export function Tasks({ schema, title, aside, tools, tasks, empty, ofOne = false, children }: Props) {
+export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne = false, children }: Props) {
   const { t } = useWords()
   useShortcuts({ ArrowDown: () => focusButton(1), ArrowUp: () => focusButton(-1) })
   return (
@@ -52,7 +56,7 @@ export function Tasks({ schema, title, aside, tools, tasks, empty, ofOne = false
           <tbody>
             {tasks.map((task) => {
               const collection = schema.collections.find(({ id }) => id === task.collection)
-              return collection === undefined ? null : <Row key={task.id} schema={schema} collection={collection} task={task} ofOne={ofOne} />
+              return collection === undefined ? null : <Row key={task.id} schema={schema} collection={collection} task={task} delay={delays?.find(({ id }) => id === task.id)} ofOne={ofOne} />
             })}
           </tbody>
         </table>
@@ -78,7 +82,7 @@ function focusButton(step: number) {
   buttons[to]?.focus()
 }
 
-function Row({ schema, collection, task, ofOne }: { schema: Schema; collection: Collection; task: Task; ofOne: boolean }) {
+function Row({ schema, collection, task, delay, ofOne }: { schema: Schema; collection: Collection; task: Task; delay: Delay | undefined; ofOne: boolean }) {
   const { t, label } = useWords()
   // Its row goes: the hands stay on the keyboard, at the next one.
   const { take, asking } = useTakeStep({ schema, collection, record: task, whose: task.who === '' ? task.code : task.who, onDone: () => focusBeside(task.id) })
@@ -101,8 +105,9 @@ function Row({ schema, collection, task, ofOne }: { schema: Schema; collection: 
         <small>{below}</small>
       </td>
       <td>
-        {task.about} {task.submission !== undefined && task.submission.state !== 'unsent' && <StateChip state={task.submission.state} />}
+        {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>} {task.about} {task.submission !== undefined && task.submission.state !== 'unsent' && <StateChip state={task.submission.state} />}
         <small>{[state, task.holder ?? task.department, task.submission?.reason, ...(task.submission?.lacks ?? []).map(label)].filter(Boolean).join(' · ')}</small>
+        {delay !== undefined && <DelayWords delay={delay} />}
       </td>
       <td className={css.button}>
         <Button variant="default" data-next={task.next?.id ?? ''} onClick={act}>

@@ -1,6 +1,8 @@
 // An officer's first page: what do I do next? One bar, one sentence, figures that open their lists, and the most urgent first.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
+import { useDelays } from '../ai/Delay'
+import { useSuggests } from '../ai/switches'
 import { useApi, useNode, useToday } from '../api/queries'
 import type { Heap, Schema, Today } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
@@ -10,7 +12,7 @@ import { FindBar } from '../find/FindBar'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
 import { useListMemory } from '../list/memory'
-import { WhoseSwitch } from '../list/ViewBar'
+import { Switch, WhoseSwitch } from '../list/ViewBar'
 import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
 import { ExportTasks } from '../sheets/ExportTasks'
@@ -33,12 +35,21 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
   const { t } = useWords()
   const node = useNode().data
   const [more, setMore] = useState(0)
-  const { whose, setWhose } = useListMemory()
-  const today = useToday(heap, sizes[more] ?? 200, whose)
+  const { whose, setWhose, byRisk: wanted, setByRisk } = useListMemory()
+  const mayBeLate = useSuggests('late') && [null, 'today', 'mine'].includes(heap)
+  const byRisk = wanted && mayBeLate
+  const today = useToday(heap, sizes[more] ?? 200, whose, byRisk)
+  const delays = useDelays(today.data?.tasks ?? [])
   const api = useApi()
-  const readAll = () => api.today(heap, maxRows, whose).then(({ tasks, total }) => ({ items: tasks, cut: tasks.length < total }))
-  const title = heap === null ? t('today.first') : t(`today.heap.${heap}`)
+  const readAll = () => api.today(heap, maxRows, whose, undefined, byRisk).then(({ tasks, total }) => ({ items: tasks, cut: tasks.length < total }))
+  const title = heap === null ? t(byRisk ? 'ai.late.title' : 'today.first') : t(`today.heap.${heap}`)
   const data = today.data
+  const tools = (
+    <>
+      <WhoseSwitch whose={whose} choose={setWhose} />
+      {mayBeLate && (byRisk || delays?.silent === null) && <Switch name={t('ai.late.order')} options={[false, true]} chosen={byRisk} words={(risk) => t(risk ? 'ai.late.byRisk' : 'ai.late.byDue')} choose={setByRisk} />}
+    </>
+  )
   const receiving = schema.collections.find(receives)
   const receive = () => receiving !== undefined && navigate(paths.new(receiving.id))
   useShortcuts({ n: receive })
@@ -73,7 +84,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
               <SendReady tasks={data.tasks} />
             </PortalButtons>
           )}
-          <Tasks schema={schema} title={title} tools={<WhoseSwitch whose={whose} choose={setWhose} />} aside={data.tasks.length === 0 ? undefined : [...(byAge.includes(heap) ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')} tasks={data.tasks} empty={<Nothing whole={heap === null} />}>
+          <Tasks schema={schema} title={title} tools={tools} delays={delays?.chances.filter(({ level }) => byRisk || level !== 'low')} aside={data.tasks.length === 0 ? undefined : [...(byAge.includes(heap) || byRisk ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')} tasks={data.tasks} empty={<Nothing whole={heap === null} />}>
             {data.tasks.length < data.total && (
               <p className={css.more}>
                 {t('today.shown', { shown: data.tasks.length, total: data.total })}

@@ -39,10 +39,10 @@ it('shows what to do first; figures open their lists, and arrows lead along the 
 
 it('finds by one bar: Enter takes the first, arrows any other', async () => {
   const find = vi.fn(() =>
-    Promise.resolve([
+    Promise.resolve({ readings: [], groups: [
       { kind: 'procedures' as const, collection: 'boats', total: 1, items: [{ collection: '', id: '1.1', title: 'Đăng ký thuyền', detail: '', due: null }] },
       { kind: 'records' as const, collection: 'boats', total: 9, items: [{ collection: 'boats', id: 'r1', title: 'Sao Mai', detail: '', due: null }] },
-    ]),
+    ] }),
   )
   await draw(<TodayPage schema={schema} heap={null} />, { api: fakeApi({ find }) })
   await userEvent.keyboard('/thuyen')

@@ -1,0 +1,105 @@
+// How a petition would be sorted, and who has reported the same before.
+import { useDebouncedValue } from '@mantine/hooks'
+import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useAcceptRecord, useApi } from '../api/queries'
+import type { Sorting } from '../api/suggestions'
+import type { Rec, Value, Values } from '../api/types'
+import { Link, paths } from '../app/router'
+import { valueText } from '../fields/FieldValue'
+import { useWords } from '../i18n'
+import type { CollectionProps } from '../record/RecordPage'
+import { findField } from '../schema/fields'
+import { Note } from '../ui/Note'
+import { ProblemNote } from '../ui/ProblemNote'
+import css from './ai.module.css'
+import { Suggested, SuggestionMark } from './Suggested'
+import { useSuggests } from './switches'
+
+/** The register that is sorted, the fields that it is sorted by, and the step that is possible while sorting makes sense. */
+export const petitions = { register: 'petitions', text: 'NoiDung', others: ['DiaDiem', 'Thon', 'LinhVuc'], move: 'assign' }
+
+const fewestWords = 3
+
+type Props = CollectionProps & { id: string | undefined; typed: (name: string) => string; onAccept: (values: Values) => void }
+
+/** Offers values only for fields that are still empty. */
+export function SortingSuggestion({ schema, collection, id, typed, onAccept }: Props) {
+  const { t, label, language } = useWords()
+  const [refused, setRefused] = useState(false)
+  const sorting = useSorting(id, typed)
+  if (sorting === undefined) return null
+  const open = sorting.fields.filter(({ field }) => typed(field) === '')
+  const worthAsking = open.some(({ value }) => value !== false)
+  return (
+    <div className={css.stack}>
+      {worthAsking && !refused && (
+        <Suggested unmarked onAccept={() => onAccept(Object.fromEntries(open.map(({ field, value }) => [field, value as Value])))} onRefuse={() => setRefused(true)}>
+          <dl className={css.rows}>
+            {open.map(({ field: name, value, suggested }) => {
+              const field = findField(collection, name)
+              return (
+                field && (
+                  <div key={name} data-suggested-field={name}>
+                    <dt>{label(field.label)}</dt>
+                    <dd>
+                      <b data-urgent={value === true || undefined}>{valueText(schema, field, value as Value, language, t)}</b> <SuggestionMark score={suggested.score} /> {value !== false && <small>{label(suggested.why)}</small>}
+                    </dd>
+                  </div>
+                )
+              )
+            })}
+          </dl>
+          {sorting.elsewhere !== null && (
+            <p>
+              {t('ai.elsewhere')} <small>{label(sorting.elsewhere.why)}</small>
+            </p>
+          )}
+        </Suggested>
+      )}
+      {sorting.people > 0 && <Earlier sorting={sorting} />}
+    </div>
+  )
+}
+
+function useSorting(id: string | undefined, typed: Props['typed']): Sorting | undefined {
+  const api = useApi()
+  const [asked] = useDebouncedValue(JSON.stringify(Object.fromEntries([petitions.text, ...petitions.others].map((name) => [name, typed(name)]))), 300)
+  const values = JSON.parse(asked) as Record<string, string>
+  const enabled = useSuggests('petition') && (values[petitions.text] ?? '').trim().split(/\s+/).length >= fewestWords
+  const { data } = useQuery({
+    queryKey: ['sorting', id, values],
+    queryFn: ({ signal }) => api.sorting({ ...(id === undefined ? {} : { id }), values }, signal),
+    enabled,
+    placeholderData: keepPreviousData,
+    gcTime: 0,
+  })
+  return enabled ? data : undefined
+}
+
+function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
+  const { t, label } = useWords()
+  return (
+    <Note tone="wait" title={t('ai.reported', { count: people })}>
+      {earlier.map((task) => (
+        <p key={task.id}>
+          <Link to={paths.record(task.collection, task.id)}>{task.about}</Link> <small>{[task.who, task.status && label(task.status)].filter(Boolean).join(' · ')}</small>
+        </p>
+      ))}
+    </Note>
+  )
+}
+
+/** On the page of an open petition, accepting saves. */
+export function SavedSorting({ record, ...pack }: CollectionProps & { record: Rec }) {
+  const { t } = useWords()
+  const api = useApi()
+  const accept = useAcceptRecord()
+  const save = useMutation({ mutationFn: (values: Values) => api.change(record.collection, record.id, { version: record.version, values }), onSuccess: accept })
+  return (
+    <>
+      <SortingSuggestion {...pack} id={record.id} typed={(name) => String(record.values[name] ?? '')} onAccept={(values) => !save.isPending && save.mutate(values)} />
+      {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
+    </>
+  )
+}
