@@ -4,7 +4,6 @@ package disk_test
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"io"
 	"net/http"
@@ -137,8 +136,11 @@ func foundProvince(t *testing.T) {
 // invitation is the code on the commune's letter.
 func invitation(t *testing.T) string {
 	vungxa(t, "", "province", "invite", commune, "--dir", at("province"), "--address", provinceAddress, "--to", at("letter.html"))
-	code := regexp.MustCompile(regexp.QuoteMeta(provinceAddress) + `[:\d]*/[-A-Z\d]+`).Find(must(os.ReadFile(at("letter.html"))))
-	return cmp.Or(string(code), "no code on the letter")
+	code := regexp.MustCompile(`[A-Z\d]{4}(-[A-Z\d]{4}){4}`).Find(must(os.ReadFile(at("letter.html"))))
+	if code == nil {
+		t.Fatal("the letter has no code")
+	}
+	return provinceAddress + "/" + string(code)
 }
 
 // release signs what test.sh has built, once; 1.1.0 with a delta from the stick's system.
