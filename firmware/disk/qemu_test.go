@@ -122,12 +122,15 @@ func updates(t *testing.T) {
 	foundProvince(t)
 	m.answer("Văn phòng đang chạy, bản 1.0.0", "3")
 	m.answer("thư mời", invitation(t))
-	m.answer("Đúng là tỉnh", "co")
-	m.expect(menu)
-	eventually(t, "the office to be certified", func() bool {
-		vungxa(t, password+"\n", "province", "certify", "--dir", at("province"), "--password-stdin")
-		return strings.Contains(vungxa(t, "", "province", "list", "--dir", at("province"), "--json"), `"state":"joined"`)
+	m.expect("còn phải chứng nhận")
+	vungxa(t, password+"\n", "province", "certify", "--dir", at("province"), "--password-stdin")
+	eventually(t, "the province's answer", func() bool {
+		m.answer(menu, "3")
+		m.answer("thư mời", "")
+		return m.expect("Đúng là tỉnh|chọn lại mục này") == "Đúng là tỉnh"
 	})
+	m.typeIn("co")
+	m.expect("Văn phòng đã vào")
 	offer(t, "1.1.0")
 	m.expect("Đang ghi bản mới 1.1.0")
 	m.ends("guest-reset")

@@ -66,8 +66,8 @@ func (b *box) signIn() {
 }
 
 func (b *box) joinProvince() {
-	code := b.ask("Gõ mã trên thư mời của tỉnh:", "Type the code of the province's letter:")
-	if code == "" || strings.HasPrefix(code, "-") || !b.isUp() {
+	code := b.ask("Gõ mã trên thư mời của tỉnh (đã gõ rồi thì bỏ trống):", "Type the code of the province's letter (or nothing, if you have before):")
+	if strings.HasPrefix(code, "-") || !b.isUp() {
 		return
 	}
 	for order := []string{"join", code}; ; order = []string{"join", "--yes"} {
@@ -83,7 +83,11 @@ func (b *box) joinProvince() {
 			return
 		}
 		fmt.Fprintln(b, b.text(state.Why.VI, state.Why.EN))
-		if state.Offer == "" || !b.agrees("Đúng là tỉnh của mình?", "Is that your province?") {
+		if state.Offer == "" {
+			b.say("Khi tỉnh đã chứng nhận, hãy chọn lại mục này để đồng ý.", "Once the province has certified the office, choose this again to agree.")
+			return
+		}
+		if !b.agrees("Đúng là tỉnh của mình?", "Is that your province?") {
 			return
 		}
 	}
@@ -161,14 +165,14 @@ func (b *box) moveKey() {
 	defer b.startNode()
 	file := filepath.Join(stick, keyName())
 	var added struct {
-		Slot  keyring.Slot
+		Slot  int
 		Slots []keyring.Slot
 	}
 	if !b.result(&added, "", keyed("keys", "add", "key-file", "--new-key-file", file)...) || b.fail(keepInMemory(keyInMemory, sysfs(file))) {
 		return
 	}
 	for _, s := range added.Slots {
-		if s.Number != added.Slot.Number && !b.quietly(keyed("keys", "remove", strconv.Itoa(s.Number))...) {
+		if s.Number != added.Slot && !b.quietly(keyed("keys", "remove", strconv.Itoa(s.Number))...) {
 			return
 		}
 	}
