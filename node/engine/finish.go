@@ -93,10 +93,13 @@ func (b *batch) writeViews() (err error) {
 			return err
 		}
 	}
-	if len(b.changes) > 0 {
-		b.position, err = views.Advance(b.tx)
+	if len(b.changes) == 0 {
+		return nil
 	}
-	return err
+	if b.position, err = views.Advance(b.tx); err != nil {
+		return err
+	}
+	return b.engine.journal().Note(b.tx, b.position, b.engine.nowMS(), b.changes)
 }
 
 // publish tells the views, and whoever waits for a change, of a transaction that is stored.

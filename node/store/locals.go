@@ -68,6 +68,7 @@ var localKinds = map[string]LocalKind{
 	"file":         {true, Dropped, NoValues},
 	"filelacked":   {true, Dropped, NoValues},
 	"fileunsure":   {true, Dropped, NoValues},
+	"changed":      {false, Dropped, NoValues},
 	"view":         {false, Dropped, Expires},
 
 	// What is known of other machines.
@@ -92,6 +93,7 @@ var localKinds = map[string]LocalKind{
 	"act":        {true, Kept, NoValues},
 	"noted":      {true, Kept, NoValues},
 	"backup":     {true, Kept, NoValues},
+	"token":      {false, Dropped, NoValues}, // an older copy might be from before it was revoked
 	"journal":    {true, Dropped, NoValues},
 }
 

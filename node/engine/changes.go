@@ -1,0 +1,58 @@
+package engine
+
+import (
+	"context"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views"
+	"github.com/vungxa/vungxa/node/views/changes"
+)
+
+func (e *Engine) journal() changes.Journal { return changes.Journal{Store: e.ownLog(0)} }
+
+// Changes tells what has changed since a position, and waits for that as long as the query says.
+func (e *Engine) Changes(ctx context.Context, q changes.Query) (changes.Page, error) {
+	late := time.NewTimer(q.Wait)
+	defer late.Stop()
+	for {
+		changed := e.Changed()
+		page, err := e.changesNow(q)
+		if err != nil || page.Anew || page.Position != q.Since {
+			return page, err
+		}
+		select {
+		case <-changed:
+		case <-late.C:
+			return page, nil
+		case <-q.Stop:
+			return page, nil
+		case <-ctx.Done():
+			return page, nil
+		}
+	}
+}
+
+// changesNow begins to read while nobody writes, and not amid a checkpoint: its records are in
+// the journal before it counts, and would be told as they were.
+func (e *Engine) changesNow(q changes.Query) (page changes.Page, err error) {
+	e.write.Lock()
+	begun := sync.OnceFunc(e.write.Unlock)
+	defer begun()
+	if e.owes(jobCheckpoints) {
+		if err := e.payOwed(); err != nil {
+			return page, node.Errorf(node.Unavailable, "Máy chưa áp dụng xong quyết định của tỉnh: %w", "a decision of the province isn't applied yet: %w", err)
+		}
+	}
+	under, of := e.authorities(), e.source()
+	of.Read = func(tx *store.Tx, r *crdt.Record) (views.Record, error) { return e.readUnder(tx, r, under) }
+	err = e.cfg.Store.View(func(tx *store.Tx) (err error) {
+		begun()
+		page, err = e.journal().Read(tx, of, q)
+		return err
+	})
+	return page, err
+}

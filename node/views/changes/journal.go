@@ -1,0 +1,107 @@
+// Package changes tells other programs what has changed since a position.
+//
+// Each transaction that changes records notes their ids in a journal, and no values. An answer
+// reads those records as they are now, so it never holds what was erased, and taking it twice
+// does no harm. Where the journal can't say what has changed, the answer begins anew and lists
+// all records: the position is too old, or of another store, another history of this one or
+// another pack, or a snapshot has replaced the records.
+//
+// Restricted records don't exist here. One that becomes restricted is gone, like a deleted one.
+package changes
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/binary"
+	"reflect"
+	"strconv"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views"
+)
+
+// Kept is how many transactions the journal reaches back. Each takes the slot of the one that
+// many before it.
+const Kept = 1 << 16
+
+const kind = "changed"
+
+// mark tells apart transactions that have the same number in different stores, or in two
+// histories of one.
+type mark [8]byte
+
+type slot struct {
+	_      struct{} `cbor:",toarray"`
+	Number uint64
+	Mark   mark
+	IDs    map[string][]crdt.RecordID // by collection
+}
+
+// Journal is that of one store.
+type Journal struct {
+	// Store names the store: its device, and that one's incarnation.
+	Store crdt.LogID
+}
+
+// Note writes down what the transaction with this number makes of records.
+func (j Journal) Note(tx *store.Tx, number uint64, nowMS int64, changes []views.Change) error {
+	s := slot{Number: number, IDs: map[string][]crdt.RecordID{}}
+	var all []byte
+	for _, c := range changes {
+		if differs(c) {
+			r := c.After
+			if r.Collection == nil {
+				r = c.Before
+			}
+			s.IDs[r.Collection.ID], all = append(s.IDs[r.Collection.ID], r.ID), append(all, r.ID[:]...)
+		}
+	}
+	s.Mark = j.mark(number, binary.BigEndian.AppendUint64(all, uint64(nowMS)))
+	b, err := wire.Marshal(s)
+	if err != nil {
+		return err
+	}
+	return tx.PutLocal(kind, slotName(number), b)
+}
+
+func told(r *views.Record) bool {
+	return r.Collection != nil && r.Shown() && !r.Collection.IsSecret(r.Values)
+}
+
+func differs(c views.Change) bool {
+	before, after := told(c.Before), told(c.After)
+	return before != after || after && !reflect.DeepEqual(c.Before.Values, c.After.Values)
+}
+
+func slotName(number uint64) string { return strconv.FormatUint(number%Kept, 36) }
+
+func (j Journal) mark(number uint64, more []byte) mark {
+	b := append(j.Store.Device[:], j.Store.Incarnation[:]...)
+	sum := sha256.Sum256(append(binary.BigEndian.AppendUint64(b, number), more...))
+	return mark(sum[:])
+}
+
+// slotOf is the slot of a transaction; nil where the journal doesn't have it.
+func slotOf(tx *store.Tx, number uint64) (*slot, error) {
+	b, err := tx.Local(kind, slotName(number))
+	if node.CodeOf(err) == node.Damaged {
+		return nil, nil
+	}
+	if err != nil || b == nil {
+		return nil, err
+	}
+	s := &slot{}
+	if err := wire.Unmarshal(b, store.MaxValue, s); err != nil || s.Number != number {
+		return nil, err
+	}
+	return s, nil
+}
+
+// markOf is the mark of a transaction, also of one from before the journal.
+func (j Journal) markOf(tx *store.Tx, number uint64) (mark, error) {
+	s, err := slotOf(tx, number)
+	return cmp.Or(s, &slot{Mark: j.mark(number, nil)}).Mark, err
+}

@@ -1,0 +1,185 @@
+package changes
+
+import (
+	"bytes"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views"
+)
+
+// Query asks what has changed.
+type Query struct {
+	Since       string // the position of the last page; "": from the beginning
+	Collections []*schema.Collection
+	Limit       int // of changes in a page; it may be passed, to end a transaction
+
+	Wait time.Duration   // how long to wait while nothing has happened since
+	Stop <-chan struct{} // ends the waiting
+}
+
+// Page is an answer.
+type Page struct {
+	Anew     bool // forget all that was told before: this page and those up to the first without More list all records
+	Changes  []Change
+	Position string
+	More     bool // ask again at once
+}
+
+// Change is a record as it is now.
+type Change struct {
+	Collection *schema.Collection
+	ID         crdt.RecordID
+	Scope      crdt.Scope
+	Values     map[string]any // nil: it is gone
+}
+
+// maxText ends a page of long texts early, in bytes.
+const maxText = 1 << 20
+
+// reading is a page that is being made.
+type reading struct {
+	Query
+	of   views.Source
+	tx   *store.Tx
+	at   position
+	page Page
+	text int
+}
+
+// Read answers a query without waiting.
+func (j Journal) Read(tx *store.Tx, of views.Source, q Query) (Page, error) {
+	q.Collections = slices.SortedFunc(slices.Values(q.Collections), func(a, b *schema.Collection) int { return strings.Compare(a.ID, b.ID) })
+	now, err := j.now(tx, of.Pack, q)
+	if err != nil {
+		return Page{}, err
+	}
+	r := &reading{Query: q, of: of, tx: tx}
+	known, err := j.resume(r, now)
+	if known && err == nil && len(r.at.After) == 0 {
+		known, err = r.follow(now.Seen)
+	} else if known && err == nil {
+		err = r.list()
+	}
+	if !known && err == nil {
+		r = &reading{Query: q, of: of, tx: tx, at: now, page: Page{Anew: true}}
+		err = r.list()
+	}
+	if err != nil {
+		return Page{}, err
+	}
+	r.at.Seen, r.at.Mark = now.Seen, now.Mark
+	r.page.Position, err = r.at.text()
+	return r.page, err
+}
+
+// now is the position of who knows everything.
+func (j Journal) now(tx *store.Tx, pack *schema.Pack, q Query) (p position, err error) {
+	if p.Shape, err = shapeOf(pack, q.Collections); err != nil {
+		return p, err
+	}
+	if p.Seen, err = views.Position(tx); err != nil {
+		return p, err
+	}
+	p.Done = p.Seen
+	p.Mark, err = j.markOf(tx, p.Seen)
+	return p, err
+}
+
+// resume says whether the query's position is one in this store's history.
+func (j Journal) resume(r *reading, now position) (known bool, err error) {
+	if r.Since == "" {
+		return false, nil
+	}
+	if r.at, err = parse(r.Since); err != nil || r.at.Shape != now.Shape || r.at.Seen > now.Seen {
+		return false, err
+	}
+	m, err := j.markOf(r.tx, r.at.Seen)
+	return m == r.at.Mark, err
+}
+
+func (r *reading) full() bool { return len(r.page.Changes) >= max(r.Limit, 1) || r.text >= maxText }
+
+// follow tells the records of the next transactions, if the journal has them.
+func (r *reading) follow(last uint64) (known bool, err error) {
+	done := map[string]bool{}
+	for ; r.at.Done < last && !r.full(); r.at.Done++ {
+		s, err := slotOf(r.tx, r.at.Done+1)
+		if err != nil || s == nil {
+			return false, err
+		}
+		for _, c := range r.Collections {
+			for _, id := range s.IDs[c.ID] {
+				if place := string(store.Place(c.ID, id)); !done[place] {
+					done[place] = true
+					if err := r.tell(c, id, true); err != nil {
+						return false, err
+					}
+				}
+			}
+		}
+	}
+	r.page.More = r.at.Done < last
+	return true, nil
+}
+
+// list tells the next of all records, in the store's order.
+func (r *reading) list() error {
+	for _, c := range r.Collections {
+		first := store.Row(c.ID)
+		if bytes.Compare(r.at.After, first) < 0 {
+			r.at.After = first
+		}
+		err := r.tx.Places(r.at.After, func(place []byte) (bool, error) {
+			id, err := store.IDOf(place)
+			if err != nil || !bytes.HasPrefix(place, first) {
+				return false, err
+			}
+			r.at.After = bytes.Clone(place)
+			err = r.tell(c, id, false)
+			return !r.full(), err
+		})
+		if r.page.More = r.full(); err != nil || r.page.More {
+			return err
+		}
+	}
+	r.at.After = nil
+	return nil
+}
+
+// tell adds a record to the page; one that is gone only if that is news.
+func (r *reading) tell(c *schema.Collection, id crdt.RecordID, news bool) error {
+	stored, err := r.tx.Record(c.ID, id)
+	var read views.Record
+	if err == nil && stored != nil {
+		read, err = r.of.Read(r.tx, stored)
+	}
+	switch {
+	case err != nil:
+		return err
+	case told(&read):
+		r.page.Changes = append(r.page.Changes, Change{c, id, read.Scope, read.Values})
+		r.text += textOf(read.Values)
+	case news:
+		r.page.Changes = append(r.page.Changes, Change{Collection: c, ID: id})
+	}
+	return nil
+}
+
+func textOf(values map[string]any) (n int) {
+	for _, v := range values {
+		switch v := v.(type) {
+		case string:
+			n += len(v)
+		case []string:
+			for _, item := range v {
+				n += len(item)
+			}
+		}
+	}
+	return n
+}
