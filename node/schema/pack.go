@@ -149,6 +149,8 @@ type Collection struct {
 	Centre     []string   `yaml:"centre"`
 	CentreWhen *Condition `yaml:"centre_when"`
 
+	Database []string `yaml:"database"` // what goes into a database, as DatabaseColumns says; empty: nothing
+
 	Copies *CopiesFields `yaml:"copies"` // nil: these are no certified copies
 
 	// Slips names the field behind each value that the forms of package slips ask for; nil:

@@ -137,6 +137,7 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.checks(key, c, fields)
 	v.work(key+".work", c, fields)
 	v.secret(key+".secret", c.Secret, fields)
+	v.database(key+".database", c, fields)
 	v.printed(key+".printed", c.Printed, fields)
 	v.want(c.Place == "" || c.Place == PlaceSettings, key+".place", "want %s or nothing, not %q", PlaceSettings, c.Place)
 	v.from(key, c)

@@ -175,6 +175,8 @@ collections:
         sets: [NgayKetThucXuLy]
         slip: stopped
 
+    database: [MaHoSo, MaTTHC, MaLinhVuc, KenhThucHien, LoaiDoiTuong, MaDonViTiepNhan, TrangThaiHoSo, BoPhan, Thon, Phi,
+      NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed]
     fields:
       - {id: 1, name: MaHoSo, label: {vi: Mã hồ sơ, en: Dossier code}, type: text, max: 64, generated: number, sortable: true, search: true, policy: review,
          hint: {vi: "Số của xã, máy tự đặt; mã trên Cổng có ô riêng", en: "The office's own number, made by the machine; the official code has a field of its own"}}

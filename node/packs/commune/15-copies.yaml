@@ -57,6 +57,7 @@ collections:
         - {field: Phi, label: {vi: Lệ phí/phí chứng thực, en: Fee (đồng)}}
         - {field: GhiChu}
 
+    database: [SoChungThuc, NgayChungThuc, GiayTo, SoTrang, SoBan, Phi, _received]
     fields:
       # By NĐ 23/2015/NĐ-CP, article 13, from 1 each year without a gap, one number for one
       # paper. Each machine keeps a book of its own.

@@ -135,6 +135,8 @@ collections:
 
     # Policies as for dossiers: review for who, the dates that bind, the status and
     # what the office answers in its own name; lww for the rest.
+    database: [MaPhanAnh, Kenh, LinhVuc, TrangThai, BoPhan, Thon, CongKhai, HaiLong, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, HanDau, NgayGiaiQuyet,
+      _received, _resolved, _due, _first_due, _closed]
     fields:
       - {id: 1, name: MaPhanAnh, label: {vi: Mã phản ánh, en: Petition code}, type: text, max: 64, generated: temporary, sortable: true, search: true, policy: review,
          hint: {vi: "Mã tạm do máy này đặt", en: "A temporary code made by this machine"}}

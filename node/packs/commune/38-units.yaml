@@ -13,6 +13,7 @@ collections:
     columns: [Ten, TruongThon, SoDienThoai, SoHo, SoKhau, PhuTrach]
     sort: {field: Ten}
     assigned: PhuTrach
+    database: [Ten, Ma, SoHo, SoKhau]
     fields:
       - {id: 1, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 64, required: true, sortable: true, search: true, policy: review}
       - {id: 2, name: Ma, label: {vi: Tên ban đầu, en: First name}, type: text, max: 64, search: true,
