@@ -188,6 +188,10 @@ ROWS ?= 100000
 long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory
 	@sh $(WORKSHOP)/long-list.sh bin/vungxa $(ROWS)
 
+.PHONY: postgres
+postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, crashes, lag, and rows a second with ROWS (100000)
+	@$(WORKSHOP)/postgres.sh bin/vungxa $(ROWS)
+
 .PHONY: fleet comeback monitoring
 fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
 	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 50

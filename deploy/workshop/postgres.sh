@@ -1,0 +1,12 @@
+#!/usr/bin/env bash
+# Tries `vungxa export postgres` on servers that the tests start in temporary directories.
+# Usage: postgres.sh PROGRAM ROWS
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+. deploy/workshop/install.sh
+
+initdb() { type -P initdb || ls /usr/lib/postgresql/*/bin/initdb 2>/dev/null | tail -n 1; }
+
+installed openssl
+initdb >/dev/null || packages postgresql
+go test -vet=off -count=1 -timeout 0 -v ./node/postgres -postgres "$(dirname "$(realpath "$(initdb)")")" -vungxa "$(realpath "$1")" -rows "$2"

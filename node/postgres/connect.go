@@ -1,0 +1,171 @@
+package postgres
+
+import (
+	"cmp"
+	"context"
+	"crypto/tls"
+	"errors"
+	"fmt"
+	"hash/crc32"
+	"os"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/jackc/pgx/v5/pgconn"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// Target is a schema in a database.
+type Target struct {
+	config *pgconn.Config
+	schema string
+}
+
+var schemaForm = regexp.MustCompile(`^[a-z_][a-z0-9_]{0,62}$`)
+
+// ReadTarget reads a connection string from a file. No error repeats it: it has a password.
+func ReadTarget(file, schema string) (*Target, error) {
+	if !schemaForm.MatchString(schema) {
+		return nil, node.Errorf(node.Invalid, "Tên schema gồm chữ thường không dấu, chữ số và gạch dưới.", "a schema's name has lower case letters, digits and underscores")
+	}
+	dsn, err := readPrivate(file)
+	if err != nil {
+		return nil, err
+	}
+	config, err := pgconn.ParseConfig(dsn)
+	if err != nil || dsn == "" {
+		return nil, node.Errorf(node.Invalid, "Không đọc được chuỗi kết nối trong %s, hoặc tệp chứng thư mà nó nêu. Hãy viết như: %s",
+			"the connection string in %s, or a certificate that it names, can't be read; write it like this: %s", file,
+			"postgres://USER:PASSWORD@HOST/DATABASE?sslmode=verify-full&sslrootcert=CA.pem")
+	}
+	ways := append([]*pgconn.FallbackConfig{{Host: config.Host, TLSConfig: config.TLSConfig}}, config.Fallbacks...)
+	if slices.ContainsFunc(ways, unverified) {
+		return nil, node.Errorf(node.Invalid, "Dữ liệu chỉ đi qua TLS có kiểm chứng thư và tên máy chủ. Hãy thêm sslmode=verify-full vào %s, hoặc dùng Unix socket.",
+			"data go only over TLS with the server's certificate and name verified; add sslmode=verify-full to %s, or use a Unix socket", file)
+	}
+	config.ConnectTimeout = cmp.Or(config.ConnectTimeout, 20*time.Second)
+	config.RuntimeParams["client_encoding"], config.RuntimeParams["application_name"] = "UTF8", "vungxa"
+	return &Target{config, schema}, nil
+}
+
+func readPrivate(file string) (string, error) {
+	info, err := os.Stat(file)
+	if err != nil {
+		return "", err
+	}
+	if runtime.GOOS != "windows" && info.Mode().Perm()&0o007 != 0 {
+		return "", node.Errorf(node.Invalid, "Ai trên máy này cũng mở được %[1]s. Hãy chạy: chmod 600 %[1]s", "everybody on this machine can open %[1]s; run: chmod 600 %[1]s", file)
+	}
+	b, err := os.ReadFile(file)
+	return strings.TrimSpace(string(b)), err
+}
+
+func unverified(way *pgconn.FallbackConfig) bool {
+	network, _ := pgconn.NetworkAddress(way.Host, way.Port)
+	return network != "unix" && (way.TLSConfig == nil || way.TLSConfig.InsecureSkipVerify)
+}
+
+// String names the target, without its password.
+func (t *Target) String() string {
+	return fmt.Sprintf("%s:%d/%s, %s", t.config.Host, t.config.Port, t.config.Database, t.schema)
+}
+
+// database is a connection to a target.
+type database struct {
+	*Target
+	conn *pgconn.PgConn
+}
+
+func (t *Target) connect(ctx context.Context) (*database, error) {
+	conn, err := pgconn.ConnectConfig(ctx, t.config)
+	if err != nil {
+		return nil, t.unreached(err)
+	}
+	return &database{t, conn}, nil
+}
+
+// unreached is Unavailable where trying again may help.
+func (t *Target) unreached(err error) error {
+	if bad, ok := errors.AsType[*tls.CertificateVerificationError](err); ok {
+		return node.Errorf(node.Forbidden, "Chứng thư của %s không được tin: %w. Hãy xem lại tên máy chủ và sslrootcert.",
+			"the certificate of %s isn't trusted: %w; check the host's name and sslrootcert", t, bad.Err)
+	}
+	return t.failed(err)
+}
+
+// failed words an error. It leaves out what the server says about values, which may quote them.
+func (t *Target) failed(err error) error {
+	said, ok := errors.AsType[*pgconn.PgError](err)
+	if !ok {
+		return node.Errorf(node.Unavailable, "Không liên lạc được với cơ sở dữ liệu %s: %w", "the database %s can't be reached: %w", t, err)
+	}
+	code, words, class := node.Invalid, said.Message+" (SQLSTATE "+said.Code+")", said.Code[:min(2, len(said.Code))]
+	var hint node.Text
+	switch {
+	case class == "22":
+		words = "SQLSTATE " + said.Code
+		fallthrough
+	case said.Code == "42P01", said.Code == "42703", said.Code == "42804":
+		hint = node.Text{VI: " Nếu có người đã sửa các bảng, hãy chạy với --rebuild.", EN: "; if somebody has changed the tables, run with --rebuild"}
+	case said.Code == "2BP01":
+		hint = node.Text{VI: " Hãy xóa các view dựa trên nó, rồi tạo lại sau.", EN: "; drop the views that rest on it, and create them again afterwards"}
+	case said.Code == "42501", said.Code == "3F000":
+		hint = node.Text{VI: " Tài khoản cần quyền USAGE và CREATE trên một schema có sẵn.", EN: "; the role needs USAGE and CREATE on a schema that exists"}
+	case slices.Contains([]string{"08", "25", "40", "53", "55", "57"}, class): // connection, standby, deadlock, room, locks, shutdown
+		code = node.Unavailable
+	}
+	return node.Errorf(code, "Cơ sở dữ liệu %s từ chối: %s."+hint.VI, "the database %s refuses: %s"+hint.EN, t, words)
+}
+
+// enter refuses a role that can do more harm than its work needs, and a second export.
+func (db *database) enter(ctx context.Context) error {
+	rows, err := db.query(ctx, "SELECT 1 FROM pg_catalog.pg_roles WHERE rolname = session_user AND (rolsuper OR rolcreaterole)")
+	if err != nil {
+		return err
+	}
+	if len(rows) > 0 {
+		return node.Errorf(node.Forbidden, "Tài khoản %s quản trị cả máy chủ. Hãy dùng tài khoản chỉ có quyền USAGE và CREATE trên schema %s.",
+			"the role %s administers the whole server; use one that has only USAGE and CREATE on the schema %s", db.config.User, db.schema)
+	}
+	rows, err = db.query(ctx, fmt.Sprintf("SELECT 1 WHERE pg_try_advisory_lock(%d)", 0x7678<<32|int64(crc32.ChecksumIEEE([]byte(db.schema)))))
+	if err != nil {
+		return err
+	}
+	if len(rows) == 0 {
+		return node.Errorf(node.Unavailable, "Một lệnh xuất khác đang ghi vào %s.", "another export is writing to %s", db)
+	}
+	// While a swap waits for a long query, all other queries wait for the swap.
+	return db.exec(ctx, "SET lock_timeout = '30s'")
+}
+
+func (db *database) query(ctx context.Context, sql string, values ...*string) ([][][]byte, error) {
+	params := make([][]byte, len(values))
+	for i, v := range values {
+		if v != nil {
+			params[i] = append([]byte{}, *v...)
+		}
+	}
+	result := db.conn.ExecParams(ctx, sql, params, nil, nil, nil).Read()
+	if result.Err != nil {
+		return nil, db.failed(result.Err)
+	}
+	return result.Rows, nil
+}
+
+func (db *database) exec(ctx context.Context, statements ...string) error {
+	for _, sql := range statements {
+		if _, err := db.query(ctx, sql); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func quoted(name string) string { return `"` + strings.ReplaceAll(name, `"`, `""`) + `"` }
+
+// table is a table's whole name.
+func (db *database) table(name string) string { return quoted(db.schema) + "." + quoted(name) }

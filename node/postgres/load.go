@@ -1,0 +1,159 @@
+package postgres
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// fresh is the name under which a table is filled. No collection's begins with _.
+func fresh(t Table) string { return "_new_" + t.Name }
+
+// load copies all records into new tables, and then has the old ones give way or follow. It is
+// one transaction: readers see the old rows until its end, and a crash leaves nothing.
+func (s *session) load(ctx context.Context, page Page) error {
+	statements := []string{"BEGIN"}
+	for _, t := range page.Tables {
+		columns := t.each(func(_ int, c Column) string { return quoted(c.Name) + " " + c.Type })
+		statements = append(statements, fmt.Sprintf("CREATE TABLE %s (%s, PRIMARY KEY (id))", s.table(fresh(t)), columns))
+	}
+	if err := s.exec(ctx, statements...); err != nil {
+		return err
+	}
+	last, err := s.copyAll(ctx, page)
+	if err != nil {
+		return err
+	}
+	if err := s.settle(ctx, page.Tables); err != nil {
+		return err
+	}
+	if err := s.commit(ctx, last, false); err != nil {
+		return err
+	}
+	s.Rebuild = false
+	return nil
+}
+
+func (s *session) copyAll(ctx context.Context, page Page) (last Page, err error) {
+	for tables := page.Tables; ; {
+		for _, t := range tables {
+			rows, _ := page.of(t)
+			if err := s.copy(ctx, t, rows); err != nil {
+				return page, err
+			}
+		}
+		if s.done.Loaded += len(page.Rows); !page.More {
+			return page, nil
+		}
+		if page, err = s.ask(ctx, page.Position, false); err != nil {
+			return page, err
+		}
+		if page.Anew || !sameTables(page.Tables, tables) {
+			return page, node.Errorf(node.Unavailable, "Kho hoặc gói biểu mẫu của nút đã bị thay trong lúc nạp. Hãy chạy lại.", "the node's store or pack was replaced during the load; run it again")
+		}
+	}
+}
+
+func sameTables(a, b []Table) bool {
+	return slices.EqualFunc(a, b, func(a, b Table) bool { return a.Name == b.Name && slices.Equal(a.Columns, b.Columns) })
+}
+
+var inCopy = strings.NewReplacer(`\`, `\\`, "\t", `\t`, "\n", `\n`, "\r", `\r`)
+
+func (s *session) copy(ctx context.Context, t Table, rows []Row) error {
+	if len(rows) == 0 {
+		return nil
+	}
+	var lines bytes.Buffer
+	for _, r := range rows {
+		for _, v := range r.Values {
+			if v == nil {
+				lines.WriteString(`\N`)
+			} else {
+				lines.WriteString(inCopy.Replace(*v))
+			}
+			lines.WriteByte('\t')
+		}
+		lines.Bytes()[lines.Len()-1] = '\n'
+	}
+	if _, err := s.conn.CopyFrom(ctx, &lines, fmt.Sprintf("COPY %s (%s) FROM STDIN", s.table(fresh(t)), t.names(""))); err != nil {
+		return s.failed(err)
+	}
+	return nil
+}
+
+// settle puts the new tables' rows in their place. It drops only tables that an export has made.
+func (s *session) settle(ctx context.Context, tables []Table) (err error) {
+	for _, t := range tables {
+		switch old, held := named(s.held.tables, t.Name); {
+		case !held:
+			err = s.exec(ctx, s.rename(t))
+		case s.Rebuild:
+			err = s.swap(ctx, t)
+		default:
+			err = s.exec(ctx, s.merge(old, t)...)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	for _, old := range s.held.tables {
+		if _, marked := named(tables, old.Name); !marked && err == nil {
+			err = s.exec(ctx, "DROP TABLE IF EXISTS "+s.table(old.Name))
+		}
+	}
+	return err
+}
+
+func named(tables []Table, name string) (Table, bool) {
+	i := slices.IndexFunc(tables, func(t Table) bool { return t.Name == name })
+	if i < 0 {
+		return Table{}, false
+	}
+	return tables[i], true
+}
+
+func (db *database) rename(t Table) string {
+	return "ALTER TABLE " + db.table(fresh(t)) + " RENAME TO " + quoted(t.Name)
+}
+
+// swap replaces a table. Who could read the old one can read the new one.
+func (db *database) swap(ctx context.Context, t Table) error {
+	readers, err := db.query(ctx, "SELECT grantee FROM information_schema.table_privileges WHERE table_schema = $1 AND table_name = $2 AND privilege_type = 'SELECT'", &db.schema, &t.Name)
+	if err != nil {
+		return err
+	}
+	statements := []string{"DROP TABLE IF EXISTS " + db.table(t.Name), db.rename(t)}
+	for _, row := range readers {
+		role := string(row[0])
+		if role != "PUBLIC" {
+			role = quoted(role)
+		}
+		statements = append(statements, "GRANT SELECT ON "+db.table(t.Name)+" TO "+role)
+	}
+	return db.exec(ctx, statements...)
+}
+
+// merge has a table follow the new one, so that what others have built on it stays: views,
+// indexes, rights, its distribution over machines.
+func (db *database) merge(old, t Table) (statements []string) {
+	table, from := db.table(t.Name), db.table(fresh(t))
+	for _, c := range old.Columns {
+		if !slices.Contains(t.Columns, c) {
+			statements = append(statements, "ALTER TABLE "+table+" DROP COLUMN IF EXISTS "+quoted(c.Name))
+		}
+	}
+	for _, c := range t.Columns {
+		if !slices.Contains(old.Columns, c) {
+			statements = append(statements, "ALTER TABLE "+table+" ADD COLUMN "+quoted(c.Name)+" "+c.Type)
+		}
+	}
+	return append(statements,
+		"DELETE FROM "+table+" AS _t WHERE NOT EXISTS (SELECT 1 FROM "+from+" AS _n WHERE _n.id = _t.id)",
+		db.insert(t, "SELECT "+t.names("")+" FROM "+from),
+		"DROP TABLE "+from)
+}
