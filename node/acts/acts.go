@@ -44,6 +44,8 @@ const (
 	Restore        = "restore"
 	Keys           = "keys"
 	Update         = "update"
+	Token          = "token"
+	TokenRevoked   = "token-revoked"
 )
 
 // Act is something that an administrator has done.

@@ -8,6 +8,7 @@
 //     two nodes on one machine, or two tabs of one browser, don't share a session.
 //   - The command line, with a bearer secret that the daemon leaves in a file which only
 //     its user can read. A browser can't use it.
+//   - Another program, with a token, for some operations (tokens.go).
 //   - While there is no office yet, whoever has the link that the program prints, but only
 //     to found one (setup.go).
 //
@@ -34,6 +35,7 @@ import (
 	"net"
 	"net/http"
 	"reflect"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"time"
@@ -58,7 +60,9 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/suggest"
+	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/node/views/changes"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
 
@@ -94,6 +98,7 @@ type Engine interface {
 	Unsent() (n int, oldestMS *int64, err error)
 	Position() uint64
 	Changed() <-chan struct{}
+	Changes(context.Context, changes.Query) (changes.Page, error)
 }
 
 // Node is what this package needs of the node besides its records.
@@ -136,6 +141,7 @@ type Config struct {
 	Auth    *auth.Auth
 	Office  *officers.Office
 	Numbers *reception.Numbers
+	Tokens  *tokens.Book
 	Node    Node
 	Lines   Lines  // nil: this is no demonstration
 	Sticks  Sticks // nil: nothing is carried
@@ -261,6 +267,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 			Components: &huma.Components{Schemas: registry, SecuritySchemes: map[string]*huma.SecurityScheme{
 				"session": {Type: "apiKey", In: "header", Name: sessionHeader, Description: "The header half of a session; its cookie is needed too."},
 				"setup":   {Type: "apiKey", In: "header", Name: setupHeader, Description: "The secret of the link that the program prints while there is no office."},
+				"token":   {Type: "http", Scheme: "bearer", Description: "A program's token, from the settings or from vungxa token new."},
 				"control": {Type: "http", Scheme: "bearer", Description: "The secret in the daemon's control.json. Refused from a browser."},
 			}},
 		},
@@ -313,6 +320,8 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerAlarms(api)
 	s.registerCutting(api)
 	s.registerActs(api)
+	s.registerTokens(api)
+	s.registerChanges(api)
 	s.registerVisits(api)
 	s.registerEvents(api)
 	s.registerControl(api)
@@ -362,7 +371,10 @@ func add[I, O any](s *server, api huma.API, op huma.Operation, f func(context.Co
 func (s *server) signedIn(right schema.Right, method, path, id, summary string) huma.Operation {
 	op := open(method, path, id, summary)
 	op.Security = []map[string][]string{{"session": {}}}
-	op.Middlewares = huma.Middlewares{s.requireSession, s.require(right)}
+	op.Middlewares = huma.Middlewares{s.orToken, s.require(right)}
+	if slices.Contains(forPrograms, id) {
+		op.Security = append(op.Security, map[string][]string{"token": {}})
+	}
 	if right != anyone {
 		op.Description = "Needs the right " + string(right) + "."
 	}

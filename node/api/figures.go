@@ -43,7 +43,7 @@ func (s *server) overview() (desk *overview.Desk, err error) {
 
 // question refuses a split by officer to whoever may see only figures, which name nobody.
 func (s *server) question(ctx context.Context, ask overview.Question) (desk *overview.Desk, q figures.Query, err error) {
-	if ask.By == "officer" && !slices.Contains(s.rightsOf(ctx), schema.Read) {
+	if ask.By == "officer" && (programOf(ctx) != nil || !slices.Contains(s.rightsOf(ctx), schema.Read)) {
 		return nil, q, errNoRight
 	}
 	if desk, err = s.overview(); err == nil {

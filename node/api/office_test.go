@@ -27,6 +27,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
@@ -34,7 +35,9 @@ import (
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -50,6 +53,7 @@ type office struct {
 	host    string
 	auth    *auth.Auth
 	engine  *engine.Engine
+	store   *store.Store
 	numbers *reception.Numbers
 	pack    *schema.Pack
 	here    *surroundings
@@ -178,6 +182,7 @@ func newOffice(t *testing.T, change ...func(*Config)) *office {
 		Control: Control{Secret: controlSecret, Officer: "import:thu"}, Now: o.Now, Done: done,
 		Log: slog.New(slog.NewTextHandler(o.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}
+	o.cfg.Tokens = &tokens.Book{Store: o.store, Pack: o.pack, Acts: &acts.Log{Engine: o.engine}, Now: o.Now, Rand: rand.NewChaCha8([32]byte{2})}
 	for _, f := range change {
 		f(&o.cfg)
 	}
@@ -198,7 +203,7 @@ func (o *office) openEngine() {
 		Series: func() (engine.Series, error) { return o.numbers.Series() },
 	})
 	o.must(err)
-	o.engine = bare.Engine
+	o.engine, o.store = bare.Engine, bare.Store
 	o.t.Cleanup(func() { o.must(bare.Close()) })
 	device := identity.DeviceOf(identity.Public(key))
 	o.numbers = &reception.Numbers{Engine: o.engine, Device: device.String(), Commune: "Xã Thử"}

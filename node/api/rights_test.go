@@ -27,6 +27,8 @@ var needs = map[string]schema.Right{
 	"GET /api/v0/node": anyone, "GET /api/v0/schema": anyone, "GET /api/v0/events": anyone, "GET /api/v0/office/calendar": anyone,
 	"GET /api/v0/drafts/{key}": anyone, "PUT /api/v0/drafts/{key}": anyone, "DELETE /api/v0/drafts/{key}": anyone,
 
+	"GET /api/v0/changes": schema.Read, "GET /api/v0/office/tokens": schema.Manage, "POST /api/v0/office/tokens": schema.Manage, "DELETE /api/v0/office/tokens/{name}": schema.Manage,
+
 	"GET /api/v0/reminders": schema.Read, "GET /api/v0/collections/{c}/records/{id}/links": schema.Read,
 
 	"POST /api/v0/collections/{c}/search":              schema.Read,

@@ -62,6 +62,9 @@ func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
 const anyone schema.Right = ""
 
 func (s *server) rightsOf(ctx context.Context) []schema.Right {
+	if p := programOf(ctx); p != nil {
+		return p.Rights
+	}
 	return s.Pack().Rights(s.Auth.Officer(sessionOf(ctx)).Roles)
 }
 
@@ -71,7 +74,11 @@ func (s *server) require(right schema.Right) func(huma.Context, func(huma.Contex
 		c, _ := s.Pack().Collection(ctx.Param("c"))
 		if right != anyone && !may(s.rightsOf(ctx.Context()), right, c) {
 			r, w := humago.Unwrap(ctx)
-			writeProblem(w, r, errNoRight)
+			if programOf(ctx.Context()) != nil {
+				writeProblem(w, r, errNotForToken)
+			} else {
+				writeProblem(w, r, errNoRight)
+			}
 			return
 		}
 		next(ctx)

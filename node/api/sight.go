@@ -18,6 +18,9 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 	if session == nil {
 		return nil
 	}
+	if programOf(ctx) != nil {
+		return &schema.Viewer{} // no record names it, so it sees no restricted one
+	}
 	me := s.Auth.Officer(session)
 	if s.Node.Info().Role == "province" { // names in records are those of the communes' officers
 		return &schema.Viewer{Roles: me.Roles}
@@ -36,7 +39,7 @@ var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên má
 
 func (g guarded) sees(ctx context.Context, collection string, values map[string]any) bool {
 	c, ok := g.s.Pack().Collection(collection)
-	return !ok || !c.IsSecret(values) || g.s.viewer(ctx).Sees(c, values)
+	return !ok || !beyondToken(ctx, c) && (!c.IsSecret(values) || g.s.viewer(ctx).Sees(c, values))
 }
 
 // check returns errNoRecord for a record, deleted or not, that is kept from the officer. One

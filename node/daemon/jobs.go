@@ -18,6 +18,8 @@ func (d *Daemon) jobs() map[string]api.Job {
 		}),
 		"export":           job(d.ExportList),
 		"code-lists":       job(d.codeLists),
+		"database":         job(d.DatabaseRows),
+		"tokens":           job(d.Tokens),
 		"dump":             job(d.Dump),
 		"province":         job(atDesk(d, func(p api.Province, _ struct{}) (api.ProvinceCommunes, error) { return p.Communes() })),
 		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.opts.Importer, o) })),

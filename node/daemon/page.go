@@ -90,6 +90,7 @@ func (d *Daemon) apiConfig() api.Config {
 	if d.hasEnvoy() {
 		cfg.Upwards = d
 	}
+	cfg.Tokens = d.tokens()
 	if d.self.Config.Demo {
 		cfg.Lines = d
 	}

@@ -39,7 +39,8 @@ type cli struct {
 	Demo     demoCmd     `cmd:"" help:"Run a province and the box and laptop of one commune, with generated data." vi:"Chạy thử máy chủ tỉnh, hộp văn phòng và máy xách tay của một xã, với dữ liệu do máy sinh."`
 	SignIn   signInCmd   `cmd:"" name:"signin" help:"Print a new one-time sign-in link for a running node." vi:"In một liên kết đăng nhập một lần mới của nút đang chạy."`
 	Import   importCmd   `cmd:"" help:"Import an Excel or CSV file into a collection." vi:"Nhập một tệp Excel hoặc CSV vào một loại hồ sơ."`
-	Export   exportCmd   `cmd:"" help:"Write a list as an Excel or CSV file." vi:"Xuất một danh sách ra tệp Excel hoặc CSV."`
+	Export   exportsCmd  `cmd:"" help:"Write a list as an Excel or CSV file, or keep a database in step." vi:"Xuất một danh sách ra tệp Excel hoặc CSV, hoặc giữ một cơ sở dữ liệu luôn khớp."`
+	Token    tokenCmd    `cmd:"" help:"Tokens by which other programs use the HTTP interface." vi:"Mã truy cập để chương trình khác dùng giao diện HTTP."`
 	Invite   inviteCmd   `cmd:"" help:"Invite another machine into the office of a running node." vi:"Mời một máy nữa vào văn phòng của nút đang chạy."`
 	Keys     keysCmd     `cmd:"" help:"What opens a node's store: passwords, key files, the environment." vi:"Các cách mở kho của nút: mật khẩu, tệp khóa, môi trường."`
 	Backup   backupCmd   `cmd:"" help:"Copy a node to a directory of backups, encrypted; later backups write what has changed." vi:"Sao lưu nút vào một thư mục, có mã hóa; lần sau chỉ ghi phần thay đổi."`

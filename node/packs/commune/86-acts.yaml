@@ -16,6 +16,8 @@ code_lists:
       - {code: cut, label: {vi: Cắt máy, en: Cut a machine off}}
       - {code: officer, label: {vi: Thêm hoặc sửa cán bộ và vai trò, en: Added or changed an officer and their roles}}
       - {code: officer-code, label: {vi: Cấp mã đăng nhập, en: Gave out a sign-in code}}
+      - {code: token, label: {vi: Cấp mã truy cập cho chương trình, en: Gave a program a token}}
+      - {code: token-revoked, label: {vi: Thu hồi mã truy cập, en: Revoked a token}}
       - {code: export, label: {vi: Xuất dữ liệu, en: Exported data}}
       - {code: update, label: {vi: Cập nhật chương trình, en: Updated the program}}
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}

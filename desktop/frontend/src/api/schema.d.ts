@@ -38,6 +38,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/changes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The records that have changed since a position, as they are now.
+         * @description Needs the right read. It covers the token's collections, and never restricted records. A record may come more than once.
+         */
+        get: operations["changes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/deleted": {
         parameters: {
             query?: never;
@@ -1106,6 +1126,50 @@ export interface paths {
          */
         post: operations["join-by-stick"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/tokens": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The tokens of this machine, the revoked ones last.
+         * @description Needs the right manage.
+         */
+        get: operations["tokens"];
+        put?: never;
+        /**
+         * Let a program use this machine.
+         * @description Needs the right manage.
+         */
+        post: operations["make-token"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/tokens/{name}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * End a program's token, at once.
+         * @description Needs the right manage.
+         */
+        delete: operations["revoke-token"];
         options?: never;
         head?: never;
         patch?: never;
@@ -2822,6 +2886,27 @@ export interface components {
             };
             /** @description Of the record that the form was opened on: what came since is not overwritten. */
             version: string;
+        };
+        ChangedRecord: {
+            collection: string;
+            /** @description It was deleted, hidden by the province, or restricted: remove your copy. */
+            gone?: boolean;
+            id: string;
+            /** @description Whose it is: c/ and the commune's code. */
+            scope?: string;
+            /** @description Every field as the record shows it now; null where it is missing or erased. */
+            values?: {
+                [key: string]: unknown;
+            };
+        };
+        Changes: {
+            /** @description Forget what you hold: this answer, and those up to the first without more, list all records. */
+            anew: boolean;
+            changes: components["schemas"]["ChangedRecord"][];
+            /** @description Ask again at once. */
+            more: boolean;
+            /** @description Keep it together with the changes. Only this machine knows it: another answers anew. */
+            position: string;
         };
         Channels: {
             from: string;
@@ -5539,6 +5624,13 @@ export interface components {
             /** @description What an officer may be here. */
             roles: components["schemas"]["Role"][];
         };
+        Scope: {
+            /** @description Those that it may read or write. */
+            collections: string[];
+            /** @description 1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME. */
+            name: string;
+            rights: ("read" | "write" | "figures")[];
+        };
         SearchBody: {
             conflicted?: boolean;
             /** @description next of the page before. */
@@ -6075,6 +6167,32 @@ export interface components {
              */
             total: number;
         };
+        Token: {
+            /** @description Who made it. */
+            by: string;
+            /** @description Those that it may read or write. */
+            collections: string[];
+            /** Format: int64 */
+            made_ms: number;
+            /** @description 1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME. */
+            name: string;
+            /** Format: int64 */
+            revoked_ms?: number;
+            rights: ("read" | "write" | "figures")[];
+        };
+        TokenCollection: {
+            id: string;
+            label: components["schemas"]["Label"];
+        };
+        TokenMade: {
+            /** @description For the header Authorization: Bearer. It is shown only once. */
+            secret: string;
+        };
+        Tokens: {
+            /** @description Those that a token can be for. */
+            collections: components["schemas"]["TokenCollection"][];
+            tokens: components["schemas"]["Token"][];
+        };
         TryRuleInputBody: {
             example?: components["schemas"]["RuleExample"];
             rule: components["schemas"]["RuleDraft"];
@@ -6257,6 +6375,42 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    changes: {
+        parameters: {
+            query?: {
+                /** @description position of the last answer; absent: from the beginning. */
+                since?: string;
+                /** @description An answer may have more, to end a transaction. */
+                limit?: number;
+                /** @description Seconds to wait while nothing has happened. */
+                wait?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Changes"];
+                };
             };
             /** @description A problem */
             default: {
@@ -8484,6 +8638,97 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["JoiningState"];
                 };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tokens: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Tokens"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "make-token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Scope"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["TokenMade"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "revoke-token": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                name: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             /** @description A problem */
             default: {

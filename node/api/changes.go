@@ -1,0 +1,68 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"time"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/tokens"
+	"github.com/vungxa/vungxa/node/views/changes"
+)
+
+type changesInput struct {
+	Since string `query:"since" maxLength:"400" doc:"position of the last answer; absent: from the beginning."`
+	Limit int    `query:"limit" minimum:"1" maximum:"1000" default:"200" doc:"An answer may have more, to end a transaction."`
+	Wait  int    `query:"wait" minimum:"0" maximum:"25" doc:"Seconds to wait while nothing has happened."`
+}
+
+type changesAnswer struct {
+	Anew     bool                `json:"anew" doc:"Forget what you hold: this answer, and those up to the first without more, list all records."`
+	Changes  list[changedRecord] `json:"changes"`
+	Position string              `json:"position" doc:"Keep it together with the changes. Only this machine knows it: another answers anew."`
+	More     bool                `json:"more" doc:"Ask again at once."`
+}
+
+type changedRecord struct {
+	Collection string         `json:"collection"`
+	ID         string         `json:"id"`
+	Gone       bool           `json:"gone,omitempty" doc:"It was deleted, hidden by the province, or restricted: remove your copy."`
+	Scope      string         `json:"scope,omitempty" doc:"Whose it is: c/ and the commune's code."`
+	Values     map[string]any `json:"values,omitempty" doc:"Every field as the record shows it now; null where it is missing or erased."`
+}
+
+func (s *server) registerChanges(api huma.API) {
+	op := s.signedIn(schema.Read, http.MethodGet, "/changes", "changes", "The records that have changed since a position, as they are now.")
+	op.Description += " It covers the token's collections, and never restricted records. A record may come more than once."
+	add(s, api, op, s.changes)
+}
+
+func (s *server) changes(ctx context.Context, in *changesInput) (*answered[changesAnswer], error) {
+	q := changes.Query{Since: in.Since, Limit: in.Limit, Wait: time.Duration(in.Wait) * time.Second, Stop: s.Done}
+	for _, c := range s.Pack().Collections {
+		if tokens.Offered(c) && !beyondToken(ctx, c) {
+			q.Collections = append(q.Collections, c)
+		}
+	}
+	page, err := s.Engine.Changes(ctx, q)
+	if p := programOf(ctx); err == nil && p != nil {
+		_, err = s.Tokens.Check(p.secret) // it may have been revoked while it waited
+	}
+	out := changesAnswer{Anew: page.Anew, Position: page.Position, More: page.More}
+	for _, c := range page.Changes {
+		out.Changes = append(out.Changes, changedOf(c))
+	}
+	return answerWith(out, err)
+}
+
+func changedOf(c changes.Change) changedRecord {
+	r := changedRecord{Collection: c.Collection.ID, ID: c.ID.String(), Scope: string(c.Scope), Gone: c.Values == nil, Values: map[string]any{}}
+	for _, f := range c.Collection.Fields {
+		if f.KeptBy == "" && !r.Gone {
+			r.Values[f.Name] = f.Present(c.Values[f.Name])
+		}
+	}
+	return r
+}

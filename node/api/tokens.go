@@ -1,0 +1,113 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humago"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/tokens"
+)
+
+// forPrograms are the operations that take a token. Each reads one collection, which its path
+// names, or heeds the token itself, or names no record.
+var forPrograms = []string{
+	"schema", "changes", "search", "record", "history", "deleted", "file",
+	"create", "change", "move", "delete", "restore", "attach", "detach",
+	"kpis", "figure-set", "figures-by-commune", "explain-figure",
+}
+
+type bearerKey struct{}
+
+// bearer is a program that has shown its token.
+type bearer struct {
+	*tokens.Token
+	secret string
+}
+
+// programOf is the program behind a request; nil if it is none's.
+func programOf(ctx context.Context) *bearer {
+	b, _ := ctx.Value(bearerKey{}).(*bearer)
+	return b
+}
+
+var errNotForToken = node.Errorf(node.Forbidden, "Mã truy cập này không dùng được cho việc đó. Hãy xem quyền và các sổ của nó trong Cài đặt.",
+	"the token isn't good for this; see its rights and collections in the settings")
+
+// orToken lets a program in where requireSession lets officers in. It acts as an officer
+// without roles who has its name.
+func (s *server) orToken(ctx huma.Context, next func(huma.Context)) {
+	r, w := humago.Unwrap(ctx)
+	secret, shown := strings.CutPrefix(r.Header.Get("Authorization"), "Bearer ")
+	if !shown || s.Tokens == nil || r.Header.Get(sessionHeader) != "" {
+		s.requireSession(ctx, next)
+		return
+	}
+	t, err := s.Tokens.Check(secret)
+	if err == nil && !slices.Contains(forPrograms, ctx.Operation().OperationID) {
+		err = errNotForToken
+	}
+	if c, named := s.Pack().Collection(ctx.Param("c")); err == nil && named && !t.Covers(c) {
+		err = errNotForToken
+	}
+	if err != nil {
+		writeProblem(w, r, err)
+		return
+	}
+	session := &auth.Session{Officer: auth.Officer{ID: t.Author(), Name: t.Author()}}
+	next(huma.WithValue(huma.WithValue(ctx, sessionKey{}, session), bearerKey{}, &bearer{t, secret}))
+}
+
+// beyondToken says whether a collection is a register that the request's program has no token for.
+func beyondToken(ctx context.Context, c *schema.Collection) bool {
+	p := programOf(ctx)
+	return p != nil && tokens.Offered(c) && !p.Covers(c)
+}
+
+type tokensAnswer struct {
+	Tokens      list[tokens.Token]    `json:"tokens"`
+	Collections list[tokenCollection] `json:"collections" doc:"Those that a token can be for."`
+}
+
+type tokenCollection struct {
+	ID    string `json:"id"`
+	Label label  `json:"label"`
+}
+
+type tokenMade struct {
+	Secret string `json:"secret" doc:"For the header Authorization: Bearer. It is shown only once."`
+}
+
+type tokenName struct {
+	Name string `path:"name" maxLength:"64"`
+}
+
+func (s *server) registerTokens(api huma.API) {
+	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/tokens", "tokens", "The tokens of this machine, the revoked ones last."), s.listTokens)
+	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/tokens", "make-token", "Let a program use this machine."),
+		func(ctx context.Context, in *answered[tokens.Scope]) (*answered[tokenMade], error) {
+			secret, err := s.Tokens.Make(ctx, sessionOf(ctx).Officer.Name, in.Body)
+			return answerWith(tokenMade{secret}, err)
+		})
+	add(s, api, s.signedIn(schema.Manage, http.MethodDelete, "/office/tokens/{name}", "revoke-token", "End a program's token, at once."),
+		func(ctx context.Context, in *tokenName) (*struct{}, error) {
+			return nil, s.Tokens.Revoke(ctx, sessionOf(ctx).Officer.Name, in.Name)
+		})
+}
+
+func (s *server) listTokens(context.Context, *struct{}) (*answered[tokensAnswer], error) {
+	all, err := s.Tokens.List()
+	out := tokensAnswer{Tokens: all}
+	for _, c := range s.Pack().Collections {
+		if tokens.Offered(c) {
+			out.Collections = append(out.Collections, tokenCollection{c.ID, labelOf(c.Label)})
+		}
+	}
+	return answerWith(out, err)
+}

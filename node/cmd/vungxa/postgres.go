@@ -1,0 +1,118 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api/client"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/postgres"
+)
+
+type exportsCmd struct {
+	File     exportCmd   `cmd:"" default:"withargs" help:"Write a list as an Excel or CSV file. The word file may be left out." vi:"Xuất một danh sách ra tệp Excel hoặc CSV. Có thể bỏ chữ file."`
+	Postgres postgresCmd `cmd:"" help:"Bring a PostgreSQL database up to date, or keep it in step." vi:"Cập nhật một cơ sở dữ liệu PostgreSQL, hoặc giữ nó luôn khớp."`
+}
+
+type postgresCmd struct {
+	Dir     string `required:"" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
+	DSNFile string `required:"" name:"dsn-file" type:"existingfile" placeholder:"FILE" help:"A private file with the connection string, which has sslmode=verify-full." vi:"Tệp riêng chứa chuỗi kết nối, có sslmode=verify-full."`
+	Schema  string `default:"vungxa" help:"The database's schema for the tables." vi:"Schema chứa các bảng."`
+	Follow  bool   `help:"Go on until stopped, and wait while the node or the database is away." vi:"Chạy tới khi bị dừng; chờ khi nút hoặc cơ sở dữ liệu vắng."`
+	Rebuild bool   `help:"Fill new tables, then swap them for the old ones." vi:"Nạp các bảng mới, rồi đổi chỗ với bảng cũ."`
+	JSON    bool   `help:"Print a JSON object each time the database has caught up." vi:"In một đối tượng JSON mỗi khi cơ sở dữ liệu đã theo kịp."`
+	unlock
+}
+
+// Run exports from the running node, or from its store.
+func (p postgresCmd) Run(ctx context.Context, c *console) error {
+	target, err := postgres.ReadTarget(p.DSNFile, p.Schema)
+	if err != nil {
+		return err
+	}
+	e := &postgres.Export{Target: target, Rebuild: p.Rebuild, Follow: p.Follow, InStep: func(done postgres.Done) { p.tell(c, target, done) }}
+	e.Ask = func(ctx context.Context, o postgres.Order) (postgres.Page, error) { return p.askRunning(ctx, c, o) }
+	if p.Follow {
+		if _, err := daemon.ReadConfig(p.Dir); err != nil {
+			return err
+		}
+		return keepInStep(ctx, c, e)
+	}
+	running, err := daemon.Running(p.Dir)
+	if err != nil {
+		return err
+	}
+	if running != nil {
+		return e.Run(ctx)
+	}
+	opts, err := p.unlock.options(c, p.Dir, nil)
+	if err != nil {
+		return err
+	}
+	d, err := daemon.OpenOffice(p.Dir, opts)
+	if err != nil {
+		return err
+	}
+	e.Ask = func(ctx context.Context, o postgres.Order) (postgres.Page, error) { return d.DatabaseRows(ctx, o, nil) }
+	return errors.Join(e.Run(ctx), d.Close())
+}
+
+// askRunning never takes the directory's lock, which would keep the node from starting.
+func (p postgresCmd) askRunning(ctx context.Context, c *console, o postgres.Order) (page postgres.Page, err error) {
+	running, err := daemon.ReadControl(p.Dir)
+	if err != nil {
+		return page, err
+	}
+	if running != nil {
+		door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
+		err = door.Do(ctx, "database", o, nil, &page)
+	}
+	if running == nil || node.CodeOf(err) == node.Unauthenticated { // it has just started, with another secret
+		err = node.Errorf(node.Unavailable, "Nút trong %s không chạy.", "the node in %s is not running", p.Dir)
+	}
+	return page, err
+}
+
+func (p postgresCmd) tell(c *console, target *postgres.Target, done postgres.Done) {
+	if p.JSON {
+		_ = json.NewEncoder(c.out).Encode(done) // the export goes on without a reader
+		return
+	}
+	c.say("%s đã khớp: nạp %d dòng, ghi %d, xóa %d.", "%s is in step: %d rows loaded, %d written, %d removed.", target, done.Loaded, done.Written, done.Removed)
+}
+
+// keepInStep tries again after what may pass, and says each reason once.
+func keepInStep(ctx context.Context, c *console, e *postgres.Export) error {
+	const shortest, longest = time.Second / 2, 30 * time.Second
+	pause, said, tell := shortest, "", e.InStep
+	e.InStep = func(done postgres.Done) {
+		pause, said = shortest, ""
+		tell(done)
+	}
+	for {
+		err := e.Run(ctx)
+		if ctx.Err() != nil {
+			return nil
+		}
+		if code := node.CodeOf(err); code != node.Unavailable && code != node.ReadOnly {
+			return err
+		}
+		if why := explain(c, err); why != said {
+			said = why
+			c.warn("Sẽ thử lại: %s", "Will try again: %s", why)
+		}
+		select {
+		case <-time.After(pause):
+			pause = min(2*pause, longest)
+		case <-ctx.Done():
+			return nil
+		}
+	}
+}
+
+func (postgresCmd) stopped() node.Text {
+	return node.Text{VI: "Đã dừng; cơ sở dữ liệu còn nguyên như ở giao dịch cuối. Hãy chạy lại để tiếp tục.", EN: "stopped; the database is as its last transaction left it. Run it again to go on."}
+}

@@ -1,0 +1,215 @@
+// Package tokens lets other programs use one machine's HTTP interface. A token is a name, a
+// scope and a secret of 256 bits, of which only the SHA-256 is kept.
+//
+// Tokens are in no log and in no backup, so a restore can't bring back one that was revoked.
+package tokens
+
+import (
+	"cmp"
+	"context"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/json"
+	"io"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// Scope is a program's name and what it may do.
+type Scope struct {
+	Name        string         `json:"name" doc:"1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME."`
+	Rights      []schema.Right `json:"rights" enum:"read,write,figures" nullable:"false"`
+	Collections []string       `json:"collections" nullable:"false" doc:"Those that it may read or write."`
+}
+
+// Token is what is known of one, without its secret.
+type Token struct {
+	Scope
+	By        string `json:"by" doc:"Who made it."`
+	MadeMS    int64  `json:"made_ms"`
+	RevokedMS int64  `json:"revoked_ms,omitempty"`
+}
+
+// Author is the program as entries name it. No officer's sign-in name has a colon.
+func (t *Token) Author() string { return "program:" + t.Name }
+
+// Covers says whether the token is for a collection.
+func (t *Token) Covers(c *schema.Collection) bool {
+	return Offered(c) && slices.Contains(t.Collections, c.ID)
+}
+
+// Offered says whether tokens can be for a collection: it is a register, which officers write.
+func Offered(c *schema.Collection) bool { return c.Place != schema.PlaceSettings && c.KeptBy == "" }
+
+// Book keeps the tokens of a machine, each under the hash of its secret.
+type Book struct {
+	Store *store.Store
+	Pack  *schema.Pack
+	Acts  *acts.Log
+	Now   func() time.Time
+	Rand  io.Reader
+}
+
+const (
+	kind   = "token"
+	prefix = "vxt_" // by which a secret is recognised where it shouldn't be
+)
+
+var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{0,39}$`)
+
+// Make makes a token and gives its secret, this once.
+func (b *Book) Make(ctx context.Context, by string, s Scope) (secret string, err error) {
+	if s, err = b.checked(s); err != nil {
+		return "", err
+	}
+	drawn := make([]byte, 32)
+	if _, err := io.ReadFull(b.Rand, drawn); err != nil {
+		return "", err
+	}
+	secret = prefix + hex.EncodeToString(drawn)
+	if err := b.Store.View(func(tx *store.Tx) error { return free(tx, s.Name) }); err != nil {
+		return "", err
+	}
+	if err := b.Acts.Note(ctx, acts.Act{Kind: acts.Token, By: by, About: s.String()}); err != nil {
+		return "", err
+	}
+	return secret, b.Store.Update(func(tx *store.Tx) error {
+		if err := free(tx, s.Name); err != nil {
+			return err
+		}
+		return put(tx, keyOf(secret), Token{Scope: s, By: by, MadeMS: b.Now().UnixMilli()})
+	})
+}
+
+// String says a scope in a line that the log of administration takes.
+func (s Scope) String() string {
+	var rights []string
+	for _, r := range s.Rights {
+		rights = append(rights, string(r))
+	}
+	line := strings.TrimSuffix(s.Name+": "+strings.Join(rights, ", ")+"; "+strings.Join(s.Collections, ", "), "; ")
+	return line[:min(len(line), 300)]
+}
+
+// checked is a scope in its usual form: who writes also reads.
+func (b *Book) checked(s Scope) (Scope, error) {
+	if !nameForm.MatchString(s.Name) {
+		return s, node.Errorf(node.Invalid, "Tên chương trình gồm 1 đến 40 chữ thường không dấu, chữ số, dấu chấm hoặc gạch ngang, ví dụ ke-toan.",
+			"a program's name is 1 to 40 lower case letters, digits, dots or hyphens, such as accounts")
+	}
+	rights := slices.Clone(s.Rights)
+	if slices.Contains(rights, schema.Write) {
+		rights = append(rights, schema.Read)
+	}
+	s.Rights = slices.Compact(slices.Sorted(slices.Values(rights)))
+	s.Collections = append([]string{}, slices.Compact(slices.Sorted(slices.Values(s.Collections)))...)
+	if len(rights) == 0 || slices.ContainsFunc(rights, func(r schema.Right) bool { return r != schema.Read && r != schema.Write && r != schema.Figures }) {
+		return s, node.Errorf(node.Invalid, "Hãy chọn quyền: read (đọc), write (ghi) hoặc figures (số liệu).", "choose among the rights read, write and figures")
+	}
+	var offered []string
+	for _, c := range b.Pack.Collections {
+		if Offered(c) {
+			offered = append(offered, c.ID)
+		}
+	}
+	reads := slices.Contains(rights, schema.Read)
+	if !reads && len(s.Collections) > 0 {
+		return s, node.Errorf(node.Invalid, "Quyền số liệu áp dụng cho mọi sổ: hãy bỏ danh sách sổ, hoặc thêm quyền đọc.", "figures are those of all collections: name none, or add the right read")
+	}
+	if reads && (len(s.Collections) == 0 || slices.ContainsFunc(s.Collections, func(id string) bool { return !slices.Contains(offered, id) })) {
+		return s, node.Errorf(node.Invalid, "Hãy chọn các sổ mà chương trình được dùng, trong số: %s.", "choose the collections that the program may use, among: %s", strings.Join(offered, ", "))
+	}
+	return s, nil
+}
+
+func free(tx *store.Tx, name string) error {
+	key, _, err := find(tx, name)
+	if err == nil && key != "" {
+		return node.Errorf(node.Conflict, "Chương trình %s đã có mã truy cập. Hãy thu hồi mã đó, hoặc chọn tên khác.", "the program %s has a token already; revoke it, or choose another name", name)
+	}
+	return err
+}
+
+// Revoke ends a program's token. It stays in the list.
+func (b *Book) Revoke(ctx context.Context, by, name string) error {
+	err := b.Store.Update(func(tx *store.Tx) error {
+		key, t, err := find(tx, name)
+		if err != nil {
+			return err
+		}
+		if key == "" {
+			return node.Errorf(node.NotFound, "Không có mã truy cập nào còn hiệu lực với tên này.", "no valid token has this name")
+		}
+		t.RevokedMS = max(b.Now().UnixMilli(), 1)
+		return put(tx, key, t)
+	})
+	if err != nil {
+		return err
+	}
+	return b.Acts.Note(context.WithoutCancel(ctx), acts.Act{Kind: acts.TokenRevoked, By: by, About: name})
+}
+
+// List gives the valid tokens by name, then the revoked ones.
+func (b *Book) List() ([]Token, error) {
+	all := []Token{}
+	err := b.Store.View(func(tx *store.Tx) error { return each(tx, func(_ string, t Token) { all = append(all, t) }) })
+	slices.SortFunc(all, func(a, b Token) int {
+		return cmp.Or(cmp.Compare(min(a.RevokedMS, 1), min(b.RevokedMS, 1)), cmp.Compare(b.RevokedMS, a.RevokedMS), strings.Compare(a.Name, b.Name))
+	})
+	return all, err
+}
+
+// Check gives the valid token that has a secret.
+func (b *Book) Check(secret string) (t *Token, err error) {
+	err = b.Store.View(func(tx *store.Tx) error {
+		kept, err := tx.Local(kind, keyOf(secret))
+		if err != nil || kept == nil {
+			return err
+		}
+		return json.Unmarshal(kept, &t)
+	})
+	if err == nil && (t == nil || t.RevokedMS != 0) {
+		return nil, node.Errorf(node.Unauthenticated, "Máy này không biết mã truy cập đó, hoặc mã đã bị thu hồi. Hãy hỏi người quản trị.",
+			"this machine doesn't know the token, or it was revoked; ask the administrator")
+	}
+	return t, err
+}
+
+func keyOf(secret string) string {
+	sum := sha256.Sum256([]byte(secret))
+	return hex.EncodeToString(sum[:])
+}
+
+// find looks for the valid token of a name; its key is empty if there is none.
+func find(tx *store.Tx, name string) (key string, found Token, err error) {
+	err = each(tx, func(k string, t Token) {
+		if t.Name == name && t.RevokedMS == 0 {
+			key, found = k, t
+		}
+	})
+	return key, found, err
+}
+
+func each(tx *store.Tx, f func(key string, t Token)) error {
+	return tx.Locals(kind, func(key string, kept []byte) error {
+		var t Token
+		err := json.Unmarshal(kept, &t)
+		f(key, t)
+		return err
+	})
+}
+
+func put(tx *store.Tx, key string, t Token) error {
+	kept, err := json.Marshal(t)
+	if err != nil {
+		return err
+	}
+	return tx.PutLocal(kind, key, kept)
+}
