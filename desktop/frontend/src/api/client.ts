@@ -4,6 +4,7 @@ import { asksApi } from './asks'
 import { centreCalls } from './centre'
 import { figureCalls } from './figures'
 import { asProblem, Problem, problemFrom } from './problem'
+import { programCalls } from './programs'
 import { reportCalls } from './reports'
 import { roadmapCalls } from './roadmap'
 import type { paths } from './schema'
@@ -192,6 +193,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     certify: (body: { passphrase?: string; stick?: string }) => run<Certifying>(client.POST('/api/v0/province/certify', { body })),
     provinceMachines: () => run<ProvinceMachine[]>(client.GET('/api/v0/province/machines')),
     revoke: (body: { machine: string; reason: string; password: string }) => run<Revoked>(client.POST('/api/v0/province/machines/revoke', { body })),
+    ...programCalls(client, run),
     acts: () => run<Acts>(client.GET('/api/v0/office/acts')),
     joining: () => run<Joining>(client.GET('/api/v0/office/province')),
     join: (code: string) => run<Joining>(client.POST('/api/v0/office/province', { body: { code } })),

@@ -15,6 +15,7 @@ import { receptionEn } from './reception'
 import { menuEn } from './menu'
 import { officeEn } from './office'
 import { centreEn } from './centre'
+import { programsEn } from './programs'
 import { provinceEn } from './province'
 import type { vi } from './vi'
 
@@ -352,6 +353,7 @@ export const en: typeof vi = {
   files: filesEn,
   reports: reportsEn,
   picker: pickerEn,
+  programs: programsEn,
   asks: asksEn,
   rules: rulesEn,
   roadmap: roadmapEn,

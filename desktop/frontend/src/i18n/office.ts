@@ -32,6 +32,10 @@ export const officeVi = {
     centreHint: 'Nối tỉnh với trung ương, và xem những gì gửi lên.',
     lost: 'Máy của các xã',
     lostHint: 'Cắt máy bị mất, và xem văn phòng nào đã nghe tin.',
+    tokens: 'Chương trình khác',
+    tokensHint: 'Mã truy cập để phần mềm khác đọc hoặc ghi các sổ trên máy này.',
+    api: 'Giao diện lập trình (API)',
+    apiHint: 'Cho người viết phần mềm: những gì hỏi được máy này, xem được khi mất mạng.',
     acts: 'Nhật ký quản trị',
     actsHint: 'Ai đã mời, chứng nhận, cắt máy, cấp mã, sao lưu hay xuất dữ liệu. Không ai sửa được.',
     hint: {
@@ -156,6 +160,10 @@ export const officeEn = {
     centreHint: 'Connect the province to the centre, and see what goes up.',
     lost: 'The communes’ machines',
     lostHint: 'Cut lost machines off, and see which offices have heard of it.',
+    tokens: 'Other programs',
+    tokensHint: 'Tokens by which other software reads or writes registers on this machine.',
+    api: 'Programming interface (API)',
+    apiHint: 'For programmers: what this machine can be asked. It needs no line.',
     acts: 'Log of administration',
     actsHint: 'Who has invited, certified, cut off, given out codes, backed up or exported. Nobody can change it.',
     hint: {

@@ -19,6 +19,7 @@ import { watchVi } from './watch'
 import { papersVi } from './papers'
 import { portalVi } from './portal'
 import { centreVi } from './centre'
+import { programsVi } from './programs'
 import { provinceVi } from './province'
 import { registersVi } from './registers'
 import { sheetsVi } from './sheets'
@@ -350,6 +351,7 @@ export const vi = {
   files: filesVi,
   reports: reportsVi,
   picker: pickerVi,
+  programs: programsVi,
   asks: asksVi,
   rules: rulesVi,
   roadmap: roadmapVi,

@@ -13,6 +13,8 @@ import { AlarmsPage } from '../offices/AlarmsPage'
 import { SitesPage } from '../offices/Sites'
 import { OrderPage } from '../portal/OrderPage'
 import { SubmissionsPage } from '../submit/SubmissionsPage'
+import { ApiPage } from '../programs/ApiPage'
+import { TokensPage } from '../programs/TokensPage'
 import { Heading } from '../ui/Heading'
 import { Note } from '../ui/Note'
 import { SourceMark } from '../ui/SourceMark'
@@ -50,6 +52,8 @@ const parts = [
   { part: 'lost', page: LostPage },
   { part: 'sites', page: SitesPage },
   { part: 'alarms', page: AlarmsPage },
+  { part: 'tokens', page: TokensPage },
+  { part: 'api', page: ApiPage },
   { part: 'acts', page: ActsPage },
 ] as const
 
