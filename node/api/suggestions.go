@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/late"
-	"github.com/vungxa/vungxa/node/infer/petition"
 	"github.com/vungxa/vungxa/node/infer/scan"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/suggest"
@@ -68,7 +67,7 @@ func (s *server) suggestSorting(ctx context.Context, in *sortingInput) (*answere
 		return nil, err
 	}
 	out := sortingAnswer{People: got.People, Fields: list[suggestedField]{{c.Working().Kind, got.Topic.Value, *surenessOf(&got.Topic)}}}
-	if got.Unit.Value == petition.Elsewhere {
+	if got.Elsewhere() {
 		out.Elsewhere.value = surenessOf(&got.Unit)
 	} else {
 		out.Fields = append(out.Fields, suggestedField{c.Working().Department, got.Unit.Value, *surenessOf(&got.Unit)})

@@ -94,6 +94,9 @@ type Sorting struct {
 	People  int            // who sent those; each anonymous one counts
 }
 
+// Elsewhere reports whether the commune seems not to be competent.
+func (s Sorting) Elsewhere() bool { return s.Unit.Value == petition.Elsewhere }
+
 // Sort sorts the petition with these values; self is its id, once it has one. It learns from
 // and points to only what records shows, so a secret petition tells nobody else anything.
 func Sort(ctx context.Context, records Records, p *schema.Pack, c *schema.Collection, self crdt.RecordID, values map[string]any, now time.Time) (Sorting, error) {
