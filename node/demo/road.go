@@ -24,11 +24,11 @@ const releaseOld, releaseGood, releaseBad = "1.3.0", "1.4.0", "1.5.0"
 
 const system = "linux/amd64"
 
-// The days of the story on which the administrator does something.
+// The days of the story on which the administrator begins something; the bad release waits for the good one.
 const (
 	dayGood  = 22
 	dayBad   = 54
-	dayPhase = 64
+	dayPhase = 72
 )
 
 // road plays a province's last months day by day, for the roadmap. The province is the real
@@ -149,33 +149,47 @@ func (r *road) play(ctx context.Context, n int, day time.Time) error {
 	return r.steer(ctx, n)
 }
 
-// steer is the administrator, who also takes back what has stopped by itself, two days later.
-func (r *road) steer(ctx context.Context, day int) error {
-	province := r.past.Roadmap()
-	codes := func(every int) (some []string) {
-		for i, t := range r.offices {
-			if i%8 < every {
-				some = append(some, t.office.Commune.Code)
-			}
+// steer is the administrator.
+func (r *road) steer(ctx context.Context, day int) (err error) {
+	var orders []roadmap.RoadmapOrder
+	if day == dayGood {
+		orders = []roadmap.RoadmapOrder{
+			{Do: "set", Communes: r.codes(7), Trained: new(1)}, {Do: "set", Communes: r.codes(6), Trained: new(2)},
+			{Do: roadmap.Release, Version: releaseGood, Communes: r.codes(8)},
 		}
-		return some
-	}
-	orders := map[int][]roadmap.RoadmapOrder{
-		dayGood: {
-			{Do: "set", Communes: codes(7), Trained: new(1)}, {Do: "set", Communes: codes(6), Trained: new(2)},
-			{Do: roadmap.Release, Version: releaseGood, Communes: codes(8)},
-		},
-		dayBad:   {{Do: roadmap.Release, Version: releaseBad, Communes: codes(8)}},
-		dayPhase: {{Do: roadmap.NextPhase, Phase: 3, Communes: codes(8)}},
-	}[day]
-	page, err := province.Read(ctx)
-	for _, going := range page.Rollouts {
-		if last := going.Story[len(going.Story)-1]; going.State == waves.Stopped && r.clock.Sub(time.UnixMilli(last.AtMS)) >= 48*time.Hour {
-			orders = append(orders, roadmap.RoadmapOrder{Do: "back", Rollout: going.ID})
-		}
+	} else if day >= dayBad && day%2 == 0 {
+		orders, err = r.look(ctx, day)
 	}
 	for _, order := range orders {
-		err = errors.Join(err, province.Do(ctx, Nodes[0].Officer.Name, order))
+		err = errors.Join(err, r.past.Roadmap().Do(ctx, Nodes[0].Officer.Name, order))
 	}
 	return err
+}
+
+// look reads the page, and returns the orders that it calls for.
+func (r *road) look(ctx context.Context, day int) (orders []roadmap.RoadmapOrder, err error) {
+	page, err := r.past.Roadmap().Read(ctx)
+	sent := map[string]roadmap.RolloutShown{}
+	for _, one := range page.Rollouts {
+		sent[one.Subject] = one
+	}
+	if bad := sent[releaseBad]; bad.State == waves.Stopped {
+		orders = append(orders, roadmap.RoadmapOrder{Do: "back", Rollout: bad.ID})
+	} else if bad.ID == "" && sent[releaseGood].State == waves.Done {
+		orders = append(orders, roadmap.RoadmapOrder{Do: roadmap.Release, Version: releaseBad, Communes: r.codes(8)})
+	}
+	if day == dayPhase && slices.ContainsFunc(page.Communes, func(c *roadmap.CommunePhase) bool { return c.Phase == 2 && c.Ready != "" }) {
+		orders = append(orders, roadmap.RoadmapOrder{Do: roadmap.NextPhase, Phase: 3, Communes: r.codes(8)})
+	}
+	return orders, err
+}
+
+// codes are those of so many offices in eight. The demo's own is in no wave: it has no past.
+func (r *road) codes(inEight int) (some []string) {
+	for i, t := range r.offices {
+		if i%8 < inEight {
+			some = append(some, t.office.Commune.Code)
+		}
+	}
+	return some
 }

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
@@ -60,11 +61,13 @@ func (p *Province) readRollouts() ([]*rollout, error) {
 }
 
 func (r *rollout) take(record engine.Placed) error {
-	var e waves.RolloutEvent
-	if err := json.Unmarshal([]byte(text(record, "Viec")), &e); err != nil {
-		return err
+	for line := range strings.Lines(text(record, "Viec")) {
+		var e waves.RolloutEvent
+		if err := json.Unmarshal([]byte(line), &e); err != nil {
+			return err
+		}
+		r.Apply(e)
 	}
-	r.Apply(e)
 	if letter := text(record, "QuyDinh"); letter != "" {
 		r.letter.Content = text(record, "NoiDung")
 		return json.Unmarshal([]byte(letter), &r.letter)
@@ -72,30 +75,50 @@ func (r *rollout) take(record engine.Placed) error {
 	return nil
 }
 
-// note commits events in one save, and applies them. Its class gives it a log of its own: the
-// server's other saves in its scope aren't composed for raft, and would take the same place.
+// note commits events, and applies them.
 func (p *Province) note(ctx context.Context, r *rollout, events ...waves.RolloutEvent) error {
-	if len(events) == 0 {
-		return nil
-	}
-	save := engine.Save{Officer: cmp.Or(events[0].By, keeper), Keeper: keeper, Class: crdt.ClassBulk, Scope: p.Scope}
-	for i, e := range events {
-		encoded, err := json.Marshal(e)
+	for some := range slices.Chunk(events, eventsInSave) {
+		changes, err := r.records(some)
 		if err != nil {
 			return err
 		}
-		values := map[string]any{"Dot": r.ID, "So": int64(r.Events + i), "Viec": string(encoded)}
-		if e.Kind == Rule {
-			if encoded, err = json.Marshal(r.letter); err != nil {
-				return err
-			}
-			values["QuyDinh"], values["NoiDung"] = string(encoded), r.letter.Content
+		// The class gives these a log of their own: the server's other saves in its scope aren't
+		// composed for raft, and would take the same place.
+		if err := p.save(ctx, engine.Save{Officer: cmp.Or(some[0].By, keeper), Keeper: keeper, Class: crdt.ClassBulk, Scope: p.Scope, Changes: changes}); err != nil {
+			return err
 		}
-		save.Changes = append(save.Changes, engine.Change{Collection: eventsCollection, Values: values})
+		r.Apply(some...)
 	}
-	if err := p.save(ctx, save); err != nil {
-		return err
-	}
-	r.Apply(events...)
 	return nil
+}
+
+// eventsInSave has room for the plan of the largest province, which has to be written whole.
+const eventsInSave = 180
+
+// recordBytes is how much of them a record takes.
+const recordBytes = 8000
+
+// records packs events into as few records as hold them, a line of JSON for each.
+func (r *rollout) records(events []waves.RolloutEvent) (changes []engine.Change, err error) {
+	var values map[string]any
+	for i, e := range events {
+		line, err := json.Marshal(e)
+		if err != nil {
+			return nil, err
+		}
+		if lines, begun := values["Viec"].(string); begun && len(lines)+len(line) < recordBytes {
+			values["Viec"] = lines + "\n" + string(line)
+		} else {
+			values = map[string]any{"Dot": r.ID, "So": int64(r.Events + i), "Viec": string(line)}
+			changes = append(changes, engine.Change{Collection: eventsCollection, Values: values})
+		}
+		if e.Kind == Rule {
+			letter, err := json.Marshal(r.letter)
+			if err != nil {
+				return nil, err
+			}
+			values["QuyDinh"], values["NoiDung"] = string(letter), r.letter.Content
+		}
+	}
+	return changes, nil
 }

@@ -136,9 +136,11 @@ func (o *Office) Tell(ctx context.Context, by, id, words string) error {
 	return o.save(ctx, by, []engine.Change{{Collection: News, Record: &news[at].ID, Values: map[string]any{"TrucTrac": value}}})
 }
 
-func (o *Office) save(ctx context.Context, by string, changes []engine.Change) (err error) {
-	if len(changes) > 0 {
-		_, err = o.Engine.Save(ctx, engine.Save{Officer: by, Keeper: keeper, Class: crdt.ClassRecords, Changes: changes})
+func (o *Office) save(ctx context.Context, by string, changes []engine.Change) error {
+	for some := range slices.Chunk(changes, crdt.MaxRecords) {
+		if _, err := o.Engine.Save(ctx, engine.Save{Officer: by, Keeper: keeper, Class: crdt.ClassRecords, Changes: some}); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }

@@ -22,7 +22,7 @@ collections:
       - label: {vi: Bước trên lộ trình, en: Phase of the roadmap}
         fields: [Buoc, TuNgay, TrangSau, ConThieu, TapHuan, GiuTrang, BatDau]
 
-  # In the province's own scope: no office gets them. Viec is an event of package node/waves, as JSON.
+  # In the province's own scope: no office gets them. Viec has events of package node/waves, a line of JSON each.
   - id: rollout_events
     label: {vi: Diễn biến các đợt, en: Events of waves}
     place: settings
