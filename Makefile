@@ -202,6 +202,10 @@ roadmap: build ## 60 communes get a good release, a bad one and a phase: who is 
 	@$(WORKSHOP)/in-memory.sh go test -count=1 -v -run '^TestRoadmapsStory$$' ./node/demo -roadmap 60
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/roadmap.mjs
 
+.PHONY: centre
+centre: ## a centre, two provinces and an office each, as processes: what goes up, and what never does
+	@go test -count=1 -run '^TestCentre$$' -v ./node/systemtest -centre
+
 COMMUNES ?= 168
 comeback: ## COMMUNES (168) offices of 300 saves each come back within a minute; needs 10 GB of memory
 	@go test -count=1 -timeout 0 -run '^TestComeback$$' -v ./node/systemtest -comeback $(COMMUNES) | grep -vE '(RUN|NAME|PASS:) +TestComeback/'

@@ -30,6 +30,7 @@ type envoy struct {
 	node   *Daemon    // nil: no code was typed yet
 	post   *centre.Post
 	opened chan struct{} // closed when they are set
+	itself bool          // this node is one, and lives in a hub's process
 }
 
 func (d *Daemon) isCentre() bool {
@@ -80,6 +81,7 @@ func (d *Daemon) theEnvoy(found bool) (*Daemon, error) {
 		}
 	}
 	n := unopened(dir, opts)
+	n.envoy.itself = true
 	if _, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine, n.listenSync, n.openReplica, n.openDesk); err != nil {
 		return nil, d.envoyAnew(err)
 	}

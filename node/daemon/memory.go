@@ -41,7 +41,7 @@ func limitMemory() {
 	}
 }
 
-func (d *Daemon) small() bool { return d.self.Claims.Role != identity.RoleHub }
+func (d *Daemon) small() bool { return d.self.Claims.Role != identity.RoleHub && !d.envoy.itself }
 
 // memoryHeld is what the Go runtime has of the machine's memory, and the limit that
 // its collector aims at, in bytes.

@@ -4,6 +4,7 @@ package systemtest
 
 import (
 	"errors"
+	"flag"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -13,6 +14,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/overview"
 )
+
+var withCentre = flag.Bool("centre", false, "run TestCentre")
 
 // server is a province's or the centre's, founded and running.
 func server(t *testing.T, dir, name string, founding ...string) *place {
@@ -102,6 +105,9 @@ func (p *place) listed(t *testing.T, want string) (list, code string) {
 
 // TestCentre has two provinces with an office each, which have worked before there was a centre.
 func TestCentre(t *testing.T) {
+	if !*withCentre {
+		t.Skip("five nodes and their keys take a while: make centre")
+	}
 	dir := t.TempDir()
 	centre := server(t, dir, "centre", "centre", "new")
 	north, south := server(t, dir, "north", "province", "new", "--province", "04"), server(t, dir, "south", "province", "new", "--province", "96")
