@@ -99,7 +99,7 @@ type submitAssumption struct {
 type submitOverview struct {
 	Settings  submit.Settings  `json:"settings"`
 	ContactMS int64            `json:"contact_ms" doc:"When this server last dealt with the authority; 0: not since it started."`
-	Trouble   string           `json:"trouble" doc:"What went wrong then."`
+	Trouble   label            `json:"trouble" doc:"What went wrong then; empty: nothing."`
 	Counts    map[string]int   `json:"counts" doc:"By state, of dossiers that have had their turn."`
 	Waiting   int              `json:"waiting" doc:"Dossiers that the province isn't done with."`
 	Open      list[submitOpen] `json:"open" doc:"The first of them."`
@@ -125,7 +125,7 @@ func (s *server) submissions(ctx context.Context, _ *struct{}) (*answered[submis
 		return answerWith(out, nil)
 	}
 	o, err := s.Sender.Overview(ctx)
-	out.Province = &submitOverview{Settings: o.Settings, ContactMS: o.Contact.AtMS, Trouble: o.Contact.Trouble, Counts: map[string]int{}, Waiting: o.Waiting}
+	out.Province = &submitOverview{Settings: o.Settings, ContactMS: o.Contact.AtMS, Trouble: labelOf(o.Contact.Trouble), Counts: map[string]int{}, Waiting: o.Waiting}
 	for state, n := range o.Counts {
 		out.Province.Counts[string(state)] = n
 	}

@@ -12,7 +12,7 @@ func adapters() submit.Adapters { return submit.Adapters{dvcqg.Adapter()} }
 
 // openSender prepares submissions, where the node is a province's.
 func (d *Daemon) openSender() error {
-	if d.desk == nil {
+	if d.desk == nil || d.isCentre() {
 		return nil
 	}
 	scopes := d.self.Config.Scopes[1:] // the first is the province's own

@@ -2,7 +2,6 @@ package submit
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -45,7 +44,7 @@ type Answer struct {
 }
 
 // ErrCannotAsk says that the authority answers, but won't look dossiers up.
-var ErrCannotAsk = errors.New("the authority doesn't look dossiers up")
+var ErrCannotAsk error = node.Errorf(node.Unavailable, "Cổng không cho tra cứu hồ sơ", "the authority doesn't look dossiers up")
 
 // Adapters are those that a program has.
 type Adapters []*Adapter

@@ -57,8 +57,8 @@ type turn struct {
 
 // Contact is how the last dealing with the authority went.
 type Contact struct {
-	AtMS    int64  // 0: there was none since the start
-	Trouble string // empty: none
+	AtMS    int64     // 0: there was none since the start
+	Trouble node.Text // empty: none
 }
 
 // NewSender returns one that sends nothing until it is configured.
@@ -187,6 +187,6 @@ func (s *Sender) heard(err error) {
 	defer s.mu.Unlock()
 	s.contact = Contact{AtMS: s.Now().UnixMilli()}
 	if err != nil {
-		s.contact.Trouble = err.Error()
+		s.contact.Trouble = node.Reason(err)
 	}
 }

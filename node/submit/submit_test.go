@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"log/slog"
 	"maps"
+	"net/http"
 	"net/http/httptest"
 	"strings"
 	"sync"
@@ -70,7 +71,12 @@ func newWorld(t *testing.T) *world {
 	w.box, w.hub = w.open(identity.RoleBox), w.open(identity.RoleHub)
 	w.office = submit.Office{Records: w.box, Save: w.box.Save, Adapters: adapters}
 	w.authority = &authority.Authority{Now: w.now, Late: wait / 2, Fault: w.fault, Blind: w.blind.Load, Step: func(string, bool) { w.step() }}
-	server := httptest.NewServer(w.authority)
+	var serving sync.Mutex // a dead sender's request is over before the next sender's begins
+	server := httptest.NewServer(http.HandlerFunc(func(out http.ResponseWriter, in *http.Request) {
+		serving.Lock()
+		defer serving.Unlock()
+		w.authority.ServeHTTP(out, in)
+	}))
 	t.Cleanup(server.Close)
 	w.set = submit.Settings{
 		Adapter: adapters[0].ID, SignIn: server.URL + authority.SignInPath, Address: server.URL + authority.ServicePath,
@@ -280,8 +286,9 @@ func TestWhatTheOfficerSeesOfEachFault(t *testing.T) {
 func TestOnceWhereverTheSenderStops(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t).switchOn()
-	for _, fault := range []authority.Fault{authority.None, authority.LoseRequest, authority.Delay} {
-		for dies, reached := 1, true; reached; dies++ {
+	const handover = 7 // the first step that a fault bears on
+	for fault, first := range map[authority.Fault]int{authority.None: 1, authority.LoseRequest: handover, authority.Delay: handover} {
+		for dies, reached := first, true; reached; dies++ {
 			w.play(dies, fault)
 			id := w.prepared()
 			for i := 0; i < 20 && w.standing(id).State != submit.Confirmed; i++ {
@@ -412,7 +419,7 @@ func TestOffUntilConfigured(t *testing.T) {
 	w.set.Password = "sai"
 	w.switchOn().pass(0)
 	w.want("a wrong password", id, submit.Prepared, 0)
-	if o, err := w.sender.Overview(t.Context()); err != nil || o.Waiting != 1 || o.Settings.Password != "" || !strings.Contains(o.Contact.Trouble, "sign in") {
+	if o, err := w.sender.Overview(t.Context()); err != nil || o.Waiting != 1 || o.Settings.Password != "" || !strings.HasPrefix(o.Contact.Trouble.VI, "Không đăng nhập được: Cổng từ chối") {
 		t.Errorf("%+v, %v", o, err)
 	}
 	w.set.Password = authority.Password

@@ -44,7 +44,7 @@ func lacks(d submit.Dossier) (all []node.Text) {
 		{d.Text("ChuHoSo") != "", "Thiếu tên chủ hồ sơ", "The applicant's name is missing"},
 		{d.Text("TrangThaiHoSo") != "", "Thiếu trạng thái", "The status is missing"},
 		{d.Values["NgayTiepNhan"] != nil, "Thiếu ngày tiếp nhận; hãy điền ngày thật", "The date of receipt is missing; fill in the true date"},
-		{d.Values["NgayHenTra"] != nil, "Thiếu ngày hẹn trả; hãy điền ngày thật", "The due date is missing; fill in the true date"},
+		{d.Values["NgayHenTra"] != nil, "Thiếu ngày hẹn trả; nếu không có hẹn, hãy nhập tay lên Cổng", "The due date is missing; if none was given, type it into the portal by hand"},
 	} {
 		if !need.met {
 			all = append(all, node.Text{VI: need.vi, EN: need.en})

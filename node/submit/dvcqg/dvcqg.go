@@ -45,10 +45,10 @@ type reply struct {
 func open(ctx context.Context, set submit.Settings) (submit.Authority, error) {
 	r, err := post(ctx, set.SignIn, object{"username": set.User, "password": set.Password})
 	if err == nil && (r.code != 0 || r.Session == "") {
-		err = fmt.Errorf("refused with error_code %d", r.code)
+		err = node.Errorf(node.Unavailable, "Cổng từ chối, error_code %d; hãy xem lại tài khoản và mật khẩu", "refused with error_code %d; check the user and the password", r.code)
 	}
 	if err != nil {
-		return nil, fmt.Errorf("sign in: %w", err)
+		return nil, node.Errorf(node.Unavailable, "Không đăng nhập được: %w", "can't sign in: %w", err)
 	}
 	return session{set.Address, set.Unit, r.Session}, nil
 }
@@ -57,7 +57,7 @@ func (s session) call(ctx context.Context, service string, body object) (reply, 
 	body["service"], body["session"], body["madonvi"] = service, s.token, s.unit
 	r, err := post(ctx, s.address, body)
 	if err != nil {
-		err = fmt.Errorf("%s: %w", service, err)
+		err = node.Errorf(node.Unavailable, "%s không có trả lời: %w", "%s got no answer: %w", service, err)
 	}
 	return r, err
 }
@@ -70,7 +70,7 @@ func (s session) Ask(ctx context.Context, code string) (string, error) {
 	}
 	var found []struct{ MaHoSo string }
 	if r.code != 0 || json.Unmarshal(r.Result, &found) != nil || found == nil {
-		return "", fmt.Errorf("TraCuuHoSo, error_code %d: %w", r.code, submit.ErrCannotAsk)
+		return "", node.Errorf(node.Unavailable, "TraCuuHoSo, error_code %d: %w", "TraCuuHoSo, error_code %d: %w", r.code, submit.ErrCannotAsk)
 	}
 	if len(found) == 0 {
 		return "", nil
@@ -116,7 +116,7 @@ func post(ctx context.Context, address string, body object) (r reply, err error)
 	}
 	unread := json.NewDecoder(io.LimitReader(answer.Body, maxReply)).Decode(&r)
 	if r.code, err = strconv.Atoi(strings.Trim(string(r.Code), `"`)); err != nil || unread != nil { // 0, "0" and "00" were seen
-		return r, errors.New("the answer can't be read")
+		return r, node.Errorf(node.Unavailable, "không đọc được điều Cổng gửi về", "what came back can't be read")
 	}
 	return r, nil
 }

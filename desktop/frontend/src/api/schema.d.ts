@@ -6060,8 +6060,8 @@ export interface components {
             /** @description The first of them. */
             open: components["schemas"]["SubmitOpen"][];
             settings: components["schemas"]["SubmitSettings"];
-            /** @description What went wrong then. */
-            trouble: string;
+            /** @description What went wrong then; empty: nothing. */
+            trouble: components["schemas"]["Label"];
             /**
              * Format: int64
              * @description Dossiers that the province isn't done with.

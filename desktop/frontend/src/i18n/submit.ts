@@ -22,7 +22,7 @@ export const submitVi = {
     confirmed: 'Thay đổi sau lúc gửi không tự lên Cổng.',
     refused: 'Hãy sửa rồi gửi lại, hoặc nhập tay lên Cổng.',
     unknown: 'Không có trả lời. Tỉnh đang hỏi lại Cổng bằng mã dưới đây. Đừng nhập tay lên Cổng.',
-    undecided: 'Hỏi Cổng không có kết quả, nên hồ sơ sẽ không tự gửi lại. Hãy tìm trên Cổng bằng mã dưới đây.',
+    undecided: 'Tỉnh không xác minh được với Cổng, nên hồ sơ sẽ không tự gửi lại. Hãy tìm trên Cổng bằng mã dưới đây.',
   },
   reason: 'Cổng trả lời: {{reason}}',
   off: 'Tỉnh đang tắt liên thông. Nếu nhập tay, hãy ghi mã trên Cổng ngay để hồ sơ không được gửi nữa.',

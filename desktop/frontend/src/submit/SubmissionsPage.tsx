@@ -42,7 +42,8 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
   const { t, label } = useWords()
   const api = useApi()
   const cache = useQueryClient()
-  const { settings, trouble, contact_ms: contact } = overview
+  const { settings, contact_ms: contact } = overview
+  const trouble = label(overview.trouble)
   const [form, setForm] = useState({ password: '', ...settings, wait_s: String(settings.wait_s === 0 ? usualWaitS : settings.wait_s) })
   const save = useMutation({
     mutationFn: () => api.setSubmissions({ ...form, wait_s: Number(form.wait_s) }),
