@@ -58,7 +58,7 @@ func (o Office) Read(text string) (all []infer.Suggestion[Reading]) {
 		return nil
 	}
 	for _, c := range o.Pack.Collections {
-		if c.Place == "" && c.KPI != nil && (q.register == c.ID || q.register == "" && c.KPI.Due != "") {
+		if c.Place == "" && c.KPI != nil && (q.register == c.ID || q.register == "" && (c.KPI.Due != "" || q.figure != "")) {
 			all = append(all, o.readAs(c, q)...)
 		}
 	}
@@ -101,6 +101,7 @@ func (o Office) readAs(c *schema.Collection, q question) (all []infer.Suggestion
 	if !ok {
 		return nil
 	}
+	first.left = slices.Concat(first.left, q.ignored)
 	drafts := []draft{first}
 	for _, m := range q.mentions {
 		var next []draft

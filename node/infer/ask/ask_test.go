@@ -42,7 +42,19 @@ func TestRead(t *testing.T) {
 		"tỷ lệ hài lòng của tôi":                                "?Phản ánh: tỷ lệ hài lòng · tháng này · không xét “của tôi”",
 		"khai sinh quá hạn":                                     "Hồ sơ · đang quá hạn · thủ tục: Khai sinh",
 		"hồ sơ tháng 13":                                        "?Hồ sơ · có chữ “tháng 13”",
+		"hồ sơ chưa được giải quyết":                            "Hồ sơ · chưa xong",
+		"hồ sơ không quá hạn":                                   "Hồ sơ · chưa xong · có hạn từ 23/11/2026 đến 23/11/2027",
+		"hồ sơ không đúng hạn tháng trước":                      "Hồ sơ: xong trễ hạn · trong tháng 10/2026",
+		"phản ánh không khẩn":                                   "?Phản ánh · không xét “không khẩn”",
+		"có phản ánh nào khẩn không":                            "Phản ánh · khẩn",
+		"hồ sơ hết hạn ngày mai":                                "Hồ sơ · chưa xong · có hạn ngày 24/11/2026",
+		"hồ sơ khai sinh cho trẻ":                               "?Hồ sơ · có chữ “khai sinh cho trẻ”",
+		"hồ sơ của Trần Văn Tôn":                                "?Hồ sơ · có chữ “trần văn tôn”",
+		"tỷ lệ hồ sơ đúng hạn 9 tháng đầu năm":                  "Hồ sơ: tỷ lệ đúng hạn · từ 01/01/2026 đến 30/09/2026",
+		"số hồ sơ của xã từ tháng 9":                            "Hồ sơ · nhận từ 01/09/2026 đến 23/11/2026",
+		"tổng lệ phí từ tháng 9 đến tháng 10":                   "Chứng thực: phí đã thu · từ 01/09/2026 đến 31/10/2026",
 
+		"căn cước hết hạn": "", "hộ chiếu của tôi sắp hết hạn": "", "Nguyễn Thị Ái": "",
 		"Lò Thị Hoa": "", "con tôi mới sinh": "", "con tôi mới sinh hôm qua": "", "khai sinh": "", "0912 000 118": "", "thôn Đông": "", "hồ sơ": "", "Trần Văn Tồn": "", "": "",
 	} {
 		var got []string

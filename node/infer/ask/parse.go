@@ -1,6 +1,7 @@
 package ask
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -18,10 +19,13 @@ type mention struct {
 type question struct {
 	register, state, figure, by string
 	mine                        string // the words that say so
+	share                       string // likewise, for "tỷ lệ" apart from what it is of
 	asking                      bool
+	expiry                      bool // it says "hết hạn", as citizens do of their papers
 	long                        bool // the state was said in several words, which no name or request has by accident
 	period                      *tally.Range
 	mentions                    []mention
+	ignored                     []string // phrases that no list or figure can express
 	rest                        []string // runs of words that aren't in the book
 }
 
@@ -37,7 +41,9 @@ func (q question) isQuestion() bool {
 	case q.figure != "":
 		return true
 	case q.register != "":
-		return conditions > 0 || q.asking || len(q.rest) == 1
+		return conditions > 0 || q.asking || len(q.rest) == 1 || len(q.ignored) > 0
+	case q.expiry && !q.asking && len(q.rest)+len(q.mentions) > 0:
+		return false
 	case len(q.rest) > 0:
 		return len(q.rest) == 1 && (q.long || q.by != "" || q.asking && q.period != nil)
 	}
@@ -50,7 +56,7 @@ func (o Office) parse(all []words.Word) (q question) {
 	book, today := o.book(), tally.DayOf(o.Now.In(o.Pack.Zone()))
 	unknown := 0 // where the run of unknown words began
 	for at := 0; at < len(all); {
-		n, meanings := longest(book, all[at:])
+		n, meanings := phraseAt(book, all[at:])
 		period, length := readPeriod(all[at:], today)
 		switch {
 		case length > 0 && length >= n && q.period == nil:
@@ -64,16 +70,48 @@ func (o Office) parse(all []words.Word) (q question) {
 		unknown = at
 	}
 	q.noteRest(all[unknown:])
-	if q.period == nil && (q.state == dueThen || q.state == soon) {
-		q.period = &tally.Range{From: today, To: today + map[string]tally.Day{soon: 3}[q.state]}
+	q.settle(today)
+	return q
+}
+
+// settle decides what depends on the whole question.
+func (q *question) settle(today tally.Day) {
+	if q.state == expires && q.period == nil {
+		q.state = overdue
 	}
-	if q.state == soon {
-		q.state = dueThen
+	if q.share != "" && q.figure == "" {
+		if slices.Contains([]string{inTime, doneLate, overdue}, q.state) {
+			q.figure = "on_time"
+		} else {
+			q.ignored = append(q.ignored, q.share)
+		}
+	}
+	if ahead, due := map[string]tally.Day{dueThen: 0, expires: 0, soon: 3, running: 365}[q.state]; due {
+		q.state, q.period = dueThen, cmp.Or(q.period, &tally.Range{From: today, To: today + ahead})
 	}
 	if q.period == nil && q.state == resolved && !q.wantsFigure() {
 		q.period = new(today.Month())
 	}
-	return q
+}
+
+// phraseAt is the longest phrase with which some words begin. "Không" or "chưa" turns the next
+// into its opposite; at the end, it only makes a question.
+func phraseAt(book map[string][]meaning, all []words.Word) (n int, meanings []meaning) {
+	n, meanings = longest(book, all)
+	if n == 0 || meanings[0].list != "not" {
+		return n, meanings
+	}
+	if n == len(all) {
+		return n, []meaning{{list: "filler"}}
+	}
+	more, denied := longest(book, all[n:])
+	if more == 0 {
+		return 0, nil
+	}
+	if state, _ := denied[0].value.(string); denied[0].list == "state" && opposites[state] != "" {
+		return n + more, []meaning{{list: "state", value: opposites[state]}}
+	}
+	return n + more, meanings
 }
 
 func isUnknown(book map[string][]meaning, all []words.Word, today tally.Day) bool {
@@ -84,7 +122,7 @@ func isUnknown(book map[string][]meaning, all []words.Word, today tally.Day) boo
 
 func longest(book map[string][]meaning, all []words.Word) (n int, meanings []meaning) {
 	for n := min(maxPhrase, len(all)); n > 0; n-- {
-		if meanings := book[words.Plain(all[:n])]; meanings != nil {
+		if meanings := book[words.Plain(all[:n])]; meanings != nil && (n > 1 || !onlyResembles(all[0])) {
 			return n, meanings
 		}
 	}
@@ -105,10 +143,15 @@ func (q *question) take(meanings []meaning, typed string) bool {
 	case "asking":
 		q.asking = true
 	case "mine":
-		q.mine = typed
+		q.mine, q.long = typed, q.long || strings.Count(typed, " ") > 1
+	case "share":
+		q.share = typed
+	case "not":
+		q.ignored = append(q.ignored, typed)
 	case "state":
 		q.state = together(q.state, value)
 		q.long = q.long || value != received && strings.Contains(typed, " ")
+		q.expiry = q.expiry || strings.HasSuffix(plain(typed), "het han") || plain(typed) == "con han"
 	case "register", "figure", "by":
 		part := map[string]*string{"register": &q.register, "figure": &q.figure, "by": &q.by}[kind]
 		if *part != "" {
@@ -126,6 +169,9 @@ func together(a, b string) string {
 	if min(a, b) == overdue && max(a, b) == resolved {
 		return doneLate
 	}
-	byWeight := []string{"", received, open, resolved, dueThen, soon, overdue, inTime, doneLate}
+	if min(a, b) == resolved && max(a, b) == running {
+		return inTime
+	}
+	byWeight := []string{"", received, open, resolved, running, expires, dueThen, soon, overdue, inTime, doneLate}
 	return byWeight[max(slices.Index(byWeight, a), slices.Index(byWeight, b))]
 }

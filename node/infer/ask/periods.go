@@ -1,6 +1,7 @@
 package ask
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"strconv"
@@ -27,9 +28,18 @@ var periods = []struct {
 		return tally.Range{From: date(s[1:], today), To: date(s[4:], today)}
 	}},
 	{starts(`tu ` + day + `(?: (?:den|toi) nay)?`), func(s []string, today tally.Day) tally.Range { return tally.Range{From: date(s[1:], today), To: today} }},
+	{starts(`tu thang (\d\d?)` + year + ` (?:den|toi) (?:het )?thang (\d\d?)` + year), func(s []string, today tally.Day) tally.Range {
+		return tally.Range{From: month(s[1], cmp.Or(s[2], s[4]), today).From, To: month(s[3], s[4], today).To}
+	}},
+	{starts(`tu thang (\d\d?)` + year + `(?: (?:den|toi) nay)?`), func(s []string, today tally.Day) tally.Range {
+		return tally.Range{From: month(s[1], s[2], today).From, To: today}
+	}},
 	{starts(`tu dau (tuan|thang|quy|nam)(?: (?:den|toi) nay)?`), func(s []string, today tally.Day) tally.Range { return around(s[1], today) }},
 	{starts(`(?:6|sau) thang (dau|cuoi)(?: nam)?` + year), func(s []string, today tally.Day) tally.Range {
 		return parsed("%d-H%d", yearOf(s[2], today), map[string]int{"dau": 1, "cuoi": 2}[s[1]])
+	}},
+	{starts(`(\d\d?) thang dau(?: nam)?` + year), func(s []string, today tally.Day) tally.Range {
+		return tally.Range{From: parsed("%d", yearOf(s[2], today)).From, To: parsed("%d-%02d", yearOf(s[2], today), number(s[1])).To}
 	}},
 	{starts(`(\d{1,3}) (ngay|tuan|thang) (qua|gan day|gan nhat|vua qua|toi)`), func(s []string, today tally.Day) tally.Range {
 		days := tally.Day(number(s[1]) * map[string]int{"ngay": 1, "tuan": 7, "thang": 30}[s[2]])
@@ -38,9 +48,7 @@ var periods = []struct {
 		}
 		return tally.Range{From: today - days + 1, To: today}
 	}},
-	{starts(`thang (\d\d?)` + year), func(s []string, today tally.Day) tally.Range {
-		return lately(s[2], today, func(year int) tally.Range { return parsed("%d-%02d", year, number(s[1])) })
-	}},
+	{starts(`thang (\d\d?)` + year), func(s []string, today tally.Day) tally.Range { return month(s[1], s[2], today) }},
 	{starts(`quy ([1-4]|i{1,3}|iv)` + year), func(s []string, today tally.Day) tally.Range {
 		n := max(number(s[1]), map[string]int{"i": 1, "ii": 2, "iii": 3, "iv": 4}[s[1]])
 		return lately(s[2], today, func(year int) tally.Range { return parsed("%d-Q%d", year, n) })
@@ -104,6 +112,10 @@ func lately(said string, today tally.Day, in func(year int) tally.Range) tally.R
 		return in(yearOf(said, today) - 1)
 	}
 	return r
+}
+
+func month(n, saidYear string, today tally.Day) tally.Range {
+	return lately(saidYear, today, func(year int) tally.Range { return parsed("%d-%02d", year, number(n)) })
 }
 
 func date(said []string, today tally.Day) tally.Day {
