@@ -72,8 +72,8 @@ func newReader(text []rune) *reader {
 	plain := make([]byte, len(text))
 	for i, c := range text {
 		switch folded := schema.Fold(string(c)); {
-		case c == '\n':
-			plain[i] = '\n'
+		case c == '\n' || c == '\t': // a tab ends a table's cell
+			plain[i] = byte(c)
 		case unicode.IsSpace(c):
 			plain[i] = ' '
 		case c == '…':
@@ -140,9 +140,25 @@ func (r *reader) unlabelled() {
 		r.take(Number, v, 0.7, byForm)
 	}
 	r.take(Phone, r.phone(0, len(r.plain)), 0.6, byForm)
-	if at := titled.FindStringIndex(r.plain); at != nil {
-		if v := r.name(at[1], len(r.plain)); v.text != "" && unicode.IsUpper(r.Text[v.from]) {
+	if opening.MatchString(r.plain) && len(r.Fields) > 0 {
+		if v := r.name(0, len(r.plain)); v.text == string(r.Text[v.from:v.to]) { // a heading has other capitals
 			r.take(Name, v, 0.6, byForm)
+		}
+	}
+	for _, at := range titled.FindAllStringSubmatchIndex(r.plain, 6) {
+		if v := r.name(at[1], len(r.plain)); v.text != "" && unicode.IsUpper(r.Text[v.from]) && !r.addressed(at[2]) {
+			r.take(Name, v, 0.6, byForm)
+		}
+	}
+	if name, has := r.Fields[Name]; has {
+		const reach = 60
+		if v := r.place(name.To, len(r.plain)); v.from-name.To <= reach {
+			r.take(Address, v, 0.5, byForm)
+		}
+	}
+	if number := r.Fields[Number].Value; len(number) == 12 {
+		if v := r.date(0, len(r.plain)); v.text != "" && v.text[2:4] == number[4:6] {
+			r.take(Born, v, 0.7, node.Text{VI: "năm khớp với số định danh", EN: "its year fits the number"})
 		}
 	}
 }
@@ -183,7 +199,8 @@ func (r *reader) procedure() error {
 		if named := list.Find(v.text, nil, 1); len(named) > 0 && isCalled(named[0], v.text, list) {
 			said = []infer.Suggestion[string]{{Value: named[0].Code, Score: 0.9, Why: node.Text{VI: "giấy ghi tên thủ tục", EN: "the paper names it"}}}
 		}
-		if len(said) > 0 && said[0].Score >= minProcedure && said[0].Score > r.Fields[Procedure].Score+0.2 {
+		stated := strings.HasSuffix(whole.plain[:at[0]], "noi dung ") // one form serves all procedures of residence
+		if len(said) > 0 && said[0].Score >= minProcedure && (stated || said[0].Score > r.Fields[Procedure].Score+0.2) {
 			r.Fields[Procedure] = Found{said[0], v.from, v.to}
 		}
 	}

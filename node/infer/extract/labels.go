@@ -17,16 +17,16 @@ const (
 // with it, since it is also an ordinary word.
 var spellings = map[string]string{
 	Name: "ho va ten|ho ten|ho chu dem ten|ho chu dem va ten|ho chu dem va ten khai sinh|ho chu dem ten nguoi yeu cau|ho va ten khai sinh|ho va ten nguoi yeu cau|ho va ten nguoi nop|" +
-		"ho ten nguoi nop|ho ten nguoi yeu cau|full name|toi ten la|ten toi la|toi ten|toi la|em ten la|ten em la|em ten|ten la|ten:|nguoi yeu cau:|nguoi nop:|nguoi nop ho so:|nguoi lam don:|nguoi gui:|chu ho so:|ong ba:",
+		"ho ten nguoi nop|ho ten nguoi yeu cau|full name|toi ten la|ten toi la|toi ten|toi la|em ten la|ten em la|em ten|ten la|ten:|nguoi yeu cau:|nguoi nop:|nguoi nop ho so:|nguoi lam don:|nguoi gui:|chu ho so:|ong ba:|ong:|ba:|ten chu dau tu:",
 	Number: "so dinh danh ca nhan|so dinh danh|ma dinh danh|dinh danh ca nhan|personal identification number|can cuoc cong dan|can cuoc|cccd|cmnd|cmt|chung minh nhan dan|chung minh thu|" +
 		"giay to tuy than|ho chieu|so no|no:|so:",
 	Born: "ngay thang nam sinh|ngay sinh|sinh ngay|date of birth|sinh nam|nam sinh|ns:|sn:|sinh:",
 	Address: "noi thuong tru|noi cu tru|noi dang ky thuong tru|noi dang ky ho khau thuong tru|ho khau thuong tru|dia chi thuong tru|thuong tru tai|thuong tru o|thuong tru:|hktt|noi dkhk thuong tru|place of residence|" +
-		"dia chi|dia chi lien he|cho o hien nay|cho o hien tai|noi o hien nay|noi o hien tai|cu tru tai|tru tai|ngu tai|song tai|song o|hien o|nha o:|dc:|d c:",
+		"dia chi|dia chi lien he|cho o hien nay|cho o hien tai|noi o hien nay|noi o hien tai|cu tru tai|tru tai|ngu tai|song tai|song o:|hien o:|hien o tai|nha o:|dc:|d c:",
 	Phone: "so dien thoai|so dien thoai lien he|dien thoai|dien thoai lien he|sdt|dt:|tel:|phone:",
-	other: "gioi tinh|sex:|quoc tich|nationality|dan toc|ton giao|que quan|place of origin|noi sinh|noi dang ky khai sinh|ngay cap|cap ngay|noi cap|co gia tri den|date of expiry|nghe nghiep|email|thu dien tu|" +
+	other: "gioi tinh|nam nu:|sex:|quoc tich|nationality|dan toc|ton giao|que quan|place of origin|noi sinh|noi dang ky khai sinh|ngay cap|cap ngay|noi cap|co gia tri den|date of expiry|nghe nghiep|email|thu dien tu|" +
 		"quan he voi|ghi bang chu|noi dung|ly do|kinh gui|toi cam doan|de nghi|xin lam|xin cap|xin dang ky|muon lam|muon xin|muon dang ky|can lam|nay toi|toi lam don|toi viet don|thu tuc|dac diem nhan dang",
-	another: "cho nguoi duoi day|cho nguoi co ten|nguoi duoc khai sinh:|nguoi me:|nguoi cha:|ho ten me|ho ten cha|ho ten con|ho va ten chu ho|con toi|cho con|cho chau",
+	another: "cho nguoi duoi day|cho nguoi co ten|nguoi duoc khai sinh:|nguoi me:|nguoi cha:|ho ten me|ho ten cha|ho ten con|ho va ten cha:|ho va ten me:|ben duoc uy quyen|nguoi duoc uy quyen|ho va ten chu ho|con toi|cho con|cho chau",
 }
 
 type spelling struct {
@@ -49,7 +49,11 @@ var known = sync.OnceValue(func() (all []spelling) {
 
 var (
 	word  = regexp.MustCompile(`[a-z][a-z0-9]*`)
-	colon = regexp.MustCompile(`^[ .)]*:`)
+	colon = regexp.MustCompile(`^(?:[ \t.)]|\([^)\n]{0,40}\))*:`)
+	// beforeDate announces a date of birth as a colon does.
+	beforeDate = regexp.MustCompile(`^ \d\d?[/.-]\d\d?[/.-]\d{4}`)
+	// advice tells how to fill in a field, and has no labels.
+	advice = regexp.MustCompile(`\((?:ghi|viet|ten) [^)\n]{0,40}\)`)
 	// between is what may stand between the words of a label.
 	between = regexp.MustCompile(`^[ ,./'-]{1,3}$`)
 )
@@ -62,10 +66,10 @@ type label struct {
 }
 
 func (r *reader) labels() (found []label) {
-	words := word.FindAllStringIndex(r.plain, -1)
+	words := word.FindAllStringIndex(advice.ReplaceAllStringFunc(r.plain, func(s string) string { return strings.Repeat(" ", len(s)) }), -1)
 	for i := 0; i < len(words); i++ {
 		for _, s := range known() {
-			if slips, fits := r.fits(words[i:], s); fits {
+			if slips, fits := r.fits(words[i:], s); fits && !(s.field == Name && r.addressed(words[i][0])) {
 				found = append(found, label{s.field, words[i][0], words[i+len(s.words)-1][1], 0.9 - 0.2*float64(slips)})
 				i += len(s.words) - 1
 				break
@@ -73,6 +77,11 @@ func (r *reader) labels() (found []label) {
 		}
 	}
 	return found
+}
+
+// addressed reports whether a title at this place is that of whom the letter is sent to.
+func (r *reader) addressed(at int) bool {
+	return title.MatchString(r.plain[at:]) && strings.HasSuffix(strings.TrimRight(r.plain[:at], " \t\n:-"), "kinh gui")
 }
 
 // fits reports whether some words begin with a label. In one of three words or more, a scanner
@@ -95,6 +104,7 @@ func (r *reader) fits(words [][]int, s spelling) (slips int, fits bool) {
 			return 0, false
 		}
 	}
-	announced := colon.MatchString(r.plain[words[len(s.words)-1][1]:])
+	after := r.plain[words[len(s.words)-1][1]:]
+	announced := colon.MatchString(after) || s.field == Born && beforeDate.MatchString(after)
 	return slips, (announced || !s.colon) && (slips == 0 || announced && len(s.words) >= 2 && len(strings.Join(s.words, "")) >= 7)
 }

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -21,7 +22,7 @@ type value struct {
 // readers look for a field's value at the beginning of some characters.
 var readers = map[string]func(r *reader, from, to int) value{
 	Name: (*reader).name, Address: (*reader).address,
-	Number: near((*reader).number, 60), Born: near((*reader).date, 40), Phone: near((*reader).phone, 30),
+	Number: near((*reader).number, 60), Born: near((*reader).born, 40), Phone: near((*reader).phone, 30),
 }
 
 // near takes a value only if it begins within so many characters of its label.
@@ -36,22 +37,26 @@ func near(read func(*reader, int, int) value, reach int) func(*reader, int, int)
 
 var (
 	// lead stands between a label and its value: a footnote's number, a remark, a colon, dots.
-	lead        = regexp.MustCompile(`^(?:[\s.:;,_/|*~-]|\([^)\n]{0,40}\)|[a-z ]{1,24}:|(?:la|tai) )*`)
-	nameWords   = regexp.MustCompile(`^[a-z][a-z'~]*(?: +[a-z][a-z'~]*){1,5}`)
-	titled      = regexp.MustCompile(`(?:^|[\s,.])(?:ong|ba|anh|chi) `)
+	lead      = regexp.MustCompile(`^(?:[\s.:;,_/|*~-]|\([^)\n]{0,40}\)|[a-z ]{1,24}:|so nha[a-z ,/]{1,70}:|(?:la|tai) )*`)
+	nameWords = regexp.MustCompile(`^[a-z][a-z'~]*(?: {1,2}[a-z][a-z'~]*){1,5}`)
+	title     = regexp.MustCompile(`^(?:ong|ba)\b`)
+	titled    = regexp.MustCompile(`(?:^|[\s,.])(ong|ba|anh|chi) `)
+	// opening is a note that begins with a name: a common family name and up to three more words.
+	opening     = regexp.MustCompile(`^\s*(?:nguyen|tran|le|pham|hoang|huynh|phan|vu|vo|dang|bui|do|ho|ngo|duong|ly|dinh|trinh|truong|luong|ha|lo|nong|trieu|vi|giang|vang|sung)(?: [a-z]+){1,3} *[,;\t\n(-]`)
+	year        = regexp.MustCompile(`\b(?:19|20)\d\d\b`)
 	wholeNumber = regexp.MustCompile(`^\s*\d{12}\s*$`)
 	// A scanner reads 0 as o, and 1 as l or i.
 	numbers  = regexp.MustCompile(`\b(?:[\doil](?:[ .]?[\doil]){11}|\d{9}|[a-z]\d{7,8})\b`)
 	phones   = regexp.MustCompile(`(?:\+84 ?|\b0)[235789](?:[ .-]?\d){8,9}\b`)
 	dates    = regexp.MustCompile(`\b(\d{1,2})(?: ?[/.-] ?| thang )(\d{1,2})(?: ?[/.-] ?|,? nam )(\d{4})\b|\b(\d{4})-(\d\d)-(\d\d)\b|^\s*(\d\d)(\d\d)(\d{4})\s*$`)
-	unit     = regexp.MustCompile(`\b(?:thon|ban|xom|ap|to|khu|xa|phuong|thi tran|huyen|quan|tinh|thanh pho|tp)\b`)
-	sentence = regexp.MustCompile(`[a-z0-9]{3}\.(?:\s|$)|\.{2}|_|;|, (?:toi|em|xin|muon|can xin|den|so dien|lien he)\b`)
-	request  = regexp.MustCompile(`\b(?:to khai|don de nghi|don xin|giay de nghi|thu tuc|ve viec|v/v|xin lam|xin|muon lam|muon|can lam|de nghi)\b[ :]*([^\n.,;:(]{5,120})`)
+	unit     = regexp.MustCompile(`^ *(?:thon|ban|xom|ap|to|khu|xa|phuong|thi tran|huyen|quan|tinh|thanh pho|tp)\b`)
+	sentence = regexp.MustCompile(`[a-z0-9]{3}\.(?:\s|$)|\.{2}|_|;|\t|, (?:toi|em|xin|muon|can xin|den|so dien|lien he)\b`)
+	request  = regexp.MustCompile(`\b(?:to khai|don de nghi|don xin|giay de nghi|thu tuc|ve viec|v/v|xin lam|xin|muon lam|muon|can lam|de nghi)\b(?: ?\(\d+\))?[ :]*([^\n.,;:(]{5,120})`)
 )
 
 // trimmed is some characters without the spaces and marks around them.
 func (r *reader) trimmed(from, to int) value {
-	const marks = " \n.,;:_|/~-"
+	const marks = " \t\n.,;:_|/~-"
 	from = to - len(strings.TrimLeft(r.plain[from:to], marks))
 	to = from + len(strings.TrimRight(r.plain[from:to], marks))
 	return value{strings.Join(strings.Fields(string(r.Text[from:to])), " "), from, to}
@@ -70,6 +75,9 @@ func (r *reader) name(from, to int) value {
 	small := func(word string) bool { return !unicode.IsUpper([]rune(word)[0]) }
 	if len(parts) == 0 || small(parts[0]) && slices.Contains(notNames, schema.Fold(parts[0])) {
 		return value{}
+	}
+	if len(parts) > 2 && !small(parts[0]) && !small(parts[2]) && (parts[1] == "thị" || parts[1] == "văn") {
+		parts[1] = capitalized(parts[1])
 	}
 	if end := slices.IndexFunc(parts, small); end > 0 {
 		parts = parts[:end]
@@ -136,6 +144,28 @@ func (r *reader) date(from, to int) value {
 	return value{t.Format(time.DateOnly), from + at[0], from + at[1]}
 }
 
+// born reads a date, unless a year comes first: "sinh năm 1970, vào Đảng ngày 3/2/1995".
+func (r *reader) born(from, to int) value {
+	if v := r.date(from, to); v.text != "" && !year.MatchString(r.plain[from:v.from]) {
+		return v
+	}
+	return value{}
+}
+
+const placeName = `(?: (?:\p{Lu}\p{Ll}+|\d{1,3}\b))+`
+
+var hamlet = regexp.MustCompile(`(?:^|[\s,(])((?:[Tt]hôn|[Bb]ản|[Ấấ]p|[Xx]óm|[Bb]uôn|[Tt]ổ|[Kk]hu phố)` + placeName + `(?:,? (?i:xã|phường|huyện|tỉnh|thành phố)` + placeName + `)*)`)
+
+// place finds an address by its form: "thôn Đông, xã Mẫu".
+func (r *reader) place(from, to int) value {
+	text := string(r.Text[from:to])
+	at := hamlet.FindStringSubmatchIndex(text)
+	if at == nil {
+		return value{}
+	}
+	return r.trimmed(from+utf8.RuneCountInString(text[:at[2]]), from+utf8.RuneCountInString(text[:at[3]]))
+}
+
 const maxAddress = 300
 
 // address reads to the end of a sentence or of a line. It goes on in a second line if that has
@@ -145,11 +175,11 @@ func (r *reader) address(from, to int) value {
 	lines := strings.SplitN(r.plain[from:min(to, from+maxAddress)], "\n", 3)
 	text := lines[0]
 	if len(lines) > 1 && !strings.Contains(lines[1], ":") && (strings.HasSuffix(strings.TrimSpace(text), ",") ||
-		strings.Count(text, ",") < 3 && len(lines[1]) < 70 && (strings.Contains(lines[1], ",") || unit.FindString(lines[1]) != "" && strings.HasPrefix(lines[1], unit.FindString(lines[1])))) {
+		strings.Count(text, ",") < 3 && len(lines[1]) < 70 && r.onlyPlaces(from+len(text)+1, lines[1])) {
 		text += "\n" + lines[1]
 	}
 	if at := sentence.FindStringIndex(text); at != nil {
-		text = text[:at[0]+strings.IndexAny(text[at[0]:], "._;,")]
+		text = text[:at[0]+strings.IndexAny(text[at[0]:], "._;,\t")]
 	}
 	v := r.trimmed(from, from+len(text))
 	if first, second, broken := strings.Cut(string(r.Text[v.from:v.to]), "\n"); broken && isPlace(second) {
@@ -159,6 +189,19 @@ func (r *reader) address(from, to int) value {
 		return value{}
 	}
 	return v
+}
+
+// onlyPlaces reports whether each part of a line begins with a unit or is a name, so that it
+// isn't a sentence or the letter's date.
+func (r *reader) onlyPlaces(from int, line string) bool {
+	small := func(word string) bool { return unicode.IsLower([]rune(word)[0]) }
+	for part := range strings.SplitSeq(line, ",") {
+		if !unit.MatchString(part) && slices.ContainsFunc(strings.Fields(string(r.Text[from:from+len(part)])), small) {
+			return false
+		}
+		from += len(part) + 1
+	}
+	return strings.Contains(line, ",") || unit.MatchString(line)
 }
 
 // isPlace reports whether a line begins a new part of an address: with a unit, or a name of two words.
