@@ -19,6 +19,9 @@ func TestAProcedureIsGuessedFromACitizensWords(t *testing.T) {
 	if got := find(words); len(got) == 0 || got[0].Code != birth || got[0].Suggested == nil {
 		t.Fatalf("want a marked guess first, got %+v", got)
 	}
+	if got := find("sang tên sổ đỏ"); len(got) == 0 || got[0].Code != "2.001035" || got[0].Suggested == nil {
+		t.Errorf("want the commune's part of a transfer of land first, got %+v", got)
+	}
 	if got := find("khai sinh"); got[0].Suggested != nil {
 		t.Errorf("a match by name is marked as a guess: %+v", got[0])
 	}

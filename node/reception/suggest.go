@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/procedure"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -52,7 +53,11 @@ func (d *Desk) Procedures(words string, limit int) ([]Asked, error) {
 }
 
 // Named returns the procedure that some words name, without guessing; "" if there is none.
+// One syllable names none: too many have it.
 func (d *Desk) Named(words string) (code, name string) {
+	if len(strings.Fields(words)) < 2 {
+		return "", ""
+	}
 	found, err := d.Procedures(words, 1)
 	if err != nil || len(found) == 0 || found[0].Guess != nil {
 		return "", ""
@@ -67,7 +72,18 @@ func (d *Desk) Named(words string) (code, name string) {
 
 // byAccident reports whether the words are only scattered over the name of a rare procedure.
 func byAccident(words string, f procedures.Found, list *procedures.List) bool {
-	return !f.Own && !f.Province && list.Said(f.Code) == nil && !strings.Contains(fold(f.Code+" "+f.Name+" "+f.Field), fold(words))
+	return !f.Own && !f.Province && (list.Said(f.Code) == nil || transfersLand(words)) && !strings.Contains(fold(f.Code+" "+f.Name+" "+f.Field), fold(words))
+}
+
+// landContract is the commune's part in a transfer of land, which citizens often ask for.
+var landContract = infer.Suggestion[string]{Value: "2.001035", Score: 0.8, Why: node.Text{
+	VI: "xã chứng thực hợp đồng; việc sang tên làm ở văn phòng đăng ký đất đai",
+	EN: "the commune certifies the contract; the land registration office enters the new owner",
+}}
+
+func transfersLand(words string) bool {
+	said := " " + fold(words) + " "
+	return strings.Contains(said, " sang ten ") && slices.ContainsFunc([]string{" so do ", " so hong ", " bia do ", " ten nha "}, func(what string) bool { return strings.Contains(said, what) })
 }
 
 // guess asks the model, and leaves out what the office doesn't receive any more.
@@ -80,6 +96,9 @@ func (d *Desk) guess(words string, list *procedures.List, own []procedures.Own) 
 		return nil, err
 	}
 	best := model.Suggest(words, maxGuesses)
+	if transfersLand(words) {
+		best = []infer.Suggestion[string]{landContract}
+	}
 	for _, s := range best {
 		if best[0].Score < minBest || s.Score < minGuess {
 			break
