@@ -9,7 +9,6 @@ import (
 	"errors"
 	"flag"
 	"fmt"
-	"log/slog"
 	"net"
 	"os"
 	"os/exec"
@@ -71,7 +70,7 @@ func (r *rollout) sign(version, file string, more ...string) {
 // in makes the nodes for a test.
 func (r rollout) in(t *testing.T) *rollout {
 	r.commune = communeIn(t, t.TempDir())
-	r.must(demo.Make(t.Context(), r.dir, demo.Order{Seed: 1, Now: time.Now()}, rand.Reader, slog.New(slog.DiscardHandler)))
+	r.must(demo.Empty(t.Context(), r.dir, time.Now(), rand.Reader))
 	r.must(demo.Address(r.dir, "127.0.0.1:0"))
 	for _, p := range r.places() {
 		p.program = *older
