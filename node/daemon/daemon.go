@@ -66,6 +66,8 @@ type Options struct {
 	// doesn't change its program. Slots are those of a machine that boots whole images.
 	Again func()
 	Slots update.Slots
+	// AwaitLock is how long to wait for another command to leave the directory.
+	AwaitLock time.Duration
 }
 
 // Daemon is an open node.
@@ -181,11 +183,17 @@ func (d *Daemon) Close() error {
 
 func (d *Daemon) onClose(f func() error) { d.closers = append(d.closers, f) }
 
+const lockAgain = 200 * time.Millisecond
+
 func (d *Daemon) lock() error {
 	if _, err := ReadConfig(d.dir); err != nil {
 		return err // before a lock file makes a directory of a mistyped name
 	}
 	unlock, err := Lock(d.dir)
+	for left := d.opts.AwaitLock; left > 0 && node.CodeOf(err) == node.Unavailable; left -= lockAgain {
+		<-time.After(lockAgain)
+		unlock, err = Lock(d.dir)
+	}
 	if err != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"runtime"
 	"runtime/debug"
+	"time"
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
@@ -18,6 +19,10 @@ import (
 
 // errTold is the failure of a launched program, which has said why.
 var errTold = errors.New("the program has ended with an error")
+
+// betweenPrograms is how long a program waits for a command that took the directory while one
+// program gave way to another. Nobody is there to start it again.
+const betweenPrograms = 5 * time.Minute
 
 // launch runs the node with the program that its shelf names, which at first is this one.
 func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) error {
@@ -30,12 +35,16 @@ func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) err
 	if err != nil {
 		return err
 	}
+	if state, _ := shelf.State(); state.Running != nil {
+		opts.AwaitLock = betweenPrograms
+	}
 	l := update.Launcher{
 		Shelf: shelf, Version: version, Format: func() uint32 { return daemon.StoreFormat(r.Dir) },
 		Args: os.Args[1:], Line: line, Out: os.Stdout, Err: os.Stderr, Patience: update.TrialTime,
 		Installed: func(ctx context.Context) error {
 			err := r.serve(ctx, c, opts)
 			if errors.Is(err, update.ErrAgain) {
+				opts.AwaitLock = betweenPrograms
 				runtime.GC() // the first round only empties the pools
 				debug.FreeOSMemory()
 			}
@@ -63,6 +72,7 @@ func (r runCmd) launched(ctx context.Context, c *console) error {
 		return fmt.Errorf("hear from the launcher: %w", err)
 	}
 	opts := options(c, r.Packs)
+	opts.AwaitLock = betweenPrograms
 	if opts.Secrets, err = keyring.Handed(line); err != nil {
 		return err
 	}

@@ -175,7 +175,7 @@ func (c *console) outcomes(all []updates.Outcome) {
 		}
 		c.say("%s", "%s", line)
 		for _, r := range o.Machines {
-			c.say("    %s, %s: %s", "    %s, %s: %s", r.Name, c.when(r.AtMS), strings.TrimSpace(c.text(r.Text())+" "+r.Detail))
+			c.say("    %s, %s: %s", "    %s, %s: %s", r.Name, c.when(r.AtMS), strings.TrimSuffix(c.text(r.Text())+"; "+r.Detail, "; "))
 		}
 	}
 }

@@ -2,8 +2,8 @@
 export const updateVi = {
   running: 'Máy này đang chạy bản {{version}}.',
   former: 'Bản trước, {{version}}, vẫn được giữ để quay về.',
-  none: 'Tỉnh chưa gửi bản cập nhật nào.',
-  offered: 'Tỉnh đã gửi bản {{version}}',
+  none: 'Chưa có bản cập nhật nào tới máy này.',
+  offered: 'Bản mới nhất: {{version}}',
   withdrawn: 'Tỉnh đã rút bản {{version}}',
   self: 'máy này',
   fetched: '{{have}} trên {{all}}',
@@ -16,8 +16,8 @@ export const updateVi = {
 export const updateEn: typeof updateVi = {
   running: 'This machine runs {{version}}.',
   former: 'The former one, {{version}}, is kept to go back to.',
-  none: 'The province has sent no update yet.',
-  offered: 'The province has sent {{version}}',
+  none: 'No update has reached this machine yet.',
+  offered: 'Newest release: {{version}}',
   withdrawn: 'The province has taken back {{version}}',
   self: 'this machine',
   fetched: '{{have}} of {{all}}',

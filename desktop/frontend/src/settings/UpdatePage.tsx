@@ -34,9 +34,11 @@ export function UpdatePage() {
           {data.ready && (
             <>
               <p>{t('update.nowHow')}</p>
-              <Button disabled={now.isPending} onClick={() => now.mutate()}>
-                {t('update.now')}
-              </Button>
+              <div className={css.places}>
+                <Button disabled={now.isPending} onClick={() => now.mutate()}>
+                  {t('update.now')}
+                </Button>
+              </div>
             </>
           )}
           <p role="status">{now.isSuccess && data.running !== data.offered && t('update.asked')}</p>

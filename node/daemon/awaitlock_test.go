@@ -1,0 +1,27 @@
+package daemon
+
+import (
+	"crypto/rand"
+	"errors"
+	"testing"
+	"testing/synctest"
+	"time"
+)
+
+func TestANewProgramWaitsForACommandThatCameBetween(t *testing.T) {
+	dir := t.TempDir()
+	if _, err := Found(t.Context(), dir, Founding{Commune: "01290", Machine: "Hộp", Officer: "Nông Thị Mẫu", HTTP: "127.0.0.1:0"}, Options{Rand: rand.Reader}); err != nil {
+		t.Fatal(err)
+	}
+	synctest.Test(t, func(t *testing.T) {
+		unlock, err := Lock(dir)
+		if err != nil {
+			t.Fatal(err)
+		}
+		time.AfterFunc(time.Second, func() { _ = unlock() })
+		d := unopened(dir, Options{AwaitLock: time.Minute})
+		if err := errors.Join(d.lock(), d.Close()); err != nil {
+			t.Error(err)
+		}
+	})
+}
