@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/procedure"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -41,7 +40,7 @@ func (d *Desk) Procedures(words string, limit int) ([]Asked, error) {
 	}
 	guessed, err := d.guess(words, list, own)
 	order := slices.Concat(found, guessed)
-	if len(found) > 0 && byAccident(words, found[0].Found, list) {
+	if len(found) > 0 && byAccident(words, found[0].Found, guessed, list) {
 		order = slices.Concat(guessed, found)
 	}
 	for _, a := range order {
@@ -70,20 +69,12 @@ func (d *Desk) Named(words string) (code, name string) {
 	return f.Code, cmp.Or(f.Short, f.Name)
 }
 
-// byAccident reports whether the words are only scattered over the name of a rare procedure.
-func byAccident(words string, f procedures.Found, list *procedures.List) bool {
-	return !f.Own && !f.Province && (list.Said(f.Code) == nil || transfersLand(words)) && !strings.Contains(fold(f.Code+" "+f.Name+" "+f.Field), fold(words))
-}
-
-// landContract is the commune's part in a transfer of land, which citizens often ask for.
-var landContract = infer.Suggestion[string]{Value: "2.001035", Score: 0.8, Why: node.Text{
-	VI: "xã chứng thực hợp đồng; việc sang tên làm ở văn phòng đăng ký đất đai",
-	EN: "the commune certifies the contract; the land registration office enters the new owner",
-}}
-
-func transfersLand(words string) bool {
-	said := " " + fold(words) + " "
-	return strings.Contains(said, " sang ten ") && slices.ContainsFunc([]string{" so do ", " so hong ", " bia do ", " ten nha "}, func(what string) bool { return strings.Contains(said, what) })
+// byAccident reports whether the words are only scattered over the name of a procedure, which
+// is a rare one or not the one that the model is sure of.
+func byAccident(words string, f procedures.Found, guessed []Asked, list *procedures.List) bool {
+	said := list.Said(f.Code)
+	doubted := said == nil || len(guessed) > 0 && guessed[0].Code != f.Code && guessed[0].Guess.Score >= minBesideRecords
+	return doubted && !f.Own && !f.Province && !strings.Contains(fold(strings.Join(append([]string{f.Code, f.Name, f.Field}, said...), " ")), fold(words))
 }
 
 // guess asks the model, and leaves out what the office doesn't receive any more.
@@ -96,9 +87,6 @@ func (d *Desk) guess(words string, list *procedures.List, own []procedures.Own) 
 		return nil, err
 	}
 	best := model.Suggest(words, maxGuesses)
-	if transfersLand(words) {
-		best = []infer.Suggestion[string]{landContract}
-	}
 	for _, s := range best {
 		if best[0].Score < minBest || s.Score < minGuess {
 			break

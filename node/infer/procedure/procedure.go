@@ -27,6 +27,10 @@ const (
 	HeldOutSection  = "procedure/heldout"  // lines of SET, CODE and QUESTION, with tabs between
 )
 
+// None is the class of what people often ask for and the list lacks, such as a passport. It is
+// never suggested, but takes the score from procedures that sound alike.
+const None = "none"
+
 // Head is the small part of the model, which is read into memory.
 type Head struct {
 	Codes   []string
@@ -78,6 +82,9 @@ func (m *Model) Suggest(text string, limit int) []infer.Suggestion[string] {
 		votes[unit] = votes[unit]/max(length, minLength) + bias
 	}
 	chances := m.head.Chances(votes)
+	if none := slices.Index(m.head.Codes, None); none >= 0 {
+		chances[none] = -1
+	}
 	var best []infer.Suggestion[string]
 	for _, i := range largest(chances, limit) {
 		best = append(best, infer.Suggestion[string]{Value: m.head.Codes[i], Score: infer.Round(chances[i]), Why: m.why(i, words, features)})

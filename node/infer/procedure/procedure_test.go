@@ -22,6 +22,9 @@ func TestSuggest(t *testing.T) {
 			t.Errorf("%.40s: got %+v, want %s because of %q", c.words, got, c.code, c.why)
 		}
 	}
+	if got := m.Suggest("tôi muốn làm hộ chiếu", 1); got[0].Score > 0.15 {
+		t.Errorf("no commune makes passports, but got %+v", got)
+	}
 	for _, words := range []string{"", " ?", "qwxz zzxw"} {
 		if got := m.Suggest(words, 3); got != nil {
 			t.Errorf("%q: got %+v", words, got)

@@ -62,7 +62,7 @@ export const aiEn: typeof aiVi = {
   choose: 'Tab goes to a yellow word, ↓ chooses its accents.',
   urgent: 'Urgent',
   elsewhere: 'The commune may not be competent for this.',
-  reported_one: 'One person seems to have reported this already',
+  reported_one: '{{count}} person seems to have reported this already',
   reported_other: '{{count}} people seem to have reported this already',
   paper: 'Read from a paper',
   paperHint: 'Have a paper? Paste its text here, or drop a photo, a scan or an identity card',

@@ -52,6 +52,11 @@ func Train(corpus fs.FS) (models.Sections, error) {
 		}
 		all = append(all, c)
 	}
+	none := class{Found: procedures.Found{Code: procedure.None, Field: procedure.None}}
+	for _, text := range questions[procedure.None] {
+		none.texts = append(none.texts, procedure.Words(text))
+	}
+	all = append(all, none)
 	l := newLearner(all, readNotions(all))
 	l.learn()
 	for i, c := range all {
@@ -64,7 +69,7 @@ func Train(corpus fs.FS) (models.Sections, error) {
 	return models.Sections{procedure.HeadSection: string(head), procedure.FeaturesSection: string(features), procedure.HeldOutSection: heldOut}, err
 }
 
-// Phrases yields the model-written phrases, each with the code of its procedure.
+// Phrases yields the model-written phrases, each with the code of its procedure or procedure.None.
 func Phrases() iter.Seq2[string, string] { return entries(phrasesFile) }
 
 // class is a procedure and the texts that mean it.
