@@ -6,8 +6,10 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -45,6 +47,7 @@ func (s *story) travel(ctx context.Context, all []*neighbour, o Order, pack *sch
 	if r.room, err = os.MkdirTemp("", "vungxa-demo-"); err != nil {
 		return fmt.Errorf("make room for the neighbours' saves: %w", err)
 	}
+	defer debug.SetMemoryLimit(debug.SetMemoryLimit(math.MaxInt64)) // that of one office, and here are all
 	defer func() {
 		for _, t := range r.offices {
 			err = errors.Join(err, t.close())
