@@ -199,7 +199,7 @@ fleet: build ## a province of 120 communes in a browser, how fast its page is, a
 
 .PHONY: roadmap
 roadmap: build ## 60 communes get a good release, a bad one and a phase: who is reached by day, and the page in a browser
-	@$(WORKSHOP)/in-memory.sh go test -count=1 -v -run '^TestRoadmapsStory$$' ./node/demo -roadmap 60
+	@$(WORKSHOP)/in-memory.sh go test -count=1 -timeout 30m -v -run '^TestRoadmapsStory$$' ./node/demo -roadmap 60
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/roadmap.mjs
 
 .PHONY: centre

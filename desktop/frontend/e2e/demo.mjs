@@ -9,7 +9,7 @@ const readyWithinMs = 180_000
 const goneWithinMs = 30_000
 
 /** Resolves to {nodes: {box, laptop, province}, stop}; each node is {name, role, url, sign_in}. */
-export async function startDemo(binary, flags = []) {
+export async function startDemo(binary, flags = [], withinMs = readyWithinMs) {
   const dir = await mkdtemp(join(tmpdir(), 'vungxa-story-'))
   const child = spawn(binary, ['demo', '--dir', join(dir, 'var'), '--listen', '127.0.0.1:0', '--json', ...flags], { stdio: ['ignore', 'pipe', 'pipe'] })
   const said = []
@@ -19,7 +19,7 @@ export async function startDemo(binary, flags = []) {
     await rm(dir, { recursive: true, force: true })
   }
   try {
-    const { nodes } = JSON.parse(await firstLine(child, said))
+    const { nodes } = JSON.parse(await firstLine(child, said, withinMs))
     return { nodes: Object.fromEntries(nodes.map((node) => [node.role, node])), stop, said }
   } catch (error) {
     await stop()
@@ -27,10 +27,10 @@ export async function startDemo(binary, flags = []) {
   }
 }
 
-export function firstLine(child, said) {
+export function firstLine(child, said, withinMs = readyWithinMs) {
   return new Promise((resolve, reject) => {
     const fail = (why) => reject(new Error(`the demo did not start: ${why}\n${said.join('')}`))
-    const timer = setTimeout(() => fail(`not ready after ${readyWithinMs / 1000} s`), readyWithinMs)
+    const timer = setTimeout(() => fail(`not ready after ${withinMs / 1000} s`), withinMs)
     child.once('error', (error) => fail(error.message))
     child.once('exit', (code) => fail(`exit code ${code}`))
     createInterface({ input: child.stdout }).once('line', (line) => {

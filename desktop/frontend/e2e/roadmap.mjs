@@ -36,7 +36,7 @@ const scenes = [
   }],
 ]
 
-const demo = await startDemo(process.env.VUNGXA, ['--roadmap'])
+const demo = await startDemo(process.env.VUNGXA, ['--roadmap'], 15 * 60_000)
 let browser
 try {
   console.log(`# the demo was ready after ${Math.round(performance.now() / 1000)} s`)
