@@ -189,7 +189,7 @@ func (s *Shelf) Sweep(parts []Part) error {
 		kept[p.Hash.String()] = true
 	}
 	for _, p := range []*Program{state.Former, state.Running, state.Next} {
-		if p != nil && !state.Image {
+		if p != nil && (p == state.Next || !state.Image) { // the other images lie in slots
 			kept[p.name()] = true
 		}
 	}
