@@ -88,9 +88,9 @@ func one(b bool) int {
 }
 
 // Next returns what follows from the evidence, if anything does. Faults also stop a rollout that
-// was done, so that somebody looks at them.
+// was done or paused, so that somebody looks at them.
 func (r *Rollout) Next(now time.Time) (e RolloutEvent, due bool) {
-	if r.State != Going && r.State != Done {
+	if r.State == Stopped || r.State == Back {
 		return e, false
 	}
 	if e, due = r.gathered(); !due && r.State == Going {

@@ -127,10 +127,10 @@ func (r *Rollout) turn(e RolloutEvent) {
 		}
 		r.Open, r.openedMS = r.Open+1, append(r.openedMS, e.AtMS)
 	case Resumed:
-		r.State, r.EndedMS = Going, 0
 		for i, c := range r.Recipients {
-			r.Recipients[i].accepted = c.State == Fault
+			r.Recipients[i].accepted = c.accepted || r.State == Stopped && c.State == Fault
 		}
+		r.State, r.EndedMS = Going, 0
 	case Paused, Stopped:
 		r.State, r.EndedMS = e.What, 0
 	case Done, Back:

@@ -111,6 +111,15 @@ func TestAcceptedFaultsStopNothingAgain(t *testing.T) {
 	}
 }
 
+func TestAPauseHidesNoFaults(t *testing.T) {
+	r := hearing("wwwFF")
+	for _, what := range []string{Paused, Resumed} {
+		if r.Apply(RolloutEvent{What: what}); next(r) != "stopped[]" {
+			t.Errorf("%s: %s", what, next(r))
+		}
+	}
+}
+
 func TestReachedByDay(t *testing.T) {
 	if got := fmt.Sprint(hearing("wtF.").ByDay(began.AddDate(0, 0, 2))); got != "[{0 0} {2 1} {2 1}]" {
 		t.Error(got)
