@@ -32,7 +32,7 @@ func (c releaseCargo) hold(ctx context.Context, by string, r *rollout) error {
 	if err != nil || len(spared) == 0 {
 		return err
 	}
-	return c.Releases.Withdraw(ctx, by, r.Subject, spared)
+	return c.Releases.Hold(ctx, by, r.Subject, spared)
 }
 
 func (c releaseCargo) evidence(r *rollout) (map[string]waves.Evidence, error) {
@@ -40,11 +40,13 @@ func (c releaseCargo) evidence(r *rollout) (map[string]waves.Evidence, error) {
 	said := map[string]waves.Evidence{}
 	for _, o := range outcomes {
 		e := waves.Evidence{Returned: o.State == updates.Back}
-		switch o.State {
-		case updates.Running:
-			e.TookMS = max(1, o.AtMS)
-		case updates.Failed:
+		switch {
+		case o.State == updates.Failed:
 			e.Fault = cmp.Or(string(o.Reason), string(updates.Failed))
+		case o.Withdrawn && r.State == waves.Going: // by the command line: that must open no wave
+			e.Returned = true
+		case o.State == updates.Running:
+			e.TookMS = max(1, o.AtMS)
 		}
 		for _, m := range o.Machines {
 			if m.State == o.State {

@@ -190,6 +190,10 @@ func (s *step) withdrawn(o offer) error {
 	case !s.Node.Reopens():
 		return s.say(o, Report{State: Running, Reason: update.Locked})
 	}
+	if working, err := s.Node.Working(); !o.atOnce && (working || err != nil) {
+		s.waits = true
+		return errors.Join(err, s.say(o, Report{State: Running}))
+	}
 	err := s.shelf.Back(s.Format, "", "")
 	if errors.Is(err, update.ErrNoWayBack) {
 		return s.say(o, Report{State: Running, Reason: update.Format})
@@ -214,6 +218,12 @@ func (s *step) pursue(o offer, all []offer) (fit bool, err error) {
 		return true, err
 	}
 	m, f, why := s.judge(o, keys)
+	// A seldom connected office gets two releases at once, which is no fault of the later one.
+	if why == update.Minimum && slices.ContainsFunc(all, func(step offer) bool {
+		return !step.withdrawn && update.Compare(step.version, m.Minimum) >= 0 && update.Compare(step.version, o.version) < 0
+	}) {
+		return false, s.say(o, Report{State: Waiting, Reason: why})
+	}
 	if why != "" {
 		return false, s.say(o, Report{State: Failed, Reason: why})
 	}
@@ -222,7 +232,7 @@ func (s *step) pursue(o offer, all []offer) (fit bool, err error) {
 	if err != nil || s.ended {
 		return true, err
 	}
-	s.waits = r.State == Waiting
+	s.waits = s.waits || r.State == Waiting
 	return true, s.say(o, r)
 }
 

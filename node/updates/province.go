@@ -202,14 +202,23 @@ func save(by string, scope crdt.Scope, change engine.Change) engine.Save {
 // Withdraw takes a version back from some communes, or from all if none is named. Machines that run
 // it return to their former program as soon as they hear of it, also in office hours.
 func (p *Province) Withdraw(ctx context.Context, by, version string, communes []string) error {
+	return p.withdraw(ctx, by, version, communes, true)
+}
+
+// Hold is Withdraw, but a machine that runs the version already returns outside office hours.
+func (p *Province) Hold(ctx context.Context, by, version string, communes []string) error {
+	return p.withdraw(ctx, by, version, communes, false)
+}
+
+func (p *Province) withdraw(ctx context.Context, by, version string, communes []string, atOnce bool) error {
 	all, err := readOffers(p.Records)
 	if err != nil {
 		return err
 	}
 	var saves []engine.Save
 	for _, o := range all {
-		if o.version == version && !o.withdrawn && (len(communes) == 0 || slices.Contains(communes, o.commune())) {
-			saves = append(saves, save(by, o.record.Scope, engine.Change{Collection: Offers, Record: &o.record.ID, Values: map[string]any{"DaRut": true}}))
+		if o.version == version && (!o.withdrawn || atOnce && !o.atOnce) && (len(communes) == 0 || slices.Contains(communes, o.commune())) {
+			saves = append(saves, save(by, o.record.Scope, engine.Change{Collection: Offers, Record: &o.record.ID, Values: map[string]any{"DaRut": true, "Ngay": atOnce}}))
 		}
 	}
 	_, err = p.SaveIn(ctx, saves)

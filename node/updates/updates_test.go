@@ -205,6 +205,36 @@ func TestUpAndBack(t *testing.T) {
 	w.givesWay()
 }
 
+func TestAHoldRestartsNobodyInOfficeHours(t *testing.T) {
+	for name, then := range map[string]func(*world){
+		"the office closes": func(w *world) { w.working = false },
+		"it is withdrawn":   func(w *world) { w.must(w.province.Withdraw(w.Context(), "admin", "1.1.0", nil)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := waiting(t)
+			w.givesWay()
+			w.start("1.1.0", nil)
+			w.working = true
+			w.must(w.province.Hold(t.Context(), "admin", "1.1.0", nil))
+			if waits, err := w.machine.Step(t.Context()); err != nil || !waits || w.again {
+				t.Fatalf("it waits: %v, and gives way: %v (%v)", waits, w.again, err)
+			}
+			then(w)
+			w.givesWay()
+		})
+	}
+}
+
+func TestTwoReleasesAtOnce(t *testing.T) {
+	w := waiting(t)
+	w.offer("1.2.0", releaseKey, func(m *update.Manifest) { m.Minimum = "1.1.0" })
+	w.hears("1.2.0", updates.Waiting, update.Minimum)
+	w.start("1.1.0", nil)
+	w.hears("1.2.0", updates.Fetching, "")
+	w.start("1.2.0", nil)
+	w.hears("1.2.0", updates.Running, "")
+}
+
 func TestWhatAMachineRefuses(t *testing.T) {
 	for why, offer := range map[updates.Reason]func(*world){
 		update.Minimum: func(w *world) { w.offer("1.1.0", releaseKey, func(m *update.Manifest) { m.Minimum = "1.0.5" }) },
@@ -305,10 +335,18 @@ func TestAnImageGoesIntoASlot(t *testing.T) {
 	take()
 	w.start("1.1.0", nil)
 	take()
-	w.must(w.province.Withdraw(t.Context(), "admin", "1.1.0", nil))
+	w.working = true
+	w.offer("1.2.0", releaseKey, nil)
+	w.hears("1.2.0", updates.Waiting, update.Hours)
+	w.working = false
 	w.givesWay()
 	take()
-	if want := []string{"install", "good", "back"}; !slices.Equal(orders, want) {
+	w.start("1.2.0", nil)
+	take()
+	w.must(w.province.Withdraw(t.Context(), "admin", "1.2.0", nil))
+	w.givesWay()
+	take()
+	if want := []string{"install", "good", "install", "good", "back"}; !slices.Equal(orders, want) {
 		t.Errorf("the orders are %v; want %v", orders, want)
 	}
 }
