@@ -21,6 +21,9 @@ const (
 	Launched = "VUNGXA_LAUNCHED"
 	// ExitAgain is the exit code of a program that has changed the State.
 	ExitAgain = 75
+	// ExitMendable is that of a wrong password, or a port that is taken: the former program would
+	// say the same. Any other failure counts as a crash.
+	ExitMendable = 1
 )
 
 // TrialTime is how long a program has to prove itself.
@@ -107,7 +110,7 @@ func (l *Launcher) choose(asked bool) (p *Program, trial bool) {
 	s := l.Shelf
 	state, _ := s.State() // what can't be read is the installed program's turn
 	if state.Running != nil && Compare(l.Version, state.Running.Version) >= 0 {
-		_ = s.change(func(state *State) error { *state = State{}; return nil }) // a package has overtaken it
+		_ = s.change(func(state *State) error { *state = State{Failure: state.Failure}; return nil }) // a package has overtaken it
 		return nil, false
 	}
 	if asked && state.Trial {
@@ -147,13 +150,16 @@ func (l *Launcher) start(ctx context.Context, p *Program, trial bool) error {
 		return errFailed
 	case code == ExitAgain:
 		return ErrAgain
-	case code == 1: // a wrong password, a port that is taken: the former would say the same
+	case code == ExitMendable:
 		return err
 	}
 	if state, _ := l.Shelf.State(); state.Running == nil || state.Running.Hash != p.Hash {
 		return errFailed // it had given way already
 	}
-	return l.crashed(err)
+	if _, stuck := l.Shelf.Crashed(l.Format(), err.Error()); stuck != nil {
+		return fmt.Errorf("the program has crashed (%s): %w", err.Error(), stuck)
+	}
+	return errFailed
 }
 
 func (l *Launcher) unproved(p *Program) bool {
@@ -196,10 +202,10 @@ func (l *Launcher) watch(ctx context.Context, p *Program, trial bool) (hung bool
 	}
 }
 
-// crashed counts a crash of the running program, and goes back after too many.
-func (l *Launcher) crashed(how error) error {
-	s, often := l.Shelf, false
-	err := s.change(func(state *State) error {
+// Crashed counts a crash of the running program, and goes back after too many.
+func (s *Shelf) Crashed(format uint32, how string) (back bool, err error) {
+	often := false
+	err = s.change(func(state *State) error {
 		now := s.now()
 		state.CrashesMS = slices.DeleteFunc(append(state.CrashesMS, now.UnixMilli()), func(ms int64) bool {
 			return now.Sub(time.UnixMilli(ms)).Abs() > crashesWithin
@@ -209,12 +215,9 @@ func (l *Launcher) crashed(how error) error {
 		return nil
 	})
 	if err == nil && often {
-		err = s.Back(l.Format(), Crashes, how.Error())
+		err = s.Back(format, Crashes, how)
 	}
-	if err != nil {
-		return fmt.Errorf("the program has crashed (%s): %w", how.Error(), err)
-	}
-	return errFailed
+	return often && err == nil, err
 }
 
 // Greet runs a program's command `version`, which disturbs nobody, and says if it doesn't answer

@@ -17,8 +17,11 @@ type Slots interface {
 	Back() error
 }
 
-// SlotVariable names the running image to a node that was started from one.
-const SlotVariable = "VUNGXA_SLOT"
+// What a node that was started from an image finds in its environment.
+const (
+	SlotVariable    = "VUNGXA_SLOT"    // the running image
+	CrashedVariable = "VUNGXA_CRASHED" // how the node before it ended, if that was a crash
+)
 
 // Order is what a node wants of the first process of its machine, which alone may write the slots.
 type Order struct {

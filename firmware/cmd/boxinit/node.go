@@ -124,10 +124,11 @@ func (b *box) stopNode() {
 
 // keep starts the node again whenever it ends, and ever more seldom.
 func (b *box) keep(ctx context.Context, up func()) {
+	crashed := ""
 	for pause := 5 * time.Second; ; pause = min(2*pause, 5*time.Minute) {
 		b.waitForKey(ctx)
 		began := time.Now()
-		err := b.runNode(ctx, up)
+		err := b.runNode(ctx, crashed, up)
 		b.watchdog.rest()
 		if ctx.Err() != nil {
 			return
@@ -135,8 +136,13 @@ func (b *box) keep(ctx context.Context, up func()) {
 		if b.obey() {
 			b.restart()
 		}
-		if exit := (*exec.ExitError)(nil); errors.As(err, &exit) && exit.ExitCode() == update.ExitAgain && !b.onTrial() {
+		crashed = ""
+		switch exit := (*exec.ExitError)(nil); {
+		case !errors.As(err, &exit) || exit.ExitCode() == update.ExitMendable:
+		case exit.ExitCode() == update.ExitAgain && !b.onTrial():
 			continue // the slots are as they were, which the node sees and tells the province
+		default:
+			crashed = exit.Error()
 		}
 		b.say("Chương trình đã dừng: %v", "The program has stopped: %v", err)
 		b.failTrial()
@@ -152,11 +158,12 @@ func (b *box) keep(ctx context.Context, up func()) {
 }
 
 // runNode runs it once. A version that has proved itself may take any time to open its store.
-func (b *box) runNode(ctx context.Context, up func()) error {
+func (b *box) runNode(ctx context.Context, crashed string, up func()) error {
 	if b.onTrial() {
 		b.watchdog.expect(b.patience)
 	}
 	cmd := b.command(ctx, keyed("run", "--json")...)
+	cmd.Env = append(cmd.Env, update.CrashedVariable+"="+crashed)
 	said := &lastWords{}
 	cmd.Stderr = said
 	out, err := cmd.StdoutPipe()

@@ -9,6 +9,7 @@ import (
 	"os/exec"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/firmware/update"
@@ -29,7 +30,12 @@ func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) err
 	shelf := daemon.ShelfOf(r.Dir, opts)
 	if image := os.Getenv(update.SlotVariable); image != "" {
 		opts.Slots = update.Ordering{Shelf: shelf, Running: image, Version: version}
-		return r.serve(ctx, c, opts)
+		if how := os.Getenv(update.CrashedVariable); how != "" {
+			if back, _ := shelf.Crashed(daemon.StoreFormat(r.Dir), how); back { // else this one has to go on
+				return errors.Join(update.ErrAgain, opts.Slots.Back())
+			}
+		}
+		return watched(r.serve(ctx, c, opts))
 	}
 	line, err := keyring.Hand(opts.Secrets)
 	if err != nil {
@@ -58,7 +64,7 @@ func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) err
 			"another program is using the directory %s; close it first, or choose another directory", r.Dir)
 	case errors.Is(err, update.ErrForeign):
 		return node.Errorf(node.Forbidden, "Thư mục %s là của người dùng khác. Hãy chạy lệnh bằng người dùng đó.", "the directory %s belongs to another user; run the command as that user", r.Dir)
-	case errors.As(err, &exit) && exit.ExitCode() == exitFailed:
+	case errors.As(err, &exit) && (exit.ExitCode() == exitFailed || exit.ExitCode() == exitBroken):
 		return errTold
 	}
 	return err
@@ -76,5 +82,19 @@ func (r runCmd) launched(ctx context.Context, c *console) error {
 	if opts.Secrets, err = keyring.Handed(line); err != nil {
 		return err
 	}
-	return r.serve(untilEOF(ctx, in), c, opts)
+	return watched(r.serve(untilEOF(ctx, in), c, opts))
+}
+
+// broken is a failure that whoever has started this program is to count as a crash.
+type broken struct{ error }
+
+func (b broken) Unwrap() error { return b.error }
+
+// watched marks what no password, flag or closed program mends, such as a store that this version
+// fails to convert: the former version may well run.
+func watched(err error) error {
+	if err == nil || slices.Contains([]node.Code{node.Unauthenticated, node.Unavailable, node.Invalid}, node.CodeOf(err)) {
+		return err
+	}
+	return broken{err}
 }
