@@ -17,8 +17,11 @@ const (
 	segmentOverhead = 5
 )
 
-// kindSegments is the only kind of command so far: segments to be applied.
-const kindSegments = 1
+// Kinds of commands.
+const (
+	kindSegments = 1 // to be applied
+	kindItem     = 2 // to be written (items.go)
+)
 
 type command struct {
 	_        struct{} `cbor:",toarray"`

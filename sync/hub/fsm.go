@@ -15,9 +15,16 @@ import (
 // fsm is raft's state machine: it hands commands to the store, once each.
 type fsm struct {
 	store   Store
+	items   Items
 	sealer  Sealer
 	epoch   uint64
 	applied atomic.Uint64 // written by raft's own goroutine
+
+	moved   signal       // applied has
+	changed signal       // who leads, or what follows
+	stuck   atomic.Int32 // how many wait for room on the disk
+	filling atomic.Bool  // raft's log was found empty, and hasn't caught up yet
+	waits   bool         // for room while a snapshot is restored too: not while the hub is being opened
 
 	once   sync.Once
 	err    error         // set before broken closes
@@ -51,40 +58,73 @@ func (f *fsm) Apply(l *raft.Log) any {
 	if l.Index <= f.applied.Load() {
 		return nil // repeated after a restart
 	}
-	segments, err := f.open(l.Data)
+	segments, item, err := f.open(l.Data)
 	if err != nil {
 		return f.fail(fmt.Errorf("hub: command %d: %w", l.Index, err))
 	}
-	if err := f.put(l.Index, segments); err != nil {
+	written := true
+	if item != nil {
+		err = f.patiently(func() (err error) {
+			written, err = f.write(item)
+			return err
+		})
+	}
+	if err == nil {
+		err = f.patiently(func() error { return f.store.ApplySegments(l.Index, segments) })
+	}
+	if err != nil {
 		return f.fail(fmt.Errorf("hub: command %d: store: %w", l.Index, err))
 	}
-	f.applied.Store(l.Index)
+	f.reached(l.Index)
+	if !written {
+		return ErrChanged
+	}
 	return nil
 }
 
-// put has the store make a command durable. While it can't store anything (ErrReadOnly)
+func (f *fsm) reached(index uint64) {
+	f.applied.Store(index)
+	f.moved.tell()
+}
+
+// patiently has the store make something durable. While it can't store anything (ErrReadOnly)
 // the command waits, and all that come after it: it is raft's to keep them.
-func (f *fsm) put(index uint64, segments []*wire.Segment) error {
-	for {
-		err := f.store.ApplySegments(index, segments)
-		if !errors.Is(err, ErrReadOnly) {
-			return err
-		}
+func (f *fsm) patiently(put func() error) error {
+	err := put()
+	if errors.Is(err, ErrReadOnly) {
+		defer f.sticks()()
+	}
+	for ; errors.Is(err, ErrReadOnly); err = put() {
 		select {
 		case <-f.closing:
 			return err
 		case <-time.After(f.again):
 		}
 	}
+	return err
 }
 
-// open unseals a command and reads it.
-func (f *fsm) open(sealed []byte) ([]*wire.Segment, error) {
+// sticks notes that something waits for room, until what it returns is called.
+func (f *fsm) sticks() (over func()) {
+	f.stuck.Add(1)
+	f.changed.tell()
+	return func() {
+		f.stuck.Add(-1)
+		f.changed.tell()
+	}
+}
+
+// open unseals a command and reads it: segments, or an item.
+func (f *fsm) open(sealed []byte) ([]*wire.Segment, *change, error) {
 	b, err := f.sealer.Open(aboutCommand, sealed)
 	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrCommand, err)
+		return nil, nil, fmt.Errorf("%w: %w", ErrCommand, err)
 	}
-	return decodeCommand(b)
+	if item := decodeChange(b); item != nil && f.items != nil {
+		return nil, item, nil
+	}
+	segments, err := decodeCommand(b)
+	return segments, nil, err
 }
 
 // fail keeps the first failure and tells of it.

@@ -15,7 +15,8 @@
 // the store) ends the hub through Fatal instead of being passed over. DESIGN.md
 // goes through every crash.
 //
-// Today a hub has one member, which bootstraps itself in an empty directory.
+// A hub begins as one member, which bootstraps itself in an empty directory. Opened with a
+// Group it speaks to others: then any member takes proposals, and passes them to the leader.
 package hub
 
 import (
@@ -57,10 +58,7 @@ type Store interface {
 }
 
 // Sealer keeps what raft writes to the disk from who reads the disk: raft itself
-// encrypts nothing. All members of a group have the same keys. With one member they
-// derive from its data key; a group's come from a cluster key that each member
-// holds sealed under its own, and Open knows the keys of before as long as raft's
-// log may hold what they sealed.
+// encrypts nothing. Each member has keys of its own: between members the line encrypts.
 type Sealer interface {
 	// Seal encrypts and authenticates plain, together with what it is about. It adds
 	// at most SealOverhead bytes.
@@ -80,6 +78,8 @@ var (
 	ErrSnapshot  = errors.New("damaged snapshot")
 	ErrHole      = errors.New("the store has a hole, so no snapshot of it is taken; until a peer or `vungxa repair` has filled it, raft's log keeps every command, and grows")
 	ErrReadOnly  = errors.New("the store can't be written just now")
+	ErrAway      = errors.New("no majority of the members can be reached from here")
+	ErrChanged   = errors.New("another member has written the item meanwhile")
 	ErrNotLeader = raft.ErrNotLeader
 	ErrClosed    = raft.ErrRaftShutdown
 )
@@ -91,6 +91,8 @@ type Config struct {
 	Store  Store            //
 	Sealer Sealer           // seals commands and snapshots
 	Layer  raft.StreamLayer // carries raft between members; nil for one member alone
+	Items  Items            // where shared items go; nil: there are none
+	Group  *Group           // nil: the member is alone. It needs a Layer
 	Epoch  uint64           // hub epoch of a directory that is empty; 1 when 0
 	Log    *slog.Logger     // slog.Default() when nil
 
@@ -105,7 +107,8 @@ type Hub struct {
 	fsm       *fsm
 	transport transport
 	epoch     uint64
-	leader    chan raft.Observation
+	group     *group // nil: alone
+	name      raft.ServerID
 
 	closing sync.Mutex // guards closed, and that nothing is added to work after it
 	closed  bool
@@ -122,13 +125,15 @@ type transport interface {
 const (
 	aloneTimeout = 5 * time.Second
 	groupTimeout = 1000 * time.Millisecond
-	groupLease   = 500 * time.Millisecond
+	groupLease   = 1000 * time.Millisecond
+	groupCommit  = 25 * time.Millisecond // after which followers hear of a commit that nothing follows
 	rpcTimeout   = 10 * time.Second
 )
 
 const (
-	snapshotsKept = 1  // each is a full copy of the store
-	commandsAhead = 16 // of MaxCommand bytes, in one append
+	snapshotsKept = 1    // each is a full copy of the store
+	logsTrailing  = 1024 // kept behind a snapshot, for members that lag
+	commandsAhead = 16   // of MaxCommand bytes, in one append
 )
 
 // Open opens a member's directory, and bootstraps the group if it is empty. It
@@ -138,11 +143,14 @@ func Open(c Config) (_ *Hub, err error) {
 	if c.Member == "" || c.Store == nil || c.Dir == "" || c.Sealer == nil {
 		return nil, errors.New("hub: needs a directory, a member's name, a store and a sealer")
 	}
+	if c.Group != nil && (c.Layer == nil || c.Items == nil) {
+		return nil, errors.New("hub: a group needs a layer and items")
+	}
 	if c.Log == nil {
 		c.Log = slog.Default()
 	}
 	c.Epoch = max(c.Epoch, 1)
-	h := &Hub{leader: make(chan raft.Observation, 1)}
+	h := &Hub{name: raft.ServerID(c.Member)}
 	defer func() {
 		if err != nil {
 			err = errors.Join(fmt.Errorf("hub: open %s: %w", c.Dir, err), h.Close())
@@ -154,6 +162,7 @@ func Open(c Config) (_ *Hub, err error) {
 	if h.fsm, err = newFSM(c.Store, c.Sealer); err != nil {
 		return nil, err
 	}
+	h.fsm.items = c.Items
 	return h, h.open(c)
 }
 
@@ -172,16 +181,25 @@ func (h *Hub) open(c Config) error {
 		return err
 	}
 	h.fsm.epoch = h.epoch
-	if err := h.settle(snapshots); err != nil {
+	if err := h.settle(snapshots); err != nil && !(errors.Is(err, ErrBehind) && h.fsm.filling.Load()) {
 		return err
 	}
-	if h.raft, err = raft.NewRaft(config, h.fsm, h.wal, h.wal, snapshots, h.transport); err != nil {
+	logs, kept := raft.LogStore(h.wal), raft.SnapshotStore(snapshots)
+	if c.Group != nil {
+		if logs, kept, err = h.together(c, snapshots); err != nil {
+			return err
+		}
+	}
+	if h.raft, err = raft.NewRaft(config, h.fsm, logs, h.wal, kept, h.transport); err != nil {
 		return err
 	}
-	h.raft.RegisterObserver(raft.NewObserver(h.leader, false, func(o *raft.Observation) bool {
-		_, ok := o.Data.(raft.LeaderObservation)
-		return ok
+	h.raft.RegisterObserver(raft.NewObserver(nil, false, func(*raft.Observation) bool {
+		h.fsm.changed.tell()
+		return false
 	}))
+	if c.Group != nil {
+		h.group.begin()
+	}
 	if c.Layer != nil {
 		return nil
 	}
@@ -204,6 +222,7 @@ func raftConfig(c Config) *raft.Config {
 	config.MaxAppendEntries = commandsAhead
 	if c.Layer != nil {
 		config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = groupTimeout, groupTimeout, groupLease
+		config.CommitTimeout, config.TrailingLogs, config.ShutdownOnRemove = groupCommit, logsTrailing, false
 		return config
 	}
 	config.HeartbeatTimeout, config.ElectionTimeout, config.LeaderLeaseTimeout = 2*aloneTimeout, 2*aloneTimeout, aloneTimeout
@@ -213,21 +232,27 @@ func raftConfig(c Config) *raft.Config {
 
 func newTransport(c Config, logger hclog.Logger) (transport, error) {
 	if c.Layer != nil {
-		return raft.NewNetworkTransportWithLogger(c.Layer, 3, rpcTimeout, logger), nil
+		// No pipeline: its appends would pass by the gate (gate.go).
+		return raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{Stream: c.Layer, MaxPool: 3, MaxRPCsInFlight: 1, Timeout: rpcTimeout, Logger: logger}), nil
 	}
 	_, t := raft.NewInmemTransport(raft.ServerAddress(c.Member))
 	return t, nil
 }
 
-// Ready waits until there is a leader and, if that is this member, until all that
-// was committed before is applied here.
+// Ready waits until there is a leader, and until all that was committed before is applied
+// here. A member of a group gives up after some seconds (ErrAway).
 func (h *Hub) Ready(ctx context.Context) error {
+	if h.group != nil {
+		_, err := h.group.submit(ctx, &order{})
+		return err
+	}
 	for {
+		changed := h.Changed()
 		if _, id := h.raft.LeaderWithID(); id != "" {
 			break
 		}
 		select {
-		case <-h.leader:
+		case <-changed:
 		case <-h.fsm.broken:
 			return h.fsm.err
 		case <-ctx.Done():
@@ -246,12 +271,44 @@ func (h *Hub) Ready(ctx context.Context) error {
 // Propose has segments committed and applied, in as many commands as they need,
 // and gives the index of the last. It returns when their effect is durable here.
 // After an error, that of ctx included, they may be committed or not; proposing
-// them again does no harm. ErrNotLeader: another member leads.
+// them again does no harm. ErrAway: there is no majority.
 func (h *Hub) Propose(ctx context.Context, segments []*wire.Segment) (uint64, error) {
+	return h.propose(ctx, segments, false)
+}
+
+// Offer is Propose for segments that another member may have proposed already: what the leader
+// knows to be committed (Group.Committed) takes no place in raft's log.
+func (h *Hub) Offer(ctx context.Context, segments []*wire.Segment) (uint64, error) {
+	return h.propose(ctx, segments, true)
+}
+
+func (h *Hub) propose(ctx context.Context, segments []*wire.Segment, offered bool) (uint64, error) {
+	commands, err := encodeCommands(segments)
+	if err != nil {
+		return 0, fmt.Errorf("hub: propose: %w", err)
+	}
+	return h.commit(ctx, commands, offered)
+}
+
+// commit has commands committed, wherever the leader is.
+func (h *Hub) commit(ctx context.Context, commands [][]byte, offered bool) (index uint64, err error) {
 	if err := h.fsm.failure(); err != nil {
 		return 0, err
 	}
-	commands, err := h.sealed(segments)
+	if h.group == nil {
+		return h.commitHere(ctx, commands)
+	}
+	index = h.Index()
+	for _, c := range commands {
+		if index, err = h.group.submit(ctx, &order{Command: c, Offered: offered}); err != nil {
+			return 0, err
+		}
+	}
+	return index, nil
+}
+
+func (h *Hub) commitHere(ctx context.Context, commands [][]byte) (uint64, error) {
+	commands, err := h.sealed(commands)
 	if err != nil {
 		return 0, fmt.Errorf("hub: propose: %w", err)
 	}
@@ -271,11 +328,7 @@ func (h *Hub) Propose(ctx context.Context, segments []*wire.Segment) (uint64, er
 // has it; a command that is moved within the log or repeated has its effect once.
 const aboutCommand = "command"
 
-func (h *Hub) sealed(segments []*wire.Segment) ([][]byte, error) {
-	commands, err := encodeCommands(segments)
-	if err != nil {
-		return nil, err
-	}
+func (h *Hub) sealed(commands [][]byte) (_ [][]byte, err error) {
 	for i, c := range commands {
 		if commands[i], err = h.fsm.sealer.Seal(aboutCommand, c); err != nil {
 			return nil, fmt.Errorf("seal a command: %w", err)
@@ -357,8 +410,11 @@ func (h *Hub) Close() error {
 	}
 	h.closed = true
 	h.closing.Unlock()
-	h.work.Wait()
 	var errs []error
+	if h.group != nil {
+		errs = append(errs, h.group.end())
+	}
+	h.work.Wait()
 	if h.raft != nil {
 		errs = append(errs, h.raft.Shutdown().Error())
 	}

@@ -22,7 +22,7 @@ type patient struct {
 // Create implements types.VFS. Appends wait for it. Close doesn't, and as raft-wal can't be
 // trusted from then on, nothing is applied any more.
 func (p *patient) Create(dir, name string, size uint64) (types.WritableFile, error) {
-	for {
+	for first := true; ; first = false {
 		f, err := p.VFS.Create(dir, name, size)
 		if err == nil {
 			return f, nil
@@ -30,6 +30,9 @@ func (p *patient) Create(dir, name string, size uint64) (types.WritableFile, err
 		_ = p.Delete(dir, name) // a file without its room would be in the way
 		if p.fsm == nil {
 			return nil, err
+		}
+		if first {
+			defer p.fsm.sticks()()
 		}
 		select {
 		case <-p.fsm.closing:

@@ -4,6 +4,8 @@ import (
 	"context"
 	"io"
 	"log/slog"
+	"slices"
+	"strings"
 
 	"github.com/hashicorp/go-hclog"
 )
@@ -15,11 +17,19 @@ func newLogger(to *slog.Logger) hclog.Logger {
 	return l
 }
 
+// unreachable is what raft says several times a second while a member is away.
+var unreachable = []string{
+	"failed to heartbeat", "failed to appendEntries", "failed to make requestVote", "failed to decode incoming command", "failed to flush response", "failed to contact",
+}
+
 type slogSink struct{ to *slog.Logger }
 
 // Accept takes a message of raft or of its log. None has anything personal in it:
 // commands are never logged.
 func (s slogSink) Accept(name string, level hclog.Level, msg string, args ...any) {
+	if slices.ContainsFunc(unreachable, func(begins string) bool { return strings.HasPrefix(msg, begins) }) {
+		level = hclog.Debug
+	}
 	s.to.With("of", name).Log(context.Background(), slogLevel(level), "raft: "+msg, args...)
 }
 

@@ -15,6 +15,8 @@ import (
 const (
 	dirLog   = "log"
 	keyEpoch = "vungxa hub epoch"
+	// keyFilling is 1 from when a member of a group has found its log empty until it has caught up.
+	keyFilling = "vungxa filling"
 )
 
 // openLog opens raft's log, and fills an empty one with the group of this member
@@ -33,8 +35,15 @@ func (h *Hub) openLog(c Config, config *raft.Config, snapshots raft.SnapshotStor
 		return err
 	}
 	if last > 0 || len(list) > 0 {
+		filling, fillingErr := h.wal.GetUint64([]byte(keyFilling))
+		h.fsm.filling.Store(filling == 1 && c.Group != nil)
 		h.epoch, err = h.wal.GetUint64([]byte(keyEpoch))
-		return err
+		return errors.Join(err, fillingErr)
+	}
+	if c.Group != nil { // the leader tells it its group
+		h.epoch = c.Epoch
+		h.fsm.filling.Store(true)
+		return errors.Join(h.wal.SetUint64([]byte(keyFilling), 1), h.wal.SetUint64([]byte(keyEpoch), h.epoch))
 	}
 	if h.fsm.applied.Load() > 0 {
 		return fmt.Errorf("%w: the store has applied index %d, the log is empty", ErrBehind, h.fsm.applied.Load())

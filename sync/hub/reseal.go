@@ -46,7 +46,7 @@ func Reseal(from, to string, open, seal Sealer, log *slog.Logger) (err error) {
 
 // copyStable copies what raft must remember beside its log.
 func copyStable(src, dst *Hub) error {
-	for _, key := range []string{keyEpoch, "CurrentTerm", "LastVoteTerm"} {
+	for _, key := range []string{keyEpoch, keyFilling, "CurrentTerm", "LastVoteTerm"} {
 		v, err := src.wal.GetUint64([]byte(key))
 		if err != nil {
 			return err

@@ -13,8 +13,8 @@ import (
 )
 
 // A snapshot is a list of items, each after its length (four bytes, big endian) and
-// sealed with its place: a header, every segment of the store, and after a length
-// of 0 the number of segments (eight bytes, big endian), at which it ends.
+// sealed with its place: a header, the shared items (each after a zero byte), every segment
+// of the store, and after a length of 0 the number of both (eight bytes, big endian), at which it ends.
 
 const (
 	snapshotDomain = "vungxa hub snapshot"
@@ -81,11 +81,7 @@ func (s *snapshot) write(w io.Writer) error {
 	}
 	var count uint64
 	var sinkErr error
-	err = s.fsm.store.Segments(func(segment *wire.Segment) error {
-		b, err := wire.EncodeSegment(segment)
-		if err != nil {
-			return err
-		}
+	err = s.fsm.each(func(b []byte) error {
 		sinkErr = s.writeItem(w, s.header.aboutSegment(count), b)
 		count++
 		return sinkErr
@@ -100,6 +96,35 @@ func (s *snapshot) write(w io.Writer) error {
 		return err
 	}
 	return s.writeItem(w, s.header.aboutEnd(), binary.BigEndian.AppendUint64(nil, count))
+}
+
+// each gives all that a snapshot holds, encoded.
+func (f *fsm) each(yield func([]byte) error) error {
+	encoded := func(b []byte, err error) error {
+		if err != nil {
+			return err
+		}
+		return yield(b)
+	}
+	if f.items != nil {
+		if err := f.items.Items(func(i Item) error { return encoded(i.kept()) }); err != nil {
+			return err
+		}
+	}
+	return f.store.Segments(func(s *wire.Segment) error { return encoded(wire.EncodeSegment(s)) })
+}
+
+// restored stores a part of a snapshot.
+func (f *fsm) restored(put func() error) (err error) {
+	if f.waits {
+		err = f.patiently(put)
+	} else {
+		err = put()
+	}
+	if err != nil {
+		return f.fail(fmt.Errorf("hub: restore: store: %w", err))
+	}
+	return nil
 }
 
 func (s *snapshot) writeItem(w io.Writer, about string, plain []byte) error {
@@ -127,10 +152,10 @@ func (f *fsm) Restore(rc io.ReadCloser) error {
 	if err := f.restoreSegments(r, header); err != nil {
 		return fmt.Errorf("hub: %w", err)
 	}
-	if err := f.store.ApplySegments(header.Applied, nil); err != nil {
-		return f.fail(fmt.Errorf("hub: restore: store: %w", err))
+	if err := f.restored(func() error { return f.store.ApplySegments(header.Applied, nil) }); err != nil {
+		return err
 	}
-	f.applied.Store(header.Applied)
+	f.reached(header.Applied)
 	return nil
 }
 
@@ -155,12 +180,9 @@ func (f *fsm) restoreSegments(r io.Reader, header snapshotHeader) error {
 	var batch []*wire.Segment
 	size := 0
 	flush := func() error {
-		err := f.store.ApplySegments(f.applied.Load(), batch)
+		err := f.restored(func() error { return f.store.ApplySegments(f.applied.Load(), batch) })
 		batch, size = nil, 0
-		if err != nil {
-			return f.fail(fmt.Errorf("restore: store: %w", err))
-		}
-		return nil
+		return err
 	}
 	for count := uint64(0); ; count++ {
 		b, err := f.readItem(r, header.aboutSegment(count), wire.MaxSegment)
@@ -172,6 +194,12 @@ func (f *fsm) restoreSegments(r io.Reader, header snapshotHeader) error {
 				return err
 			}
 			return flush()
+		}
+		if item := keptItem(b); item != nil && f.items != nil {
+			if err := f.restored(func() error { return f.items.PutItem(*item) }); err != nil {
+				return err
+			}
+			continue
 		}
 		s, err := wire.DecodeSegment(b)
 		if err != nil {

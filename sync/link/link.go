@@ -41,6 +41,7 @@ import (
 const (
 	protocolSync protocol.ID = "/vungxa/sync/1"
 	protocolRaft protocol.ID = "/vungxa/raft/0"
+	protocolCall protocol.ID = "/vungxa/member/1"
 	protocolPage protocol.ID = "/vungxa/page/1"
 )
 
@@ -91,6 +92,7 @@ type Config struct {
 	Listen   string                            // host:port; port 0 picks one; "" doesn't listen
 	Allow    func(peer ed25519.PublicKey) bool // asked at every connection, from any goroutine
 	MaxConns int                               // in all; DefaultMaxConns when 0
+	Streams  int                               // of one peer; 16 when 0
 	Stall    time.Duration                     // how long a line may stand still; DefaultStall when 0
 	Log      *slog.Logger                      // slog.Default() when nil
 }

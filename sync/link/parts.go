@@ -1,6 +1,7 @@
 package link
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -56,7 +57,7 @@ func assemble(c Config) (*parts, error) {
 		return nil, fmt.Errorf("peer key: %w", err)
 	}
 	p := &parts{gate: &gate{config: c}}
-	if p.limits, err = newLimits(c.MaxConns); err != nil {
+	if p.limits, err = newLimits(c.MaxConns, rcmgr.LimitVal(cmp.Or(c.Streams, streamsPerPeer))); err != nil {
 		return nil, err
 	}
 	if p.peers, err = pstoremem.NewPeerstore(); err != nil {
@@ -111,7 +112,7 @@ func newYamux(stall, keepAlive time.Duration) *yamux.Transport {
 // newLimits bounds what all peers, each peer, and those that haven't proved their
 // key may take. A whole province may come from behind one address, so addresses
 // get more than libp2p's 8 connections.
-func newLimits(conns int) (network.ResourceManager, error) {
+func newLimits(conns int, ofPeer rcmgr.LimitVal) (network.ResourceManager, error) {
 	streams := conns * 2
 	system := rcmgr.ResourceLimits{
 		Conns: rcmgr.LimitVal(conns), ConnsInbound: rcmgr.LimitVal(conns), ConnsOutbound: rcmgr.LimitVal(conns), FD: rcmgr.LimitVal(conns),
@@ -125,8 +126,8 @@ func newLimits(conns int) (network.ResourceManager, error) {
 		System: system, Transient: unproved,
 		PeerDefault: rcmgr.ResourceLimits{
 			Conns: connsPerPeer, ConnsInbound: connsPerPeer, ConnsOutbound: connsPerPeer, FD: connsPerPeer,
-			Streams: streamsPerPeer, StreamsInbound: streamsPerPeer, StreamsOutbound: streamsPerPeer,
-			Memory: streamsPerPeer * streamBytesMax,
+			Streams: ofPeer, StreamsInbound: ofPeer, StreamsOutbound: ofPeer,
+			Memory: rcmgr.LimitVal64(ofPeer) * streamBytesMax,
 		},
 	}
 	limits, err := rcmgr.NewResourceManager(rcmgr.NewFixedLimiter(config.Build(rcmgr.InfiniteLimits)),

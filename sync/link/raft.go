@@ -21,9 +21,18 @@ import (
 // all: to others, certified or not, the host doesn't speak raft. Closing the layer
 // leaves the host open.
 func (h *Host) RaftLayer(member func(peer ed25519.PublicKey) (addr string, ok bool)) raft.StreamLayer {
+	return h.layer(protocolRaft, member)
+}
+
+// CallLayer is RaftLayer for what members ask of each other beside raft.
+func (h *Host) CallLayer(member func(peer ed25519.PublicKey) (addr string, ok bool)) raft.StreamLayer {
+	return h.layer(protocolCall, member)
+}
+
+func (h *Host) layer(p protocol.ID, member func(ed25519.PublicKey) (string, bool)) raft.StreamLayer {
 	ctx, cancel := context.WithCancel(h.ctx)
-	l := &raftLayer{host: h, member: member, accepted: make(chan net.Conn), ctx: ctx, cancel: cancel}
-	h.streams.AddHandler(protocolRaft, l.handle)
+	l := &raftLayer{host: h, protocol: p, member: member, accepted: make(chan net.Conn), ctx: ctx, cancel: cancel}
+	h.streams.AddHandler(p, l.handle)
 	return l
 }
 
@@ -35,6 +44,7 @@ func RaftAddress(key ed25519.PublicKey) (raft.ServerAddress, error) {
 
 type raftLayer struct {
 	host     *Host
+	protocol protocol.ID
 	member   func(ed25519.PublicKey) (string, bool)
 	accepted chan net.Conn
 	ctx      context.Context // done when the layer or its host closes
@@ -51,7 +61,7 @@ func (l *raftLayer) Accept() (net.Conn, error) {
 }
 
 func (l *raftLayer) Close() error {
-	l.host.streams.RemoveHandler(protocolRaft)
+	l.host.streams.RemoveHandler(l.protocol)
 	l.cancel()
 	return nil
 }
@@ -73,7 +83,7 @@ func (l *raftLayer) Dial(address raft.ServerAddress, timeout time.Duration) (net
 	}
 	ctx, cancel := context.WithTimeout(l.ctx, timeout)
 	defer cancel()
-	s, err := l.host.open(ctx, addr, id, protocolRaft)
+	s, err := l.host.open(ctx, addr, id, l.protocol)
 	if err != nil {
 		return nil, fmt.Errorf("link: raft member %s: %w", address, err)
 	}

@@ -1,0 +1,159 @@
+package hub
+
+import (
+	"context"
+	"encoding/binary"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/vungxa/vungxa/crdt/wire"
+)
+
+// A call is one stream: a message there and one back, each after its length (four bytes, big
+// endian). The caller then hangs up.
+
+// MaxCalls is how many calls a member has under way to another at once.
+const MaxCalls = 32
+
+const (
+	maxCall     = MaxCommand + 1024
+	aboutOrder  = "order"
+	dialTimeout = 30 * time.Second // long: one that runs out ends the whole connection, which may only be busy
+)
+
+type message struct {
+	_     struct{} `cbor:",toarray"`
+	Epoch uint64
+	Text  string // what the question is about; of an answer, why there is none
+	Body  []byte
+}
+
+// Call asks another member, whose Group.Answer answers.
+func (h *Hub) Call(ctx context.Context, member, about string, question []byte) ([]byte, error) {
+	g := h.group
+	if g == nil {
+		return nil, fmt.Errorf("hub: call %s: this member is alone", member)
+	}
+	ctx, stop := context.WithTimeout(ctx, patience)
+	defer stop()
+	of, _ := g.calls.LoadOrStore(member, make(chan struct{}, MaxCalls))
+	calls := of.(chan struct{})
+	select {
+	case calls <- struct{}{}:
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
+	var answer message
+	ended := make(chan error, 1)
+	go func() { // a dial knows no context
+		defer func() { <-calls }()
+		ended <- g.exchange(ctx, member, message{Epoch: h.epoch, Text: about, Body: question}, &answer)
+	}()
+	select {
+	case err := <-ended:
+		if err == nil && answer.Text != "" {
+			err = errors.New(answer.Text)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("hub: call %s about %s: %w", member, about, err)
+		}
+		return answer.Body, nil
+	case <-ctx.Done():
+		return nil, fmt.Errorf("hub: call %s about %s: %w", member, about, ctx.Err())
+	}
+}
+
+func (g *group) exchange(ctx context.Context, member string, question message, answer *message) error {
+	conn, err := g.Calls.Dial(raft.ServerAddress(member), dialTimeout)
+	if err != nil {
+		return err
+	}
+	hangUp := func() { _ = conn.Close() } // all was said, or nobody waits for it
+	defer hangUp()
+	defer context.AfterFunc(ctx, hangUp)()
+	if err := send(conn, question); err != nil {
+		return err
+	}
+	return receive(conn, answer)
+}
+
+// serve answers calls until the hub ends.
+func (g *group) serve() {
+	for {
+		conn, err := g.Calls.Accept()
+		if err != nil {
+			return
+		}
+		if !g.h.begin(func() { g.answer(conn) }) {
+			_ = conn.Close() // the caller asks another
+		}
+	}
+}
+
+func (g *group) answer(conn net.Conn) {
+	ctx, stop := context.WithTimeout(g.ctx, patience+time.Second)
+	defer stop()
+	context.AfterFunc(ctx, func() { _ = conn.Close() }) // the caller notices
+	var question message
+	if receive(conn, &question) != nil {
+		return
+	}
+	answer, err := message{Epoch: g.h.epoch}, error(nil)
+	if answer.Body, err = g.respond(ctx, conn.RemoteAddr().String(), question); err != nil {
+		answer.Text = err.Error()
+	}
+	if send(conn, answer) == nil {
+		_, _ = conn.Read(make([]byte, 1)) // until the caller hangs up: closing drops what is under way
+	}
+}
+
+func (g *group) respond(ctx context.Context, caller string, question message) ([]byte, error) {
+	if !g.Admits(caller, question.Text) {
+		return nil, errors.New("the caller is no member")
+	}
+	if question.Epoch != g.h.epoch {
+		return nil, fmt.Errorf("the caller is of hub epoch %d, this member of %d", question.Epoch, g.h.epoch)
+	}
+	if question.Text != aboutOrder {
+		return g.Answer(ctx, question.Text, question.Body)
+	}
+	o := &order{}
+	if err := wire.Unmarshal(question.Body, maxCall, o); err != nil {
+		return nil, err
+	}
+	d, err := g.lead(ctx, o)
+	if err != nil {
+		return nil, err
+	}
+	return wire.Marshal(d)
+}
+
+func send(w io.Writer, m message) error {
+	m.Body = append([]byte{}, m.Body...)
+	b, err := wire.Marshal(m)
+	if err == nil {
+		_, err = w.Write(append(binary.BigEndian.AppendUint32(nil, uint32(len(b))), b...))
+	}
+	return err
+}
+
+func receive(r io.Reader, m *message) error {
+	var length [4]byte
+	if _, err := io.ReadFull(r, length[:]); err != nil {
+		return err
+	}
+	n := binary.BigEndian.Uint32(length[:])
+	if n > maxCall {
+		return fmt.Errorf("a message of %d bytes; at most %d", n, maxCall)
+	}
+	b := make([]byte, n)
+	if _, err := io.ReadFull(r, b); err != nil {
+		return err
+	}
+	return wire.Unmarshal(b, maxCall, m)
+}

@@ -1,0 +1,208 @@
+package hub
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/hashicorp/raft"
+
+	"github.com/vungxa/vungxa/crdt/wire"
+)
+
+// Group is what a member needs to be one of several. Their names are their raft addresses.
+type Group struct {
+	Calls raft.StreamLayer // carries what members ask of each other
+	// Admits says whether who calls may ask about something.
+	Admits func(caller, about string) bool
+	// Answer answers another member's Call.
+	Answer func(ctx context.Context, about string, question []byte) ([]byte, error)
+	// Committed says whether a segment is held here by raft's doing.
+	Committed func(*wire.Segment) bool
+}
+
+// patience is how long a member tries to have something committed: some elections.
+const patience = 8 * time.Second
+
+// logsCached is how many commands the leader has at hand, unsealed.
+const logsCached = 2 * commandsAhead
+
+type group struct {
+	Group
+	h     *Hub
+	calls sync.Map // by member, a channel with one for each that is under way
+
+	ctx  context.Context // ends with the hub
+	stop context.CancelFunc
+}
+
+// together makes a hub that is being opened a member of a group, and gives raft's stores.
+func (h *Hub) together(c Config, snapshots raft.SnapshotStore) (raft.LogStore, raft.SnapshotStore, error) {
+	h.group = &group{Group: *c.Group, h: h}
+	h.group.ctx, h.group.stop = context.WithCancel(context.Background())
+	h.transport = newGate(h.transport.(*raft.NetworkTransport), h.fsm)
+	h.fsm.sealer, h.fsm.waits = unsealed{}, true
+	logs, err := raft.NewLogCache(logsCached, sealedLog{h.wal, c.Sealer})
+	return logs, sealedSnapshots{snapshots, c.Sealer}, err
+}
+
+func (g *group) begin() {
+	g.h.begin(g.serve)
+	g.h.begin(g.fill)
+}
+
+func (g *group) end() error {
+	g.stop()
+	return g.Calls.Close()
+}
+
+// fill gives a member its vote, once it has all that was committed before it asked.
+func (g *group) fill() {
+	for g.h.fsm.filling.Load() && g.ctx.Err() == nil {
+		if _, err := g.submit(g.ctx, &order{}); err == nil && g.h.wal.SetUint64([]byte(keyFilling), 0) == nil {
+			g.h.fsm.filling.Store(false)
+			g.h.fsm.changed.tell()
+			return
+		}
+		g.pause(g.ctx, nil, tryAgain)
+	}
+}
+
+func (g *group) pause(ctx context.Context, until <-chan struct{}, most time.Duration) {
+	t := time.NewTimer(most)
+	defer t.Stop()
+	select {
+	case <-ctx.Done():
+	case <-until:
+	case <-t.C:
+	}
+}
+
+// order is what the leader is asked to commit; without a command, to say how far all is.
+type order struct {
+	_       struct{} `cbor:",toarray"`
+	Command []byte
+	Offered bool
+}
+
+// done is its answer.
+type done struct {
+	_       struct{} `cbor:",toarray"`
+	Applied uint64   // the command that the member has to have applied
+	Logged  uint64   // the entry that its log has to have as committed; 0: any
+	Changed bool     // ErrChanged
+}
+
+// submit has the leader do an order, and waits for its effect here. It may be done twice.
+func (g *group) submit(ctx context.Context, o *order) (uint64, error) {
+	trying, stop := context.WithTimeout(ctx, patience)
+	defer stop()
+	defer context.AfterFunc(g.ctx, stop)()
+	var why error = ErrNotLeader
+	for trying.Err() == nil && g.h.fsm.failure() == nil {
+		changed := g.h.Changed()
+		if g.h.fsm.stuck.Load() > 0 {
+			return 0, fmt.Errorf("hub: %w", ErrReadOnly)
+		}
+		d, err := g.once(trying, o)
+		if err == nil {
+			err = g.reach(trying, d)
+		}
+		switch {
+		case err == nil && d.Changed:
+			return 0, fmt.Errorf("hub: %w", ErrChanged)
+		case err == nil:
+			return d.Applied, nil
+		}
+		why = err
+		g.pause(trying, changed, tryAgain)
+	}
+	if err := errors.Join(ctx.Err(), g.h.fsm.failure()); err != nil {
+		return 0, err
+	}
+	return 0, fmt.Errorf("hub: %w: %w", ErrAway, why)
+}
+
+// once asks who leads now, for as long as it does.
+func (g *group) once(ctx context.Context, o *order) (d done, err error) {
+	before := g.h.Standing()
+	if before.Leader == "" {
+		return d, ErrNotLeader
+	}
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	go func() {
+		defer stop()
+		for changed := g.h.Changed(); ctx.Err() == nil && g.h.Standing() == before; changed = g.h.Changed() {
+			g.pause(ctx, changed, patience)
+		}
+	}()
+	if before.Leader == string(g.h.name) {
+		return g.lead(ctx, o)
+	}
+	question, err := wire.Marshal(order{Command: append([]byte{}, o.Command...), Offered: o.Offered})
+	if err != nil {
+		return d, err
+	}
+	answer, err := g.h.Call(ctx, before.Leader, aboutOrder, question)
+	if err != nil {
+		return d, err
+	}
+	err = wire.Unmarshal(answer, maxCall, &d)
+	return d, err
+}
+
+// lead does an order as the leader.
+func (g *group) lead(ctx context.Context, o *order) (d done, err error) {
+	h := g.h
+	if !h.Leads() {
+		return d, ErrNotLeader
+	}
+	if len(o.Command) == 0 {
+		logged := make(chan uint64, 1)
+		err := h.await(ctx, func() error {
+			barrier := h.raft.Barrier(0)
+			if err := barrier.Error(); err != nil {
+				return err
+			}
+			logged <- barrier.(raft.IndexFuture).Index()
+			return h.fsm.failure()
+		})
+		if err != nil {
+			return d, err
+		}
+		return done{Applied: h.Index(), Logged: <-logged}, nil
+	}
+	// A command that this program can't read would end it, and every member that is as old.
+	segments, _, err := h.fsm.open(o.Command)
+	if err != nil {
+		return d, err
+	}
+	if o.Offered && !slices.ContainsFunc(segments, func(s *wire.Segment) bool { return !g.Committed(s) }) {
+		return done{Applied: h.Index()}, nil
+	}
+	d.Applied, err = h.commitHere(ctx, [][]byte{o.Command})
+	if errors.Is(err, ErrChanged) {
+		return done{Applied: h.Index(), Changed: true}, nil
+	}
+	return d, err
+}
+
+// reach waits until this member is as far as the leader has said.
+func (g *group) reach(ctx context.Context, d done) error {
+	for {
+		moved := g.h.fsm.moved.next()
+		switch {
+		case g.h.Index() >= d.Applied && g.h.raft.AppliedIndex() >= d.Logged:
+			return nil
+		case g.h.fsm.stuck.Load() > 0:
+			return ErrReadOnly
+		case ctx.Err() != nil:
+			return fmt.Errorf("this member lags behind: %w", ctx.Err())
+		}
+		g.pause(ctx, moved, groupCommit) // nobody tells of entries that are no commands
+	}
+}

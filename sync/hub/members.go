@@ -1,0 +1,99 @@
+package hub
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+
+	"github.com/hashicorp/raft"
+)
+
+// Members says of each member that raft knows here whether it votes.
+func (h *Hub) Members() map[string]bool {
+	votes := map[string]bool{}
+	for _, s := range h.raft.GetConfiguration().Configuration().Servers {
+		votes[string(s.ID)] = s.Suffrage == raft.Voter
+	}
+	return votes
+}
+
+// Admit has the leader fill a new member, which doesn't vote yet. It is filled from a snapshot:
+// the store may hold what raft's log never did, from a backup or from when it was alone.
+func (h *Hub) Admit(ctx context.Context, member string) error {
+	return h.await(ctx, func() error {
+		times := h.raft.ReloadableConfig()
+		none := times
+		none.TrailingLogs = 0
+		if err := errors.Join(h.raft.Barrier(0).Error(), h.raft.ReloadConfig(none)); err != nil {
+			return err
+		}
+		if err := errors.Join(h.Snapshot(), h.raft.ReloadConfig(times)); err != nil {
+			return err
+		}
+		return h.raft.AddNonvoter(raft.ServerID(member), raft.ServerAddress(member), 0, patience).Error()
+	})
+}
+
+// Promote has the leader give a member its vote.
+func (h *Hub) Promote(ctx context.Context, member string) error {
+	return h.await(ctx, func() error {
+		return h.raft.AddVoter(raft.ServerID(member), raft.ServerAddress(member), 0, patience).Error()
+	})
+}
+
+// Dismiss has the leader take a member out, itself too: then the others elect one of them.
+func (h *Hub) Dismiss(ctx context.Context, member string) error {
+	return h.await(ctx, func() error { return h.raft.RemoveServer(raft.ServerID(member), 0, patience).Error() })
+}
+
+// Drain applies all that the log of a closed member holds, committed or not, before its group is
+// given up: what it had only logged may have been acknowledged by a leader that is gone.
+func Drain(c Config) (err error) {
+	if _, err := os.Stat(c.Dir); errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	h := &Hub{}
+	defer func() {
+		if err = errors.Join(err, h.closeWAL()); err != nil {
+			err = fmt.Errorf("hub: drain %s: %w", c.Dir, err)
+		}
+	}()
+	if h.fsm, err = newFSM(c.Store, c.Sealer); err != nil {
+		return err
+	}
+	h.fsm.items = c.Items
+	close(h.fsm.closing) // nothing waits for room
+	config := &raft.Config{Logger: newLogger(c.Log)}
+	snapshots, err := raft.NewFileSnapshotStoreWithLogger(c.Dir, snapshotsKept, config.Logger)
+	if err != nil {
+		return err
+	}
+	if err := h.openWAL(c, config); err != nil {
+		return err
+	}
+	if h.fsm.epoch, err = h.wal.GetUint64([]byte(keyEpoch)); err != nil {
+		return err
+	}
+	if err := h.settle(snapshots); err != nil && !errors.Is(err, ErrBehind) {
+		return err
+	}
+	return h.drain()
+}
+
+func (h *Hub) drain() error {
+	first, err := h.wal.FirstIndex()
+	if err != nil {
+		return err
+	}
+	last, err := h.wal.LastIndex()
+	for i := max(first, h.fsm.applied.Load()+1); err == nil && i <= last; i++ {
+		var l raft.Log
+		if err = h.wal.GetLog(i, &l); err == nil && l.Type == raft.LogCommand {
+			h.fsm.Apply(&l)
+			err = h.fsm.failure()
+		}
+	}
+	return err
+}
