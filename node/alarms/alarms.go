@@ -36,9 +36,10 @@ type Delivery struct {
 
 // Config is what a Sender works with.
 type Config struct {
-	Load func() ([]byte, error) // nil if nothing was saved yet
-	Save func([]byte) error
-	Now  func() time.Time
+	Load  func() ([]byte, error) // nil if nothing was saved yet
+	Save  func([]byte) error
+	Stale func() bool // says once that somebody else has saved; nil: nobody does
+	Now   func() time.Time
 }
 
 // Sender sends alarms. It is safe for concurrent use.
@@ -66,6 +67,9 @@ func (s *Sender) Changed() <-chan struct{} { return s.changed }
 func (s *Sender) with(f func(*state) error) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	if s.cfg.Stale != nil && s.cfg.Stale() {
+		s.kept = nil
+	}
 	if s.kept == nil {
 		kept := &state{Channels: Channels{Security: startTLS}, Sent: map[string][]string{}, Last: map[string]Delivery{}}
 		b, err := s.cfg.Load()

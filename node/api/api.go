@@ -150,6 +150,7 @@ type Config struct {
 	Upwards Upwards // nil but on a province's hub
 	// Province is nil but on a province's hub.
 	Province Province
+	Members  Members           // likewise
 	Cutting  Cutting           // likewise
 	Offices  Offices           // likewise
 	Communes Communes          // likewise
@@ -319,6 +320,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerWatch(api)
 	s.registerAlarms(api)
 	s.registerCutting(api)
+	s.registerMembers(api)
 	s.registerActs(api)
 	s.registerTokens(api)
 	s.registerChanges(api)

@@ -93,6 +93,7 @@ var needs = map[string]schema.Right{
 	"POST /api/v0/province/sites":                 schema.Manage,
 	"PUT /api/v0/province/sites/{commune}":        schema.Manage,
 	"PUT /api/v0/province/machines/{device}/lost": schema.Manage,
+	"GET /api/v0/province/members":                schema.Manage,
 	"GET /api/v0/province/alarms":                 schema.Manage,
 	"PUT /api/v0/province/alarms":                 schema.Manage,
 	"POST /api/v0/province/alarms/test":           schema.Manage,

@@ -10,10 +10,10 @@ import (
 // metaEpoch is the hub epoch that a restored hub begins; missing where none was.
 const metaEpoch = "hub/epoch"
 
-// beginEpoch sees to it that raft's new log on a restored hub is not taken for the
+// BeginEpoch sees to it that raft's new log on a restored hub is not taken for the
 // old one. Seconds are larger than any epoch before, and differ where one backup is
 // restored twice.
-func beginEpoch(tx *store.Tx, seconds int64) error {
+func BeginEpoch(tx *store.Tx, seconds int64) error {
 	last, err := ReadEpoch(tx)
 	if err != nil {
 		return err

@@ -18,7 +18,7 @@ func TestARestoredHubsEpochIsALaterOne(t *testing.T) {
 	last := uint64(0)
 	for _, seconds := range []int64{1_800_000_000, 1_800_000_000, 0, -1, 1_800_000_100} {
 		err := s.Update(func(tx *store.Tx) error {
-			if err := beginEpoch(tx, seconds); err != nil {
+			if err := BeginEpoch(tx, seconds); err != nil {
 				return err
 			}
 			epoch, err := ReadEpoch(tx)

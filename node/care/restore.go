@@ -140,7 +140,7 @@ func restoreStore(ctx context.Context, dir string, keys keyring.Keys, set *backu
 	if err := obeyLater(ctx, s, set, m); err != nil {
 		return nil, err
 	}
-	err = s.Update(func(tx *store.Tx) error { return beginEpoch(tx, opts.Now().Unix()) })
+	err = s.Update(func(tx *store.Tx) error { return BeginEpoch(tx, opts.Now().Unix()) })
 	return files, err
 }
 

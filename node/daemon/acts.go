@@ -26,6 +26,7 @@ func (d *Daemon) acts() *acts.Log {
 var jobActs = map[string]string{
 	"backup": acts.Backup, "dump": acts.Export, "export": acts.Export, "join": acts.Join, "province-certify": acts.Certify,
 	"province-invite": acts.Invite, "signin": acts.OfficerCode,
+	"province-member-add": acts.InviteMachine, "province-member-remove": acts.Certify, "province-member-recover": acts.Restore,
 }
 
 // atConsole is who works with the command line.

@@ -97,6 +97,7 @@ type Daemon struct {
 	joins     joining
 	envoy     envoy
 	deciding  deciding
+	members   membership
 	errands   errands
 	updating  updating
 	road      road
@@ -113,6 +114,7 @@ type Daemon struct {
 	control  Control
 	before   *auth.Auth // of the node that was closed for this one; nil: there was none
 	reopen   chan func(dir string) error
+	runs     bool           // it is opened to be run, and not for a command
 	staying  bool           // the page is served on when this node closes
 	items    extended       // the pack with the office's own code items
 	later    []func() error // what a full disk has kept the start from writing
@@ -137,6 +139,7 @@ func unopened(dir string, opts Options) *Daemon {
 }
 
 func (d *Daemon) openAll() (*Daemon, error) {
+	d.runs = true
 	if d.front != nil {
 		d.onClose(d.closePage)
 	}
@@ -250,7 +253,8 @@ func (d *Daemon) openStore() error {
 }
 
 func (d *Daemon) openStoreAlone() (err error) {
-	if err := home.MayMake(d.dir); err != nil {
+	fills := d.runs && d.together() // a member that was wiped, from the others
+	if err := home.MayMake(d.dir); err != nil && !fills {
 		return err
 	}
 	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{

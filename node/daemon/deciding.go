@@ -1,8 +1,10 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
+	"errors"
 	"fmt"
 	"io"
 	"maps"
@@ -49,29 +51,49 @@ func (d *Daemon) decidingEvery() time.Duration {
 	return decideEvery
 }
 
-// keepDeciding signs checkpoints until ctx ends.
+// keepDeciding signs checkpoints while this member leads, until ctx ends.
 func (d *Daemon) keepDeciding(ctx context.Context) error {
-	if d.hub == nil || d.hub.Ready(ctx) != nil { // who serves the lines tells why
+	if d.hub == nil {
 		return nil
 	}
-	for begins := true; ; begins = false {
-		for _, scope := range d.self.Config.Scopes {
-			if ctx.Err() != nil {
+	return d.WhileLeading(ctx, func(ctx context.Context) error {
+		next := time.NewTicker(d.decidingEvery())
+		defer next.Stop()
+		for all := false; ; {
+			var again <-chan time.Time
+			if !d.decideSome(ctx, all) && d.together() {
+				again = time.After(time.Second) // the others may just be catching up
+			}
+			select {
+			case <-ctx.Done():
 				return nil
-			}
-			if _, signs := d.decides(scope); !signs || begins && !d.isDue(scope) {
-				continue
-			}
-			if err := d.decide(scope, nil); err != nil {
-				d.opts.Log.Error("a checkpoint can't be made; the next one covers more", "scope", scope, "error", err)
+			case <-next.C:
+				all = true
+			case <-again:
+				all = false
+			case <-d.members.regrouped.rings():
+				all = false
 			}
 		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(d.decidingEvery()):
+	})
+}
+
+// decideSome signs for all scopes, or those that are due. It says whether all went well.
+func (d *Daemon) decideSome(ctx context.Context, all bool) bool {
+	var failed []crdt.Scope
+	var first error
+	for _, scope := range d.self.Config.Scopes {
+		if _, signs := d.decides(scope); ctx.Err() != nil || !signs || !all && !d.isDue(scope) && !d.signedByFormer(scope) {
+			continue
+		}
+		if err := d.decideIn(ctx, scope, nil); err != nil {
+			failed, first = append(failed, scope), cmp.Or(first, err)
 		}
 	}
+	if first != nil && ctx.Err() == nil {
+		d.opts.Log.Error("a checkpoint can't be made; the next one covers more", "scope", failed[0], "scopes", len(failed), "error", cmp.Or(errors.Unwrap(first), first))
+	}
+	return first == nil
 }
 
 // isDue says whether a checkpoint is made as soon as the hub runs. The first of a scope is,
@@ -85,11 +107,19 @@ func (d *Daemon) isDue(scope crdt.Scope) bool {
 // decide signs a checkpoint of a scope: how far its logs are held here, and whose end. Where
 // there is nothing to say, none. Its floor is empty, so everyone keeps everything.
 func (d *Daemon) decide(scope crdt.Scope, cut func(heads map[crdt.LogID]crdt.Head, epoch uint64) []crdt.Cut) error {
+	return d.decideIn(context.Background(), scope, cut)
+}
+
+func (d *Daemon) decideIn(ctx context.Context, scope crdt.Scope, cut func(heads map[crdt.LogID]crdt.Head, epoch uint64) []crdt.Cut) error {
 	d.deciding.Lock()
 	defer d.deciding.Unlock()
 	group, ok := d.decides(scope)
 	if !ok {
 		return node.Errorf(node.Unavailable, "Máy này không ký điểm kiểm tra của %s.", "this machine signs no checkpoints of %s", scope)
+	}
+	last, err := d.lastDecided(scope)
+	if err != nil {
+		return err
 	}
 	heads, err := d.engine.Heads(scope)
 	if err != nil {
@@ -104,7 +134,7 @@ func (d *Daemon) decide(scope crdt.Scope, cut func(heads map[crdt.LogID]crdt.Hea
 	if cut != nil {
 		c.Cuts = cut(heads, said.Epoch+1)
 	}
-	if len(c.Heads)+len(c.Cuts) == 0 && said.Newest != (crdt.Cite{}) {
+	if len(c.Heads)+len(c.Cuts) == 0 && said.Newest != (crdt.Cite{}) && !d.signedByFormer(scope) {
 		return nil
 	}
 	body, err := wire.EncodeCheckpoint(c)
@@ -115,7 +145,14 @@ func (d *Daemon) decide(scope crdt.Scope, cut func(heads map[crdt.LogID]crdt.Hea
 	if err := chain.Sign(d.self.Claims.Device, d.sign); err != nil {
 		return err
 	}
-	return d.obey(reconcile.Believe{Chain: chain, Checkpoints: []*crdt.Checkpoint{c}, Hashes: []crdt.Hash{wire.CheckpointHash(body)}})
+	b := reconcile.Believe{Chain: chain, Checkpoints: []*crdt.Checkpoint{c}, Hashes: []crdt.Hash{wire.CheckpointHash(body)}}
+	switch {
+	case d.together():
+		return d.decideTogether(ctx, group, b, last)
+	case group.Majority() > 1:
+		return errOutdated
+	}
+	return d.obey(b)
 }
 
 // nextCheckpoint follows what was said with the logs that are held further than it says, or

@@ -83,7 +83,7 @@ func (d *Daemon) sayHow(ctx context.Context) error {
 }
 
 func (d *Daemon) touch() {
-	there := []crdt.Device{d.self.Claims.Device}
+	there := append(d.linesElsewhere(), d.self.Claims.Device)
 	for _, p := range d.replica.Peers() {
 		if p.Connected {
 			there = append(there, p.Device)

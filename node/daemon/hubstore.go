@@ -23,7 +23,10 @@ func (s hubStore) ApplySegments(index uint64, segments []*wire.Segment) error {
 
 // Segments says in the hub's words that something can't be read.
 func (s hubStore) Segments(yield func(*wire.Segment) error) error {
-	err := s.Engine.Segments(yield)
+	return hole(s.Engine.Segments(yield))
+}
+
+func hole(err error) error {
 	if node.CodeOf(err) == node.Damaged {
 		err = fmt.Errorf("%w: %w", hub.ErrHole, err)
 	}

@@ -29,6 +29,14 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"centre-send":      job(d.SendFromConsole),
 		"kpi":              job(d.Figures),
 		"join":             job(d.joinJob),
+
+		"province-members": job(func(ctx context.Context, _ struct{}, _ func(any) error) (api.ProvinceMembers, error) {
+			return d.Members(ctx)
+		}),
+		"province-member-add":     job(untold(d.AddMember)),
+		"province-member-remove":  job(untold(d.RemoveMember)),
+		"province-member-recover": job(untold(d.RecoverAlone)),
+
 		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {
 			return d.Revoke(ctx, d.atConsole(), o)
 		}),

@@ -1,8 +1,6 @@
 package daemon
 
-import (
-	"context"
-)
+import "context"
 
 // Leads says whether this machine does what only one of a province's members may do. A machine
 // that is alone always does.
@@ -16,10 +14,4 @@ func (d *Daemon) WhileLeading(ctx context.Context, job func(context.Context) err
 		return job(ctx)
 	}
 	return d.hub.WhileLeading(ctx, job)
-}
-
-// Share writes a local item on every member of a province; it is durable on return, and read by
-// the engine's Local. Its kind has to be among sharedKinds.
-func (d *Daemon) Share(_ context.Context, kind, name string, value []byte) error {
-	return d.engine.StoreLocal(kind, name, value)
 }

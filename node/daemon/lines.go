@@ -30,9 +30,11 @@ const maxPeers = 4096
 // known get past the handshake.
 func (d *Daemon) listenSync() (err error) {
 	address := d.self.Config.Sync
-	d.host, err = link.New(link.Config{
-		Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log,
-	})
+	c := link.Config{Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log}
+	if d.together() {
+		c.Streams = memberStreams
+	}
+	d.host, err = link.New(c)
 	if errors.Is(err, link.ErrPortTaken) {
 		return PortTaken(address, "node.json: sync", err)
 	}
@@ -66,22 +68,29 @@ func (d *Daemon) openHub() (err error) {
 	if err != nil {
 		return err
 	}
-	var epoch uint64
+	c := d.hubConfig()
+	c.Member = string(member)
 	err = d.store.View(func(tx *store.Tx) (err error) {
-		epoch, err = care.ReadEpoch(tx)
+		c.Epoch, err = care.ReadEpoch(tx)
 		return err
 	})
 	if err != nil {
 		return err
 	}
-	d.hub, err = hub.Open(hub.Config{
-		Epoch: epoch, Dir: filepath.Join(d.dir, home.DirRaft), Member: string(member), Store: hubStore{d.engine}, Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Log: d.opts.Log,
-	})
-	if err != nil {
+	if err := d.amongOthers(&c); err != nil {
+		return err
+	}
+	if d.hub, err = hub.Open(c); err != nil {
 		return err
 	}
 	d.onClose(d.hub.Close)
 	return nil
+}
+
+func (d *Daemon) hubConfig() hub.Config {
+	return hub.Config{
+		Dir: filepath.Join(d.dir, home.DirRaft), Store: hubStore{d.engine}, Items: hubItems{d}, Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Log: d.opts.Log,
+	}
 }
 
 // retryMax is how long a peer that can't be reached is left alone at most: a line
@@ -97,7 +106,7 @@ func (d *Daemon) openReplica() error {
 	if err != nil {
 		return err
 	}
-	d.replica, err = replica.New(d.replicaConfig(peers, d.carrier(peers)))
+	d.replica, err = replica.New(d.replicaConfig(peers, d.withMembers(d.carrier(peers))))
 	return err
 }
 
@@ -105,7 +114,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 	return replica.Config{
 		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Scopes: d.self.Config.Scopes, Peers: peers,
-		Log: d.engine, Ingest: d.ingest, Sign: d.receipt, Hear: hearing{d}, Asides: d.health, Notes: d.engine, Files: travelling{d.travels, d.updating.carrier}, Checkpoints: decided{d}, Carrier: carrier, Meets: d.meets,
+		Log: sharing{d.engine, d}, Ingest: d.ingest, Sign: d.receipt, Hear: hearing{d}, Asides: placing{d.health, d}, Notes: d.engine, Files: travelling{d.travels, d.updating.carrier}, Checkpoints: decided{d}, Carrier: carrier, Meets: d.meets,
 		Incarnation: d.engine.Incarnation,
 
 		Cut:  func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },
@@ -164,8 +173,13 @@ func (d *Daemon) takeIn(ctx context.Context, segments []*wire.Segment) (err erro
 	if segments, err = d.engine.Heal(segments); err != nil || len(segments) == 0 {
 		return err
 	}
+	if d.together() {
+		if done, err := d.offer(ctx, segments); done || err != nil {
+			return unreached(err)
+		}
+	}
 	if _, err := d.hub.Propose(ctx, segments); err != nil {
-		return err
+		return unreached(err)
 	}
 	return d.taken(segments)
 }

@@ -17,22 +17,26 @@ import (
 
 func (d *Daemon) newWatch() *watch.Watch {
 	return watch.New(watch.Config{
-		Store: d.engine, Facts: d.facts, Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+		Store: sharing{d.engine, d}, Stale: func() bool { return d.members.alarmsSet.Swap(false) }, Facts: d.facts, Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 		Beats: func(of crdt.Device) ([]fleet.Heard, error) { return d.health.Beats(of) },
 	})
 }
 
 func (d *Daemon) watchOffices(ctx context.Context) error {
-	if d.desk != nil {
-		d.watch.Run(ctx)
+	if d.desk == nil {
+		return nil
 	}
-	return nil
+	return d.WhileLeading(ctx, func(ctx context.Context) error { // alarms go out once
+		d.watch.Run(ctx)
+		return nil
+	})
 }
 
 // facts gathers what the province knows of its offices right now.
 func (d *Daemon) facts() (f watch.Facts, err error) {
 	said := d.health.Machines()
 	f = watch.Facts{Now: d.opts.Now().In(d.Pack().Zone()), Hub: said[d.self.Claims.Device], DaysOff: map[string]bool{}}
+	f.MembersOut = d.membersOut()
 	calendar, err := (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar()
 	if err != nil {
 		return f, err
@@ -55,6 +59,9 @@ func (d *Daemon) machinesByCommune(said map[crdt.Device]fleet.Machine) (map[stri
 	connected, entries := map[crdt.Device]bool{}, map[crdt.Device]uint64{}
 	for _, p := range d.replica.Peers() {
 		connected[p.Device] = p.Connected
+	}
+	for _, device := range d.linesElsewhere() {
+		connected[device] = true
 	}
 	devices, err := d.engine.Devices()
 	for _, of := range devices {

@@ -96,6 +96,7 @@ func (d *Daemon) apiConfig() api.Config {
 	}
 	if d.desk != nil {
 		cfg.Province, cfg.Cutting, cfg.Offices = d.desk, d, d
+		cfg.Members = d
 		cfg.Watch, cfg.Alarms = d.watch, d.watch.Alarms
 		cfg.Communes = communes{d}
 	}
@@ -174,7 +175,7 @@ func (d *Daemon) Info() api.Info {
 	}
 	info.Lost = d.cutAtMS(c) != 0
 	info.Checking.Left, info.Checking.Total = d.store.Checking()
-	for _, s := range d.replica.Peers() {
+	for _, s := range d.lines() {
 		other, _ := d.self.Directory.ByDevice(s.Device)
 		peer := api.Peer{
 			Device: s.Device.String(), Name: d.called(other), Role: roleNames[other.Role],
@@ -236,6 +237,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	}
 	group.Go(func() error { return d.serveLines(ctx) })
 	group.Go(func() error { return d.keepDeciding(ctx) })
+	group.Go(func() error { return d.keepMembers(ctx) })
 	group.Go(func() error { return d.findOffice(ctx) })
 	group.Go(func() error { return d.tend(ctx) })
 	group.Go(func() error { return d.followOfficers(ctx) })

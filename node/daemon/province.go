@@ -104,10 +104,12 @@ func (d *Daemon) letOfficesIn(ctx context.Context) error {
 	if d.desk == nil || d.desk.listener == nil {
 		return nil
 	}
-	return join.Serve(ctx, d.desk.listener, d.desk.Secret, 0, func(_ context.Context, c *join.Conn) {
+	return join.Serve(ctx, d.desk.listener, d.joinSecret, 0, func(ctx context.Context, c *join.Conn) {
 		var request, answer []byte
 		err := c.Receive(&request)
-		if err == nil {
+		if i := d.memberInvited(c.ID()); err == nil && i != nil {
+			answer, err = d.letMemberIn(ctx, i, request)
+		} else if err == nil {
 			answer, _, err = d.desk.Answer(request)
 		}
 		if err == nil {
@@ -124,7 +126,7 @@ func (d *Daemon) believe(cert []byte) error {
 	if err := d.self.Directory.Learn(cert); err != nil {
 		return err
 	}
-	return d.engine.StoreCertificate(cert)
+	return sharing{d.engine, d}.StoreCertificate(cert)
 }
 
 // invitations are the local items that keep them.
@@ -135,7 +137,7 @@ func (i invitations) Each(f func(string, []byte) error) error {
 }
 
 func (i invitations) Put(name string, b []byte) error {
-	return i.d.engine.StoreLocal(kindInvitation, name, b)
+	return i.d.Share(context.Background(), kindInvitation, name, b)
 }
 
 // host is where offices call the province, without a port.
@@ -144,7 +146,24 @@ func (p *provinceDesk) host() string {
 	if err == nil && len(b) > 0 {
 		return string(b)
 	}
+	r, _ := p.d.known()
+	if own, listed := r.Find(p.d.device()); listed && p.d.together() {
+		host, _, _ := net.SplitHostPort(own.Address) // it was checked when the member joined
+		return host
+	}
 	return ownAddress(p.d.self.Config.Join)
+}
+
+// setHost remembers another one; "": none.
+func (p *provinceDesk) setHost(host string) error {
+	if host == "" || host == p.host() {
+		return nil
+	}
+	if !goodHost(host) {
+		return node.Errorf(node.Invalid, "%q không phải là tên miền hay địa chỉ IP. Hãy viết không có cổng và dấu gạch chéo, ví dụ vungxa.tinh.gov.vn.",
+			"%q is neither a name nor an IP address; write it without a port or a slash, such as vungxa.example.vn", host)
+	}
+	return p.d.engine.StoreLocal(kindProvince, nameAddress, []byte(host))
 }
 
 // ownAddress is an address of this machine that others may reach: where it listens, or its
@@ -248,14 +267,8 @@ func Ports(c *Config) (ports []string) {
 
 // Invite implements api.Province.
 func (p *provinceDesk) Invite(by string, o api.InviteOrder) (out api.Invited, err error) {
-	if o.Address != "" && o.Address != p.host() {
-		if !goodHost(o.Address) {
-			return out, node.Errorf(node.Invalid, "%q không phải là tên miền hay địa chỉ IP. Hãy viết không có cổng và dấu gạch chéo, ví dụ vungxa.tinh.gov.vn.",
-				"%q is neither a name nor an IP address; write it without a port or a slash, such as vungxa.example.vn", o.Address)
-		}
-		if err := p.d.engine.StoreLocal(kindProvince, nameAddress, []byte(o.Address)); err != nil {
-			return out, err
-		}
+	if err := p.setHost(o.Address); err != nil {
+		return out, err
 	}
 	made, err := p.Desk.Invite(by, o.Communes, cmp.Or(o.Days, province.DaysDefault))
 	for _, i := range made {

@@ -96,6 +96,9 @@ func (d *Daemon) Revoke(ctx context.Context, by string, o api.RevokeOrder) (out 
 	if o.Reason == "" {
 		return out, node.Errorf(node.Invalid, "Hãy ghi lý do, ví dụ: mất ở bến xe ngày 3/12.", "give a reason, such as: lost at the bus station on 3 December")
 	}
+	if err := d.hub.Ready(ctx); err != nil {
+		return out, unreached(err)
+	}
 	claims, err := d.lost(o.Machine)
 	if err != nil {
 		return out, err
@@ -141,7 +144,7 @@ func (d *Daemon) mayRevoke() error {
 func (d *Daemon) lost(text string) (found identity.Claims, err error) {
 	var all []identity.Claims
 	for _, c := range d.self.Directory.All() {
-		if c.Role != identity.RoleHub && (c.Device.String() == strings.TrimSpace(text) || named(text, c)) {
+		if (c.Role != identity.RoleHub || d.former(c.Device)) && (c.Device.String() == strings.TrimSpace(text) || named(text, c)) {
 			all = append(all, c)
 		}
 	}

@@ -33,7 +33,7 @@ func (d *Daemon) SaveIn(ctx context.Context, saves []engine.Save) (ids [][]crdt.
 	d.composing.Lock()
 	defer d.composing.Unlock()
 	if err := d.hub.Ready(ctx); err != nil {
-		return nil, err
+		return nil, unreached(err)
 	}
 	ids = make([][]crdt.RecordID, len(saves))
 	waiting := map[int]int{} // tries, by place in saves
@@ -58,6 +58,9 @@ func (d *Daemon) saveSome(ctx context.Context, saves []engine.Save, ids [][]crdt
 			continue
 		}
 		taken[s.Scope] = true
+		if d.together() && s.Scope == d.self.Config.Scopes[0] {
+			s.Class = crdt.ClassBulk // its other logs there a member writes without raft: both could take one place
+		}
 		segment, made, err := d.engine.Compose(ctx, s)
 		if err != nil {
 			return err
@@ -72,7 +75,7 @@ func (d *Daemon) saveSome(ctx context.Context, saves []engine.Save, ids [][]crdt
 		return nil
 	}
 	if _, err := d.hub.Propose(ctx, segments); err != nil {
-		return err
+		return unreached(err)
 	}
 	for n, i := range of {
 		err := d.taken(segments[n : n+1])

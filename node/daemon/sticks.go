@@ -74,15 +74,16 @@ type StickOrder struct {
 func (d *Daemon) Sticks() (p api.StickPlaces, err error) {
 	p.Ready = d.self.Keys.HPKE != nil
 	p.Sticks = removable()
-	connected := map[crdt.Device]bool{}
+	connected, atProvince := map[crdt.Device]bool{}, false // a line to one member is one to all
 	for _, s := range d.replica.Peers() {
 		connected[s.Device] = s.Connected
+		atProvince = atProvince || s.Connected && d.inGroup(s.Device)
 	}
 	for _, c := range d.self.Directory.All() {
-		if c.Device == d.self.Claims.Device || !d.shares(c) || d.cutAtMS(c) != 0 {
+		if c.Device == d.self.Claims.Device || !d.shares(c) || d.cutAtMS(c) != 0 || d.standsBy(c.Device) {
 			continue
 		}
-		r := api.StickReader{Device: c.Device.String(), Name: d.called(c), Role: roleNames[c.Role], Connected: connected[c.Device], Key: c.HPKEKey != nil}
+		r := api.StickReader{Device: c.Device.String(), Name: d.called(c), Role: roleNames[c.Role], Connected: connected[c.Device] || atProvince && d.inGroup(c.Device), Key: c.HPKEKey != nil}
 		if r.Carried, err = d.replica.Carried(c.Device); err != nil {
 			return p, err
 		}

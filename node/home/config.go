@@ -31,8 +31,9 @@ type Config struct {
 	// offices in.
 	Province *Commune `json:"province,omitempty"`
 	Join     string   `json:"join,omitempty"`
-	HTTP     string   `json:"http"` // host:port of the page, loopback
-	Sync     string   `json:"sync"` // host:port for other nodes
+	Group    *Group   `json:"group,omitempty"` // a hub that is one of several members
+	HTTP     string   `json:"http"`            // host:port of the page, loopback
+	Sync     string   `json:"sync"`            // host:port for other nodes
 	// Proxy is the name under which a proxy on this machine serves the page by HTTPS.
 	Proxy string `json:"proxy,omitempty"`
 	// Thin is the host:port (UDP) of the thin link, for lines that are slow and far; ""
@@ -51,6 +52,14 @@ type Config struct {
 	// CheckpointMinutes is how often a province's server signs what it holds at most; without
 	// it, once an hour.
 	CheckpointMinutes uint16 `json:"checkpoint_minutes,omitempty"`
+}
+
+// Group is what a member of a hub needs to find the others, also when its store is gone. A program
+// that knows of no groups refuses a node.json with one.
+type Group struct {
+	HubEpoch uint64 `json:"hub_epoch"`
+	Serial   uint64 `json:"serial"`  // of the list of members
+	Members  []Peer `json:"members"` // the others
 }
 
 // Commune is the commune or province that a node serves, as in the national list.

@@ -123,8 +123,7 @@ func ParseKey[K any](der []byte) (key K, err error) {
 	return key, nil
 }
 
-// RaftSealer seals what raft writes: a hub of one member takes its data key. A hub
-// of several would put a key here that all of them hold.
+// RaftSealer seals what raft writes, by the member's own data key.
 type RaftSealer struct{ Keys keyring.Keys }
 
 // Seal implements hub.Sealer.

@@ -30,6 +30,7 @@ var sentences = map[string]node.Text{
 	"outage-together": {VI: "{n} xã im cùng một lúc", EN: "{n} offices fell silent at the same moment"},
 	"outage-province": {VI: "không nghe được xã nào; hãy xem đường truyền của tỉnh", EN: "no office is heard; check the province's own line"},
 	"server-disk":     {VI: "đĩa của máy chủ tỉnh đầy {n} %", EN: "the disk of the province's server is {n} % full"},
+	"member":          {VI: "máy chủ {name} của tỉnh không làm việc", EN: "the province's member {name} isn't at work"},
 }
 
 // alarms are those that hold now: one for each need, and one for a whole outage.
@@ -52,6 +53,9 @@ func (s *survey) alarms() (all []alarms.Alarm) {
 	}
 	if _, full := s.Hub.Troubles[fleet.TroubleDisk]; full {
 		raise("server-disk", "", "Vùng Xa", "", int(s.Hub.Last.Full), []string{})
+	}
+	for _, name := range s.MembersOut {
+		raise("member", name, "Vùng Xa", name, 0, []string{})
 	}
 	return all
 }

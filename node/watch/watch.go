@@ -25,6 +25,8 @@ type Facts struct {
 	Hub      fleet.Machine
 	DaysOff  map[string]bool
 	Communes []Commune
+
+	MembersOut []string // the province's other members that don't serve, by name
 }
 
 // Commune is one of the province's.
@@ -63,6 +65,7 @@ const (
 // Config is what a Watch works with.
 type Config struct {
 	Store Store
+	Stale func() bool // says once that another member has written there; nil: none does
 	Facts func() (Facts, error)
 	Beats func(crdt.Device) ([]fleet.Heard, error)
 	Now   func() time.Time
@@ -82,7 +85,7 @@ func New(cfg Config) *Watch {
 	return &Watch{cfg: cfg, Alarms: alarms.New(alarms.Config{
 		Load: func() ([]byte, error) { return cfg.Store.Local(kindWatch, nameAlarms) },
 		Save: func(b []byte) error { return cfg.Store.StoreLocal(kindWatch, nameAlarms, b) },
-		Now:  cfg.Now,
+		Now:  cfg.Now, Stale: cfg.Stale,
 	})}
 }
 

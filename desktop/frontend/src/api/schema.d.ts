@@ -1709,6 +1709,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/members": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The province's own machines, and whether they have a majority.
+         * @description Needs the right manage.
+         */
+        get: operations["province-members"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/metrics": {
         parameters: {
             query?: never;
@@ -5012,6 +5032,41 @@ export interface components {
             last_heard_ms: number | null;
             name: string;
             office: string;
+        };
+        ProvinceMember: {
+            address: string;
+            device: string;
+            here: boolean;
+            /**
+             * Format: int64
+             * @description Of the last command that it has applied.
+             */
+            index: number;
+            /**
+             * Format: int64
+             * @description Offices' machines that it serves just now.
+             */
+            lines: number;
+            name: string;
+            program: string;
+            /** @enum {string} */
+            state: "leads" | "serves" | "waits" | "filling" | "full" | "away" | "joins" | "leaves";
+        };
+        ProvinceMembers: {
+            /** @description This machine's directory, for commands. */
+            dir: string;
+            /** @description This one first. */
+            members: components["schemas"]["ProvinceMember"][];
+            /**
+             * Format: int64
+             * @description How many more may fail before offices aren't served.
+             */
+            spare: number;
+            /**
+             * @description short: a member doesn't serve, the others do. lost: no majority is reached from here. removed: this machine is no member any more.
+             * @enum {string}
+             */
+            state: "alone" | "whole" | "changing" | "short" | "lost" | "removed";
         };
         ProvinceOffices: {
             /** @description Works and storms that were entered and aren't long over. */
@@ -9707,6 +9762,35 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "province-members": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProvinceMembers"];
+                };
             };
             /** @description A problem */
             default: {

@@ -1,0 +1,48 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Members says how a province's own machines stand. Its hub alone has it.
+type Members interface {
+	Members(context.Context) (ProvinceMembers, error)
+}
+
+// ProvinceMembers are a province's machines, as the one that is asked sees them now.
+type ProvinceMembers struct {
+	State   string               `json:"state" enum:"alone,whole,changing,short,lost,removed" doc:"short: a member doesn't serve, the others do. lost: no majority is reached from here. removed: this machine is no member any more."`
+	Spare   int                  `json:"spare" doc:"How many more may fail before offices aren't served."`
+	Dir     string               `json:"dir" doc:"This machine's directory, for commands."`
+	Members list[ProvinceMember] `json:"members" doc:"This one first."`
+}
+
+// ProvinceMember is one of them. Of one that is away only the first four are known.
+type ProvinceMember struct {
+	Device  string `json:"device"`
+	Name    string `json:"name"`
+	Address string `json:"address"`
+	State   string `json:"state" enum:"leads,serves,waits,filling,full,away,joins,leaves"`
+	Here    bool   `json:"here"`
+	Program string `json:"program"`
+	Index   uint64 `json:"index" doc:"Of the last command that it has applied."`
+	Lines   int    `json:"lines" doc:"Offices' machines that it serves just now."`
+}
+
+type provinceMembersOutput struct{ Body ProvinceMembers }
+
+func (s *server) registerMembers(api huma.API) {
+	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/province/members", "province-members", "The province's own machines, and whether they have a majority."),
+		func(ctx context.Context, _ *struct{}) (*provinceMembersOutput, error) {
+			if s.Members == nil {
+				return nil, errNoProvince
+			}
+			all, err := s.Members.Members(ctx)
+			return &provinceMembersOutput{all}, err
+		})
+}

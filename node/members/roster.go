@@ -1,0 +1,203 @@
+// Package members is what a province knows of its own machines, and what an office does about there
+// being several: who belongs to the hub's group, the steps from one group to the next, and
+// calling one member at a time. Raft is package hub's.
+package members
+
+import (
+	"bytes"
+	"crypto/ed25519"
+	"encoding/json"
+	"fmt"
+	"io"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// Max is how many members a province may have: three, and one that replaces another.
+const Max = 4
+
+// Roster says who the members are to be. All of them hold it alike, and the leader takes raft's
+// group there step by step: so a change goes on after any crash.
+type Roster struct {
+	Serial  uint64   `json:"serial"` // grows with each change
+	Members []Member `json:"members"`
+	Group   []byte   `json:"group"` // the certificate that counts once nobody joins or leaves
+}
+
+// Member is a machine of a province.
+type Member struct {
+	Device      string `json:"device"`
+	Name        string `json:"name"`
+	Raft        string `json:"raft"`    // its name in raft
+	Address     string `json:"address"` // host:port, TCP and UDP
+	Certificate []byte `json:"certificate"`
+	Change      Change `json:"change,omitempty"`
+}
+
+// Change is what is happening to a member; "": nothing.
+type Change string
+
+// The changes.
+const (
+	Joins  Change = "joins"
+	Leaves Change = "leaves"
+)
+
+// Read reads a roster; of no bytes, an empty one.
+func Read(b []byte) (r Roster, err error) {
+	if len(b) == 0 {
+		return r, nil
+	}
+	if err := json.Unmarshal(b, &r); err != nil {
+		return r, fmt.Errorf("read the list of members: %w", err)
+	}
+	return r, nil
+}
+
+// Find gives the member that is a device.
+func (r Roster) Find(device string) (Member, bool) {
+	return r.first(func(m Member) bool { return m.Device == device })
+}
+
+// Changing gives the member that joins or leaves.
+func (r Roster) Changing() (Member, bool) {
+	return r.first(func(m Member) bool { return m.Change != "" })
+}
+
+func (r Roster) first(is func(Member) bool) (Member, bool) {
+	if i := slices.IndexFunc(r.Members, is); i >= 0 {
+		return r.Members[i], true
+	}
+	return Member{}, false
+}
+
+// MayAdd says why no member can be added now.
+func (r Roster) MayAdd() error {
+	if len(r.Members) >= Max {
+		return node.Errorf(node.Conflict, "Tỉnh đã có %d máy chủ. Hãy bỏ bớt một máy trước.", "the province has %d members already; remove one first", len(r.Members))
+	}
+	return r.mayChange("")
+}
+
+func (r Roster) mayChange(but string) error {
+	if m, changing := r.Changing(); changing && m.Device != but {
+		return node.Errorf(node.Conflict, "%q đang được thêm vào hoặc bỏ ra. Hãy chờ xong, hoặc bỏ máy đó: vungxa province member remove.",
+			"%q is still being added or removed; wait for that, or remove it: vungxa province member remove", m.Name)
+	}
+	return nil
+}
+
+// With is the roster in which a machine joins.
+func (r Roster) With(m Member) (Roster, error) {
+	if err := r.MayAdd(); err != nil {
+		return r, err
+	}
+	if other, taken := r.first(func(o Member) bool { return o.Name == m.Name || o.Address == m.Address || o.Device == m.Device }); taken {
+		return r, node.Errorf(node.Conflict, "Đã có máy chủ %q ở %s. Hãy chọn tên và địa chỉ khác; nếu máy này thay máy đó, hãy bỏ máy đó trước.",
+			"there is a member %q at %s; choose another name and address, or, if this machine replaces it, remove that one first", other.Name, other.Address)
+	}
+	m.Change = Joins
+	return Roster{Serial: r.Serial + 1, Members: append(slices.Clone(r.Members), m)}, nil
+}
+
+// Without is the roster in which a member leaves. Most of those that stay have to be there.
+func (r Roster) Without(device string, there func(Member) bool) (Roster, error) {
+	if err := r.mayChange(device); err != nil {
+		return r, err
+	}
+	next := Roster{Serial: r.Serial + 1, Members: slices.Clone(r.Members)}
+	stay, here := 0, 0
+	for i, m := range r.Members {
+		if m.Device == device {
+			next.Members[i].Change = Leaves
+		} else if stay++; there(m) {
+			here++
+		}
+	}
+	switch {
+	case stay == 0:
+		return r, node.Errorf(node.Conflict, "Đó là máy chủ duy nhất của tỉnh.", "that is the province's only member")
+	case here <= stay/2:
+		return r, node.Errorf(node.Conflict, "Trong %[2]d máy còn lại chỉ có %[1]d máy đang làm việc, nên tỉnh sẽ ngừng nhận. Hãy bật máy đang vắng lên, hoặc bỏ máy đó trước.",
+			"only %d of the %d members that would stay are at work, so the province would stop; start the one that is away, or remove that one first", here, stay)
+	}
+	return next, nil
+}
+
+// Settled is the roster when the change is over.
+func (r Roster) Settled() Roster {
+	next := Roster{Serial: r.Serial + 1, Group: r.Group}
+	for _, m := range r.Members {
+		if m.Change != Leaves {
+			m.Change = ""
+			next.Members = append(next.Members, m)
+		}
+	}
+	return next
+}
+
+// Certify signs the group that follows another. Its epoch is at least the time in seconds, and so
+// above those that a machine from an old backup has never heard of.
+func (r *Roster) Certify(key ed25519.PrivateKey, known *identity.Directory, g identity.Group, now time.Time, rand io.Reader) (err error) {
+	g.Epoch, g.Members = max(g.Epoch+1, uint64(max(0, now.Unix()))), nil
+	for _, m := range r.Settled().Members {
+		claims, err := known.Verify(m.Certificate)
+		if err != nil {
+			return err
+		}
+		g.Members = append(g.Members, claims.SealKey)
+	}
+	slices.SortFunc(g.Members, func(a, b ed25519.PublicKey) int { return bytes.Compare(a, b) })
+	if _, err := io.ReadFull(rand, g.ID[:]); err != nil {
+		return fmt.Errorf("name a certificate: %w", err)
+	}
+	r.Group, err = identity.IssueGroup(key, g)
+	return err
+}
+
+// Step is what the leader does next about a member.
+type Step int
+
+// The steps.
+const (
+	Wait    Step = iota
+	Admit        // raft begins to fill it
+	Promote      // it gets its vote
+	Dismiss      // raft forgets it
+	Settle       // the new certificate counts
+)
+
+// Next gives the step for a member that changes, by who votes in raft, and whether it is filled.
+func (m Member) Next(votes map[string]bool, filled bool) Step {
+	voter, known := votes[m.Raft]
+	switch {
+	case m.Change == Leaves && known:
+		return Dismiss
+	case m.Change == Leaves, m.Change == Joins && voter:
+		return Settle
+	case m.Change == Joins && !known:
+		return Admit
+	case m.Change == Joins && filled:
+		return Promote
+	}
+	return Wait
+}
+
+// Report is what a member says of itself when another asks.
+type Report struct {
+	Program string        `json:"program"`
+	Index   uint64        `json:"index"`
+	Leads   bool          `json:"leads"`
+	Filling bool          `json:"filling"`
+	Stuck   bool          `json:"stuck"`
+	Serves  bool          `json:"serves"`
+	Lines   []crdt.Device `json:"lines"`            // offices' machines that it has a session with
+	Roster  *Roster       `json:"roster,omitempty"` // where the asker's is older
+}
+
+// Able says whether it counts for a majority.
+func (r *Report) Able() bool { return r != nil && !r.Filling && !r.Stuck }

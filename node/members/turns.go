@@ -1,0 +1,123 @@
+package members
+
+import (
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+// Patience is how long a member that was called may be silent before the next is called too.
+const Patience = 5 * time.Second
+
+var errAnother = errors.New("another member of the province has answered first")
+
+// Turns is an office's carrier that keeps a line to one member at a time, so that a save goes
+// over a dear line once. Calls of the others wait until that line ends.
+type Turns struct {
+	replica.Carrier
+	// Member says whether a peer is a member, and whether the province has several.
+	Member   func(ed25519.PublicKey) (is, several bool)
+	Patience time.Duration
+
+	mu      sync.Mutex // guards what follows
+	live    *turn      // on which a member has spoken
+	trying  *turn      // called less than Patience ago
+	changed chan struct{}
+}
+
+// Dial implements replica.Carrier.
+func (t *Turns) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (replica.Conn, error) {
+	is, several := t.Member(peer)
+	if !is {
+		return t.Carrier.Dial(ctx, address, peer)
+	}
+	own := &turn{of: t, alone: !several}
+	for wait := t.take(own); wait != nil; wait = t.take(own) {
+		select {
+		case <-wait:
+		case <-ctx.Done():
+			return nil, ctx.Err()
+		}
+	}
+	own.late = time.AfterFunc(t.Patience, func() { t.give(own, false) })
+	conn, err := t.Carrier.Dial(ctx, address, peer)
+	if err != nil {
+		own.end()
+		return nil, err
+	}
+	own.Conn = conn
+	return own, nil
+}
+
+// take gives nil, or what to wait for.
+func (t *Turns) take(own *turn) <-chan struct{} {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if own.alone || t.live == nil && t.trying == nil {
+		t.trying = own
+		return nil
+	}
+	if t.changed == nil {
+		t.changed = make(chan struct{})
+	}
+	return t.changed
+}
+
+// give lets the next one try, unless a member speaks.
+func (t *Turns) give(own *turn, ended bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.trying == own {
+		t.trying = nil
+	}
+	if own.ended = own.ended || ended; ended && t.live == own {
+		t.live = nil
+	}
+	if t.changed != nil {
+		close(t.changed)
+		t.changed = nil
+	}
+}
+
+// wins says whether a line is the first on which a member speaks.
+func (t *Turns) wins(own *turn) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.live == nil && !own.ended {
+		t.live = own
+	}
+	return own.alone || t.live == own
+}
+
+type turn struct {
+	replica.Conn
+	of    *Turns
+	alone bool
+	late  *time.Timer
+	spoke bool // used by the one who reads
+	ended bool // guarded by of.mu
+}
+
+func (t *turn) ReadFrame() ([]byte, error) {
+	frame, err := t.Conn.ReadFrame()
+	if err == nil && !t.spoke {
+		if t.spoke = true; !t.of.wins(t) {
+			return nil, errAnother
+		}
+	}
+	return frame, err
+}
+
+func (t *turn) Close() error {
+	t.end()
+	return t.Conn.Close()
+}
+
+func (t *turn) end() {
+	t.late.Stop()
+	t.of.give(t, true)
+}
