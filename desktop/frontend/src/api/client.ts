@@ -7,7 +7,7 @@ import { asProblem, Problem, problemFrom } from './problem'
 import { programCalls } from './programs'
 import { reportCalls } from './reports'
 import { roadmapCalls } from './roadmap'
-import type { paths } from './schema'
+import type { components, paths } from './schema'
 import { readSession } from './session'
 import { sheetCalls } from './sheets'
 import { suggestionCalls } from './suggestions'
@@ -192,6 +192,7 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
     letters: (communes: string[]) => run<{ html: string }>(client.POST('/api/v0/province/letters', { body: { communes } })),
     certify: (body: { passphrase?: string; stick?: string }) => run<Certifying>(client.POST('/api/v0/province/certify', { body })),
     provinceMachines: () => run<ProvinceMachine[]>(client.GET('/api/v0/province/machines')),
+    provinceMembers: () => run<components['schemas']['ProvinceMembers']>(client.GET('/api/v0/province/members')),
     revoke: (body: { machine: string; reason: string; password: string }) => run<Revoked>(client.POST('/api/v0/province/machines/revoke', { body })),
     ...programCalls(client, run),
     acts: () => run<Acts>(client.GET('/api/v0/office/acts')),

@@ -12,6 +12,7 @@ import { roadmapEn } from './roadmap'
 import { rulesEn } from './rules'
 import { inboxEn } from './inbox'
 import { receptionEn } from './reception'
+import { membersEn } from './members'
 import { menuEn } from './menu'
 import { officeEn } from './office'
 import { centreEn } from './centre'
@@ -344,6 +345,7 @@ export const en: typeof vi = {
   centre: centreEn,
   ...cuttingEn,
   update: updateEn,
+  ...membersEn,
   ...officesEn,
   ...watchEn,
   ...todayEn,

@@ -12,6 +12,7 @@ import { roadmapVi } from './roadmap'
 import { rulesVi } from './rules'
 import { inboxVi } from './inbox'
 import { receptionVi } from './reception'
+import { membersVi } from './members'
 import { menuVi } from './menu'
 import { officeVi } from './office'
 import { officesVi } from './offices'
@@ -342,6 +343,7 @@ export const vi = {
   centre: centreVi,
   ...cuttingVi,
   update: updateVi,
+  ...membersVi,
   ...officesVi,
   ...watchVi,
   ...todayVi,

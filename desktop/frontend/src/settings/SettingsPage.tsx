@@ -20,6 +20,7 @@ import { Note } from '../ui/Note'
 import { SourceMark } from '../ui/SourceMark'
 import { JoinPage } from '../province/JoinPage'
 import { LostPage } from '../province/LostPage'
+import { MembersPage } from '../province/MembersPage'
 import { ActsPage } from './ActsPage'
 import { BackupPage } from './BackupPage'
 import { CalendarPage } from './CalendarPage'
@@ -49,6 +50,7 @@ const parts = [
   { part: 'update', page: UpdatePage },
   { part: 'province', page: JoinPage },
   { part: 'centre', page: SendPage },
+  { part: 'members', page: MembersPage },
   { part: 'lost', page: LostPage },
   { part: 'sites', page: SitesPage },
   { part: 'alarms', page: AlarmsPage },
@@ -58,7 +60,7 @@ const parts = [
 ] as const
 
 /** Parts that only an office has, or only a province. */
-const only = { update: 'office', province: 'office', suggestions: 'office', centre: 'province', lost: 'province', sites: 'province', alarms: 'province' } as const
+const only = { update: 'office', province: 'office', suggestions: 'office', centre: 'province', members: 'province', lost: 'province', sites: 'province', alarms: 'province' } as const
 
 const belongs = (part: string, atProvince: boolean) => (part in only ? (only[part as keyof typeof only] === 'province') === atProvince : true)
 
