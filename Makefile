@@ -183,6 +183,16 @@ kill9: ## kill province, box and laptop at random N times (100), from SEED
 submissions: ## kill a province around each request of a submission, and N times (100) at random, from SEED
 	@go test -count=1 -timeout 0 -run '^TestSubmissionsUnderKill9$$' -v ./node/systemtest -submissions $(N) -seed $(SEED)
 
+.PHONY: members bench-members
+FAULTS ?= 25
+members: ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; OLDER=PROGRAM tries that too; needs root
+	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) -older-member '$(abspath $(OLDER))'
+
+SAVES ?= 500
+bench-members: ## saves a second at 1 and 3 members, beside etcd: 8 writers of SAVES each (500)
+	@bash -c '. $(WORKSHOP)/install.sh && installed etcd:etcd-server'
+	@go test -count=1 -timeout 0 -run '^TestMembersRate$$' -v ./node/daemon -saves $(SAVES)
+
 .PHONY: long-list
 ROWS ?= 100000
 long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory

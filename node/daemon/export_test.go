@@ -3,6 +3,7 @@ package daemon
 import (
 	"context"
 	"crypto/ed25519"
+	"fmt"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
@@ -131,4 +132,14 @@ func (d *Daemon) Offered(key ed25519.PrivateKey, name string) (string, error) {
 		return "", err
 	}
 	return d.offered(&province.Answer{Province: name, Root: identity.Public(key), Certificates: [][]byte{cert}})
+}
+
+// Decided says what a hub still lacks of checkpoints that its present group has signed.
+func (d *Daemon) Decided() error {
+	for _, scope := range d.self.Config.Scopes {
+		if d.engine.Authority(scope) == nil || d.signedByFormer(scope) {
+			return fmt.Errorf("no checkpoint of %s yet", scope)
+		}
+	}
+	return nil
 }

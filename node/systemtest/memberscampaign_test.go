@@ -1,0 +1,315 @@
+//go:build linux
+
+package systemtest
+
+import (
+	"errors"
+	"flag"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node/daemon"
+)
+
+var (
+	faults       = flag.Int("faults", 0, "how often a member of a province is struck")
+	olderProgram = flag.String("older-member", "", "a program of before there were members, which is tried on one")
+)
+
+func campaign(t *testing.T) {
+	if *faults == 0 {
+		t.Skip("SKIPPED the campaign against a province's members, which takes minutes: make members")
+	}
+}
+
+// TestMembersCampaign strikes one of three members after the other while offices save, the leader every other
+// time. With the offices stopped, the two others hold every save that was acknowledged; then they serve
+// the offices; then the third catches up.
+func TestMembersCampaign(t *testing.T) {
+	campaign(t)
+	rng := chance(t)
+	c := newCluster(t, 2, func() string { return smallDisk(t, "500m") })
+	stop := c.work()
+	c.add(c.members[0])
+	c.add(c.members[0])
+	c.known()
+	all := c.faults()
+	for n := range *faults {
+		pause(rng, 2*time.Second)
+		f, p := all[n%len(all)], c.leader()
+		if rng.IntN(2) == 0 && n >= len(all) {
+			p = c.but(p)[rng.IntN(2)]
+		}
+		t.Logf("%d: %s is %s", n, p.name, f.name)
+		var heal func()
+		c.withoutOffices(func() {
+			heal = f.strike(p)
+			c.hold(c.but(p)...)
+		})
+		c.served("while a member is " + f.name)
+		heal()
+		c.whole()
+		c.hold(c.members...)
+	}
+	c.timeFailover(max(3, *faults/5))
+	stop()
+	c.served("at the end")
+	c.hold(c.members...)
+	c.sound(c.members...)
+	t.Logf("%d faults, %d saves acknowledged, none lost", *faults, len(c.acked))
+}
+
+// fault is what may happen to a member.
+type fault struct {
+	name   string
+	strike func(*place) (heal func())
+}
+
+func (c *cluster) faults() []fault {
+	again := func(p *place) func() { return func() { c.must(p.run()) } }
+	cables := c.lay()
+	all := []fault{
+		{"killed", func(p *place) func() { p.kill(); return again(p) }},
+		{"cut off from the others", func(p *place) func() { cables[p].Lock(); return cables[p].Unlock }},
+		{"wiped", func(p *place) func() { c.wipe(p); return again(p) }},
+		{"out of room", c.fill},
+	}
+	if *olderProgram == "" {
+		c.Log("NOT TRIED: an older program (OLDER=its path)")
+		return all
+	}
+	return append(all, fault{"given an older program", func(p *place) func() {
+		p.kill()
+		old, err := start(exec.Command(*olderProgram, "run", "--dir", p.dir, "--lang", "en"), "")
+		c.must(err)
+		c.Cleanup(old.kill)
+		old.says(c.T, 1, "node.json")
+		return again(p)
+	}})
+}
+
+// fill takes all the room on a member's disk.
+func (c *cluster) fill(p *place) (heal func()) {
+	f, err := os.Create(filepath.Join(filepath.Dir(p.dir), "neighbour"))
+	c.must(err)
+	for piece := make([]byte, 1<<20); err == nil; {
+		_, err = f.Write(piece)
+	}
+	if !errors.Is(err, syscall.ENOSPC) {
+		c.Fatal(err)
+	}
+	return func() {
+		c.must(errors.Join(f.Close(), os.Remove(f.Name())))
+		if err := p.process.running(); err != nil {
+			c.Logf("a disk that was taken in one moment has ended the program: %s", tail(err.Error(), 300))
+			c.must(p.run())
+		}
+	}
+}
+
+// lay leads the members' lines to each other through cables. While a member's lock is held nothing goes
+// through its cables, and nobody is told; offices still reach it.
+func (c *cluster) lay() map[*place]*sync.RWMutex {
+	cables, by := map[*place]*sync.RWMutex{}, map[string]*place{}
+	for _, p := range c.members {
+		device, err := daemon.ReadDevice(p.dir)
+		c.must(err)
+		cables[p], by[device.String()] = &sync.RWMutex{}, p
+	}
+	for _, p := range c.members {
+		p.kill()
+		config, err := daemon.ReadConfig(p.dir)
+		c.must(err)
+		for i, other := range config.Group.Members {
+			config.Group.Members[i].Address = c.cable(other.Address, cables[p], cables[by[other.Device]])
+		}
+		c.must(errors.Join(config.Write(p.dir), p.run()))
+		c.whole()
+	}
+	return cables
+}
+
+func (c *cluster) cable(to string, ends ...*sync.RWMutex) string {
+	l, err := net.Listen("tcp", "127.0.0.1:0")
+	c.must(err)
+	c.Cleanup(func() { c.must(l.Close()) })
+	carry := func(to, from net.Conn) {
+		_, _ = io.Copy(through{to, ends}, from) // either end hangs up
+		_ = to.Close()
+	}
+	go func() {
+		for in, err := l.Accept(); err == nil; in, err = l.Accept() {
+			out, err := net.Dial("tcp", to)
+			if err != nil {
+				_ = in.Close() // as a refusal
+				continue
+			}
+			go carry(in, out)
+			go carry(out, in)
+		}
+	}()
+	return l.Addr().String()
+}
+
+type through struct {
+	io.Writer
+	ends []*sync.RWMutex
+}
+
+func (t through) Write(b []byte) (int, error) {
+	for _, end := range t.ends {
+		end.RLock()
+		end.RUnlock() //lint:ignore SA2001 it waits until the cable is whole
+	}
+	return t.Writer.Write(b)
+}
+
+// timeFailover measures from the leader's death until every office has a receipt for a save made after it.
+func (c *cluster) timeFailover(times int) {
+	var took []time.Duration
+	for range times {
+		leader := c.leader()
+		c.served("before the leader's death")
+		leader.kill()
+		died := time.Now()
+		c.served("after the leader's death")
+		took = append(took, time.Since(died).Round(100*time.Millisecond))
+		c.must(leader.run())
+		c.whole()
+	}
+	slices.Sort(took)
+	c.Logf("offices are served again %v after the leader's death (median; all: %v)", took[len(took)/2], took)
+}
+
+func (c *cluster) sound(members ...*place) {
+	c.Helper()
+	for _, p := range members {
+		command(c.T, "verify", "--dir", p.dir).says(c.T, 0, "")
+	}
+}
+
+// TestMembersComeAndGo takes a province from one member to three and back to another one, through the loss of
+// its majority, and through the loss of all and a backup, while an office saves.
+func TestMembersComeAndGo(t *testing.T) {
+	campaign(t)
+	c := newCluster(t, 1, t.TempDir)
+	stop := c.work()
+	c.change(c.members[0], "remove", "member-1").says(t, 1, "only member")
+	c.grow()
+	c.refusals()
+	c.cutsTogether()
+
+	for len(c.members) > 1 { // the first too, and who leads
+		gone := c.members[0]
+		c.change(c.leader(), "remove", gone.name).says(t, 0, "is removed")
+		c.members = c.but(gone)
+		if len(c.members) == 2 {
+			c.is(gone, "removed")
+		}
+		c.served("after a removal")
+		gone.kill()
+	}
+	c.is(c.members[0], "alone")
+	c.known()
+	c.hold(c.members...)
+
+	c.grow()
+	key, backups := filepath.Join(t.TempDir(), "recovery.key"), t.TempDir()
+	command(t, "backup", "--dir", c.members[1].dir, "--to", backups, "--new-recovery", key).says(t, 0, "")
+	c.served("after the backup")
+	survivor := c.members[1]
+	c.withoutOffices(func() {
+		c.members[0].kill()
+		c.members[2].kill()
+		c.recover(survivor)
+		c.hold(survivor)
+	})
+	c.served("after the loss of the majority")
+
+	survivor.kill()
+	restored := c.place()
+	command(t, "restore", "--dir", restored.dir, "--from", backups, "--identity", key).says(t, 0, "")
+	restored.begun(t)
+	c.recover(restored)
+	c.served("after a restore")
+	c.grow()
+	stop()
+	c.hold(c.members...)
+	c.sound(c.members...)
+}
+
+func (c *cluster) grow() {
+	c.add(c.members[0])
+	c.add(c.members[1])
+	c.known()
+	c.served("with three members")
+}
+
+func (c *cluster) recover(p *place) {
+	c.is(p, "lost")
+	c.change(p, "recover").says(c.T, 1, "again with --yes")
+	c.change(p, "recover", "--yes").says(c.T, 0, "now the only member")
+	c.members = []*place{p}
+}
+
+func (c *cluster) refusals() {
+	first, away := c.members[0], c.members[2]
+	c.change(first, "remove", "nobody").says(c.T, 1, "the province has: member-1, member-2, member-3")
+	c.change(first, "recover", "--yes").says(c.T, 1, "has its majority")
+	code := c.code(first)
+	c.join(&place{name: away.name, dir: filepath.Join(c.TempDir(), "twin")}, code).says(c.T, 1, "choose another name")
+	c.join(&place{name: "mistyped", dir: filepath.Join(c.TempDir(), "new")}, code[:len(code)-4]+"ZZZZ").says(c.T, 1, "doesn't take this code")
+	away.kill()
+	c.is(first, "short")
+	eventually(c.T, "a leader among the two", func() error {
+		all, err := first.members()
+		if err == nil && all.Members[0].State != "leads" && all.Members[1].State != "leads" {
+			err = fmt.Errorf("%+v", all)
+		}
+		return err
+	})
+	c.change(first, "remove", "member-2").says(c.T, 1, "would stop")
+	command(c.T, "province", "list", "--dir", away.dir, "--lang", "en").says(c.T, 1, "start it first")
+	c.must(away.run())
+	c.whole()
+}
+
+// cutsTogether lets an office join at one member that doesn't lead, and cuts its machine off at
+// another: all members show both, the cut by a checkpoint that most of them have signed.
+func (c *cluster) cutsTogether() {
+	followers := c.but(c.leader())
+	told(c.T, passphrase+"\n", "province", "certify", "--dir", followers[0].dir, "--password-stdin")
+	late := c.office(followers[0], smallCommunes[1])
+	r := late.dossier(c.T, "Nông Văn Mẫu")
+	for _, p := range c.members {
+		p.has(c.T, r)
+	}
+	device, err := daemon.ReadDevice(late.dir)
+	c.must(err)
+	command(c.T, "revoke", device.String(), "--reason", "mất", "--dir", followers[1].dir).says(c.T, 0, "")
+	for _, p := range c.members {
+		eventually(c.T, "the cut at "+p.name, func() error {
+			var machines []struct {
+				Device string `json:"device"`
+				Cut    any    `json:"cut"`
+			}
+			err := p.page.ask("GET", "province/machines", nil, &machines)
+			for _, m := range machines {
+				if m.Device == device.String() && m.Cut != nil {
+					return nil
+				}
+			}
+			return errors.Join(err, fmt.Errorf("it has %+v", machines))
+		})
+	}
+	late.kill()
+}
