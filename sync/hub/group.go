@@ -62,7 +62,11 @@ func (g *group) end() error {
 // fill gives a member its vote, once it has all that was committed before it asked.
 func (g *group) fill() {
 	for g.h.fsm.filling.Load() && g.ctx.Err() == nil {
-		if _, err := g.submit(g.ctx, &order{}); err == nil && g.h.wal.SetUint64([]byte(keyFilling), 0) == nil {
+		asking, stop := context.WithTimeout(g.ctx, patience)
+		d, err := g.once(asking, &order{})
+		stop()
+		// However long it takes: who asks again on a busy province is always behind.
+		if err == nil && g.reach(g.ctx, d) == nil && g.h.wal.SetUint64([]byte(keyFilling), 0) == nil {
 			g.h.fsm.filling.Store(false)
 			g.h.fsm.changed.tell()
 			return
