@@ -153,6 +153,11 @@ func (h hubItems) Items(yield func(hub.Item) error) error {
 	for _, cert := range h.d.self.Directory.Authorities() { // before what they have signed
 		all = append(all, hub.Item{Kind: kindCertificate, Name: nameOf(cert), Value: cert})
 	}
+	for _, c := range h.d.self.Directory.All() { // those of former members lie in files alone, and their logs stay
+		if cert, ok := h.d.self.Directory.Certificate(c.Device); ok && c.Role == identity.RoleHub {
+			all = append(all, hub.Item{Kind: kindCertificate, Name: nameOf(cert), Value: cert})
+		}
+	}
 	for _, kind := range slices.Concat(membersKinds, sharedKinds) {
 		err := h.d.store.View(func(tx *store.Tx) error {
 			return tx.Locals(kind, func(name string, value []byte) error {
