@@ -31,6 +31,11 @@ func TestWhoWasCutOff(t *testing.T) {
 	if _, known := d.ByDevice(stolen.Device); !known || d.Learn(laptop) != nil {
 		t.Error("what it wrote before can't be checked any more")
 	}
+	successor := directory(t) // hears of the cut first
+	successor.ObeyCuts(d.IsCut)
+	if err := errors.Join(successor.Learn(province), successor.Learn(office), successor.Learn(laptop)); err != nil || successor.Allows(stolen.PeerKey) {
+		t.Errorf("who takes its place can't check what it wrote before, or lets it in: %v", err)
+	}
 	other := testClaims("another", RoleLaptop)
 	other.Scopes = []crdt.Scope{"c/03646"}
 	cert, err := Issue(testKey("office"), other)

@@ -64,7 +64,9 @@ func (d *Directory) verify(cert []byte) (c Claims, above []byte, err error) {
 		above, err = d.vouches(key, func(by *Authority) error { return by.mayCertifyDevice(&c) })
 	}
 	if err == nil {
-		err = d.mayAdd(key, d.holds(c.Device, cert))
+		// A device that was cut off itself gains nothing by being known, and who takes its place
+		// needs its certificate for what it wrote before.
+		err = d.mayAdd(key, d.holds(c.Device, cert) || d.IsCut(c.Device))
 	}
 	if err != nil {
 		return Claims{}, nil, fmt.Errorf("%w: %w", ErrCertificate, err)
