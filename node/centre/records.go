@@ -190,7 +190,7 @@ func (p *Post) Send(ctx context.Context, marks []string) (sent int, err error) {
 }
 
 // Withdraw empties and deletes the copies of what may not go any more: it was deleted or
-// restricted, or the pack no longer marks it. That waits for nobody.
+// restricted, or a field of it was erased, emptied or is no longer marked. That waits for nobody.
 func (p *Post) Withdraw(ctx context.Context) error {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -205,8 +205,9 @@ func (p *Post) Withdraw(ctx context.Context) error {
 	seen := map[string]bool{} // an envoy that replaces a lost one may have sent a record again
 	err := p.Envoy.EachPlaced(Records, func(r engine.Placed) error {
 		origin, _ := r.Values["Goc"].(string)
-		stands, err := p.stands(ctx, pack, origin)
-		if err == nil && (!stands || seen[origin] || r.Values["NoiDung"] == nil) {
+		text, _ := r.Values["NoiDung"].(string)
+		stands, err := p.stands(ctx, pack, origin, text)
+		if err == nil && (!stands || seen[origin] || text == "") {
 			emptied = append(emptied, engine.Change{Collection: Records, Record: &r.ID, Values: map[string]any{"NoiDung": nil}})
 			deleted = append(deleted, engine.Change{Collection: Records, Record: &r.ID, Delete: true})
 			return nil
@@ -226,8 +227,8 @@ func (p *Post) Withdraw(ctx context.Context) error {
 	return err
 }
 
-// stands says whether the record that a copy was made of may still be at the centre.
-func (p *Post) stands(ctx context.Context, pack *schema.Pack, origin string) (bool, error) {
+// stands says whether the text that was sent of a record may still be at the centre.
+func (p *Post) stands(ctx context.Context, pack *schema.Pack, origin, text string) (bool, error) {
 	collection, name, _ := strings.Cut(origin, "/")
 	c, known := pack.Collection(collection)
 	id, err := crdt.ParseRecordID(name)
@@ -241,5 +242,12 @@ func (p *Post) stands(ctx context.Context, pack *schema.Pack, origin string) (bo
 	case node.Damaged: // nothing new is known of it until it is mended
 		return true, nil
 	}
-	return err == nil && len(c.ForCentre(v.Values)) > 0, err
+	if err != nil || v.Edited { // deleted, though somebody had edited it meanwhile
+		return false, err
+	}
+	may := c.ForCentre(v.Values)
+	stale := func(f *schema.Field) bool {
+		return !slices.Contains(may, f) && strings.Contains("\n"+text, "\n"+f.Label.VI+": ")
+	}
+	return len(may) > 0 && !slices.ContainsFunc(c.Fields, stale), nil
 }

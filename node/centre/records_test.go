@@ -60,20 +60,21 @@ func TestOnlyWhatWasSeenGoes(t *testing.T) {
 	petition("about an officer", "VeCanBo", "thu")
 	petition("unpublished", "TrangThai", "resolved")
 	stays, changes := petition("stays", "NguoiGui", "Hoàng Văn Kín"), petition("changes", "HanChe", false)
-	deleted := petition("deleted", "HanChe", false)
+	deleted, emptied := petition("deleted", "HanChe", false), petition("emptied", "HaiLong", "good")
 	list, err := post.List()
-	if must(err); len(list.Waiting) != 3 {
+	if must(err); len(list.Waiting) != 4 {
 		t.Fatalf("the list is %+v", list.Waiting)
 	}
 	want("before anybody agrees", "")
 
 	save(engine.Change{Record: changes, Values: map[string]any{"HaiLong": "good"}})
-	sent, err := post.Send(t.Context(), []string{list.Waiting[0].Mark, list.Waiting[1].Mark, list.Waiting[2].Mark})
-	if must(err); sent != 2 {
-		t.Errorf("%d went; want the two that are as they were seen", sent)
+	sent, err := post.Send(t.Context(), []string{list.Waiting[0].Mark, list.Waiting[1].Mark, list.Waiting[2].Mark, list.Waiting[3].Mark})
+	if must(err); sent != 3 {
+		t.Errorf("%d went; want the three that are as they were seen", sent)
 	}
 	save(engine.Change{Record: deleted, Delete: true})
-	want("after a deletion", "Xã Bảo Lâm: Mã phản ánh: stays\nNgày tiếp nhận: 04/03/2026 07:00")
+	save(engine.Change{Record: emptied, Values: map[string]any{"HaiLong": nil}})
+	want("after a deletion, and a value that was taken out,", "Xã Bảo Lâm: Mã phản ánh: stays\nNgày tiếp nhận: 04/03/2026 07:00")
 	save(engine.Change{Record: stays, Values: map[string]any{"HanChe": true}})
 	want("after a restriction", "")
 }
