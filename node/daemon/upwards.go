@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -16,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/replica"
 )
 
 // A change goes up after sendSoon. A busy province sends once in sendEvery, after a first
@@ -37,13 +39,13 @@ func (d *Daemon) keepSending(ctx context.Context) error {
 			if err != nil && ctx.Err() == nil && !errors.Is(err, figures.ErrCounting) {
 				d.opts.Log.Warn("what goes to the centre is tried again later", "error", err)
 			}
-			debt, own = debt+sendEvery, nil // its own saves are no news
+			debt += sendEvery
 		}
 		select {
 		case <-ctx.Done():
 		case <-records:
 		case <-lines:
-		case <-own:
+		case <-own: // what an earlier envoy had sent may have come back
 		case <-ownLine:
 		case <-time.After(centre.Refresh):
 		}
@@ -80,8 +82,13 @@ func (u upwards) order(ctx context.Context, o JoinOrder) (out api.JoiningState, 
 		return api.JoiningState{Can: true}, err
 	}
 	out, err = n.JoinBy(ctx, o)
-	if errors.Is(err, province.ErrCut) || err == nil && n.wasCut(n.self.Claims.Device) {
-		return out, u.d.envoyAnew(node.Errorf(node.Forbidden, "trung ương đã cắt máy này", "the centre has cut this machine off"))
+	if errors.Is(err, province.ErrCut) {
+		return out, u.d.envoyAnew(errEnvoyCut)
+	}
+	if err == nil && o.Code == "" && out.SinceMS == nil { // a new code may mend a refusal
+		if err := u.d.envoyRefused(n); err != nil {
+			return out, err
+		}
 	}
 	out = out.Raised()
 	if out.Offer != "" {
@@ -125,8 +132,28 @@ func (d *Daemon) inCentre() (*Daemon, error) {
 	if n == nil || n.provinceName() == "" {
 		return nil, err
 	}
+	if err := d.envoyRefused(n); err != nil {
+		return nil, err
+	}
 	return n, nil
 }
+
+var errEnvoyCut = node.Errorf(node.Forbidden, "trung ương đã cắt máy này", "the centre has cut this machine off")
+
+// envoyRefused says that the centre takes nothing from an envoy any more. One that was away when
+// it was cut off is never told so, and only finds that the centre hangs up.
+func (d *Daemon) envoyRefused(n *Daemon) error {
+	if n.wasCut(n.self.Claims.Device) {
+		return d.envoyAnew(errEnvoyCut)
+	}
+	lines := n.replica.Peers()
+	if slices.ContainsFunc(lines, func(s replica.State) bool { return n.unwelcome.by(s.PeerKey) }) && !slices.ContainsFunc(lines, isConnected) {
+		return d.envoyAnew(node.Errorf(node.Forbidden, "trung ương từ chối máy này, có thể đã cắt nó", "the centre refuses this machine, and may have cut it off"))
+	}
+	return nil
+}
+
+func isConnected(s replica.State) bool { return s.Connected }
 
 // ForCentre implements api.Upwards.
 func (d *Daemon) ForCentre() (centre.List, error) {
@@ -135,9 +162,7 @@ func (d *Daemon) ForCentre() (centre.List, error) {
 		return centre.Announce(d.Pack()), err
 	}
 	l, err := d.envoy.post.List()
-	for _, p := range n.replica.Peers() {
-		l.Connected = l.Connected || p.Connected
-	}
+	l.Connected = slices.ContainsFunc(n.replica.Peers(), isConnected)
 	return l, err
 }
 

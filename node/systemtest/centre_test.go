@@ -147,7 +147,23 @@ func TestCentre(t *testing.T) {
 	told(t, "", "province", "send", "--list", code, "--dir", north.dir)
 	centre.holdsSent(t, 1)
 
-	// The province loses its envoy, and joins anew: nothing counts twice, and it can still withdraw.
+	// The centre cuts both off, one of them while it is away. Each notices.
+	south.kill()
+	for p, name := range map[*place]string{north: "Tỉnh Cao Bằng", south: "Tỉnh Cà Mau"} {
+		told(t, "", "revoke", name, "--reason", "mất máy chủ", "--dir", centre.dir)
+		if p == south {
+			south.begun(t)
+		}
+		eventually(t, name+" knows of its cut", func() error {
+			if said := command(t, "join", "--dir", p.dir, "--lang", "en"); !strings.Contains(said.err.String(), "join again by a new invitation") {
+				return errors.New(said.out.String() + said.err.String())
+			}
+			return nil
+		})
+		command(t, "province", "send", "--dir", p.dir, "--lang", "en").says(t, 1, "join again by a new invitation")
+	}
+
+	// One joins anew: nothing counts twice, and it can still withdraw.
 	north.kill()
 	south.kill()
 	if err := os.RemoveAll(filepath.Join(north.dir, "centre")); err != nil {
