@@ -65,8 +65,9 @@ func (d *Directory) verify(cert []byte) (c Claims, above []byte, err error) {
 	}
 	if err == nil {
 		// A device that was cut off itself gains nothing by being known, and who takes its place
-		// needs its certificate for what it wrote before.
-		err = d.mayAdd(key, d.holds(c.Device, cert) || d.IsCut(c.Device))
+		// needs its certificate for what it wrote before. A cut key must not replace a known one.
+		_, known := d.ByDevice(c.Device)
+		err = d.mayAdd(key, d.holds(c.Device, cert) || !known && d.IsCut(c.Device))
 	}
 	if err != nil {
 		return Claims{}, nil, fmt.Errorf("%w: %w", ErrCertificate, err)
