@@ -189,12 +189,22 @@ func (s *Stick) Write(name string, b []byte) (err error) {
 		err = s.root.Rename(beside, name)
 	}
 	if err == nil {
-		err = s.sync()
+		err = errors.Join(s.syncRenamed(name), s.sync())
 	}
 	if err != nil {
 		return errors.Join(s.trouble(err), ignoreGone(s.root.Remove(beside)))
 	}
 	return nil
+}
+
+// syncRenamed is for FAT, on which Linux gives a file's new name no content until the file is
+// synced again.
+func (s *Stick) syncRenamed(name string) error {
+	f, err := s.root.OpenFile(name, os.O_WRONLY|noFollow, 0)
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Sync(), f.Close())
 }
 
 func (s *Stick) trouble(err error) error {

@@ -1,7 +1,7 @@
 // Package durable replaces small files so that a crash or a power cut, whenever it
 // comes, leaves the old file or the new one, and never a part of either.
 //
-//	write beside it -> fsync -> rename over it -> fsync the directory
+//	write beside it -> fsync -> rename over it -> fsync it and the directory
 //
 // What a crash leaves beside it ends in ".new-" and a number; Sweep takes it away.
 package durable
@@ -44,7 +44,7 @@ func Put(name string, b []byte) (err error) {
 	}
 	defer func() {
 		if err != nil {
-			err = errors.Join(err, os.Remove(f.Name()))
+			err = errors.Join(err, os.RemoveAll(f.Name()))
 		}
 	}()
 	_, err = f.Write(b)
@@ -54,7 +54,20 @@ func Put(name string, b []byte) (err error) {
 	if err = errors.Join(err, f.Close()); err != nil {
 		return err
 	}
-	return os.Rename(f.Name(), name)
+	if err := os.Rename(f.Name(), name); err != nil {
+		return err
+	}
+	return syncRenamed(name)
+}
+
+// syncRenamed is for USB sticks: on FAT, Linux gives a file's new name no content until the
+// file is synced again.
+func syncRenamed(name string) error {
+	f, err := os.OpenFile(name, os.O_WRONLY, 0)
+	if err != nil {
+		return err
+	}
+	return errors.Join(f.Sync(), f.Close())
 }
 
 // MakeDir makes a directory, and those above it, where there are none, and its name
