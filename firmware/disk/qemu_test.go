@@ -111,7 +111,7 @@ func foundsAnOffice(t *testing.T) {
 	made := boxPage.post("office/backup", map[string]any{"to": field(t, boxPage.get("office/backup"), "path")})
 	check(os.WriteFile(at("recovery"), []byte(field(t, made, "recovery_key")), 0o600))
 	m.kill()
-	if found := run(t, "", "env", "LC_ALL=C", "grep", "-aoF", "-e", colleague, "-e", password, "-e", `"authority": "`, at("box.img")); strings.Trim(found, "\"authority: \n") != "" {
+	if found := run(t, "", "env", "LC_ALL=C", "grep", "-aoF", "-e", colleague, "-e", password, "-e", `"authority": "`, at("box.img")); strings.ReplaceAll(strings.TrimSpace(found)+"\n", `"authority": "`+"\n", "") != "" {
 		t.Fatalf("the disk shows more than node.json: %q", found)
 	}
 }

@@ -43,7 +43,9 @@ func (m *mirror) page(p *peer) (more bool) {
 // follows catches up, and must then equal the records, having been told so many changes; -1: all anew.
 func (m *mirror) follows(p *peer, after string, told int) {
 	p.t.Helper()
-	for m.page(p) || m.page(p) {
+	for m.page(p) {
+	}
+	for m.page(p) { // asking again tells nothing twice
 	}
 	want := map[crdt.RecordID]map[string]any{}
 	err := p.EachRecord("cases", func(id crdt.RecordID, _ int64, values map[string]any) error {

@@ -119,6 +119,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     printSlip: vi.fn(refuse),
     similar: vi.fn(() => Promise.resolve([])),
     procedures: vi.fn(() => Promise.resolve([])),
+    update: vi.fn(refuse),
+    updateNow: vi.fn(refuse),
     accents: vi.fn(refuse),
     sorting: vi.fn(refuse),
     delays: vi.fn(refuse),
