@@ -313,3 +313,50 @@ func (c *cluster) cutsTogether() {
 	}
 	late.kill()
 }
+
+// TestMembersAfterOlder has the older program found a province and an office. This one goes on with
+// the province, gives it back, takes it again and adds members, while the office stays as old as it is.
+func TestMembersAfterOlder(t *testing.T) {
+	if *olderProgram == "" {
+		t.Skip("SKIPPED a province that an older program has founded: make members OLDER=its path")
+	}
+	c := &cluster{T: t, where: t.TempDir}
+	older := func(input string, args ...string) string {
+		p, err := start(exec.Command(*olderProgram, args...), input)
+		c.must(err)
+		t.Cleanup(p.kill)
+		p.says(t, 0, "")
+		return p.out.String()
+	}
+	first, office := c.place(), &place{name: "office", dir: filepath.Join(t.TempDir(), "office"), program: *olderProgram}
+	first.program, c.members, c.offices = *olderProgram, []*place{first}, []*place{office}
+	c.tellsAtLast(office)
+	older("mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", first.dir, "--province", smallProvince, "--machine", first.name,
+		"--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", "127.0.0.1:0")
+	older("một mật khẩu\n", "new", "--dir", office.dir, "--commune", smallCommunes[0], "--officer", "Nông Thị Hoa", "--password-stdin")
+	first.begun(t)
+	office.begun(t)
+	older(passphrase+"\n", "province", "certify", "--dir", first.dir, "--password-stdin")
+	older("", "join", first.invited(t, smallCommunes[0]), "--yes", "--dir", office.dir)
+	c.work()
+	for _, program := range []string{"", *olderProgram, ""} {
+		c.served("before the program is changed")
+		c.withoutOffices(func() {
+			first.kill()
+			before := filepath.Join(t.TempDir(), said)
+			c.must(os.WriteFile(before, []byte(older("", "dump", "--dir", first.dir)), 0o600))
+			wantDumped(t, first, before)
+			first.program = program
+			c.must(first.run())
+			c.hold(first)
+		})
+	}
+	c.is(first, "alone")
+	c.served("by this program")
+	c.add(first)
+	c.add(first)
+	c.served("with three members")
+	c.hold(c.members...)
+	c.sound(c.members...)
+	t.Logf("%d saves acknowledged, none lost", len(c.acked))
+}
