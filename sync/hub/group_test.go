@@ -106,3 +106,19 @@ func TestWhatASnapshotCoversIsNotSentFromTheLog(t *testing.T) {
 		t.Error(err, gone)
 	}
 }
+
+// A leader that was cut off has logged what was never committed, and the next one has it take that back.
+func TestALogThatWasTakenBackOpensAgain(t *testing.T) {
+	h, c, config := &Hub{}, Config{Dir: t.TempDir()}, &raft.Config{Logger: newLogger(slog.New(slog.DiscardHandler))}
+	if err := h.openWAL(c, config); err != nil {
+		t.Fatal(err)
+	}
+	err := errors.Join(h.wal.StoreLogs([]*raft.Log{{Index: 1}, {Index: 2}}), h.wal.DeleteRange(2, 2), h.wal.StoreLog(&raft.Log{Index: 2, Term: 2}), h.closeWAL())
+	if err := errors.Join(err, h.openWAL(c, config)); err != nil {
+		t.Fatal(err)
+	}
+	var l raft.Log
+	if err := errors.Join(h.wal.GetLog(1, &l), h.wal.GetLog(2, &l), h.closeWAL()); err != nil || l.Term != 2 {
+		t.Error(l.Term, err)
+	}
+}
