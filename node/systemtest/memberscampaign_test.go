@@ -42,6 +42,8 @@ func TestMembersCampaign(t *testing.T) {
 	c.add(c.members[0])
 	c.add(c.members[0])
 	c.known()
+	file := c.attached()
+	file(c.members...)
 	all := c.faults()
 	for n := range *faults {
 		pause(rng, 2*time.Second)
@@ -59,6 +61,7 @@ func TestMembersCampaign(t *testing.T) {
 		heal()
 		c.whole()
 		c.hold(c.members...)
+		c.withoutOffices(func() { file(p) })
 	}
 	c.timeFailover(max(3, *faults/5))
 	stop()
@@ -203,6 +206,7 @@ func TestMembersComeAndGo(t *testing.T) {
 	campaign(t)
 	c := newCluster(t, 1, t.TempDir)
 	stop := c.work()
+	file := c.attached()
 	c.change(c.members[0], "remove", "member-1").says(t, 1, "only member")
 	c.grow()
 	c.refusals()
@@ -244,7 +248,31 @@ func TestMembersComeAndGo(t *testing.T) {
 	c.grow()
 	stop()
 	c.hold(c.members...)
+	file(c.members...)
 	c.sound(c.members...)
+}
+
+// attached adds a file to a petition at an office. What it returns waits until members show it.
+func (c *cluster) attached() (shown func(...*place)) {
+	const content = "ảnh chụp con mương"
+	at := c.offices[0].page
+	r, err := at.create("petitions", values{"NoiDung": "Có ảnh"})
+	c.must(err)
+	files := "collections/petitions/records/" + r.ID + "/files"
+	var with struct{ Files []struct{ Hash string } }
+	c.must(at.ask("POST", files+"?name=a.txt", content, &with))
+	return func(members ...*place) {
+		for _, p := range members {
+			eventually(c.T, "the file at "+p.name, func() error {
+				var got string
+				err := p.page.ask("GET", files+"/"+with.Files[0].Hash, nil, &got)
+				if err == nil && got != content {
+					err = fmt.Errorf("it holds %q", got)
+				}
+				return err
+			})
+		}
+	}
 }
 
 func (c *cluster) grow() {
