@@ -27,6 +27,7 @@ import { portalEn } from './portal'
 import { registersEn } from './registers'
 import { sheetsEn } from './sheets'
 import { reportsEn } from './reports'
+import { signInEn } from './signin'
 import { stickEn } from './stick'
 import { submitEn } from './submit'
 import { todayEn } from './today'
@@ -359,39 +360,7 @@ export const en: typeof vi = {
   asks: asksEn,
   rules: rulesEn,
   roadmap: roadmapEn,
-  signIn: {
-    title: 'Sign in',
-    officer: 'Officer',
-    password: 'Password',
-    submit: 'Sign in',
-    working: 'Signing in…',
-    withCode: 'Using the one-time code…',
-    codeFailed: 'The one-time code can’t be used. Get a new one (vungxa signin) or sign in with a password.',
-    failed: 'Not signed in',
-    expired: 'The session has ended. Sign in again to go on; what you were entering is kept if the same officer signs in again.',
-    noOfficers: 'No officer is known on this device. Open it with the one-time link that the program prints.',
-    hint: 'No password, or forgotten? Ask an administrator for a sign-in code and type it below.',
-    hintKeep: 'Password forgotten? Ask an administrator for a code, or get a one-time link (vungxa signin), and paste it below; opening it in this tab would lose what you were entering.',
-    codeLabel: 'Or a one-time code or link',
-    useCode: 'Use code',
-    signedOut: 'Signed out.',
-    locked: 'The screen is locked. What you were typing is still there.',
-  },
-  password: {
-    offerTitle: 'Set a password for the next time',
-    offer: 'With a password you won’t need a code next time.',
-    byCode: 'You signed in by a one-time code.',
-    changeTitle: 'Change password',
-    current: 'Current password',
-    next: 'New password',
-    again: 'New password again',
-    rule: 'At least {{min}} characters. A sentence that is easy to remember beats a hard word.',
-    short: 'At least {{min}} characters are needed.',
-    different: 'The two entries differ.',
-    save: 'Set password',
-    later: 'Later',
-    done: 'The password was set.',
-  },
+  ...signInEn,
   ai: aiEn,
   submit: submitEn,
   help: {

@@ -25,6 +25,7 @@ import { provinceVi } from './province'
 import { registersVi } from './registers'
 import { sheetsVi } from './sheets'
 import { reportsVi } from './reports'
+import { signInVi } from './signin'
 import { stickVi } from './stick'
 import { submitVi } from './submit'
 import { todayVi } from './today'
@@ -357,39 +358,7 @@ export const vi = {
   asks: asksVi,
   rules: rulesVi,
   roadmap: roadmapVi,
-  signIn: {
-    title: 'Đăng nhập',
-    officer: 'Cán bộ',
-    password: 'Mật khẩu',
-    submit: 'Đăng nhập',
-    working: 'Đang đăng nhập…',
-    withCode: 'Đang dùng mã một lần…',
-    codeFailed: 'Mã một lần không dùng được. Lấy mã mới (vungxa signin) hoặc đăng nhập bằng mật khẩu.',
-    failed: 'Chưa đăng nhập được',
-    expired: 'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục; những gì đang nhập dở vẫn còn nếu cùng một cán bộ đăng nhập lại.',
-    noOfficers: 'Máy này chưa có cán bộ nào. Mở bằng đường dẫn một lần mà chương trình in ra.',
-    hint: 'Chưa có hoặc quên mật khẩu? Xin người quản trị một mã đăng nhập và gõ vào ô dưới đây.',
-    hintKeep: 'Quên mật khẩu? Xin người quản trị một mã, hoặc lấy đường dẫn một lần (vungxa signin), rồi dán vào ô dưới đây; mở nó trong thẻ này thì mất những gì đang nhập dở.',
-    codeLabel: 'Hoặc mã, đường dẫn một lần',
-    useCode: 'Dùng mã',
-    signedOut: 'Đã đăng xuất.',
-    locked: 'Màn hình đã khóa. Những gì đang nhập dở vẫn còn.',
-  },
-  password: {
-    offerTitle: 'Đặt mật khẩu để lần sau đăng nhập',
-    offer: 'Đặt mật khẩu để lần sau không cần mã.',
-    byCode: 'Bạn vào bằng mã một lần.',
-    changeTitle: 'Đổi mật khẩu',
-    current: 'Mật khẩu hiện nay',
-    next: 'Mật khẩu mới',
-    again: 'Nhập lại mật khẩu mới',
-    rule: 'Ít nhất {{min}} ký tự. Một câu dễ nhớ tốt hơn một từ khó.',
-    short: 'Cần ít nhất {{min}} ký tự.',
-    different: 'Hai lần nhập không giống nhau.',
-    save: 'Đặt mật khẩu',
-    later: 'Để sau',
-    done: 'Đã đặt mật khẩu.',
-  },
+  ...signInVi,
   ai: aiVi,
   submit: submitVi,
   help: {
