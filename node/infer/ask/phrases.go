@@ -50,7 +50,7 @@ figure days: thoi gian trung binh|thoi gian giai quyet|thoi gian giai quyet trun
 figure online_share: ty le truc tuyen|ti le truc tuyen|ty le nop truc tuyen|ty le online|ty le ho so truc tuyen|ti le ho so truc tuyen|ty le ho so nop truc tuyen
 figure supplement_share: ty le bo sung|ty le phai bo sung
 figure satisfaction: ty le hai long|ti le hai long|muc do hai long
-figure fees: phi da thu|thu phi|tien phi|le phi da thu|tong phi|tong le phi|tien le phi
+figure fees: thu duoc bao nhieu le phi|thu duoc bao nhieu phi|thu duoc bao nhieu tien|phi da thu|thu phi|tien phi|le phi da thu|tong phi|tong le phi|tien le phi
 share -: ty le|ti le|phan tram
 not -: khong|chua|khong duoc|chua duoc|khong bi|chua bi|khong phai
 by hamlet: theo thon|tung thon|moi thon|cac thon|thon nao|theo ban|ban nao|theo xom|theo ap|theo to dan pho

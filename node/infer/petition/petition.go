@@ -52,7 +52,7 @@ const (
 
 // urgentFrom is the chance from which a petition is called urgent. Missing one costs more than
 // a false alarm.
-const urgentFrom = 0.4
+const urgentFrom = 0.3
 
 // Head is the small part of the model, which is read into memory.
 type Head struct {
@@ -101,6 +101,9 @@ func sorted(vote func(question int) ballot) Sorted {
 	b := vote(urgency)
 	urgent := b.votes["true"] >= urgentFrom*b.total()
 	said := b.suggest(fmt.Sprint(urgent))
+	if !urgent {
+		said.Score = min(said.Score, 0.75) // it misses some urgent ones that it is sure of
+	}
 	return Sorted{vote(topic).best(), vote(unit).best(), infer.Suggestion[bool]{Value: urgent, Score: said.Score, Why: said.Why}}
 }
 

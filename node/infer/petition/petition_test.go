@@ -28,6 +28,11 @@ func TestSuggest(t *testing.T) {
 			t.Errorf("%s: got %+v", c.text, s)
 		}
 	}
+	for _, text := range []string{"Sạt lở đất vùi nhà dân", "Cầu treo sắp sập, trẻ em đi học rất nguy hiểm"} {
+		if s := shipped(t).Suggest(text); !s.Urgent.Value {
+			t.Errorf("%s: got %+v", text, s.Urgent)
+		}
+	}
 	if s := shipped(t).Suggest(""); s.Topic.Score > 0.5 || s.Urgent.Value {
 		t.Errorf("it is sure of nothing: %+v", s)
 	}

@@ -119,11 +119,16 @@ func readCorrections(corpus fs.FS) (map[string]float64, error) {
 	return counts, err
 }
 
-// readExamples reads lines like "topic: text".
+// readExamples reads lines like "topic: text", and "urgent: one|two".
 func readExamples() (all []sample) {
 	for line := range strings.Lines(examplesFile) {
-		if topic, text, _ := strings.Cut(strings.TrimSpace(line), ": "); slices.Contains(petition.Topics, topic) {
-			all = append(all, sample{text, [len(petition.Classes)]string{topic}, 1})
+		switch answer, text, _ := strings.Cut(strings.TrimSpace(line), ": "); {
+		case slices.Contains(petition.Topics, answer):
+			all = append(all, sample{text, [len(petition.Classes)]string{answer}, 1})
+		case answer == "urgent":
+			for text := range strings.SplitSeq(text, "|") {
+				all = append(all, sample{text, [...]string{"", "", "true"}, 1})
+			}
 		}
 	}
 	return all
