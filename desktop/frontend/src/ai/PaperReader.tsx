@@ -19,7 +19,8 @@ type Kind = PaperField['field']
 /** What was accepted, as a person would type it. `what` is the procedure's name. */
 export type FromPaper = Partial<Record<Kind | 'what', string>>
 
-type Props = { wanted: Kind[]; onAccept: (read: FromPaper) => void }
+/** `has` gives what a field of the form says now. */
+type Props = { wanted: Kind[]; has: (field: Kind) => string; onAccept: (read: FromPaper) => void }
 
 const longestText = 20_000
 
@@ -27,7 +28,7 @@ export function PaperReader(props: Props) {
   return useSuggests('paper') ? <Reader {...props} /> : null
 }
 
-function Reader({ wanted, onAccept }: Props) {
+function Reader({ wanted, has, onAccept }: Props) {
   const { t } = useWords()
   const api = useApi()
   const read = useMutation({
@@ -65,7 +66,7 @@ function Reader({ wanted, onAccept }: Props) {
       </div>
       {read.isError && <ProblemNote error={read.error} title={t('ai.notRead')} />}
       {found?.length === 0 && <Note tone="plain" title={t('ai.nothingRead')} alert />}
-      {found !== undefined && found.length > 0 && <Proposal key={read.submittedAt} found={found} onAccept={accept} onRefuse={read.reset} />}
+      {found !== undefined && found.length > 0 && <Proposal key={read.submittedAt} found={found} has={has} onAccept={accept} onRefuse={read.reset} />}
     </div>
   )
 }
@@ -91,9 +92,10 @@ function usePapers(take: (paper: string | File) => void) {
   }, [])
 }
 
-function Proposal({ found, onAccept, onRefuse }: { found: PaperField[]; onAccept: (fields: PaperField[]) => void; onRefuse: () => void }) {
+/** What is typed already is replaced only if the officer ticks it. */
+function Proposal({ found, has, onAccept, onRefuse }: { found: PaperField[]; has: Props['has']; onAccept: (fields: PaperField[]) => void; onRefuse: () => void }) {
   const { t, label } = useWords()
-  const [left, setLeft] = useState<Kind[]>([])
+  const [left, setLeft] = useState(() => found.map(({ field }) => field).filter((field) => has(field) !== ''))
   return (
     <Suggested unmarked onAccept={() => onAccept(found.filter(({ field }) => !left.includes(field)))} onRefuse={onRefuse}>
       <table className={css.read}>
@@ -105,7 +107,7 @@ function Proposal({ found, onAccept, onRefuse }: { found: PaperField[]; onAccept
               </th>
               <td>
                 <b>{name ?? (field === 'born' ? showDate(value) : value)}</b> <SuggestionMark score={suggested.score} />
-                <small>{label(suggested.why)}</small>
+                <small>{has(field) === '' ? label(suggested.why) : t('ai.typedAlready', { typed: has(field) })}</small>
               </td>
               <td>
                 {cutout === undefined ? (

@@ -17,7 +17,7 @@ import { Suggested, SuggestionMark } from './Suggested'
 import { useSuggests } from './switches'
 
 /** The register that is sorted, the fields that it is sorted by, and the step that is possible while sorting makes sense. */
-export const petitions = { register: 'petitions', text: 'NoiDung', others: ['DiaDiem', 'Thon', 'LinhVuc'], move: 'assign' }
+export const petitions = { register: 'petitions', text: 'NoiDung', topic: 'LinhVuc', others: ['DiaDiem', 'Thon'], move: 'assign' }
 
 const fewestWords = 3
 
@@ -50,6 +50,7 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
               )
             })}
           </dl>
+          {id !== undefined && open.some(({ field }) => field === petitions.topic) && <small>{t('ai.movesDeadline')}</small>}
           {sorting.elsewhere !== null && (
             <p>
               {t('ai.elsewhere')} <small>{label(sorting.elsewhere.why)}</small>
@@ -64,7 +65,7 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
 
 function useSorting(id: string | undefined, typed: Props['typed']): Sorting | undefined {
   const api = useApi()
-  const [asked] = useDebouncedValue(JSON.stringify(Object.fromEntries([petitions.text, ...petitions.others].map((name) => [name, typed(name)]))), 300)
+  const [asked] = useDebouncedValue(JSON.stringify(Object.fromEntries([petitions.text, petitions.topic, ...petitions.others].map((name) => [name, typed(name)]))), 300)
   const values = JSON.parse(asked) as Record<string, string>
   const enabled = useSuggests('petition') && (values[petitions.text] ?? '').trim().split(/\s+/).length >= fewestWords
   const { data } = useQuery({

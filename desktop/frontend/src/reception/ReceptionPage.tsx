@@ -129,7 +129,7 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
         }}
       >
         <div className={css.column}>
-          <PaperReader wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']} onAccept={fromPaper} />
+          <PaperReader wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']} has={(part) => (part === 'procedure' ? draft.what : draft.person[part])} onAccept={fromPaper} />
           <ProcedureFinder
             label={t('reception.what')}
             text={draft.asked}

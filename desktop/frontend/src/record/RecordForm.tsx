@@ -125,7 +125,7 @@ function useFocusOnOpen() {
 function PersonFromPaper({ person, form }: { person: NonNullable<Collection['person']>; form: FormState }) {
   const wanted = (['name', 'number', 'born', 'address', 'phone'] as const).filter((part) => person[part] !== '')
   const take = (read: FromPaper) => wanted.forEach((part) => read[part] !== undefined && form.type(person[part], read[part]))
-  return <PaperReader wanted={wanted} onAccept={take} />
+  return <PaperReader wanted={wanted} has={(part) => (part === 'procedure' ? '' : form.typed(person[part]))} onAccept={take} />
 }
 
 type SectionsProps = { schema: Schema; collection: Collection; record: Rec | null; form: FormState }
