@@ -82,7 +82,7 @@ func (d *Daemon) openUpdates() {
 	u.machine = &updates.Machine{
 		Records: d.engine, Save: d.engine.Save, Carrier: u.carrier, Node: updated{d}, Now: d.opts.Now, Wake: wake,
 		Self: updates.Report{Device: u.carrier.Device, Name: d.self.Claims.Name, System: system + "/" + runtime.GOARCH, MemoryMiB: machineMiB()},
-		Dir:  d.dir, Version: d.opts.Program, File: file, Format: StoreFormat(d.dir), Slots: d.opts.Slots,
+		Dir:  d.dir, Version: d.opts.Program, File: file, Format: StoreFormat(d.dir), Slots: d.opts.Slots, Fixed: d.opts.Again == nil,
 	}
 }
 
@@ -108,7 +108,7 @@ const updatesEvery = 5 * time.Minute
 // followUpdates lets this program prove itself, and then follows the province's offers until ctx ends.
 func (d *Daemon) followUpdates(ctx context.Context) error {
 	m := d.updating.machine
-	if m == nil || d.opts.Again == nil {
+	if m == nil || m.Fixed {
 		return nil
 	}
 	goesOn, err := m.Prove(ctx, d.showsPage)

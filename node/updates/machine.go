@@ -32,6 +32,7 @@ type Machine struct {
 	File    string       // the running program or image
 	Format  uint32       // of the store
 	Slots   update.Slots // nil but where it boots whole images
+	Fixed   bool         // nothing would start another program, as in the demo
 
 	mu    sync.Mutex // held during a step
 	hash  update.Hash

@@ -63,6 +63,9 @@ var unhelped = []Reason{update.Signature, update.System, update.Minimum, update.
 func (m *Machine) Ask() error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
+	if m.Fixed {
+		return node.Errorf(node.Conflict, "Máy trong bản trình diễn không tự cập nhật được; cần chạy bằng vungxa run.", "a node of the demo can't update itself; it has to be started by vungxa run")
+	}
 	s, err := m.Standing()
 	if err != nil {
 		return err
