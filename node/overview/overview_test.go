@@ -123,7 +123,7 @@ func (o *office) happen() {
 	if change.Collection, r.deleted = r.c.ID, change.Delete; !change.Delete && !change.Restore {
 		change.Values = map[string]any{}
 		for _, f := range r.c.Fields {
-			if f.Generated == "" && f.KeptBy == "" && f.Name != r.c.KeyField && (change.Record == nil || f.Required || o.chance.IntN(6) == 0) {
+			if f.Generated == "" && (f.KeptBy == "" || f.KeptBy == "suggestions") && f.Name != r.c.KeyField && (change.Record == nil || f.Required || o.chance.IntN(6) == 0) {
 				change.Values[f.Name] = o.value(f)
 			}
 		}

@@ -43,23 +43,26 @@ func sqlFigures() map[string]string {
 		return share(of, "open or went and promised notnull", "iif(open, coalesce(due >= $to, 1), ended <= promised)")
 	}
 	f := map[string]string{
-		"dossiers.online_share":     share("dossiers", "came", "v->>'KenhThucHien' = '2'"),
-		"dossiers.supplement_share": share("dossiers", "came", "v->>'NgayYeuCauBoSung' notnull"),
-		"petitions.satisfaction":    share("petitions", "went and v->>'HaiLong' notnull", "v->>'HaiLong' = 'good'"),
-		"copies.made":               "total(iif(c = 'copies' and came, v->>'SoBan', 0))",
-		"copies.fees":               "total(iif(c = 'copies' and came, v->>'Phi', 0))",
-		"all.wrong":                 n("all", "there and flagged"),
-		"all.incomplete":            n("all", "c != 'documents' and there and (began isnull or status isnull or due isnull and not waits and not closed)"),
-		"documents.incomplete":      n("documents", "there and (began isnull or v->>'SoVanBan' isnull or v->>'CoQuan' isnull)"),
-		"all.conflicting":           "0", // one writer makes none
-		"all.bad_phone":             n("all", "there and length(v->>'SoDienThoai') < 10"),
-		"dossiers.bad_number":       n("dossiers", "there and length(v->>'MaDoiTuong') != 12 and coalesce(v->>'LoaiDoiTuong', '0') = '0'"),
-		"all.stale":                 n("all", "open and coalesce(due + 30*86400000, began + 90*86400000) < $to"),
-		"qd766.synced":              "0.06 * " + share("dossiers", "came", "v->>'MaTrenCong' notnull"),
-		"qd766.on_time":             "0.2 * " + kept("dossiers"),
-		"qd766.results":             "0.06 * " + share("dossiers", "went", "v->>'MaKetQua' notnull"),
-		"qd766.scanned":             "min(4, 0.05 * " + share("dossiers", "came", "v->>'TepDinhKem' notnull") + ")",
-		"qd766.petitions":           "coalesce(0.06 * " + kept("petitions") + ", 6)",
+		"dossiers.online_share":       share("dossiers", "came", "v->>'KenhThucHien' = '2'"),
+		"dossiers.supplement_share":   share("dossiers", "came", "v->>'NgayYeuCauBoSung' notnull"),
+		"petitions.satisfaction":      share("petitions", "went and v->>'HaiLong' notnull", "v->>'HaiLong' = 'good'"),
+		"petitions.topic_corrected":   n("petitions", "came and v->>'GoiYLinhVuc' notnull"),
+		"petitions.unit_corrected":    n("petitions", "came and v->>'GoiYBoPhan' notnull"),
+		"petitions.urgency_corrected": n("petitions", "came and v->>'GoiYKhan' notnull"),
+		"copies.made":                 "total(iif(c = 'copies' and came, v->>'SoBan', 0))",
+		"copies.fees":                 "total(iif(c = 'copies' and came, v->>'Phi', 0))",
+		"all.wrong":                   n("all", "there and flagged"),
+		"all.incomplete":              n("all", "c != 'documents' and there and (began isnull or status isnull or due isnull and not waits and not closed)"),
+		"documents.incomplete":        n("documents", "there and (began isnull or v->>'SoVanBan' isnull or v->>'CoQuan' isnull)"),
+		"all.conflicting":             "0", // one writer makes none
+		"all.bad_phone":               n("all", "there and length(v->>'SoDienThoai') < 10"),
+		"dossiers.bad_number":         n("dossiers", "there and length(v->>'MaDoiTuong') != 12 and coalesce(v->>'LoaiDoiTuong', '0') = '0'"),
+		"all.stale":                   n("all", "open and coalesce(due + 30*86400000, began + 90*86400000) < $to"),
+		"qd766.synced":                "0.06 * " + share("dossiers", "came", "v->>'MaTrenCong' notnull"),
+		"qd766.on_time":               "0.2 * " + kept("dossiers"),
+		"qd766.results":               "0.06 * " + share("dossiers", "went", "v->>'MaKetQua' notnull"),
+		"qd766.scanned":               "min(4, 0.05 * " + share("dossiers", "came", "v->>'TepDinhKem' notnull") + ")",
+		"qd766.petitions":             "coalesce(0.06 * " + kept("petitions") + ", 6)",
 	}
 	for _, of := range append([]string{"all"}, registers...) {
 		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "went"), n(of, "open"), n(of, "open and due < $to")
