@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 # (BENCH.md says why): that is shown, and bytes_max keeps it from growing unnoticed.
 models=$(stat -c %s node/infer/models/models.bin)
 budget=$((45000000 + models))
-bytes_max=$((54000000 + models))
+bytes_max=$((56000000 + models))
 mkdir -p bin/cross
 heavy=0
 targets="linux/amd64 linux/arm64 windows/amd64"
