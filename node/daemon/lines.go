@@ -173,6 +173,9 @@ func (d *Daemon) takeIn(ctx context.Context, segments []*wire.Segment) (err erro
 	if segments, err = d.engine.Heal(segments); err != nil || len(segments) == 0 {
 		return err
 	}
+	if d.outdated() { // its receipt would be for what the province's members never get
+		return errOutdated
+	}
 	if d.together() {
 		if done, err := d.offer(ctx, segments); done || err != nil {
 			return unreached(err)

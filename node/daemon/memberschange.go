@@ -69,6 +69,12 @@ func (d *Daemon) currentRoster(ctx context.Context) (r members.Roster, read []by
 	return r, read, err
 }
 
+// outdated says whether this machine runs alone, and has heard that the province has several members.
+func (d *Daemon) outdated() bool {
+	g, _ := d.self.Directory.Group(d.self.Config.Scopes[0])
+	return !d.together() && len(g.Members) > 1
+}
+
 var errOutdated = node.Errorf(node.Conflict,
 	"Máy này được khôi phục từ trước khi tỉnh có thêm máy chủ. Nếu các máy đó còn chạy, hãy thêm một máy mới ở đó; nếu đã mất hết: vungxa province member recover.",
 	"this machine is from a backup of before the province got further members. If they run, add a new machine there; if they are gone: vungxa province member recover")

@@ -147,7 +147,7 @@ func (d *Daemon) Members(ctx context.Context) (out api.ProvinceMembers, err erro
 	switch {
 	case d.removed() && d.together():
 		out.State = "removed"
-	case able <= voters/2:
+	case able <= voters/2, d.outdated():
 		out.State = "lost"
 	case len(all) == 1 && !d.together():
 		out.State = "alone"

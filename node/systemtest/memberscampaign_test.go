@@ -252,6 +252,35 @@ func TestMembersComeAndGo(t *testing.T) {
 	c.sound(c.members...)
 }
 
+// TestMembersOldBackup restores the first member from when it was alone. It leaves the office to
+// the others while there are any, and goes on alone only when it is told to.
+func TestMembersOldBackup(t *testing.T) {
+	campaign(t)
+	c := newCluster(t, 1, t.TempDir)
+	c.work()
+	key, backups := filepath.Join(t.TempDir(), "recovery.key"), t.TempDir()
+	command(t, "backup", "--dir", c.members[0].dir, "--to", backups, "--new-recovery", key).says(t, 0, "")
+	c.grow()
+	for _, p := range c.members {
+		p.kill()
+	}
+	restored, others := c.place(), c.members[1:]
+	command(t, "restore", "--dir", restored.dir, "--from", backups, "--identity", key).says(t, 0, "")
+	restored.begun(t)
+	c.is(restored, "lost")
+	for _, p := range others {
+		c.must(p.run())
+	}
+	c.served("beside a member from an old backup")
+	c.withoutOffices(func() { c.hold(others...) })
+	for _, p := range others {
+		p.kill()
+	}
+	c.recover(restored)
+	c.served("after a restore")
+	c.hold(restored)
+}
+
 // attached adds a file to a petition at an office. What it returns waits until members show it.
 func (c *cluster) attached() (shown func(...*place)) {
 	const content = "ảnh chụp con mương"
