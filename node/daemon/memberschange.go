@@ -125,6 +125,9 @@ func (d *Daemon) takeStep(ctx context.Context, r members.Roster, read []byte, m 
 	case members.Promote:
 		return d.hub.Promote(ctx, m.Raft)
 	case members.Dismiss:
+		if !pauseFor(ctx, time.Second, nil) { // it may have asked for this itself, and raft tells it nothing afterwards
+			return nil
+		}
 		return d.hub.Dismiss(ctx, m.Raft)
 	case members.Settle:
 		if err := d.Share(ctx, engine.KindGroup, nameOf(r.Group), r.Group); err != nil {

@@ -212,9 +212,12 @@ func TestMembersComeAndGo(t *testing.T) {
 	c.refusals()
 	c.cutsTogether()
 
-	for len(c.members) > 1 { // the first too, and who leads
-		gone := c.members[0]
-		c.change(c.leader(), "remove", gone.name).says(t, 0, "is removed")
+	for len(c.members) > 1 { // each at itself: who leads, and then who follows
+		gone := c.leader()
+		if len(c.members) == 2 {
+			gone = c.but(gone)[0]
+		}
+		c.change(gone, "remove", gone.name).says(t, 0, "is removed")
 		c.members = c.but(gone)
 		if len(c.members) == 2 {
 			c.is(gone, "removed")
