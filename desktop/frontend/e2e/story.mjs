@@ -8,7 +8,7 @@
 // and with PICTURES=DIR every step does.
 //
 // Each file in scenes/ exports more steps as `scenes`. They need nothing but the first
-// sign-in and leave all lines up, so SCENES=NAME plays scenes/NAME.mjs alone.
+// sign-in and leave all lines up, so SCENES=NAME plays scenes/NAME.mjs alone, and NAME,NAME several.
 import { Buffer } from 'node:buffer'
 import { mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -34,7 +34,7 @@ const known = {}
 
 const only = process.env.SCENES
 const scenes = []
-for (const file of only ? [`${only}.mjs`] : (await readdir(join(import.meta.dirname, 'scenes'))).sort()) {
+for (const file of only ? only.split(',').map((name) => `${name}.mjs`) : (await readdir(join(import.meta.dirname, 'scenes'))).sort()) {
   scenes.push(...(await import(`./scenes/${file}`)).scenes)
 }
 
