@@ -1,8 +1,10 @@
 package update
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
+	"strings"
 )
 
 // Slots is a machine that boots whole images, and whose firmware falls back by itself.
@@ -15,12 +17,15 @@ type Slots interface {
 	Good() error
 	// Back has the next boot take the former slot.
 	Back() error
+	// Why says why the image that was to be tried isn't the running one.
+	Why() (why Reason, detail string)
 }
 
 // What a node that was started from an image finds in its environment.
 const (
 	SlotVariable    = "VUNGXA_SLOT"    // the running image
 	CrashedVariable = "VUNGXA_CRASHED" // how the node before it ended, if that was a crash
+	FailedVariable  = "VUNGXA_FAILED"  // a Reason, a space and a detail, if the first process knows of a fault
 )
 
 // Order is what a node wants of the first process of its machine, which alone may write the slots.
@@ -37,6 +42,7 @@ type Ordering struct {
 	Shelf   *Shelf
 	Running string // the image's path
 	Version string // the node's
+	Failed  string // FailedVariable
 }
 
 // Image implements Slots.
@@ -52,6 +58,12 @@ func (o Ordering) Good() error { return o.leave(Order{Do: "good", Version: o.Ver
 
 // Back implements Slots.
 func (o Ordering) Back() error { return o.leave(Order{Do: "back"}) }
+
+// Why implements Slots. Where nobody has seen a fault, the power has gone.
+func (o Ordering) Why() (Reason, string) {
+	why, detail, _ := strings.Cut(o.Failed, " ")
+	return cmp.Or(Reason(why), Interrupted), detail
+}
 
 func (o Ordering) leave(order Order) error {
 	b, err := json.Marshal(order)

@@ -33,11 +33,11 @@ func (m *Machine) Prove(ctx context.Context, page func(context.Context) error) (
 			return false, GiveUp(s.shelf, m.Slots, *next, why, Detail(err, m.Dir))
 		}
 	} else if s.state.Trial {
-		why := update.Interrupted
+		why, detail := update.Interrupted, ""
 		if m.Slots != nil {
-			why = update.Start // the firmware has fallen back
+			why, detail = m.Slots.Why()
 		}
-		err = s.shelf.Fail(*next, why, "")
+		err = s.shelf.Fail(*next, why, detail)
 	}
 	if m.Slots != nil && page(ctx) == nil {
 		err = errors.Join(err, m.Slots.Good())

@@ -351,6 +351,23 @@ func TestAnImageGoesIntoASlot(t *testing.T) {
 	}
 }
 
+func TestAnImageIsWrittenAgainOnlyAfterAPowerCut(t *testing.T) {
+	w, slots := waiting(t), update.Ordering{Shelf: update.OpenShelf(t.TempDir(), nil)}
+	w.machine.Slots = slots
+	w.givesWay()
+	w.start("1.0.0", nil)
+	w.hears("1.1.0", updates.Waiting, update.Interrupted)
+	w.now = w.now.Add(time.Hour)
+	w.givesWay()
+	slots.Failed = "start exit status 2"
+	w.machine.Slots = slots
+	w.start("1.0.0", nil)
+	w.now = w.now.Add(time.Hour)
+	if r := w.hears("1.1.0", updates.Failed, update.Start); r.Detail != "exit status 2" || w.again {
+		t.Errorf("the detail is %q, and it is tried again: %v", r.Detail, w.again)
+	}
+}
+
 func TestAProgramThatMeetsNobodyGivesWay(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := waiting(t)

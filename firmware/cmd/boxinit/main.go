@@ -19,6 +19,7 @@ import (
 	"golang.org/x/sys/unix"
 
 	"github.com/vungxa/vungxa/firmware/disk"
+	"github.com/vungxa/vungxa/firmware/update"
 )
 
 // version is set when an image is built.
@@ -72,7 +73,7 @@ func (b *box) run() (err error) {
 	if b.devices, err = watchDevices(b.screen); err != nil {
 		return err
 	}
-	if err := b.watchdog.start(b.screen); err != nil {
+	if err := b.watchdog.start(b.hangs); err != nil {
 		return err
 	}
 	b.watchdog.expect(b.patience)
@@ -93,12 +94,20 @@ func (b *box) run() (err error) {
 		return err
 	}
 	b.devices.serve(own.name)
-	if b.obey() { // the power went before it could
+	if b.obey(false) { // the power went before it could; the office may be open now
 		b.restart()
 	}
 	b.startNode()
 	b.menu()
 	return nil
+}
+
+// hangs is the last that happens before the watchdog resets the machine.
+func (b *box) hangs() {
+	if b.onTrial() {
+		b.noteFault(update.Silent, "")
+	}
+	b.say("Chương trình không trả lời. Hộp sẽ tự khởi động lại.", "The program doesn't answer. The box will start again by itself.")
 }
 
 // setting is a duration from the kernel's command line, which hands unknown words over as variables.

@@ -133,7 +133,7 @@ func (b *box) keep(ctx context.Context, up func()) {
 		if ctx.Err() != nil {
 			return
 		}
-		if b.obey() {
+		if b.obey(true) {
 			b.restart()
 		}
 		crashed = ""
@@ -145,6 +145,9 @@ func (b *box) keep(ctx context.Context, up func()) {
 			crashed = exit.Error()
 		}
 		b.say("Chương trình đã dừng: %v", "The program has stopped: %v", err)
+		if b.onTrial() {
+			b.noteFault(update.Start, crashed)
+		}
 		b.failTrial()
 		if time.Since(began) > time.Hour {
 			pause = 5 * time.Second
@@ -163,7 +166,7 @@ func (b *box) runNode(ctx context.Context, crashed string, up func()) error {
 		b.watchdog.expect(b.patience)
 	}
 	cmd := b.command(ctx, keyed("run", "--json")...)
-	cmd.Env = append(cmd.Env, update.CrashedVariable+"="+crashed)
+	cmd.Env = append(cmd.Env, update.CrashedVariable+"="+crashed, update.FailedVariable+"="+sysfs(faultFile))
 	said := &lastWords{}
 	cmd.Stderr = said
 	out, err := cmd.StdoutPipe()
@@ -191,6 +194,7 @@ func (b *box) runNode(ctx context.Context, crashed string, up func()) error {
 // watchPage feeds the watchdog with the answers of the node's page.
 func (b *box) watchPage(ctx context.Context, url string, up func()) {
 	first := sync.OnceFunc(func() {
+		b.fail(os.RemoveAll(faultFile))
 		b.say("Văn phòng đang chạy, bản %s.", "The office is running, version %s.", version)
 		up()
 	})
@@ -202,7 +206,7 @@ func (b *box) watchPage(ctx context.Context, url string, up func()) {
 		}
 		pause := b.patience / 10
 		if b.onTrial() {
-			if pause = 3 * time.Second; b.obey() {
+			if pause = 3 * time.Second; b.obey(true) {
 				go b.down(syscall.LINUX_REBOOT_CMD_RESTART)
 			}
 		}

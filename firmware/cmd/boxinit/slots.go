@@ -13,10 +13,13 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/disk"
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/store/durable"
 )
 
 const (
 	runningImage = "/run/running.efi"
+	// faultFile says what has gone wrong with a new system, from then until a node has been told.
+	faultFile = "/data/fault"
 	// The slots are writable only for the moment of a change.
 	slotsOpen   = unix.MS_NOSUID | unix.MS_NODEV | unix.MS_NOEXEC | unix.MS_NOATIME
 	slotsClosed = slotsOpen | unix.MS_RDONLY
@@ -90,20 +93,36 @@ func (b *box) link() error {
 
 // obey does what the node has left word to do, and says whether another system is to be started. It is
 // the node that checks a release's signature, chooses the hour and judges a new version.
-func (b *box) obey() (restart bool) {
+func (b *box) obey(mayInstall bool) (restart bool) {
 	o, err := update.TakeOrder(officeDir + "/programs")
 	if b.fail(err) || o == nil {
 		return false
 	}
 	switch {
-	case o.Do == "install":
-		return !b.fail(b.changeSlots(func() error { return b.put(o.File, o.Version) }))
+	case o.Do == "install" && mayInstall:
+		if b.onTrial() { // only a node that has proved itself asks this, over its word that it has
+			b.fail(b.changeSlots(b.bless))
+		}
+		err := b.changeSlots(func() error { return b.put(o.File, o.Version) })
+		if b.fail(err) {
+			b.noteFault(update.Disk, err.Error())
+			return false
+		}
+		b.noteFault(update.Start, "") // unless it gets far enough to say more
+		return true
 	case o.Do == "back":
 		return !b.fail(b.changeSlots(b.giveUp))
 	case o.Do == "good" && o.Version == version && b.onTrial():
 		b.fail(b.changeSlots(b.bless))
 	}
 	return false
+}
+
+// noteFault is for the former system's node, which tells the province. Without a note it takes the
+// trial as interrupted, and begins it again.
+func (b *box) noteFault(why update.Reason, detail string) {
+	line, _, _ := strings.Cut(detail, "\n")
+	b.fail(durable.WriteFile(faultFile, fmt.Appendf(nil, "%s %.250s", why, line)))
 }
 
 func (b *box) changeSlots(change func() error) error {

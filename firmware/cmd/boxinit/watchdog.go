@@ -29,7 +29,7 @@ func (w *watchdog) expect(within time.Duration) { w.due.Store(int64(time.Since(s
 
 func (w *watchdog) rest() { w.due.Store(0) }
 
-func (w *watchdog) start(s *screen) error {
+func (w *watchdog) start(starved func()) error {
 	if _, err := os.Stat("/dev/watchdog0"); err != nil {
 		if err := tool("", "modprobe", "softdog"); err != nil {
 			return err
@@ -45,16 +45,16 @@ func (w *watchdog) start(s *screen) error {
 	if err != nil || seconds < 1 {
 		seconds = 3
 	}
-	go w.feed(s, dog, time.Duration(seconds)*time.Second/3)
+	go w.feed(starved, dog, time.Duration(seconds)*time.Second/3)
 	return nil
 }
 
-func (w *watchdog) feed(s *screen, dog int, every time.Duration) {
+func (w *watchdog) feed(starved func(), dog int, every time.Duration) {
 	for due := w.due.Load(); due == 0 || time.Since(started) < time.Duration(due); due = w.due.Load() {
 		_ = unix.IoctlWatchdogKeepalive(dog) // if this fails, the board says so in its way
 		time.Sleep(every)
 	}
-	s.say("Chương trình không trả lời. Hộp sẽ tự khởi động lại.", "The program doesn't answer. The box will start again by itself.")
+	go starved() // it may hang too
 	time.Sleep(4 * watchdogSeconds * time.Second)
 	_ = unix.Reboot(unix.LINUX_REBOOT_CMD_RESTART) // some boards' firmware disarms the watchdog
 }

@@ -29,7 +29,7 @@ const betweenPrograms = 5 * time.Minute
 func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) error {
 	shelf := daemon.ShelfOf(r.Dir, opts)
 	if image := os.Getenv(update.SlotVariable); image != "" {
-		opts.Slots = update.Ordering{Shelf: shelf, Running: image, Version: version}
+		opts.Slots = update.Ordering{Shelf: shelf, Running: image, Version: version, Failed: os.Getenv(update.FailedVariable)}
 		if how := os.Getenv(update.CrashedVariable); how != "" {
 			if back, _ := shelf.Crashed(daemon.StoreFormat(r.Dir), how); back { // else this one has to go on
 				return errors.Join(update.ErrAgain, opts.Slots.Back())
