@@ -54,15 +54,22 @@ func (d *Daemon) Backups() (out api.Backups, err error) {
 		out.Last = api.Noted(last)
 	}
 	for _, p := range removable() {
-		p.Path = filepath.Join(p.Path, d.backupName())
+		p.Path = d.backupFolder(p.Path)
 		out.Places = append(out.Places, p)
 	}
 	return out, nil
 }
 
-// backupName is the folder of this node's backups on a stick, which may hold others'.
-func (d *Daemon) backupName() string {
-	return "vungxa-" + strings.Join(schema.Words(d.self.Claims.Name), "-") + "-" + d.self.Claims.Device.String()[:4]
+// backupFolder is that of this node's backups on a stick, which may hold others'. After a restore or
+// a change of the data key the node can't add to its former set, and begins one beside it.
+func (d *Daemon) backupFolder(stick string) string {
+	first := filepath.Join(stick, "vungxa-"+strings.Join(schema.Words(d.self.Claims.Name), "-")+"-"+d.self.Claims.Device.String()[:4])
+	for n, folder := 2, first; ; n, folder = n+1, fmt.Sprint(first, "-", n) {
+		set, err := backup.Open(folder, backup.Own(d.ring.Keys()))
+		if !backup.Exists(folder) || err == nil && set.Close() == nil {
+			return folder
+		}
+	}
 }
 
 // BackUp implements api.Care. With the first backup it returns a recovery key.

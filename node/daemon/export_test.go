@@ -33,6 +33,9 @@ func (d *Daemon) Misseal(f func()) {
 // OnRotationStep sets what is told of every step of a change of the data key.
 func OnRotationStep(f func(string)) { rotationStep = f }
 
+// BackupFolder is where the page proposes to back up on a stick.
+func (d *Daemon) BackupFolder(stick string) string { return d.backupFolder(stick) }
+
 // DeviceKeys are the node's keys in the clear.
 func (d *Daemon) DeviceKeys() Keys { return d.self.Keys }
 

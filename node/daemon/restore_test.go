@@ -21,13 +21,14 @@ import (
 
 // A box burns down. Its backup and the recovery key are elsewhere.
 func TestARestoredNodeIsTheSameDeviceWithNewLogs(t *testing.T) {
-	dir, to, key := filepath.Join(provision(t), "box"), filepath.Join(t.TempDir(), "backups"), recoveryKey(t)
+	dir, stick, key := filepath.Join(provision(t), "box"), t.TempDir(), recoveryKey(t)
 	d := office(t, dir)
+	to := d.BackupFolder(stick)
 	save(t, d, 0, 40)
 	backUp(t, d, to, key.Recipient().String())
 	save(t, d, 40, 50)
 	attached := attachTo(t, dir)
-	first := backUp(t, d, to)
+	first := backUp(t, d, d.BackupFolder(stick))
 	want := shown(t, d)
 	save(t, d, 50, 60) // these burn
 	before := incarnations(t, d)
@@ -47,6 +48,7 @@ func TestARestoredNodeIsTheSameDeviceWithNewLogs(t *testing.T) {
 	}
 	wantSound(t, r)
 	wantAttached(t, fresh, attached)
+	backUp(t, r, r.BackupFolder(stick)) // beside the set that it came from
 	save(t, r, 100, 103)
 	after := incarnations(t, r)
 	for name, seqs := range after {
