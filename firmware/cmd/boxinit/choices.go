@@ -3,6 +3,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -103,7 +104,7 @@ func (b *box) pick(paths []string) string {
 		return paths[0]
 	}
 	for i, p := range paths {
-		fmt.Fprintf(b, "    %d  %s\n", i+1, strings.TrimPrefix(p, "/media/"))
+		fmt.Fprintf(b, "    %d  %s\n", i+1, dated(p))
 	}
 	if len(paths) > 0 {
 		if n, _ := strconv.Atoi(b.ask("Gõ một số rồi Enter:", "Type a number, then Enter:")); n >= 1 && n <= len(paths) {
@@ -111,6 +112,15 @@ func (b *box) pick(paths []string) string {
 		}
 	}
 	return ""
+}
+
+// dated names a stick, or a folder on one with the time of its last change: of two backups, people want the newer.
+func dated(path string) string {
+	name := strings.TrimPrefix(path, "/media/")
+	if info, err := os.Stat(path); err == nil && strings.Contains(name, "/") {
+		return name + ", " + info.ModTime().In(vietnam).Format(clockLayout)
+	}
+	return name
 }
 
 // foldersWith are those on sticks that have a file of some name.
@@ -140,8 +150,8 @@ func (b *box) restore() {
 	}
 	const file = "/run/recovery"
 	defer os.Remove(file)
-	key := b.ask("%s\nGõ khóa khôi phục (AGE-SECRET-KEY-1…):", "%s\nType the recovery key (AGE-SECRET-KEY-1…):", filepath.Base(from))
-	if !b.fail(keepInMemory(file, strings.ToUpper(strings.Join(strings.Fields(key), "")))) && b.quietly("restore", "--from", from, "--identity", file) {
+	key := b.ask("%s\nGõ khóa khôi phục (AGE-SECRET-KEY-1…):", "%s\nType the recovery key (AGE-SECRET-KEY-1…):", dated(from))
+	if !b.fail(keepInMemory(file, strings.ToUpper(strings.Join(strings.Fields(key), "")))) && b.result(&struct{}{}, "", "restore", "--from", from, "--identity", file) {
 		b.say("Đã khôi phục. Đừng bật máy cũ nữa; nếu nó có thể ở tay người khác, hãy báo tỉnh.",
 			"Restored. Don't turn the old machine on again; if it may be in other hands, tell the province.")
 		b.startNode()
@@ -149,7 +159,7 @@ func (b *box) restore() {
 }
 
 // moveKey leaves the stick as the only way into the store, and then changes the data key: the former one
-// may still lie in a block of the disk. Cut short, it is chosen again.
+// may still lie in an SSD's spare blocks. Cut short, it is chosen again.
 func (b *box) moveKey() {
 	b.say("Sau việc này, mỗi lần bật hộp đều phải cắm USB đó; mất nó thì chỉ còn bản sao lưu. Hãy sao lưu trước.",
 		"From then on the box needs that stick at each start; without it, only a backup is left. Make one first.")
@@ -168,17 +178,40 @@ func (b *box) moveKey() {
 		Slot  int
 		Slots []keyring.Slot
 	}
-	if !b.result(&added, "", keyed("keys", "add", "key-file", "--new-key-file", file)...) || b.fail(keepInMemory(keyInMemory, sysfs(file))) {
+	if !b.changeKeys(&added, "add", "key-file", "--new-key-file", file) || b.fail(keepInMemory(keyInMemory, sysfs(file))) {
 		return
 	}
 	for _, s := range added.Slots {
-		if s.Number != added.Slot && !b.quietly(keyed("keys", "remove", strconv.Itoa(s.Number))...) {
+		if s.Number != added.Slot && !b.changeKeys(&struct{}{}, "remove", strconv.Itoa(s.Number)) {
 			return
 		}
 	}
-	if b.quietly(keyed("keys", "rotate")...) {
-		b.say("Khóa đã ở trên USB. Khi hộp đã chạy, hãy rút ra và cất xa hộp.", "The key is on the stick. Once the box runs, take it out and keep it away from the box.")
+	if b.changeKeys(&struct{}{}, "rotate") {
+		b.say("Khóa đã ở trên USB. Khi hộp đã chạy, hãy rút ra và cất xa hộp. Rồi sao lưu lại, vào USB khác.",
+			"The key is on the stick. Once the box runs, take it out and keep it away from the box. Then back up again, to another stick.")
 	}
+}
+
+// changeKeys overwrites the key files that a command has replaced. Left in the disk's free blocks, they
+// would open the former store, which lies there too.
+func (b *box) changeKeys(into any, args ...string) bool {
+	var former []*os.File
+	for _, name := range []string{keyring.FileName, keyring.CopyName} {
+		if f, err := os.OpenFile(filepath.Join(officeDir, name), os.O_WRONLY, 0); err == nil { // else the command says why
+			defer f.Close()
+			former = append(former, f)
+		}
+	}
+	done := b.result(into, "", keyed(append([]string{"keys"}, args...)...)...)
+	for _, f := range former {
+		var file unix.Stat_t
+		err := unix.Fstat(int(f.Fd()), &file)
+		if err == nil && file.Nlink == 0 {
+			_, err = f.Write(make([]byte, file.Size))
+		}
+		done = !b.fail(errors.Join(err, f.Sync())) && done
+	}
+	return done
 }
 
 func (b *box) setClock() {

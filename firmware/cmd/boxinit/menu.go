@@ -153,5 +153,3 @@ func (b *box) result(into any, input string, args ...string) bool {
 	out, err := cmd.Output()
 	return err == nil && !b.fail(json.Unmarshal(out, into))
 }
-
-func (b *box) quietly(args ...string) bool { return b.result(&struct{}{}, "", args...) }
