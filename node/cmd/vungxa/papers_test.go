@@ -46,13 +46,13 @@ func TestPapersAreTrue(t *testing.T) {
 		}
 		for _, typed := range regexp.MustCompile("`vungxa (.+?)`").FindAllStringSubmatch(paper, -1) {
 			if word := strange(commands, strings.Fields(typed[1])); word != "" {
-				t.Errorf("%s: %s: there is no %s", filepath.Base(file), typed[0], word)
+				t.Errorf("%s: %s: %s is unknown or missing", filepath.Base(file), typed[0], word)
 			}
 		}
 	}
 }
 
-// strange is the first command or flag of a line that doesn't exist.
+// strange is the first command or flag of a line that doesn't exist, or else a required flag that it lacks.
 func strange(command *kong.Node, words []string) string {
 	for _, word := range words {
 		if flag, is := strings.CutPrefix(word, "--"); is {
@@ -65,6 +65,11 @@ func strange(command *kong.Node, words []string) string {
 				return word
 			}
 			command = command.Children[i]
+		}
+	}
+	for _, f := range command.Flags {
+		if f.Required && !slices.Contains(words, "--"+f.Name) {
+			return "--" + f.Name
 		}
 	}
 	return ""
