@@ -5,6 +5,7 @@ package disk_test
 import (
 	"bytes"
 	"encoding/json"
+	"fmt"
 	"io"
 	"net/http"
 	"net/http/cookiejar"
@@ -14,6 +15,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 )
@@ -97,8 +99,8 @@ type page struct {
 	http        http.Client
 }
 
-func runNode(t *testing.T, dir string) *page {
-	return openPage(t, talkTo(t, at("vungxa"), "run", "--json", "--dir", at(dir)).expect(`"url":"([^"]+)"`))
+func runNode(t *testing.T, dir string, flags ...string) *page {
+	return openPage(t, talkTo(t, at("vungxa"), append([]string{"run", "--json", "--dir", at(dir)}, flags...)...).expect(`"url":"([^"]+)"`))
 }
 
 func openPage(t *testing.T, url string) *page {
@@ -107,15 +109,15 @@ func openPage(t *testing.T, url string) *page {
 
 func (p *page) signIn(by map[string]any) { p.secret = field(p.t, p.post("session", by), "secret") }
 
-func (p *page) get(path string) string { return p.ask(http.MethodGet, path, nil) }
+func (p *page) get(path string) string { return p.ask(http.MethodGet, path, "", nil) }
 
 func (p *page) post(path string, body map[string]any) string {
-	return p.ask(http.MethodPost, path, must(json.Marshal(body)))
+	return p.ask(http.MethodPost, path, "application/json", must(json.Marshal(body)))
 }
 
-func (p *page) ask(method, path string, body []byte) string {
+func (p *page) ask(method, path, kind string, body []byte) string {
 	r := must(http.NewRequest(method, p.url+"api/v0/"+path, bytes.NewReader(body)))
-	r.Header = http.Header{"Content-Type": {"application/json"}, "X-Vungxa-Session": {p.secret}}
+	r.Header = http.Header{"Content-Type": {kind}, "X-Vungxa-Session": {p.secret}}
 	answer := must(p.http.Do(r))
 	defer answer.Body.Close()
 	text := must(io.ReadAll(answer.Body))
@@ -167,14 +169,71 @@ func offer(t *testing.T, version string) {
 	vungxa(t, "", "update", "offer", version, "--all", "--now", "--dir", at("province"))
 }
 
-// hears waits until the province knows how a release has fared.
-func hears(t *testing.T, version, state string) {
+type outcome struct{ Version, State, Reason string }
+
+// hears waits until the province knows how a release has fared on the box.
+func hears(t *testing.T, want outcome) {
 	t.Helper()
-	type outcome struct{ Version, State string }
-	eventually(t, version+" to be "+state, func() bool {
-		var known struct{ Outcomes []outcome }
+	eventually(t, fmt.Sprint(want), func() bool {
+		var known struct {
+			Outcomes []struct {
+				Version  string
+				Machines []struct{ System, State, Reason string }
+			}
+		}
 		check(json.Unmarshal([]byte(vungxa(t, "", "update", "status", "--dir", at("province"), "--json")), &known))
-		return slices.Contains(known.Outcomes, outcome{version, state})
+		for _, o := range known.Outcomes {
+			for _, m := range o.Machines {
+				if m.System == "image/amd64" && (outcome{o.Version, m.State, m.Reason}) == want {
+					return true
+				}
+			}
+		}
+		return false
 	})
 	t.Log(vungxa(t, "", "update", "status", "--dir", at("province"), "--lang=en"))
+}
+
+func petition(by string) map[string]any {
+	return map[string]any{"values": map[string]any{"NoiDung": "Duong vao ban bi sat lo", "NguoiGui": by}}
+}
+
+// holds waits until a node has somebody's petition.
+func holds(t *testing.T, dir, by string) {
+	t.Helper()
+	eventually(t, by+" at the "+dir, func() bool {
+		return strings.Contains(vungxa(t, "", "dump", "--collection=petitions", "--dir", at(dir)), by)
+	})
+}
+
+// dataBegins is where disk.Layout puts the second partition.
+const dataBegins = 513 << 20
+
+// dataOn is every byte of a data partition, its free blocks too.
+func dataOn(t *testing.T, drive string) []byte {
+	f := must(os.Open(drive))
+	defer f.Close()
+	data := must(syscall.Mmap(int(f.Fd()), dataBegins, int(must(f.Stat()).Size()-dataBegins), syscall.PROT_READ, syscall.MAP_SHARED))
+	t.Cleanup(func() { check(syscall.Munmap(data)) })
+	return data
+}
+
+// hasKey looks for a slot of kind 4, as in node/store/keyring/FORMAT.md.
+func hasKey(data []byte) bool {
+	for block := range slices.Chunk(data, 512) {
+		if bytes.HasPrefix(block, []byte("VXK1")) && block[28] == 4 {
+			return true
+		}
+	}
+	return false
+}
+
+// copyOffice takes the node's directory off a disk, as another computer would.
+func copyOffice(t *testing.T, drive string) string {
+	to := t.TempDir()
+	run(t, "", "dd", "if="+drive, "of="+to+"/data", "bs=1M", fmt.Sprint("skip=", dataBegins>>20), "conv=sparse")
+	run(t, "", "e2fsck", "-p", "-E", "journal_only", to+"/data")
+	run(t, "", "debugfs", "-R", "rdump office "+to, to+"/data")
+	check(os.RemoveAll(to + "/office/control.json"))
+	return to + "/office"
 }

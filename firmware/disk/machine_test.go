@@ -4,6 +4,7 @@ package disk_test
 
 import (
 	"bufio"
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 	"syscall"
@@ -121,6 +123,11 @@ type machine struct {
 // start turns a machine on. It ends where a real one would start again.
 func start(t *testing.T, drive string, sticks ...string) *machine {
 	t.Helper()
+	return startAt(t, time.Now(), drive, sticks...)
+}
+
+func startAt(t *testing.T, clock time.Time, drive string, sticks ...string) *machine {
+	t.Helper()
 	socket := filepath.Join(must(os.MkdirTemp("", "qemu")), "control")
 	defer os.RemoveAll(filepath.Dir(socket))
 	l := must(net.ListenUnix("unix", &net.UnixAddr{Name: socket}))
@@ -128,10 +135,11 @@ func start(t *testing.T, drive string, sticks ...string) *machine {
 	args := strings.Fields(`-machine q35 -accel kvm -accel tcg -smp 1 -m 768 -nodefaults -no-reboot -display none -vga std -serial stdio
 		-global ICH9-LPC.noreboot=on -device i6300esb -device qemu-xhci -device usb-kbd -device virtio-rng-pci -device virtio-net-pci,netdev=n,romfile=`)
 	network := "user,id=n,restrict=on,hostfwd=tcp:127.0.0.1:8790-:8790,hostfwd=tcp:127.0.0.1:8791-:8791"
-	for _, port := range []int{8740, 8741} {
-		network += fmt.Sprintf(",guestfwd=tcp:%s:%d-cmd:%s nc 127.0.0.1 %[2]d", provinceAddress, port, at("busybox"))
+	const forward = ",guestfwd=tcp:%s:%d-cmd:%s nc %s %[2]d"
+	for i := range 2 {
+		network += fmt.Sprintf(forward, provinceAddress, 8740+i, at("busybox"), "127.0.0.1") + fmt.Sprintf(forward, pcAddress, 8790+i, at("busybox"), "127.0.0.2")
 	}
-	args = append(args, "-qmp", "unix:"+socket, "-netdev", network,
+	args = append(args, "-qmp", "unix:"+socket, "-netdev", network, "-rtc", "base="+clock.UTC().Format("2006-01-02T15:04:05"),
 		"-drive", "if=pflash,format=raw,readonly=on,file="+ovmf+"CODE_4M.fd", "-drive", "if=pflash,format=raw,snapshot=on,file="+ovmf+"VARS_4M.fd",
 		"-drive", "if=none,id=inside,format=raw,file="+drive, "-device", "ide-hd,drive=inside,bootindex=9")
 	for i, stick := range sticks {
@@ -149,6 +157,7 @@ func start(t *testing.T, drive string, sticks ...string) *machine {
 const (
 	ovmf            = "/usr/share/OVMF/OVMF_"
 	provinceAddress = "10.0.2.100" // as the box sees it
+	pcAddress       = "10.0.2.101"
 )
 
 func (m *machine) do(command, arguments string) {
@@ -181,10 +190,10 @@ func (m *machine) cutAfter(bytes int) {
 	m.kill()
 }
 
-// ends waits until the machine has gone off, for a reason as qemu names it.
-func (m *machine) ends(want string) {
+// event waits for one that qemu tells of, and gives its reason, or else its name.
+func (m *machine) event(names ...string) string {
 	m.t.Helper()
-	check(m.control.SetDeadline(time.Now().Add(longest)))
+	check(m.control.SetReadDeadline(time.Now().Add(longest)))
 	for {
 		var e struct {
 			Event string
@@ -192,17 +201,20 @@ func (m *machine) ends(want string) {
 			Data  struct{ Reason string }
 		}
 		if err := m.events.Decode(&e); err != nil || e.Error != nil {
-			m.t.Fatalf("waited for %s: %v %v", want, err, e.Error)
+			m.t.Fatalf("waited for %s: %v %v", names, err, e.Error)
 		}
-		if e.Event == "WATCHDOG" {
-			e.Event, e.Data.Reason = "SHUTDOWN", "watchdog"
+		if slices.Contains(names, e.Event) {
+			return cmp.Or(e.Data.Reason, strings.ToLower(e.Event))
 		}
-		if e.Event == "SHUTDOWN" {
-			if m.kill(); e.Data.Reason != want {
-				m.t.Fatalf("the machine has ended by %s; want %s", e.Data.Reason, want)
-			}
-			return
-		}
+	}
+}
+
+// ends waits until the machine has gone off, for a reason as qemu names it.
+func (m *machine) ends(want string) {
+	m.t.Helper()
+	reason := m.event("WATCHDOG", "SHUTDOWN")
+	if m.kill(); reason != want {
+		m.t.Fatalf("the machine has ended by %s; want %s", reason, want)
 	}
 }
 

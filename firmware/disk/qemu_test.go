@@ -6,9 +6,15 @@ import (
 	"bytes"
 	"flag"
 	"net"
+	"net/http"
 	"os"
+	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
+	"time"
+
+	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/firmware/disk"
 )
@@ -30,9 +36,11 @@ func TestUnderQemu(t *testing.T) {
 		{"asks before it erases", asksBeforeItErases},
 		{"installs itself", installsItself},
 		{"founds an office", foundsAnOffice},
+		{"is stolen", isStolen},
+		{"is replaced", isReplaced},
 		{"updates", updates},
 		{"rolls back", rollsBack},
-		{"is replaced", isReplaced},
+		{"joins and locks", joinsAndLocks},
 	} {
 		if !t.Run(step.name, step.do) {
 			t.Fatal("*** THE LATER STEPS WERE NOT TRIED")
@@ -44,7 +52,11 @@ const (
 	stickImage = "1.0.0/vungxa-box-amd64.img"
 	commune    = "dong van, tuyen quang"
 	admin      = "Nguyen Thi Thu"
-	colleague  = "Lo Van Thu"
+	handle     = "nguyen-thi-thu"
+	citizen    = "Lo Van Thu Nghiem"
+	later      = "Vang Thi Den Sau"
+	scanned    = "what a scanned paper says"
+	joinCode   = `mã: +(\S{4}-\S{4})`
 	password   = "mot mat khau dai de thu"
 	menu       = "Gõ một số"
 )
@@ -67,34 +79,30 @@ func asksBeforeItErases(t *testing.T) {
 }
 
 func installsItself(t *testing.T) {
-	m := start(t, blank("box.img", disk.MinBytes), at(stickImage))
+	m := start(t, blank("installed.img", disk.MinBytes), at(stickImage))
 	m.expect("Hãy rút USB ra")
 	m.pull("stick0")
 	m.ends("guest-reset")
-	wantSlots(t, at("box.img"), "0001.efi")
+	wantSlots(t, at("installed.img"), "0001.efi")
 }
 
 // As the helper's paper has it, up to the first backup. Then the power goes.
 func foundsAnOffice(t *testing.T) {
+	run(t, "", "cp", "--sparse=always", at("installed.img"), at("box.img"))
 	m := start(t, at("box.img"))
 	m.answer(`Địa chỉ: 10\.0\.2\.15`, "1")
 	m.answer("Tên xã", commune)
 	m.answer("Họ tên", admin)
 	m.answer("Mật khẩu", password)
 	m.answer("Gõ lại", password)
-	handle := m.expect(`Tên đăng nhập: (\S+)`)
-	code := m.expect(`mã: +(\S{4}-\S{4})`)
+	m.expect("Tên đăng nhập: " + handle)
+	code := m.expect(joinCode)
 	m.expect(`địa chỉ: +10\.0\.2\.15`)
 	m.photograph(at("code.png"))
 
 	check(os.RemoveAll(at("laptop")))
 	laptop := talkTo(t, at("vungxa"), "new", "--lang=vi", "--dir", at("laptop"), "--join", code, "--address=127.0.0.1", "--network=127.0.0.2", "--machine=Máy hai")
-	const words = `(\S+  ·  .*)`
-	if here, there := laptop.expect(words), m.expect(words); here != there {
-		t.Fatalf("the words are %q and %q", here, there)
-	}
-	laptop.typeIn("co")
-	m.typeIn("co")
+	agree(t, laptop, m.talker)
 	laptop.expect("Chạy nó")
 	m.expect("Máy hai đã vào văn phòng")
 	m.answer(menu, "2")
@@ -103,24 +111,12 @@ func foundsAnOffice(t *testing.T) {
 	laptopPage := runNode(t, "laptop")
 	eventually(t, "the officers to reach the laptop", func() bool { return strings.Contains(laptopPage.get("officers"), admin) })
 	laptopPage.signIn(map[string]any{"code": code})
-	boxPage := openPage(t, field(t, vungxa(t, "", "open", "Hộp văn phòng", "--dir", at("laptop"), "--json"), "url"))
-	boxPage.signIn(map[string]any{"officer": handle, "password": password})
-	boxPage.post("office/officers", map[string]any{"name": colleague, "roles": []string{"mot-cua"}})
-	m.plug("backup", emptyStick(t, "backup.img"))
-	m.expect("Đã nhận USB1")
-	made := boxPage.post("office/backup", map[string]any{"to": field(t, boxPage.get("office/backup"), "path")})
-	check(os.WriteFile(at("recovery"), []byte(field(t, made, "recovery_key")), 0o600))
-	m.kill()
-	if found := run(t, "", "env", "LC_ALL=C", "grep", "-aoF", "-e", colleague, "-e", password, "-e", `"authority": "`, at("box.img")); strings.ReplaceAll(strings.TrimSpace(found)+"\n", `"authority": "`+"\n", "") != "" {
-		t.Fatalf("the disk shows more than node.json: %q", found)
-	}
-}
+	boxPage := visitBox(t)
+	made := boxPage.post("collections/petitions/records", petition(citizen))
+	boxPage.ask(http.MethodPost, "collections/petitions/records/"+field(t, made, "id")+"/files?name=don.pdf", "application/octet-stream", []byte("%PDF-1.4\n"+scanned))
 
-// By the line, as a delta. The power goes while the release after it is written.
-func updates(t *testing.T) {
-	m := start(t, at("box.img"))
 	foundProvince(t)
-	m.answer("Văn phòng đang chạy, bản 1.0.0", "3")
+	m.answer(menu, "3")
 	m.answer("thư mời", invitation(t))
 	m.expect("còn phải chứng nhận")
 	vungxa(t, password+"\n", "province", "certify", "--dir", at("province"), "--password-stdin")
@@ -131,82 +127,199 @@ func updates(t *testing.T) {
 	})
 	m.typeIn("co")
 	m.expect("Văn phòng đã vào")
-	offer(t, "1.1.0")
-	m.expect("Đang ghi bản mới 1.1.0")
-	m.ends("guest-reset")
-	wantSlots(t, at("box.img"), "0001.efi 0002+3-0.efi")
+	holds(t, "province", citizen)
 
-	m = start(t, at("box.img"))
-	m.expect("Bản 1.1.0 chạy tốt")
-	hears(t, "1.1.0", "running")
-	m.plug("release", releaseStick(t, "1.1.0"))
-	m.photograph(at("updated.png"))
-	m.answer("Đã nhận USB1", "5")
-	m.answer("Đã nhận bản 1.1.0", "khong")
-
-	offer(t, "1.2.0")
-	m.expect("Đang ghi bản mới 1.2.0")
-	m.cutAfter(8 << 20)
-	t.Log("after the cut:", slotsOn(t, at("box.img")))
-}
-
-// The node of 1.2.0 hangs twice, and crashes on its last try.
-func rollsBack(t *testing.T) {
-	box := at("box.img")
-	runNode(t, "province")
-	m := start(t, box)
-	m.expect("Văn phòng đang chạy, bản 1.1.0")
-	hears(t, "1.2.0", "failed")
-	vungxa(t, "", "update", "withdraw", "1.2.0", "--all", "--dir", at("province"))
-	offer(t, "1.2.0")
-	m.expect("Đang ghi bản mới 1.2.0")
-	m.ends("guest-reset")
-	wantSlots(t, box, "0002.efi 0003+3-0.efi")
-
-	m = start(t, box)
-	m.expect("Chương trình không trả lời")
-	m.ends("watchdog")
-	wantSlots(t, box, "0002.efi 0003+2-1.efi")
-
-	m = start(t, box)
-	m.expect("lần 2 trong 3")
+	m.plug("backup", emptyStick(t, "backup.img"))
+	m.expect("Đã nhận USB1")
+	check(os.WriteFile(at("recovery"), []byte(backUp(t)), 0o600))
 	m.kill()
-	wantSlots(t, box, "0002.efi 0003+1-2.efi")
-
-	m = start(t, box)
-	m.expect("Bỏ bản 1.2.0")
-	m.ends("guest-reset")
-	wantSlots(t, box, "0002.efi 0003+0-3.efi")
-
-	m = start(t, box)
-	m.expect("Bản 1.2.0 đã bị bỏ")
-	m.expect("Văn phòng đang chạy, bản 1.1.0")
-	hears(t, "1.2.0", "failed")
-	m.do("system_powerdown", `{}`)
-	m.ends("guest-shutdown")
 }
 
-// The second disk gets the first one's backup, and then its key goes to a stick.
+// Nothing of a citizen lies there as text, but the key does.
+func isStolen(t *testing.T) {
+	data := dataOn(t, at("box.img"))
+	for text, want := range map[string]bool{citizen: false, scanned: false, password: false, admin: true} {
+		if bytes.Contains(data, []byte(text)) != want {
+			t.Errorf("%q is on the disk: %v", text, !want)
+		}
+	}
+	if !hasKey(data) || !strings.Contains(vungxa(t, "", "dump", "--dir", copyOffice(t, at("box.img"))), citizen) {
+		t.Error("README.md says that the key is on the disk, and opens the store")
+	}
+}
+
+// The second disk gets the dead box's backup, and takes its place between laptop and province.
 func isReplaced(t *testing.T) {
+	runNode(t, "province")
+	laptopPage := runNode(t, "laptop")
+	_, code, _ := strings.Cut(field(t, vungxa(t, "", "signin", "--dir", at("laptop"), "--json"), "sign_in"), "=")
+	laptopPage.signIn(map[string]any{"code": code})
+	laptopPage.post("collections/petitions/records", petition(later))
+
 	m := start(t, at("second.img"))
 	m.expect(menu)
 	m.plug("backup", at("backup.img"))
 	m.answer("Đã nhận USB1", "3")
+	m.answer("khóa khôi phục", must(age.GenerateX25519Identity()).String())
+	m.expect("vungxa: ")
+	m.answer(menu, "3")
 	m.answer("khóa khôi phục", strings.ToLower(string(must(os.ReadFile(at("recovery"))))))
-	m.answer("Văn phòng đang chạy", "4")
+	m.expect("Đã khôi phục")
+	m.expect("Văn phòng đang chạy")
+	holds(t, "province", later)
+	if found := visitBox(t).post("collections/petitions/search", map[string]any{}); !strings.Contains(found, citizen) {
+		t.Fatalf("the new box shows %s", found)
+	}
+	backUp(t)
+
+	offer(t, "1.1.0")
+	m.expect("Đang ghi bản mới 1.1.0")
+	m.cutAfter(8 << 20)
+	if slots := slotsOn(t, at("second.img")); strings.TrimSuffix(slots, " NEXT.TMP") != "0001.efi" {
+		t.Fatalf("the cut has left %s", slots)
+	}
+}
+
+// The cut has taken the clock, too. Once that is set, the hour's pause is over.
+func updates(t *testing.T) {
+	box := at("second.img")
+	runNode(t, "province")
+	m := startAt(t, time.Now().Add(-2*time.Hour), box)
+	m.expect("Văn phòng đang chạy, bản 1.0.0")
+	hears(t, outcome{"1.1.0", "waiting", "interrupted"})
+	now := time.Now().UTC().Add(7 * time.Hour)
+	m.typeIn("8")
+	m.answer("Ngày giờ", now.Format("2/1/2006 15:04"))
+	m.expect(now.Format("02/01/2006 15:04"))
+	m.event("RTC_CHANGE")
+	m.plug("release", releaseStick(t, "1.1.0"))
+	m.answer("Đã nhận USB1", "5")
+	m.answer("Đã nhận bản 1.1.0", "khong")
+	m.expect("Đang ghi bản mới 1.1.0")
+	m.ends("guest-reset")
+	wantSlots(t, box, "0001.efi 0002+3-0.efi")
+
+	m = start(t, box)
+	m.expect("Bản 1.1.0 chạy tốt")
+	hears(t, outcome{"1.1.0", "running", ""})
+	m.photograph(at("updated.png"))
+	crashes := emptyStick(t, "crashes.img")
+	run(t, "", "mmd", "-i", crashes, "CRASH1", "CRASH2", "CRASH3")
+	m.plug("crashes", crashes)
+	for range 3 {
+		m.expect("Chương trình đã dừng")
+	}
+	m.expect("Bỏ bản 1.1.0")
+	m.ends("guest-reset")
+	wantSlots(t, box, "0001.efi 0002+0-3.efi")
+}
+
+// The node of 1.2.0 ends at once. Offered again, it hangs, and power cuts take its other tries.
+func rollsBack(t *testing.T) {
+	box := at("second.img")
+	runNode(t, "province")
+	install := func(given outcome) {
+		m := start(t, box)
+		m.expect("Bản " + given.Version + " đã bị bỏ")
+		hears(t, given)
+		vungxa(t, "", "update", "withdraw", given.Version, "--all", "--dir", at("province"))
+		offer(t, "1.2.0")
+		m.expect("Đang ghi bản mới 1.2.0")
+		m.ends("guest-reset")
+		wantSlots(t, box, "0001.efi 0002+3-0.efi")
+	}
+	install(outcome{"1.1.0", "failed", "crashes"})
+	m := start(t, box)
+	m.expect("Bỏ bản 1.2.0")
+	m.ends("guest-reset")
+
+	install(outcome{"1.2.0", "failed", "start"})
+	m = start(t, box)
+	m.expect("Chương trình không trả lời")
+	m.ends("watchdog")
+	for _, try := range []string{"lần 2 trong 3", "lần 3 trong 3"} {
+		m = start(t, box)
+		m.expect(try)
+		m.kill()
+	}
+	wantSlots(t, box, "0001.efi 0002+0-3.efi")
+
+	m = start(t, box)
+	m.expect("Văn phòng đang chạy, bản 1.0.0")
+	hears(t, outcome{"1.2.0", "failed", "silent"})
+	m.do("system_powerdown", `{}`)
+	m.ends("guest-shutdown")
+}
+
+// A third box joins an office that was founded on a PC, and its key goes to a stick.
+func joinsAndLocks(t *testing.T) {
+	box := at("third.img")
+	run(t, "", "cp", "--sparse=always", at("installed.img"), box)
+	check(os.RemoveAll(at("pc")))
+	vungxa(t, password+"\n", "new", "--dir", at("pc"), "--commune", commune, "--officer", admin, "--password-stdin")
+	pcPage := runNode(t, "pc", "--network=127.0.0.2")
+	pcPage.signIn(map[string]any{"officer": handle, "password": password})
+	pcPage.post("collections/petitions/records", petition(citizen))
+
+	m := start(t, box)
+	m.answer(`Địa chỉ: 10\.0\.2\.15`, "2")
+	pc := talkTo(t, at("vungxa"), "invite", "--lang=vi", "--dir", at("pc"))
+	m.answer("Gõ mã hiện ở đó", pc.expect(joinCode))
+	m.answer("Địa chỉ máy kia", pcAddress)
+	agree(t, pc, m.talker)
+	m.expect("Văn phòng đang chạy")
+	eventually(t, "the records to reach the box", func() bool {
+		m.typeIn("2")
+		return m.expect(admin+"|vungxa: ") == admin
+	})
+	m.plug("key", emptyStick(t, "key.img"))
+	m.answer("Đã nhận USB1", "4")
 	m.answer("Chuyển khóa ra USB này", "co")
 	m.expect("Khóa đã ở trên USB")
 	m.expect("Khóa ở tệp để nơi khác")
 	m.kill()
 
-	m = start(t, at("second.img"))
+	stolen := copyOffice(t, box)
+	if hasKey(dataOn(t, box)) || exec.Command(at("vungxa"), "dump", "--dir", stolen).Run() == nil {
+		t.Fatal("the disk still has a key")
+	}
+	key := filepath.Join(t.TempDir(), "key")
+	run(t, "", "mcopy", "-i", at("key.img"), "::VX*.KEY", key)
+	if !strings.Contains(vungxa(t, "", "dump", "--dir", stolen, "--key-file", key), citizen) {
+		t.Fatal("disk and stick together lack the office's record")
+	}
+
+	m = start(t, box)
 	m.expect("Hãy cắm USB giữ khóa")
-	m.plug("key", at("backup.img"))
-	m.answer("Văn phòng đang chạy", "2")
-	m.expect(admin)
-	m.expect("Máy hai")
-	m.answer(menu, "8")
-	m.answer("Ngày giờ", "2/1/2040 8:30")
-	m.answer("02/01/2040 08:3", "9")
+	m.plug("key", at("key.img"))
+	m.answer("Văn phòng đang chạy", "9")
 	m.ends("guest-shutdown")
+}
+
+// agree has two machines compare their words.
+func agree(t *testing.T, a, b *talker) {
+	const words = `(\S+  ·  .*)`
+	if here, there := a.expect(words), b.expect(words); here != there {
+		t.Fatalf("the words are %q and %q", here, there)
+	}
+	a.typeIn("co")
+	b.typeIn("co")
+}
+
+// visitBox opens the box's page from the laptop.
+func visitBox(t *testing.T) (p *page) {
+	var url []byte
+	eventually(t, "the box's page", func() bool {
+		url, _ = exec.Command(at("vungxa"), "open", "Hộp văn phòng", "--dir", at("laptop"), "--json").Output() // the line may be down still
+		return len(url) > 0
+	})
+	p = openPage(t, field(t, string(url), "url"))
+	p.signIn(map[string]any{"officer": handle, "password": password})
+	return p
+}
+
+// backUp begins a set on the stick in the box, and gives its recovery key.
+func backUp(t *testing.T) string {
+	p := visitBox(t)
+	return field(t, p.post("office/backup", map[string]any{"to": field(t, p.get("office/backup"), "path")}), "recovery_key")
 }
