@@ -208,6 +208,19 @@ func (a *Authority) Head(l LogID) (Head, bool) {
 	return last.head, last.at.Epoch == a.Newest.Epoch
 }
 
+// Names says whether a checkpoint has named a log of a device.
+func (a *Authority) Names(d Device) bool {
+	if a == nil {
+		return false
+	}
+	for l := range a.heads {
+		if l.Device == d {
+			return true
+		}
+	}
+	return false
+}
+
 // Committed is every head of a log that the hub has named, the newest last.
 func (a *Authority) Committed(l LogID) (heads []Head) {
 	if a == nil {

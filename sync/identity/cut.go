@@ -21,6 +21,21 @@ func (d *Directory) ObeyCuts(cut func(crdt.Device) bool) {
 	d.cut = cut
 }
 
+// ObeyNames has the directory ask whose logs the checkpoints name. The province knows such a device,
+// so its first certificate is believed although the key that has signed it was cut off since.
+func (d *Directory) ObeyNames(named func(crdt.Device) bool) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.named = named
+}
+
+func (d *Directory) isNamed(device crdt.Device) bool {
+	d.mu.RLock()
+	named := d.named
+	d.mu.RUnlock()
+	return named != nil && named(device)
+}
+
 // IsCut says whether a device was cut off.
 func (d *Directory) IsCut(device crdt.Device) bool {
 	d.mu.RLock()

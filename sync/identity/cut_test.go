@@ -45,4 +45,12 @@ func TestWhoWasCutOff(t *testing.T) {
 	if err := d.Learn(cert); !errors.Is(err, ErrCut) || !errors.Is(err, ErrCertificate) || !errors.Is(d.Check(cert), ErrCut) {
 		t.Errorf("a machine under a new name: %v; want ErrCut", err)
 	}
+	d.ObeyNames(func(device crdt.Device) bool { return device == other.Device })
+	if err := d.Learn(cert); err != nil {
+		t.Errorf("a machine whose logs the province has signed for: %v", err)
+	}
+	other.Epoch++
+	if cert, err = Issue(testKey("office"), other); err != nil || !errors.Is(d.Learn(cert), ErrCut) {
+		t.Errorf("the cut key replaces its certificate: %v", err)
+	}
 }

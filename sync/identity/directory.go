@@ -27,7 +27,8 @@ type Directory struct {
 
 	authorities map[string][]authorityRecord // by key id; not the root
 
-	cut func(crdt.Device) bool // says who was cut off; nil: nobody
+	cut   func(crdt.Device) bool // says who was cut off; nil: nobody
+	named func(crdt.Device) bool // says whose logs a checkpoint names; nil: nobody's
 }
 
 type record struct {
@@ -63,11 +64,12 @@ func (d *Directory) verify(cert []byte) (c Claims, above []byte, err error) {
 	if err == nil {
 		above, err = d.vouches(key, func(by *Authority) error { return by.mayCertifyDevice(&c) })
 	}
-	if err == nil {
-		// A device that was cut off itself gains nothing by being known, and who takes its place
-		// needs its certificate for what it wrote before. A cut key must not replace a known one.
+	if err == nil && d.mayAdd(key, d.holds(c.Device, cert)) != nil {
+		// Who takes an office's place needs its machines' certificates for what they wrote. One that was
+		// cut off gains nothing by being known, and one that a checkpoint names is no new name. A cut
+		// key must not replace a known certificate.
 		_, known := d.ByDevice(c.Device)
-		err = d.mayAdd(key, d.holds(c.Device, cert) || !known && d.IsCut(c.Device))
+		err = d.mayAdd(key, !known && (d.IsCut(c.Device) || d.isNamed(c.Device)))
 	}
 	if err != nil {
 		return Claims{}, nil, fmt.Errorf("%w: %w", ErrCertificate, err)
