@@ -83,6 +83,9 @@ func (s *Session) Arrived(hashes [][sha256.Size]byte) {
 
 func (s *Session) takeArrived(m *arrived) {
 	if m.Kind == kindArrived {
+		for _, h := range m.Hashes { // which makes room: a session may last for months
+			delete(s.arrivals.asked, h)
+		}
 		s.question(Note{Hashes: m.Hashes}, nil)
 		return
 	}

@@ -55,6 +55,7 @@ type content struct {
 	except  map[[sha256.Size]byte]bool
 	missing map[[sha256.Size]byte]bool // those of them that the peer hasn't got
 	missed  map[[sha256.Size]byte]bool // that the peer asked for, and that were not here
+	forgot  bool                       // some of those, so the peer is told of all that come
 }
 
 // maxMissed bounds what is kept in mind of what the peer asked for in vain.
@@ -70,7 +71,7 @@ func (s *Session) MoreContent() { s.content.done = false }
 // Came tells the session that this node holds an attachment now. A peer that asked for
 // it in vain is told.
 func (s *Session) Came(hash [sha256.Size]byte) {
-	if s.content.missed[hash] && s.refusal == nil {
+	if (s.content.missed[hash] || s.content.forgot) && s.refusal == nil {
 		delete(s.content.missed, hash)
 		s.say(have{Kind: kindHave, Hash: hash})
 	}
@@ -136,6 +137,8 @@ func (s *Session) Fetched(b []byte, total uint64) {
 	if len(b) == 0 {
 		if len(s.content.missed) < maxMissed {
 			s.content.missed[m.Hash] = true
+		} else {
+			s.content.forgot = true
 		}
 		no := texts[Missing]
 		s.say(refused{Kind: kindRefused, Code: uint(Missing), VI: no.VI, EN: no.EN, Of: mustEncode(m.Hash)})

@@ -112,8 +112,11 @@ func (x *Index) AtProvince(scopes []crdt.Scope, h attach.Hash) (there bool, err 
 	err = x.Store.View(func(tx *store.Tx) error {
 		for _, s := range scopes {
 			pointed, err := tx.Local(KindFile, file{s, h}.name())
-			if err != nil || pointed == nil {
+			if err != nil {
 				return err
+			}
+			if pointed == nil {
+				continue
 			}
 			unsure, err := tx.Local(KindUnsure, file{s, h}.name())
 			if there = err == nil && unsure == nil; there || err != nil {
