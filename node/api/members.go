@@ -20,6 +20,7 @@ type ProvinceMembers struct {
 	Spare   int                  `json:"spare" doc:"How many more may fail before offices aren't served."`
 	Dir     string               `json:"dir" doc:"This machine's directory, for commands."`
 	Members list[ProvinceMember] `json:"members" doc:"This one first."`
+	Centre  optional[label]      `json:"centre" doc:"That nothing goes to the centre, since the member that has sent is away or gone."`
 }
 
 // ProvinceMember is one of them. Of one that is away only the first four are known.

@@ -98,7 +98,7 @@ type submitAssumption struct {
 
 type submitOverview struct {
 	Settings  submit.Settings  `json:"settings"`
-	ContactMS int64            `json:"contact_ms" doc:"When this server last dealt with the authority; 0: not since it started."`
+	ContactMS int64            `json:"contact_ms" doc:"When a member last dealt with the authority; 0: not since it started."`
 	Trouble   label            `json:"trouble" doc:"What went wrong then; empty: nothing."`
 	Counts    map[string]int   `json:"counts" doc:"By state, of dossiers that have had their turn."`
 	Waiting   int              `json:"waiting" doc:"Dossiers that the province isn't done with."`

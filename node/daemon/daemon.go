@@ -272,7 +272,7 @@ func (d *Daemon) openEngine() (err error) {
 		Store: d.store, Pack: d.pack, Device: d.self.Claims.Device, Role: d.self.Claims.Role,
 		Scopes: d.self.Config.Scopes, Sign: d.sign, RoleOf: d.roleOf, CheckSeal: d.self.Directory.VerifySeal, Now: d.opts.Now, Rand: d.opts.Rand,
 		Elsewhere: func(kept []byte) ([]byte, bool, error) { return home.Elsewhere(d.dir, kept) },
-		Forget:    d.forget, Series: func() (engine.Series, error) { return d.numbers.Series() },
+		Forget:    d.forget, Saved: d.awaitOwn, Series: func() (engine.Series, error) { return d.numbers.Series() },
 	})
 	if code := node.CodeOf(err); err != nil && (code == node.Damaged || code == node.ReadOnly || code == node.Unavailable) {
 		return err // a sentence that says what to do
@@ -285,6 +285,7 @@ func (d *Daemon) openEngine() (err error) {
 	d.onClose(d.engine.Close)
 	d.openUpdates()
 	d.self.Directory.ObeyCuts(d.wasCut)
+	d.self.Directory.ObeyNames(d.wasNamed)
 	d.numbers = &reception.Numbers{Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil}
 	if commune := d.self.Config.Commune; commune != nil {
 		d.numbers.Commune = commune.Name

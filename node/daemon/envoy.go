@@ -31,6 +31,11 @@ type envoy struct {
 	post   *centre.Post
 	opened chan struct{} // closed when they are set
 	itself bool          // this node is one, and lives in a hub's process
+
+	noting  sync.Mutex // held while its joining is written down
+	placing sync.Mutex // guards at and read
+	at      string     // envoyAt, as of
+	read    *uint64    // this revision of the log of administration
 }
 
 func (d *Daemon) isCentre() bool {
@@ -61,13 +66,22 @@ func (d *Daemon) theEnvoy(found bool) (*Daemon, error) {
 	e, dir := &d.envoy, filepath.Join(d.dir, dirEnvoy)
 	e.mu.Lock()
 	defer e.mu.Unlock()
-	if e.node != nil || !d.hasEnvoy() || !found && !home.IsNode(dir) {
+	if e.node != nil || !d.hasEnvoy() {
 		return e.node, nil
+	}
+	here, err := d.envoyHere()
+	if err != nil || !here && !found {
+		return nil, err
 	}
 	select {
 	case <-d.closing:
 		return nil, context.Canceled
 	default:
+	}
+	if !here && home.IsNode(dir) { // without its key nobody can read it
+		if err := setAside(dir); err != nil {
+			return nil, err
+		}
 	}
 	secret, err := d.envoySecret()
 	if err != nil {
@@ -75,7 +89,7 @@ func (d *Daemon) theEnvoy(found bool) (*Daemon, error) {
 	}
 	opts := d.opts
 	opts.Secrets, opts.Log = []keyring.Secret{secret}, d.opts.Log.With("of", "envoy")
-	if !home.IsNode(dir) {
+	if !here {
 		if err := foundEnvoy(dir, *d.self.Config.Province, secret, opts); err != nil {
 			return nil, err
 		}

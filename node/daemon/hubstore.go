@@ -10,12 +10,17 @@ import (
 )
 
 // hubStore is the engine in the form that a hub needs: damage counts as a hole.
-type hubStore struct{ *engine.Engine }
+type hubStore struct {
+	*engine.Engine
+	applied func([]*wire.Segment)
+}
 
 // ApplySegments says in the hub's words that nothing can be stored now.
 func (s hubStore) ApplySegments(index uint64, segments []*wire.Segment) error {
 	err := s.Engine.ApplySegments(index, segments)
-	if readOnly(err) {
+	if err == nil {
+		s.applied(segments)
+	} else if readOnly(err) {
 		err = fmt.Errorf("%w: %w", hub.ErrReadOnly, err)
 	}
 	return err

@@ -80,7 +80,9 @@ func (d *Daemon) openHub() (err error) {
 	if err := d.amongOthers(&c); err != nil {
 		return err
 	}
-	if d.hub, err = hub.Open(c); err != nil {
+	if d.hub, err = hub.Open(c); errors.Is(err, hub.ErrCommand) && d.together() {
+		return laterProgram(err)
+	} else if err != nil {
 		return err
 	}
 	d.onClose(d.hub.Close)
@@ -89,7 +91,7 @@ func (d *Daemon) openHub() (err error) {
 
 func (d *Daemon) hubConfig() hub.Config {
 	return hub.Config{
-		Dir: filepath.Join(d.dir, home.DirRaft), Store: hubStore{d.engine}, Items: hubItems{d}, Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Log: d.opts.Log,
+		Dir: filepath.Join(d.dir, home.DirRaft), Store: hubStore{d.engine, d.noteOwn}, Items: hubItems{d}, Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Log: d.opts.Log,
 	}
 }
 

@@ -16,8 +16,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/members"
+	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
@@ -26,19 +28,23 @@ import (
 
 // membership is what a member of a province knows of the others, and an office of the members.
 type membership struct {
-	mu      sync.Mutex // guards the next five
+	mu      sync.Mutex // guards the next six
 	roster  members.Roster
 	group   home.Group                 // as node.json is to have it
 	reports map[string]*members.Report // by device; of those that answered last time
 	invited *memberInvitation
-	told    map[crdt.Device]int // how often an office was told of this roster
+	told    map[crdt.Device]int   // how often an office was told of this roster
+	own     map[crdt.LogID]uint64 // how far this member's logs are known to be committed
+
+	shelving sync.Mutex // held while releases are copied to the shelf
+	parts    updates.Kept
 
 	running   atomic.Bool // the node is open, and answers calls
 	alarmsSet atomic.Bool // by another member, since they were read
 	door      *members.Door
 	beats     chan passedBeat // to be passed on to the other members
 
-	listed, surveyed, regrouped, placed alarmClock
+	listed, surveyed, regrouped, placed, released alarmClock
 }
 
 // alarmClock wakes one goroutine, now or when it next waits.
@@ -184,6 +190,7 @@ const (
 	aboutReport = "report"
 	aboutSign   = "sign"
 	aboutBeat   = "beat"
+	aboutParts  = "parts"
 )
 
 func (d *Daemon) admits(caller, about string) bool {
@@ -204,6 +211,8 @@ func (d *Daemon) answerMember(ctx context.Context, about string, question []byte
 		return d.countersign(ctx, question)
 	case about == aboutBeat:
 		return nil, d.takeBeat(question)
+	case about == aboutParts:
+		return d.missingParts(question)
 	}
 	return nil, fmt.Errorf("this member's program (%s) doesn't know that question", d.opts.Program)
 }
@@ -239,6 +248,7 @@ func (d *Daemon) keepMembers(ctx context.Context) error {
 		group.Go(func() error { return d.keepSurveying(ctx) })
 		group.Go(func() error { return d.keepDoor(ctx) })
 		group.Go(func() error { return d.passBeats(ctx) })
+		group.Go(func() error { return d.keepShelf(ctx) })
 	}
 	return group.Wait()
 }
@@ -312,6 +322,10 @@ func (d *Daemon) keepRoster(ctx context.Context, r members.Roster, g home.Group)
 		return setGroup(d.dir, &g)
 	case !pauseFor(ctx, time.Second, nil): // who has asked for the change hears of it first
 		return nil
+	case !alone:
+		if err := d.noteReleases(); err != nil {
+			return err
+		}
 	}
 	return d.Reopen(ctx, func(dir string) error {
 		if alone {
@@ -376,6 +390,13 @@ func (d *Daemon) superseded(r members.Roster) bool {
 	listed, err := d.self.Directory.VerifyGroup(r.Group)
 	counts, _ := d.self.Directory.Group(d.self.Config.Scopes[0])
 	return err == nil && counts.Epoch > listed.Epoch
+}
+
+// laterProgram says why a member stops at what it can't read.
+func laterProgram(err error) error {
+	return node.Errorf(node.Conflict,
+		"Một máy chủ khác chạy bản mới hơn và đã ghi điều mà bản này không hiểu, nên máy này dừng; không mất gì. Hãy cập nhật chương trình rồi chạy lại. (%w)",
+		"another member runs a later program and has written what this one doesn't understand, so this machine stops; nothing is lost. Update the program and start it again (%w)", err)
 }
 
 // readyToServe waits until this member holds all that was committed, however long the others are away.

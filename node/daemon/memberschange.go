@@ -144,6 +144,7 @@ type MemberRemoved struct {
 	Device string `json:"device"`
 	Done   bool   `json:"done"` // else it goes on by itself, and needs the machine to stay as it is
 	Stay   int    `json:"stay"`
+	Envoy  bool   `json:"envoy"` // it has sent to the centre, and nothing goes there now
 }
 
 // removalWait is how long a removal is waited for.
@@ -163,6 +164,10 @@ func (d *Daemon) RemoveMember(ctx context.Context, o MemberOrder) (out MemberRem
 	if err != nil {
 		return out, err
 	}
+	envoy, err := d.envoyAt()
+	if err != nil {
+		return out, err
+	}
 	reports := d.survey(ctx)
 	if r, err = r.Without(m.Device, func(m members.Member) bool { return reports[m.Device].Able() }); err != nil {
 		return out, err
@@ -175,7 +180,7 @@ func (d *Daemon) RemoveMember(ctx context.Context, o MemberOrder) (out MemberRem
 	}
 	ctx, stop := context.WithTimeout(ctx, removalWait)
 	defer stop()
-	out = MemberRemoved{Name: m.Name, Device: m.Device, Stay: len(r.Members) - 1}
+	out = MemberRemoved{Name: m.Name, Device: m.Device, Stay: len(r.Members) - 1, Envoy: envoy == m.Device}
 	for !out.Done && pauseFor(ctx, soon/3, nil) {
 		if m.Device == d.device() { // raft tells it nothing more
 			d.survey(ctx)

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/members"
 )
@@ -20,6 +21,11 @@ func (d *Daemon) report(serial uint64) *members.Report {
 	s := d.hub.Standing()
 	out := &members.Report{
 		Program: d.opts.Program, Index: d.hub.Index(), Leads: d.hub.Leads(), Filling: s.Filling, Stuck: s.Stuck, Serves: !d.together() || d.members.door.Open(),
+	}
+	out.Envoy, _ = d.envoyHere() // one whose key can't be read sends nothing
+	if d.sender != nil {
+		c := d.sender.Contact()
+		out.AuthorityMS, out.AuthorityTrouble = c.AtMS, c.Trouble
 	}
 	for _, p := range d.replica.Peers() {
 		if p.Connected && !d.isHub(p.Device) {
@@ -148,7 +154,9 @@ func (d *Daemon) Members(ctx context.Context) (out api.ProvinceMembers, err erro
 	case d.removed() && d.together():
 		out.State = "removed"
 	case able <= voters/2, d.outdated():
-		out.State = "lost"
+		if out.State = "lost"; out.Members[0].State == "filling" { // from nobody
+			out.Members[0].State = "waits"
+		}
 	case len(all) == 1 && !d.together():
 		out.State = "alone"
 	case slices.ContainsFunc(out.Members, func(m api.ProvinceMember) bool { return m.State == "joins" || m.State == "leaves" }) || len(all) == 1:
@@ -156,7 +164,11 @@ func (d *Daemon) Members(ctx context.Context) (out api.ProvinceMembers, err erro
 	case able < voters || slices.ContainsFunc(out.Members, func(m api.ProvinceMember) bool { return m.State == "waits" }):
 		out.State = "short"
 	}
-	return out, nil
+	silent, err := d.centreSilent()
+	if silent != nil {
+		out.Centre = api.Trouble(&node.Error{Message: *silent})
+	}
+	return out, err
 }
 
 // stateOf is how a member stands, as the HTTP interface calls it.

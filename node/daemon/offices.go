@@ -37,6 +37,10 @@ func (d *Daemon) facts() (f watch.Facts, err error) {
 	said := d.health.Machines()
 	f = watch.Facts{Now: d.opts.Now().In(d.Pack().Zone()), Hub: said[d.self.Claims.Device], DaysOff: map[string]bool{}}
 	f.MembersOut = d.membersOut()
+	silent, err := d.centreSilent()
+	if f.CentreSilent = silent != nil; err != nil {
+		return f, err
+	}
 	calendar, err := (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar()
 	if err != nil {
 		return f, err

@@ -24,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store/durable"
+	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -292,6 +293,9 @@ func (d *Daemon) watchHub(ctx context.Context) error {
 	case <-ctx.Done():
 		return nil
 	case err := <-d.hub.Fatal():
+		if d.together() && errors.Is(err, hub.ErrCommand) {
+			return laterProgram(err)
+		}
 		return fmt.Errorf("the hub can't go on: %w", err)
 	}
 }

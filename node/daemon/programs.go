@@ -9,7 +9,23 @@ import (
 )
 
 func (d *Daemon) tokens() *tokens.Book {
-	return &tokens.Book{Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Rand: d.opts.Rand}
+	b := &tokens.Book{Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Rand: d.opts.Rand}
+	if d.together() {
+		b.Group = tokenGroup{d}
+	}
+	return b
+}
+
+// tokenGroup implements tokens.Group.
+type tokenGroup struct{ *Daemon }
+
+func (g tokenGroup) Serves() error { return g.serves() }
+
+func (g tokenGroup) Ready(ctx context.Context) error {
+	if g.hub == nil {
+		return errAtRest
+	}
+	return unreached(g.hub.Ready(ctx))
 }
 
 // TokenOrder makes a token, revokes one, or does neither.
@@ -43,6 +59,9 @@ func (d *Daemon) Tokens(ctx context.Context, o TokenOrder, _ func(any) error) (l
 func (d *Daemon) DatabaseRows(ctx context.Context, o postgres.Order, _ func(any) error) (postgres.Page, error) {
 	records := postgres.Records{Source: string(d.self.Config.Scopes[0]), Pack: d.pack, Changes: d.engine.Changes, Stop: d.closing}
 	page, err := records.Page(ctx, o)
+	if err == nil {
+		err = d.serves() // else the database would say that it is in step
+	}
 	if err == nil && page.Anew {
 		err = d.acts().Note(ctx, acts.Act{Kind: acts.Export, By: d.atConsole(), About: "PostgreSQL " + o.Database})
 	}

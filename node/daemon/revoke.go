@@ -25,6 +25,11 @@ func (d *Daemon) wasCut(device crdt.Device) bool {
 	return false
 }
 
+// wasNamed says whether those checkpoints name a log of a device.
+func (d *Daemon) wasNamed(device crdt.Device) bool {
+	return slices.ContainsFunc(d.self.Config.Scopes, func(s crdt.Scope) bool { return d.engine.Authority(s).Names(device) })
+}
+
 // cutAtMS is when a device was cut off in a scope of its own, as far as is known here; 0: it wasn't.
 func (d *Daemon) cutAtMS(c identity.Claims) int64 {
 	for _, scope := range c.Scopes {

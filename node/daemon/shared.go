@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -99,6 +100,10 @@ type hubItems struct{ d *Daemon }
 
 func (h hubItems) Item(kind, name string) ([]byte, error) { return h.d.engine.Local(kind, name) }
 
+func (hubItems) Knows(kind string) bool {
+	return slices.Contains(membersKinds, kind) || slices.Contains(sharedKinds, kind)
+}
+
 // PutItem does what an item means, and then keeps it: after a crash in between, both are repeated.
 func (h hubItems) PutItem(i hub.Item) error {
 	err := h.put(i)
@@ -117,6 +122,12 @@ func (h hubItems) put(i hub.Item) (err error) {
 		err = d.obeyDecided(i.Value)
 	case kindWatch:
 		defer d.members.alarmsSet.Store(true)
+	case kindRelease:
+		defer d.members.released.wake()
+	case submit.Kind:
+		if d.members.running.Load() && d.sender != nil {
+			defer d.sender.Reconfigured()
+		}
 	case kindMembers:
 		var r members.Roster
 		if r, err = members.Read(i.Value); err == nil {

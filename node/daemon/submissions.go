@@ -17,9 +17,19 @@ func (d *Daemon) openSender() error {
 	}
 	scopes := d.self.Config.Scopes[1:] // the first is the province's own
 	d.sender = submit.NewSender(submit.Config{
-		Engine: d.engine, SaveIn: d.SaveIn, Share: d.Share, Scopes: scopes, Adapters: adapters(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+		Engine: d.engine, SaveIn: d.SaveIn, Share: d.Share, Others: d.contactsElsewhere, Scopes: scopes, Adapters: adapters(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	return nil
+}
+
+// contactsElsewhere are the other members' last dealings with the authority.
+func (d *Daemon) contactsElsewhere() (all []submit.Contact) {
+	for device, r := range d.reported() {
+		if device != d.device() {
+			all = append(all, submit.Contact{AtMS: r.AuthorityMS, Trouble: r.AuthorityTrouble})
+		}
+	}
+	return all
 }
 
 // submitDossiers sends while this member leads, until ctx ends.

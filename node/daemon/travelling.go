@@ -25,20 +25,33 @@ func (t travelling) trouble(err error) {
 	}
 }
 
+// offered finds a part, and the scopes of those who may have it. Members have all from each other.
+func (t travelling) offered(hash [32]byte) (update.Part, []crdt.Scope) {
+	p, scopes := t.parts.Part(hash)
+	if kept, ok := t.d.members.parts.Part(hash); ok {
+		return kept, slices.Concat(scopes, t.d.self.Config.Scopes[:1])
+	}
+	return p, scopes
+}
+
 // Lacks implements replica.Files.
 func (t travelling) Lacks(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error) {
 	wanted, err := t.files.Lacks(scopes, except)
 	if wanted != nil || err != nil {
 		return wanted, err
 	}
-	wanted, err = t.parts.Lacks(except)
+	if t.d.amongMembers(scopes) {
+		wanted, err = t.d.members.parts.Lacks(t.parts.Shelf, except)
+	} else {
+		wanted, err = t.parts.Lacks(except)
+	}
 	t.trouble(err)
 	return wanted, nil
 }
 
 // Piece implements replica.Files.
 func (t travelling) Piece(scopes []crdt.Scope, hash [32]byte, offset uint64, most int) ([]byte, uint64, error) {
-	p, offered := t.parts.Part(hash)
+	p, offered := t.offered(hash)
 	if !slices.ContainsFunc(offered, func(s crdt.Scope) bool { return slices.Contains(scopes, s) }) {
 		return t.files.Piece(scopes, hash, offset, most)
 	}
@@ -64,7 +77,7 @@ func (t travelling) Append(hash [32]byte, offset, total uint64, b []byte) error 
 // part finds one that is offered, unless somebody has also attached that file to a record and it
 // is still lacking there: else it would be asked for without end.
 func (t travelling) part(hash [32]byte) (update.Part, bool) {
-	p, offered := t.parts.Part(hash)
+	p, offered := t.offered(hash)
 	if offered == nil {
 		return p, false
 	}

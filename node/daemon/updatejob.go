@@ -48,6 +48,14 @@ func (d *Daemon) updateJob(ctx context.Context, o UpdateOrder, _ func(any) error
 }
 
 func (d *Daemon) updateProvince(ctx context.Context, p *updates.Province, o UpdateOrder) (a UpdateAnswer, err error) {
+	if d.together() && o.Do != "status" { // another member may just have trusted or added
+		if err = d.hub.Ready(ctx); err == nil {
+			_, err = d.shelve()
+		}
+		if err != nil {
+			return a, unreached(err)
+		}
+	}
 	switch o.Do {
 	case "trust":
 		var key ed25519.PrivateKey
@@ -56,7 +64,9 @@ func (d *Daemon) updateProvince(ctx context.Context, p *updates.Province, o Upda
 		}
 	case "add":
 		a.Added = &updates.Release{}
-		*a.Added, err = p.Add(o.Folder)
+		if *a.Added, err = p.Add(o.Folder); err == nil && d.together() {
+			err = d.releaseCopied(ctx, a.Added.Version)
+		}
 	case "offer":
 		if o.Communes, err = d.joinedOf(o.Communes); err == nil {
 			err = p.Offer(ctx, d.atConsole(), o.Version, o.Communes, o.AtOnce)

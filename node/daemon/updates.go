@@ -99,7 +99,11 @@ func (d *Daemon) releases() *updates.Province {
 	if d.desk == nil {
 		return nil
 	}
-	return &updates.Province{Records: d.engine, SaveIn: d.SaveIn, Shelf: d.updating.carrier.Shelf, Keys: updated{d}.ProvinceKeys(), Now: d.opts.Now}
+	p := &updates.Province{Records: d.engine, SaveIn: d.SaveIn, Shelf: d.updating.carrier.Shelf, Keys: updated{d}.ProvinceKeys(), Now: d.opts.Now}
+	if d.together() {
+		p.Share = d.shareRelease
+	}
+	return p
 }
 
 // updatesEvery is how often a machine that waits looks at the clock.

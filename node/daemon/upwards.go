@@ -30,12 +30,15 @@ const (
 
 // keepSending sends the figures, and withdraws what may not stay, until ctx ends.
 func (d *Daemon) keepSending(ctx context.Context) error {
-	n, post := d.envoy.node, d.envoy.post
+	n := d.envoy.node
 	var debt time.Duration // sendEvery for each sending, less the time that has passed
 	for last := d.opts.Now(); ctx.Err() == nil; {
 		records, lines, own, ownLine := d.engine.Changed(), d.replica.Changed(), n.engine.Changed(), n.replica.Changed()
-		if n.provinceName() != "" {
-			err := errors.Join(post.Withdraw(ctx), post.SendFigures(ctx))
+		wait := centre.Refresh
+		if d.serves() != nil {
+			wait = surveyed
+		} else if n.provinceName() != "" {
+			err := d.sendUp(ctx)
 			if err != nil && ctx.Err() == nil && !errors.Is(err, figures.ErrCounting) {
 				d.opts.Log.Warn("what goes to the centre is tried again later", "error", err)
 			}
@@ -47,13 +50,24 @@ func (d *Daemon) keepSending(ctx context.Context) error {
 		case <-lines:
 		case <-own: // what an earlier envoy had sent may have come back
 		case <-ownLine:
-		case <-time.After(centre.Refresh):
+		case <-time.After(wait):
 		}
 		now := d.opts.Now()
 		debt, last = max(0, debt-now.Sub(last).Abs()), now
 		rest(ctx, min(sendEvery, max(sendSoon, debt-sendBurst*sendEvery)))
 	}
 	return nil
+}
+
+// sendUp sends, unless another member has the envoy that counts.
+func (d *Daemon) sendUp(ctx context.Context) error {
+	if err := d.noteEnvoy(ctx, d.envoy.node); err != nil {
+		return err
+	}
+	if other, err := d.envoyElsewhere(); err != nil || other != nil {
+		return err
+	}
+	return errors.Join(d.envoy.post.Withdraw(ctx), d.envoy.post.SendFigures(ctx))
 }
 
 // upwards implements api.Joining and api.Upwards at a province, by its envoy.
@@ -78,10 +92,19 @@ func (u upwards) order(ctx context.Context, o JoinOrder) (out api.JoiningState, 
 		return out, err // before anything is founded
 	}
 	n, err := u.d.theEnvoy(o.Code != "")
-	if n == nil {
+	if err != nil {
 		return api.JoiningState{Can: true}, err
 	}
-	out, err = n.JoinBy(ctx, o)
+	if out.Can = true; n != nil {
+		out, err = u.d.joinCentre(ctx, n, o)
+	}
+	if err == nil && out.SinceMS == nil {
+		if other, err := u.d.envoyElsewhere(); other != nil {
+			return api.JoiningState{Can: true, Why: api.Trouble(&node.Error{Message: other.Text})}, nil
+		} else if err != nil || n == nil {
+			return out, err
+		}
+	}
 	if errors.Is(err, province.ErrCut) {
 		return out, u.d.envoyAnew(errEnvoyCut)
 	}
@@ -97,6 +120,17 @@ func (u upwards) order(ctx context.Context, o JoinOrder) (out api.JoiningState, 
 			"Join %s? The province's figures will go to it by themselves; records only once an administrator has seen the list.", out.Offer))
 	}
 	return out, centre.Raised(err)
+}
+
+// joinCentre gives an order to the envoy. With a code that is taken, it becomes the one that counts.
+func (d *Daemon) joinCentre(ctx context.Context, n *Daemon, o JoinOrder) (out api.JoiningState, err error) {
+	if out, err = n.JoinBy(ctx, o); err != nil || o.Code == "" && o.Into == "" {
+		return out, err
+	}
+	if err := n.engine.StoreLocal(kindEnvoy, nameNoted, []byte{}); err != nil {
+		return out, err
+	}
+	return out, d.noteEnvoy(ctx, n)
 }
 
 func (u upwards) Joining() (api.JoiningState, error) {
@@ -127,6 +161,11 @@ func (u upwards) StopJoining() error {
 func (d *Daemon) inCentre() (*Daemon, error) {
 	if !d.hasEnvoy() {
 		return nil, api.ErrNoProvince
+	}
+	if other, err := d.envoyElsewhere(); other != nil {
+		return nil, &node.Error{Code: node.Conflict, Message: other.Text}
+	} else if err != nil {
+		return nil, err
 	}
 	n, err := d.theEnvoy(false)
 	if n == nil || n.provinceName() == "" {

@@ -70,6 +70,8 @@ type Config struct {
 	// counts as carried out: it takes these attachments away, and has whatever else
 	// lies beside the store's items obey. It must not use the engine.
 	Forget func(erased []attach.Hash) error
+	// Saved, unless nil, is called with the entry of each Save before that returns, and may wait.
+	Saved func(context.Context, crdt.Pos)
 
 	// Views follow the records beside the figures and the search index. Each is opened once
 	// records can be read.

@@ -55,20 +55,28 @@ func (e *Engine) Save(ctx context.Context, s Save) ([]crdt.RecordID, error) {
 	if err := e.mayWriteAll(s, schema.FromOffice); err != nil {
 		return nil, err
 	}
-	e.write.Lock()
-	defer e.write.Unlock()
-	if err := ctx.Err(); err != nil {
-		return nil, err
-	}
-	var ids []crdt.RecordID
-	err := e.compose(s.Officer, s.Class, func(w *writer) (err error) {
-		ids, err = w.changes(s.Changes)
-		return err
-	})
+	ids, entry, err := e.saveEntry(ctx, s)
 	if err != nil {
 		return nil, err
 	}
+	if e.cfg.Saved != nil && len(entry.Ops) > 0 {
+		e.cfg.Saved(ctx, entry.Pos())
+	}
 	return ids, nil
+}
+
+func (e *Engine) saveEntry(ctx context.Context, s Save) (ids []crdt.RecordID, entry *crdt.Entry, err error) {
+	e.write.Lock()
+	defer e.write.Unlock()
+	if err := ctx.Err(); err != nil {
+		return nil, nil, err
+	}
+	err = e.compose(s.Officer, s.Class, func(w *writer) (err error) {
+		ids, err = w.changes(s.Changes)
+		entry = w.entry
+		return err
+	})
+	return ids, entry, err
 }
 
 func (w *writer) changes(all []Change) ([]crdt.RecordID, error) {

@@ -197,6 +197,11 @@ type Report struct {
 	Serves  bool          `json:"serves"`
 	Lines   []crdt.Device `json:"lines"`            // offices' machines that it has a session with
 	Roster  *Roster       `json:"roster,omitempty"` // where the asker's is older
+	Envoy   bool          `json:"envoy"`            // it has one, for the centre
+
+	// Its last dealing with the authority that takes submissions.
+	AuthorityMS      int64     `json:"authority_ms"`
+	AuthorityTrouble node.Text `json:"authority_trouble"`
 }
 
 // Able says whether it counts for a majority.

@@ -96,6 +96,7 @@ var localKinds = map[string]LocalKind{
 	"noted":      {true, Kept, NoValues},
 	"backup":     {true, Kept, NoValues},
 	"token":      {false, Dropped, NoValues}, // an older copy might be from before it was revoked
+	"release":    {false, Kept, NoValues},    // backups have none of its files
 	"journal":    {true, Dropped, NoValues},
 }
 

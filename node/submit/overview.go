@@ -1,7 +1,9 @@
 package submit
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/engine"
 )
@@ -30,9 +32,9 @@ func (s *Sender) Overview(ctx context.Context) (o Overview, err error) {
 		return o, err
 	}
 	o.Settings.Password, o.Counts = "", map[State]int{}
-	s.mu.Lock()
-	o.Contact = s.contact
-	s.mu.Unlock()
+	if o.Contact = s.Contact(); s.Others != nil { // only the one that leads sends
+		o.Contact = slices.MaxFunc(append(s.Others(), o.Contact), func(a, b Contact) int { return cmp.Compare(a.AtMS, b.AtMS) })
+	}
 	for _, state := range Stored {
 		filters := []engine.Filter{{Field: fieldState, Op: engine.Equal, Value: string(state)}}
 		if state != Confirmed { // without those that an officer has settled by hand

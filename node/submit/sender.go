@@ -28,6 +28,7 @@ type Config struct {
 	SaveIn   func(context.Context, []engine.Save) ([][]crdt.RecordID, error)  // returns when they are committed, and applied here
 	Share    func(ctx context.Context, kind, name string, value []byte) error // stores a local item on all of the province's servers
 	Scopes   []crdt.Scope                                                     // of the communes
+	Others   func() []Contact                                                 // of the province's other servers; nil: there are none
 	Adapters Adapters
 	Now      func() time.Time
 	Rand     io.Reader
@@ -107,7 +108,8 @@ func (s *Sender) await(ctx context.Context, due <-chan time.Time, differs func()
 	}
 }
 
-func (s *Sender) reconfigured() {
+// Reconfigured says that the settings have changed, here or at another server.
+func (s *Sender) Reconfigured() {
 	s.mu.Lock()
 	s.contact = Contact{}
 	s.mu.Unlock()
@@ -179,6 +181,13 @@ func (s *Sender) advance(ctx context.Context, id crdt.RecordID) error {
 		s.next[id] = turn{s.Now().Add(e.rest()), e.progress}
 	}
 	return err
+}
+
+// Contact is this server's last.
+func (s *Sender) Contact() Contact {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	return s.contact
 }
 
 // heard notes how a request went.

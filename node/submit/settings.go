@@ -112,7 +112,7 @@ func (s *Sender) Configure(ctx context.Context, officer string, set Settings) er
 	if err := s.Share(ctx, Kind, nameSettings, b); err != nil {
 		return err
 	}
-	defer s.reconfigured()
+	defer s.Reconfigured()
 	return s.tell(ctx, officer, told)
 }
 

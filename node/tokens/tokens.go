@@ -1,5 +1,5 @@
-// Package tokens lets other programs use one machine's HTTP interface. A token is a name, a
-// scope and a secret of 256 bits, of which only the SHA-256 is kept.
+// Package tokens lets other programs use the HTTP interface of one machine, or of all members of a
+// province. A token is a name, a scope and a secret of 256 bits, of which only the SHA-256 is kept.
 //
 // Tokens are in no log and in no backup, so a restore can't bring back one that was revoked.
 package tokens
@@ -14,6 +14,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -55,12 +56,26 @@ type Book struct {
 	Acts  *acts.Log
 	Now   func() time.Time
 	Rand  io.Reader
+	Group Group // nil: the machine is alone
+
+	making sync.Mutex // held from the look at a name until its token is kept
 }
 
-const (
-	kind   = "token"
-	prefix = "vxt_" // by which a secret is recognised where it shouldn't be
-)
+// Group is a province's members, which hold their tokens alike.
+type Group interface {
+	// Share writes a local item on all of them.
+	Share(ctx context.Context, kind, name string, value []byte) error
+	// Ready returns when this member holds all that the others have written.
+	Ready(context.Context) error
+	// Serves says why this member may not have heard of a revocation.
+	Serves() error
+}
+
+// Kind is that of the local items.
+const Kind = "token"
+
+// prefix is that by which a secret is recognised where it shouldn't be.
+const prefix = "vxt_"
 
 var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{0,39}$`)
 
@@ -74,18 +89,19 @@ func (b *Book) Make(ctx context.Context, by string, s Scope) (secret string, err
 		return "", err
 	}
 	secret = prefix + hex.EncodeToString(drawn)
-	if err := b.Store.View(func(tx *store.Tx) error { return free(tx, s.Name) }); err != nil {
+	b.making.Lock()
+	defer b.making.Unlock()
+	taken, err := b.valid(ctx, s.Name)
+	if err == nil && len(taken) > 0 {
+		err = node.Errorf(node.Conflict, "Chương trình %s đã có mã truy cập. Hãy thu hồi mã đó, hoặc chọn tên khác.", "the program %s has a token already; revoke it, or choose another name", s.Name)
+	}
+	if err != nil {
 		return "", err
 	}
 	if err := b.Acts.Note(ctx, acts.Act{Kind: acts.Token, By: by, About: s.String()}); err != nil {
 		return "", err
 	}
-	return secret, b.Store.Update(func(tx *store.Tx) error {
-		if err := free(tx, s.Name); err != nil {
-			return err
-		}
-		return put(tx, keyOf(secret), Token{Scope: s, By: by, MadeMS: b.Now().UnixMilli()})
-	})
+	return secret, b.put(ctx, keyOf(secret), Token{Scope: s, By: by, MadeMS: b.Now().UnixMilli()})
 }
 
 // String says a scope in a line that the log of administration takes.
@@ -129,27 +145,17 @@ func (b *Book) checked(s Scope) (Scope, error) {
 	return s, nil
 }
 
-func free(tx *store.Tx, name string) error {
-	key, _, err := find(tx, name)
-	if err == nil && key != "" {
-		return node.Errorf(node.Conflict, "Chương trình %s đã có mã truy cập. Hãy thu hồi mã đó, hoặc chọn tên khác.", "the program %s has a token already; revoke it, or choose another name", name)
-	}
-	return err
-}
-
 // Revoke ends a program's token. It stays in the list.
 func (b *Book) Revoke(ctx context.Context, by, name string) error {
-	err := b.Store.Update(func(tx *store.Tx) error {
-		key, t, err := find(tx, name)
-		if err != nil {
-			return err
+	found, err := b.valid(ctx, name)
+	if err == nil && len(found) == 0 {
+		err = node.Errorf(node.NotFound, "Không có mã truy cập nào còn hiệu lực với tên này.", "no valid token has this name")
+	}
+	for key, t := range found {
+		if t.RevokedMS = max(b.Now().UnixMilli(), 1); err == nil {
+			err = b.put(ctx, key, t)
 		}
-		if key == "" {
-			return node.Errorf(node.NotFound, "Không có mã truy cập nào còn hiệu lực với tên này.", "no valid token has this name")
-		}
-		t.RevokedMS = max(b.Now().UnixMilli(), 1)
-		return put(tx, key, t)
-	})
+	}
 	if err != nil {
 		return err
 	}
@@ -168,8 +174,13 @@ func (b *Book) List() ([]Token, error) {
 
 // Check gives the valid token that has a secret.
 func (b *Book) Check(secret string) (t *Token, err error) {
+	if b.Group != nil {
+		if err := b.Group.Serves(); err != nil {
+			return nil, err
+		}
+	}
 	err = b.Store.View(func(tx *store.Tx) error {
-		kept, err := tx.Local(kind, keyOf(secret))
+		kept, err := tx.Local(Kind, keyOf(secret))
 		if err != nil || kept == nil {
 			return err
 		}
@@ -187,18 +198,25 @@ func keyOf(secret string) string {
 	return hex.EncodeToString(sum[:])
 }
 
-// find looks for the valid token of a name; its key is empty if there is none.
-func find(tx *store.Tx, name string) (key string, found Token, err error) {
-	err = each(tx, func(k string, t Token) {
-		if t.Name == name && t.RevokedMS == 0 {
-			key, found = k, t
+// valid gives the tokens of a name that aren't revoked, by key: one, unless two were made at the same moment.
+func (b *Book) valid(ctx context.Context, name string) (map[string]Token, error) {
+	if b.Group != nil {
+		if err := b.Group.Ready(ctx); err != nil {
+			return nil, err
 		}
+	}
+	found := map[string]Token{}
+	return found, b.Store.View(func(tx *store.Tx) error {
+		return each(tx, func(key string, t Token) {
+			if t.Name == name && t.RevokedMS == 0 {
+				found[key] = t
+			}
+		})
 	})
-	return key, found, err
 }
 
 func each(tx *store.Tx, f func(key string, t Token)) error {
-	return tx.Locals(kind, func(key string, kept []byte) error {
+	return tx.Locals(Kind, func(key string, kept []byte) error {
 		var t Token
 		err := json.Unmarshal(kept, &t)
 		f(key, t)
@@ -206,10 +224,13 @@ func each(tx *store.Tx, f func(key string, t Token)) error {
 	})
 }
 
-func put(tx *store.Tx, key string, t Token) error {
+func (b *Book) put(ctx context.Context, key string, t Token) error {
 	kept, err := json.Marshal(t)
 	if err != nil {
 		return err
 	}
-	return tx.PutLocal(kind, key, kept)
+	if b.Group != nil {
+		return b.Group.Share(ctx, Kind, key, kept)
+	}
+	return b.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(Kind, key, kept) })
 }

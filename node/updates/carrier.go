@@ -111,11 +111,18 @@ func (c *Carrier) Needed() ([]update.Part, error) {
 // Lacks gives one of those that isn't here yet, other than except; nil: there is none.
 func (c *Carrier) Lacks(except map[[32]byte]bool) (*reconcile.Content, error) {
 	needed, err := c.Needed()
+	if err != nil {
+		return nil, err
+	}
+	return firstLacked(c.Shelf, needed, except)
+}
+
+func firstLacked(shelf *update.Shelf, needed []update.Part, except map[[32]byte]bool) (*reconcile.Content, error) {
 	for _, p := range needed {
 		if except[p.Hash] {
 			continue
 		}
-		have, err := c.Shelf.Have(p)
+		have, err := shelf.Have(p)
 		if err != nil {
 			return nil, err
 		}
@@ -123,7 +130,7 @@ func (c *Carrier) Lacks(except map[[32]byte]bool) (*reconcile.Content, error) {
 			return &reconcile.Content{Hash: p.Hash, Have: uint64(have)}, nil
 		}
 	}
-	return nil, err
+	return nil, nil
 }
 
 // Append keeps a piece, or gives a *reconcile.Refusal; another error is the disk's.

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"io/fs"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -25,6 +24,15 @@ type Province struct {
 	Shelf   *update.Shelf
 	Keys    []ed25519.PublicKey // the province's own, which signs its grant
 	Now     func() time.Time
+	// Share puts a grant or a manifest on the shelves of all members; nil: there is only this one.
+	Share func(name string, b []byte) error
+}
+
+func (p *Province) put(name string, b []byte) error {
+	if p.Share != nil {
+		return p.Share(name, b)
+	}
+	return p.Shelf.Put(name, b)
 }
 
 // Release is one that a province has.
@@ -68,7 +76,7 @@ func (p *Province) Trust(own ed25519.PrivateKey, keys []ed25519.PublicKey) error
 	if err != nil {
 		return err
 	}
-	return p.Shelf.Put(grantFile, signed)
+	return p.put(grantFile, signed)
 }
 
 func (p *Province) grant() (g update.Grant, signed []byte, err error) {
@@ -128,7 +136,7 @@ func (p *Province) Add(folder string) (Release, error) {
 	if err != nil {
 		return Release{}, worded(err)
 	}
-	return releaseOf(m), p.Shelf.Put(releaseFile(m.Version), signed)
+	return releaseOf(m), p.put(releaseFile(m.Version), signed)
 }
 
 // Releases are those that have been added, the highest version first.
@@ -139,20 +147,12 @@ func (p *Province) Releases() (all []Release, err error) {
 }
 
 func eachAdded(shelf *update.Shelf, f func(m *update.Manifest, signed []byte)) error {
-	names, err := shelf.Names()
-	for _, name := range names {
-		if !strings.HasPrefix(name, releasePrefix) {
-			continue
-		}
-		signed, err := shelf.Get(name)
-		if err != nil {
-			return err
-		}
-		if m, err := update.Peek(signed); err == nil { // a damaged one is added again
+	return Papers(shelf, func(name string, signed []byte) error {
+		if m, err := update.Peek(signed); err == nil && name != grantFile { // a damaged one is added again
 			f(m, signed)
 		}
-	}
-	return err
+		return nil
+	})
 }
 
 // Offer has the machines of some communes change to a version: outside office hours, unless atOnce.

@@ -31,6 +31,7 @@ var sentences = map[string]node.Text{
 	"outage-province": {VI: "không nghe được xã nào; hãy xem đường truyền của tỉnh", EN: "no office is heard; check the province's own line"},
 	"server-disk":     {VI: "đĩa của máy chủ tỉnh đầy {n} %", EN: "the disk of the province's server is {n} % full"},
 	"member":          {VI: "máy chủ {name} của tỉnh không làm việc", EN: "the province's member {name} isn't at work"},
+	"centre":          {VI: "không có gì lên trung ương; hãy xem Cài đặt → Trung ương", EN: "nothing goes to the centre; see Settings → The centre"},
 }
 
 // alarms are those that hold now: one for each need, and one for a whole outage.
@@ -56,6 +57,9 @@ func (s *survey) alarms() (all []alarms.Alarm) {
 	}
 	for _, name := range s.MembersOut {
 		raise("member", name, "Vùng Xa", name, 0, []string{})
+	}
+	if s.CentreSilent {
+		raise("centre", "", "Vùng Xa", "", 0, []string{})
 	}
 	return all
 }

@@ -26,7 +26,8 @@ type Facts struct {
 	DaysOff  map[string]bool
 	Communes []Commune
 
-	MembersOut []string // the province's other members that don't serve, by name
+	MembersOut   []string // the province's other members that don't serve, by name
+	CentreSilent bool     // the member that has sent to the centre is away or gone
 }
 
 // Commune is one of the province's.

@@ -121,7 +121,7 @@ func (f *fsm) open(sealed []byte) ([]*wire.Segment, *change, error) {
 		return nil, nil, fmt.Errorf("%w: %w", ErrCommand, err)
 	}
 	if item := decodeChange(b); item != nil && f.items != nil {
-		return nil, item, nil
+		return nil, item, f.knows(item.Item)
 	}
 	segments, err := decodeCommand(b)
 	return segments, nil, err

@@ -8,6 +8,7 @@ import (
 	"log/slog"
 	"path/filepath"
 	"sync"
+	"sync/atomic"
 	"testing"
 
 	"github.com/hashicorp/raft"
@@ -17,7 +18,12 @@ import (
 )
 
 // someItems are in memory.
-type someItems struct{ sync.Map }
+type someItems struct {
+	sync.Map
+	later atomic.Bool // the program knows a further kind
+}
+
+func (s *someItems) Knows(kind string) bool { return kind == "k" || s.later.Load() }
 
 func (s *someItems) Item(kind, name string) ([]byte, error) {
 	v, _ := s.Load([2]string{kind, name})
@@ -38,7 +44,8 @@ func (s *someItems) Items(yield func(Item) error) (err error) {
 }
 
 // A second member, with keys of its own, is filled with what the first held when it was alone, has no vote
-// before that, and passes proposals on. Of two that swap one item, one is told.
+// before that, and passes proposals on. Of two that swap one item, one is told. At what only a later program
+// knows it stops, and goes on there once it is that program.
 func TestASecondMember(t *testing.T) {
 	t.Parallel()
 	var hosts [2]*link.Host
@@ -91,6 +98,20 @@ func TestASecondMember(t *testing.T) {
 				t.Errorf("member %d has %d segments, and %q", i, len(store.kept), value)
 			}
 		})
+	}
+
+	older, later := configs[1].Items.(*someItems), Item{Kind: "later", Name: "n", Value: []byte("v")}
+	configs[0].Items.(*someItems).later.Store(true)
+	before := first.Index()
+	if err := first.Share(ctx, later); err != nil {
+		t.Fatal(err)
+	}
+	if err := <-second.Fatal(); !errors.Is(err, ErrCommand) || second.Index() != before || must(older.Item("later", "n")) != nil {
+		t.Errorf("an older member at index %d, after %d: %v", second.Index(), before, err)
+	}
+	older.later.Store(true)
+	if err := errors.Join(second.Close(), together(1).Ready(ctx)); err != nil || string(must(older.Item("later", "n"))) != "v" {
+		t.Errorf("it doesn't go on after its update: %v", err)
 	}
 }
 

@@ -23,6 +23,9 @@ const MaxItem = 200 << 10
 type Items interface {
 	// Item is a value; nil where there is none.
 	Item(kind, name string) ([]byte, error)
+	// Knows says whether Items gives those of a kind. One that doesn't is a later program's, and ends the
+	// hub (ErrCommand): whoever is filled from this member's snapshot would lack it.
+	Knows(kind string) bool
 	// PutItem makes one durable. It may be repeated.
 	PutItem(Item) error
 	// Items calls yield with all of them.
@@ -61,12 +64,22 @@ func (h *Hub) change(ctx context.Context, i Item, over []byte) error {
 	if size := len(i.Kind) + len(i.Name) + len(i.Value); size > MaxItem || h.fsm.items == nil {
 		return fmt.Errorf("hub: no place for an item of kind %q with %d bytes; at most %d", i.Kind, size, MaxItem)
 	}
+	if err := h.fsm.knows(i); err != nil {
+		return err
+	}
 	i.Value = append([]byte{}, i.Value...)
 	b, err := wire.Marshal(change{Format: wire.Format, Kind: kindItem, Item: i, Over: over})
 	if err == nil {
 		_, err = h.commit(ctx, [][]byte{b}, false)
 	}
 	return err
+}
+
+func (f *fsm) knows(i Item) error {
+	if !f.items.Knows(i.Kind) {
+		return fmt.Errorf("%w: an item of kind %.32q", ErrCommand, i.Kind)
+	}
+	return nil
 }
 
 // write applies a change. One that is repeated counts as written.

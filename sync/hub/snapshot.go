@@ -196,6 +196,9 @@ func (f *fsm) restoreSegments(r io.Reader, header snapshotHeader) error {
 			return flush()
 		}
 		if item := keptItem(b); item != nil && f.items != nil {
+			if err := f.knows(*item); err != nil {
+				return f.fail(fmt.Errorf("hub: restore: %w", err))
+			}
 			if err := f.restored(func() error { return f.items.PutItem(*item) }); err != nil {
 				return err
 			}

@@ -30,6 +30,9 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	}
 	if err == nil && j.Code == "" && j.Stick == "" && state.SinceMS == nil && state.Province == "" {
 		err = node.Errorf(node.Invalid, "Hãy gõ mã trên thư mời.", "type the code of the invitation")
+		if why, ok := state.Why.Get(); ok {
+			err = &node.Error{Code: node.Conflict, Message: why.Text()}
+		}
 	}
 	if err != nil {
 		return err

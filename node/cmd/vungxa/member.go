@@ -119,6 +119,9 @@ func (c *console) members(all api.ProvinceMembers) {
 	if all.Spare == 0 && (all.State == "whole" || all.State == "short") {
 		c.say("Hỏng thêm một máy là tỉnh ngừng nhận.", "If one more fails, the province takes nothing.")
 	}
+	if silent, ok := all.Centre.Get(); ok {
+		c.say("%s", "%s", c.text(silent.Text()))
+	}
 }
 
 type memberAdd struct {
@@ -177,6 +180,9 @@ func (m memberRemove) Run(ctx context.Context, c *console) error {
 	var r daemon.MemberRemoved
 	if err := m.do(ctx, c, "province-member-remove", daemon.MemberOrder{Member: m.Member}, &r); err != nil || m.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(r) })
+	}
+	if r.Envoy {
+		defer c.say("Đường lên trung ương nằm ở máy đó. Hãy xin thư mời mới và gõ mã ở máy khác: vungxa join.", "That machine has sent to the centre. Ask for a new invitation, and type its code at another: vungxa join.")
 	}
 	if !r.Done {
 		c.say("%s đang được bỏ. Đừng tắt máy nào cho tới khi vungxa province member status không còn ghi nó.", "%s is being removed. Switch nothing off until vungxa province member status lists it no more.", r.Name)

@@ -3901,7 +3901,7 @@ export interface components {
              * @description Since when a code waits here; null: none does.
              */
             since_ms: number | null;
-            /** @description What it waits for. */
+            /** @description What it waits for. Without a code, at a province: that its way to the centre is another member's, or lost. */
             why: components["schemas"]["Label"] | null;
         };
         KeepDraftInputBody: {
@@ -5053,6 +5053,8 @@ export interface components {
             state: "leads" | "serves" | "waits" | "filling" | "full" | "away" | "joins" | "leaves";
         };
         ProvinceMembers: {
+            /** @description That nothing goes to the centre, since the member that has sent is away or gone. */
+            centre: components["schemas"]["Label"] | null;
             /** @description This machine's directory, for commands. */
             dir: string;
             /** @description This one first. */
@@ -6105,7 +6107,7 @@ export interface components {
         SubmitOverview: {
             /**
              * Format: int64
-             * @description When this server last dealt with the authority; 0: not since it started.
+             * @description When a member last dealt with the authority; 0: not since it started.
              */
             contact_ms: number;
             /** @description By state, of dossiers that have had their turn. */

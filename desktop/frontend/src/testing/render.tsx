@@ -87,7 +87,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     letters: vi.fn(refuse),
     certify: vi.fn(refuse),
     provinceMachines: vi.fn(() => Promise.resolve([])),
-    provinceMembers: vi.fn(() => Promise.resolve({ state: 'alone' as const, spare: 0, dir: '', members: [] })),
+    provinceMembers: vi.fn(() => Promise.resolve({ state: 'alone' as const, spare: 0, dir: '', centre: null, members: [] })),
     revoke: vi.fn(refuse),
     acts: vi.fn(() => Promise.resolve({ acts: [], total: 0 })),
     joining: vi.fn(refuse),
