@@ -7,7 +7,7 @@ export const scenes = [
     await page.goto(`${base}/settings/members`)
     await page.getByText('Tỉnh có một máy chủ.').waitFor()
     await page.getByText(/^vungxa province member add --dir /).waitFor()
-    await page.getByText('Mọi máy chủ đã mất').press('Enter')
+    await page.getByText('Nếu mọi máy chủ đã mất').press('Enter')
     await page.getByText(/^vungxa restore --from /).waitFor()
     await accessible(page, 'members')
   }],

@@ -20,12 +20,15 @@ const underWay = (list?: CentreList) => list !== undefined && (list.figures_ms =
 
 export function SendPage() {
   const api = useApi()
+  const joining = useQuery({ queryKey: ['joining'], queryFn: api.joining }).data
+  // The list is another member's, or there is none any more: the part above says which.
+  const elsewhere = joining?.province === '' && joining.why !== null
   const list = useQuery({ queryKey: ['centre'], queryFn: api.forCentre, refetchInterval: ({ state }) => underWay(state.data) && lookMs, refetchOnWindowFocus: false })
   return (
     <Join>
-      {list.isError && <ProblemNote error={list.error} />}
-      {list.data && <Figures list={list.data} />}
-      {list.data && <Records list={list.data} renew={list.refetch} />}
+      {!elsewhere && list.isError && <ProblemNote error={list.error} />}
+      {!elsewhere && list.data && <Figures list={list.data} />}
+      {!elsewhere && list.data && <Records list={list.data} renew={list.refetch} />}
     </Join>
   )
 }

@@ -8,6 +8,7 @@ import { Awaited } from '../asks/cards'
 import { useShortcuts } from '../app/shortcuts'
 import find from '../find/find.module.css'
 import { useWords } from '../i18n'
+import { MembersNote } from '../province/MembersNote'
 import { whenUncovered } from '../ui/focus'
 import { ExportTable } from '../sheets/Export'
 import { Heading } from '../ui/Heading'
@@ -35,6 +36,7 @@ export function OfficesPage() {
   return (
     <div className={css.page}>
       <Heading document={t('offices.title')}>{t('offices.none')}</Heading>
+      <MembersNote />
       <p className={css.soft}>{t('offices.noneHint')}</p>
       <div>
         <Button component={Link} to={paths.communes}>
@@ -74,6 +76,7 @@ function Province({ province }: { province: ProvinceOffices }) {
       <Heading document={t('offices.title')} focus={false}>
         <span className={css.hidden}>{t('offices.title')}</span>
       </Heading>
+      <MembersNote />
       <div className={css.top}>
         <label className={find.bar}>
           <kbd aria-hidden="true">/</kbd>

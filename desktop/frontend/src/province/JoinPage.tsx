@@ -45,6 +45,7 @@ export function Join({ children }: { children?: ReactNode }) {
       {state !== undefined && (
         <>
           {state.clock !== null && <Note tone="wait">{pick(state.clock, language)}</Note>}
+          {state.since_ms === null && state.why !== null && <Note tone="wait">{pick(state.why, language)}</Note>}
           {state.province !== '' && (
             <Note tone="plain" title={t(`${of}.joined`, { province: state.province })}>
               {t(`${of}.joinedHow`)}

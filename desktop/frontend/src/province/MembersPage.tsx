@@ -3,7 +3,8 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { components } from '../api/schema'
-import { useWords, type Translate } from '../i18n'
+import { Link, paths } from '../app/router'
+import { pick, useWords, type Translate } from '../i18n'
 import node from '../node/node.module.css'
 import { Part } from '../settings/Part'
 import { Chip } from '../ui/Chip'
@@ -33,7 +34,7 @@ export function MembersPage() {
 }
 
 function Standing({ all }: { all: Members }) {
-  const { t } = useWords()
+  const { t, language } = useWords()
   const programs = new Set(all.members.map(({ program }) => program).filter((program) => program !== ''))
   return (
     <>
@@ -41,6 +42,13 @@ function Standing({ all }: { all: Members }) {
         {all.spare === 0 && (all.state === 'whole' || all.state === 'short') && <span>{t('members.last')}</span>}
         {programs.size > 1 && <span>{t('members.differ')}</span>}
       </Note>
+      {all.centre !== null && all.state !== 'lost' && all.state !== 'removed' && (
+        <Note tone="wait">
+          <span>
+            {pick(all.centre, language)} <Link to={paths.setting('centre')}>{t('members.toCentre')}</Link>
+          </span>
+        </Note>
+      )}
       <table className={node.table}>
         <thead>
           <tr>
@@ -92,7 +100,7 @@ type Guide = { title: string; fits: boolean; steps: [text: string, command?: str
 function guides({ state, dir, members }: Members, t: Translate): Guide[] {
   const here = `--dir ${quoted(dir)}`
   const there = `--dir ${t('members.folder')}`
-  const away = members.find((m) => m.state === 'away')?.device ?? t('members.name')
+  const away = members.find((m) => m.state === 'away')
   const all: Guide[] = [
     {
       title: t('members.add.title'),
@@ -101,13 +109,14 @@ function guides({ state, dir, members }: Members, t: Translate): Guide[] {
         [t('members.add.code'), `province member add ${here}`],
         [t('members.add.join'), `province member join ${t('members.code')} ${there} --machine ${t('members.name')}`],
         [t('members.add.run'), `run ${there}`],
+        [t('members.add.password')],
       ],
     },
-    { title: t('members.replace.title'), fits: state === 'short', steps: [[t('members.replace.back')], [t('members.replace.remove'), `province member remove ${away} ${here}`]] },
+    { title: t('members.replace.title'), fits: state === 'short', steps: [[t('members.replace.back')], [t('members.replace.remove', { name: away?.name ?? t('members.it') }), `province member remove ${away?.device ?? t('members.name')} ${here}`]] },
     {
       title: t('members.recover.title'),
       fits: state === 'lost',
-      steps: [[t('members.recover.back')], [t('members.recover.off')], [t('members.recover.alone'), `province member recover --yes ${here}`], [t('members.recover.again')]],
+      steps: [[t('members.recover.back')], [t('members.recover.off')], [t('members.recover.alone'), `province member recover --yes ${here}`], [t('members.recover.again')], [t('members.since')]],
     },
     {
       title: t('members.restore.title'),
@@ -116,7 +125,7 @@ function guides({ state, dir, members }: Members, t: Translate): Guide[] {
         [t('members.restore.from'), `restore --from ${t('members.backups')} --identity ${t('members.key')} ${there}`],
         [t('members.restore.run'), `run ${there}`],
         [t('members.restore.alone'), `province member recover --yes ${there}`],
-        [t('members.restore.since')],
+        [t('members.since')],
       ],
     },
   ]
