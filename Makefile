@@ -185,8 +185,9 @@ submissions: ## kill a province around each request of a submission, and N times
 
 .PHONY: members bench-members
 FAULTS ?= 25
-members: ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; OLDER=PROGRAM tries that too; needs root
-	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) -older-member '$(abspath $(OLDER))'
+members: build ## kill, cut off, wipe and fill a province's members FAULTS times (25) under work, from SEED; OLDER=PROGRAM tries that too; needs root
+	@go test -count=1 -timeout 0 -run '^TestMembers.' -v ./node/systemtest -faults $(FAULTS) -seed $(SEED) -older-member '$(if $(filter-out .,$(OLDER)),$(abspath $(OLDER)))'
+	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
 
 SAVES ?= 500
 bench-members: ## saves a second at 1 and 3 members, beside etcd: 8 writers of SAVES each (500)
@@ -215,6 +216,7 @@ roadmap: build ## 60 communes get a good release, a bad one and a phase: who is 
 .PHONY: centre
 centre: ## a centre, two provinces and an office each, as processes: what goes up, and what never does
 	@go test -count=1 -run '^TestCentre$$' -v ./node/systemtest -centre
+	@go test -count=1 -run '^TestAnOfficeIsFoundedAgain$$' -v ./node/daemon -refounded
 
 COMMUNES ?= 168
 comeback: ## COMMUNES (168) offices of 300 saves each come back within a minute; needs 10 GB of memory
