@@ -111,8 +111,8 @@ ui-install: ## install what the UI is built with, as its lock file says
 ui-check: $(UI)/node_modules/.stamp ## type check and lint the UI, if anything of it has changed
 	$(call step,ui-check,$(MAKE) --no-print-directory $(UI)/node_modules/.checked)
 
-$(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard $(UI)/*.js $(UI)/e2e/* $(UI)/e2e/scenes/*)
-	@cd $(UI) && $(CURDIR)/$(WORKSHOP)/beside.sh "npm run --silent typecheck" "npm run --silent lint"
+$(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard $(UI)/.oxlintrc.json $(UI)/e2e/* $(UI)/e2e/scenes/*)
+	@cd $(UI) && npm run --silent lint
 	@touch $@
 
 ui-test: $(UI)/node_modules/.stamp bin/testsum ## unit tests of the UI
