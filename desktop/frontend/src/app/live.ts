@@ -9,8 +9,11 @@ import { currentLanguage } from '../i18n'
 import { useSession } from './session'
 
 const gatherMs = 200
+const longestMs = 1600
 // The schema and procedures too: what the office or its province adds to them are records.
 const everything = ['session', 'office', 'node', 'records', 'inbox', 'kpis', 'schema', 'procedure']
+// Figures say which machines are out of touch.
+const ofLines = ['node', 'kpis']
 
 /**
  * Follows the node's events while the page is in view, together with the officer's other tabs. False
@@ -28,7 +31,7 @@ export function useLiveUpdates(): boolean {
     const { ask, cancel } = gather((keys) => Promise.allSettled(keys.map((key) => client.invalidateQueries({ queryKey: [key] }))))
     const hear = (word: string) => {
       setLive(word !== 'lost')
-      if (word !== 'lost') ask(word === 'node' ? ['node'] : everything)
+      if (word !== 'lost') ask(word === 'node' ? ofLines : everything)
     }
     const hold = (tell: (word: string) => void) =>
       follow(
@@ -57,12 +60,13 @@ export function useLiveUpdates(): boolean {
 
 /**
  * Collects keys for a moment, so that a burst of events costs one reading. While that is under way more are
- * collected: a slow machine that takes in a thousand records reads as often as it can answer, and no more.
+ * collected, and the moment grows: a slow machine that takes in a thousand records still has time for its officer.
  */
 export function gather(run: (keys: string[]) => unknown) {
   const keys = new Set<string>()
   let timer: ReturnType<typeof setTimeout> | undefined
   let reading = false
+  let waitMs = gatherMs
   const flush = async () => {
     timer = undefined
     const gathered = [...keys]
@@ -70,10 +74,11 @@ export function gather(run: (keys: string[]) => unknown) {
     reading = true
     await run(gathered)
     reading = false
+    waitMs = keys.size > 0 ? Math.min(2 * waitMs, longestMs) : gatherMs
     if (keys.size > 0) wait()
   }
   const wait = () => {
-    timer ??= setTimeout(() => void flush(), gatherMs)
+    timer ??= setTimeout(() => void flush(), waitMs)
   }
   return {
     ask: (more: string[]) => {

@@ -104,6 +104,8 @@ it('reads again only when the last reading has its answer', async () => {
   vi.runAllTimers()
   expect(run).toHaveBeenCalledTimes(1)
   answers[0]?.()
+  await vi.advanceTimersByTimeAsync(399) // changes keep coming, so it waits longer
+  expect(run).toHaveBeenCalledTimes(1)
   await vi.runAllTimersAsync()
   expect(run).toHaveBeenCalledTimes(2)
   vi.useRealTimers()
