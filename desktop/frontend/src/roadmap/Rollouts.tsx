@@ -20,6 +20,7 @@ const ended = ({ state }: Rollout) => state === 'done' || state === 'back'
 export function Rollouts({ page }: { page: Roadmap }) {
   const { t } = useWords()
   const order = useOrder()
+  const [asking, setAsking] = useState<{ text: string; what: RoadmapOrder } | null>(null)
   const { rollouts, communes, phases } = page
   const busy = (kind: string, subject?: string) => rollouts.some((r) => !ended(r) && r.kind === kind && (subject ?? r.subject) === r.subject)
   const done = page.releases.findIndex((version) => rollouts.some((r) => r.kind === 'release' && r.subject === version && r.state === 'done'))
@@ -41,12 +42,25 @@ export function Rollouts({ page }: { page: Roadmap }) {
           <Card key={r.id} page={page} r={r} />
         ))}
       <div className={asks.buttons}>
-        {starts.map(({ text, what }) => (
-          <Button key={text} variant="default" disabled={order.isPending} onClick={() => order.mutate(what)}>
-            {text}
+        {starts.map((start) => (
+          <Button key={start.text} variant="default" disabled={order.isPending} onClick={() => setAsking(start)}>
+            {start.text}
           </Button>
         ))}
       </div>
+      <Dialog size="md" opened={asking !== null} onClose={() => setAsking(null)} title={asking?.text ?? ''}>
+        {asking !== null && (
+          <>
+            <p>{t('roadmap.beginAsk')}</p>
+            {asking.what.do === 'release' && <p>{t('roadmap.installs')}</p>}
+            <div className={asks.buttons}>
+              <Button data-autofocus disabled={order.isPending} onClick={() => order.mutate(asking.what, { onSettled: () => setAsking(null) })}>
+                {t('roadmap.begin')}
+              </Button>
+            </div>
+          </>
+        )}
+      </Dialog>
     </section>
   )
 }
@@ -77,6 +91,9 @@ function Card({ page, r }: { page: Roadmap; r: Rollout }) {
           ))}
         </tbody>
       </table>
+      <p className={css.key}>
+        <small>{t('roadmap.wellMeans', { n: r.policy.work_days })}</small>
+      </p>
       {r.current && r.state !== 'back' && <Steering r={r} />}
       <details className={css.story} open={!open}>
         <summary>{t('roadmap.story')}</summary>
@@ -91,7 +108,6 @@ function Card({ page, r }: { page: Roadmap; r: Rollout }) {
             </li>
           ))}
         </ol>
-        <p className={offices.soft}>{t('roadmap.wellMeans', { n: r.policy.work_days })}</p>
       </details>
     </details>
   )
