@@ -1,14 +1,11 @@
 // A province of 120 communes in a real browser: what its first page says, and how fast.
 //
 //   VUNGXA=bin/vungxa [PICTURES=DIR] [TIMES=100] node e2e/fleet.mjs
-import { deepEqual, equal } from 'node:assert/strict'
-import { join } from 'node:path'
-import { chromium } from 'playwright-core'
+import { equal } from 'node:assert/strict'
 import { accessible } from './accessible.mjs'
-import { startDemo } from './demo.mjs'
+import { atProvince } from './browser.mjs'
 import * as as from './officer.mjs'
 
-const flags = ['--no-sandbox', '--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-component-update']
 const times = Number(process.env.TIMES ?? 100)
 const password = 'một câu dễ nhớ 2026'
 
@@ -72,7 +69,7 @@ async function measure(page) {
   console.log(`# ${times} loads: best ${took[0]} ms, p50 ${took[times >> 1]} ms, p99 ${took[Math.ceil(times * 0.99) - 1]} ms`)
 }
 
-async function play(province) {
+await atProvince(['--communes', '120'], async (province, scene) => {
   const { page, base } = province
   const asked = page.waitForResponse('**/province/offices')
   await as.signInByLink(province)
@@ -86,22 +83,6 @@ async function play(province) {
     await page.goto(base)
     await page.getByRole('heading', { name: /^120 xã/ }).waitFor()
     if (n > 0) for (const more of await page.getByRole('button', { name: /^Xem thêm/ }).all()) await more.click()
-    await run(province, answer).finally(() => process.env.PICTURES && page.screenshot({ path: join(process.env.PICTURES, `${n + 1}.png`) }))
-    console.log(`ok ${n + 1} - ${name}`)
+    await scene(name, () => run(province, answer))
   }
-  deepEqual(province.faults, [])
-}
-
-const demo = await startDemo(process.env.VUNGXA, ['--communes', '120'])
-let browser
-try {
-  console.log(`# the demo was ready after ${Math.round(performance.now() / 1000)} s`)
-  browser = await chromium.launch({ executablePath: process.env.CHROMIUM || '/usr/bin/chromium', args: flags })
-  await play(await as.openOffice(browser, demo.nodes.province))
-} catch (error) {
-  console.error(demo.said.join(''))
-  throw error
-} finally {
-  await browser?.close()
-  await demo.stop()
-}
+})

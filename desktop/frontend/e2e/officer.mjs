@@ -4,6 +4,7 @@ import { join } from 'node:path'
 /** A page that remembers what must not happen: requests to other hosts, errors in the console. */
 export async function openOffice(browser, node) {
   const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'vi-VN', timezoneId: 'America/New_York' })
+  await context.addInitScript(() => (globalThis.print = () => undefined)) // as a print dialog that stays open
   const page = await context.newPage()
   context.setDefaultTimeout(60_000)
   const faults = []

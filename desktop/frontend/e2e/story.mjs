@@ -3,8 +3,7 @@
 //
 //   VUNGXA=bin/vungxa node e2e/story.mjs
 //
-// CHROMIUM names the browser (default /usr/bin/chromium). Prints a TAP line for
-// each step, then "N passed, N failed"; a failed step leaves pictures of all pages,
+// Prints a TAP line for each step, then "N passed, N failed"; a failed step leaves pictures of all pages,
 // and with PICTURES=DIR every step does.
 //
 // Each file in scenes/ exports more steps as `scenes`. They need nothing but the first
@@ -12,8 +11,8 @@
 import { Buffer } from 'node:buffer'
 import { mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
-import { chromium } from 'playwright-core'
 import { accessible } from './accessible.mjs'
+import { launch } from './browser.mjs'
 import { startDemo } from './demo.mjs'
 import * as as from './officer.mjs'
 
@@ -23,7 +22,6 @@ if (!binary) {
   process.exit(2)
 }
 const failures = join(import.meta.dirname, 'failures')
-const flags = ['--headless', '--no-sandbox', '--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync']
 
 const password = 'một câu dễ nhớ 2026'
 const applicant = `Giàng Thử Nghiệm ${Date.now() % 100_000}`
@@ -524,7 +522,7 @@ async function main() {
   const demo = await startDemo(binary)
   let browser
   try {
-    browser = await chromium.launch({ executablePath: process.env.CHROMIUM || '/usr/bin/chromium', args: flags })
+    browser = await launch()
     const offices = {}
     for (const role of ['box', 'laptop', 'province']) offices[role] = await as.openOffice(browser, demo.nodes[role])
     return await play(offices)

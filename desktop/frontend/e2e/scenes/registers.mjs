@@ -94,7 +94,6 @@ export const scenes = [
     await press('Liên quan đến tôi')
     await picture('list')
     await press('Sổ in')
-    await page.evaluate(() => (globalThis.print = () => undefined))
     await press('In sổ')
     await page.locator('[data-paper]').getByText(letters[1]).waitFor({ state: 'attached' })
     await picture('register')
