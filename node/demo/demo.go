@@ -17,6 +17,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"sync/atomic"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -301,7 +302,7 @@ func choose(host string, first, n int) (ports []string, err error) {
 			ports = append(ports, strconv.Itoa(first+i))
 			continue
 		}
-		l, err := net.Listen("tcp", net.JoinHostPort(host, "0"))
+		l, err := listenLow(host)
 		if err != nil {
 			return nil, fmt.Errorf("find a free port: %w", err)
 		}
@@ -314,3 +315,19 @@ func choose(host string, first, n int) (ports []string, err error) {
 	}
 	return ports, nil
 }
+
+// listenLow takes a free port below those that systems give to outgoing connections. One of those
+// could be taken by any connection while its node is stopped.
+func listenLow(host string) (l net.Listener, err error) {
+	const from, to, tries = 10_000, 32_000, 100
+	for range tries {
+		port := from + (uint32(os.Getpid())*977+portsTried.Add(1))%(to-from)
+		if l, err = net.Listen("tcp", net.JoinHostPort(host, fmt.Sprint(port))); err == nil {
+			break
+		}
+	}
+	return l, err
+}
+
+// portsTried keeps one process from choosing a port twice. Other processes begin elsewhere.
+var portsTried atomic.Uint32
