@@ -2,13 +2,9 @@ package due
 
 import "time"
 
-// Works says whether the office is open at a moment, or within a margin before or after it.
+// Works says whether a moment lies within the office's day, breaks included, or within a margin around it.
 func (c *Calendar) Works(t time.Time, margin time.Duration) bool {
 	t = t.In(c.Zone)
-	for _, s := range c.open(t) {
-		if !t.Before(c.at(t, s.From).Add(-margin)) && t.Before(c.at(t, s.To).Add(margin)) {
-			return true
-		}
-	}
-	return false
+	spans := c.open(t)
+	return len(spans) > 0 && !t.Before(c.at(t, spans[0].From).Add(-margin)) && t.Before(c.Closing(t).Add(margin))
 }
