@@ -7,6 +7,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -220,19 +221,26 @@ func (s *Shelf) Crashed(format uint32, how string) (back bool, err error) {
 	return often && err == nil, err
 }
 
+// Greet greets a program on the shelf.
+func (s *Shelf) Greet(ctx context.Context, p *Program) error { return Greet(ctx, s.Path(p), p.Version) }
+
 // Greet runs a program's command `version`, which disturbs nobody, and says if it doesn't answer
 // with the version that it should have.
-func (s *Shelf) Greet(ctx context.Context, p *Program) error {
+func Greet(ctx context.Context, file, version string) error {
+	file, err := filepath.Abs(file) // a bare name would be looked up in PATH
+	if err != nil {
+		return err
+	}
 	ctx, stop := context.WithTimeout(ctx, time.Minute)
 	defer stop()
-	cmd := exec.CommandContext(ctx, s.Path(p), "version")
+	cmd := exec.CommandContext(ctx, file, "version")
 	unseen(cmd)
 	out, err := cmd.CombinedOutput()
 	said, _, _ := strings.Cut(strings.TrimSpace(string(out)), "\n")
 	if err != nil {
 		return fmt.Errorf("%w: %s", err, said)
 	}
-	if Compare(said[strings.LastIndexByte(said, ' ')+1:], p.Version) != 0 {
+	if Compare(said[strings.LastIndexByte(said, ' ')+1:], version) != 0 {
 		return fmt.Errorf("it calls itself %q", said)
 	}
 	return nil

@@ -20,7 +20,9 @@ import (
 
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/node/waves"
 	"github.com/vungxa/vungxa/sync/linetest"
 	"github.com/vungxa/vungxa/sync/linetest/line"
 )
@@ -59,12 +61,17 @@ func (r *rollout) do(p *place, input string, args ...string) string {
 }
 
 func (r *rollout) sign(version, file string, more ...string) {
-	if _, err := os.Stat(filepath.Join(r.releases, version, "release.json")); err == nil {
+	if !isAbsent(filepath.Join(r.releases, version, "release.json")) {
 		return
 	}
 	r.t.Log(r.do(nil, passphrase, append([]string{
 		"update", "sign", "--key", r.key, "--password-stdin", "--version", version, "--out", filepath.Join(r.releases, version), runtime.GOOS + "/" + runtime.GOARCH + "=" + file,
 	}, more...)...))
+}
+
+func isAbsent(path string) bool {
+	_, err := os.Stat(path)
+	return err != nil
 }
 
 // in makes the nodes for a test.
@@ -145,9 +152,13 @@ func TestUpdates(t *testing.T) {
 	r.key = filepath.Join(r.releases, "key")
 	defer r.looks.Stop()
 	r.public = strings.TrimSpace(r.do(nil, passphrase, "update", "key", "--key", r.key, "--password-stdin"))
+	if r.sign("1.0.9", *older); !isAbsent(filepath.Join(r.releases, "1.0.9")) {
+		t.Error("a program was signed as a version that it isn't")
+	}
 	r.sign("1.0.0", *older)
 	r.sign("1.1.0", *newer, "--from", filepath.Join(r.releases, "1.0.0"))
 	t.Run("line", func(t *testing.T) { r.in(t).byLine() })
+	t.Run("waves", func(t *testing.T) { r.in(t).byWaves() })
 	t.Run("stick", func(t *testing.T) { r.in(t).byStick() })
 	t.Run("40kbit", func(t *testing.T) { r.in(t).bySlowLine(false) })
 	t.Run("40kbit-thin-killed", func(t *testing.T) { r.in(t).bySlowLine(true) })
@@ -175,7 +186,7 @@ func (r *rollout) byLine() {
 	r.runs(r.box, "1.1.0")
 
 	broken := filepath.Join(t.TempDir(), "broken")
-	r.must(os.WriteFile(broken, []byte("#!/bin/sh\n[ $1 = version ] && echo vungxa 1.2.0 || kill -SEGV $$\n"), 0o600))
+	r.must(os.WriteFile(broken, []byte("#!/bin/sh\n[ $1 = version ] && echo vungxa 1.2.0 || kill -SEGV $$\n"), 0o700))
 	r.sign("1.2.0", broken)
 	r.do(r.province, "", "update", "add", filepath.Join(r.releases, "1.2.0"))
 	r.do(r.province, "", "update", "offer", "1.2.0", "--all", "--now")
@@ -190,6 +201,30 @@ func (r *rollout) byLine() {
 	}
 	t.Log("\n" + r.do(r.province, "", "update", "status"))
 	r.stop()
+}
+
+// byWaves is sent and taken back on the province's roadmap, outside office hours.
+func (r *rollout) byWaves() {
+	r.run(r.province, r.box)
+	r.open(false)
+	var page roadmap.Roadmap
+	inTheEnd(r.t, "a rollout", func() error {
+		return r.province.page.ask("POST", "/province/roadmap", roadmap.RoadmapOrder{Do: roadmap.Release, Version: "1.1.0"}, nil)
+	})
+	for _, want := range []struct{ version, state string }{{"1.1.0", waves.Took}, {"1.0.0", waves.Returned}} {
+		r.runs(r.box, want.version)
+		inTheEnd(r.t, "the office on the roadmap", func() error {
+			<-r.looks.C
+			err := r.province.page.ask("GET", "/province/roadmap", nil, &page)
+			if err == nil && page.Rollouts[0].Recipients[0].State != want.state {
+				err = fmt.Errorf("it is %+v", page.Rollouts[0].Recipients)
+			}
+			return err
+		})
+		if want.state == waves.Took {
+			r.must(r.province.page.ask("POST", "/province/roadmap", roadmap.RoadmapOrder{Do: "back", Rollout: page.Rollouts[0].ID}, nil))
+		}
+	}
 }
 
 // byStick needs one journey to the office, where nobody asks for the update, and one back.

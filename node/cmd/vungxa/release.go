@@ -1,11 +1,13 @@
 package main
 
 import (
+	"context"
 	"crypto/ed25519"
 	"crypto/rand"
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"time"
 
@@ -62,8 +64,8 @@ type updateSign struct {
 }
 
 // Run writes a release.
-func (s updateSign) Run(c *console) error {
-	if err := s.check(); err != nil {
+func (s updateSign) Run(ctx context.Context, c *console) error {
+	if err := s.check(ctx); err != nil {
 		return err
 	}
 	key, err := s.open(c)
@@ -95,7 +97,7 @@ func (s updateSign) Run(c *console) error {
 	return nil
 }
 
-func (s updateSign) check() error {
+func (s updateSign) check(ctx context.Context) error {
 	if !update.IsVersion(s.Version) || s.Minimum != "" && (!update.IsVersion(s.Minimum) || update.Compare(s.Minimum, s.Version) >= 0) {
 		return node.Errorf(node.Invalid, "Phiên bản viết như 1.2.0 hoặc 1.2.0-rc.1, tối đa %d ký tự; --minimum phải cũ hơn --version.",
 			"a version is written as 1.2.0 or 1.2.0-rc.1, in at most %d characters; --minimum is older than --version", update.MaxVersion)
@@ -110,7 +112,13 @@ func (s updateSign) check() error {
 			return node.Errorf(node.Invalid, "%q: hãy viết HỆ_THỐNG=TỆP với một tệp có thật, mỗi hệ thống một lần, ví dụ linux/amd64=bin/vungxa.",
 				"%q: write SYSTEM=FILE with a file that is there, once for each system, such as linux/amd64=bin/vungxa", pair)
 		}
-		seen[system] = true
+		if seen[system] = true; system != runtime.GOOS+"/"+runtime.GOARCH {
+			continue // offices refuse a wrong one too, but only after they have fetched it
+		}
+		if err := update.Greet(ctx, name, s.Version); err != nil {
+			return node.Errorf(node.Invalid, "%s không trả lời lệnh version bằng %s; hãy dựng bằng make build VERSION=%[2]s: %w",
+				"%s doesn't answer the command version with %s; build it with make build VERSION=%[2]s: %w", name, s.Version, err)
+		}
 	}
 	return nil
 }
