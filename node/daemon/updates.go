@@ -191,12 +191,9 @@ func (u updated) ProvinceKeys() []ed25519.PublicKey {
 // alone says that the office has no province, so that whoever has the console decides.
 func (u updated) alone() bool { return len(u.d.self.Directory.Above(identity.AuthorityProvince)) == 0 }
 
-// beforeWork is how long before and after its hours an office is left in peace.
-const beforeWork = 30 * time.Minute
-
 func (u updated) Working() (bool, error) {
 	calendar, err := (&reception.Desk{Engine: u.d.engine, Pack: u.d.Pack, Now: u.d.opts.Now}).Calendar()
-	return err != nil || calendar.Works(u.d.opts.Now(), beforeWork), err
+	return err != nil || calendar.Works(u.d.opts.Now(), updates.Peace), err
 }
 
 func (u updated) Reopens() bool {

@@ -24,7 +24,8 @@ import (
 // The releases of the story: offices begin with the first, and the last doesn't start in 1 GiB.
 const releaseOld, releaseGood, releaseBad = "1.3.0", "1.4.0", "1.5.0"
 
-const system = "linux/amd64"
+// system is one that no real machine is, so that none can install the story's releases.
+const system = "sample/none"
 
 // The days of the story on which the administrator begins something; the bad release waits for the good one.
 const (
@@ -69,7 +70,7 @@ func (s *story) travel(ctx context.Context, all []*neighbour, o Order, pack *sch
 	if err := errors.Join(s.importSites(all), r.publish(random)); err != nil {
 		return err
 	}
-	for n, day := 0, first; day.Add(closing).Before(s.now); n, day = n+1, day.AddDate(0, 0, 1) {
+	for n, day := 0, first; day.Add(calls).Before(s.now); n, day = n+1, day.AddDate(0, 0, 1) {
 		if err := r.play(ctx, n, day); err != nil {
 			return fmt.Errorf("day %d of the roadmap's story: %w", n, err)
 		}
@@ -77,18 +78,24 @@ func (s *story) travel(ctx context.Context, all []*neighbour, o Order, pack *sch
 	return nil
 }
 
-// publish gives the province two signed releases. Their files are no programs, and are for a
-// system that no machine is, so that none can be installed by mistake.
+// publish gives the province two signed releases, whose files are no programs.
 func (r *road) publish(random io.Reader) error {
 	public, key, err := ed25519.GenerateKey(random)
 	if err != nil {
+		return err
+	}
+	if _, err := writeProgram(r.room, releaseOld); err != nil {
 		return err
 	}
 	if err := r.past.Trust(public); err != nil {
 		return err
 	}
 	for _, version := range []string{releaseGood, releaseBad} {
-		file, err := update.Pack(r.room, "sample/none", []byte("sample "+version), nil)
+		content, err := writeProgram(r.room, version)
+		if err != nil {
+			return err
+		}
+		file, err := update.Pack(r.room, system, content, nil)
 		if err != nil {
 			return err
 		}
@@ -107,17 +114,25 @@ func (r *road) publish(random io.Reader) error {
 	return nil
 }
 
-// closing is when offices end their day, and those with a line call.
-const closing = 17 * time.Hour
+// Offices with a line call while they are at work. What has to wait is done in the night.
+const night, calls = time.Hour, 16 * time.Hour
 
 func (r *road) play(ctx context.Context, n int, day time.Time) error {
+	*r.clock = day.Add(night)
+	for _, t := range r.offices {
+		if t.installer.waits && day.Before(t.ends) {
+			if err := t.installer.follow(ctx, nil); err != nil {
+				return err
+			}
+		}
+	}
 	var calling []*traveller
 	var segments []*wire.Segment
 	for _, t := range r.offices {
 		if !day.Before(t.ends) {
 			continue
 		}
-		*r.clock = day.Add(closing)
+		*r.clock = day.Add(calls)
 		if err := t.work(ctx); err != nil {
 			return err
 		}
@@ -139,10 +154,10 @@ func (r *road) play(ctx context.Context, n int, day time.Time) error {
 		return err
 	})
 	for _, t := range calling {
-		*r.clock = day.Add(closing + time.Minute)
+		*r.clock = day.Add(calls + time.Minute)
 		err = errors.Join(err, t.listen(ctx, r.past))
 	}
-	if *r.clock = day.Add(closing + 5*time.Minute); err != nil || n < dayGood {
+	if *r.clock = day.Add(calls + 5*time.Minute); err != nil || n < dayGood {
 		return err
 	}
 	r.past.Engine().Figures().Wait()

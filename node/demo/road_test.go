@@ -11,7 +11,9 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/node/waves"
 )
 
@@ -69,6 +71,7 @@ func TestRoadmapsStory(t *testing.T) {
 	if why := bad.Story[stop]; why.Why != "start" || why.Count > 1 && !slices.Contains(why.Traits, "memory:1") {
 		t.Errorf("it stopped for %+v", why)
 	}
+	noHourIsLost(t, d)
 	for _, c := range page.Communes {
 		if at := slices.IndexFunc(phase.Recipients, func(to waves.Recipient) bool { return to.Code == c.Code }); at >= 0 {
 			if want := map[bool]int{true: 3, false: 2}[phase.Offered(phase.Recipients[at])]; c.Phase != want {
@@ -79,4 +82,24 @@ func TestRoadmapsStory(t *testing.T) {
 	if count(phase, waves.Well) == 0 {
 		t.Error("no office is well in its new phase:", phase.Recipients)
 	}
+}
+
+// Offers arrive in office hours, but every program is tried outside them. Only taking the bad
+// release back restarts a machine at work, and that once.
+func noHourIsLost(t *testing.T, d *daemon.Daemon) {
+	calendar, errCalendar := (&reception.Desk{Engine: d.Engine(), Pack: d.Pack}).Calendar()
+	outcomes, err := d.Roadmap().Releases.Outcomes("")
+	if err != nil || errCalendar != nil {
+		t.Fatal(err, errCalendar)
+	}
+	ends := map[updates.State]int{}
+	for _, o := range outcomes {
+		for _, m := range o.Machines {
+			at := time.UnixMilli(m.AtMS)
+			if ends[m.State]++; (m.State == updates.Running || m.State == updates.Failed) && calendar.Works(at, 0) {
+				t.Errorf("%s has tried %s in office hours, at %v", o.Commune, o.Version, at)
+			}
+		}
+	}
+	t.Log("the machines' last words:", ends)
 }

@@ -10,18 +10,15 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
-// traveller is an office in the roadmap's story. Its store, saves, beats and answers to phases are
-// real. Installing is only a model: an offer is tried on the night that it comes, and fails or not.
+// traveller is an office in the roadmap's story. Its store, saves, beats and answers to phases are real.
 type traveller struct {
 	*neighbour
 	engine  *engine.Engine
@@ -29,9 +26,7 @@ type traveller struct {
 	road    *roadmap.Office
 	records []sample.Record // that it has yet to save
 
-	memoryMiB int64
-	runs      string
-	answered  map[string]updates.State // by version
+	installer *installer
 	saves     uint64
 	beats     []fleet.Beat // that wait for a line
 	sent, got map[crdt.LogID]uint64
@@ -40,10 +35,7 @@ type traveller struct {
 // set opens an office. They differ in how busy they are, and only some keep petitions.
 func (r *road) set(n *neighbour, i int, records []sample.Record, pack *schema.Pack, random io.Reader) (t *traveller, err error) {
 	n.machines = n.machines[:1]
-	t = &traveller{
-		neighbour: n, memoryMiB: []int64{3900, 960, 1950, 7800, 3900}[i%5], runs: releaseOld,
-		answered: map[string]updates.State{}, sent: map[crdt.LogID]uint64{}, got: map[crdt.LogID]uint64{},
-	}
+	t = &traveller{neighbour: n, sent: map[crdt.LogID]uint64{}, got: map[crdt.LogID]uint64{}}
 	every := among(r.draw, 6, 8, 8, 10, 10, 12)
 	for k := i % every; k < len(records); k += every {
 		if of := records[k]; of.At.After(*r.clock) && (of.Collection == "dossiers" || of.Collection == "petitions" && i%3 == 0) {
@@ -53,16 +45,11 @@ func (r *road) set(n *neighbour, i int, records []sample.Record, pack *schema.Pa
 	now := func() time.Time { return *r.clock }
 	t.engine, t.close, err = n.open(filepath.Join(r.room, n.office.Commune.Code), pack, now, random)
 	t.road = &roadmap.Office{Engine: t.engine, Pack: pack, Now: now}
+	t.installer = t.newInstaller(r, []int64{3900, 960, 1950, 7800, 3900}[i%5])
 	return t, err
 }
 
 func (t *traveller) scope() crdt.Scope { return daemon.ScopeOf(t.office.Commune.Code) }
-
-func (t *traveller) save(ctx context.Context, keeper string, changes ...engine.Change) error {
-	t.saves++
-	_, err := t.engine.Save(ctx, engine.Save{Officer: Nodes[founder].Officer.Name, Class: crdt.ClassRecords, Keeper: keeper, Changes: changes})
-	return err
-}
 
 // work saves the day's records, and measures the machine.
 func (t *traveller) work(ctx context.Context) (err error) {
@@ -72,7 +59,8 @@ func (t *traveller) work(ctx context.Context) (err error) {
 		changes = append(changes, engine.Change{Collection: t.records[0].Collection, Values: t.records[0].Values})
 	}
 	if len(changes) > 0 {
-		err = t.save(ctx, "", changes...)
+		t.saves++
+		_, err = t.engine.Save(ctx, engine.Save{Officer: Nodes[founder].Officer.Name, Class: crdt.ClassRecords, Changes: changes})
 	}
 	if m.starts == 0 || t.cuts {
 		m.start(now, t.cuts)
@@ -80,7 +68,7 @@ func (t *traveller) work(ctx context.Context) (err error) {
 	full := uint64(m.full + t.fills*12)
 	t.beats = append(t.beats, fleet.Beat{
 		AtMin: minutesOf(now), UpMin: minutesOf(now) - minutesOf(m.began), Starts: m.starts, Cuts: m.cuts, Full: min(94, full), FreeMiB: (100 - min(94, full)) * diskMiB / 100,
-		BackupDay: uint64(max(t.backup, 1+now.YearDay()%7)), Keys: m.protected, Saves: t.saves, Version: "v" + t.runs,
+		BackupDay: uint64(max(t.backup, 1+now.YearDay()%7)), Keys: m.protected, Saves: t.saves, Version: "v" + t.installer.machine.Version,
 	})
 	return err
 }
@@ -88,7 +76,7 @@ func (t *traveller) work(ctx context.Context) (err error) {
 // speak is a day with a line, at whose end the province gets the beats that have waited.
 func (t *traveller) speak(s *story, day time.Time) error {
 	m := t.machines[0]
-	for hour := 7 * time.Hour; hour <= closing; hour += time.Hour {
+	for hour := 7 * time.Hour; hour <= calls; hour += time.Hour {
 		s.touch(m, day.Add(hour))
 	}
 	const beatsInWord = 8
@@ -110,37 +98,7 @@ func (t *traveller) listen(ctx context.Context, province *daemon.Past) error {
 	if err := t.engine.Ingest(ctx, segments); err != nil {
 		return err
 	}
-	var offers []map[string]any
-	err = t.engine.EachPlaced(updates.Offers, func(p engine.Placed) error {
-		offers = append(offers, p.Values)
-		return nil
-	})
-	for _, offer := range offers {
-		err = errors.Join(err, t.install(ctx, offer))
-	}
-	return errors.Join(err, t.road.Confirm(ctx))
-}
-
-func (t *traveller) install(ctx context.Context, offer map[string]any) error {
-	version, _ := offer["PhienBan"].(string)
-	device := t.machines[0].keys.Device().String()
-	report := map[string]any{
-		"PhienBan": version, "May": device, "TenMay": Nodes[founder].Title, "HeThong": system, "BoNho": t.memoryMiB, "Luot": offer["Luot"], "Luc": t.road.Now().UnixMilli(),
-	}
-	switch before := t.answered[version]; {
-	case offer["DaRut"] == true && before == updates.Running:
-		t.answered[version], t.runs = updates.Back, releaseGood
-	case offer["DaRut"] == true || before != "":
-		return nil
-	case version == releaseBad && t.memoryMiB <= 1024:
-		t.answered[version], report["LyDo"] = updates.Failed, string(update.Start)
-	default:
-		if t.answered[version] = updates.Running; update.Compare(version, t.runs) > 0 {
-			t.runs = version
-		}
-	}
-	report["TrangThai"] = string(t.answered[version])
-	return t.save(ctx, "updates", engine.Change{Collection: updates.Reports, Key: device + version, Values: report})
+	return errors.Join(t.installer.follow(ctx, province.Roadmap().Releases.Shelf), t.road.Confirm(ctx))
 }
 
 // unsent returns what a device has written in a scope beyond some places, and moves these.

@@ -63,6 +63,9 @@ const (
 
 var passing = []Reason{update.Peer, update.Interrupted, update.Disk}
 
+// Peace is how long before and after its hours an office counts as working. A trial takes less.
+const Peace = 30 * time.Minute
+
 // askedFor is how long "now" holds: a file that comes tomorrow isn't what the person meant.
 const askedFor = time.Hour
 
