@@ -41,11 +41,13 @@ type rollout struct {
 	looks       *time.Ticker // each look at a node is a process
 }
 
-// do runs a command of the installed program at a place, or anywhere.
+// do runs a command of the installed program at a place, or of the newer one where releases are made.
 func (r *rollout) do(p *place, input string, args ...string) string {
 	r.t.Helper()
 	words := append([]string{*older, "--lang", "en"}, args...)
-	if p != nil {
+	if p == nil {
+		words[0] = *newer
+	} else {
 		words = append(words, "--dir", p.dir)
 	}
 	if p != nil && p.end != nil {
