@@ -136,7 +136,7 @@ func TestMembersSubmit(t *testing.T) {
 }
 
 // TestMembersRelease adds a release at one member, which is then lost with all its files. Another
-// offers it, and the office gets it. One that was added when there was a single member is everywhere too.
+// sends it in waves, and the office gets it; any member steers those. One that was added when there was a single member is everywhere too.
 func TestMembersRelease(t *testing.T) {
 	campaign(t)
 	c, key := newCluster(t, 1, t.TempDir), filepath.Join(t.TempDir(), "key")
@@ -146,7 +146,8 @@ func TestMembersRelease(t *testing.T) {
 	release := func(version string) (folder string) {
 		file, content := filepath.Join(t.TempDir(), "program"), make([]byte, 2<<20)
 		_, err := rand.Read(content)
-		c.must(errors.Join(err, os.WriteFile(file, content, 0o600)))
+		copy(content, fmt.Sprintf("#!/bin/sh\n[ $0 = %s ] && echo vungxa %s\nexit\n", file, version)) // only for who signs: no office changes to it
+		c.must(errors.Join(err, os.WriteFile(file, content, 0o700)))
 		folder = filepath.Join(t.TempDir(), version)
 		told(t, passphrase+"\n", "update", "sign", "--key", key, "--password-stdin", "--version", version, "--out", folder, runtime.GOOS+"/"+runtime.GOARCH+"="+file)
 		return folder
@@ -160,7 +161,7 @@ func TestMembersRelease(t *testing.T) {
 	c.wipe(lost)
 	c.must(os.RemoveAll(filepath.Join(lost.dir, updates.Dir)))
 	c.leader()
-	told(t, "", "update", "offer", "9.0.0", "--all", "--dir", c.members[1].dir)
+	c.must(c.members[1].page.ask("POST", "province/roadmap", values{"do": "release", "version": "9.0.0"}, nil))
 	c.shelved(c.offices[0], late)
 	c.back(lost)
 	for _, p := range c.members {
@@ -170,6 +171,19 @@ func TestMembersRelease(t *testing.T) {
 		c.must(json.Unmarshal([]byte(command(t, "update", "status", "--json", "--dir", p.dir).out.String()), &a))
 		if len(a.Releases) != 2 || len(a.Outcomes) != 1 {
 			t.Errorf("%s has %+v", p.name, a)
+		}
+	}
+	for i, turn := range [][2]string{{"going", "pause"}, {"paused", "resume"}, {"going", "back"}, {"back", ""}} {
+		p := c.members[i%len(c.members)]
+		var road struct{ Rollouts []struct{ ID, State string } }
+		eventually(t, "the waves at "+p.name, func() error {
+			if err := p.page.ask("GET", "province/roadmap", nil, &road); err != nil || len(road.Rollouts) != 1 || road.Rollouts[0].State != turn[0] {
+				return fmt.Errorf("%+v; want one that is %s: %w", road, turn[0], err)
+			}
+			return nil
+		})
+		if turn[1] != "" {
+			c.must(p.page.ask("POST", "province/roadmap", values{"do": turn[1], "rollout": road.Rollouts[0].ID}, nil))
 		}
 	}
 	told(t, "", "update", "offer", "8.0.0", "--all", "--dir", lost.dir) // it has the trusted key again
@@ -410,6 +424,61 @@ func TestMembersRefuseOlder(t *testing.T) {
 	c.back(p)
 	c.served("after the older program")
 	c.hold(p)
+}
+
+// TestMembersUpdate updates members one after the other from a program that shares no tokens, while an office
+// saves. The last one stops at the first token, and goes on there after its update.
+func TestMembersUpdate(t *testing.T) {
+	c, earlier := three(t), withoutTokens(t)
+	c.work()
+	becomes := func(p *place, program string) {
+		t.Helper()
+		p.kill()
+		p.program = program
+		c.back(p)
+		c.served("after a change of programs")
+	}
+	for _, p := range c.members {
+		becomes(p, earlier)
+	}
+	last := c.members[2]
+	becomes(c.members[0], "")
+	becomes(c.members[1], "")
+	for c.leader() == last { // which would refuse the token
+		becomes(last, earlier)
+	}
+	made := command(t, "token", "new", "ke-toan", "--rights", "read", "--collections", "petitions", "--dir", c.members[0].dir)
+	made.says(t, 0, "vxt_")
+	last.process.says(t, 1, "Hãy cập nhật chương trình")
+	c.served("without the member that has stopped")
+	again, err := last.begin("run", "--dir", last.dir, "--lang", "en")
+	c.must(err)
+	t.Cleanup(again.kill)
+	again.says(t, 1, "Update the program and start it again")
+	becomes(last, "")
+	c.hold(c.members...)
+	if _, status, err := last.changes(strings.TrimSpace(made.out.String()), ""); status != http.StatusOK {
+		t.Errorf("the token at the member that was updated last: %d, %v", status, err)
+	}
+	c.sound(c.members...)
+}
+
+// withoutTokens builds this program as it would be if members didn't know that kind of item yet.
+func withoutTokens(t *testing.T) string {
+	c, dir := &cluster{T: t}, t.TempDir()
+	kinds, err := filepath.Abs("../daemon/sharedkinds.go")
+	c.must(err)
+	source, err := os.ReadFile(kinds)
+	c.must(err)
+	other, overlay, program := filepath.Join(dir, "kinds.go"), filepath.Join(dir, "overlay.json"), filepath.Join(dir, "vungxa")
+	c.must(os.WriteFile(other, []byte(strings.Replace(string(source), "tokens.Kind,", `tokens.Kind + "?",`, 1)), 0o600))
+	c.must(os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, kinds, other), 0o600))
+	build := exec.Command("go", "build", "-overlay", overlay, "-o", program, "../cmd/vungxa")
+	build.Env = append(os.Environ(), "CGO_ENABLED=0")
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	return program
 }
 
 // files are the hashes of all in a node's directory.
