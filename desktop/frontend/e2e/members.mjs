@@ -6,8 +6,8 @@ import { execFileSync, spawn } from 'node:child_process'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { chromium } from 'playwright-core'
 import { accessible } from './accessible.mjs'
+import { launch } from './browser.mjs'
 import { end, firstLine } from './demo.mjs'
 import * as as from './officer.mjs'
 
@@ -15,7 +15,7 @@ const top = mkdtempSync(join(tmpdir(), 'vungxa-members-'))
 const at = (name) => join(top, name)
 const passphrase = 'một câu dài của tỉnh\n'
 const running = new Map()
-const browser = await chromium.launch({ executablePath: process.env.CHROMIUM || '/usr/bin/chromium', args: ['--disable-gpu', '--disable-quic', '--disable-background-networking', '--disable-component-update'] })
+const browser = await launch()
 
 const vungxa = (input, ...args) => execFileSync(process.env.VUNGXA, args, { input, encoding: 'utf8', stdio: 'pipe' })
 const withKey = (...args) => vungxa(passphrase, ...args, '--password-stdin')
