@@ -36,10 +36,9 @@ func (r *Rollout) Hear(of map[string]Evidence, now time.Time) (events []RolloutE
 func (r *Rollout) changes(c Recipient, e Evidence, nowMS int64) (events []RolloutEvent) {
 	has := c.State == Took || c.State == Well
 	switch {
-	case r.State == Back:
-		if has && e.Returned {
-			events = append(events, RolloutEvent{What: Returned, AtMS: nowMS})
-		}
+	case r.State == Back && e.Returned && (has || c.State == Waiting):
+		events = append(events, RolloutEvent{What: Returned, AtMS: nowMS})
+	case r.State == Back && (c.State != Waiting || e.TookMS == 0): // else the way back hasn't reached it yet
 	case e.Fault != "":
 		if c.State != Fault {
 			events = append(events, RolloutEvent{What: Fault, AtMS: nowMS, Why: e.Fault})

@@ -125,3 +125,15 @@ func TestReachedByDay(t *testing.T) {
 		t.Error(got)
 	}
 }
+
+// An office may take it between the last round and the button, or before it hears of the button.
+func TestGoingBackShowsWhoStillHasIt(t *testing.T) {
+	r := hearing("whhh")
+	r.Apply(RolloutEvent{What: Back})
+	r.Apply(r.Hear(map[string]Evidence{"0": {Returned: true}, "1": {Returned: true}, "2": {TookMS: began.UnixMilli()}}, began)...)
+	for code, want := range map[string]string{"0": Returned, "1": Returned, "2": Took, "3": Waiting} {
+		if got := r.Communes(func(c Recipient) bool { return c.Code == code && c.State == want }); len(got) != 1 {
+			t.Errorf("%s isn't %s: %+v", code, want, r.Recipients)
+		}
+	}
+}
