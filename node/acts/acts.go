@@ -51,8 +51,9 @@ const (
 // Act is something that an administrator has done.
 type Act struct {
 	Record crdt.RecordID
-	AtMS   int64  // as the machine's clock said
-	By     string // a name; of who worked at the console, "console:" and a user
+	Scope  crdt.Scope `json:"-"`
+	AtMS   int64      // as the machine's clock said
+	By     string     // a name; of who worked at the console, "console:" and a user
 	Kind   string
 	About  string // a machine, an officer, communes: never a citizen
 	Why    string
@@ -68,7 +69,7 @@ type Log struct {
 
 // Engine is what is asked of the records.
 type Engine interface {
-	EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
+	EachPlaced(collection string, f func(engine.Placed) error) error
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 }
 
@@ -87,10 +88,10 @@ func (l *Log) Note(ctx context.Context, a Act) error {
 
 // List gives all that are held here, the newest first.
 func (l *Log) List() (all []Act, err error) {
-	err = l.Engine.EachRecord(Collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
-		text := func(name string) string { s, _ := values[name].(string); return s }
+	err = l.Engine.EachPlaced(Collection, func(p engine.Placed) error {
+		text := func(name string) string { s, _ := p.Values[name].(string); return s }
 		all = append(all, Act{
-			Record: id, AtMS: madeMS, By: text(fieldBy), Kind: text(fieldKind), About: text(fieldAbout), Why: text(fieldWhy), Device: text(fieldDevice), Where: text(fieldWhere),
+			Record: p.ID, Scope: p.Scope, AtMS: p.MadeMS, By: text(fieldBy), Kind: text(fieldKind), About: text(fieldAbout), Why: text(fieldWhy), Device: text(fieldDevice), Where: text(fieldWhere),
 		})
 		return nil
 	})

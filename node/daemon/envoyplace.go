@@ -26,6 +26,9 @@ func (d *Daemon) noteEnvoy(ctx context.Context, n *Daemon) error {
 	if err != nil || len(noted) > 0 || n.provinceName() == "" {
 		return err
 	}
+	if waiting, err := n.askedFor(); err != nil || waiting != nil { // the centre has yet to take its new code
+		return err
+	}
 	if err := d.acts().Note(ctx, acts.Act{Kind: acts.Join, About: places.Country.Name, Device: d.device()}); err != nil {
 		return err
 	}
@@ -46,8 +49,11 @@ func (d *Daemon) envoyAt() (string, error) {
 		return "", err
 	}
 	e.at, e.read = "", &revision
-	if i := slices.IndexFunc(all, func(a acts.Act) bool { return a.Kind == acts.Join && a.About == places.Country.Name && a.Device != "" }); i >= 0 {
-		e.at = all[i].Device
+	for _, a := range all { // an office's machine can write any act, but only in its own scope
+		if a.Scope == d.self.Config.Scopes[0] && a.Kind == acts.Join && a.About == places.Country.Name && a.Device != "" {
+			e.at = a.Device
+			break
+		}
 	}
 	return e.at, nil
 }

@@ -362,7 +362,8 @@ func (d *Daemon) keepDoor(ctx context.Context) error {
 		} else if led && late == nil {
 			late = time.After(leaderless)
 		}
-		d.members.door.Set(led && !s.Filling && !s.Stuck && d.inGroup(d.self.Claims.Device) && !d.removed())
+		fit := led && !s.Filling && !s.Stuck && d.inGroup(d.self.Claims.Device) && !d.removed()
+		d.members.door.Set(fit && (d.members.door.Open() || d.caughtUp(ctx)))
 		select {
 		case <-ctx.Done():
 			return nil
@@ -373,6 +374,13 @@ func (d *Daemon) keepDoor(ctx context.Context) error {
 		case <-time.After(surveyed):
 		}
 	}
+}
+
+// caughtUp says whether this member has applied all that was committed while it was away, such as a revocation.
+func (d *Daemon) caughtUp(ctx context.Context) bool {
+	ctx, stop := context.WithTimeout(ctx, surveyed)
+	defer stop()
+	return d.hub.Ready(ctx) == nil
 }
 
 // removed says whether this machine has heard that it is a member no more.

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/submit"
+	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -124,6 +125,10 @@ func (h hubItems) put(i hub.Item) (err error) {
 		defer d.members.alarmsSet.Store(true)
 	case kindRelease:
 		defer d.members.released.wake()
+	case tokens.Kind:
+		if !d.together() && !tokens.Revoked(i.Value) { // replayed after a repair: it may have been revoked since, which raft never saw
+			return nil
+		}
 	case submit.Kind:
 		if d.members.running.Load() && d.sender != nil {
 			defer d.sender.Reconfigured()

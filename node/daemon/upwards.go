@@ -154,7 +154,10 @@ func (u upwards) StopJoining() error {
 	if n == nil {
 		return err
 	}
-	return n.StopJoining()
+	if n.provinceName() != "" { // a code that is given up moves nothing here
+		err = n.engine.StoreLocal(kindEnvoy, nameNoted, []byte{1})
+	}
+	return errors.Join(err, n.StopJoining())
 }
 
 // inCentre gives the envoy once it has joined; else nil.

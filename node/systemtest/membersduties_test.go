@@ -269,7 +269,15 @@ func TestMembersPrograms(t *testing.T) {
 		t.Errorf("a member that has missed the revocation answers %d, %v", status, err)
 	}
 	c.must(errors.Join(at.run(), c.members[2].run()))
-	answers(away, secret, "", http.StatusUnauthorized)
+	eventually(t, "the revocation at the member that has missed it", func() error {
+		_, status, err := away.changes(secret, "")
+		if status == http.StatusOK {
+			t.Fatal("it takes the token while it catches up")
+		} else if err == nil && status != http.StatusUnauthorized {
+			err = fmt.Errorf("it answers %d", status)
+		}
+		return err
+	})
 
 	c.whole()
 	told(t, "", "token", "new", "tong-dai", "--rights", "figures", "--dir", at.dir)

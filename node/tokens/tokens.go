@@ -215,6 +215,12 @@ func (b *Book) valid(ctx context.Context, name string) (map[string]Token, error)
 	})
 }
 
+// Revoked says whether a kept item is that of a revoked token.
+func Revoked(kept []byte) bool {
+	var t Token
+	return json.Unmarshal(kept, &t) == nil && t.RevokedMS != 0
+}
+
 func each(tx *store.Tx, f func(key string, t Token)) error {
 	return tx.Locals(Kind, func(key string, kept []byte) error {
 		var t Token

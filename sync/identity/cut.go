@@ -52,3 +52,23 @@ func (d *Directory) mayAdd(key []byte, held bool) error {
 	}
 	return nil
 }
+
+// CheckFrom is Check for a certificate that a peer has handed over. Whoever has stolen a key could
+// certify a named device again, with peer keys of his own. So such a certificate isn't taken from a
+// stranger, nor from a machine of that key's, which may not have heard of the cut.
+func (d *Directory) CheckFrom(peer crdt.Device, cert []byte) error {
+	if err := d.Check(cert); err != nil || !d.byCutKey(cert) {
+		return err
+	}
+	c, err := d.Verify(cert)
+	if own, known := d.Certificate(peer); err != nil || d.holds(c.Device, cert) || d.IsCut(c.Device) || known && !d.byCutKey(own) {
+		return err
+	}
+	return fmt.Errorf("%w: the key that has signed it: %w", ErrCertificate, ErrCut)
+}
+
+// byCutKey says whether a device's certificate was signed by a key that is cut off.
+func (d *Directory) byCutKey(cert []byte) bool {
+	_, key, err := deviceStatement.open(d.signer, cert)
+	return err == nil && d.mayAdd(key, false) != nil
+}

@@ -46,6 +46,16 @@ func TestWhoWasCutOff(t *testing.T) {
 		t.Errorf("a machine under a new name: %v; want ErrCut", err)
 	}
 	d.ObeyNames(func(device crdt.Device) bool { return device == other.Device })
+	hub := testClaims("hub", RoleHub)
+	hubCert, err := Issue(testKey("root"), hub)
+	if err = errors.Join(err, d.Learn(hubCert)); err != nil {
+		t.Fatal(err)
+	}
+	for peer, want := range map[crdt.Device]error{hub.Device: nil, stolen.Device: ErrCut, {}: ErrCut} {
+		if err := d.CheckFrom(peer, cert); !errors.Is(err, want) {
+			t.Errorf("handed over by %v: %v; want %v", peer, err, want)
+		}
+	}
 	if err := d.Learn(cert); err != nil {
 		t.Errorf("a machine whose logs the province has signed for: %v", err)
 	}

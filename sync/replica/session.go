@@ -375,7 +375,7 @@ func (d *drive) certify(cert []byte) error {
 	if cert == nil {
 		return nil
 	}
-	if err := d.r.cfg.Directory.Check(cert); errors.Is(err, identity.ErrCut) {
+	if err := d.r.cfg.Directory.CheckFrom(d.p.Device, cert); errors.Is(err, identity.ErrCut) {
 		return reconcile.Refuse(reconcile.Certificate, "%v", err)
 	}
 	if err := d.r.cfg.Log.StoreCertificate(cert); err != nil {

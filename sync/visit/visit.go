@@ -231,7 +231,11 @@ func (v *Visits) begin(ctx context.Context, c net.Conn, to string) (net.Conn, []
 // believed is passed over: then its device isn't known.
 func (v *Visits) learn(certs [][]byte) {
 	for _, cert := range certs {
-		if err := v.Directory.Learn(cert); err != nil {
+		err := v.Directory.CheckFrom(crdt.Device{}, cert)
+		if err == nil {
+			err = v.Directory.Learn(cert)
+		}
+		if err != nil {
 			v.Log.Debug("a certificate from a call was passed over", "error", err)
 		}
 	}
