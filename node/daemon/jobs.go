@@ -22,7 +22,7 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"tokens":           job(d.Tokens),
 		"dump":             job(d.Dump),
 		"province":         job(atDesk(d, func(p api.Province, _ struct{}) (api.ProvinceCommunes, error) { return p.Communes() })),
-		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.opts.Importer, o) })),
+		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.atConsole(), o) })),
 		"province-letters": job(atDesk(d, api.Province.Letters)),
 		"province-certify": job(atDesk(d, api.Province.Certify)),
 		"centre-list":      job(func(context.Context, struct{}, func(any) error) (centre.List, error) { return d.ForCentre() }),

@@ -58,8 +58,8 @@ type asked struct {
 
 var (
 	waitsForKey = node.Text{
-		VI: "Tỉnh đã nhận được yêu cầu, và còn phải chứng nhận. Văn phòng cứ làm việc như thường; máy này tự hỏi lại.",
-		EN: "The province has the request and still has to certify it. The office goes on as always; this machine asks again by itself.",
+		VI: "Tỉnh đã nhận được yêu cầu, và còn phải chứng nhận. Văn phòng cứ làm việc như thường; máy này tự hỏi lại. Sau đó hãy xem lại ở đây (hoặc vungxa join): có thể còn phải đồng ý.",
+		EN: "The province has the request and still has to certify it. The office goes on as always; this machine asks again by itself. Look here again afterwards (or run vungxa join): you may still have to agree.",
 	}
 	waitsForStick = node.Text{
 		VI: "Yêu cầu đang ở trên USB. Khi USB từ tỉnh về, hãy cắm vào đây và bấm nút.",

@@ -171,7 +171,7 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 }
 
 type memberRemove struct {
-	Member string `arg:"" help:"The member: its name or its number." vi:"Máy chủ cần bỏ: tên hoặc mã máy."`
+	Member string `arg:"" help:"The member: its name or its number. If it is the one that sends to the centre, the province needs a new invitation." vi:"Máy chủ cần bỏ: tên hoặc mã máy. Nếu đó là máy gửi lên trung ương, tỉnh cần một thư mời mới."`
 	withKey
 }
 

@@ -134,7 +134,7 @@ func askProvince[R any](ctx context.Context, c *console, a atProvince, job strin
 }
 
 type provinceInvite struct {
-	Communes []string `arg:"" optional:"" help:"Communes: codes, or names that only one of them has." vi:"Các xã: mã, hoặc tên chỉ một xã có."`
+	Communes []string `arg:"" optional:"" help:"Communes, or provinces at the centre: codes, or names that only one of them has." vi:"Các xã, hoặc các tỉnh nếu ở trung ương: mã, hoặc tên chỉ một nơi có."`
 	All      bool     `help:"All communes that have neither joined nor an invitation that still holds." vi:"Mọi xã chưa vào và không còn thư mời nào dùng được."`
 	To       string   `required:"" type:"path" placeholder:"FILE.html" help:"Where the letters go, one sheet each: open the file in a browser and print it, or save it as PDF." vi:"Nơi ghi thư, mỗi xã một trang: mở bằng trình duyệt rồi in hoặc lưu thành PDF."`
 	Days     int      `default:"30" help:"How many days the codes last." vi:"Mã dùng được bao nhiêu ngày."`
@@ -160,7 +160,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		}
 		o.Communes = append(o.Communes, commune.Code)
 	}
-	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at api.Province) (api.Invited, error) { return at.Invite(importer(), o) })
+	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at api.Province) (api.Invited, error) { return at.Invite(strings.Replace(importer(), "import:", "console:", 1), o) })
 	if err != nil {
 		return err
 	}
