@@ -40,7 +40,9 @@ func (c *cluster) database() (dsnFile string, ask func(sql string) (string, erro
 		return strings.TrimSpace(string(out)), err
 	}
 	must := func(_ string, err error) { c.Helper(); c.must(err) }
-	ask = func(sql string) (string, error) { return run("psql", "-h", dir, "-U", "admin", "-Atc", sql, "postgres") }
+	ask = func(sql string) (string, error) {
+		return run("psql", "-h", dir, "-U", "admin", "-Atc", sql, "postgres")
+	}
 	must(run("initdb", "-D", "data", "-U", "admin", "-E", "UTF8", "--no-locale", "--no-sync", "--auth=trust"))
 	must(run("pg_ctl", "start", "-w", "-D", "data", "-l", "log", "-o", "-h '' -k "+dir))
 	c.Cleanup(func() { must(run("pg_ctl", "stop", "-w", "-m", "immediate", "-D", "data")) })

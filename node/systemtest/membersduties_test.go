@@ -110,7 +110,9 @@ func TestMembersSubmit(t *testing.T) {
 	first := submitted()
 	for _, p := range c.members {
 		eventually(t, "the trouble at "+p.name, func() error {
-			var shown struct{ Province struct{ Trouble struct{ EN string } } }
+			var shown struct {
+				Province struct{ Trouble struct{ EN string } }
+			}
 			if err := p.page.ask("GET", "submissions", nil, &shown); err != nil || shown.Province.Trouble.EN == "" {
 				return errors.Join(err, errors.New("it shows none"))
 			}

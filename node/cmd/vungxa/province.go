@@ -160,7 +160,9 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		}
 		o.Communes = append(o.Communes, commune.Code)
 	}
-	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at api.Province) (api.Invited, error) { return at.Invite(strings.Replace(importer(), "import:", "console:", 1), o) })
+	made, err := askProvince(ctx, c, p.atProvince, "province-invite", o, func(at api.Province) (api.Invited, error) {
+		return at.Invite(strings.Replace(importer(), "import:", "console:", 1), o)
+	})
 	if err != nil {
 		return err
 	}
