@@ -31,11 +31,9 @@ type Config struct {
 	// offices in.
 	Province *Commune `json:"province,omitempty"`
 	Join     string   `json:"join,omitempty"`
-	// Newer is set beside Group. A program that knows of no groups stops at it, and quotes its name.
-	Newer bool   `json:"máy chủ này cần bản chương trình mới hơn / this member needs a newer program,omitempty"`
-	Group *Group `json:"group,omitempty"` // a hub that is one of several members
-	HTTP  string `json:"http"`            // host:port of the page, loopback
-	Sync  string `json:"sync"`            // host:port for other nodes
+	Group    *Group   `json:"group,omitempty"` // a hub that is one of several members
+	HTTP     string   `json:"http"`            // host:port of the page, loopback
+	Sync     string   `json:"sync"`            // host:port for other nodes
 	// Proxy is the name under which a proxy on this machine serves the page by HTTPS.
 	Proxy string `json:"proxy,omitempty"`
 	// Thin is the host:port (UDP) of the thin link, for lines that are slow and far; ""
@@ -56,7 +54,8 @@ type Config struct {
 	CheckpointMinutes uint16 `json:"checkpoint_minutes,omitempty"`
 }
 
-// Group is what a member of a hub needs to find the others, also when its store is gone.
+// Group is what a member of a hub needs to find the others, also when its store is gone. A program
+// that knows of no groups refuses a node.json with one.
 type Group struct {
 	HubEpoch uint64 `json:"hub_epoch"`
 	Serial   uint64 `json:"serial"`  // of the list of members
@@ -167,7 +166,7 @@ func nodesIn(dir string) (nodes []string) {
 
 // Write writes the configuration, whole or not at all.
 func (c *Config) Write(dir string) error {
-	c.Format, c.Newer = configFormat, c.Group != nil
+	c.Format = configFormat
 	b, err := json.MarshalIndent(c, "", "  ")
 	if err != nil {
 		return err

@@ -95,7 +95,7 @@ func (c *cluster) faults() []fault {
 		old, err := start(exec.Command(*olderProgram, "run", "--dir", p.dir, "--lang", "en"), "")
 		c.must(err)
 		c.Cleanup(old.kill)
-		old.says(c.T, 1, "this member needs a newer program")
+		old.says(c.T, 1, "node.json")
 		return again(p)
 	}})
 }

@@ -426,7 +426,7 @@ func TestMembersRefuseOlder(t *testing.T) {
 		old, err := start(exec.Command(*olderProgram, append(args, "--lang", "en")...), "")
 		c.must(err)
 		t.Cleanup(old.kill)
-		old.says(t, 1, "this member needs a newer program")
+		old.says(t, 1, "node.json")
 		if after := c.files(p); !maps.Equal(before, after) {
 			t.Fatalf("%s has changed files: %v", args[0], slices.Sorted(maps.Keys(after)))
 		}
