@@ -221,7 +221,7 @@ func (s *Shelf) Crashed(format uint32, how string) (back bool, err error) {
 	return often && err == nil, err
 }
 
-// Greet greets a program on the shelf.
+// Greet checks that a program on the shelf starts and has its version.
 func (s *Shelf) Greet(ctx context.Context, p *Program) error { return Greet(ctx, s.Path(p), p.Version) }
 
 // Greet runs a program's command `version`, which disturbs nobody, and says if it doesn't answer

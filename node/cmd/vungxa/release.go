@@ -4,7 +4,9 @@ import (
 	"context"
 	"crypto/ed25519"
 	"crypto/rand"
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"runtime"
@@ -112,10 +114,11 @@ func (s updateSign) check(ctx context.Context) error {
 			return node.Errorf(node.Invalid, "%q: hãy viết HỆ_THỐNG=TỆP với một tệp có thật, mỗi hệ thống một lần, ví dụ linux/amd64=bin/vungxa.",
 				"%q: write SYSTEM=FILE with a file that is there, once for each system, such as linux/amd64=bin/vungxa", pair)
 		}
-		if seen[system] = true; system != runtime.GOOS+"/"+runtime.GOARCH {
+		seen[system] = true
+		if system != runtime.GOOS+"/"+runtime.GOARCH {
 			continue // offices refuse a wrong one too, but only after they have fetched it
 		}
-		if err := update.Greet(ctx, name, s.Version); err != nil {
+		if err := update.Greet(ctx, name, s.Version); err != nil && !errors.Is(err, fs.ErrPermission) { // a file on a stick may not be executable
 			return node.Errorf(node.Invalid, "%s không trả lời lệnh version bằng %s; hãy dựng bằng make build VERSION=%[2]s: %w",
 				"%s doesn't answer the command version with %s; build it with make build VERSION=%[2]s: %w", name, s.Version, err)
 		}
