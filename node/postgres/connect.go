@@ -136,7 +136,7 @@ func (db *database) enter(ctx context.Context) error {
 		return err
 	}
 	if len(rows) == 0 {
-		return node.Errorf(node.Unavailable, "Một lệnh xuất khác đang ghi vào %s. Hãy dừng lệnh có --follow trước.", "another export is writing to %s; stop the one with --follow first", db)
+		return node.Errorf(node.Unavailable, "Một lệnh xuất khác đang ghi vào %s. Mỗi lúc chỉ một lệnh được ghi, kể cả --rebuild.", "another export is writing to %s; only one writes at a time, --rebuild included", db)
 	}
 	// While a swap waits for a long query, all other queries wait for the swap.
 	return db.exec(ctx, "SET lock_timeout = '30s'")
