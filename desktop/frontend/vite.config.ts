@@ -16,7 +16,10 @@ export default defineConfig({
     // One file, read from the node beside the browser: cutting it up would save nothing.
     chunkSizeWarningLimit: 800,
   },
-  server: { fs: { allow: ['.', '../../deploy/papers'] }, ...(node === undefined ? {} : { proxy: { '/api': { target: node, changeOrigin: true } } }) },
+  server: {
+    fs: { allow: ['.', '../../deploy/papers'] },
+    ...(node === undefined ? {} : { proxy: { '/api': { target: node, changeOrigin: true } } }),
+  },
   test: {
     environment: 'jsdom',
     include: ['src/**/*.test.{ts,tsx}'],

@@ -7,9 +7,17 @@ import { startDemo } from './demo.mjs'
 import { openOffice } from './officer.mjs'
 
 const debians = ['/usr/bin/chromium-headless-shell', '/usr/bin/chromium']
-const flags = ['--disable-gpu', '--disable-quic', '--no-first-run', '--disable-background-networking', '--disable-component-update', '--disable-sync']
+const flags = [
+  '--disable-gpu',
+  '--disable-quic',
+  '--no-first-run',
+  '--disable-background-networking',
+  '--disable-component-update',
+  '--disable-sync',
+]
 
-export const launch = () => chromium.launch({ executablePath: process.env.CHROMIUM || debians.find(existsSync), args: flags })
+export const launch = () =>
+  chromium.launch({ executablePath: process.env.CHROMIUM || debians.find(existsSync), args: flags })
 
 /** Starts a demo with a large province, and gives `play` its page and a way to play a scene there. */
 export async function atProvince(demoFlags, play) {
@@ -22,7 +30,9 @@ export async function atProvince(demoFlags, play) {
     let n = 0
     await play(province, async (name, run) => {
       n++
-      await run().finally(() => process.env.PICTURES && province.page.screenshot({ path: join(process.env.PICTURES, `${n}.png`) }))
+      await run().finally(
+        () => process.env.PICTURES && province.page.screenshot({ path: join(process.env.PICTURES, `${n}.png`) }),
+      )
       console.log(`ok ${n} - ${name}`)
     })
     deepEqual(province.faults, [])

@@ -11,7 +11,9 @@ const goneWithinMs = 30_000
 /** Resolves to {nodes: {box, laptop, province}, stop}; each node is {name, role, url, sign_in}. */
 export async function startDemo(binary, flags = [], withinMs = readyWithinMs) {
   const dir = await mkdtemp(join(tmpdir(), 'vungxa-story-'))
-  const child = spawn(binary, ['demo', '--dir', join(dir, 'var'), '--listen', '127.0.0.1:0', '--json', ...flags], { stdio: ['ignore', 'pipe', 'pipe'] })
+  const child = spawn(binary, ['demo', '--dir', join(dir, 'var'), '--listen', '127.0.0.1:0', '--json', ...flags], {
+    stdio: ['ignore', 'pipe', 'pipe'],
+  })
   const said = []
   child.stderr.on('data', (chunk) => said.push(String(chunk)))
   const stop = async () => {

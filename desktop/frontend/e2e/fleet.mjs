@@ -12,49 +12,89 @@ const password = 'một câu dễ nhớ 2026'
 const rows = (page, hasText) => page.getByRole('row').filter({ hasText })
 
 const scenes = [
-  ['a valley without power is one line; a storm and goodbyes have theirs', async (province) => {
-    const { page } = province
-    await rows(page, /Mất điện.* và 6 xã khác.*chung đường điện Lộ 371.*khá chắc/).waitFor()
-    await rows(page, /Bão lũ.* và 1 xã khác.*được báo tới.*chắc chắn/).waitFor()
-    await rows(page, /Báo tắt máy/).waitFor()
-    await accessible(page, 'communes')
-  }],
-  ['the line opens its nine offices', async ({ page }) => {
-    await rows(page, /Lộ 371/).getByRole('button').click()
-    await page.getByText('9 xã khớp').waitFor()
-  }],
-  ['a version that breaks two offices', async ({ page }) => equal(await rows(page, '2 xã im ngay sau khi lên v1.5.0').count(), 2)],
+  [
+    'a valley without power is one line; a storm and goodbyes have theirs',
+    async (province) => {
+      const { page } = province
+      await rows(page, /Mất điện.* và 6 xã khác.*chung đường điện Lộ 371.*khá chắc/).waitFor()
+      await rows(page, /Bão lũ.* và 1 xã khác.*được báo tới.*chắc chắn/).waitFor()
+      await rows(page, /Báo tắt máy/).waitFor()
+      await accessible(page, 'communes')
+    },
+  ],
+  [
+    'the line opens its nine offices',
+    async ({ page }) => {
+      await rows(page, /Lộ 371/)
+        .getByRole('button')
+        .click()
+      await page.getByText('9 xã khớp').waitFor()
+    },
+  ],
+  [
+    'a version that breaks two offices',
+    async ({ page }) => equal(await rows(page, '2 xã im ngay sau khi lên v1.5.0').count(), 2),
+  ],
   ['a disk that fills', ({ page }) => rows(page, /Đĩa đầy 9\d %, còn khoảng \d+ ngày/).waitFor()],
-  ['a clock in 1970 spoils no date', async ({ page }) => {
-    await rows(page, 'Đồng hồ chỉ năm 1970').getByRole('link').first().click()
-    await page.getByText(/sao lưu \d\d\/\d\d\/20/).first().waitFor()
-    equal(await page.getByText(/\/19(69|70)/).count(), 0)
-  }],
-  ['a commune that always speaks on Fridays is expected only then', async ({ page, base }, { offices }) => {
-    await page.goto(`${base}/offices/${offices.find(({ expected }) => expected.note.includes('thứ Sáu')).code}`)
-    await page.locator('main header').getByText(/bình thường|đang chờ nối/).waitFor()
-    equal(await page.getByRole('checkbox', { checked: true }).getAttribute('aria-label'), 'thứ Sáu')
-  }],
-  ['a stolen box is cut off by its one button', async ({ page }) => {
-    await rows(page, /Báo mất.*còn nối lúc/).getByRole('button', { name: 'Cắt khỏi tỉnh' }).click()
-    await page.locator('input[name="reason"]').fill('Bị trộm')
-    await page.locator('input[name="password"]').fill(password)
-    await page.keyboard.press('Enter')
-    await page.getByRole('dialog').getByText(/^Đã cắt/).waitFor()
-    await page.getByText(/^Báo mất/).waitFor({ state: 'detached' })
-  }],
-  ['the office that runs is connected', async ({ page }) => {
-    await page.getByLabel('Tìm xã').fill('đang nối')
-    await page.getByText('1 xã khớp').waitFor()
-  }],
+  [
+    'a clock in 1970 spoils no date',
+    async ({ page }) => {
+      await rows(page, 'Đồng hồ chỉ năm 1970').getByRole('link').first().click()
+      await page
+        .getByText(/sao lưu \d\d\/\d\d\/20/)
+        .first()
+        .waitFor()
+      equal(await page.getByText(/\/19(69|70)/).count(), 0)
+    },
+  ],
+  [
+    'a commune that always speaks on Fridays is expected only then',
+    async ({ page, base }, { offices }) => {
+      await page.goto(`${base}/offices/${offices.find(({ expected }) => expected.note.includes('thứ Sáu')).code}`)
+      await page
+        .locator('main header')
+        .getByText(/bình thường|đang chờ nối/)
+        .waitFor()
+      equal(await page.getByRole('checkbox', { checked: true }).getAttribute('aria-label'), 'thứ Sáu')
+    },
+  ],
+  [
+    'a stolen box is cut off by its one button',
+    async ({ page }) => {
+      await rows(page, /Báo mất.*còn nối lúc/)
+        .getByRole('button', { name: 'Cắt khỏi tỉnh' })
+        .click()
+      await page.locator('input[name="reason"]').fill('Bị trộm')
+      await page.locator('input[name="password"]').fill(password)
+      await page.keyboard.press('Enter')
+      await page
+        .getByRole('dialog')
+        .getByText(/^Đã cắt/)
+        .waitFor()
+      await page.getByText(/^Báo mất/).waitFor({ state: 'detached' })
+    },
+  ],
+  [
+    'the office that runs is connected',
+    async ({ page }) => {
+      await page.getByLabel('Tìm xã').fill('đang nối')
+      await page.getByText('1 xã khớp').waitFor()
+    },
+  ],
   ['the page with 120 communes', ({ page }) => measure(page)],
   // No province is that large, so the browser gets the 120 repeated. BenchmarkOffices has the server's part.
-  ['the page with 3,321 communes', async ({ page }, answer) => {
-    const offices = Array.from({ length: 3321 }, (_, n) => ({ ...answer.offices[n % 120], ...(n < 120 ? {} : { code: String(90_000 + n) }) }))
-    const body = JSON.stringify({ ...answer, offices })
-    await page.route('**/province/offices', (route) => route.fulfill({ contentType: 'application/json', body }))
-    await measure(page)
-  }],
+  [
+    'the page with 3,321 communes',
+    async ({ page }, answer) => {
+      const offices = Array.from({ length: 3321 }, (_, n) => ({
+        ...answer.offices[n % 120],
+        ...(n < 120 ? {} : { code: String(90_000 + n) }),
+      }))
+      const body = JSON.stringify({ ...answer, offices })
+      await page.route('**/province/offices', (route) => route.fulfill({ contentType: 'application/json', body }))
+      await measure(page)
+    },
+  ],
 ]
 
 /** From a reload to the frame after the tiles are there. */
@@ -62,11 +102,17 @@ async function measure(page) {
   const took = []
   for (let n = 0; n < times; n++) {
     await page.reload({ waitUntil: 'commit' })
-    const shown = await page.waitForFunction(() => globalThis.document.querySelector('a[data-heap]') && new Promise((resolve) => setTimeout(() => resolve(performance.now()))))
+    const shown = await page.waitForFunction(
+      () =>
+        globalThis.document.querySelector('a[data-heap]') &&
+        new Promise((resolve) => setTimeout(() => resolve(performance.now()))),
+    )
     took.push(Math.round(await shown.jsonValue()))
   }
   took.sort((a, b) => a - b)
-  console.log(`# ${times} loads: best ${took[0]} ms, p50 ${took[times >> 1]} ms, p99 ${took[Math.ceil(times * 0.99) - 1]} ms`)
+  console.log(
+    `# ${times} loads: best ${took[0]} ms, p50 ${took[times >> 1]} ms, p99 ${took[Math.ceil(times * 0.99) - 1]} ms`,
+  )
 }
 
 await atProvince(['--communes', '120'], async (province, scene) => {

@@ -14,7 +14,11 @@ const passphrase = 'tỉnh dùng thử'
 async function found(binary, browser, commune) {
   const dir = await mkdtemp(join(tmpdir(), 'vungxa-joins-'))
   const office = join(dir, 'office')
-  const founding = spawn(binary, ['new', '--dir', office, '--commune', commune, '--officer', 'Nông Thị Mẫu', '--password-stdin'], { stdio: ['pipe', 'ignore', 'inherit'] })
+  const founding = spawn(
+    binary,
+    ['new', '--dir', office, '--commune', commune, '--officer', 'Nông Thị Mẫu', '--password-stdin'],
+    { stdio: ['pipe', 'ignore', 'inherit'] },
+  )
   founding.stdin.end('một mật khẩu dài\n')
   await once(founding, 'exit')
   const child = spawn(binary, ['run', '--dir', office, '--json'], { stdio: ['ignore', 'pipe', 'inherit'] })
@@ -32,7 +36,7 @@ export async function joinByLetter(binary, province, look) {
   const { page } = province
   const { office, stop } = await found(binary, page.context().browser(), '01273')
   try {
-await as.signInByLink(office)
+    await as.signInByLink(office)
     await as.toSection(province, 'Các xã')
     await page.locator('[data-commune], [data-heap]').first().waitFor()
     await look(page, 'offices')
@@ -40,7 +44,9 @@ await as.signInByLink(office)
     await page.getByLabel('Tìm xã').fill('thuc phan')
     await page.getByRole('button', { name: 'Mời: Phường Thục Phán' }).click()
     await page.locator('tr[data-state="invited"]').waitFor()
-    const [, address, letters] = (await page.locator('iframe[data-slip]').getAttribute('srcdoc')).match(/<b>([^<]+\/)<br>([A-Z0-9-]+)<\/b>/)
+    const [, address, letters] = (await page.locator('iframe[data-slip]').getAttribute('srcdoc')).match(
+      /<b>([^<]+\/)<br>([A-Z0-9-]+)<\/b>/,
+    )
     await as.toSection(office, 'Cài đặt')
     await office.page.getByRole('link', { name: /^Vào tỉnh/ }).click()
     await office.page.getByLabel('Mã trên thư mời').fill((address + letters).toLowerCase())

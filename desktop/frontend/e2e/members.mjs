@@ -27,7 +27,17 @@ async function run(name) {
 }
 
 async function found(name, ...what) {
-  vungxa(`mật khẩu quản trị\n${passphrase}`, ...what, '--dir', at(name), '--admin', 'Lò Thị Mẫu', '--listen', '127.0.0.1:0', '--password-stdin')
+  vungxa(
+    `mật khẩu quản trị\n${passphrase}`,
+    ...what,
+    '--dir',
+    at(name),
+    '--admin',
+    'Lò Thị Mẫu',
+    '--listen',
+    '127.0.0.1:0',
+    '--password-stdin',
+  )
   return run(name)
 }
 
@@ -54,7 +64,10 @@ async function sees(name, ...texts) {
 /** The words of a command that the page shows, with what it leaves to be filled in. */
 async function shown(beginning, filled = {}) {
   const text = await page.locator('details[open] code').filter({ hasText: beginning }).first().innerText()
-  return text.split(' ').slice(1).map((word) => filled[word] ?? word)
+  return text
+    .split(' ')
+    .slice(1)
+    .map((word) => filled[word] ?? word)
 }
 
 async function add(name, machine) {
@@ -73,14 +86,30 @@ try {
   await found('centre', 'centre', 'new')
   withKey('centre', 'certify', '--dir', at('centre'))
   vungxa('', 'centre', 'invite', '12', '--dir', at('centre'), '--to', at('letter.html'))
-  vungxa('', 'join', /<b>([^<]+\/)<br>([A-Z0-9-]+)<\/b>/.exec(readFileSync(at('letter.html'), 'utf8')).slice(1).join(''), '--yes', '--dir', at('one'))
+  vungxa(
+    '',
+    'join',
+    /<b>([^<]+\/)<br>([A-Z0-9-]+)<\/b>/
+      .exec(readFileSync(at('letter.html'), 'utf8'))
+      .slice(1)
+      .join(''),
+    '--yes',
+    '--dir',
+    at('one'),
+  )
   mkdirSync(at('backups'))
   vungxa('', 'backup', '--dir', at('one'), '--to', at('backups'), '--new-recovery', at('key'))
   await open(third)
   await sees('three members', 'Mọi máy chủ đều làm việc.')
 
   await end(running.get('one'))
-  await sees('one is away', 'Có máy chủ không làm việc.', 'Không trả lời', 'không có gì lên trung ương', /member remove/)
+  await sees(
+    'one is away',
+    'Có máy chủ không làm việc.',
+    'Không trả lời',
+    'không có gì lên trung ương',
+    /member remove/,
+  )
   await end(running.get('two'))
   await page.goto(base)
   await sees('the first page says that the majority is lost', 'không thấy đa số máy chủ')

@@ -3,14 +3,19 @@ import { join } from 'node:path'
 
 /** A page that remembers what must not happen: requests to other hosts, errors in the console. */
 export async function openOffice(browser, node) {
-  const context = await browser.newContext({ viewport: { width: 1366, height: 768 }, locale: 'vi-VN', timezoneId: 'America/New_York' })
+  const context = await browser.newContext({
+    viewport: { width: 1366, height: 768 },
+    locale: 'vi-VN',
+    timezoneId: 'America/New_York',
+  })
   await context.addInitScript(() => (globalThis.print = () => undefined)) // as a print dialog that stays open
   const page = await context.newPage()
   context.setDefaultTimeout(60_000)
   const faults = []
   const host = new URL(node.url).host
   page.on('request', (request) => {
-    if (!request.url().startsWith('blob:') && new URL(request.url()).host !== host) faults.push(`request to ${request.url()}`)
+    if (!request.url().startsWith('blob:') && new URL(request.url()).host !== host)
+      faults.push(`request to ${request.url()}`)
   })
   page.on('console', (message) => {
     if (message.type() === 'error') faults.push(`console: ${message.text()} ${message.location().url}`)
@@ -26,11 +31,16 @@ export async function signInByLink({ page, node }) {
 }
 
 /** How many may sign in at the machine. */
-export const officers = async ({ page, base }) => (await (await page.request.get(`${base}/api/v0/officers`)).json()).length
+export const officers = async ({ page, base }) =>
+  (await (await page.request.get(`${base}/api/v0/officers`)).json()).length
 
 /** With which the numbers begin that this machine gives; undefined: it has none. */
 export async function digit({ page, base }) {
-  const headers = { 'X-Vungxa-Session': await page.evaluate(() => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session') ?? '{}').secret) }
+  const headers = {
+    'X-Vungxa-Session': await page.evaluate(
+      () => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session') ?? '{}').secret,
+    ),
+  }
   const machines = await (await page.request.get(`${base}/api/v0/office/machines`, { headers })).json()
   return machines.find(({ self }) => self)?.digit
 }
@@ -59,7 +69,8 @@ export async function until(what, read, good, withinMs = 90_000) {
   for (;;) {
     last = await read()
     if (good(last)) return last
-    if (performance.now() > deadline) throw new Error(`${what}: still ${JSON.stringify(last)} after ${withinMs / 1000} s`)
+    if (performance.now() > deadline)
+      throw new Error(`${what}: still ${JSON.stringify(last)} after ${withinMs / 1000} s`)
     await new Promise((resolve) => setTimeout(resolve, 100))
   }
 }
@@ -84,7 +95,8 @@ export async function unsent({ page }) {
 export async function toSection({ page }, name) {
   const menu = page.getByRole('navigation', { name: 'Các mục' })
   await menu.and(page.locator('[aria-busy=false]')).waitFor()
-  if ((await menu.getByRole('link', { name, exact: true }).count()) > 0) await menu.getByRole('link', { name, exact: true }).click()
+  if ((await menu.getByRole('link', { name, exact: true }).count()) > 0)
+    await menu.getByRole('link', { name, exact: true }).click()
   else {
     await menu.getByRole('link', { name: 'Sổ khác' }).click()
     await page.locator('main').getByRole('link', { name }).click()
@@ -101,7 +113,11 @@ export async function setLines(office, action) {
   for (let left = await buttons.count(); left > 0; left--) {
     const before = await buttons.count()
     await buttons.first().click()
-    await until(`lines to ${action}`, () => buttons.count(), (now) => now < before)
+    await until(
+      `lines to ${action}`,
+      () => buttons.count(),
+      (now) => now < before,
+    )
   }
 }
 
@@ -207,8 +223,14 @@ export const idOf = (path) => path.split('/').at(-1)
 /** Opens the record on the page in further tabs, until there are as many as that. */
 export async function openTabs({ page }, count) {
   const tabs = () => page.context().pages()
-  await page.evaluate((more) => { while (more-- > 0) document.defaultView.open(document.URL) }, count - tabs().length)
-  await until('tabs', () => tabs().length, (n) => n === count)
+  await page.evaluate((more) => {
+    while (more-- > 0) document.defaultView.open(document.URL)
+  }, count - tabs().length)
+  await until(
+    'tabs',
+    () => tabs().length,
+    (n) => n === count,
+  )
   for (const tab of tabs()) await tab.locator('main dl').first().waitFor()
   return tabs()
 }
@@ -239,7 +261,8 @@ export async function deleteRecord({ page }) {
 
 export const tickOfRecord = ({ page }) => page.locator('main section[data-tick]').getAttribute('data-tick')
 
-export const input = ({ page }, label) => page.locator('form').getByLabel(label, { exact: true }).and(page.locator('input, textarea'))
+export const input = ({ page }, label) =>
+  page.locator('form').getByLabel(label, { exact: true }).and(page.locator('input, textarea'))
 
 /** Changes one field of the record on the page and saves by the keyboard. */
 export async function editField(office, label, text) {

@@ -11,7 +11,9 @@ const password = 'mùa lúa chín vàng'
 /** A machine on which nothing is yet; its page is to be opened at `url`. */
 async function newMachine(binary, dir) {
   // Its other machine is called on the loopback: nothing of this leaves the computer.
-  const child = spawn(binary, ['run', '--json', '--until-eof', '--network', '127.0.0.1', '--dir', dir], { stdio: ['pipe', 'pipe', 'inherit'] })
+  const child = spawn(binary, ['run', '--json', '--until-eof', '--network', '127.0.0.1', '--dir', dir], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  })
   const gone = new Promise((resolve) => child.once('exit', resolve))
   const line = await new Promise((resolve) => createInterface({ input: child.stdout }).once('line', resolve))
   const stop = () => {
@@ -46,13 +48,19 @@ async function joinOffice(first, second, setup, accessible) {
   await second.page.locator('input[name="join-code"]').fill(code)
   await second.page.locator('input[name="address"]').fill(address)
   await second.page.keyboard.press('Enter')
-  const words = await Promise.all([first, second].map(({ page }) => page.locator('[data-words]').getAttribute('data-words')))
+  const words = await Promise.all(
+    [first, second].map(({ page }) => page.locator('[data-words]').getAttribute('data-words')),
+  )
   if (words[0] !== words[1]) throw new Error(`the words differ: ${words.join(' | ')}`)
   await accessible(second.page, 'the four words')
   for (const { page } of [second, first]) await page.getByRole('button', { name: 'Giống hệt' }).click()
   await first.page.getByRole('button', { name: 'Lấy mã đăng nhập' }).click()
   const signIn = await first.page.locator('[data-code]').innerText()
-  await second.page.getByRole('combobox', { name: 'Cán bộ' }).or(second.page.locator('input[name="officer"]')).first().waitFor()
+  await second.page
+    .getByRole('combobox', { name: 'Cán bộ' })
+    .or(second.page.locator('input[name="officer"]'))
+    .first()
+    .waitFor()
   await second.page.locator('input[name="code"]').fill(signIn)
   await second.page.keyboard.press('Enter')
   await second.page.getByText('Bạn vào bằng mã một lần.').waitFor()
@@ -69,7 +77,8 @@ export async function addMachine(browser, binary, accessible) {
     const faults = pages.flatMap((page) => page.faults)
     if (faults.length > 0) throw new Error(faults.join('\n'))
   } catch (error) {
-    for (const [i, { page }] of pages.entries()) await page.screenshot({ path: join(import.meta.dirname, 'failures', `machine-${i}.png`) })
+    for (const [i, { page }] of pages.entries())
+      await page.screenshot({ path: join(import.meta.dirname, 'failures', `machine-${i}.png`) })
     throw error
   } finally {
     for (const { page } of pages) await page.context().close()

@@ -6,15 +6,25 @@ const press = (where, name) => where.getByRole('button', { name, exact: true }).
 const field = (where, name) => where.getByRole('textbox', { name, exact: true })
 
 async function call({ page, base }, path, data) {
-  const headers = { 'X-Vungxa-Session': await page.evaluate(() => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session')).secret) }
-  return page.request.fetch(`${base}/api/v0/${path}`, { method: data ? 'POST' : 'GET', headers, data, failOnStatusCode: true })
+  const headers = {
+    'X-Vungxa-Session': await page.evaluate(
+      () => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session')).secret,
+    ),
+  }
+  return page.request.fetch(`${base}/api/v0/${path}`, {
+    method: data ? 'POST' : 'GET',
+    headers,
+    data,
+    failOnStatusCode: true,
+  })
 }
 
 /** Cuts or restores the lines of some machines to the province. */
 async function cutOff(machines, cut) {
   for (const machine of machines) {
     const { peers } = await (await call(machine, 'node')).json()
-    for (const { device } of peers.filter(({ role }) => role === 'province')) await call(machine, `demo/lines/${device}`, { cut })
+    for (const { device } of peers.filter(({ role }) => role === 'province'))
+      await call(machine, `demo/lines/${device}`, { cut })
   }
 }
 
@@ -30,92 +40,128 @@ async function send(page, kind, text = '') {
 }
 
 export const scenes = [
-  ['without a line, an officer asks for help and the province queues a question, a backup and a log', async ({ laptop, box, province }) => {
-    await cutOff([box, laptop], true)
-    await as.toSection(province, 'Hỏi đáp')
-    await send(province.page, 'Câu hỏi', 'Cầu treo còn đi được không?')
-    await send(province.page, 'Sao lưu ngay')
-    await send(province.page, 'Gửi nhật ký máy')
-    await province.page.locator('[data-ask="log"]').getByText('chờ lần nối tới').waitFor()
-    const { page } = laptop
-    await page.keyboard.press('F1')
-    await field(page, 'Bạn đang vướng việc gì?').fill('In phiếu ra chữ bị <b>ô vuông</b>')
-    await page.keyboard.press('Escape') // loses nothing
-    await page.getByRole('button', { name: /^Nhờ giúp/ }).click()
-    await press(page, 'Gửi tỉnh')
-    await page.getByRole('dialog').getByText('đã lưu, chưa tới tỉnh').waitFor()
-  }],
+  [
+    'without a line, an officer asks for help and the province queues a question, a backup and a log',
+    async ({ laptop, box, province }) => {
+      await cutOff([box, laptop], true)
+      await as.toSection(province, 'Hỏi đáp')
+      await send(province.page, 'Câu hỏi', 'Cầu treo còn đi được không?')
+      await send(province.page, 'Sao lưu ngay')
+      await send(province.page, 'Gửi nhật ký máy')
+      await province.page.locator('[data-ask="log"]').getByText('chờ lần nối tới').waitFor()
+      const { page } = laptop
+      await page.keyboard.press('F1')
+      await field(page, 'Bạn đang vướng việc gì?').fill('In phiếu ra chữ bị <b>ô vuông</b>')
+      await page.keyboard.press('Escape') // loses nothing
+      await page.getByRole('button', { name: /^Nhờ giúp/ }).click()
+      await press(page, 'Gửi tỉnh')
+      await page.getByRole('dialog').getByText('đã lưu, chưa tới tỉnh').waitFor()
+    },
+  ],
 
-  ['the province tries a new term on an example before it can send it', async ({ province }) => {
-    const { page } = province
-    await as.toSection(province, 'Quy định')
-    await press(page, 'Thêm quy định')
-    await page.getByRole('menuitem', { name: /^Thủ tục/ }).click()
-    await page.getByLabel('Tìm thủ tục có sẵn').and(page.locator('input')).fill('khai sinh')
-    await page.getByRole('option', { name: /1\.001193/ }).click()
-    await page.locator('#field-DonVi').click()
-    await page.getByRole('option', { name: /Ngày làm việc/ }).click()
-    await page.locator('#field-ThoiHan').fill('2')
-    await field(page, 'Căn cứ').fill('QĐ 12/UBND')
-    if (await page.getByRole('button', { name: 'Gửi cả tỉnh' }).isEnabled()) throw new Error('an untried rule can be sent')
-    await page.keyboard.press('Control+Enter')
-    await page.getByRole('row', { name: /^Thời hạn trong ngày.* 2 ngày làm việc$/ }).waitFor()
-    await accessible(page, 'a new rule')
-  }],
+  [
+    'the province tries a new term on an example before it can send it',
+    async ({ province }) => {
+      const { page } = province
+      await as.toSection(province, 'Quy định')
+      await press(page, 'Thêm quy định')
+      await page.getByRole('menuitem', { name: /^Thủ tục/ }).click()
+      await page.getByLabel('Tìm thủ tục có sẵn').and(page.locator('input')).fill('khai sinh')
+      await page.getByRole('option', { name: /1\.001193/ }).click()
+      await page.locator('#field-DonVi').click()
+      await page.getByRole('option', { name: /Ngày làm việc/ }).click()
+      await page.locator('#field-ThoiHan').fill('2')
+      await field(page, 'Căn cứ').fill('QĐ 12/UBND')
+      if (await page.getByRole('button', { name: 'Gửi cả tỉnh' }).isEnabled())
+        throw new Error('an untried rule can be sent')
+      await page.keyboard.press('Control+Enter')
+      await page.getByRole('row', { name: /^Thời hạn trong ngày.* 2 ngày làm việc$/ }).waitFor()
+      await accessible(page, 'a new rule')
+    },
+  ],
 
-  ['the line comes back: the office has the rule and replies, and its machines do so by themselves', async ({ laptop, box, province }) => {
-    const { page } = province
-    await press(page, 'Gửi cả tỉnh')
-    await page.getByRole('button', { name: /^0 trên \d+ xã$/ }).waitFor()
-    await cutOff([box, laptop], false)
-    await laptop.page.getByRole('dialog').getByText('tỉnh đã nhận').waitFor()
-    await laptop.page.keyboard.press('Escape')
-    await box.page.getByRole('link', { name: /^Tỉnh (hỏi|đề nghị sao lưu)$/ }).click()
-    await field(box.page, 'Trả lời').fill('Còn, chỉ xe máy')
-    await box.page.keyboard.press('Control+Enter')
-    await as.toSection(province, 'Hỏi đáp')
-    await page.locator('[data-ask="log"]').getByText('1 đã gửi').waitFor()
-    await page.locator('[data-ask="backup"]').getByText(/1 (chưa làm được|đã làm)/).waitFor()
-    await press(page, 'Câu hỏi')
-    await page.getByRole('dialog').getByText('Còn, chỉ xe máy').waitFor()
-  }],
+  [
+    'the line comes back: the office has the rule and replies, and its machines do so by themselves',
+    async ({ laptop, box, province }) => {
+      const { page } = province
+      await press(page, 'Gửi cả tỉnh')
+      await page.getByRole('button', { name: /^0 trên \d+ xã$/ }).waitFor()
+      await cutOff([box, laptop], false)
+      await laptop.page.getByRole('dialog').getByText('tỉnh đã nhận').waitFor()
+      await laptop.page.keyboard.press('Escape')
+      await box.page.getByRole('link', { name: /^Tỉnh (hỏi|đề nghị sao lưu)$/ }).click()
+      await field(box.page, 'Trả lời').fill('Còn, chỉ xe máy')
+      await box.page.keyboard.press('Control+Enter')
+      await as.toSection(province, 'Hỏi đáp')
+      await page.locator('[data-ask="log"]').getByText('1 đã gửi').waitFor()
+      await page
+        .locator('[data-ask="backup"]')
+        .getByText(/1 (chưa làm được|đã làm)/)
+        .waitFor()
+      await press(page, 'Câu hỏi')
+      await page.getByRole('dialog').getByText('Còn, chỉ xe máy').waitFor()
+    },
+  ],
 
-  ['the request for help is on the first page of the province, and the answer on the page of the officer', async ({ laptop, province }) => {
-    const { page } = province
-    await page.keyboard.press('Escape')
-    await page.getByRole('navigation').getByRole('link', { name: /^Các xã/ }).click()
-    await press(page.getByRole('row', { name: '<b>ô vuông</b>' }), 'Trả lời')
-    await page.getByRole('dialog').getByText(/đĩa đầy \d+ %/).waitFor()
-    await field(page, 'Trả lời').fill('Chọn in dạng ảnh trong hộp thoại in.')
-    await page.keyboard.press('Control+Enter')
-    await laptop.page.getByText('Chọn in dạng ảnh').waitFor()
-  }],
-
-  ['the province sees who has its rule, and the laptop has the new term', async ({ laptop, box, province }) => {
-    await press(laptop.page, 'Đã đọc')
-    await as.toSection(province, 'Quy định')
-    await province.page.getByRole('button', { name: /^1 trên \d+ xã$/ }).waitFor()
-    await box.page.getByRole('link', { name: /quy định mới/ }).click()
-    await box.page.getByRole('row', { name: /QĐ 12\/UBND/ }).waitFor()
-    await as.until('the new term on the laptop', () => termOfBirths(laptop), (term) => term === '2 ngày làm việc')
-  }],
-
-  ['what the province withdraws leaves the office', async ({ laptop, box, province }) => {
-    const { page } = province
-    await press(page, 'Ngừng')
-    await press(page, 'Rút hẳn')
-    await box.page.locator('[data-rule][data-state="withdrawn"]').waitFor()
-    await press(box.page, 'Đã xem')
-    await as.until('the old term on the laptop', () => termOfBirths(laptop), (term) => term.startsWith('trong ngày'))
-    await as.toSection(province, 'Hỏi đáp')
-    if ((await page.locator('[data-ask="backup"]').innerText()).includes('hạn')) {
-      await press(page, 'Sao lưu ngay')
-      await press(page, 'Rút lại')
-      await page.keyboard.press('Enter')
-      await page.getByRole('dialog').getByText('đã rút').waitFor()
+  [
+    'the request for help is on the first page of the province, and the answer on the page of the officer',
+    async ({ laptop, province }) => {
+      const { page } = province
       await page.keyboard.press('Escape')
-    }
-    await box.page.getByRole('link', { name: 'Tỉnh đề nghị sao lưu' }).waitFor({ state: 'detached' })
-    await page.getByText('cán bộ đã đọc câu trả lời').waitFor()
-  }],
+      await page
+        .getByRole('navigation')
+        .getByRole('link', { name: /^Các xã/ })
+        .click()
+      await press(page.getByRole('row', { name: '<b>ô vuông</b>' }), 'Trả lời')
+      await page
+        .getByRole('dialog')
+        .getByText(/đĩa đầy \d+ %/)
+        .waitFor()
+      await field(page, 'Trả lời').fill('Chọn in dạng ảnh trong hộp thoại in.')
+      await page.keyboard.press('Control+Enter')
+      await laptop.page.getByText('Chọn in dạng ảnh').waitFor()
+    },
+  ],
+
+  [
+    'the province sees who has its rule, and the laptop has the new term',
+    async ({ laptop, box, province }) => {
+      await press(laptop.page, 'Đã đọc')
+      await as.toSection(province, 'Quy định')
+      await province.page.getByRole('button', { name: /^1 trên \d+ xã$/ }).waitFor()
+      await box.page.getByRole('link', { name: /quy định mới/ }).click()
+      await box.page.getByRole('row', { name: /QĐ 12\/UBND/ }).waitFor()
+      await as.until(
+        'the new term on the laptop',
+        () => termOfBirths(laptop),
+        (term) => term === '2 ngày làm việc',
+      )
+    },
+  ],
+
+  [
+    'what the province withdraws leaves the office',
+    async ({ laptop, box, province }) => {
+      const { page } = province
+      await press(page, 'Ngừng')
+      await press(page, 'Rút hẳn')
+      await box.page.locator('[data-rule][data-state="withdrawn"]').waitFor()
+      await press(box.page, 'Đã xem')
+      await as.until(
+        'the old term on the laptop',
+        () => termOfBirths(laptop),
+        (term) => term.startsWith('trong ngày'),
+      )
+      await as.toSection(province, 'Hỏi đáp')
+      if ((await page.locator('[data-ask="backup"]').innerText()).includes('hạn')) {
+        await press(page, 'Sao lưu ngay')
+        await press(page, 'Rút lại')
+        await page.keyboard.press('Enter')
+        await page.getByRole('dialog').getByText('đã rút').waitFor()
+        await page.keyboard.press('Escape')
+      }
+      await box.page.getByRole('link', { name: 'Tỉnh đề nghị sao lưu' }).waitFor({ state: 'detached' })
+      await page.getByText('cán bộ đã đọc câu trả lời').waitFor()
+    },
+  ],
 ]

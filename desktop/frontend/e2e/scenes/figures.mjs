@@ -4,12 +4,15 @@ import { execFileSync } from 'node:child_process'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
-const day = (ahead) => new Date(Date.now() + ahead * 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
+const day = (ahead) =>
+  new Date(Date.now() + ahead * 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
 const press = (within, name) => within.getByRole('button', { name, exact: true }).first().click()
 const panel = (page, name) => page.getByRole('region', { name })
-const value = async (page, id) => Number(await page.locator(`[data-figure="${id}"] [data-value]`).first().getAttribute('data-value'))
+const value = async (page, id) =>
+  Number(await page.locator(`[data-figure="${id}"] [data-value]`).first().getAttribute('data-value'))
 const picture = (page, name) => process.env.PICTURES && page.screenshot({ path: `${process.env.PICTURES}/${name}.png` })
-const vungxa = ({ node }, ...args) => execFileSync(process.env.VUNGXA, [...args, '--dir', node.dir], { encoding: 'utf8' })
+const vungxa = ({ node }, ...args) =>
+  execFileSync(process.env.VUNGXA, [...args, '--dir', node.dir], { encoding: 'utf8' })
 
 const ofProvince = 'Trả hồ sơ đúng hẹn trong toàn tỉnh'
 let chairman
@@ -27,83 +30,115 @@ async function issue(page, text) {
 }
 
 export const scenes = [
-  ['with no line, the chairman reads the morning, approves, and shows it in the meeting and on A4', async ({ box }) => {
-    await as.until('the records at the province', () => as.unsent(box), (n) => n === 0, 240_000)
-    await as.setLines(box, 'cut')
-    chairman = await as.openOffice(box.page.context().browser(), { ...box.node, sign_in: /http\S+/.exec(vungxa(box, 'signin', '--officer', 'chu-tich'))[0] })
-    const { page } = chairman
-    await as.signInByLink(chairman)
-    await page.locator('[data-figure="dossiers.on_time"] canvas').waitFor()
-    await page.locator('[data-coverage="incomplete"]', { hasText: 'chưa có tin từ' }).waitFor()
-    await panel(page, 'Trễ lâu nhất').locator('li').first().waitFor()
-    const explained = JSON.parse(vungxa(box, 'kpi', 'explain', 'dossiers.open', '--records', '5000', '--json'))
-    assert.equal(explained.records.length, await value(page, 'dossiers.open'))
-    await accessible(page, 'morning')
-    await picture(page, 'morning')
+  [
+    'with no line, the chairman reads the morning, approves, and shows it in the meeting and on A4',
+    async ({ box }) => {
+      await as.until(
+        'the records at the province',
+        () => as.unsent(box),
+        (n) => n === 0,
+        240_000,
+      )
+      await as.setLines(box, 'cut')
+      chairman = await as.openOffice(box.page.context().browser(), {
+        ...box.node,
+        sign_in: /http\S+/.exec(vungxa(box, 'signin', '--officer', 'chu-tich'))[0],
+      })
+      const { page } = chairman
+      await as.signInByLink(chairman)
+      await page.locator('[data-figure="dossiers.on_time"] canvas').waitFor()
+      await page.locator('[data-coverage="incomplete"]', { hasText: 'chưa có tin từ' }).waitFor()
+      await panel(page, 'Trễ lâu nhất').locator('li').first().waitFor()
+      const explained = JSON.parse(vungxa(box, 'kpi', 'explain', 'dossiers.open', '--records', '5000', '--json'))
+      assert.equal(explained.records.length, await value(page, 'dossiers.open'))
+      await accessible(page, 'morning')
+      await picture(page, 'morning')
 
-    const waiting = await panel(page, 'Chờ duyệt').locator('[data-task]').first().getAttribute('data-task')
-    await press(panel(page, 'Chờ duyệt'), 'Duyệt hoàn thành')
-    await panel(page, 'Chờ duyệt').locator(`[data-task="${waiting}"]`).waitFor({ state: 'detached' })
+      const waiting = await panel(page, 'Chờ duyệt').locator('[data-task]').first().getAttribute('data-task')
+      await press(panel(page, 'Chờ duyệt'), 'Duyệt hoàn thành')
+      await panel(page, 'Chờ duyệt').locator(`[data-task="${waiting}"]`).waitFor({ state: 'detached' })
 
-    const pdf = await page.pdf({ preferCSSPageSize: true, ...(process.env.PICTURES && { path: `${process.env.PICTURES}/morning.pdf` }) })
-    assert.match(pdf.toString('latin1'), /MediaBox \[0 0 59[45][.\d]* 84[12]/)
-    assert.match(pdf.toString('latin1'), /\/Count 1\b/, 'one sheet')
-    await page.emulateMedia({ media: 'print' })
-    await page.locator('[data-coverage="incomplete"]').waitFor()
-    await page.emulateMedia({ media: null })
-    await press(page, 'Họp giao ban')
-    await page.getByRole('navigation', { name: 'Các mục' }).waitFor({ state: 'hidden' })
-    await picture(page, 'meeting')
-    await press(page, 'Thôi chiếu')
-  }],
+      const pdf = await page.pdf({
+        preferCSSPageSize: true,
+        ...(process.env.PICTURES && { path: `${process.env.PICTURES}/morning.pdf` }),
+      })
+      assert.match(pdf.toString('latin1'), /MediaBox \[0 0 59[45][.\d]* 84[12]/)
+      assert.match(pdf.toString('latin1'), /\/Count 1\b/, 'one sheet')
+      await page.emulateMedia({ media: 'print' })
+      await page.locator('[data-coverage="incomplete"]').waitFor()
+      await page.emulateMedia({ media: null })
+      await press(page, 'Họp giao ban')
+      await page.getByRole('navigation', { name: 'Các mục' }).waitFor({ state: 'hidden' })
+      await picture(page, 'meeting')
+      await press(page, 'Thôi chiếu')
+    },
+  ],
 
-  ['a record that fails a rule of quality is one click away, and is mended there', async () => {
-    const { page } = chairman
-    const before = await value(page, 'quality.score')
-    await page.locator('a[data-figure="quality.score"]').click()
-    const row = panel(page, 'Chỗ cần sửa').locator('li', { hasText: /ngày kết thúc.*trạng thái/i })
-    await row.first().waitFor()
-    await picture(page, 'quality')
-    await press(row, 'Sửa')
-    await page.locator('#field-TrangThaiHoSo').click()
-    await page.getByRole('option', { name: 'Đã xử lý xong' }).click()
-    await press(page.getByRole('dialog'), 'Sửa')
-    await as.until('a better score', () => value(page, 'quality.score'), (score) => score > before)
-  }],
+  [
+    'a record that fails a rule of quality is one click away, and is mended there',
+    async () => {
+      const { page } = chairman
+      const before = await value(page, 'quality.score')
+      await page.locator('a[data-figure="quality.score"]').click()
+      const row = panel(page, 'Chỗ cần sửa').locator('li', { hasText: /ngày kết thúc.*trạng thái/i })
+      await row.first().waitFor()
+      await picture(page, 'quality')
+      await press(row, 'Sửa')
+      await page.locator('#field-TrangThaiHoSo').click()
+      await page.getByRole('option', { name: 'Đã xử lý xong' }).click()
+      await press(page.getByRole('dialog'), 'Sửa')
+      await as.until(
+        'a better score',
+        () => value(page, 'quality.score'),
+        (score) => score > before,
+      )
+    },
+  ],
 
-  ['a directive on one procedure shows before and after, beside the others', async () => {
-    const { page } = chairman
-    await as.toSection(chairman, 'Tổng quan')
-    await press(page, 'Kỳ trước')
-    await picture(page, 'overview')
-    await page.locator('[data-figure="dossiers.on_time"] a').click()
-    await press(page, 'Loại việc')
-    await page.locator('[data-key="2.000815"] button').click()
-    await page.locator('[data-key="2.000815"][aria-current="true"]').waitFor()
-    await accessible(page, 'figure')
-    await picture(page, 'figure')
-    assert.match(await issue(page, 'Trả bản sao chứng thực trong ngày'), /Ở nơi nhận chỉ đạo.*Ở nơi không có chỉ đạo.*không chứng minh/)
-    await picture(page, 'directive')
-  }],
+  [
+    'a directive on one procedure shows before and after, beside the others',
+    async () => {
+      const { page } = chairman
+      await as.toSection(chairman, 'Tổng quan')
+      await press(page, 'Kỳ trước')
+      await picture(page, 'overview')
+      await page.locator('[data-figure="dossiers.on_time"] a').click()
+      await press(page, 'Loại việc')
+      await page.locator('[data-key="2.000815"] button').click()
+      await page.locator('[data-key="2.000815"][aria-current="true"]').waitFor()
+      await accessible(page, 'figure')
+      await picture(page, 'figure')
+      assert.match(
+        await issue(page, 'Trả bản sao chứng thực trong ngày'),
+        /Ở nơi nhận chỉ đạo.*Ở nơi không có chỉ đạo.*không chứng minh/,
+      )
+      await picture(page, 'directive')
+    },
+  ],
 
-  ["the province's directive waits for the line, is acknowledged and becomes a task", async ({ box, laptop, province }) => {
-    await as.setLines(laptop, 'cut')
-    await as.toSection(province, 'Tổng quan')
-    await province.page.locator('[data-commune]', { hasText: 'chưa có tin từ' }).first().waitFor()
-    await picture(province.page, 'province')
-    await province.page.locator('[data-figure="dossiers.on_time"] a').click()
-    await issue(province.page, ofProvince)
-    await province.page.getByText('sẽ tới ở lần liên lạc sau').first().waitFor()
-    for (const office of [box, laptop]) await as.setLines(office, 'restore')
+  [
+    "the province's directive waits for the line, is acknowledged and becomes a task",
+    async ({ box, laptop, province }) => {
+      await as.setLines(laptop, 'cut')
+      await as.toSection(province, 'Tổng quan')
+      await province.page.locator('[data-commune]', { hasText: 'chưa có tin từ' }).first().waitFor()
+      await picture(province.page, 'province')
+      await province.page.locator('[data-figure="dossiers.on_time"] a').click()
+      await issue(province.page, ofProvince)
+      await province.page.getByText('sẽ tới ở lần liên lạc sau').first().waitFor()
+      for (const office of [box, laptop]) await as.setLines(office, 'restore')
 
-    const { page } = chairman
-    await as.toSection(chairman, 'Sáng nay')
-    await page.getByRole('link', { name: ofProvince }).click()
-    await press(page, 'Xác nhận đã nhận')
-    await press(page, 'Giao việc')
-    await press(page.getByRole('dialog'), 'Giao việc')
-    await panel(province.page, 'Nơi nhận').locator('tr', { hasText: /xác nhận lúc.*1 việc, xong 0/ }).waitFor()
-    assert.deepEqual(chairman.faults, [])
-    await page.context().close()
-  }],
+      const { page } = chairman
+      await as.toSection(chairman, 'Sáng nay')
+      await page.getByRole('link', { name: ofProvince }).click()
+      await press(page, 'Xác nhận đã nhận')
+      await press(page, 'Giao việc')
+      await press(page.getByRole('dialog'), 'Giao việc')
+      await panel(province.page, 'Nơi nhận')
+        .locator('tr', { hasText: /xác nhận lúc.*1 việc, xong 0/ })
+        .waitFor()
+      assert.deepEqual(chairman.faults, [])
+      await page.context().close()
+    },
+  ],
 ]

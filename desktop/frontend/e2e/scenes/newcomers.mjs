@@ -6,6 +6,12 @@ import { addMachine } from '../secondmachine.mjs'
 const binary = process.env.VUNGXA
 
 export const scenes = [
-  ['another office joins the province by its letter, and one passphrase lets it in', ({ province }) => joinByLetter(binary, province, accessible)],
-  ['an office is founded on one machine, and another joins it by a code and four words', ({ laptop }) => addMachine(laptop.page.context().browser(), binary, accessible)],
+  [
+    'another office joins the province by its letter, and one passphrase lets it in',
+    ({ province }) => joinByLetter(binary, province, accessible),
+  ],
+  [
+    'an office is founded on one machine, and another joins it by a code and four words',
+    ({ laptop }) => addMachine(laptop.page.context().browser(), binary, accessible),
+  ],
 ]

@@ -3,9 +3,16 @@ import assert from 'node:assert/strict'
 import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
-const day = (ahead) => new Date(Date.now() + ahead * 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
+const day = (ahead) =>
+  new Date(Date.now() + ahead * 86_400_000).toLocaleDateString('en-GB', { timeZone: 'Asia/Ho_Chi_Minh' })
 const meeting = 'Họp chuẩn bị hội xuân'
-const conclusions = [`Dựng sân khấu trước ngày ${day(6)}`, 'Mời nghệ nhân', 'Dọn bãi đỗ xe', 'Viết giấy mời', 'Lập lịch trực']
+const conclusions = [
+  `Dựng sân khấu trước ngày ${day(6)}`,
+  'Mời nghệ nhân',
+  'Dọn bãi đỗ xe',
+  'Viết giấy mời',
+  'Lập lịch trực',
+]
 const letters = ['Xin mở lối đi ra suối', 'Xin đo lại nương chè']
 const petition = 'Cống tràn trước trạm xá'
 
@@ -47,83 +54,117 @@ async function step(name, values = {}, within = undefined) {
 }
 
 export const scenes = [
-  ['the chief of office notes a meeting with five conclusions, and makes tasks of two', async ({ box }) => {
-    await as.setLines(box, 'cut')
-    const headers = { 'X-Vungxa-Session': await box.page.evaluate(() => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session')).secret) }
-    const { code } = await (await box.page.request.post(`${box.base}/api/v0/office/officers/chanh-van-phong/code`, { headers, data: {} })).json()
-    chief = await as.openOffice(box.page.context().browser(), { ...box.node, sign_in: `${box.base}/#code=${code}` })
-    page = chief.page
-    await as.signInByLink(chief)
-    await begin('Cuộc họp', { Ten: meeting, Ngay: day(0) })
-    await save(meeting)
-    await step('Ghi kết luận', { NoiDung: conclusions.map((text, i) => `${i + 1}. ${text}`).join('\n') })
-    for (const i of [0, 4]) await step('Giao việc', i === 0 ? { NguoiLam: ['Cán bộ một cửa'] } : {}, page.locator('[data-links] li', { hasText: `${i + 1}.${conclusions[i]}` }))
-    await page.getByText('Xong 0/5').waitFor()
-  }],
+  [
+    'the chief of office notes a meeting with five conclusions, and makes tasks of two',
+    async ({ box }) => {
+      await as.setLines(box, 'cut')
+      const headers = {
+        'X-Vungxa-Session': await box.page.evaluate(
+          () => JSON.parse(globalThis.sessionStorage.getItem('vungxa.session')).secret,
+        ),
+      }
+      const { code } = await (
+        await box.page.request.post(`${box.base}/api/v0/office/officers/chanh-van-phong/code`, { headers, data: {} })
+      ).json()
+      chief = await as.openOffice(box.page.context().browser(), { ...box.node, sign_in: `${box.base}/#code=${code}` })
+      page = chief.page
+      await as.signInByLink(chief)
+      await begin('Cuộc họp', { Ten: meeting, Ngay: day(0) })
+      await save(meeting)
+      await step('Ghi kết luận', { NoiDung: conclusions.map((text, i) => `${i + 1}. ${text}`).join('\n') })
+      for (const i of [0, 4])
+        await step(
+          'Giao việc',
+          i === 0 ? { NguoiLam: ['Cán bộ một cửa'] } : {},
+          page.locator('[data-links] li', { hasText: `${i + 1}.${conclusions[i]}` }),
+        )
+      await page.getByText('Xong 0/5').waitFor()
+    },
+  ],
 
-  ['two letters of one person and a late petition become tasks with their deadlines', async () => {
-    for (const text of letters) {
-      await begin('Đơn thư', { NguoiGui: 'Sùng A Thử', Loai: ['Kiến nghị'], Han: day(9), NoiDung: text })
-      if (text !== letters[0]) await page.getByRole('link', { name: letters[0] }).waitFor()
-      await picture('letter')
-      await save(text)
+  [
+    'two letters of one person and a late petition become tasks with their deadlines',
+    async () => {
+      for (const text of letters) {
+        await begin('Đơn thư', { NguoiGui: 'Sùng A Thử', Loai: ['Kiến nghị'], Han: day(9), NoiDung: text })
+        if (text !== letters[0]) await page.getByRole('link', { name: letters[0] }).waitFor()
+        await picture('letter')
+        await save(text)
+        await step('Giao việc')
+        await page.locator('[data-links]').getByText('Còn 9 ngày').waitFor()
+      }
+      await begin('Phản ánh', { NoiDung: petition, NgayTiepNhan: `${day(-45)} 08:00`, BoPhan: ['Văn phòng'] })
+      await save(petition)
       await step('Giao việc')
-      await page.locator('[data-links]').getByText('Còn 9 ngày').waitFor()
-    }
-    await begin('Phản ánh', { NoiDung: petition, NgayTiepNhan: `${day(-45)} 08:00`, BoPhan: ['Văn phòng'] })
-    await save(petition)
-    await step('Giao việc')
-    await page.locator('[data-links]').getByText(/^Quá \d+ ngày/).waitFor()
-  }],
+      await page
+        .locator('[data-links]')
+        .getByText(/^Quá \d+ ngày/)
+        .waitFor()
+    },
+  ],
 
-  ['the morning sheet has what is late and what nobody holds', async () => {
-    await as.toSection(chief, 'Hôm nay')
-    await page.getByRole('region', { name: 'Nhắc việc' }).waitFor()
-    await picture('today')
-    await follow('Xem và in tờ nhắc việc')
-    await page.locator('main [data-reason="nobody"]').getByText(conclusions[4]).waitFor()
-    await picture('sheet')
-    await page.emulateMedia({ media: 'print' })
-    await page.locator('[data-paper] [data-reason="overdue"] tr', { hasText: petition }).first().getByText('Chủ tịch').waitFor()
-    await picture('paper')
-    await page.emulateMedia({ media: null })
-  }],
+  [
+    'the morning sheet has what is late and what nobody holds',
+    async () => {
+      await as.toSection(chief, 'Hôm nay')
+      await page.getByRole('region', { name: 'Nhắc việc' }).waitFor()
+      await picture('today')
+      await follow('Xem và in tờ nhắc việc')
+      await page.locator('main [data-reason="nobody"]').getByText(conclusions[4]).waitFor()
+      await picture('sheet')
+      await page.emulateMedia({ media: 'print' })
+      await page
+        .locator('[data-paper] [data-reason="overdue"] tr', { hasText: petition })
+        .first()
+        .getByText('Chủ tịch')
+        .waitFor()
+      await picture('paper')
+      await page.emulateMedia({ media: null })
+    },
+  ],
 
-  ['a deadline is extended, a task approved, and each piece leads back to where it came from', async ({ box }) => {
-    await as.toSection(chief, 'Nhiệm vụ')
-    await press('Liên quan đến tôi')
-    await picture('list')
-    await press('Sổ in')
-    await press('In sổ')
-    await page.locator('[data-paper]').getByText(letters[1]).waitFor({ state: 'attached' })
-    await picture('register')
-    await press('Bảng')
-    await page.locator('[data-column="new"]').getByText(petition).hover()
-    await page.mouse.down()
-    await page.locator('[data-column="accepted"] h2').hover()
-    await page.locator('[data-column="accepted"][data-target] h2').hover({ position: { x: 3, y: 3 } })
-    await page.mouse.up()
-    await page.locator('[data-column="accepted"]').getByText(petition).waitFor()
-    await picture('board')
-    const origins = page.getByRole('region', { name: 'Nguồn gốc' })
-    for (const [text, register] of [[letters[0], 'letters'], [letters[1], 'letters'], [petition, 'petitions']]) {
-      await follow(text)
-      await follow(text, origins)
-      assert.match(page.url(), new RegExp(`/c/${register}/`))
-      await page.evaluate(() => globalThis.history.go(-2))
-      await arrive('Nhiệm vụ')
-    }
-    await follow(conclusions[0])
-    await step('Gia hạn', { Han: day(12), LyDo: 'Gỗ về chậm' })
-    await page.locator('[data-field="HanDau"]').getByText(day(6)).first().waitFor()
-    await picture('task')
-    await step('Duyệt hoàn thành')
-    await follow(meeting, origins)
-    await page.getByText('Xong 1/5').waitFor()
-    await accessible(page, 'a meeting')
-    await picture('meeting')
-    box.faults.push(...chief.faults)
-    await page.context().close()
-    await as.setLines(box, 'restore')
-  }],
+  [
+    'a deadline is extended, a task approved, and each piece leads back to where it came from',
+    async ({ box }) => {
+      await as.toSection(chief, 'Nhiệm vụ')
+      await press('Liên quan đến tôi')
+      await picture('list')
+      await press('Sổ in')
+      await press('In sổ')
+      await page.locator('[data-paper]').getByText(letters[1]).waitFor({ state: 'attached' })
+      await picture('register')
+      await press('Bảng')
+      await page.locator('[data-column="new"]').getByText(petition).hover()
+      await page.mouse.down()
+      await page.locator('[data-column="accepted"] h2').hover()
+      await page.locator('[data-column="accepted"][data-target] h2').hover({ position: { x: 3, y: 3 } })
+      await page.mouse.up()
+      await page.locator('[data-column="accepted"]').getByText(petition).waitFor()
+      await picture('board')
+      const origins = page.getByRole('region', { name: 'Nguồn gốc' })
+      for (const [text, register] of [
+        [letters[0], 'letters'],
+        [letters[1], 'letters'],
+        [petition, 'petitions'],
+      ]) {
+        await follow(text)
+        await follow(text, origins)
+        assert.match(page.url(), new RegExp(`/c/${register}/`))
+        await page.evaluate(() => globalThis.history.go(-2))
+        await arrive('Nhiệm vụ')
+      }
+      await follow(conclusions[0])
+      await step('Gia hạn', { Han: day(12), LyDo: 'Gỗ về chậm' })
+      await page.locator('[data-field="HanDau"]').getByText(day(6)).first().waitFor()
+      await picture('task')
+      await step('Duyệt hoàn thành')
+      await follow(meeting, origins)
+      await page.getByText('Xong 1/5').waitFor()
+      await accessible(page, 'a meeting')
+      await picture('meeting')
+      box.faults.push(...chief.faults)
+      await page.context().close()
+      await as.setLines(box, 'restore')
+    },
+  ],
 ]

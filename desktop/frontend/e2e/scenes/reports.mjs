@@ -6,7 +6,10 @@ const button = ({ page }, name) => page.getByRole('button', { name, exact: true 
 const shows = ({ page }, cell, text) => page.locator(`[data-cell="${cell}"]`).getByText(text, { exact: true }).waitFor()
 
 async function open({ page }, title) {
-  await page.getByRole('navigation', { name: 'Các mục' }).getByRole('link', { name: /^Báo cáo/ }).click()
+  await page
+    .getByRole('navigation', { name: 'Các mục' })
+    .getByRole('link', { name: /^Báo cáo/ })
+    .click()
   if (title) await page.locator('main').getByRole('link', { name: title }).first().click({ timeout: 120_000 })
 }
 
@@ -22,62 +25,83 @@ async function send(office) {
 }
 
 export const scenes = [
-  ['the province asks who is missing; the report has filled itself in, and a cell opens its dossiers', async ({ box, province }) => {
-    await open(province)
-    await province.page.getByText('1 trên 1 xã đã gửi').waitFor({ timeout: 120_000 }) // last month's
-    await open(province, /^Giải quyết thủ tục/)
-    await button(province, 'Nhắc 1 xã chưa gửi').click()
-    await open(box)
-    await box.page.getByText(/tỉnh nhắc lúc/).waitFor({ timeout: 120_000 })
-    await open(box, /^Giải quyết thủ tục/)
-    await box.page.getByText('31 trên 37 ô đã tự điền').waitFor()
-    await box.page.locator('[data-cell="D10"][data-look="last"]').waitFor()
-    const cell = box.page.getByLabel('Hộ tịch, Tiếp nhận, Trực tuyến')
-    await cell.click()
-    const count = Number(await cell.inputValue())
-    await as.until('the dossiers behind the cell', () => box.page.locator('[data-card="cell"] a').count(), (n) => n > 0 && n === Math.min(count, 30))
-    await accessible(box.page, 'report')
-  }],
+  [
+    'the province asks who is missing; the report has filled itself in, and a cell opens its dossiers',
+    async ({ box, province }) => {
+      await open(province)
+      await province.page.getByText('1 trên 1 xã đã gửi').waitFor({ timeout: 120_000 }) // last month's
+      await open(province, /^Giải quyết thủ tục/)
+      await button(province, 'Nhắc 1 xã chưa gửi').click()
+      await open(box)
+      await box.page.getByText(/tỉnh nhắc lúc/).waitFor({ timeout: 120_000 })
+      await open(box, /^Giải quyết thủ tục/)
+      await box.page.getByText('31 trên 37 ô đã tự điền').waitFor()
+      await box.page.locator('[data-cell="D10"][data-look="last"]').waitFor()
+      const cell = box.page.getByLabel('Hộ tịch, Tiếp nhận, Trực tuyến')
+      await cell.click()
+      const count = Number(await cell.inputValue())
+      await as.until(
+        'the dossiers behind the cell',
+        () => box.page.locator('[data-card="cell"] a').count(),
+        (n) => n > 0 && n === Math.min(count, 30),
+      )
+      await accessible(box.page, 'report')
+    },
+  ],
 
-  ['the officer types what no register knows and sends; the total has it', async ({ box, province }) => {
-    await type(box, 'D10', '12 hồ sơ')
-    await box.page.getByText('Chỉ ghi số').waitFor()
-    for (const [cell, text] of [['D10', '120'], ['E10', '30'], ['F10', '-']]) await type(box, cell, text)
-    await shows(box, 'C10', '150')
-    await send(box)
-    await province.page.getByText('1 trên 1 xã đã gửi').waitFor()
-    await shows(province, 'C10', '150')
-  }],
+  [
+    'the officer types what no register knows and sends; the total has it',
+    async ({ box, province }) => {
+      await type(box, 'D10', '12 hồ sơ')
+      await box.page.getByText('Chỉ ghi số').waitFor()
+      for (const [cell, text] of [
+        ['D10', '120'],
+        ['E10', '30'],
+        ['F10', '-'],
+      ])
+        await type(box, cell, text)
+      await shows(box, 'C10', '150')
+      await send(box)
+      await province.page.getByText('1 trên 1 xã đã gửi').waitFor()
+      await shows(province, 'C10', '150')
+    },
+  ],
 
-  ['a workbook is dropped as a template, and the clerk corrects a cell', async ({ box, province }) => {
-    const [download] = await Promise.all([box.page.waitForEvent('download'), button(box, 'Mở trong Excel').click()])
-    await open(province)
-    await button(province, 'Giao báo cáo').click()
-    await province.page.locator('input[type="file"]').setInputFiles(await download.path())
-    await province.page.getByText(/^30 trên 36 ô sẽ tự điền/).waitFor()
-    await province.page.locator('button[name="D9"]').click()
-    await province.page.getByLabel('Cách điền ô này').selectOption('text')
-    await province.page.getByText(/ trên 35 ô sẽ tự điền/).waitFor()
-    await province.page.getByLabel('Tên báo cáo').fill('Rà soát hồ sơ')
-    await province.page.getByLabel('Hạn gửi').fill('mai 15h')
-    await accessible(province.page, 'template')
-  }],
+  [
+    'a workbook is dropped as a template, and the clerk corrects a cell',
+    async ({ box, province }) => {
+      const [download] = await Promise.all([box.page.waitForEvent('download'), button(box, 'Mở trong Excel').click()])
+      await open(province)
+      await button(province, 'Giao báo cáo').click()
+      await province.page.locator('input[type="file"]').setInputFiles(await download.path())
+      await province.page.getByText(/^30 trên 36 ô sẽ tự điền/).waitFor()
+      await province.page.locator('button[name="D9"]').click()
+      await province.page.getByLabel('Cách điền ô này').selectOption('text')
+      await province.page.getByText(/ trên 35 ô sẽ tự điền/).waitFor()
+      await province.page.getByLabel('Tên báo cáo').fill('Rà soát hồ sơ')
+      await province.page.getByLabel('Hạn gửi').fill('mai 15h')
+      await accessible(province.page, 'template')
+    },
+  ],
 
-  ['it reaches the office, which also reports a flood unasked, twice', async ({ box, province }) => {
-    await button(province, 'Giao cho các xã').click()
-    await open(box)
-    await box.page.getByRole('link', { name: 'Rà soát hồ sơ' }).waitFor()
-    await button(box, 'Báo cáo thiên tai').click()
-    await button(box, 'Bắt đầu').click()
-    await type(box, 'D11', '40')
-    await type(box, 'E15', 'Đang thống kê')
-    await send(box)
-    await button(box, 'Cập nhật số liệu').click()
-    await type(box, 'D11', '65')
-    await type(box, 'E16', '1.250,5')
-    await send(box)
-    await open(province, /^Thiệt hại do thiên tai/)
-    await shows(province, 'D11', '65')
-    await shows(province, 'E14', '≥ 1.250,5')
-  }],
+  [
+    'it reaches the office, which also reports a flood unasked, twice',
+    async ({ box, province }) => {
+      await button(province, 'Giao cho các xã').click()
+      await open(box)
+      await box.page.getByRole('link', { name: 'Rà soát hồ sơ' }).waitFor()
+      await button(box, 'Báo cáo thiên tai').click()
+      await button(box, 'Bắt đầu').click()
+      await type(box, 'D11', '40')
+      await type(box, 'E15', 'Đang thống kê')
+      await send(box)
+      await button(box, 'Cập nhật số liệu').click()
+      await type(box, 'D11', '65')
+      await type(box, 'E16', '1.250,5')
+      await send(box)
+      await open(province, /^Thiệt hại do thiên tai/)
+      await shows(province, 'D11', '65')
+      await shows(province, 'E14', '≥ 1.250,5')
+    },
+  ],
 ]

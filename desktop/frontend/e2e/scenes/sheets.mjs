@@ -38,7 +38,9 @@ async function stopAndGoOn({ box: { page } }) {
   await page.getByText('Đã dừng giữa chừng').waitFor()
   await page.reload()
   await page.getByText('Lần nhập tệp danh sách.csv chưa xong').waitFor()
-  await page.locator('input[type="file"]').setInputFiles({ name: 'danh sách.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
+  await page
+    .locator('input[type="file"]')
+    .setInputFiles({ name: 'danh sách.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
   await press(page, 'Nhập tiếp')
   await page.getByText('2 mới').waitFor()
   await press(page, 'Xem danh sách')
@@ -50,7 +52,11 @@ async function outAndIn({ box: { page, base } }) {
   await press(page, 'Xuất Excel')
   const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem').first().click()])
   await press(page, 'Nhập từ Excel')
-  await page.locator('input[type="file"]').setInputFiles({ name: saved.suggestedFilename(), mimeType: 'application/octet-stream', buffer: await readFile(await saved.path()) })
+  await page.locator('input[type="file"]').setInputFiles({
+    name: saved.suggestedFilename(),
+    mimeType: 'application/octet-stream',
+    buffer: await readFile(await saved.path()),
+  })
   await press(page, 'Nhập thử')
   await page.getByText('2 đã có, không đổi').waitFor()
   await page.goto(`${base}/settings/acts`)

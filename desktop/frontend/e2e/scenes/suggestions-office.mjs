@@ -5,7 +5,8 @@ import { accessible } from '../accessible.mjs'
 import * as as from '../officer.mjs'
 
 const photo = join(import.meta.dirname, '../../../../node/infer/scan/testdata/form.jpg')
-const text = 'TỜ KHAI ĐĂNG KÝ KHAI SINH\nHọ, chữ đệm, tên người yêu cầu: LÒ THỊ HƯỜNG\nNgày, tháng, năm sinh: 14/02/1990'
+const text =
+  'TỜ KHAI ĐĂNG KÝ KHAI SINH\nHọ, chữ đệm, tên người yêu cầu: LÒ THỊ HƯỜNG\nNgày, tháng, năm sinh: 14/02/1990'
 
 async function paste(field, pasted) {
   await field.evaluate((input, data) => {
@@ -16,51 +17,80 @@ async function paste(field, pasted) {
 }
 
 export const scenes = [
-  ['a question in the bar opens its list, and says how it was understood', async ({ box }) => {
-    const { page } = box
-    await as.toSection(box, 'Hôm nay')
-    await page.locator('input[name="find"]').fill('ho so khai sinh da xong 3 thang qua cua ban na mau')
-    const option = page.getByRole('option').first().filter({ hasText: /Hồ sơ · Thôn Nà Mẫu · thủ tục: .*khai sinh · đã xong từ.*Gợi ý.*\d/i })
-    const [counted] = /\d+(?=\D*$)/.exec(await option.innerText())
-    await page.keyboard.press('Enter')
-    await page.locator('[data-understood]').waitFor()
-    assert.equal(await as.total(box), Number(counted))
-  }],
+  [
+    'a question in the bar opens its list, and says how it was understood',
+    async ({ box }) => {
+      const { page } = box
+      await as.toSection(box, 'Hôm nay')
+      await page.locator('input[name="find"]').fill('ho so khai sinh da xong 3 thang qua cua ban na mau')
+      const option = page
+        .getByRole('option')
+        .first()
+        .filter({ hasText: /Hồ sơ · Thôn Nà Mẫu · thủ tục: .*khai sinh · đã xong từ.*Gợi ý.*\d/i })
+      const [counted] = /\d+(?=\D*$)/.exec(await option.innerText())
+      await page.keyboard.press('Enter')
+      await page.locator('[data-understood]').waitFor()
+      assert.equal(await as.total(box), Number(counted))
+    },
+  ],
 
-  ['the first page sorts by the chance of being late, each with its reason', async ({ box }) => {
-    await as.toSection(box, 'Hôm nay')
-    await box.page.getByRole('button', { name: 'Theo nguy cơ trễ' }).click()
-    await box.page.getByRole('heading', { name: 'Chưa quá hạn' }).waitFor()
-    await box.page.locator('[data-task]').first().locator('[data-delay]', { hasText: /trễ \(.* trên 10\): ./ }).waitFor()
-  }],
+  [
+    'the first page sorts by the chance of being late, each with its reason',
+    async ({ box }) => {
+      await as.toSection(box, 'Hôm nay')
+      await box.page.getByRole('button', { name: 'Theo nguy cơ trễ' }).click()
+      await box.page.getByRole('heading', { name: 'Chưa quá hạn' }).waitFor()
+      await box.page
+        .locator('[data-task]')
+        .first()
+        .locator('[data-delay]', { hasText: /trễ \(.* trên 10\): ./ })
+        .waitFor()
+    },
+  ],
 
-  ['a petition is sorted while it is typed', async ({ box: { page } }) => {
-    await page.getByRole('button', { name: 'Theo hạn' }).click()
-    await page.goto(new URL('/c/petitions/new', page.url()).href)
-    await page.locator('[name="NoiDung"]').fill('Đường liên thôn ở thôn Nà Mẫu bị sụt lún, nhiều ổ gà')
-    await page.locator('[data-suggested-field="LinhVuc"]', { hasText: 'Đường giao thông' }).waitFor()
-    await page.locator('[data-suggested-field="BoPhan"]', { hasText: 'Phòng Kinh tế' }).waitFor()
-  }],
+  [
+    'a petition is sorted while it is typed',
+    async ({ box: { page } }) => {
+      await page.getByRole('button', { name: 'Theo hạn' }).click()
+      await page.goto(new URL('/c/petitions/new', page.url()).href)
+      await page.locator('[name="NoiDung"]').fill('Đường liên thôn ở thôn Nà Mẫu bị sụt lún, nhiều ổ gà')
+      await page.locator('[data-suggested-field="LinhVuc"]', { hasText: 'Đường giao thông' }).waitFor()
+      await page.locator('[data-suggested-field="BoPhan"]', { hasText: 'Phòng Kinh tế' }).waitFor()
+    },
+  ],
 
-  ['a photo fills the reception, each field beside where it was read', async ({ box }) => {
-    const { page } = box
-    await page.keyboard.press('Alt+Enter')
-    await as.until('the department in its field', () => page.locator('#field-BoPhan').inputValue(), (value) => value === 'Phòng Kinh tế')
-    page.once('dialog', (leaving) => leaving.accept())
-    await page.goto(`${box.base}/c/dossiers/new`)
-    await page.locator('input[name="paper-file"]').setInputFiles(photo)
-    await page.locator('[data-read="name"] img').or(page.getByText(/chưa cài tesseract/)).waitFor({ timeout: 60_000 })
-    await accessible(page, 'paper')
-  }],
+  [
+    'a photo fills the reception, each field beside where it was read',
+    async ({ box }) => {
+      const { page } = box
+      await page.keyboard.press('Alt+Enter')
+      await as.until(
+        'the department in its field',
+        () => page.locator('#field-BoPhan').inputValue(),
+        (value) => value === 'Phòng Kinh tế',
+      )
+      page.once('dialog', (leaving) => leaving.accept())
+      await page.goto(`${box.base}/c/dossiers/new`)
+      await page.locator('input[name="paper-file"]').setInputFiles(photo)
+      await page
+        .locator('[data-read="name"] img')
+        .or(page.getByText(/chưa cài tesseract/))
+        .waitFor({ timeout: 60_000 })
+      await accessible(page, 'paper')
+    },
+  ],
 
-  ['so does pasted text, once it is accepted', async ({ box: { page } }) => {
-    const name = page.locator('input[name="person-name"]')
-    await paste(name, text)
-    await page.locator('[data-read="name"] mark', { hasText: 'LÒ THỊ HƯỜNG' }).waitFor()
-    assert.equal(await name.inputValue(), '')
-    await page.keyboard.press('Alt+Enter')
-    await page.getByRole('heading', { name: /khai sinh/i }).waitFor()
-    assert.equal(await name.inputValue(), 'Lò Thị Hường')
-    await page.getByText('Bắt đầu lại').click()
-  }],
+  [
+    'so does pasted text, once it is accepted',
+    async ({ box: { page } }) => {
+      const name = page.locator('input[name="person-name"]')
+      await paste(name, text)
+      await page.locator('[data-read="name"] mark', { hasText: 'LÒ THỊ HƯỜNG' }).waitFor()
+      assert.equal(await name.inputValue(), '')
+      await page.keyboard.press('Alt+Enter')
+      await page.getByRole('heading', { name: /khai sinh/i }).waitFor()
+      assert.equal(await name.inputValue(), 'Lò Thị Hường')
+      await page.getByText('Bắt đầu lại').click()
+    },
+  ],
 ]

@@ -7,7 +7,11 @@ import * as as from '../officer.mjs'
 const typed = 'nha ong Nguyen Van Hung, gan truong tieu hoc, cuoi ngo'
 const address = (page) => page.locator('input[name="person-address"]')
 const proposal = (page) => page.getByRole('dialog', { name: 'thêm dấu' })
-const guess = (page, name) => page.getByRole('option').first().filter({ hasText: new RegExp(`${name}.*Gợi ý.*Thời hạn.*Phí.*Giấy tờ`) })
+const guess = (page, name) =>
+  page
+    .getByRole('option')
+    .first()
+    .filter({ hasText: new RegExp(`${name}.*Gợi ý.*Thời hạn.*Phí.*Giấy tờ`) })
 
 async function propose(page) {
   await page.keyboard.press('F2')
@@ -15,57 +19,77 @@ async function propose(page) {
 }
 
 export const scenes = [
-  ["the bar suggests a procedure from a citizen's words, with term, fee and papers", async ({ laptop }) => {
-    await as.toSection(laptop, 'Hôm nay')
-    await laptop.page.locator('input[name="find"]').fill('con tôi mới sinh')
-    await guess(laptop.page, 'đăng ký khai sinh').waitFor()
-  }],
+  [
+    "the bar suggests a procedure from a citizen's words, with term, fee and papers",
+    async ({ laptop }) => {
+      await as.toSection(laptop, 'Hôm nay')
+      await laptop.page.locator('input[name="find"]').fill('con tôi mới sinh')
+      await guess(laptop.page, 'đăng ký khai sinh').waitFor()
+    },
+  ],
 
-  ['so does the reception', async ({ laptop: { page } }) => {
-    await page.keyboard.press('Enter')
-    await page.locator('input[name="person-name"]:focus').waitFor()
-    await page.locator('input[name="procedure"]').fill('ba toi vua qua doi')
-    await guess(page, 'đăng ký khai tử').waitFor()
-  }],
+  [
+    'so does the reception',
+    async ({ laptop: { page } }) => {
+      await page.keyboard.press('Enter')
+      await page.locator('input[name="person-name"]:focus').waitFor()
+      await page.locator('input[name="procedure"]').fill('ba toi vua qua doi')
+      await guess(page, 'đăng ký khai tử').waitFor()
+    },
+  ],
 
-  ['F2 proposes accents, and Esc refuses them', async ({ laptop: { page } }) => {
-    await page.keyboard.press('Escape')
-    await address(page).fill(typed)
-    await propose(page)
-    await page.keyboard.press('Escape')
-    await proposal(page).waitFor({ state: 'detached' })
-    assert.equal(await address(page).inputValue(), typed)
-    await propose(page)
-    await accessible(page, 'accents')
-  }],
+  [
+    'F2 proposes accents, and Esc refuses them',
+    async ({ laptop: { page } }) => {
+      await page.keyboard.press('Escape')
+      await address(page).fill(typed)
+      await propose(page)
+      await page.keyboard.press('Escape')
+      await proposal(page).waitFor({ state: 'detached' })
+      assert.equal(await address(page).inputValue(), typed)
+      await propose(page)
+      await accessible(page, 'accents')
+    },
+  ],
 
-  ['a name gets only the accents that the officer chooses', async ({ laptop: { page } }) => {
-    await page.getByLabel('Tên riêng: Nguyen').press('ArrowDown')
-    await page.keyboard.press('Enter')
-    await proposal(page).waitFor({ state: 'detached' })
-    await page.keyboard.type(' 5')
-    assert.equal(await address(page).inputValue(), 'nhà ông Nguyễn Van Hung, gần trường tiểu học, cuối ngõ 5')
-    await page.getByText('Bắt đầu lại').click()
-  }],
+  [
+    'a name gets only the accents that the officer chooses',
+    async ({ laptop: { page } }) => {
+      await page.getByLabel('Tên riêng: Nguyen').press('ArrowDown')
+      await page.keyboard.press('Enter')
+      await proposal(page).waitFor({ state: 'detached' })
+      await page.keyboard.type(' 5')
+      assert.equal(await address(page).inputValue(), 'nhà ông Nguyễn Van Hung, gần trường tiểu học, cuối ngõ 5')
+      await page.getByText('Bắt đầu lại').click()
+    },
+  ],
 
-  ['the trial of an import shows the accents suggested for a column', async ({ box: { page, base } }) => {
-    await page.goto(`${base}/c/dossiers`)
-    await page.getByRole('button', { name: 'Nhập từ Excel' }).click()
-    const list = `Họ tên;Địa chỉ;Thủ tục\nLe Van Thu;${typed};1.001193\n`
-    await page.locator('input[type="file"]').setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
-    await page.getByLabel('Máy gợi ý dấu').click()
-    await page.getByRole('button', { name: 'Nhập thử' }).click()
-    await page.getByText('nhà ông [Nguyen] [Van] [Hung], gần trường').waitFor()
-  }],
+  [
+    'the trial of an import shows the accents suggested for a column',
+    async ({ box: { page, base } }) => {
+      await page.goto(`${base}/c/dossiers`)
+      await page.getByRole('button', { name: 'Nhập từ Excel' }).click()
+      const list = `Họ tên;Địa chỉ;Thủ tục\nLe Van Thu;${typed};1.001193\n`
+      await page
+        .locator('input[type="file"]')
+        .setInputFiles({ name: 'list.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
+      await page.getByLabel('Máy gợi ý dấu').click()
+      await page.getByRole('button', { name: 'Nhập thử' }).click()
+      await page.getByText('nhà ông [Nguyen] [Van] [Hung], gần trường').waitFor()
+    },
+  ],
 
-  ['a switch in the settings turns a suggestion off and on', async ({ box }) => {
-    await as.toSection(box, 'Cài đặt')
-    await box.page.getByRole('link', { name: /^Gợi ý của máy/ }).click()
-    const toggle = (checked) => box.page.getByRole('switch', { name: 'Thêm dấu', checked })
-    await toggle(true).click()
-    await toggle(false).waitFor()
-    await box.page.reload()
-    await toggle(false).click()
-    await toggle(true).waitFor()
-  }],
+  [
+    'a switch in the settings turns a suggestion off and on',
+    async ({ box }) => {
+      await as.toSection(box, 'Cài đặt')
+      await box.page.getByRole('link', { name: /^Gợi ý của máy/ }).click()
+      const toggle = (checked) => box.page.getByRole('switch', { name: 'Thêm dấu', checked })
+      await toggle(true).click()
+      await toggle(false).waitFor()
+      await box.page.reload()
+      await toggle(false).click()
+      await toggle(true).waitFor()
+    },
+  ],
 ]

@@ -12,12 +12,14 @@ import { useSuggests } from './switches'
 type TextField = HTMLInputElement | HTMLTextAreaElement
 
 function textField(target: EventTarget | null): TextField | null {
-  const takesText = target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && target.type === 'text')
+  const takesText =
+    target instanceof HTMLTextAreaElement || (target instanceof HTMLInputElement && target.type === 'text')
   return takesText && !target.readOnly ? target : null
 }
 
 /** Three words or more and not one accent, in a field that isn't a search. */
-const lacksAccents = (field: TextField) => !field.hasAttribute('aria-haspopup') && /^[\s!-~]*$/.test(field.value) && /[a-z] [a-z]+ [a-z]/i.test(field.value)
+const lacksAccents = (field: TextField) =>
+  !field.hasAttribute('aria-haspopup') && /^[\s!-~]*$/.test(field.value) && /[a-z] [a-z]+ [a-z]/i.test(field.value)
 
 export function AccentKey() {
   return useSuggests('accents') ? createPortal(<Listening />, document.body) : null
@@ -27,7 +29,9 @@ function Listening() {
   const { t } = useWords()
   const api = useApi()
   const [hint, setHint] = useState<CSSProperties | null>(null)
-  const ask = useMutation({ mutationFn: (field: TextField) => api.accents(field.value, field.closest('[data-person]') !== null) })
+  const ask = useMutation({
+    mutationFn: (field: TextField) => api.accents(field.value, field.closest('[data-person]') !== null),
+  })
   const onEvent = useEffectEvent((event: Event) => {
     const field = textField(event.target)
     if (event instanceof KeyboardEvent) {
@@ -66,7 +70,11 @@ function Listening() {
   }
   return (
     <div className={css.floating} style={beside(field)} data-accents>
-      {ask.isError ? <ProblemNote error={ask.error} /> : <AccentProposal proposal={ask.data} onAccept={accept} onRefuse={close} />}
+      {ask.isError ? (
+        <ProblemNote error={ask.error} />
+      ) : (
+        <AccentProposal proposal={ask.data} onAccept={accept} onRefuse={close} />
+      )}
     </div>
   )
 }
@@ -81,6 +89,9 @@ function beside(field: TextField): CSSProperties {
   const box = field.getBoundingClientRect()
   const width = Math.min(Math.max(box.width, 560), window.innerWidth - 16)
   const below = window.innerHeight - box.bottom
-  const place = below > Math.min(box.top, 220) ? { top: box.bottom + 4, maxHeight: below - 12 } : { bottom: window.innerHeight - box.top + 4, maxHeight: box.top - 12 }
+  const place =
+    below > Math.min(box.top, 220)
+      ? { top: box.bottom + 4, maxHeight: below - 12 }
+      : { bottom: window.innerHeight - box.top + 4, maxHeight: box.top - 12 }
   return { ...place, width, left: Math.min(box.left, window.innerWidth - width - 8) }
 }

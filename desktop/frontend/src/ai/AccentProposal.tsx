@@ -14,7 +14,11 @@ export function AccentProposal({ proposal: { text, doubts, suggested }, onAccept
   useEffect(() => shown.current?.focus({ preventScroll: true }), [])
   const letters = Array.from(text)
   const ends = [0, ...doubts.map(({ at, word }) => at + word.length)]
-  const parts = doubts.map((doubt, i) => ({ ...doubt, before: letters.slice(ends[i], doubt.at).join(''), value: chosen[doubt.at] ?? doubt.word }))
+  const parts = doubts.map((doubt, i) => ({
+    ...doubt,
+    before: letters.slice(ends[i], doubt.at).join(''),
+    value: chosen[doubt.at] ?? doubt.word,
+  }))
   const rest = letters.slice(ends.at(-1)).join('')
   const accept = () => onAccept(parts.map(({ before, value }) => before + value).join('') + rest)
   const onKey = (event: KeyboardEvent) => {
@@ -30,7 +34,13 @@ export function AccentProposal({ proposal: { text, doubts, suggested }, onAccept
           {parts.map(({ at, before, word, value, name, choices }) => (
             <Fragment key={at}>
               {before}
-              <select value={value} aria-label={t(name === true ? 'ai.name' : 'ai.doubt', { word })} data-name={name} data-mantine-stop-propagation onChange={(event) => setChosen({ ...chosen, [at]: event.currentTarget.value })}>
+              <select
+                value={value}
+                aria-label={t(name === true ? 'ai.name' : 'ai.doubt', { word })}
+                data-name={name}
+                data-mantine-stop-propagation
+                onChange={(event) => setChosen({ ...chosen, [at]: event.currentTarget.value })}
+              >
                 {[word, ...choices].map((choice) => (
                   <option key={choice}>{choice}</option>
                 ))}

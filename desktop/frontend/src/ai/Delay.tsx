@@ -13,7 +13,13 @@ export function useDelays(of: { collection: string; id: string }[]): Delays | un
   const api = useApi()
   const records = of.map(({ collection, id }) => ({ collection, id }))
   const enabled = useSuggests('late')
-  const { data } = useQuery({ queryKey: ['records', 'delays', records], queryFn: () => api.delays(records), enabled, placeholderData: keepPreviousData, refetchInterval: 60_000 })
+  const { data } = useQuery({
+    queryKey: ['records', 'delays', records],
+    queryFn: () => api.delays(records),
+    enabled,
+    placeholderData: keepPreviousData,
+    refetchInterval: 60_000,
+  })
   return enabled ? data : undefined
 }
 
@@ -22,7 +28,8 @@ export function DelayWords({ delay: { level, chance, why } }: { delay: Delay }) 
   const inTen = Math.min(9, Math.round(chance * 10))
   return (
     <span className={css.delay} data-delay={level}>
-      <SuggestionMark /> <b>{t(`ai.late.${level}`)}</b> ({inTen === 0 ? t('ai.late.rarely') : t('ai.late.inTen', { inTen })}): {label(why)}
+      <SuggestionMark /> <b>{t(`ai.late.${level}`)}</b> (
+      {inTen === 0 ? t('ai.late.rarely') : t('ai.late.inTen', { inTen })}): {label(why)}
     </span>
   )
 }

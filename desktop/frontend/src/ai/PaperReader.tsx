@@ -50,13 +50,37 @@ function Reader({ wanted, has, onAccept }: Props) {
   const found = read.data?.filter(({ field }) => wanted.includes(field))
   const accept = (fields: PaperField[]) => {
     read.reset()
-    onAccept(Object.fromEntries(fields.flatMap(({ field, value, name }) => [[field, field === 'born' ? showDate(value) : value], ...(name === undefined ? [] : [['what', name]])])) as FromPaper)
+    onAccept(
+      Object.fromEntries(
+        fields.flatMap(({ field, value, name }) => [
+          [field, field === 'born' ? showDate(value) : value],
+          ...(name === undefined ? [] : [['what', name]]),
+        ]),
+      ) as FromPaper,
+    )
   }
   return (
     <div className={css.stack}>
       <div className={css.paper}>
-        <input name="paper" value={typed} onChange={(event) => setTyped(event.currentTarget.value)} onKeyDown={onKey} aria-label={t('ai.paper')} placeholder={read.isPending ? t('ai.reading') : t('ai.paperHint')} aria-busy={read.isPending} autoComplete="off" />
-        <FileButton accept="image/*,application/pdf" onChange={(file) => file !== null && read.mutate(file)} inputProps={{ name: 'paper-file', 'aria-label': t('ai.choosePicture'), onClick: (event) => (event.currentTarget.value = '') }}>
+        <input
+          name="paper"
+          value={typed}
+          onChange={(event) => setTyped(event.currentTarget.value)}
+          onKeyDown={onKey}
+          aria-label={t('ai.paper')}
+          placeholder={read.isPending ? t('ai.reading') : t('ai.paperHint')}
+          aria-busy={read.isPending}
+          autoComplete="off"
+        />
+        <FileButton
+          accept="image/*,application/pdf"
+          onChange={(file) => file !== null && read.mutate(file)}
+          inputProps={{
+            name: 'paper-file',
+            'aria-label': t('ai.choosePicture'),
+            onClick: (event) => (event.currentTarget.value = ''),
+          }}
+        >
           {(button) => (
             <Button {...button} variant="default" size="compact-sm" loading={read.isPending}>
               {t('ai.choosePicture')}
@@ -66,7 +90,9 @@ function Reader({ wanted, has, onAccept }: Props) {
       </div>
       {read.isError && <ProblemNote error={read.error} title={t('ai.notRead')} />}
       {found?.length === 0 && <Note tone="plain" title={t('ai.nothingRead')} alert />}
-      {found !== undefined && found.length > 0 && <Proposal key={read.submittedAt} found={found} has={has} onAccept={accept} onRefuse={read.reset} />}
+      {found !== undefined && found.length > 0 && (
+        <Proposal key={read.submittedAt} found={found} has={has} onAccept={accept} onRefuse={read.reset} />
+      )}
     </div>
   )
 }
@@ -77,7 +103,10 @@ function usePapers(take: (paper: string | File) => void) {
     const data = 'clipboardData' in event ? event.clipboardData : event.dataTransfer
     if (data === null) return
     const text = data.getData('text/plain').trim()
-    const meant = event.target instanceof HTMLInputElement && text !== '' && (event.target.name === 'paper' || text.split('\n').length > 2)
+    const meant =
+      event.target instanceof HTMLInputElement &&
+      text !== '' &&
+      (event.target.name === 'paper' || text.split('\n').length > 2)
     // Word and Excel copy a picture of the text along with it.
     if (!meant && (!data.types.includes('Files') || (event.type === 'paste' && text !== ''))) return
     event.preventDefault()
@@ -93,17 +122,38 @@ function usePapers(take: (paper: string | File) => void) {
 }
 
 /** What is typed already is replaced only if the officer ticks it. */
-function Proposal({ found, has, onAccept, onRefuse }: { found: PaperField[]; has: Props['has']; onAccept: (fields: PaperField[]) => void; onRefuse: () => void }) {
+function Proposal({
+  found,
+  has,
+  onAccept,
+  onRefuse,
+}: {
+  found: PaperField[]
+  has: Props['has']
+  onAccept: (fields: PaperField[]) => void
+  onRefuse: () => void
+}) {
   const { t, label } = useWords()
   const [left, setLeft] = useState(() => found.map(({ field }) => field).filter((field) => has(field) !== ''))
   return (
-    <Suggested unmarked onAccept={() => onAccept(found.filter(({ field }) => !left.includes(field)))} onRefuse={onRefuse}>
+    <Suggested
+      unmarked
+      onAccept={() => onAccept(found.filter(({ field }) => !left.includes(field)))}
+      onRefuse={onRefuse}
+    >
       <table className={css.read}>
         <tbody>
           {found.map(({ field, value, name, suggested, before, read, cutout }) => (
             <tr key={field} data-read={field}>
               <th scope="row">
-                <Checkbox size="xs" label={t(`ai.field.${field}`)} checked={!left.includes(field)} onChange={(event) => setLeft(event.currentTarget.checked ? left.filter((other) => other !== field) : [...left, field])} />
+                <Checkbox
+                  size="xs"
+                  label={t(`ai.field.${field}`)}
+                  checked={!left.includes(field)}
+                  onChange={(event) =>
+                    setLeft(event.currentTarget.checked ? left.filter((other) => other !== field) : [...left, field])
+                  }
+                />
               </th>
               <td>
                 <b>{name ?? (field === 'born' ? showDate(value) : value)}</b> <SuggestionMark score={suggested.score} />

@@ -12,7 +12,11 @@ const freshMs = 60_000
 export function ProcedureFacts({ code, suggested }: { code: string; suggested: Sureness | undefined }) {
   const { t, label } = useWords()
   const api = useApi()
-  const { data } = useQuery({ queryKey: ['records', 'procedure facts', code], queryFn: () => api.procedure(code), staleTime: freshMs })
+  const { data } = useQuery({
+    queryKey: ['records', 'procedure facts', code],
+    queryFn: () => api.procedure(code),
+    staleTime: freshMs,
+  })
   const papers = data?.cases[0]?.papers.map(({ name }) => name) ?? []
   const unknown = t('ai.unknown')
   return (
@@ -22,7 +26,13 @@ export function ProcedureFacts({ code, suggested }: { code: string; suggested: S
           <SuggestionMark score={suggested.score} /> {label(suggested.why)}
         </span>
       )}
-      <span>{data && t('ai.termAndFee', { term: data.term === null ? unknown : label(data.term), fee: data.fees.length === 0 ? unknown : feeText(data, t) })}</span>
+      <span>
+        {data &&
+          t('ai.termAndFee', {
+            term: data.term === null ? unknown : label(data.term),
+            fee: data.fees.length === 0 ? unknown : feeText(data, t),
+          })}
+      </span>
       <span title={papers.join('\n')}>{data && t('ai.papers', { papers: papers.join('; ') || unknown })}</span>
     </span>
   )

@@ -16,13 +16,35 @@ export const readingKey = ({ suggested }: QuestionReading) => `reading ${suggest
 
 export function useOpenReading(schema: Schema) {
   const { remember } = useListMemory()
-  return ({ figure, by, key, collection: id, equal = {}, open, overdue, mine, text = '', dated, from, to, suggested }: QuestionReading) => {
-    if (figure !== undefined) return navigate(withQuery(paths.figure(figure), { by, key, period: from && `${from}..${to ?? from}` }))
+  return ({
+    figure,
+    by,
+    key,
+    collection: id,
+    equal = {},
+    open,
+    overdue,
+    mine,
+    text = '',
+    dated,
+    from,
+    to,
+    suggested,
+  }: QuestionReading) => {
+    if (figure !== undefined)
+      return navigate(withQuery(paths.figure(figure), { by, key, period: from && `${from}..${to ?? from}` }))
     const collection = schema.collections.find((known) => known.id === id)
     if (collection === undefined) return
     const conditions = Object.fromEntries(Object.entries(equal).map(([field, value]) => [field, { eq: String(value) }]))
     const period = dated === undefined ? {} : { [dated]: { from: showDate(from ?? ''), to: showDate(to ?? '') } }
-    remember(collection.id, { ...firstState(collection), text, conditions: { ...conditions, ...period }, quick: overdue ? ['overdue'] : open ? ['open'] : [], whose: mine ? 'mine' : null, understood: suggested.why })
+    remember(collection.id, {
+      ...firstState(collection),
+      text,
+      conditions: { ...conditions, ...period },
+      quick: overdue ? ['overdue'] : open ? ['open'] : [],
+      whose: mine ? 'mine' : null,
+      understood: suggested.why,
+    })
     navigate(paths.list(collection.id))
   }
 }
@@ -32,11 +54,20 @@ export function Readings({ readings, first }: { readings: QuestionReading[]; fir
   return (
     <Combobox.Group label={t(readings[0]?.sure ? 'ai.understood' : 'ai.didYouMean')}>
       {readings.map((reading) => (
-        <Combobox.Option key={readingKey(reading)} value={readingKey(reading)} className={css.option} data-first={readingKey(reading) === first || undefined}>
+        <Combobox.Option
+          key={readingKey(reading)}
+          value={readingKey(reading)}
+          className={css.option}
+          data-first={readingKey(reading) === first || undefined}
+        >
           <span className={css.words}>
             <b>{label(reading.suggested.why)}</b> <SuggestionMark score={reading.suggested.score} />
           </span>
-          <span className={css.due}>{reading.figure !== undefined ? t('ai.figure') : reading.total !== undefined && t('list.total', { total: showCount(reading.total, language) })}</span>
+          <span className={css.due}>
+            {reading.figure !== undefined
+              ? t('ai.figure')
+              : reading.total !== undefined && t('list.total', { total: showCount(reading.total, language) })}
+          </span>
         </Combobox.Option>
       ))}
     </Combobox.Group>

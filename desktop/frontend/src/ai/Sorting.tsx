@@ -17,11 +17,21 @@ import { Suggested, SuggestionMark } from './Suggested'
 import { useSuggests } from './switches'
 
 /** The register that is sorted, the fields that it is sorted by, and the step that is possible while sorting makes sense. */
-export const petitions = { register: 'petitions', text: 'NoiDung', topic: 'LinhVuc', others: ['DiaDiem', 'Thon'], move: 'assign' }
+export const petitions = {
+  register: 'petitions',
+  text: 'NoiDung',
+  topic: 'LinhVuc',
+  others: ['DiaDiem', 'Thon'],
+  move: 'assign',
+}
 
 const fewestWords = 3
 
-type Props = CollectionProps & { id: string | undefined; typed: (name: string) => string; onAccept: (values: Values) => void }
+type Props = CollectionProps & {
+  id: string | undefined
+  typed: (name: string) => string
+  onAccept: (values: Values) => void
+}
 
 /** Offers values only for fields that are still empty. */
 export function SortingSuggestion({ schema, collection, id, typed, onAccept }: Props) {
@@ -34,7 +44,11 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
   return (
     <div className={css.stack}>
       {worthAsking && !refused && (
-        <Suggested unmarked onAccept={() => onAccept(Object.fromEntries(open.map(({ field, value }) => [field, value as Value])))} onRefuse={() => setRefused(true)}>
+        <Suggested
+          unmarked
+          onAccept={() => onAccept(Object.fromEntries(open.map(({ field, value }) => [field, value as Value])))}
+          onRefuse={() => setRefused(true)}
+        >
           <dl className={css.rows}>
             {open.map(({ field: name, value, suggested }) => {
               const field = findField(collection, name)
@@ -43,14 +57,20 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
                   <div key={name} data-suggested-field={name}>
                     <dt>{label(field.label)}</dt>
                     <dd>
-                      <b data-urgent={value === true || undefined}>{valueText(schema, field, value as Value, language, t)}</b> <SuggestionMark score={suggested.score} /> {value !== false && <small>{label(suggested.why)}</small>}
+                      <b data-urgent={value === true || undefined}>
+                        {valueText(schema, field, value as Value, language, t)}
+                      </b>{' '}
+                      <SuggestionMark score={suggested.score} />{' '}
+                      {value !== false && <small>{label(suggested.why)}</small>}
                     </dd>
                   </div>
                 )
               )
             })}
           </dl>
-          {id !== undefined && open.some(({ field }) => field === petitions.topic) && <small>{t('ai.movesDeadline')}</small>}
+          {id !== undefined && open.some(({ field }) => field === petitions.topic) && (
+            <small>{t('ai.movesDeadline')}</small>
+          )}
           {sorting.elsewhere !== null && (
             <p>
               {t('ai.elsewhere')} <small>{label(sorting.elsewhere.why)}</small>
@@ -65,7 +85,12 @@ export function SortingSuggestion({ schema, collection, id, typed, onAccept }: P
 
 function useSorting(id: string | undefined, typed: Props['typed']): Sorting | undefined {
   const api = useApi()
-  const [asked] = useDebouncedValue(JSON.stringify(Object.fromEntries([petitions.text, petitions.topic, ...petitions.others].map((name) => [name, typed(name)]))), 300)
+  const [asked] = useDebouncedValue(
+    JSON.stringify(
+      Object.fromEntries([petitions.text, petitions.topic, ...petitions.others].map((name) => [name, typed(name)])),
+    ),
+    300,
+  )
   const values = JSON.parse(asked) as Record<string, string>
   const enabled = useSuggests('petition') && (values[petitions.text] ?? '').trim().split(/\s+/).length >= fewestWords
   const { data } = useQuery({
@@ -84,7 +109,8 @@ function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
     <Note tone="wait" title={t('ai.reported', { count: people })}>
       {earlier.map((task) => (
         <p key={task.id}>
-          <Link to={paths.record(task.collection, task.id)}>{task.about}</Link> <small>{[task.who, task.status && label(task.status)].filter(Boolean).join(' · ')}</small>
+          <Link to={paths.record(task.collection, task.id)}>{task.about}</Link>{' '}
+          <small>{[task.who, task.status && label(task.status)].filter(Boolean).join(' · ')}</small>
         </p>
       ))}
     </Note>
@@ -96,10 +122,18 @@ export function SavedSorting({ record, ...pack }: CollectionProps & { record: Re
   const { t } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
-  const save = useMutation({ mutationFn: (values: Values) => api.change(record.collection, record.id, { version: record.version, values }), onSuccess: accept })
+  const save = useMutation({
+    mutationFn: (values: Values) => api.change(record.collection, record.id, { version: record.version, values }),
+    onSuccess: accept,
+  })
   return (
     <>
-      <SortingSuggestion {...pack} id={record.id} typed={(name) => String(record.values[name] ?? '')} onAccept={(values) => !save.isPending && save.mutate(values)} />
+      <SortingSuggestion
+        {...pack}
+        id={record.id}
+        typed={(name) => String(record.values[name] ?? '')}
+        onAccept={(values) => !save.isPending && save.mutate(values)}
+      />
       {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
     </>
   )

@@ -8,14 +8,31 @@ import css from './ai.module.css'
 /** The mark alone, for a row of a list. */
 export function SuggestionMark({ score }: { score?: number | undefined }) {
   const { t } = useWords()
-  const sureness = score === undefined ? '' : ` · ${t(score >= 0.8 ? 'ai.sure' : score >= 0.4 ? 'ai.likely' : 'ai.unsure')}`
+  const sureness =
+    score === undefined ? '' : ` · ${t(score >= 0.8 ? 'ai.sure' : score >= 0.4 ? 'ai.likely' : 'ai.unsure')}`
   return <span className={css.mark}>{t('ai.mark') + sureness}</span>
 }
 
-type Props = { score?: number | undefined; why?: Label | undefined; onAccept: () => void; onRefuse: () => void; acceptKey?: string; unmarked?: boolean; children: ReactNode }
+type Props = {
+  score?: number | undefined
+  why?: Label | undefined
+  onAccept: () => void
+  onRefuse: () => void
+  acceptKey?: string
+  unmarked?: boolean
+  children: ReactNode
+}
 
 /** Alt+Enter accepts and Esc refuses, wherever the cursor is. Of several, the last on the page gets the key. `unmarked`: each of its rows has a mark of its own. */
-export function Suggested({ score, why, onAccept, onRefuse, acceptKey = 'Alt+Enter', unmarked = false, children }: Props) {
+export function Suggested({
+  score,
+  why,
+  onAccept,
+  onRefuse,
+  acceptKey = 'Alt+Enter',
+  unmarked = false,
+  children,
+}: Props) {
   const { t, label } = useWords()
   const box = useRef<HTMLDivElement>(null)
   const onKey = useEffectEvent((event: KeyboardEvent) => {

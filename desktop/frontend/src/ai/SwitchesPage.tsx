@@ -15,7 +15,10 @@ export function SwitchesPage() {
   const client = useQueryClient()
   const { register, record, error, known, isOn } = useSwitches()
   const turn = useMutation({
-    mutationFn: (values: Record<string, boolean>) => (record === undefined ? api.create(switchesRegister, values) : api.change(switchesRegister, record.id, { version: record.version, values })),
+    mutationFn: (values: Record<string, boolean>) =>
+      record === undefined
+        ? api.create(switchesRegister, values)
+        : api.change(switchesRegister, record.id, { version: record.version, values }),
     onSettled: () => client.invalidateQueries(),
   })
   const delays = useDelays([])
@@ -24,19 +27,28 @@ export function SwitchesPage() {
     <Part title={t('settings.suggestions')} hint={t('settings.suggestionsHint')}>
       {problem !== null && <ProblemNote error={problem} />}
       <div className={css.switches}>
-        {register?.fields.filter(({ name }) => Object.values<string>(fields).includes(name)).map((field) => (
-          <Checkbox
-            key={field.name}
-            role="switch"
-            disabled={!known}
-            label={label(field.label)}
-            description={[field.hint && label(field.hint), field.name === fields.late && delays && (delays.silent === null ? t('ai.late.learned') : label(delays.silent))].filter(Boolean).join('. ')}
-            checked={isOn(field.name)}
-            onChange={(event) => {
-              if (!turn.isPending) turn.mutate({ [field.name]: event.currentTarget.checked })
-            }}
-          />
-        ))}
+        {register?.fields
+          .filter(({ name }) => Object.values<string>(fields).includes(name))
+          .map((field) => (
+            <Checkbox
+              key={field.name}
+              role="switch"
+              disabled={!known}
+              label={label(field.label)}
+              description={[
+                field.hint && label(field.hint),
+                field.name === fields.late &&
+                  delays &&
+                  (delays.silent === null ? t('ai.late.learned') : label(delays.silent)),
+              ]
+                .filter(Boolean)
+                .join('. ')}
+              checked={isOn(field.name)}
+              onChange={(event) => {
+                if (!turn.isPending) turn.mutate({ [field.name]: event.currentTarget.checked })
+              }}
+            />
+          ))}
       </div>
     </Part>
   )

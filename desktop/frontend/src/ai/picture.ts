@@ -7,7 +7,10 @@ const largestFile = 50 << 20
 async function firstPicture(file: Blob): Promise<Blob> {
   const bytes = new Uint8Array(await file.arrayBuffer())
   if (new TextDecoder().decode(bytes.subarray(0, 5)) !== '%PDF-') return file
-  const at = bytes.findIndex((byte, i) => byte === 0xff && bytes[i + 1] === 0xd8 && bytes[i + 2] === 0xff && (bytes[i - 1] === 10 || bytes[i - 1] === 13))
+  const at = bytes.findIndex(
+    (byte, i) =>
+      byte === 0xff && bytes[i + 1] === 0xd8 && bytes[i + 2] === 0xff && (bytes[i - 1] === 10 || bytes[i - 1] === 13),
+  )
   return at < 0 ? file : file.slice(at, file.size, 'image/jpeg')
 }
 

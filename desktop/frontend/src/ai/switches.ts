@@ -4,13 +4,26 @@ import { useSchema, useSearchPage } from '../api/queries'
 export const switchesRegister = 'suggestions'
 
 /** The switch of each task. */
-export const fields = { procedure: 'ThuTuc', accents: 'ThemDau', petition: 'PhanAnh', paper: 'DocGiay', late: 'NguyCoTre', ask: 'HoiBangLoi' } as const
+export const fields = {
+  procedure: 'ThuTuc',
+  accents: 'ThemDau',
+  petition: 'PhanAnh',
+  paper: 'DocGiay',
+  late: 'NguyCoTre',
+  ask: 'HoiBangLoi',
+} as const
 
 export function useSwitches() {
   const register = useSchema().data?.collections.find(({ id }) => id === switchesRegister)
   const { data, error } = useSearchPage(switchesRegister, { limit: 1 }, register !== undefined)
   const record = data?.items[0]
-  return { register, record, error, known: data !== undefined, isOn: (field: string) => data !== undefined && record?.values[field] !== false }
+  return {
+    register,
+    record,
+    error,
+    known: data !== undefined,
+    isOn: (field: string) => data !== undefined && record?.values[field] !== false,
+  }
 }
 
 /** False until the node has answered. */

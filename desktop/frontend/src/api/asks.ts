@@ -22,18 +22,25 @@ type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Respon
 const one = (id: string) => ({ params: { path: { id } } })
 
 export const asksApi = (client: Client<paths>, run: Run) => ({
-  provinceAsks: (commune: string) => run<Asks>(client.GET('/api/v0/province/asks', { params: { query: commune === '' ? {} : { commune } } })),
+  provinceAsks: (commune: string) =>
+    run<Asks>(client.GET('/api/v0/province/asks', { params: { query: commune === '' ? {} : { commune } } })),
   provinceAsk: (id: string) => run<Ask>(client.GET('/api/v0/province/asks/{id}', one(id))),
   askOffices: (body: Schemas['AskOrder']) => run<Ask>(client.POST('/api/v0/province/asks', { body })),
   withdrawAsk: (id: string) => run<undefined>(client.DELETE('/api/v0/province/asks/{id}', one(id))),
-  answerHelp: (id: string, text: string) => run<undefined>(client.PUT('/api/v0/province/help/{id}', { ...one(id), body: { text } })),
+  answerHelp: (id: string, text: string) =>
+    run<undefined>(client.PUT('/api/v0/province/help/{id}', { ...one(id), body: { text } })),
   officeAsks: () => run<Asks>(client.GET('/api/v0/asks')),
-  replyToProvince: (id: string, text: string) => run<undefined>(client.POST('/api/v0/asks/{id}/replies', { ...one(id), body: { text } })),
+  replyToProvince: (id: string, text: string) =>
+    run<undefined>(client.POST('/api/v0/asks/{id}/replies', { ...one(id), body: { text } })),
   askHelp: (text: string, page: string) => run<undefined>(client.POST('/api/v0/help', { body: { text, page } })),
   readHelp: (id: string) => run<undefined>(client.POST('/api/v0/help/{id}/read', one(id))),
   rules: () => run<Rules>(client.GET('/api/v0/rules')),
   seeRules: () => run<undefined>(client.POST('/api/v0/rules/seen')),
-  tryRule: (rule: RuleDraft, example: RuleExample) => run<RuleTrial>(client.POST('/api/v0/province/rules/try', { body: { rule, example } })),
+  tryRule: (rule: RuleDraft, example: RuleExample) =>
+    run<RuleTrial>(client.POST('/api/v0/province/rules/try', { body: { rule, example } })),
   sendRule: (body: RuleDraft) => run<{ id: string }>(client.POST('/api/v0/province/rules', { body })),
-  endRule: (id: string, until: string | null) => run<undefined>(client.POST('/api/v0/province/rules/{id}/end', { ...one(id), body: until === null ? {} : { until } })),
+  endRule: (id: string, until: string | null) =>
+    run<undefined>(
+      client.POST('/api/v0/province/rules/{id}/end', { ...one(id), body: until === null ? {} : { until } }),
+    ),
 })

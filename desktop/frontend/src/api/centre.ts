@@ -9,5 +9,6 @@ export type Cover = Schemas['OverviewCover']
 
 export const centreCalls = (client: Client<paths>, run: Run) => ({
   forCentre: () => run<CentreList>(client.GET('/api/v0/province/centre')),
-  sendToCentre: (marks: string[]) => run<Schemas['SentUp']>(client.POST('/api/v0/province/centre', { body: { marks } })),
+  sendToCentre: (marks: string[]) =>
+    run<Schemas['SentUp']>(client.POST('/api/v0/province/centre', { body: { marks } })),
 })

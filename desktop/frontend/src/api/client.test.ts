@@ -4,7 +4,10 @@ import { asProblem, errorsByField, Problem, problemFrom } from './problem'
 import { readSession, takeSignInCode, writeSession } from './session'
 
 const json = (status: number, body: unknown) =>
-  new Response(status === 204 ? null : JSON.stringify(body), { status, headers: { 'Content-Type': status < 400 ? 'application/json' : 'application/problem+json' } })
+  new Response(status === 204 ? null : JSON.stringify(body), {
+    status,
+    headers: { 'Content-Type': status < 400 ? 'application/json' : 'application/problem+json' },
+  })
 
 function apiOver(answer: (request: Request) => Response | Promise<Response>) {
   const requests: Request[] = []
@@ -13,12 +16,19 @@ function apiOver(answer: (request: Request) => Response | Promise<Response>) {
     requests.push(request.clone())
     return Promise.resolve(answer(request))
   }
-  return { api: createApi({ baseUrl: 'http://node.test', fetch, language: () => 'en', onSignedOut }), requests, onSignedOut }
+  return {
+    api: createApi({ baseUrl: 'http://node.test', fetch, language: () => 'en', onSignedOut }),
+    requests,
+    onSignedOut,
+  }
 }
 
-const failure = (call: Promise<unknown>) => call.then(() => Promise.reject(new Error('it should have failed')), asProblem)
+const failure = (call: Promise<unknown>) =>
+  call.then(() => Promise.reject(new Error('it should have failed')), asProblem)
 
-beforeEach(() => writeSession({ secret: 'tag.secret', officer: { id: 'o1', name: 'Hòa' }, passwordSet: true, byCode: false }))
+beforeEach(() =>
+  writeSession({ secret: 'tag.secret', officer: { id: 'o1', name: 'Hòa' }, passwordSet: true, byCode: false }),
+)
 
 describe('the client', () => {
   it('sends the session, the language, and the version that the form was opened on', async () => {
@@ -33,7 +43,12 @@ describe('the client', () => {
   })
 
   it('throws problem details with their code, sentence and fields', async () => {
-    const body = { status: 422, code: 'invalid', detail: 'Chưa lưu được.', errors: [{ location: 'values.Ten', message: 'quá dài' }] }
+    const body = {
+      status: 422,
+      code: 'invalid',
+      detail: 'Chưa lưu được.',
+      errors: [{ location: 'values.Ten', message: 'quá dài' }],
+    }
     const problem = await failure(apiOver(() => json(422, body)).api.create('boats', {}))
     expect(problem).toMatchObject({ code: 'invalid', status: 422, detail: 'Chưa lưu được.' })
     expect(errorsByField(problem).fields).toEqual({ Ten: 'quá dài' })
@@ -86,7 +101,10 @@ describe('problems', () => {
       { location: 'values.Ten', message: 'c' },
       { location: 'version', message: 'd' },
     ]
-    expect(errorsByField(new Problem('invalid', 422, '', errors))).toEqual({ fields: { Ten: 'a c', DoTheo: 'b' }, others: ['d'] })
+    expect(errorsByField(new Problem('invalid', 422, '', errors))).toEqual({
+      fields: { Ten: 'a c', DoTheo: 'b' },
+      others: ['d'],
+    })
   })
 })
 

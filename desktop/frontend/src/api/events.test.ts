@@ -66,7 +66,17 @@ it('gives up a connection that has gone silent', async () => {
   const stop = new AbortController()
   accept()
   void follow(
-    { ...stream, fetch: (_, init) => Promise.resolve(new Response(new ReadableStream({ start: (c) => init?.signal?.addEventListener('abort', () => c.error(new Error('aborted'))) }))) },
+    {
+      ...stream,
+      fetch: (_, init) =>
+        Promise.resolve(
+          new Response(
+            new ReadableStream({
+              start: (c) => init?.signal?.addEventListener('abort', () => c.error(new Error('aborted'))),
+            }),
+          ),
+        ),
+    },
     stop.signal,
   )
   await vi.advanceTimersByTimeAsync(39_000)

@@ -27,15 +27,24 @@ export type Question = { period?: string; commune?: string; by?: Dimension; key?
 export type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
 
 export const figureCalls = (client: Client<paths>, run: Run) => ({
-  figureSet: (id: string, query: Question) => run<Board>(client.GET('/api/v0/overview/sets/{id}', { params: { path: { id }, query } })),
-  explainFigure: (id: string, query: Question) => run<Explanation>(client.GET('/api/v0/figures/{id}', { params: { path: { id }, query } })),
-  figureRows: (id: string, query: Question & { skip: number; limit: number }) => run<LeaderRows>(client.GET('/api/v0/figures/{id}/rows', { params: { path: { id }, query } })),
+  figureSet: (id: string, query: Question) =>
+    run<Board>(client.GET('/api/v0/overview/sets/{id}', { params: { path: { id }, query } })),
+  explainFigure: (id: string, query: Question) =>
+    run<Explanation>(client.GET('/api/v0/figures/{id}', { params: { path: { id }, query } })),
+  figureRows: (id: string, query: Question & { skip: number; limit: number }) =>
+    run<LeaderRows>(client.GET('/api/v0/figures/{id}/rows', { params: { path: { id }, query } })),
   figuresByCommune: (figures: string[], period: string) =>
-    run<CommuneFigures[]>(client.GET('/api/v0/overview/communes', { params: { query: { figures: [figures.join(',')], period } } })),
-  leaderRows: (of: 'overdue' | 'approvals', limit: number) => run<LeaderRows>(client.GET(`/api/v0/overview/${of}`, { params: { query: { limit } } })),
-  directives: (limit: number) => run<Schemas['DirectiveList']>(client.GET('/api/v0/directives', { params: { query: { limit } } })),
+    run<CommuneFigures[]>(
+      client.GET('/api/v0/overview/communes', { params: { query: { figures: [figures.join(',')], period } } }),
+    ),
+  leaderRows: (of: 'overdue' | 'approvals', limit: number) =>
+    run<LeaderRows>(client.GET(`/api/v0/overview/${of}`, { params: { query: { limit } } })),
+  directives: (limit: number) =>
+    run<Schemas['DirectiveList']>(client.GET('/api/v0/directives', { params: { query: { limit } } })),
   directive: (id: string) => run<Directive>(client.GET('/api/v0/directives/{id}', { params: { path: { id } } })),
-  previewDirective: (body: DirectiveDraft) => run<Schemas['DirectivesPreview']>(client.POST('/api/v0/directives/preview', { body })),
+  previewDirective: (body: DirectiveDraft) =>
+    run<Schemas['DirectivesPreview']>(client.POST('/api/v0/directives/preview', { body })),
   issueDirective: (body: DirectiveDraft) => run<Directive>(client.POST('/api/v0/directives', { body })),
-  stepDirective: (id: string, step: DirectiveStep) => run<Directive>(client.PATCH('/api/v0/directives/{id}', { params: { path: { id } }, body: { step } })),
+  stepDirective: (id: string, step: DirectiveStep) =>
+    run<Directive>(client.PATCH('/api/v0/directives/{id}', { params: { path: { id } }, body: { step } })),
 })

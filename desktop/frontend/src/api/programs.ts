@@ -25,7 +25,10 @@ export type Operation = {
   requestBody?: Content
   responses: Record<string, Content>
 }
-export type Description = { paths: Record<string, Record<string, Operation>>; components: { schemas: Record<string, Shape> } }
+export type Description = {
+  paths: Record<string, Record<string, Operation>>
+  components: { schemas: Record<string, Shape> }
+}
 
 export const descriptionPath = '/api/v0/openapi.json'
 
@@ -34,7 +37,8 @@ type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Respon
 export const programCalls = (client: Client<paths>, run: Run) => ({
   tokens: () => run<components['schemas']['Tokens']>(client.GET('/api/v0/office/tokens')),
   makeToken: (body: TokenScope) => run<{ secret: string }>(client.POST('/api/v0/office/tokens', { body })),
-  revokeToken: (name: string) => run<undefined>(client.DELETE('/api/v0/office/tokens/{name}', { params: { path: { name } } })),
+  revokeToken: (name: string) =>
+    run<undefined>(client.DELETE('/api/v0/office/tokens/{name}', { params: { path: { name } } })),
   // The description doesn't list itself, so it borrows the type of a path without parameters.
   description: () => run<Description>(client.GET(descriptionPath as '/api/v0/node')),
 })

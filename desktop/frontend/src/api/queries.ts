@@ -22,7 +22,13 @@ export function createQueryClient(): QueryClient {
   return new QueryClient({
     defaultOptions: {
       // 'always': the browser's idea of being offline says nothing about the node beside it.
-      queries: { networkMode: 'always', retry: false, staleTime: 2_000, refetchInterval: ({ state }) => (state.error !== null && asProblem(state.error).code === 'unavailable' ? againMs : false) },
+      queries: {
+        networkMode: 'always',
+        retry: false,
+        staleTime: 2_000,
+        refetchInterval: ({ state }) =>
+          state.error !== null && asProblem(state.error).code === 'unavailable' ? againMs : false,
+      },
       mutations: { networkMode: 'always', retry: false },
     },
   })
@@ -45,7 +51,12 @@ export function useSticks(enabled = true) {
 
 export function useStick(path: string, enabled = true) {
   const api = useApi()
-  return useQuery({ queryKey: ['sticks', 'one', path], queryFn: () => api.stick(path), enabled, placeholderData: keepPreviousData })
+  return useQuery({
+    queryKey: ['sticks', 'one', path],
+    queryFn: () => api.stick(path),
+    enabled,
+    placeholderData: keepPreviousData,
+  })
 }
 
 export function useSwapStick() {
@@ -68,7 +79,11 @@ export function useRights(): { may: (right: Right) => boolean; roles: string[]; 
 export function useReadOnly(collection: Collection): boolean {
   const node = useNode().data
   const { may } = useRights()
-  return node?.read_only !== false || collection.kept_by !== undefined || !may(collection.place === 'settings' ? 'manage' : 'write')
+  return (
+    node?.read_only !== false ||
+    collection.kept_by !== undefined ||
+    !may(collection.place === 'settings' ? 'manage' : 'write')
+  )
 }
 
 export function useSchema() {
@@ -138,7 +153,11 @@ export function useToday(heap: Heap | null, limit: number, whose: Whose | null =
 /** What the officer, or anybody, is reminded of. */
 export function useReminders(everyone: boolean, limit: number) {
   const api = useApi()
-  return useQuery({ queryKey: ['records', 'reminders', everyone, limit], queryFn: () => api.reminders(everyone, limit), refetchInterval: minuteMs })
+  return useQuery({
+    queryKey: ['records', 'reminders', everyone, limit],
+    queryFn: () => api.reminders(everyone, limit),
+    refetchInterval: minuteMs,
+  })
 }
 
 export function useLinks(collection: string, id: string, enabled = true) {
@@ -157,7 +176,8 @@ export function useExistence(onDone: (record: Rec) => void) {
   const api = useApi()
   const accept = useAcceptRecord()
   return useMutation({
-    mutationFn: ({ to, of }: { to: 'remove' | 'restore'; of: { collection: string; id: string; version: string } }) => api[to](of.collection, of.id, of.version),
+    mutationFn: ({ to, of }: { to: 'remove' | 'restore'; of: { collection: string; id: string; version: string } }) =>
+      api[to](of.collection, of.id, of.version),
     onSuccess: (record) => {
       accept(record)
       onDone(record)

@@ -19,15 +19,26 @@ export function reportCalls(client: Client<paths>, run: Run) {
   const at = (id: string) => ({ params: { path: { id } } })
   return {
     reports: () => run<Report[]>(client.GET('/api/v0/reports')),
-    report: (id: string, query: Which) => run<ReportPage>(client.GET('/api/v0/reports/{id}', { params: { path: { id }, query } })),
-    reportWorkbook: (id: string, query: Which) => run<Blob>(client.GET('/api/v0/reports/{id}/workbook', { params: { path: { id }, query }, parseAs: 'blob' })),
-    reportRows: (id: string, cell: string, from: number) => run<Schemas['ReportRows']>(client.GET('/api/v0/reports/{id}/rows', { params: { path: { id }, query: { cell, from } } })),
-    fillReport: (id: string, body: ReportChange) => run<ReportPage>(client.PATCH('/api/v0/reports/{id}', { ...at(id), body })),
-    sendReport: (id: string, version: string, final: boolean) => run<ReportPage>(client.POST('/api/v0/reports/{id}/send', { ...at(id), body: { version, final } })),
+    report: (id: string, query: Which) =>
+      run<ReportPage>(client.GET('/api/v0/reports/{id}', { params: { path: { id }, query } })),
+    reportWorkbook: (id: string, query: Which) =>
+      run<Blob>(client.GET('/api/v0/reports/{id}/workbook', { params: { path: { id }, query }, parseAs: 'blob' })),
+    reportRows: (id: string, cell: string, from: number) =>
+      run<Schemas['ReportRows']>(
+        client.GET('/api/v0/reports/{id}/rows', { params: { path: { id }, query: { cell, from } } }),
+      ),
+    fillReport: (id: string, body: ReportChange) =>
+      run<ReportPage>(client.PATCH('/api/v0/reports/{id}', { ...at(id), body })),
+    sendReport: (id: string, version: string, final: boolean) =>
+      run<ReportPage>(client.POST('/api/v0/reports/{id}/send', { ...at(id), body: { version, final } })),
     remindReport: (id: string) => run<ReportPage>(client.POST('/api/v0/reports/{id}/remind', at(id))),
-    closeReport: (id: string, closed: boolean) => run<ReportPage>(client.PUT('/api/v0/reports/{id}/closed', { ...at(id), body: { closed } })),
-    previewReport: (body: Schemas['ReportTemplate']) => run<ReportPage>(client.POST('/api/v0/reports/preview', { body })),
-    requestReport: (body: Schemas['ReportOrder']) => run<Schemas['ReportBegun']>(client.POST('/api/v0/reports', { body })),
-    beginDisaster: (began: string, communes: string[]) => run<Schemas['ReportBegun']>(client.POST('/api/v0/reports/disaster', { body: { began, communes } })),
+    closeReport: (id: string, closed: boolean) =>
+      run<ReportPage>(client.PUT('/api/v0/reports/{id}/closed', { ...at(id), body: { closed } })),
+    previewReport: (body: Schemas['ReportTemplate']) =>
+      run<ReportPage>(client.POST('/api/v0/reports/preview', { body })),
+    requestReport: (body: Schemas['ReportOrder']) =>
+      run<Schemas['ReportBegun']>(client.POST('/api/v0/reports', { body })),
+    beginDisaster: (began: string, communes: string[]) =>
+      run<Schemas['ReportBegun']>(client.POST('/api/v0/reports/disaster', { body: { began, communes } })),
   }
 }

@@ -18,5 +18,6 @@ type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Respon
 export const roadmapCalls = (client: Client<paths>, run: Run) => ({
   roadmap: () => run<Roadmap>(client.GET('/api/v0/province/roadmap')),
   steerRoadmap: (body: RoadmapOrder) => run<undefined>(client.POST('/api/v0/province/roadmap', { body })),
-  tellTrouble: (id: string, text: string) => run<undefined>(client.PUT('/api/v0/roadmap/{id}/trouble', { params: { path: { id } }, body: { text } })),
+  tellTrouble: (id: string, text: string) =>
+    run<undefined>(client.PUT('/api/v0/roadmap/{id}/trouble', { params: { path: { id } }, body: { text } })),
 })

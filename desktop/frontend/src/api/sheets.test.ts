@@ -19,5 +19,7 @@ it('puts a file together however its lines arrive', async () => {
 
 it('gives no file when the node fails or is gone midway', async () => {
   await expect(readLines(inBytes(begun), vi.fn())).rejects.toMatchObject({ code: 'unreachable' })
-  await expect(readLines(inBytes(`${begun}{"problem":{"status":422,"detail":"hỏng"}}\n`), vi.fn())).rejects.toMatchObject({ detail: 'hỏng' })
+  await expect(
+    readLines(inBytes(`${begun}{"problem":{"status":422,"detail":"hỏng"}}\n`), vi.fn()),
+  ).rejects.toMatchObject({ detail: 'hỏng' })
 })

@@ -32,7 +32,10 @@ type Line<Result> = { line?: Schemas['Piece']; result?: Result; problem?: { stat
 type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
 
 /** An answer that ends without a result is a failure: half a file must not be saved. */
-export async function readLines<Result>(body: ReadableStream<Uint8Array>, onProgress: Watch['onProgress']): Promise<Made<Result>> {
+export async function readLines<Result>(
+  body: ReadableStream<Uint8Array>,
+  onProgress: Watch['onProgress'],
+): Promise<Made<Result>> {
   const reader = body.getReader()
   const decoder = new TextDecoder()
   const pieces: BlobPart[] = []
@@ -58,11 +61,30 @@ export function sheetCalls(client: Client<paths>, run: Run) {
     headers: { 'Content-Type': 'application/octet-stream' },
   })
   return {
-    lookAtFile: (c: string, file: File, choices: Choices) => run<Preview>(client.POST('/api/v0/collections/{c}/import/look', upload(c, file, choices, true))),
+    lookAtFile: (c: string, file: File, choices: Choices) =>
+      run<Preview>(client.POST('/api/v0/collections/{c}/import/look', upload(c, file, choices, true))),
     importFile: async (c: string, file: File, choices: Choices, dry: boolean, { signal, onProgress }: Watch) =>
-      readLines<ImportReport>(await run(client.POST('/api/v0/collections/{c}/import', { ...upload(c, file, choices, dry), parseAs: 'stream', signal })), onProgress),
-    exportList: async (c: string, body: { search: Search; columns: string[]; format: Format; english: boolean }, { signal, onProgress }: Watch) =>
-      readLines<Written>(await run(client.POST('/api/v0/collections/{c}/export', { params: { path: { c } }, body, parseAs: 'stream', signal })), onProgress),
+      readLines<ImportReport>(
+        await run(
+          client.POST('/api/v0/collections/{c}/import', {
+            ...upload(c, file, choices, dry),
+            parseAs: 'stream',
+            signal,
+          }),
+        ),
+        onProgress,
+      ),
+    exportList: async (
+      c: string,
+      body: { search: Search; columns: string[]; format: Format; english: boolean },
+      { signal, onProgress }: Watch,
+    ) =>
+      readLines<Written>(
+        await run(
+          client.POST('/api/v0/collections/{c}/export', { params: { path: { c } }, body, parseAs: 'stream', signal }),
+        ),
+        onProgress,
+      ),
     exportTable: async (body: Table & { title: string; format: Format }, { signal, onProgress }: Watch) =>
       readLines<Written>(await run(client.POST('/api/v0/export', { body, parseAs: 'stream', signal })), onProgress),
   }

@@ -12,6 +12,7 @@ type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Respon
 
 export const submissionCalls = (client: Client<paths>, run: Run) => ({
   submissions: () => run<Submissions>(client.GET('/api/v0/submissions')),
-  prepareSubmissions: (dossiers: string[], absent: boolean) => run<undefined>(client.POST('/api/v0/submissions', { body: { dossiers, absent } })),
+  prepareSubmissions: (dossiers: string[], absent: boolean) =>
+    run<undefined>(client.POST('/api/v0/submissions', { body: { dossiers, absent } })),
   setSubmissions: (body: SubmitSettings) => run<undefined>(client.PUT('/api/v0/province/submissions', { body })),
 })

@@ -13,9 +13,12 @@ type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Respon
 
 export function suggestionCalls(client: Client<paths>, run: Run) {
   return {
-    sorting: (body: { id?: string; values: Record<string, string> }, signal: AbortSignal) => run<Sorting>(client.POST('/api/v0/suggestions/petition', { body, signal })),
-    delays: (records: Schemas['RecordRef'][]) => run<Delays>(client.POST('/api/v0/suggestions/late', { body: { records } })),
+    sorting: (body: { id?: string; values: Record<string, string> }, signal: AbortSignal) =>
+      run<Sorting>(client.POST('/api/v0/suggestions/petition', { body, signal })),
+    delays: (records: Schemas['RecordRef'][]) =>
+      run<Delays>(client.POST('/api/v0/suggestions/late', { body: { records } })),
     /** A picture is a JPEG or PNG file in base64. */
-    readPaper: (body: { text: string } | { picture: string }) => run<PaperField[]>(client.POST('/api/v0/suggestions/paper', { body })),
+    readPaper: (body: { text: string } | { picture: string }) =>
+      run<PaperField[]>(client.POST('/api/v0/suggestions/paper', { body })),
   }
 }

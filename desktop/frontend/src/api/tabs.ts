@@ -5,7 +5,12 @@
  * Runs `hold` in one of the tabs that share a name, and in the next when that one goes. Every tab hears
  * what it tells: bare words, so that each tab reads with its own session what it may.
  */
-export async function inOneTab(name: string, hear: (word: string) => void, hold: (tell: (word: string) => void) => Promise<void>, signal: AbortSignal): Promise<void> {
+export async function inOneTab(
+  name: string,
+  hear: (word: string) => void,
+  hold: (tell: (word: string) => void) => Promise<void>,
+  signal: AbortSignal,
+): Promise<void> {
   // Only pages from this machine and behind HTTPS have locks. Elsewhere each tab in view holds its own.
   if (!('locks' in navigator)) return hold(hear)
   const others = new BroadcastChannel(name)

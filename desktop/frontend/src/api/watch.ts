@@ -13,8 +13,10 @@ type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Respon
 
 export const watchCalls = (client: Client<paths>, run: Run) => ({
   announce: (body: Notice) => run<undefined>(client.POST('/api/v0/province/notices', { body })),
-  withdrawNotice: (id: string) => run<undefined>(client.DELETE('/api/v0/province/notices/{id}', { params: { path: { id } } })),
-  setSite: (commune: string, body: Site) => run<undefined>(client.PUT('/api/v0/province/sites/{commune}', { params: { path: { commune } }, body })),
+  withdrawNotice: (id: string) =>
+    run<undefined>(client.DELETE('/api/v0/province/notices/{id}', { params: { path: { id } } })),
+  setSite: (commune: string, body: Site) =>
+    run<undefined>(client.PUT('/api/v0/province/sites/{commune}', { params: { path: { commune } }, body })),
   importSites: (file: File) =>
     run<Schemas['SitesImported']>(
       client.POST('/api/v0/province/sites', {
@@ -23,7 +25,10 @@ export const watchCalls = (client: Client<paths>, run: Run) => ({
         headers: { 'Content-Type': 'application/octet-stream' },
       }),
     ),
-  reportLost: (device: string, lost: boolean) => run<undefined>(client.PUT('/api/v0/province/machines/{device}/lost', { params: { path: { device } }, body: { lost } })),
+  reportLost: (device: string, lost: boolean) =>
+    run<undefined>(
+      client.PUT('/api/v0/province/machines/{device}/lost', { params: { path: { device } }, body: { lost } }),
+    ),
   alarms: () => run<Alarms>(client.GET('/api/v0/province/alarms')),
   setAlarms: (body: Channels) => run<undefined>(client.PUT('/api/v0/province/alarms', { body })),
   testAlarms: () => run<undefined>(client.POST('/api/v0/province/alarms/test')),

@@ -26,7 +26,13 @@ export function HelpDialog({ opened, close }: { opened: boolean; close: () => vo
   const hint = useTickHint()
   const ticks = useTicks()
   return (
-    <Modal opened={opened} onClose={close} title={t('help.title')} size="lg" closeButtonProps={{ 'aria-label': t('app.close') }}>
+    <Modal
+      opened={opened}
+      onClose={close}
+      title={t('help.title')}
+      size="lg"
+      closeButtonProps={{ 'aria-label': t('app.close') }}
+    >
       <dl className={css.help}>
         {keys.map(([key, name]) => (
           <div key={name}>

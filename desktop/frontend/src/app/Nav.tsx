@@ -70,7 +70,9 @@ function Officer({ onHelp, inSettings }: { onHelp: () => void; inSettings: boole
         </Menu.Target>
         <Menu.Dropdown>
           {may('manage') && <Menu.Item onClick={() => navigate(paths.settings)}>{t('other.settings')}</Menu.Item>}
-          <Menu.Item onClick={askPassword}>{session.passwordSet ? t('header.changePassword') : t('header.setPassword')}</Menu.Item>
+          <Menu.Item onClick={askPassword}>
+            {session.passwordSet ? t('header.changePassword') : t('header.setPassword')}
+          </Menu.Item>
           <Menu.Item onClick={onHelp} rightSection={<kbd>?</kbd>}>
             {t('app.help')}
           </Menu.Item>

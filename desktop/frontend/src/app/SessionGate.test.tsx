@@ -26,7 +26,11 @@ function Page() {
 
 const rest = { by_code: false, roles: [], rights: [] }
 
-async function gate(first: Phase, signIn = vi.fn(() => Promise.resolve({ secret: 's2', officer: hoa, password_set: true, ...rest })), code: string | null = null) {
+async function gate(
+  first: Phase,
+  signIn = vi.fn(() => Promise.resolve({ secret: 's2', officer: hoa, password_set: true, ...rest })),
+  code: string | null = null,
+) {
   const api = fakeApi({ signIn, officers: () => Promise.resolve([hoa, pao]) })
   await draw(
     <SessionGate api={api} first={first} code={code} onSignedOut={(listener) => (expire = listener)}>
@@ -56,13 +60,19 @@ it('takes the whole link where a code is asked for, and says that opening it her
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
   act(expire)
   expect(screen.getByText(/mở nó trong thẻ này thì mất/)).toBeDefined()
-  await userEvent.type(await screen.findByLabelText('Hoặc mã, đường dẫn một lần'), ' http://127.0.0.1:4701/#code=AAAA-BBBB-CCCC {Enter}')
+  await userEvent.type(
+    await screen.findByLabelText('Hoặc mã, đường dẫn một lần'),
+    ' http://127.0.0.1:4701/#code=AAAA-BBBB-CCCC {Enter}',
+  )
   await waitFor(() => expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang'))
   expect(signIn).toHaveBeenCalledExactlyOnceWith({ code: 'AAAA-BBBB-CCCC' })
 })
 
 it('gives nothing of it to another officer', async () => {
-  await gate({ kind: 'in', session }, vi.fn(() => Promise.resolve({ secret: 's3', officer: pao, password_set: true, ...rest })))
+  await gate(
+    { kind: 'in', session },
+    vi.fn(() => Promise.resolve({ secret: 's3', officer: pao, password_set: true, ...rest })),
+  )
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
   act(expire)
   await userEvent.type(await screen.findByLabelText('Mật khẩu'), 'x{Enter}')

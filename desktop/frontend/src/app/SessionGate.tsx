@@ -41,7 +41,12 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   }, [onSignedOut])
 
   const enter = ({ signedIn }: Entry) => {
-    const session = { secret: signedIn.secret, officer: signedIn.officer, passwordSet: signedIn.password_set, byCode: signedIn.by_code }
+    const session = {
+      secret: signedIn.secret,
+      officer: signedIn.officer,
+      passwordSet: signedIn.password_set,
+      byCode: signedIn.by_code,
+    }
     writeSession(session)
     if (phase.kind === 'expired' && phase.session.officer.id === session.officer.id) void client.invalidateQueries()
     else {
@@ -81,7 +86,12 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
     })
   }
 
-  const setup = useQuery({ queryKey: ['setup'], queryFn: api.setupNeeded, enabled: phase.kind === 'out' && code === null, staleTime: Infinity })
+  const setup = useQuery({
+    queryKey: ['setup'],
+    queryFn: api.setupNeeded,
+    enabled: phase.kind === 'out' && code === null,
+    staleTime: Infinity,
+  })
   const [secret] = useState(() => setupSecret(location))
   const founded = (signedIn: SignedIn) => {
     history.replaceState(null, '', location.pathname)
@@ -95,9 +105,13 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   }
 
   const known = phase.kind === 'out' ? null : phase.session
-  const control = useMemo(() => (known === null ? null : { session: known, signOut, lock, askPassword: () => setAsking(true) }), [known, signOut, lock])
+  const control = useMemo(
+    () => (known === null ? null : { session: known, signOut, lock, askPassword: () => setAsking(true) }),
+    [known, signOut, lock],
+  )
   if (phase.kind === 'out' && setup.isLoading) return null // one answer of this machine's: no page flashes by
-  if (phase.kind === 'out' && setup.data === true) return <SetupPage api={api} secret={secret} onFounded={founded} onJoined={joined} />
+  if (phase.kind === 'out' && setup.data === true)
+    return <SetupPage api={api} secret={secret} onFounded={founded} onJoined={joined} />
   return (
     <>
       {phase.kind !== 'in' && (
@@ -105,10 +119,20 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
       )}
       {control !== null && (
         <SessionProvider value={control}>
-          <div key={control.session.officer.id} hidden={phase.kind === 'expired'} inert={phase.kind === 'expired'} style={{ height: '100%' }}>
+          <div
+            key={control.session.officer.id}
+            hidden={phase.kind === 'expired'}
+            inert={phase.kind === 'expired'}
+            style={{ height: '100%' }}
+          >
             {children}
           </div>
-          <PasswordDialog opened={asking && phase.kind === 'in'} passwordSet={control.session.passwordSet && !control.session.byCode} onDone={passwordWasSet} onLater={() => setAsking(false)} />
+          <PasswordDialog
+            opened={asking && phase.kind === 'in'}
+            passwordSet={control.session.passwordSet && !control.session.byCode}
+            onDone={passwordWasSet}
+            onLater={() => setAsking(false)}
+          />
         </SessionProvider>
       )}
     </>

@@ -53,7 +53,11 @@ export function Shell() {
   const bar = useSeat() === 'leader' ? paths.today : paths.home
   const live = useLiveUpdates()
   useCentreWords()
-  useShortcuts({ '?': () => setHelp(true), i: () => navigate(paths.inbox), ...(searched.includes(route.page) ? {} : { '/': () => navigate(bar) }) })
+  useShortcuts({
+    '?': () => setHelp(true),
+    i: () => navigate(paths.inbox),
+    ...(searched.includes(route.page) ? {} : { '/': () => navigate(bar) }),
+  })
   useEffect(() => {
     // In braces: newer browsers return a promise from scrollTo, which is no clean-up function.
     document.getElementById('main')?.scrollTo(0, 0)
@@ -114,19 +118,23 @@ function RoutedPage({ route }: { route: Route }) {
   if (route.page === 'roadmap') return node.data?.role === 'province' ? <RoadmapPage /> : <OfficeRoadmap />
   if (route.page === 'rules') return <RulesPage schema={schema.data} />
   if (route.page === 'home' && hasToday === null) return <Reading />
-  if (route.page === 'home' && hasToday === true) return <TodayPage key={route.heap} schema={schema.data} heap={route.heap ?? null} />
+  if (route.page === 'home' && hasToday === true)
+    return <TodayPage key={route.heap} schema={schema.data} heap={route.heap ?? null} />
   if (route.page === 'person') return <PersonPage key={route.id} schema={schema.data} {...route} />
   if (route.page === 'portalList') return <OfficialListPage schema={schema.data} />
   if (route.page === 'portal') return <CopyPage key={route.of?.id} schema={schema.data} first={route.of} />
-  const name = 'collection' in route ? route.collection : route.page === 'home' ? schema.data.collections[0]?.id : undefined
+  const name =
+    'collection' in route ? route.collection : route.page === 'home' ? schema.data.collections[0]?.id : undefined
   const collection = schema.data.collections.find((known) => known.id === name)
   if (collection === undefined) return route.page === 'home' ? <KpiPage /> : <NotFound />
   const common = { schema: schema.data, collection }
-  if (collection.kept_by === 'directives') return route.page === 'record' ? <DirectivePage key={route.id} {...common} id={route.id} /> : <DirectivesPage />
+  if (collection.kept_by === 'directives')
+    return route.page === 'record' ? <DirectivePage key={route.id} {...common} id={route.id} /> : <DirectivesPage />
   if (route.page === 'new' && node.data?.read_only === false) return <NewPage key={collection.id} {...common} />
   if (route.page === 'import' && node.data?.read_only === false) return <ImportPage key={collection.id} {...common} />
   if (route.page === 'record') return <RecordPage key={route.id} {...common} id={route.id} editing={route.editing} />
-  if (route.page === 'list' && collection.copies !== null) return <CopiesPage key={collection.id} {...common} fields={collection.copies} />
+  if (route.page === 'list' && collection.copies !== null)
+    return <CopiesPage key={collection.id} {...common} fields={collection.copies} />
   return <ListPage key={collection.id} {...common} />
 }
 

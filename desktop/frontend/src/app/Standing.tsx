@@ -31,14 +31,31 @@ export function Standing({ node }: { node: NodeState }) {
   const refusal = refusalOf(node, t)
   const { count, oldest_ms: oldest, carried } = node.unsent
   const last = Math.max(0, ...node.peers.map((peer) => peer.last_contact_ms ?? 0))
-  const aged = oldest !== null && now !== null && now - oldest >= oldMs ? ` ${t('standing.oldest', { age: ageText(oldest, now, t) })}` : ''
-  const onTheWay = carried.length === 0 ? '' : ` ${t('header.carriedBy', { who: carried.map(({ name }) => name).join(', ') })}`
-  const alone = line === 'none' || node.role === 'province' || (node.province === '' && !node.peers.some(({ role }) => role === 'province'))
+  const aged =
+    oldest !== null && now !== null && now - oldest >= oldMs
+      ? ` ${t('standing.oldest', { age: ageText(oldest, now, t) })}`
+      : ''
+  const onTheWay =
+    carried.length === 0 ? '' : ` ${t('header.carriedBy', { who: carried.map(({ name }) => name).join(', ') })}`
+  const alone =
+    line === 'none' ||
+    node.role === 'province' ||
+    (node.province === '' && !node.peers.some(({ role }) => role === 'province'))
   return (
     <Link to={paths.machine} data-line={line} data-unsent={alone ? undefined : count} title={t('standing.more')}>
       {refusal !== null && <b>{refusal}</b>}
-      {refusal === null && line !== 'none' && <b>{last === 0 || now === null ? t(`standing.${line}`) : t(`standing.${line}Since`, { at: showSince(last, now) })}</b>}
-      {alone ? node.role !== 'province' && t('standing.alone') : count === 0 ? t('standing.arrived') : t('standing.waiting', { count: showCount(count, language) }) + aged + onTheWay}
+      {refusal === null && line !== 'none' && (
+        <b>
+          {last === 0 || now === null
+            ? t(`standing.${line}`)
+            : t(`standing.${line}Since`, { at: showSince(last, now) })}
+        </b>
+      )}
+      {alone
+        ? node.role !== 'province' && t('standing.alone')
+        : count === 0
+          ? t('standing.arrived')
+          : t('standing.waiting', { count: showCount(count, language) }) + aged + onTheWay}
     </Link>
   )
 }

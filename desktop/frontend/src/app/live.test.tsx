@@ -34,7 +34,10 @@ afterEach(() => {
 
 it('follows the node again once the officer whose session had ended is back on the same page', async () => {
   // The node was started anew: it is away at first, and then knows the old session no more.
-  const answers = [() => Promise.reject(new TypeError('refused')), () => Promise.resolve(new Response(null, { status: 401 }))]
+  const answers = [
+    () => Promise.reject(new TypeError('refused')),
+    () => Promise.resolve(new Response(null, { status: 401 })),
+  ]
   const open = () => Promise.resolve(new Response(new ReadableStream()))
   const fetch = vi.spyOn(globalThis, 'fetch').mockImplementation(() => (answers.shift() ?? open)())
   const { rerender } = await draw(as('old'))

@@ -28,7 +28,9 @@ export function useLiveUpdates(): boolean {
     // Browsers slow down what is out of view: it would hold the stream badly, and reads nothing in vain.
     if (!inView) return
     const stop = new AbortController()
-    const { ask, cancel } = gather((keys) => Promise.allSettled(keys.map((key) => client.invalidateQueries({ queryKey: [key] }))))
+    const { ask, cancel } = gather((keys) =>
+      Promise.allSettled(keys.map((key) => client.invalidateQueries({ queryKey: [key] }))),
+    )
     const hear = (word: string) => {
       setLive(word !== 'lost')
       if (word !== 'lost') ask(word === 'node' ? ofLines : everything)

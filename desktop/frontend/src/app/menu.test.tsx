@@ -11,17 +11,36 @@ function Menu() {
   return <p title={[...menu, ...others].map(({ to }) => to).join(' ')}>{menu.map(({ label }) => label).join(', ')}</p>
 }
 
-const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C', tasks: 'D' }).map(([id, name]) => ({ ...boats, id, label: { vi: name, en: name } }))
-const as = (roles: string[], ...rights: Right[]): Partial<Api> => ({ session: () => Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles, rights }) })
+const collections = Object.entries({ dossiers: 'A', copies: 'B', petitions: 'C', tasks: 'D' }).map(([id, name]) => ({
+  ...boats,
+  id,
+  label: { vi: name, en: name },
+}))
+const as = (roles: string[], ...rights: Right[]): Partial<Api> => ({
+  session: () =>
+    Promise.resolve({ officer: { id: 'o', name: 'O' }, password_set: true, by_code: false, roles, rights }),
+})
 const may = (...rights: Right[]) => as([], ...rights)
 const stick = { sticks: [{ path: '/media/usb', label: 'USB', free: 1 }], readers: [], ready: true }
 
 it.each([
   ['an officer', may('read', 'write', 'figures'), 'Hôm nay, A, B, C, Báo cáo, Sổ khác'],
-  ['an officer with a stick', { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) }, 'Hôm nay, A, B, C, Mang bằng USB, Sổ khác'],
-  ['a chairman', as(['lanh-dao'], 'read', 'write', 'figures'), 'Sáng nay, Chờ duyệt, Việc đã giao, Tổng quan, Hôm nay, Sổ khác'],
+  [
+    'an officer with a stick',
+    { ...may('read', 'write', 'figures'), sticks: () => Promise.resolve(stick) },
+    'Hôm nay, A, B, C, Mang bằng USB, Sổ khác',
+  ],
+  [
+    'a chairman',
+    as(['lanh-dao'], 'read', 'write', 'figures'),
+    'Sáng nay, Chờ duyệt, Việc đã giao, Tổng quan, Hôm nay, Sổ khác',
+  ],
   ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác'],
-  ['a province', { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) }, 'Báo cáo, Chỉ đạo, Quy định, Tổng quan, A, Sổ khác'],
+  [
+    'a province',
+    { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) },
+    'Báo cáo, Chỉ đạo, Quy định, Tổng quan, A, Sổ khác',
+  ],
 ])('has at most six entries for %s', async (_, answers, want) => {
   await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), ...answers }) })
   const reachable = (await screen.findByText(want)).title.split(' ')
@@ -29,9 +48,22 @@ it.each([
 })
 
 it('leaves out the pages that a later phase brings', async () => {
-  const roadmap = { phases: [], phase: 2, since: '', lacks: [], news: [], later: ['c/petitions', 'c/tasks', 'overview'] }
+  const roadmap = {
+    phases: [],
+    phase: 2,
+    since: '',
+    lacks: [],
+    news: [],
+    later: ['c/petitions', 'c/tasks', 'overview'],
+  }
   const officeAsks = () => Promise.resolve({ asks: [], helps: [], unseen_rules: 0, roadmap })
-  await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), officeAsks, ...may('read', 'write', 'figures') }) })
+  await draw(<Menu />, {
+    api: fakeApi({
+      schema: () => Promise.resolve({ ...schema, collections }),
+      officeAsks,
+      ...may('read', 'write', 'figures'),
+    }),
+  })
   const reachable = (await screen.findByText('Hôm nay, A, B, Báo cáo, Sổ khác')).title
   expect(reachable).toContain('/roadmap')
   expect(reachable).not.toMatch(/petitions|tasks|kpi/)

@@ -56,11 +56,14 @@ function useRows(route: Route): Row[] {
   const { t, label, language } = useWords()
   const { may } = useRights()
   const seat = useSeat()
-  const registers = (useSchema().data?.collections ?? []).filter((c) => c.place === undefined && c.kept_by === undefined)
+  const registers = (useSchema().data?.collections ?? []).filter(
+    (c) => c.place === undefined && c.kept_by === undefined,
+  )
   const node = useNode().data
   const hasToday = useHasToday() === true
   const hasOffices = useHasOffices()
-  const needy = (useOffices(hasOffices).data?.offices ?? []).filter(needsHand).length + useWaitingAsks(hasOffices).helps.length
+  const needy =
+    (useOffices(hasOffices).data?.offices ?? []).filter(needsHand).length + useWaitingAsks(hasOffices).helps.length
   const inProvince = node !== undefined && node.province !== ''
   const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
   const hasReports = may('read') && node !== undefined && node.province !== ''
@@ -72,32 +75,142 @@ function useRows(route: Route): Row[] {
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
-  const tool = (id: 'inbox' | 'stick' | 'machine' | 'settings' | 'demo') => ({ id, to: paths[id], label: t(`other.${id}`), hint: t(`other.${id}Hint`), current: at(id) })
-  const open = 'collection' in route ? route.collection : at('home') && !hasToday && !hasOffices ? registers[0]?.id : undefined
-  const register = ({ id, label: name }: Collection) => ({ id: `c/${id}`, to: paths.list(id), label: seat === 'leader' && id === 'tasks' ? t('other.given') : label(name), current: !at('person') && id === open })
+  const tool = (id: 'inbox' | 'stick' | 'machine' | 'settings' | 'demo') => ({
+    id,
+    to: paths[id],
+    label: t(`other.${id}`),
+    hint: t(`other.${id}Hint`),
+    current: at(id),
+  })
+  const open =
+    'collection' in route ? route.collection : at('home') && !hasToday && !hasOffices ? registers[0]?.id : undefined
+  const register = ({ id, label: name }: Collection) => ({
+    id: `c/${id}`,
+    to: paths.list(id),
+    label: seat === 'leader' && id === 'tasks' ? t('other.given') : label(name),
+    current: !at('person') && id === open,
+  })
   const rows: Row[] = [
-    { id: 'today', shown: hasToday, to: seat === 'leader' ? paths.today : paths.home, label: t('today.title'), current: at('home', 'person') },
-    { id: 'offices', shown: hasOffices, to: paths.home, label: t('offices.title'), current: at('home', 'office', 'communes'), ...counted(needy) },
-    { ...tool('inbox'), shown: may('write'), ...(inbox === undefined ? {} : counted(total(inbox).count, total(inbox).more)) },
-    { id: 'reminders', shown: hasToday && registers.some((c) => c.due !== undefined), to: paths.reminders, label: t('remind.title'), hint: t('remind.hint'), current: at('reminders') },
+    {
+      id: 'today',
+      shown: hasToday,
+      to: seat === 'leader' ? paths.today : paths.home,
+      label: t('today.title'),
+      current: at('home', 'person'),
+    },
+    {
+      id: 'offices',
+      shown: hasOffices,
+      to: paths.home,
+      label: t('offices.title'),
+      current: at('home', 'office', 'communes'),
+      ...counted(needy),
+    },
+    {
+      ...tool('inbox'),
+      shown: may('write'),
+      ...(inbox === undefined ? {} : counted(total(inbox).count, total(inbox).more)),
+    },
+    {
+      id: 'reminders',
+      shown: hasToday && registers.some((c) => c.due !== undefined),
+      to: paths.reminders,
+      label: t('remind.title'),
+      hint: t('remind.hint'),
+      current: at('reminders'),
+    },
     ...registers.map((c) => ({ ...register(c), shown: true })),
-    { id: 'overview', shown: may('figures'), to: paths.kpi, label: t('app.kpi'), current: at('kpi', 'figure') || (atCentre && at('home')) },
-    { id: 'provinces', shown: atCentre && may('manage'), to: paths.communes, label: t('centre.provinces'), current: at('communes') },
-    { id: 'sent', shown: atCentre && may('read'), to: paths.list(sentRecords), label: t('centre.records'), current: open === sentRecords },
-    { id: 'morning', shown: leads || (seat === 'province' && may('read')), to: paths.morning, label: t('figures.morning'), current: at('morning') },
-    { id: 'approvals', shown: leads || approvals > 0, to: paths.approvals, label: t('figures.approvals'), current: at('approvals'), ...counted(approvals) },
-    { id: 'directives', shown: may('read') && may('figures'), to: paths.directives, label: t('directives.title'), current: at('directives') || open?.endsWith('directives') === true },
-    { id: 'reports', shown: hasReports, to: paths.reports, label: t('reports.title'), current: at('reports'), ...counted(seat === 'province' ? 0 : owed) },
+    {
+      id: 'overview',
+      shown: may('figures'),
+      to: paths.kpi,
+      label: t('app.kpi'),
+      current: at('kpi', 'figure') || (atCentre && at('home')),
+    },
+    {
+      id: 'provinces',
+      shown: atCentre && may('manage'),
+      to: paths.communes,
+      label: t('centre.provinces'),
+      current: at('communes'),
+    },
+    {
+      id: 'sent',
+      shown: atCentre && may('read'),
+      to: paths.list(sentRecords),
+      label: t('centre.records'),
+      current: open === sentRecords,
+    },
+    {
+      id: 'morning',
+      shown: leads || (seat === 'province' && may('read')),
+      to: paths.morning,
+      label: t('figures.morning'),
+      current: at('morning'),
+    },
+    {
+      id: 'approvals',
+      shown: leads || approvals > 0,
+      to: paths.approvals,
+      label: t('figures.approvals'),
+      current: at('approvals'),
+      ...counted(approvals),
+    },
+    {
+      id: 'directives',
+      shown: may('read') && may('figures'),
+      to: paths.directives,
+      label: t('directives.title'),
+      current: at('directives') || open?.endsWith('directives') === true,
+    },
+    {
+      id: 'reports',
+      shown: hasReports,
+      to: paths.reports,
+      label: t('reports.title'),
+      current: at('reports'),
+      ...counted(seat === 'province' ? 0 : owed),
+    },
     { ...tool('stick'), shown: may('write') && plugged, pinned: true },
-    { id: 'rules', shown: inProvince && (may('read') || may('manage')), to: paths.rules, label: t(seat === 'province' ? 'rules.title' : 'rules.titleOffice'), hint: t('rules.menuHint'), current: at('rules') },
-    { id: 'roadmap', shown: hasOffices || road !== undefined, to: paths.roadmap, label: t('roadmap.title'), hint: t('roadmap.menuHint'), current: at('roadmap') },
-    { id: 'asks', shown: seat === 'province' ? hasOffices : inProvince, to: paths.asks, label: t(seat === 'province' ? 'asks.title' : 'asks.titleOffice'), hint: t('asks.menuHint'), current: at('asks') },
+    {
+      id: 'rules',
+      shown: inProvince && (may('read') || may('manage')),
+      to: paths.rules,
+      label: t(seat === 'province' ? 'rules.title' : 'rules.titleOffice'),
+      hint: t('rules.menuHint'),
+      current: at('rules'),
+    },
+    {
+      id: 'roadmap',
+      shown: hasOffices || road !== undefined,
+      to: paths.roadmap,
+      label: t('roadmap.title'),
+      hint: t('roadmap.menuHint'),
+      current: at('roadmap'),
+    },
+    {
+      id: 'asks',
+      shown: seat === 'province' ? hasOffices : inProvince,
+      to: paths.asks,
+      label: t(seat === 'province' ? 'asks.title' : 'asks.titleOffice'),
+      hint: t('asks.menuHint'),
+      current: at('asks'),
+    },
     { ...tool('machine'), shown: true },
-    { id: 'papers', shown: true, to: paths.papers, label: t('papers.title'), hint: t('papers.hint'), current: at('papers') },
+    {
+      id: 'papers',
+      shown: true,
+      to: paths.papers,
+      label: t('papers.title'),
+      hint: t('papers.hint'),
+      current: at('papers'),
+    },
     { ...tool('settings'), shown: may('manage'), pinned: !may('read') },
     { ...tool('demo'), shown: node?.demo === true && may('write') },
   ]
-  return rows.filter(({ id, shown }) => shown && (!atCentre || ofCentre.includes(id))).map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
+  return rows
+    .filter(({ id, shown }) => shown && (!atCentre || ofCentre.includes(id)))
+    .map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
 }
 
 export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {
@@ -113,6 +226,13 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const others = rows.filter((row) => !menu.includes(row))
   const count = others.find(({ id }) => id === 'inbox')?.count
   const current = route.page === 'other' || others.some((row) => row.current && row.id !== 'settings')
-  const inSettings = route.page === 'settings' || ('collection' in route && collections.some((c) => c.id === route.collection && c.place === 'settings'))
-  return { menu: [...menu, { to: paths.other, label: t('app.other'), current, ...(count === undefined ? {} : { count }) }], others, later: all.filter((row) => row.later === true), inSettings }
+  const inSettings =
+    route.page === 'settings' ||
+    ('collection' in route && collections.some((c) => c.id === route.collection && c.place === 'settings'))
+  return {
+    menu: [...menu, { to: paths.other, label: t('app.other'), current, ...(count === undefined ? {} : { count }) }],
+    others,
+    later: all.filter((row) => row.later === true),
+    inSettings,
+  }
 }

@@ -21,7 +21,8 @@ describe('addresses', () => {
     expect(parsePath(path)).toEqual({ page: 'unknown' }),
   )
 
-  it('survive a broken escape', () => expect(parsePath('/c/%E0%A4%A')).toEqual({ page: 'list', collection: '%E0%A4%A' }))
+  it('survive a broken escape', () =>
+    expect(parsePath('/c/%E0%A4%A')).toEqual({ page: 'list', collection: '%E0%A4%A' }))
 })
 
 describe('leaving a page with unsaved typing', () => {

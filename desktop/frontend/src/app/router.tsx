@@ -1,12 +1,36 @@
 // Addresses of the page. A few lines of history API are all that its pages need;
 // what a person searches for never gets into an address.
-import { useCallback, useEffect, useMemo, useState, useSyncExternalStore, type AnchorHTMLAttributes, type MouseEvent } from 'react'
+import {
+  useCallback,
+  useEffect,
+  useMemo,
+  useState,
+  useSyncExternalStore,
+  type AnchorHTMLAttributes,
+  type MouseEvent,
+} from 'react'
 import type { Heap } from '../api/types'
 
 /** The lists behind the figures of the first page. */
 const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official', 'mine']
 
-const singles = ['papers', 'reminders', 'kpi', 'morning', 'approvals', 'directives', 'inbox', 'stick', 'demo', 'machine', 'other', 'communes', 'asks', 'roadmap', 'rules'] as const
+const singles = [
+  'papers',
+  'reminders',
+  'kpi',
+  'morning',
+  'approvals',
+  'directives',
+  'inbox',
+  'stick',
+  'demo',
+  'machine',
+  'other',
+  'communes',
+  'asks',
+  'roadmap',
+  'rules',
+] as const
 type Single = (typeof singles)[number]
 
 export type Route =
@@ -61,9 +85,11 @@ export const paths = {
   new: (collection: string) => `/c/${encodeURIComponent(collection)}/new`,
   import: (collection: string) => `${paths.list(collection)}/import`,
   /** A new record that asks for a procedure. */
-  receive: (collection: string, procedure: string) => `${paths.new(collection)}?procedure=${encodeURIComponent(procedure)}`,
+  receive: (collection: string, procedure: string) =>
+    `${paths.new(collection)}?procedure=${encodeURIComponent(procedure)}`,
   /** A new record for whom one of their records names. */
-  receiveFor: (collection: string, from: string, id: string) => `${paths.new(collection)}?${new URLSearchParams({ of: `${from}/${id}` }).toString()}`,
+  receiveFor: (collection: string, from: string, id: string) =>
+    `${paths.new(collection)}?${new URLSearchParams({ of: `${from}/${id}` }).toString()}`,
   record: (collection: string, id: string) => `/c/${encodeURIComponent(collection)}/r/${encodeURIComponent(id)}`,
   edit: (collection: string, id: string) => `${paths.record(collection, id)}/edit`,
 }
@@ -77,13 +103,15 @@ export function parsePath(address: string): Route {
     return heap === undefined ? { page: collection === undefined ? 'home' : 'unknown' } : { page: 'home', heap }
   }
   if (first === 'figures' && collection !== undefined && action === undefined) return { page: 'figure', id: collection }
-  if (first === 'people' && collection !== undefined && action !== undefined && id === undefined) return { page: 'person', collection, id: action }
+  if (first === 'people' && collection !== undefined && action !== undefined && id === undefined)
+    return { page: 'person', collection, id: action }
   if (first === 'portal' && id === undefined) {
     if (collection === undefined) return { page: 'portal' }
     if (action !== undefined) return { page: 'portal', of: { collection, id: action } }
     return { page: collection === 'list' ? 'portalList' : 'unknown' }
   }
-  if (first === 'offices' && collection !== undefined && action === undefined) return { page: 'office', commune: collection }
+  if (first === 'offices' && collection !== undefined && action === undefined)
+    return { page: 'office', commune: collection }
   const single = collection === undefined ? singles.find((page) => page === first) : undefined
   if (single !== undefined) return { page: single }
   if (first === 'reports' && action === undefined) return { page: 'reports', id: collection }

@@ -31,7 +31,14 @@ export function AskHelp() {
       </button>
       <Dialog opened={opened} onClose={() => setOpened(false)} title={t('asks.help.title')}>
         {alone && <Note tone="wait">{t('asks.help.alone')}</Note>}
-        <Write label={t('asks.help.what')} hint={t('asks.help.hint')} button={t('asks.help.send')} text={text} onText={setText} send={() => api.askHelp(text, whereabouts())} />
+        <Write
+          label={t('asks.help.what')}
+          hint={t('asks.help.hint')}
+          button={t('asks.help.send')}
+          text={text}
+          onText={setText}
+          send={() => api.askHelp(text, whereabouts())}
+        />
         <div aria-live="polite">
           {helps.map((help) => (
             <OwnHelp key={help.id} help={help} />
@@ -48,7 +55,9 @@ export function OwnHelp({ help }: { help: HelpRequest }) {
     <article className={css.item}>
       <div className={css.head}>
         <Said text={help.text} by={help.by} at={help.at_ms} />
-        {help.answer === '' && <Badge tone="wait">{t(help.state === 'saved' ? 'asks.help.state.saved' : 'asks.help.state.asked')}</Badge>}
+        {help.answer === '' && (
+          <Badge tone="wait">{t(help.state === 'saved' ? 'asks.help.state.saved' : 'asks.help.state.asked')}</Badge>
+        )}
       </div>
       {help.machine !== undefined && <MachineFacts machine={help.machine} />}
       {help.answer !== '' && (

@@ -35,7 +35,9 @@ export function AskRows({ asks }: { asks: Ask[] }) {
               </th>
               <td className={css.said}>
                 {brief(ask.text)}
-                <small>{ask.offices?.[0] === undefined ? countsText(ask, t) : stateText(ask, ask.offices[0].state, t)}</small>
+                <small>
+                  {ask.offices?.[0] === undefined ? countsText(ask, t) : stateText(ask, ask.offices[0].state, t)}
+                </small>
                 <div className={css.replies}>
                   <Replies office={ask.offices?.[0]} />
                 </div>
@@ -47,7 +49,12 @@ export function AskRows({ asks }: { asks: Ask[] }) {
           ))}
         </tbody>
       </table>
-      <Dialog size={900} opened={shown !== null} onClose={() => setShown(null)} title={shown !== null && t(`asks.kind.${shown.kind}`)}>
+      <Dialog
+        size={900}
+        opened={shown !== null}
+        onClose={() => setShown(null)}
+        title={shown !== null && t(`asks.kind.${shown.kind}`)}
+      >
         {shown !== null && <EachOffice id={shown.id} />}
       </Dialog>
     </>
@@ -61,16 +68,29 @@ function EachOffice({ id }: { id: string }) {
   const api = useApi()
   const nameOf = useCommuneName()
   const [find, setFind] = useState('')
-  const { data: ask, error } = useQuery({ queryKey: ['records', 'asks', 'one', id], queryFn: () => api.provinceAsk(id) })
+  const { data: ask, error } = useQuery({
+    queryKey: ['records', 'asks', 'one', id],
+    queryFn: () => api.provinceAsk(id),
+  })
   if (error !== null) return <ProblemNote error={error} />
   if (ask === undefined) return <Reading />
   const rows = (ask.offices ?? [])
-    .map((office) => ({ ...office, name: nameOf(office.commune), late: ask.overdue && office.state !== 'answered' ? t('asks.overdue') : '' }))
-    .filter(({ name, state, late }) => folded(`${name} ${stateText(ask, state, t)} ${late}`).includes(folded(find.trim())))
+    .map((office) => ({
+      ...office,
+      name: nameOf(office.commune),
+      late: ask.overdue && office.state !== 'answered' ? t('asks.overdue') : '',
+    }))
+    .filter(({ name, state, late }) =>
+      folded(`${name} ${stateText(ask, state, t)} ${late}`).includes(folded(find.trim())),
+    )
     .sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state) || a.name.localeCompare(b.name, 'vi'))
   const table = () => ({
     columns: [t('asks.commune'), t('asks.standing'), t('asks.reply')].map((heading) => ({ heading })),
-    rows: rows.map(({ name, state, late, replies = [] }) => [name, `${stateText(ask, state, t)} ${late}`.trim(), replies.map((reply) => replyText(reply, t)).join('\n')]),
+    rows: rows.map(({ name, state, late, replies = [] }) => [
+      name,
+      `${stateText(ask, state, t)} ${late}`.trim(),
+      replies.map((reply) => replyText(reply, t)).join('\n'),
+    ]),
   })
   return (
     <>
@@ -79,7 +99,13 @@ function EachOffice({ id }: { id: string }) {
         <Due ask={ask} />
       </div>
       <div className={css.buttons}>
-        <TextInput size="xs" aria-label={t('asks.find')} placeholder={t('asks.find')} value={find} onChange={(e) => setFind(e.currentTarget.value)} />
+        <TextInput
+          size="xs"
+          aria-label={t('asks.find')}
+          placeholder={t('asks.find')}
+          value={find}
+          onChange={(e) => setFind(e.currentTarget.value)}
+        />
         <span className={css.grow}>{countsText(ask, t)}</span>
         <ExportTable title={t(`asks.kind.${ask.kind}`)} table={table} />
         {ask.open && <Withdraw id={id} />}
@@ -92,7 +118,8 @@ function EachOffice({ id }: { id: string }) {
                 <Link to={paths.office(office.commune)}>{office.name}</Link>
               </th>
               <td className={css.tight}>
-                <Badge tone={tones[office.state]}>{stateText(ask, office.state, t)}</Badge> {office.late !== '' && <Badge tone="bad">{office.late}</Badge>}
+                <Badge tone={tones[office.state]}>{stateText(ask, office.state, t)}</Badge>{' '}
+                {office.late !== '' && <Badge tone="bad">{office.late}</Badge>}
               </td>
               <td>
                 <Replies office={office} />
@@ -112,7 +139,12 @@ function Withdraw({ id }: { id: string }) {
   return (
     <>
       {withdraw.isError && <ProblemNote error={withdraw.error} />}
-      <Button variant={sure ? 'filled' : 'default'} disabled={withdraw.isPending} onBlur={() => setSure(false)} onClick={() => (sure ? withdraw.mutate(id) : setSure(true))}>
+      <Button
+        variant={sure ? 'filled' : 'default'}
+        disabled={withdraw.isPending}
+        onBlur={() => setSure(false)}
+        onClick={() => (sure ? withdraw.mutate(id) : setSure(true))}
+      >
         {t(sure ? 'asks.withdrawSure' : 'asks.withdraw')}
       </Button>
     </>

@@ -23,7 +23,9 @@ export function AskedPage() {
       <Heading document={t('asks.titleOffice')}>{t('asks.titleOffice')}</Heading>
       {error !== null && <ProblemNote error={error} />}
       {data?.asks.length === 0 && <p>{t('asks.noneOffice')}</p>}
-      {data?.asks.map((ask) => <Asked key={ask.id} ask={ask} />)}
+      {data?.asks.map((ask) => (
+        <Asked key={ask.id} ask={ask} />
+      ))}
       {data !== undefined && data.helps.length > 0 && (
         <section className={node.card}>
           <h2>{t('asks.help.title')}</h2>
@@ -51,7 +53,9 @@ function Asked({ ask }: { ask: Ask }) {
         <Replies office={office} />
       </div>
       {(ask.kind === 'question' || ask.kind === 'message') && !ask.withdrawn && <Reply ask={ask} />}
-      {ask.open && office?.state === 'failed' && (may('manage') ? <Link to={paths.setting('backup')}>{t('asks.backUp')}</Link> : <p>{t('asks.tellAdmin')}</p>)}
+      {ask.open &&
+        office?.state === 'failed' &&
+        (may('manage') ? <Link to={paths.setting('backup')}>{t('asks.backUp')}</Link> : <p>{t('asks.tellAdmin')}</p>)}
     </section>
   )
 }
@@ -78,5 +82,14 @@ function Reply({ ask }: { ask: Ask }) {
     setAdding(false)
     notice(t('asks.queued'))
   }
-  return <Write label={t('asks.reply')} button={t(onlyRead ? 'asks.read' : 'asks.sendReply')} ready={typed || onlyRead} text={text} onText={setText} send={send} />
+  return (
+    <Write
+      label={t('asks.reply')}
+      button={t(onlyRead ? 'asks.read' : 'asks.sendReply')}
+      ready={typed || onlyRead}
+      text={text}
+      onText={setText}
+      send={send}
+    />
+  )
 }

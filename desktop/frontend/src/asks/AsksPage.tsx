@@ -31,14 +31,22 @@ function AskingPage() {
   if (data === undefined) return error === null ? <Reading /> : <ProblemNote error={error} />
   const address = new URLSearchParams(location.search)
   const fits = (...texts: string[]) => folded(texts.join(' ')).includes(folded(find.trim()))
-  const asks = data.asks.filter((ask) => fits(t(`asks.kind.${ask.kind}`), ask.text, ask.overdue ? t('asks.overdue') : ''))
+  const asks = data.asks.filter((ask) =>
+    fits(t(`asks.kind.${ask.kind}`), ask.text, ask.overdue ? t('asks.overdue') : ''),
+  )
   const helps = data.helps.filter((help) => fits(nameOf(help.commune), help.text, help.answer))
   return (
     <div className={offices.page}>
       <div className={css.head}>
         <Heading document={t('asks.title')}>{t('asks.title')}</Heading>
         <div className={css.buttons}>
-          <TextInput size="xs" aria-label={t('asks.find')} placeholder={t('asks.find')} value={find} onChange={(e) => setFind(e.currentTarget.value)} />
+          <TextInput
+            size="xs"
+            aria-label={t('asks.find')}
+            placeholder={t('asks.find')}
+            value={find}
+            onChange={(e) => setFind(e.currentTarget.value)}
+          />
           <NewAsk communes={address.getAll('commune')} first={kinds.find((kind) => kind === address.get('kind'))} />
         </div>
       </div>

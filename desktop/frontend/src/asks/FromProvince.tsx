@@ -19,7 +19,10 @@ export function FromProvince() {
   if (data === undefined) return null
   const answered = data.helps.find(({ state }) => state === 'arrived')
   const [ask, ...more] = data.asks
-    .filter(({ open, kind, counts }) => open && kind !== 'log' && (kind !== 'backup' || (may('manage') && 'failed' in counts)))
+    .filter(
+      ({ open, kind, counts }) =>
+        open && kind !== 'log' && (kind !== 'backup' || (may('manage') && 'failed' in counts)),
+    )
     .sort((a, b) => a.due.localeCompare(b.due))
   const asked = ask !== undefined && page !== 'asks'
   const ruled = data.unseen_rules > 0 && page !== 'rules'
@@ -41,7 +44,8 @@ export function FromProvince() {
           <p className={css.head}>
             {asked && (
               <span className={css.said}>
-                <Link to={paths.asks}>{t(`asks.from.${ask.kind}`)}</Link> {brief(ask.text)} <Due ask={ask} /> {more.length > 0 && t('asks.more', { n: more.length })}
+                <Link to={paths.asks}>{t(`asks.from.${ask.kind}`)}</Link> {brief(ask.text)} <Due ask={ask} />{' '}
+                {more.length > 0 && t('asks.more', { n: more.length })}
               </span>
             )}
             {ruled && <Link to={paths.rules}>{t('rules.unseen', { n: data.unseen_rules })}</Link>}

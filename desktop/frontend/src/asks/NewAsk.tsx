@@ -47,7 +47,13 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
       <Dialog opened={opened} onClose={() => setOpened(false)} title={t('asks.new')}>
         <Group role="radiogroup" aria-label={t('asks.new')}>
           {kinds.map((one) => (
-            <Radio key={one} name="kind" label={t(`asks.kind.${one}`)} checked={one === kind} onChange={() => setKind(one)} />
+            <Radio
+              key={one}
+              name="kind"
+              label={t(`asks.kind.${one}`)}
+              checked={one === kind}
+              onChange={() => setKind(one)}
+            />
           ))}
         </Group>
         <Write
@@ -60,7 +66,13 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
           send={send}
         >
           <CommunePicker value={to} onChange={setTo} />
-          <DateInput label={t('asks.due')} moment={false} typed={shownDue} onType={setDue} error={due === null && t('form.dateHint')} />
+          <DateInput
+            label={t('asks.due')}
+            moment={false}
+            typed={shownDue}
+            onType={setDue}
+            error={due === null && t('form.dateHint')}
+          />
         </Write>
       </Dialog>
     </>

@@ -27,7 +27,15 @@ export function Write({ label, hint, button, text, onText, ready = text.trim() !
   }
   return (
     <div className={css.stack} onKeyDown={getHotkeyHandler([['mod+Enter', submit]])}>
-      <Textarea label={label} description={hint} rows={3} maxLength={2000} data-autofocus value={text} onChange={(e) => onText(e.currentTarget.value)} />
+      <Textarea
+        label={label}
+        description={hint}
+        rows={3}
+        maxLength={2000}
+        data-autofocus
+        value={text}
+        onChange={(e) => onText(e.currentTarget.value)}
+      />
       {children}
       {sending.isError && <ProblemNote error={sending.error} title={t('problem.notSaved')} />}
       <div className={css.buttons}>

@@ -43,7 +43,9 @@ export function OfficeAsks({ commune }: { commune: string }) {
         </span>
       </h2>
       {error !== null && <ProblemNote error={error} />}
-      {data !== undefined && asks.length + helps.length === 0 && <p className={offices.empty}>{t('asks.noneAwaited')}</p>}
+      {data !== undefined && asks.length + helps.length === 0 && (
+        <p className={offices.empty}>{t('asks.noneAwaited')}</p>
+      )}
       <table className={offices.needs}>
         <tbody>
           <HelpRows helps={helps} />

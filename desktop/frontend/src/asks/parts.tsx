@@ -29,7 +29,11 @@ export function Due({ ask }: { ask: Ask }) {
   const { t } = useWords()
   if (ask.withdrawn) return <Badge tone="plain">{t('asks.withdrawn')}</Badge>
   if (!ask.open) return <Badge tone="ok">{t('asks.done')}</Badge>
-  return <Badge tone={ask.overdue ? 'bad' : 'wait'}>{t(ask.overdue ? 'asks.overdueSince' : 'asks.dueOn', { day: showDate(ask.due) })}</Badge>
+  return (
+    <Badge tone={ask.overdue ? 'bad' : 'wait'}>
+      {t(ask.overdue ? 'asks.overdueSince' : 'asks.dueOn', { day: showDate(ask.due) })}
+    </Badge>
+  )
 }
 
 export function Said({ text, by, at }: { text: string; by: string; at: number }) {

@@ -24,8 +24,17 @@ const lookMs = 20_000
 /** For what stays open all day: a province's records change too often to follow each change. */
 export function useWaitingAsks(enabled = true) {
   const api = useApi()
-  const { data } = useQuery({ queryKey: ['asks'], queryFn: () => api.provinceAsks(''), refetchInterval: lookMs, staleTime: 0, enabled })
-  return { asks: data?.asks.filter(({ open }) => open) ?? [], helps: data?.helps.filter(({ answer }) => answer === '') ?? [] }
+  const { data } = useQuery({
+    queryKey: ['asks'],
+    queryFn: () => api.provinceAsks(''),
+    refetchInterval: lookMs,
+    staleTime: 0,
+    enabled,
+  })
+  return {
+    asks: data?.asks.filter(({ open }) => open) ?? [],
+    helps: data?.helps.filter(({ answer }) => answer === '') ?? [],
+  }
 }
 
 /** Sends something, and reads again what it changes. */

@@ -16,14 +16,20 @@ import own from './centre.module.css'
 const lookMs = 3_000
 
 /** Listing reads whole registers, so it is repeated only while something is on its way. */
-const underWay = (list?: CentreList) => list !== undefined && (list.figures_ms === 0 || (list.connected && list.unsent > 0))
+const underWay = (list?: CentreList) =>
+  list !== undefined && (list.figures_ms === 0 || (list.connected && list.unsent > 0))
 
 export function SendPage() {
   const api = useApi()
   const joining = useQuery({ queryKey: ['joining'], queryFn: api.joining }).data
   // The list is another member's, or there is none any more: the part above says which.
   const elsewhere = joining?.province === '' && joining.why !== null
-  const list = useQuery({ queryKey: ['centre'], queryFn: api.forCentre, refetchInterval: ({ state }) => underWay(state.data) && lookMs, refetchOnWindowFocus: false })
+  const list = useQuery({
+    queryKey: ['centre'],
+    queryFn: api.forCentre,
+    refetchInterval: ({ state }) => underWay(state.data) && lookMs,
+    refetchOnWindowFocus: false,
+  })
   return (
     <Join>
       {!elsewhere && list.isError && <ProblemNote error={list.error} />}
@@ -41,7 +47,8 @@ function Figures({ list }: { list: CentreList }) {
       <p>{t('centre.figuresHow')}</p>
       {list.figures_ms > 0 && (
         <p role="status">
-          {t('centre.figuresAt', { at: showMoment(list.figures_ms) })} {t(list.unsent === 0 ? 'centre.arrived' : list.connected ? 'centre.sending' : 'centre.noLine')}
+          {t('centre.figuresAt', { at: showMoment(list.figures_ms) })}{' '}
+          {t(list.unsent === 0 ? 'centre.arrived' : list.connected ? 'centre.sending' : 'centre.noLine')}
         </p>
       )}
       <details>
@@ -76,11 +83,17 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
           {t('centre.sent', { n: send.data.sent })} {stayed > 0 && t('centre.stayed', { n: stayed })}
         </Note>
       )}
-      {list.figures_ms > 0 && <p data-sent={list.sent}>{t('centre.standing', { sent: list.sent, waiting: marks.length + list.more })}</p>}
+      {list.figures_ms > 0 && (
+        <p data-sent={list.sent}>{t('centre.standing', { sent: list.sent, waiting: marks.length + list.more })}</p>
+      )}
       {marks.length > 0 && (
         <>
           <div className={own.choice}>
-            <Checkbox label={t('centre.all', { n: marks.length })} checked={going.length === marks.length} onChange={(e) => setChosen(e.currentTarget.checked ? marks : [])} />
+            <Checkbox
+              label={t('centre.all', { n: marks.length })}
+              checked={going.length === marks.length}
+              onChange={(e) => setChosen(e.currentTarget.checked ? marks : [])}
+            />
             <Button disabled={going.length === 0} loading={send.isPending} onClick={() => send.mutate(going)}>
               {t('centre.send', { n: going.length })}
             </Button>
@@ -90,7 +103,16 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
               {list.waiting.map(({ mark, commune, register, text, again }) => (
                 <tr key={mark} data-mark={mark}>
                   <th scope="row">
-                    <Checkbox label={`${commune}, ${register}`} description={again && t('centre.again')} checked={chosen.includes(mark)} onChange={(e) => setChosen(e.currentTarget.checked ? [...chosen, mark] : chosen.filter((other) => other !== mark))} />
+                    <Checkbox
+                      label={`${commune}, ${register}`}
+                      description={again && t('centre.again')}
+                      checked={chosen.includes(mark)}
+                      onChange={(e) =>
+                        setChosen(
+                          e.currentTarget.checked ? [...chosen, mark] : chosen.filter((other) => other !== mark),
+                        )
+                      }
+                    />
                   </th>
                   <td>{text.replaceAll('\n', ' · ')}</td>
                 </tr>

@@ -48,7 +48,10 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
   const [chosen, setDay] = useState<string | null>(null)
   const day = chosen ?? today
   const rows = useDay(collection, fields, day)
-  const next = useQuery({ queryKey: ['records', collection.id, 'next'], queryFn: () => api.nextCopy(collection.id) }).data
+  const next = useQuery({
+    queryKey: ['records', collection.id, 'next'],
+    queryFn: () => api.nextCopy(collection.id),
+  }).data
   const readOnly = useReadOnly(collection)
   const [last, setLast] = useState<Rec | null>(null)
   const [signing, setSigning] = useState(false)
@@ -81,7 +84,17 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
         </Note>
       )}
       {print.error !== null && <ProblemNote error={print.error} />}
-      {next !== undefined && !readOnly && <NewCopy schema={schema} collection={collection} fields={fields} next={next} rows={rows.data ?? []} last={last} onSaved={saved} />}
+      {next !== undefined && !readOnly && (
+        <NewCopy
+          schema={schema}
+          collection={collection}
+          fields={fields}
+          next={next}
+          rows={rows.data ?? []}
+          last={last}
+          onSaved={saved}
+        />
+      )}
       {rows.isError && <ProblemNote error={rows.error} />}
       {rows.data !== undefined && day !== null && today !== null && (
         <DayTable
@@ -97,8 +110,24 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
           openWhole={openWhole}
         />
       )}
-      <SignDialog opened={signing} close={() => setSigning(false)} collection={collection} fields={fields} waiting={waiting} usual={next?.signer ?? ''} />
-      {print.pages !== null && <PrintedRegister schema={schema} collection={collection} fields={fields} {...print.pages} office={next?.office ?? ''} done={print.done} />}
+      <SignDialog
+        opened={signing}
+        close={() => setSigning(false)}
+        collection={collection}
+        fields={fields}
+        waiting={waiting}
+        usual={next?.signer ?? ''}
+      />
+      {print.pages !== null && (
+        <PrintedRegister
+          schema={schema}
+          collection={collection}
+          fields={fields}
+          {...print.pages}
+          office={next?.office ?? ''}
+          done={print.done}
+        />
+      )}
     </div>
   )
 }
@@ -132,7 +161,9 @@ function PrintMenu({ day, print }: { day: string; print: (span: Span) => void })
       <Menu.Dropdown>
         <Menu.Item onClick={() => print({ from: day, to: day })}>{t('copies.printDay')}</Menu.Item>
         <Menu.Item onClick={() => print(monthOf(day))}>{t('copies.printMonth')}</Menu.Item>
-        <Menu.Item onClick={() => print(monthOf(dayBeside(`${day.slice(0, 7)}-01`, -1)))}>{t('copies.printLastMonth')}</Menu.Item>
+        <Menu.Item onClick={() => print(monthOf(dayBeside(`${day.slice(0, 7)}-01`, -1)))}>
+          {t('copies.printLastMonth')}
+        </Menu.Item>
       </Menu.Dropdown>
     </Menu>
   )
@@ -146,7 +177,10 @@ function usePrint(collection: Props['collection'], fields: CopiesFields) {
   const notice = useNotice()
   const ask = (span: Span) => {
     setError(null)
-    readSpan(api, collection, fields, span).then((rows) => (rows.length === 0 ? notice(t('copies.none')) : setPages({ span, rows })), setError)
+    readSpan(api, collection, fields, span).then(
+      (rows) => (rows.length === 0 ? notice(t('copies.none')) : setPages({ span, rows })),
+      setError,
+    )
   }
   return { ask, pages, error, done: () => setPages(null) }
 }

@@ -13,7 +13,12 @@ type Props = { opened: boolean; close: () => void; collection: string; count: nu
 export function CountDialog({ opened, close, ...form }: Props) {
   const { t } = useWords()
   return (
-    <Modal opened={opened} onClose={close} title={t('copies.countTitle')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+    <Modal
+      opened={opened}
+      onClose={close}
+      title={t('copies.countTitle')}
+      closeButtonProps={{ 'aria-label': t('app.close') }}
+    >
       <Form {...form} close={close} />
     </Modal>
   )

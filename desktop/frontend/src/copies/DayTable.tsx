@@ -32,11 +32,24 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
   return (
     <section className={css.card}>
       <div className={css.dayHead}>
-        <button type="button" className={css.turn} onClick={() => turn(-1)} aria-label={t('copies.before')} title={t('copies.before')}>
+        <button
+          type="button"
+          className={css.turn}
+          onClick={() => turn(-1)}
+          aria-label={t('copies.before')}
+          title={t('copies.before')}
+        >
           <Icon name="left" />
         </button>
         <h2>{day === today ? t('copies.today') : showDate(day)}</h2>
-        <button type="button" className={css.turn} onClick={() => turn(1)} disabled={day >= today} aria-label={t('copies.after')} title={t('copies.after')}>
+        <button
+          type="button"
+          className={css.turn}
+          onClick={() => turn(1)}
+          disabled={day >= today}
+          aria-label={t('copies.after')}
+          title={t('copies.after')}
+        >
           <Icon name="right" />
         </button>
         <button type="button" className={css.quiet} onClick={openWhole}>
@@ -44,7 +57,13 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
         </button>
         <p className={css.sum} data-sum={all.fee}>
           {rows.length > 0 && t('copies.sum', { papers: all.papers, copies: all.copies, money: money(all.fee) })}
-          {officers.length > 1 && <small>{officers.map(({ officer, fee }) => `${officer === '' ? t('copies.nobody') : officer} ${money(fee)}`).join(' · ')}</small>}
+          {officers.length > 1 && (
+            <small>
+              {officers
+                .map(({ officer, fee }) => `${officer === '' ? t('copies.nobody') : officer} ${money(fee)}`)
+                .join(' · ')}
+            </small>
+          )}
         </p>
       </div>
       {rows.length === 0 ? (
@@ -81,7 +100,9 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
                     <Link to={to} onClick={(event) => event.stopPropagation()}>
                       {shortNumber(number, language)}
                     </Link>
-                    {other !== undefined && book !== undefined && other !== book && <small>{t('copies.bookOf', { book: other })}</small>}
+                    {other !== undefined && book !== undefined && other !== book && (
+                      <small>{t('copies.bookOf', { book: other })}</small>
+                    )}
                   </th>
                   <td>{showMoment(Date.parse(String(values[fields.at]))).slice(11)}</td>
                   <td>{values[fields.name]}</td>
@@ -89,7 +110,13 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
                   <td data-figure>{values[fields.pages]}</td>
                   <td data-figure>{values[fields.copies]}</td>
                   <td data-figure>{bare(values[fields.fee])}</td>
-                  <td>{values[fields.signer] === null ? <span className={css.unsigned}>{t('copies.unsigned')}</span> : String(values[fields.signer]).replace(/,.*/, '')}</td>
+                  <td>
+                    {values[fields.signer] === null ? (
+                      <span className={css.unsigned}>{t('copies.unsigned')}</span>
+                    ) : (
+                      String(values[fields.signer]).replace(/,.*/, '')
+                    )}
+                  </td>
                 </tr>
               )
             })}

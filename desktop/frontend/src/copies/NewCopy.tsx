@@ -21,7 +21,13 @@ type Draft = Record<Part, string>
 
 const empty: Draft = { name: '', paper: '', pages: '1', copies: '1' }
 
-type Props = CollectionProps & { fields: CopiesFields; next: NextCopy; rows: Rec[]; last: Rec | null; onSaved: (record: Rec) => void }
+type Props = CollectionProps & {
+  fields: CopiesFields
+  next: NextCopy
+  rows: Rec[]
+  last: Rec | null
+  onSaved: (record: Rec) => void
+}
 
 export function NewCopy({ schema, collection, fields, next, rows, last, onSaved }: Props) {
   const { t, language } = useWords()
@@ -35,7 +41,12 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
   const guard = useLeaveGuard(draft.paper !== '' || failed.length > 0)
   const paper = findField(collection, fields.paper)
   const list = paper === undefined ? null : listOf(schema, paper)
-  const papers = findPapers(list, rows.map(({ values }) => String(values[fields.paper])), draft.paper, language)
+  const papers = findPapers(
+    list,
+    rows.map(({ values }) => String(values[fields.paper])),
+    draft.paper,
+    language,
+  )
   const exact = papers.find(({ name }) => name === draft.paper.trim())
   const offered = exact === undefined ? papers : []
   const fee = feeOf(next.fee, Number(draft.pages), Number(draft.copies))
@@ -52,7 +63,8 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
     if (name !== undefined) type({ paper: name })
     goTo('pages')
   }
-  const isMissing = (part: Part) => (part === 'name' || part === 'paper' ? draft[part].trim() === '' : Number(draft[part]) < 1)
+  const isMissing = (part: Part) =>
+    part === 'name' || part === 'paper' ? draft[part].trim() === '' : Number(draft[part]) < 1
   const miss = (part: Part) => {
     setLacks(part)
     goTo(part)
@@ -97,12 +109,17 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
   const digits = (part: 'pages' | 'copies', most: number) => ({
     ...field(part),
     inputMode: 'numeric' as const,
-    onChange: (event: { currentTarget: HTMLInputElement }) => type({ [part]: onlyDigits(event.currentTarget.value, most) }),
+    onChange: (event: { currentTarget: HTMLInputElement }) =>
+      type({ [part]: onlyDigits(event.currentTarget.value, most) }),
   })
   return (
     <>
       {failed.map(({ key, values, error }) => (
-        <ProblemNote key={key} error={error} title={t('copies.failed', { what: `${String(values[fields.name])}, ${String(values[fields.paper])}` })}>
+        <ProblemNote
+          key={key}
+          error={error}
+          title={t('copies.failed', { what: `${String(values[fields.name])}, ${String(values[fields.paper])}` })}
+        >
           <div className={css.buttons}>
             <Button onClick={() => again(key)}>{t('copies.again')}</Button>
             <Button variant="default" onClick={() => drop(key)}>
@@ -135,7 +152,13 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
           {lacks !== null && <b role="alert">{t(`copies.lacks.${lacks}`)}</b>}
           {lacks === null &&
             offered.map(({ code, name }, i) => (
-              <button key={code} type="button" tabIndex={-1} data-marked={i === marked || undefined} onClick={() => choose(name)}>
+              <button
+                key={code}
+                type="button"
+                tabIndex={-1}
+                data-marked={i === marked || undefined}
+                onClick={() => choose(name)}
+              >
                 {name} {i === marked && <kbd>Enter</kbd>}
               </button>
             ))}
@@ -144,7 +167,9 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
               {t('copies.asTyped')} <kbd>Tab</kbd>
             </span>
           )}
-          {lacks === null && draft.paper === '' && last !== null && <Written code={collection.code ?? ''} fields={fields} rows={rows} last={last} />}
+          {lacks === null && draft.paper === '' && last !== null && (
+            <Written code={collection.code ?? ''} fields={fields} rows={rows} last={last} />
+          )}
         </div>
       </form>
       <LeaveDialog guard={guard} onStay={() => goTo('paper')} />
@@ -162,7 +187,8 @@ function Written({ code, fields, rows, last }: WrittenProps) {
   const theirs = sum(fields, [last, ...rows.filter(({ id, values }) => id !== last.id && values[fields.name] === name)])
   return (
     <span role="status">
-      <b>{t('copies.written', { number: shortNumber(last.values[code], language) })}</b> {t('copies.together', { name: String(name), papers: theirs.papers, money: money(theirs.fee) })} {t('copies.next')}
+      <b>{t('copies.written', { number: shortNumber(last.values[code], language) })}</b>{' '}
+      {t('copies.together', { name: String(name), papers: theirs.papers, money: money(theirs.fee) })} {t('copies.next')}
     </span>
   )
 }

@@ -59,7 +59,9 @@ function booksOf(code: string, rows: Rec[]): [string, Rec[]][] {
     const book = readNumber(row.values[code])?.book ?? ''
     books.set(book, [...(books.get(book) ?? []), row])
   }
-  return [...books].sort(([a], [b]) => (a === '' ? 1 : b === '' ? -1 : a.localeCompare(b))).map(([book, own]) => [book, own.sort((a, b) => count(a) - count(b))])
+  return [...books]
+    .sort(([a], [b]) => (a === '' ? 1 : b === '' ? -1 : a.localeCompare(b)))
+    .map(([book, own]) => [book, own.sort((a, b) => count(a) - count(b))])
 }
 
 function Book({ schema, collection, fields, rows, span, office, book }: Omit<Props, 'done'> & { book: string }) {
@@ -72,7 +74,9 @@ function Book({ schema, collection, fields, rows, span, office, book }: Omit<Pro
     <section>
       <p className={css.office}>{office}</p>
       <h1>SỔ CHỨNG THỰC BẢN SAO TỪ BẢN CHÍNH</h1>
-      <p className={css.when}>{book === '' ? 'Chưa có số' : `Quyển số ${book} - SCT/BS`} · {when}</p>
+      <p className={css.when}>
+        {book === '' ? 'Chưa có số' : `Quyển số ${book} - SCT/BS`} · {when}
+      </p>
       <table>
         <thead>
           <tr>

@@ -10,12 +10,24 @@ import { ProblemNote } from '../ui/ProblemNote'
 import css from './copies.module.css'
 import { shortNumber, type CopiesFields } from './count'
 
-type Props = { opened: boolean; close: () => void; collection: Collection; fields: CopiesFields; waiting: Rec[]; usual: string }
+type Props = {
+  opened: boolean
+  close: () => void
+  collection: Collection
+  fields: CopiesFields
+  waiting: Rec[]
+  usual: string
+}
 
 export function SignDialog({ opened, close, ...form }: Props) {
   const { t } = useWords()
   return (
-    <Modal opened={opened} onClose={close} title={t('copies.signTitle')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+    <Modal
+      opened={opened}
+      onClose={close}
+      title={t('copies.signTitle')}
+      closeButtonProps={{ 'aria-label': t('app.close') }}
+    >
       <Form {...form} close={close} />
     </Modal>
   )
@@ -30,7 +42,8 @@ function Form({ close, collection, fields, waiting, usual }: Omit<Props, 'opened
   const signed = waiting.filter(({ id }) => !left.includes(id))
   const save = useMutation({
     mutationFn: async () => {
-      for (const { id, version } of signed) accept(await api.change(collection.id, id, { version, values: { [fields.signer]: signer.trim() } }))
+      for (const { id, version } of signed)
+        accept(await api.change(collection.id, id, { version, values: { [fields.signer]: signer.trim() } }))
     },
     onSuccess: close,
   })
@@ -41,11 +54,27 @@ function Form({ close, collection, fields, waiting, usual }: Omit<Props, 'opened
   return (
     <form onSubmit={submit} className={dialog.fields} noValidate>
       {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
-      <TextInput label={t('copies.signName')} autoComplete="off" data-autofocus value={signer} onFocus={(event) => event.currentTarget.select()} onChange={(event) => setSigner(event.currentTarget.value)} />
-      <Checkbox.Group label={t('copies.signThese')} value={signed.map(({ id }) => id)} onChange={(ids) => setLeft(waiting.map(({ id }) => id).filter((id) => !ids.includes(id)))}>
+      <TextInput
+        label={t('copies.signName')}
+        autoComplete="off"
+        data-autofocus
+        value={signer}
+        onFocus={(event) => event.currentTarget.select()}
+        onChange={(event) => setSigner(event.currentTarget.value)}
+      />
+      <Checkbox.Group
+        label={t('copies.signThese')}
+        value={signed.map(({ id }) => id)}
+        onChange={(ids) => setLeft(waiting.map(({ id }) => id).filter((id) => !ids.includes(id)))}
+      >
         <div className={css.signed}>
           {waiting.map(({ id, values }) => (
-            <Checkbox key={id} value={id} size="xs" label={`${shortNumber(values[collection.code ?? ''], language)} · ${String(values[fields.name])} · ${String(values[fields.paper])}`} />
+            <Checkbox
+              key={id}
+              value={id}
+              size="xs"
+              label={`${shortNumber(values[collection.code ?? ''], language)} · ${String(values[fields.name])} · ${String(values[fields.paper])}`}
+            />
           ))}
         </div>
       </Checkbox.Group>

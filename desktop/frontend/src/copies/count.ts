@@ -30,7 +30,11 @@ export type Sum = { papers: number; copies: number; fee: number }
 
 export function sum(fields: CopiesFields, records: Rec[]): Sum {
   return records.reduce(
-    (all, { values }) => ({ papers: all.papers + 1, copies: all.copies + amount(values[fields.copies]), fee: all.fee + amount(values[fields.fee]) }),
+    (all, { values }) => ({
+      papers: all.papers + 1,
+      copies: all.copies + amount(values[fields.copies]),
+      fee: all.fee + amount(values[fields.fee]),
+    }),
     { papers: 0, copies: 0, fee: 0 },
   )
 }
@@ -48,12 +52,27 @@ export function sumByOfficer(fields: CopiesFields, records: Rec[]): { officer: s
 const shown = 4
 
 /** Papers of which every typed word begins a word; those that begin with what is typed stand first. */
-export function findPapers(list: CodeList | null, used: string[], typed: string, language: Language): { code: string; name: string }[] {
-  const words = folded(typed).split(/\s+/).filter((word) => word !== '')
+export function findPapers(
+  list: CodeList | null,
+  used: string[],
+  typed: string,
+  language: Language,
+): { code: string; name: string }[] {
+  const words = folded(typed)
+    .split(/\s+/)
+    .filter((word) => word !== '')
   if (words.length === 0) return []
   const known = (list?.items ?? []).map((item) => ({ code: item.code, name: pick(item.label, language) }))
-  const own = [...new Set(used)].filter((name) => !known.some(({ code }) => code === name)).map((name) => ({ code: name, name }))
-  const fits = [...known, ...own].filter(({ name }) => words.every((word) => folded(name).split(/[^\p{L}\p{N}]+/u).some((other) => other.startsWith(word))))
+  const own = [...new Set(used)]
+    .filter((name) => !known.some(({ code }) => code === name))
+    .map((name) => ({ code: name, name }))
+  const fits = [...known, ...own].filter(({ name }) =>
+    words.every((word) =>
+      folded(name)
+        .split(/[^\p{L}\p{N}]+/u)
+        .some((other) => other.startsWith(word)),
+    ),
+  )
   const first = ({ name }: { name: string }) => (folded(name).startsWith(words.join(' ')) ? 0 : 1)
   return fits.sort((a, b) => first(a) - first(b)).slice(0, shown)
 }

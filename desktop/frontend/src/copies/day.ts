@@ -12,7 +12,8 @@ const pageLimit = 200
 export type Span = { from: string; to: string }
 
 /** The day some days away. */
-export const dayBeside = (day: string, days: number) => new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
+export const dayBeside = (day: string, days: number) =>
+  new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
 
 export function monthOf(day: string): Span {
   const next = new Date(Date.parse(`${day.slice(0, 7)}-28`) + 4 * dayMs).toISOString().slice(0, 7)
@@ -22,9 +23,15 @@ export function monthOf(day: string): Span {
 const edge = (day: string, passedMs: number) => new Date(Date.parse(`${day}T00:00:00+07:00`) + passedMs).toISOString()
 
 /** Newest first. */
-export async function readSpan(api: Api, collection: Collection, fields: CopiesFields, span: Span, signal?: AbortSignal): Promise<Rec[]> {
+export async function readSpan(
+  api: Api,
+  collection: Collection,
+  fields: CopiesFields,
+  span: Span,
+  signal?: AbortSignal,
+): Promise<Rec[]> {
   const all: Rec[] = []
-  for (let cursor: string | null = ''; cursor !== null; ) {
+  for (let cursor: string | null = ''; cursor !== null;) {
     const page = await api.search(
       collection.id,
       {

@@ -34,9 +34,18 @@ export function DirectivePage({ schema, collection, id }: { schema: Schema; coll
         <>
           <div className={`${css.panel} ${css.prose}`}>
             <b>{directive.text}</b>
-            <small>{t('directives.facts', { by: directive.issued_by, issued: showDate(directive.issued), owner: directive.owner, deadline: showDate(directive.deadline) })}</small>
+            <small>
+              {t('directives.facts', {
+                by: directive.issued_by,
+                issued: showDate(directive.issued),
+                owner: directive.owner,
+                deadline: showDate(directive.deadline),
+              })}
+            </small>
             {units && <small>{`${t('directives.units')}: ${units}`}</small>}
-            {directive.withdrawn !== '' && <b data-tone="poor">{t('directives.withdrawn', { day: showDate(directive.withdrawn) })}</b>}
+            {directive.withdrawn !== '' && (
+              <b data-tone="poor">{t('directives.withdrawn', { day: showDate(directive.withdrawn) })}</b>
+            )}
           </div>
           <ReachLine reach={directive.reach} />
           {directive.effects.map((effect) => (
@@ -83,7 +92,12 @@ function Steps({ directive }: Props) {
           {t('directives.withdraw')}
         </Button>
       )}
-      <Modal opened={asking} onClose={() => setAsking(false)} title={t('directives.withdrawAsk')} withCloseButton={false}>
+      <Modal
+        opened={asking}
+        onClose={() => setAsking(false)}
+        title={t('directives.withdrawAsk')}
+        withCloseButton={false}
+      >
         <div className={dialog.buttons}>
           {button('withdraw')}
           <Button variant="default" data-autofocus onClick={() => setAsking(false)}>
@@ -112,7 +126,10 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
       ))}
     </tr>
   )
-  const aim = t('directives.aim', { baseline: baseline === null ? t('kpi.none') : number(baseline, figure.unit), target: number(effect.target, figure.unit) })
+  const aim = t('directives.aim', {
+    baseline: baseline === null ? t('kpi.none') : number(baseline, figure.unit),
+    target: number(effect.target, figure.unit),
+  })
   return (
     <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
       <table className={css.table}>
@@ -121,7 +138,11 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
             <th scope="col">{t('directives.units')}</th>
             {(['before', 'after'] as const).map((side) => (
               <th key={side} scope="col" className={css.number}>
-                <Link to={withQuery(paths.figure(figure.id), { period: periodText(directive[side]), by: directive.by })}>{t(`directives.${side}`, { period: showPeriod(directive[side]) })}</Link>
+                <Link
+                  to={withQuery(paths.figure(figure.id), { period: periodText(directive[side]), by: directive.by })}
+                >
+                  {t(`directives.${side}`, { period: showPeriod(directive[side]) })}
+                </Link>
               </th>
             ))}
           </tr>

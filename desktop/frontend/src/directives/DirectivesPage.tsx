@@ -48,21 +48,44 @@ function Row({ directive }: { directive: Directive }) {
   const { copies, early, withdrawn } = directive
   const [effect] = directive.effects
   const sum = (of: 'tasks' | 'done') => copies.reduce((total, copy) => total + copy[of], 0)
-  const waiting = withdrawn === '' && directive.collection === 'province_directives' ? copies.filter((copy) => copy.acknowledged_ms === null).length : 0
-  const facts = [t('directives.issuedOn', { day: showDate(directive.issued) }), t('directives.tasks', { n: sum('tasks'), done: sum('done') }), withdrawn && t('directives.withdrawn', { day: showDate(withdrawn) })]
-  const moved = (of: NonNullable<typeof effect>['directed']) => effect && `${amount(of.before, effect.figure.unit)} → ${amount(of.after, effect.figure.unit)}`
+  const waiting =
+    withdrawn === '' && directive.collection === 'province_directives'
+      ? copies.filter((copy) => copy.acknowledged_ms === null).length
+      : 0
+  const facts = [
+    t('directives.issuedOn', { day: showDate(directive.issued) }),
+    t('directives.tasks', { n: sum('tasks'), done: sum('done') }),
+    withdrawn && t('directives.withdrawn', { day: showDate(withdrawn) }),
+  ]
+  const moved = (of: NonNullable<typeof effect>['directed']) =>
+    effect && `${amount(of.before, effect.figure.unit)} → ${amount(of.after, effect.figure.unit)}`
   return (
     <li>
       <div className={css.what}>
         <Link to={paths.record(directive.collection, directive.id)}>{directive.text}</Link>
         <small>
-          {facts.filter(Boolean).join(' · ')} {waiting > 0 && <b data-tone="fair">{copies.length > 1 ? t('directives.waitingAt', { n: waiting }) : t('directives.waiting')}</b>}
+          {facts.filter(Boolean).join(' · ')}{' '}
+          {waiting > 0 && (
+            <b data-tone="fair">
+              {copies.length > 1 ? t('directives.waitingAt', { n: waiting }) : t('directives.waiting')}
+            </b>
+          )}
         </small>
       </div>
       {effect && (
         <div className={css.number} title={label(effect.figure.label)}>
-          <b>{early ? t('directives.baselineIs', { value: amount(effect.directed.before, effect.figure.unit) }) : moved(effect.directed)}</b>
-          <small>{early ? t('directives.early') : effect.others ? t('directives.elsewhere', { moved: moved(effect.others) }) : label(effect.figure.name)}</small>
+          <b>
+            {early
+              ? t('directives.baselineIs', { value: amount(effect.directed.before, effect.figure.unit) })
+              : moved(effect.directed)}
+          </b>
+          <small>
+            {early
+              ? t('directives.early')
+              : effect.others
+                ? t('directives.elsewhere', { moved: moved(effect.others) })
+                : label(effect.figure.name)}
+          </small>
         </div>
       )}
     </li>

@@ -16,7 +16,16 @@ import { CommunePicker } from '../province/CommunePicker'
 import dialog from '../ui/dialog.module.css'
 import { ProblemNote } from '../ui/ProblemNote'
 
-type Typed = { text: string; owner: string; issued: string; deadline: string; by: string; units: string[]; figures: string[]; targets: Record<string, string> }
+type Typed = {
+  text: string
+  owner: string
+  issued: string
+  deadline: string
+  by: string
+  units: string[]
+  figures: string[]
+  targets: Record<string, string>
+}
 
 export function IssueButton({ figure, question }: { figure?: Card; question: Question }) {
   const { t } = useFigureWords()
@@ -40,7 +49,14 @@ export function IssueButton({ figure, question }: { figure?: Card; question: Que
   return (
     <>
       <Button onClick={() => setOpen(true)}>{t('directives.issue')}</Button>
-      {open && <IssueDialog now={now} typed={{ ...proposed, ...changed }} type={(change) => setChanged((last) => ({ ...last, ...change }))} close={() => setOpen(false)} />}
+      {open && (
+        <IssueDialog
+          now={now}
+          typed={{ ...proposed, ...changed }}
+          type={(change) => setChanged((last) => ({ ...last, ...change }))}
+          close={() => setOpen(false)}
+        />
+      )}
     </>
   )
 }
@@ -50,10 +66,28 @@ function draftOf(typed: Typed, now: number): DirectiveDraft {
   const target = (text = '') => (/^\d+([.,]\d{1,2})?$/.test(text.trim()) ? Number(text.replace(',', '.')) : NaN)
   const by = dimensions.find((known) => known === typed.by)
   const aims = typed.figures.map((figure) => ({ figure, target: target(typed.targets[figure]) }))
-  return { text: typed.text.trim(), owner: typed.owner.trim(), issued: day(typed.issued), deadline: day(typed.deadline), units: typed.units, aims, ...(by && { by }) }
+  return {
+    text: typed.text.trim(),
+    owner: typed.owner.trim(),
+    issued: day(typed.issued),
+    deadline: day(typed.deadline),
+    units: typed.units,
+    aims,
+    ...(by && { by }),
+  }
 }
 
-function IssueDialog({ now, typed, type, close }: { now: number; typed: Typed; type: (change: Partial<Typed>) => void; close: () => void }) {
+function IssueDialog({
+  now,
+  typed,
+  type,
+  close,
+}: {
+  now: number
+  typed: Typed
+  type: (change: Partial<Typed>) => void
+  close: () => void
+}) {
   const { t, label, amount } = useFigureWords()
   const api = useApi()
   const client = useQueryClient()
@@ -61,7 +95,13 @@ function IssueDialog({ now, typed, type, close }: { now: number; typed: Typed; t
   const lists = useSchema().data?.code_lists
   const [tried, setTried] = useState(false)
   const draft = draftOf(typed, now)
-  const asked = { ...draft, text: '', owner: '', deadline: '', aims: typed.figures.map((figure) => ({ figure, target: 0 })) }
+  const asked = {
+    ...draft,
+    text: '',
+    owner: '',
+    deadline: '',
+    aims: typed.figures.map((figure) => ({ figure, target: 0 })),
+  }
   const preview = useFigures(['preview', asked], () => api.previewDirective(asked), asked.aims.length > 0).data
   const issue = useMutation({
     mutationFn: () => api.issueDirective(draft),
@@ -72,7 +112,9 @@ function IssueDialog({ now, typed, type, close }: { now: number; typed: Typed; t
   })
   const submit = () => {
     setTried(true)
-    const filled = [draft.text, draft.owner, draft.issued, draft.deadline, draft.aims.length].every(Boolean) && draft.aims.every(({ target }) => !Number.isNaN(target))
+    const filled =
+      [draft.text, draft.owner, draft.issued, draft.deadline, draft.aims.length].every(Boolean) &&
+      draft.aims.every(({ target }) => !Number.isNaN(target))
     if (filled && !issue.isPending) issue.mutate()
   }
   const needs = (given: unknown, what: 'text' | 'day' | 'number') => tried && !given && t(`directives.needs.${what}`)
@@ -80,7 +122,12 @@ function IssueDialog({ now, typed, type, close }: { now: number; typed: Typed; t
   const baseline = (id: string) => {
     const i = preview?.figures.findIndex((figure) => figure.id === id) ?? -1
     const [figure, value] = [preview?.figures[i], preview?.baselines[i]]
-    return preview && figure && value && t('directives.baseline', { period: showPeriod(preview.before), value: amount(value, figure.unit) })
+    return (
+      preview &&
+      figure &&
+      value &&
+      t('directives.baseline', { period: showPeriod(preview.before), value: amount(value, figure.unit) })
+    )
   }
   const picking = { searchable: true, selectFirstOptionOnChange: true, hidePickedOptions: true, openOnFocus: false }
   return (
@@ -93,24 +140,70 @@ function IssueDialog({ now, typed, type, close }: { now: number; typed: Typed; t
           submit()
         }}
       >
-        <Textarea data-autofocus label={t('directives.text')} maxLength={2000} value={typed.text} error={needs(draft.text, 'text')} onChange={(event) => type({ text: event.currentTarget.value })} />
+        <Textarea
+          data-autofocus
+          label={t('directives.text')}
+          maxLength={2000}
+          value={typed.text}
+          error={needs(draft.text, 'text')}
+          onChange={(event) => type({ text: event.currentTarget.value })}
+        />
         <div className={css.fields}>
-          <Autocomplete label={t('directives.owner')} maxLength={200} openOnFocus={false} data={[...new Set(lists?.CanBo?.items.map((item) => item.label.vi))]} value={typed.owner} error={needs(draft.owner, 'text')} onChange={(owner) => type({ owner })} />
-          <DateInput label={t('directives.deadline')} moment={false} typed={typed.deadline} error={needs(draft.deadline, 'day')} onType={(deadline) => type({ deadline })} />
-          <MultiSelect {...picking} label={t('directives.figures')} maxValues={5} data={figures} value={typed.figures} error={needs(draft.aims.length, 'text')} onChange={(chosen) => type({ figures: chosen })} />
-          <DateInput label={t('directives.issued')} moment={false} typed={typed.issued} error={needs(draft.issued, 'day')} onType={(issued) => type({ issued })} />
+          <Autocomplete
+            label={t('directives.owner')}
+            maxLength={200}
+            openOnFocus={false}
+            data={[...new Set(lists?.CanBo?.items.map((item) => item.label.vi))]}
+            value={typed.owner}
+            error={needs(draft.owner, 'text')}
+            onChange={(owner) => type({ owner })}
+          />
+          <DateInput
+            label={t('directives.deadline')}
+            moment={false}
+            typed={typed.deadline}
+            error={needs(draft.deadline, 'day')}
+            onType={(deadline) => type({ deadline })}
+          />
+          <MultiSelect
+            {...picking}
+            label={t('directives.figures')}
+            maxValues={5}
+            data={figures}
+            value={typed.figures}
+            error={needs(draft.aims.length, 'text')}
+            onChange={(chosen) => type({ figures: chosen })}
+          />
+          <DateInput
+            label={t('directives.issued')}
+            moment={false}
+            typed={typed.issued}
+            error={needs(draft.issued, 'day')}
+            onType={(issued) => type({ issued })}
+          />
         </div>
         {province ? (
           <CommunePicker value={typed.units} onChange={(units) => type({ units })} />
         ) : (
           <NativeSelect
             label={t('directives.goesTo')}
-            data={[{ value: '', label: t('directives.wholeOffice') }, ...dimensions.map((value) => ({ value, label: t(`figures.by.${value}`) }))]}
+            data={[
+              { value: '', label: t('directives.wholeOffice') },
+              ...dimensions.map((value) => ({ value, label: t(`figures.by.${value}`) })),
+            ]}
             value={typed.by}
             onChange={(event) => type({ by: event.currentTarget.value, units: [] })}
           />
         )}
-        {draft.by && <MultiSelect {...picking} label={t('directives.units')} data={preview?.units.map((unit) => ({ value: unit.key, label: label(unit.label) })) ?? []} value={typed.units} onChange={(units) => type({ units })} />}
+        {draft.by && (
+          <MultiSelect
+            {...picking}
+            label={t('directives.units')}
+            data={preview?.units.map((unit) => ({ value: unit.key, label: label(unit.label) })) ?? []}
+            value={typed.units}
+            onChange={(units) => type({ units })}
+          />
+        )}
         {draft.aims.map(({ figure, target }) => (
           <TextInput
             key={figure}

@@ -3,12 +3,19 @@ import { showDate } from '../format/time'
 import { difference, meets, type useFigureWords } from '../kpi/words'
 
 /** What the figures show, in sentences that never name a cause. */
-export function verdict({ early, after }: Pick<Directive, 'early' | 'after'>, { figure, target, directed, others }: Effect, { t, plain, number }: ReturnType<typeof useFigureWords>): string {
+export function verdict(
+  { early, after }: Pick<Directive, 'early' | 'after'>,
+  { figure, target, directed, others }: Effect,
+  { t, plain, number }: ReturnType<typeof useFigureWords>,
+): string {
   if (early) return t('directives.says.early', { day: showDate(after.to) })
   const change = (of: Comparison) => {
     const by = difference(of.before, of.after, figure.unit)
     if (by === null) return null
-    const size = figure.unit === 'percent' ? t('directives.says.points', { n: plain(Math.abs(by)) }) : number(Math.abs(by), figure.unit)
+    const size =
+      figure.unit === 'percent'
+        ? t('directives.says.points', { n: plain(Math.abs(by)) })
+        : number(Math.abs(by), figure.unit)
     return by === 0 ? t('directives.says.same') : t(by > 0 ? 'directives.says.rose' : 'directives.says.fell', { size })
   }
   const [here, there] = [change(directed), others && change(others)]

@@ -7,7 +7,11 @@ import { useNow } from '../node/useNow'
 import { Icon } from '../ui/icons'
 import css from './fields.module.css'
 
-type Props = Omit<TextInputProps, 'value' | 'onChange'> & { moment: boolean; typed: string; onType: (typed: string) => void }
+type Props = Omit<TextInputProps, 'value' | 'onChange'> & {
+  moment: boolean
+  typed: string
+  onType: (typed: string) => void
+}
 
 export function DateInput({ moment, typed, onType, ...shown }: Props) {
   const { t } = useWords()
@@ -36,7 +40,14 @@ export function DateInput({ moment, typed, onType, ...shown }: Props) {
           </ActionIcon>
         }
       />
-      <input ref={picker} type="date" tabIndex={-1} aria-hidden value={parseDate(typed.slice(0, 10)) ?? ''} onChange={(e) => pick(e.currentTarget.value)} />
+      <input
+        ref={picker}
+        type="date"
+        tabIndex={-1}
+        aria-hidden
+        value={parseDate(typed.slice(0, 10)) ?? ''}
+        onChange={(e) => pick(e.currentTarget.value)}
+      />
     </div>
   )
 }

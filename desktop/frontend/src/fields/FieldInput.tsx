@@ -58,16 +58,45 @@ function PlainInput(props: InputProps) {
   const { field, typed, onType } = props
   const common = useCommon(props)
   if (field.generated !== '')
-    return <TextInput {...common} data-generated placeholder={t('record.temporaryNew')} value={typed} onChange={(e) => onType(e.currentTarget.value)} />
+    return (
+      <TextInput
+        {...common}
+        data-generated
+        placeholder={t('record.temporaryNew')}
+        value={typed}
+        onChange={(e) => onType(e.currentTarget.value)}
+      />
+    )
   if (field.type === 'multiline')
-    return <Textarea {...common} autosize minRows={3} maxRows={10} value={typed} onChange={(e) => onType(e.currentTarget.value)} />
+    return (
+      <Textarea
+        {...common}
+        autosize
+        minRows={3}
+        maxRows={10}
+        value={typed}
+        onChange={(e) => onType(e.currentTarget.value)}
+      />
+    )
   return (
-    <TextInput {...common} inputMode={field.type === 'integer' ? 'numeric' : 'text'} value={typed} onChange={(e) => onType(e.currentTarget.value)} />
+    <TextInput
+      {...common}
+      inputMode={field.type === 'integer' ? 'numeric' : 'text'}
+      value={typed}
+      onChange={(e) => onType(e.currentTarget.value)}
+    />
   )
 }
 
 function DayInput(props: InputProps) {
-  return <DateInput {...useCommon(props)} moment={props.field.type === 'datetime'} typed={props.typed} onType={props.onType} />
+  return (
+    <DateInput
+      {...useCommon(props)}
+      moment={props.field.type === 'datetime'}
+      typed={props.typed}
+      onType={props.onType}
+    />
+  )
 }
 
 function BoolInput(props: InputProps) {
@@ -77,7 +106,16 @@ function BoolInput(props: InputProps) {
     { value: 'true', label: t('record.yes') },
     { value: 'false', label: t('record.no') },
   ]
-  return <Select {...common} data={data} clearable placeholder={t('form.choose')} value={props.typed || null} onChange={(v) => props.onType(v ?? '')} />
+  return (
+    <Select
+      {...common}
+      data={data}
+      clearable
+      placeholder={t('form.choose')}
+      value={props.typed || null}
+      onChange={(v) => props.onType(v ?? '')}
+    />
+  )
 }
 
 type WithList = InputProps & { list: CodeList }
@@ -122,7 +160,16 @@ function ListInput(props: InputProps) {
   const { list, typed, onType } = props
   const common = useCommon(props, list === null ? t('form.onePerLine') : undefined)
   if (list === null)
-    return <Textarea {...common} autosize minRows={2} maxRows={10} value={typed} onChange={(e) => onType(e.currentTarget.value)} />
+    return (
+      <Textarea
+        {...common}
+        autosize
+        minRows={2}
+        maxRows={10}
+        value={typed}
+        onChange={(e) => onType(e.currentTarget.value)}
+      />
+    )
   return <CodesInput {...props} list={list} />
 }
 
@@ -131,6 +178,17 @@ function CodesInput(props: WithList) {
   const codes = splitLines(props.typed)
   const data = useChoices(props.list, codes)
   const onChange = (chosen: string[]) => props.onType(chosen.join('\n'))
-  if (!props.list.open || props.list.records !== undefined) return <MultiSelect {...common} openOnFocus={false} data={data} value={codes} onChange={onChange} searchable clearable />
-  return <TagsInput {...common} openOnFocus={false} data={data.map((choice) => choice.value)} value={codes} onChange={onChange} />
+  if (!props.list.open || props.list.records !== undefined)
+    return (
+      <MultiSelect {...common} openOnFocus={false} data={data} value={codes} onChange={onChange} searchable clearable />
+    )
+  return (
+    <TagsInput
+      {...common}
+      openOnFocus={false}
+      data={data.map((choice) => choice.value)}
+      value={codes}
+      onChange={onChange}
+    />
+  )
 }

@@ -14,7 +14,13 @@ export function codeText(list: CodeList | null, code: string, language: Language
 }
 
 /** Plain text of a value, or null when it is missing. */
-export function valueText(schema: Schema, field: Field, value: Value | undefined, language: Language, t: Translate): string | null {
+export function valueText(
+  schema: Schema,
+  field: Field,
+  value: Value | undefined,
+  language: Language,
+  t: Translate,
+): string | null {
   if (value === null || value === undefined || value === '') return null
   const list = listOf(schema, field)
   if (Array.isArray(value)) return value.length === 0 ? null : value.map((v) => codeText(list, v, language)).join('; ')
@@ -39,7 +45,11 @@ export function FieldValue({ schema, field, value, brief = false }: Props) {
   return (
     <>
       <span className={field.type === 'multiline' && !brief ? css.multiline : undefined}>{text}</span>
-      {!brief && field.type === 'code' && listOf(schema, field)?.records === undefined && isOfficialCode(value) && text !== value && <span className={css.code}>{value}</span>}
+      {!brief &&
+        field.type === 'code' &&
+        listOf(schema, field)?.records === undefined &&
+        isOfficialCode(value) &&
+        text !== value && <span className={css.code}>{value}</span>}
       {isTemporary(field, value) && <TemporaryMark brief={brief} />}
     </>
   )
@@ -47,6 +57,14 @@ export function FieldValue({ schema, field, value, brief = false }: Props) {
 
 function TemporaryMark({ brief }: { brief: boolean }) {
   const { t } = useWords()
-  const mark = <span className={css.temporary} tabIndex={brief ? undefined : 0} title={brief ? t('record.temporaryHint') : undefined}>{t('record.temporary')}</span>
+  const mark = (
+    <span
+      className={css.temporary}
+      tabIndex={brief ? undefined : 0}
+      title={brief ? t('record.temporaryHint') : undefined}
+    >
+      {t('record.temporary')}
+    </span>
+  )
   return brief ? mark : <Tooltip label={t('record.temporaryHint')}>{mark}</Tooltip>
 }

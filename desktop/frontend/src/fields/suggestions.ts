@@ -4,7 +4,9 @@ import { pick, useWords } from '../i18n'
 
 export function useSuggestions(list: CodeList, code: string, onCode: (code: string) => void) {
   const { language } = useWords()
-  const byLabel = new Map(list.items.filter(({ ended }) => ended !== true).map((item) => [pick(item.label, language), item.code]))
+  const byLabel = new Map(
+    list.items.filter(({ ended }) => ended !== true).map((item) => [pick(item.label, language), item.code]),
+  )
   const known = list.items.find((item) => item.code === code)
   return {
     data: [...byLabel.keys()],

@@ -30,7 +30,12 @@ export function FindBar({ schema }: { schema: Schema }) {
   const asked = typed.trim()
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
   const ready = asked.length >= shortest
-  const found = useQuery({ queryKey: ['records', 'find', asked], queryFn: ({ signal }) => api.find(asked, signal), enabled: ready && combobox.dropdownOpened, placeholderData: (last) => last })
+  const found = useQuery({
+    queryKey: ['records', 'find', asked],
+    queryFn: ({ signal }) => api.find(asked, signal),
+    enabled: ready && combobox.dropdownOpened,
+    placeholderData: (last) => last,
+  })
   const { groups, readings } = (ready ? found.data : undefined) ?? { groups: [], readings: [] }
   const choices = groups.flatMap(choicesOf)
   // Words that were only partly understood as a question yield to what they find.
@@ -109,7 +114,12 @@ const places = {
 } as const
 
 function choicesOf(group: FoundGroup): Choice[] {
-  const all = group.items.map((item) => ({ key: `${group.kind} ${item.collection} ${item.id}`, to: places[group.kind](item, group), item, group }))
+  const all = group.items.map((item) => ({
+    key: `${group.kind} ${item.collection} ${item.id}`,
+    to: places[group.kind](item, group),
+    item,
+    group,
+  }))
   if (group.total <= group.items.length) return all
   return [...all, { key: `all ${group.collection}`, to: paths.list(group.collection), item: null, group }]
 }
@@ -126,7 +136,8 @@ function useShowList(schema: Schema) {
 function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; first: string | undefined }) {
   const { t, label, language } = useWords()
   const collection = schema.collections.find(({ id }) => id === group.collection)
-  const name = group.kind === 'records' ? (collection === undefined ? '' : label(collection.label)) : t(`find.${group.kind}`)
+  const name =
+    group.kind === 'records' ? (collection === undefined ? '' : label(collection.label)) : t(`find.${group.kind}`)
   return (
     <Combobox.Group label={name}>
       {choicesOf(group).map(({ key, item }) => (
@@ -138,7 +149,9 @@ function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; fi
               <span className={css.words}>
                 <b>{item.title}</b>
                 <small>{item.detail}</small>
-                {group.kind === 'procedures' && (item === group.items[0] || item.suggested !== undefined) && <ProcedureFacts code={item.id} suggested={item.suggested} />}
+                {group.kind === 'procedures' && (item === group.items[0] || item.suggested !== undefined) && (
+                  <ProcedureFacts code={item.id} suggested={item.suggested} />
+                )}
               </span>
               {item.due !== null && (
                 <span className={css.due} data-late={item.due.late || undefined}>

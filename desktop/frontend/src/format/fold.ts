@@ -7,5 +7,7 @@ export const folded = (text: string) => text.normalize('NFD').replace(/\p{M}/gu,
 export const byFolded: OptionsFilter = ({ options, search }) => {
   const wanted = folded(search.trim())
   const fits = (option: ComboboxItem) => folded(option.label).includes(wanted)
-  return options.map((option) => ('group' in option ? { ...option, items: option.items.filter(fits) } : option)).filter((option) => ('group' in option ? option.items.length > 0 : fits(option)))
+  return options
+    .map((option) => ('group' in option ? { ...option, items: option.items.filter(fits) } : option))
+    .filter((option) => ('group' in option ? option.items.length > 0 : fits(option)))
 }

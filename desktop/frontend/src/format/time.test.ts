@@ -1,5 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { age, inFull, officeMonth, parseDate, parseDateTime, showDate, showDateTime, showMoment, showMonth } from './time'
+import {
+  age,
+  inFull,
+  officeMonth,
+  parseDate,
+  parseDateTime,
+  showDate,
+  showDateTime,
+  showMoment,
+  showMonth,
+} from './time'
 
 describe('showing', () => {
   it('shows moments in office time whatever the browser zone', () => {

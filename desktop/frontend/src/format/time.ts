@@ -106,7 +106,19 @@ export function parseDateTime(text: string): string | null {
 }
 
 /** Words for a day near today, without accents, and how many days it is from today. */
-const nearDays: Record<string, number> = { 'hom nay': 0, nay: 0, today: 0, mai: 1, 'ngay mai': 1, tomorrow: 1, 'hom qua': -1, qua: -1, yesterday: -1, kia: 2, 'ngay kia': 2 }
+const nearDays: Record<string, number> = {
+  'hom nay': 0,
+  nay: 0,
+  today: 0,
+  mai: 1,
+  'ngay mai': 1,
+  tomorrow: 1,
+  'hom qua': -1,
+  qua: -1,
+  yesterday: -1,
+  kia: 2,
+  'ngay kia': 2,
+}
 
 const dayMs = 86_400_000
 

@@ -18,7 +18,8 @@ export const addMachineVi = {
     done: 'Xong',
     byStick: 'Máy mới ở nơi khác? Dùng USB',
     byLine: 'Hai máy cùng mạng: dùng mã ngắn',
-    stickHow: 'Trên máy mới, mở Vùng Xa, bấm “Thêm máy này vào văn phòng đã có”, rồi “Dùng USB”. Mang USB đó sang đây, cắm vào, và gõ mã đang hiện trên máy mới.',
+    stickHow:
+      'Trên máy mới, mở Vùng Xa, bấm “Thêm máy này vào văn phòng đã có”, rồi “Dùng USB”. Mang USB đó sang đây, cắm vào, và gõ mã đang hiện trên máy mới.',
     stickCode: 'Mã trên máy mới',
     stickTake: 'Thêm máy bằng USB này',
     stickWorking: 'Đang ghi hồ sơ lên USB… Đừng rút ra.',
@@ -47,7 +48,8 @@ export const addMachineVi = {
     stickEnter: 'Vào văn phòng từ {{stick}}',
     stickNotYet: 'Trên USB chưa có trả lời của văn phòng. Hãy mang nó sang máy kia trước.',
     arriving: 'Hồ sơ của văn phòng đang tới: {{percent}} %',
-    arrivingHow: 'Máy của văn phòng phải đang bật, hoặc USB từ đó đang cắm ở đây. Đăng nhập bằng mã lấy từ máy đó; làm việc ngay cũng được.',
+    arrivingHow:
+      'Máy của văn phòng phải đang bật, hoặc USB từ đó đang cắm ở đây. Đăng nhập bằng mã lấy từ máy đó; làm việc ngay cũng được.',
   },
 }
 
@@ -70,17 +72,20 @@ export const addMachineEn: typeof addMachineVi = {
     done: 'Done',
     byStick: 'The new machine is elsewhere? Use a stick',
     byLine: 'Both are on one network: use the short code',
-    stickHow: 'On the new machine, open Vùng Xa, choose “Add this machine to an office”, then “Use a stick”. Bring that stick here, plug it in, and type the code that the new machine shows.',
+    stickHow:
+      'On the new machine, open Vùng Xa, choose “Add this machine to an office”, then “Use a stick”. Bring that stick here, plug it in, and type the code that the new machine shows.',
     stickCode: 'Code on the new machine',
     stickTake: 'Add the machine by this stick',
     stickWorking: 'Writing the records on the stick… Don’t pull it out.',
-    joinedStick: '{{name}} has joined the office. The records are on the stick: take it back to the new machine and plug it in.',
+    joinedStick:
+      '{{name}} has joined the office. The records are on the stick: take it back to the new machine and plug it in.',
   },
   enter: {
     choose: 'Add this machine to an office',
     found: 'Set up a new office',
     title: 'Join an office',
-    about: 'On the machine that founded the office, open Settings, Machines, and press “Add a machine”. Type the code that appears there.',
+    about:
+      'On the machine that founded the office, open Settings, Machines, and press “Add a machine”. Type the code that appears there.',
     code: 'Code',
     codeNeeded: 'A code has 8 letters and digits.',
     machineFirst: 'Second machine',
@@ -94,11 +99,14 @@ export const addMachineEn: typeof addMachineVi = {
     failed: 'Not joined yet',
     byStick: 'The other machine is elsewhere, on no common network? Plug a stick in here.',
     useStick: 'Use {{stick}}',
-    stickOut: 'Take this stick to the machine that founded the office. There open Settings, Machines, Add a machine, press “Use a stick” and type the code:',
-    stickBack: 'When the stick is back, plug it in here and press the button that appears. You can turn this machine off meanwhile.',
+    stickOut:
+      'Take this stick to the machine that founded the office. There open Settings, Machines, Add a machine, press “Use a stick” and type the code:',
+    stickBack:
+      'When the stick is back, plug it in here and press the button that appears. You can turn this machine off meanwhile.',
     stickEnter: 'Join the office from {{stick}}',
     stickNotYet: 'The office’s answer isn’t on the stick yet. Take it to the other machine first.',
     arriving: 'The office’s records are coming: {{percent}} %',
-    arrivingHow: 'The office’s machine has to be on, or the stick from there plugged in here. Sign in by a code from there; you can start to work at once.',
+    arrivingHow:
+      'The office’s machine has to be on, or the stick from there plugged in here. Sign in by a code from there; you can start to work at once.',
   },
 }

@@ -26,9 +26,17 @@ export const aiVi = {
   choosePicture: 'Chọn ảnh',
   reading: 'Đang đọc…',
   notRead: 'Chưa đọc được',
-  noPicture: 'Tệp này không phải ảnh hay bản quét PDF màu hoặc xám, hoặc lớn quá 50 MB. Nếu trong tệp là chữ, hãy chép và dán.',
+  noPicture:
+    'Tệp này không phải ảnh hay bản quét PDF màu hoặc xám, hoặc lớn quá 50 MB. Nếu trong tệp là chữ, hãy chép và dán.',
   nothingRead: 'Không thấy họ tên, số định danh hay địa chỉ nào. Máy chưa đọc được chữ viết tay.',
-  field: { procedure: 'Thủ tục', name: 'Họ tên', number: 'Số định danh', born: 'Ngày sinh', address: 'Địa chỉ', phone: 'Điện thoại' },
+  field: {
+    procedure: 'Thủ tục',
+    name: 'Họ tên',
+    number: 'Số định danh',
+    born: 'Ngày sinh',
+    address: 'Địa chỉ',
+    phone: 'Điện thoại',
+  },
   late: {
     low: 'Ít khả năng trễ',
     possible: 'Có thể trễ',
@@ -73,9 +81,17 @@ export const aiEn: typeof aiVi = {
   choosePicture: 'Choose a picture',
   reading: 'Reading…',
   notRead: 'Not read',
-  noPicture: 'This file is neither a picture nor a colour or grey PDF scan, or it is larger than 50 MB. If it holds text, copy and paste that.',
+  noPicture:
+    'This file is neither a picture nor a colour or grey PDF scan, or it is larger than 50 MB. If it holds text, copy and paste that.',
   nothingRead: 'No name, number or address was found. Handwriting can’t be read.',
-  field: { procedure: 'Procedure', name: 'Name', number: 'Number', born: 'Born', address: 'Address', phone: 'Telephone' },
+  field: {
+    procedure: 'Procedure',
+    name: 'Name',
+    number: 'Number',
+    born: 'Born',
+    address: 'Address',
+    phone: 'Telephone',
+  },
   late: {
     low: 'Unlikely to be late',
     possible: 'May be late',

@@ -23,7 +23,8 @@ export const centreVi = {
   noLine: 'Chưa nối được trung ương; máy tự gửi khi có đường truyền.',
   counts: '{{n}} số đếm được gửi',
   waiting: 'Bản ghi: chỉ gửi khi bạn đồng ý',
-  waitingHow: 'Chỉ những trường dưới đây, và không bao giờ của hồ sơ hạn chế người xem. Hồ sơ bị xóa hoặc bị hạn chế về sau thì tự được rút khỏi danh sách ở trung ương, nhưng lịch sử ở đó vẫn giữ những gì đã gửi.',
+  waitingHow:
+    'Chỉ những trường dưới đây, và không bao giờ của hồ sơ hạn chế người xem. Hồ sơ bị xóa hoặc bị hạn chế về sau thì tự được rút khỏi danh sách ở trung ương, nhưng lịch sử ở đó vẫn giữ những gì đã gửi.',
   standing: 'Đã gửi {{sent}}, đang chờ {{waiting}}.',
   all: 'Chọn cả {{n}} bản ghi',
   send: 'Gửi {{n}} bản ghi',
@@ -61,14 +62,16 @@ export const centreEn: typeof centreVi = {
     waiting: 'Waiting to join the centre since {{since}}',
   },
   figures: 'Figures: sent by themselves',
-  figuresHow: 'Sums by day over the whole province, restricted records included. They name no person, commune, hamlet or officer.',
+  figuresHow:
+    'Sums by day over the whole province, restricted records included. They name no person, commune, hamlet or officer.',
   figuresAt: 'Figures as of {{at}}.',
   arrived: 'The centre has signed for everything.',
   sending: 'They are on their way.',
   noLine: 'The centre can’t be reached; they go when there is a line.',
   counts: 'The {{n}} counts that are sent',
   waiting: 'Records: sent only when you agree',
-  waitingHow: 'Only the fields below, and never of a restricted record. One that is deleted or restricted later leaves the centre’s list by itself, but the history there keeps what was sent.',
+  waitingHow:
+    'Only the fields below, and never of a restricted record. One that is deleted or restricted later leaves the centre’s list by itself, but the history there keeps what was sent.',
   standing: 'Sent: {{sent}}. Waiting: {{waiting}}.',
   all: 'Choose all ({{n}})',
   send: 'Send records ({{n}})',
@@ -92,17 +95,30 @@ export const centreEn: typeof centreVi = {
 
 const raisedVi = {
   role: { box: 'Tỉnh', province: 'Trung ương' },
-  tick: { province: 'trung ương đã nhận', covered: 'ở trung ương', provinceHint: 'Trung ương đã ký biên nhận.', coveredHint: 'Nằm trong một điểm chốt của trung ương.' },
-  figures: { communes: 'So sánh các tỉnh', commune: 'Tỉnh', findCommune: 'Tìm tỉnh', wholeProvince: 'Xem cả nước', missing: 'Phạm vi và thời điểm' },
+  tick: {
+    province: 'trung ương đã nhận',
+    covered: 'ở trung ương',
+    provinceHint: 'Trung ương đã ký biên nhận.',
+    coveredHint: 'Nằm trong một điểm chốt của trung ương.',
+  },
+  figures: {
+    communes: 'So sánh các tỉnh',
+    commune: 'Tỉnh',
+    findCommune: 'Tìm tỉnh',
+    wholeProvince: 'Xem cả nước',
+    missing: 'Phạm vi và thời điểm',
+  },
   invite: {
     title: 'Các tỉnh',
-    about: 'Mỗi tỉnh nhận một thư in có mã riêng. Tỉnh giữ nguyên khóa, các xã và hồ sơ; số liệu từ trước cũng được gửi lên.',
+    about:
+      'Mỗi tỉnh nhận một thư in có mã riêng. Tỉnh giữ nguyên khóa, các xã và hồ sơ; số liệu từ trước cũng được gửi lên.',
     find: 'Tìm tỉnh',
     nothing: 'Không có tỉnh nào.',
     address: 'Địa chỉ để các tỉnh gọi tới máy chủ này',
     all: 'Mời {{n}} tỉnh chưa vào và in thư',
     waiting: '{{n}} tỉnh đang chờ chứng nhận',
-    waitingHow: 'Gõ câu mật khẩu của khóa trung ương một lần để chứng nhận tất cả. Nếu ngờ không phải đúng tỉnh, hãy gọi điện hỏi trước. Trong một giờ sau đó, ai vào cũng được chứng nhận ngay.',
+    waitingHow:
+      'Gõ câu mật khẩu của khóa trung ương một lần để chứng nhận tất cả. Nếu ngờ không phải đúng tỉnh, hãy gọi điện hỏi trước. Trong một giờ sau đó, ai vào cũng được chứng nhận ngay.',
     away: 'Khóa của trung ương không ở máy này: hãy cắm USB giữ khóa trước.',
     passphrase: 'Câu mật khẩu của khóa trung ương',
     certified: 'Đã chứng nhận {{n}} tỉnh.',
@@ -125,24 +141,38 @@ const raisedVi = {
 
 const raisedEn: typeof raisedVi = {
   role: { box: 'Province', province: 'Centre' },
-  tick: { province: 'received by the centre', covered: 'at the centre', provinceHint: 'The centre has signed a receipt.', coveredHint: 'Covered by a checkpoint of the centre.' },
-  figures: { communes: 'Provinces side by side', commune: 'Province', findCommune: 'Find a province', wholeProvince: 'The whole country', missing: 'Covers, as of' },
+  tick: {
+    province: 'received by the centre',
+    covered: 'at the centre',
+    provinceHint: 'The centre has signed a receipt.',
+    coveredHint: 'Covered by a checkpoint of the centre.',
+  },
+  figures: {
+    communes: 'Provinces side by side',
+    commune: 'Province',
+    findCommune: 'Find a province',
+    wholeProvince: 'The whole country',
+    missing: 'Covers, as of',
+  },
   invite: {
     title: 'Provinces',
-    about: 'Each province gets a printed letter with a code of its own. It keeps its key, communes and records; figures from before go up too.',
+    about:
+      'Each province gets a printed letter with a code of its own. It keeps its key, communes and records; figures from before go up too.',
     find: 'Find a province',
     nothing: 'No provinces.',
     address: 'Where provinces call this server',
     all: 'Invite provinces that haven’t joined ({{n}}), and print',
     waiting: 'Provinces that wait to be certified: {{n}}',
-    waitingHow: 'Type the passphrase of the centre’s key once to certify all of them. If you doubt that it is the province, call it first. For an hour after that, whoever joins is certified at once.',
+    waitingHow:
+      'Type the passphrase of the centre’s key once to certify all of them. If you doubt that it is the province, call it first. For an hour after that, whoever joins is certified at once.',
     away: 'The centre’s key isn’t on this machine: plug in the stick that holds it first.',
     passphrase: 'Passphrase of the centre’s key',
     certified: 'Provinces certified: {{n}}.',
     open: 'The centre’s key is open until {{until}}: whoever joins is certified at once.',
     lostIntro: 'If the province’s server is lost or broken:',
     lostBackup: 'The province restores it from a backup (vungxa restore).',
-    lostNew: 'Press the button below to print a letter with a new code, which the province types. Nothing is counted twice.',
+    lostNew:
+      'Press the button below to print a letter with a new code, which the province types. Nothing is counted twice.',
   },
   settings: { lost: 'The provinces’ machines', lostHint: 'Cut a province’s lost server off.' },
   lost: {

@@ -10,8 +10,10 @@ export const cuttingVi = {
     heardFrom: 'Lần cuối nghe tin',
     cut: 'Cắt máy…',
     title: 'Cắt {{name}}',
-    effect: 'Tỉnh không nhận và không gửi gì cho máy này nữa, ngay từ lúc bấm. Các máy khác của văn phòng cũng từ chối nó khi nghe tin, qua mạng hoặc USB.',
-    later: 'Những gì máy này lưu từ giờ được giữ riêng ở văn phòng, trong “Việc cần xem”: ở đó có người xem và lưu lại cái đúng.',
+    effect:
+      'Tỉnh không nhận và không gửi gì cho máy này nữa, ngay từ lúc bấm. Các máy khác của văn phòng cũng từ chối nó khi nghe tin, qua mạng hoặc USB.',
+    later:
+      'Những gì máy này lưu từ giờ được giữ riêng ở văn phòng, trong “Việc cần xem”: ở đó có người xem và lưu lại cái đúng.',
     forGood: 'Không làm ngược lại được. Nếu tìm thấy máy, hãy xóa dữ liệu trên đó rồi thêm nó như một máy mới.',
     reason: 'Lý do',
     reasonHint: 'Ví dụ: mất ở bến xe ngày 3/12. Được ghi vào nhật ký quản trị.',
@@ -37,7 +39,8 @@ export const cuttingVi = {
     by: 'Người làm',
     program: 'chương trình tự ghi',
     more: 'Trang này có {{n}} việc mới nhất trong số {{total}}. Lệnh vungxa audit liệt kê tất cả.',
-    verify: 'Mỗi việc được niêm phong khi ghi. Việc của văn phòng có ở mọi máy của nó và ở tỉnh. Lệnh vungxa audit kiểm lại các niêm phong.',
+    verify:
+      'Mỗi việc được niêm phong khi ghi. Việc của văn phòng có ở mọi máy của nó và ở tỉnh. Lệnh vungxa audit kiểm lại các niêm phong.',
     console: 'dòng lệnh ({{user}})',
   },
 }
@@ -52,8 +55,10 @@ export const cuttingEn: typeof cuttingVi = {
     heardFrom: 'Last heard from',
     cut: 'Cut off…',
     title: 'Cut off {{name}}',
-    effect: 'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, by a line or a stick.',
-    later: 'What this machine saves from now on is kept apart at the office, under “Needs a decision”: somebody there looks at it, and saves again what is right.',
+    effect:
+      'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, by a line or a stick.',
+    later:
+      'What this machine saves from now on is kept apart at the office, under “Needs a decision”: somebody there looks at it, and saves again what is right.',
     forGood: 'This can’t be undone. If the machine is found, remove its data and add it as a new one.',
     reason: 'Reason',
     reasonHint: 'Such as: lost at the bus station on 3 December. It goes into the log of administration.',
@@ -79,7 +84,8 @@ export const cuttingEn: typeof cuttingVi = {
     by: 'By',
     program: 'noted by the program',
     more: 'These are the newest {{n}} of {{total}}. The command vungxa audit lists them all.',
-    verify: 'Each act is sealed when it is written. Those of an office are on all its machines, and at the province. The command vungxa audit verifies the seals.',
+    verify:
+      'Each act is sealed when it is written. Those of an office are on all its machines, and at the province. The command vungxa audit verifies the seals.',
     console: 'command line ({{user}})',
   },
 }

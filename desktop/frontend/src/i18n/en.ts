@@ -48,14 +48,16 @@ export const en: typeof vi = {
     retry: 'Try again',
     readOnly: 'View only',
     broken: 'The page met an unexpected error',
-    brokenHint: 'What was saved is not affected. Reload the page to go on; if it happens again, tell your administrator this line:',
+    brokenHint:
+      'What was saved is not affected. Reload the page to go on; if it happens again, tell your administrator this line:',
     reload: 'Reload the page',
   },
   role: { box: 'Office box', laptop: 'Officer’s machine', province: 'Province' },
   header: {
     unsent: 'Not yet at the province',
     unsentNoneHint: 'No save held on this device waits: each has a receipt that the province signed after its commit.',
-    unsentHint: 'Saves held on this device, its own or of others, for which no receipt of the province is known here. They are safe on this device and go out by themselves when there is a line.',
+    unsentHint:
+      'Saves held on this device, its own or of others, for which no receipt of the province is known here. They are safe on this device and go out by themselves when there is a line.',
     oldest: 'oldest unsent: {{age}}',
     carriedBy: 'On the way, not arrived: {{who}}.',
     officer: 'Officer',
@@ -189,7 +191,8 @@ export const en: typeof vi = {
     about: 'This record',
     id: 'Internal id',
     changedElsewhere: 'The record has just changed elsewhere while you were editing.',
-    changedElsewhereHint: 'You can still save. Only a field that both sides changed becomes a conflict, and both values are kept.',
+    changedElsewhereHint:
+      'You can still save. Only a field that both sides changed becomes a conflict, and both values are kept.',
     notFound: 'This record is not on this device.',
     nothingChanged: 'Nothing has changed that could be saved.',
     required: 'required',
@@ -205,8 +208,10 @@ export const en: typeof vi = {
     delete: 'Delete',
     keep: 'Keep it',
     ask: 'Delete this record?',
-    explain: 'The record is hidden from every list and figure, on all devices. It is not lost: its history stays whole.',
-    until: 'It can be restored, from the list filter “Deleted”, until every device and the province have received the deletion, and for at least 90 days.',
+    explain:
+      'The record is hidden from every list and figure, on all devices. It is not lost: its history stays whole.',
+    until:
+      'It can be restored, from the list filter “Deleted”, until every device and the province have received the deletion, and for at least 90 days.',
     done: 'Deleted.',
     doneHint: 'The record is only hidden. Press “Restore” to take it back at once.',
     said: '{{who}} deleted this record at {{at}}, on {{device}}',
@@ -242,8 +247,10 @@ export const en: typeof vi = {
     effective: 'Recorded by the province; time that counts: {{at}}.',
     notBelieved: 'This time lies too far in the future to be believed.',
     suspect: 'The device’s clock was wrong.',
-    older: 'Older saves that every device has received may have been cleared from this device; the province keeps them all.',
-    damaged: '{{count}} saves are damaged on this device and can’t be shown. They will be fetched again from another one.',
+    older:
+      'Older saves that every device has received may have been cleared from this device; the province keeps them all.',
+    damaged:
+      '{{count}} saves are damaged on this device and can’t be shown. They will be fetched again from another one.',
     more: 'Show {{count}} more fields',
     fewer: 'Show fewer',
     nobody: '(no officer’s name)',
@@ -260,9 +267,11 @@ export const en: typeof vi = {
   conflict: {
     mark: 'conflict',
     title: 'Conflicts for a person to settle',
-    explain: 'Two places changed the same field before seeing each other. No value was lost. Choose the right one to keep.',
+    explain:
+      'Two places changed the same field before seeing each other. No value was lost. Choose the right one to keep.',
     chosen: 'Two places wrote different things',
-    explainChosen: 'The value that is shown was chosen by this field’s rule. The other one is still there; keep that if it is the right one.',
+    explainChosen:
+      'The value that is shown was chosen by this field’s rule. The other one is still there; keep that if it is the right one.',
     shown: 'shown',
     hidden: 'not shown',
     value: 'Value',
@@ -313,11 +322,13 @@ export const en: typeof vi = {
     rate_limited: 'Too many tries. Wait a moment and try again.',
     read_only: 'This page is for viewing only.',
     too_large: 'The content is too large. Shorten it and save again.',
-    unavailable: 'This device can’t serve this yet. Try again in a few minutes; if it goes on, tell your administrator.',
+    unavailable:
+      'This device can’t serve this yet. Try again in a few minutes; if it goes on, tell your administrator.',
     damaged: 'Some data on this device are damaged. Tell your administrator; delete nothing.',
     internal: 'This device met an error. Try again; if it goes on, tell your administrator.',
     unreachable: 'The Vùng Xa program on this device does not answer. Check that it is running and try again.',
-    nodeLost: 'The Vùng Xa program on this device does not answer. What you see was read before; the page reconnects by itself.',
+    nodeLost:
+      'The Vùng Xa program on this device does not answer. What you see was read before; the page reconnects by itself.',
   },
   kpi: {
     none: 'no figure yet',
@@ -331,7 +342,8 @@ export const en: typeof vi = {
   stick: stickEn,
   demo: {
     title: 'Demo: cut and restore lines',
-    explain: 'Cut a line to see that work goes on: saving still works, the unsent count grows, and everything goes out by itself when the line is back.',
+    explain:
+      'Cut a line to see that work goes on: saving still works, the unsent count grows, and everything goes out by itself when the line is back.',
     cut: 'Cut the line to {{name}}',
     restore: 'Restore the line to {{name}}',
     line: 'Line to',

@@ -34,7 +34,15 @@ describe('the two languages', () => {
   })
 
   it('use every key that the code may build from a code of the API', () => {
-    for (const key of ['tick.here', 'tick.office', 'tick.province', 'role.box', 'role.laptop', 'role.province', 'problem.read_only'])
+    for (const key of [
+      'tick.here',
+      'tick.office',
+      'tick.province',
+      'role.box',
+      'role.laptop',
+      'role.province',
+      'problem.read_only',
+    ])
       expect(viWords.has(key), key).toBe(true)
   })
 })

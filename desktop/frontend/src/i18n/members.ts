@@ -31,7 +31,8 @@ export const membersVi = {
     toCentre: 'Gõ mã mới',
     steps: 'Xem cần làm gì',
     it: 'nó',
-    since: 'Nếu máy này từ bản sao lưu, hoặc đã vắng một thời gian: hãy làm lại những lần cắt máy, mời xã và thu hồi mã truy cập từ đó đến nay. Bản sao lưu không có mã truy cập và bản phát hành.',
+    since:
+      'Nếu máy này từ bản sao lưu, hoặc đã vắng một thời gian: hãy làm lại những lần cắt máy, mời xã và thu hồi mã truy cập từ đó đến nay. Bản sao lưu không có mã truy cập và bản phát hành.',
     folder: 'THƯ_MỤC',
     name: 'TÊN',
     code: 'MÃ',
@@ -96,7 +97,8 @@ export const membersEn: typeof membersVi = {
     toCentre: 'Type a new code',
     steps: 'See what to do',
     it: 'it',
-    since: 'If the machine is from a backup, or was away for a while: repeat the cuts, invitations and revocations of tokens since then. Backups hold no tokens and no releases.',
+    since:
+      'If the machine is from a backup, or was away for a while: repeat the cuts, invitations and revocations of tokens since then. Backups hold no tokens and no releases.',
     folder: 'DIRECTORY',
     name: 'NAME',
     code: 'CODE',
@@ -125,7 +127,8 @@ export const membersEn: typeof membersVi = {
       title: 'If all members are gone',
       from: 'Restore the newest backup of a member, on a machine that has its old address.',
       run: 'Run it, and open this page there.',
-      alone: 'If that page says that it reaches no majority, go on with that machine alone. Offices send their records again.',
+      alone:
+        'If that page says that it reaches no majority, go on with that machine alone. Offices send their records again.',
     },
   },
 }

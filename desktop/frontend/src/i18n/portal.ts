@@ -22,7 +22,8 @@ export const portalVi = {
   save: 'Lưu mã',
   closed: 'Đã nhập Cổng: {{name}}',
   list: 'Đọc danh sách của Cổng',
-  listHint: 'Xuất danh sách hồ sơ từ Cổng ra Excel hoặc CSV rồi chọn tệp đó. Chưa gì được ghi trước khi bạn xem và bấm ghi.',
+  listHint:
+    'Xuất danh sách hồ sơ từ Cổng ra Excel hoặc CSV rồi chọn tệp đó. Chưa gì được ghi trước khi bạn xem và bấm ghi.',
   choose: 'Chọn tệp',
   reading: 'Đang đọc danh sách…',
   rows: '{{rows}} dòng. {{same}} dòng đã khớp, {{total}} dòng có điều khác ở dưới.',
@@ -57,7 +58,8 @@ export const portalVi = {
   leaveOut: 'Không chép: {{field}}',
   addField: 'Thêm một ô',
   proposed: 'Về thứ tự ban đầu',
-  noOfficialOrder: 'Không tìm thấy danh sách chính thức về thứ tự các ô trên Cổng. Thứ tự ban đầu theo các trường của hồ sơ trong hệ thống quốc gia; hãy sắp lại cho khớp với trang mà xã đang nhập.',
+  noOfficialOrder:
+    'Không tìm thấy danh sách chính thức về thứ tự các ô trên Cổng. Thứ tự ban đầu theo các trường của hồ sơ trong hệ thống quốc gia; hãy sắp lại cho khớp với trang mà xã đang nhập.',
   words: 'Chữ trạng thái trên Cổng',
   wordsHint: 'Khi đọc danh sách xuất từ Cổng, mỗi chữ được hiểu như sau. Tên các trạng thái ở đây thì được hiểu sẵn.',
   newWord: 'Chữ khác',
@@ -89,7 +91,8 @@ export const portalEn = {
   save: 'Save the code',
   closed: 'Entered on the portal: {{name}}',
   list: 'Read a list of the portal',
-  listHint: 'Export the list of dossiers from the portal as Excel or CSV, then choose that file. Nothing is written before you have seen it and pressed the button.',
+  listHint:
+    'Export the list of dossiers from the portal as Excel or CSV, then choose that file. Nothing is written before you have seen it and pressed the button.',
   choose: 'Choose a file',
   reading: 'Reading the list…',
   rows: 'Rows: {{rows}}. The same here: {{same}}. With a difference, below: {{total}}.',
@@ -124,9 +127,11 @@ export const portalEn = {
   leaveOut: 'Don’t copy: {{field}}',
   addField: 'Add a field',
   proposed: 'Back to the first order',
-  noOfficialOrder: 'No official list of the order of the portal’s fields was found. The first order is that of a dossier’s fields in the national system; rearrange it to fit the page in which your office enters them.',
+  noOfficialOrder:
+    'No official list of the order of the portal’s fields was found. The first order is that of a dossier’s fields in the national system; rearrange it to fit the page in which your office enters them.',
   words: 'The portal’s words for a status',
-  wordsHint: 'By these a list that the portal exports is read. The names of the statuses here are understood as they are.',
+  wordsHint:
+    'By these a list that the portal exports is read. The names of the statuses here are understood as they are.',
   newWord: 'Another word',
   addWord: 'Add',
   means: '“{{word}}” means',

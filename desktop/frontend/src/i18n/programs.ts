@@ -11,7 +11,8 @@ export const programsVi = {
   collectionsHint: 'Chương trình không bao giờ thấy bản ghi hạn chế người xem.',
   made: 'Cấp',
   secret: 'Mã của {{name}}',
-  secretHint: 'Hãy chép ngay và giữ như mật khẩu: mã không hiện lại nữa. Mã chỉ dùng được ở máy này, hoặc ở tỉnh thì ở mọi máy chủ.',
+  secretHint:
+    'Hãy chép ngay và giữ như mật khẩu: mã không hiện lại nữa. Mã chỉ dùng được ở máy này, hoặc ở tỉnh thì ở mọi máy chủ.',
   revoke: 'Thu hồi',
   revokeOf: 'Thu hồi mã của {{name}}',
   revokeHint: 'Chương trình bị từ chối ngay. Những gì nó đã lưu vẫn còn.',
@@ -37,7 +38,8 @@ export const programsEn: typeof programsVi = {
   collectionsHint: 'A program never sees restricted records.',
   made: 'Made',
   secret: 'The token of {{name}}',
-  secretHint: 'Copy it now and keep it like a password: it isn’t shown again. It works only on this machine, or at a province on all members.',
+  secretHint:
+    'Copy it now and keep it like a password: it isn’t shown again. It works only on this machine, or at a province on all members.',
   revoke: 'Revoke',
   revokeOf: 'Revoke the token of {{name}}',
   revokeHint: 'The program is refused at once. What it has saved stays.',

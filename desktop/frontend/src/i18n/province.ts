@@ -3,7 +3,8 @@
 export const provinceVi = {
   invite: {
     title: 'Mời các xã',
-    about: 'Mỗi xã nhận một thư in có mã riêng. Xã giữ nguyên máy, tên và hồ sơ; những gì đã lưu từ trước cũng được gửi lên tỉnh.',
+    about:
+      'Mỗi xã nhận một thư in có mã riêng. Xã giữ nguyên máy, tên và hồ sơ; những gì đã lưu từ trước cũng được gửi lên tỉnh.',
     state: {
       uninvited: 'chưa mời',
       invited: 'đã mời, mã dùng đến {{until}}',
@@ -12,7 +13,14 @@ export const provinceVi = {
       joined: 'đã vào từ {{joined}}',
       'invited-anew': 'đã vào từ {{joined}}; mã mới dùng đến {{until}}',
     },
-    count: { all: 'Tất cả', uninvited: 'Chưa mời', invited: 'Đã mời', old: 'Mã cũ', waits: 'Chờ chứng nhận', joined: 'Đã vào' },
+    count: {
+      all: 'Tất cả',
+      uninvited: 'Chưa mời',
+      invited: 'Đã mời',
+      old: 'Mã cũ',
+      waits: 'Chờ chứng nhận',
+      joined: 'Đã vào',
+    },
     find: 'Tìm xã',
     nothing: 'Không có xã nào.',
     address: 'Địa chỉ để các xã gọi tới máy chủ này',
@@ -30,7 +38,8 @@ export const provinceVi = {
     firewall: 'Tường lửa phải mở các cổng: {{ports}}.',
     waiting: '{{n}} văn phòng đang chờ chứng nhận',
     requests: 'USB đang cắm mang {{n}} yêu cầu vào tỉnh',
-    waitingHow: 'Gõ câu mật khẩu của khóa tỉnh một lần để chứng nhận tất cả. Nếu ngờ không phải đúng xã, hãy gọi điện hỏi trước. Trong một giờ sau đó, ai vào cũng được chứng nhận ngay.',
+    waitingHow:
+      'Gõ câu mật khẩu của khóa tỉnh một lần để chứng nhận tất cả. Nếu ngờ không phải đúng xã, hãy gọi điện hỏi trước. Trong một giờ sau đó, ai vào cũng được chứng nhận ngay.',
     away: 'Khóa của tỉnh không ở máy này: hãy cắm USB giữ khóa trước.',
     passphrase: 'Câu mật khẩu của khóa tỉnh',
     certify: 'Chứng nhận',
@@ -39,8 +48,10 @@ export const provinceVi = {
     open: 'Khóa của tỉnh đang mở đến {{until}}: xã nào vào cũng được chứng nhận ngay.',
     lostTitle: 'Thay máy đã mất của {{name}}',
     lostIntro: 'Máy đầu tiên của văn phòng giữ khóa của văn phòng. Nếu nó mất hoặc hỏng:',
-    lostBackup: 'Xã còn bản sao lưu: khôi phục vào máy mới (vungxa restore). Khóa trở lại cùng bản sao lưu, không cần mã mới. Nếu bản sao lưu có từ trước khi vào tỉnh, xã gõ lại mã cũ.',
-    lostNew: 'Không còn bản sao lưu: bấm nút dưới đây để in thư có mã mới. Trên máy mới, xã lập lại văn phòng của mình rồi gõ mã đó. Tỉnh chứng nhận khóa mới, và mọi hồ sơ đã tới tỉnh tự về máy.',
+    lostBackup:
+      'Xã còn bản sao lưu: khôi phục vào máy mới (vungxa restore). Khóa trở lại cùng bản sao lưu, không cần mã mới. Nếu bản sao lưu có từ trước khi vào tỉnh, xã gõ lại mã cũ.',
+    lostNew:
+      'Không còn bản sao lưu: bấm nút dưới đây để in thư có mã mới. Trên máy mới, xã lập lại văn phòng của mình rồi gõ mã đó. Tỉnh chứng nhận khóa mới, và mọi hồ sơ đã tới tỉnh tự về máy.',
     lostStill: 'Mã mới không chặn máy cũ. Nếu có người đang giữ máy đó, hãy cắt nó ở máy chủ này: vungxa revoke.',
     lostMake: 'Làm mã mới và in thư',
   },
@@ -48,7 +59,8 @@ export const provinceVi = {
     title: 'Vào tỉnh',
     hint: 'Nối văn phòng với máy chủ của tỉnh, bằng mã trên thư mời.',
     joined: 'Văn phòng đã vào {{province}}.',
-    joinedHow: 'Những gì lưu ở đây tự gửi lên khi có đường truyền. Nơi không có mạng thì mang bằng USB. Dấu tích cạnh mỗi hồ sơ cho biết nó đã tới đâu.',
+    joinedHow:
+      'Những gì lưu ở đây tự gửi lên khi có đường truyền. Nơi không có mạng thì mang bằng USB. Dấu tích cạnh mỗi hồ sơ cho biết nó đã tới đâu.',
     moved: 'Tỉnh gửi mã mới?',
     movedHow: 'Máy chủ của tỉnh đã đổi địa chỉ, hoặc máy này vừa khôi phục từ bản sao lưu cũ: gõ mã tỉnh gửi.',
     about: 'Gõ hoặc quét dòng mã trên thư mời của tỉnh. Máy, tên và mọi hồ sơ giữ nguyên.',
@@ -56,8 +68,10 @@ export const provinceVi = {
     codeHint: 'Cả địa chỉ, dấu gạch chéo và các chữ. Chữ hoa hay thường đều được.',
     submit: 'Vào tỉnh',
     working: 'Đang gọi tỉnh…',
-    cannot: 'Khóa của văn phòng không ở máy này. Hãy làm việc này trên máy đầu tiên của văn phòng, máy đã lập văn phòng.',
-    cannotLost: 'Nếu máy đó đã mất: gọi tỉnh xin thư mời mới, lập lại văn phòng trên một máy mới, rồi gõ mã ở đó. Hồ sơ đã tới tỉnh tự về.',
+    cannot:
+      'Khóa của văn phòng không ở máy này. Hãy làm việc này trên máy đầu tiên của văn phòng, máy đã lập văn phòng.',
+    cannotLost:
+      'Nếu máy đó đã mất: gọi tỉnh xin thư mời mới, lập lại văn phòng trên một máy mới, rồi gõ mã ở đó. Hồ sơ đã tới tỉnh tự về.',
     waiting: 'Đang chờ vào tỉnh, từ {{since}}',
     noLine: 'Máy này không có mạng?',
     noLineHow: 'Cắm USB rồi bấm nút. Gửi USB lên tỉnh; khi USB về, cắm lại và bấm lần nữa.',
@@ -73,11 +87,13 @@ export const provinceVi = {
     choose: 'Đây là máy chủ của tỉnh?',
     title: 'Lập máy chủ tỉnh',
     back: 'Lập văn phòng xã',
-    about: 'Máy này sẽ nhận hồ sơ của các xã trong tỉnh và mời các xã vào. Nó cần chạy liên tục và có địa chỉ mà các xã gọi tới được.',
+    about:
+      'Máy này sẽ nhận hồ sơ của các xã trong tỉnh và mời các xã vào. Nó cần chạy liên tục và có địa chỉ mà các xã gọi tới được.',
     province: 'Tỉnh, thành phố',
     needed: 'Chọn tỉnh.',
     passphrase: 'Câu mật khẩu của khóa tỉnh',
-    passphraseHint: 'Niêm phong khóa chứng nhận các xã. Dùng một câu dài, khác mật khẩu đăng nhập, và cất một bản trong két.',
+    passphraseHint:
+      'Niêm phong khóa chứng nhận các xã. Dùng một câu dài, khác mật khẩu đăng nhập, và cất một bản trong két.',
     submit: 'Lập máy chủ tỉnh',
   },
 }
@@ -85,7 +101,8 @@ export const provinceVi = {
 export const provinceEn = {
   invite: {
     title: 'Invite communes',
-    about: 'Each commune gets a printed letter with a code of its own. It keeps its machines, names and records; what it saved before goes up to the province too.',
+    about:
+      'Each commune gets a printed letter with a code of its own. It keeps its machines, names and records; what it saved before goes up to the province too.',
     state: {
       uninvited: 'not invited',
       invited: 'invited, the code lasts until {{until}}',
@@ -94,7 +111,14 @@ export const provinceEn = {
       joined: 'joined on {{joined}}',
       'invited-anew': 'joined on {{joined}}; a new code lasts until {{until}}',
     },
-    count: { all: 'All', uninvited: 'Not invited', invited: 'Invited', old: 'Old code', waits: 'Waiting', joined: 'Joined' },
+    count: {
+      all: 'All',
+      uninvited: 'Not invited',
+      invited: 'Invited',
+      old: 'Old code',
+      waits: 'Waiting',
+      joined: 'Joined',
+    },
     find: 'Find a commune',
     nothing: 'No communes.',
     address: 'Where communes call this server',
@@ -112,7 +136,8 @@ export const provinceEn = {
     firewall: 'The firewall has to let these ports in: {{ports}}.',
     waiting: 'Offices that wait to be certified: {{n}}',
     requests: 'Requests to join on the stick that is plugged in: {{n}}',
-    waitingHow: 'Type the passphrase of the province’s key once to certify all of them. If you doubt that it is the commune, call it first. For an hour after that, whoever joins is certified at once.',
+    waitingHow:
+      'Type the passphrase of the province’s key once to certify all of them. If you doubt that it is the commune, call it first. For an hour after that, whoever joins is certified at once.',
     away: 'The province’s key isn’t on this machine: plug in the stick that holds it first.',
     passphrase: 'Passphrase of the province’s key',
     certify: 'Certify',
@@ -121,16 +146,20 @@ export const provinceEn = {
     open: 'The province’s key is open until {{until}}: whoever joins is certified at once.',
     lostTitle: 'Replace the lost machine of {{name}}',
     lostIntro: 'An office’s first machine holds the office’s key. If it is lost or broken:',
-    lostBackup: 'There is a backup: restore it on a new machine (vungxa restore). The key comes back with it, and no new code is needed. If the backup is older than the joining, the office types its old code again.',
-    lostNew: 'There is no backup: press the button below to print a letter with a new code. On a new machine the commune founds its office again and types that code. The province certifies the new key, and all records that had reached the province come back by themselves.',
-    lostStill: 'A new code doesn’t shut the old machine out. If somebody has it, cut it off at this server: vungxa revoke.',
+    lostBackup:
+      'There is a backup: restore it on a new machine (vungxa restore). The key comes back with it, and no new code is needed. If the backup is older than the joining, the office types its old code again.',
+    lostNew:
+      'There is no backup: press the button below to print a letter with a new code. On a new machine the commune founds its office again and types that code. The province certifies the new key, and all records that had reached the province come back by themselves.',
+    lostStill:
+      'A new code doesn’t shut the old machine out. If somebody has it, cut it off at this server: vungxa revoke.',
     lostMake: 'Make a new code and print',
   },
   join: {
     title: 'Join the province',
     hint: 'Connect the office to the province’s server, by the code on its letter.',
     joined: 'The office has joined {{province}}.',
-    joinedHow: 'What is saved here goes up whenever there is a line. Where there is none, a stick carries it. The tick beside each record says how far it has got.',
+    joinedHow:
+      'What is saved here goes up whenever there is a line. Where there is none, a stick carries it. The tick beside each record says how far it has got.',
     moved: 'The province has sent a new code?',
     movedHow: 'Its server has another address, or this machine was restored from an old backup: type the code.',
     about: 'Type or scan the code on the province’s letter. Machines, names and all records stay as they are.',
@@ -138,11 +167,14 @@ export const provinceEn = {
     codeHint: 'The address, the slash and the letters, in capitals or not.',
     submit: 'Join the province',
     working: 'Calling the province…',
-    cannot: 'The office’s key isn’t on this machine. Do this on the office’s first machine, where the office was founded.',
-    cannotLost: 'If that is lost: ask the province for a new invitation, found the office again on a new machine, and type the code there. Records that had reached the province come back.',
+    cannot:
+      'The office’s key isn’t on this machine. Do this on the office’s first machine, where the office was founded.',
+    cannotLost:
+      'If that is lost: ask the province for a new invitation, found the office again on a new machine, and type the code there. Records that had reached the province come back.',
     waiting: 'Waiting to join since {{since}}',
     noLine: 'No line on this machine?',
-    noLineHow: 'Plug in a stick and press the button. Send the stick to the province; when it is back, plug it in and press again.',
+    noLineHow:
+      'Plug in a stick and press the button. Send the stick to the province; when it is back, plug it in and press again.',
     path: 'Path of the stick',
     byPath: 'Write to or take from the stick',
     stick: 'Write to or take from {{place}}',
@@ -155,11 +187,13 @@ export const provinceEn = {
     choose: 'Is this a province’s server?',
     title: 'Found a province’s server',
     back: 'Found a commune’s office',
-    about: 'This machine will receive the records of the province’s communes, and invite them. It should always run, at an address that the communes can call.',
+    about:
+      'This machine will receive the records of the province’s communes, and invite them. It should always run, at an address that the communes can call.',
     province: 'Province or city',
     needed: 'Choose the province.',
     passphrase: 'Passphrase of the province’s key',
-    passphraseHint: 'It seals the key that certifies communes. Use a long one that isn’t your password, and keep a copy in the safe.',
+    passphraseHint:
+      'It seals the key that certifies communes. Use a long one that isn’t your password, and keep a copy in the safe.',
     submit: 'Found the province’s server',
   },
 }

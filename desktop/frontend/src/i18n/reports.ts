@@ -44,7 +44,8 @@ export const reportsVi = {
   current: 'Về bản hiện tại',
   toTotal: 'Về bảng tổng hợp',
   addRow: 'Thêm dòng',
-  choose: 'Chọn một ô để xem số lấy từ đâu. Enter và phím mũi tên chuyển ô. Số từ sổ tính theo những gì máy này đang có.',
+  choose:
+    'Chọn một ô để xem số lấy từ đâu. Enter và phím mũi tên chuyển ô. Số từ sổ tính theo những gì máy này đang có.',
   byHand: 'Sổ của xã không có số này.',
   last: 'Lần trước: {{value}}',
   counted: 'Sổ hiện ghi {{value}}.',
@@ -132,7 +133,8 @@ export const reportsEn: typeof reportsVi = {
   current: 'Back to the current one',
   toTotal: 'Back to the total',
   addRow: 'Add a row',
-  choose: 'Choose a cell to see where its number comes from. Enter and the arrow keys move. Registers are counted as this machine has them.',
+  choose:
+    'Choose a cell to see where its number comes from. Enter and the arrow keys move. Registers are counted as this machine has them.',
   byHand: "The registers don't have this.",
   last: 'Last time: {{value}}',
   counted: 'The register now says {{value}}.',

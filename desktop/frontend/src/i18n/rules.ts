@@ -3,7 +3,8 @@ export const rulesVi = {
   title: 'Quy định',
   titleOffice: 'Quy định của tỉnh',
   menuHint: 'Thủ tục, thời hạn, phí, lịch, mẫu phiếu và danh mục do tỉnh gửi',
-  about: 'Đi cùng lần nối tới của mỗi xã. Những gì xã tự thêm vẫn giữ; cùng một việc thì bản có ngày áp dụng muộn hơn được tính.',
+  about:
+    'Đi cùng lần nối tới của mỗi xã. Những gì xã tự thêm vẫn giữ; cùng một việc thì bản có ngày áp dụng muộn hơn được tính.',
   aboutOffice: 'Máy tự áp dụng. Những gì xã tự thêm vẫn giữ; cùng một việc thì bên có ngày áp dụng muộn hơn được tính.',
   none: 'Chưa có quy định nào của tỉnh. Thủ tục, phí và lịch có sẵn trong chương trình vẫn được dùng.',
   unseen: 'Tỉnh có {{n}} quy định mới hoặc vừa đổi',
@@ -77,8 +78,10 @@ export const rulesEn: typeof rulesVi = {
   title: 'Rules',
   titleOffice: "The province's rules",
   menuHint: 'Procedures, terms, fees, calendars, slips and code lists from the province',
-  about: "They go with each office's next contact. What an office has added itself stays; of two rules about one thing, the later first day counts.",
-  aboutOffice: "They apply by themselves. The office's own additions stay; where both speak of one thing, the later first day counts.",
+  about:
+    "They go with each office's next contact. What an office has added itself stays; of two rules about one thing, the later first day counts.",
+  aboutOffice:
+    "They apply by themselves. The office's own additions stay; where both speak of one thing, the later first day counts.",
   none: 'There are no rules from the province yet. The procedures, fees and calendar that ship with the program apply.',
   unseen: 'New or changed rules from the province: {{n}}',
   seen: 'Mark as seen',
@@ -115,14 +118,16 @@ export const rulesEn: typeof rulesVi = {
   procedure: 'Procedure',
   anyProcedure: 'Empty: one of 3 working days',
   try: 'Try',
-  tryFirst: 'Try it before you send it; empty fields of the example are chosen for you. Ctrl+Enter tries, and again sends.',
+  tryFirst:
+    'Try it before you send it; empty fields of the example are chosen for you. Ctrl+Enter tries, and again sends.',
   correct: 'Correct the marked fields and try again.',
   sendAll: 'Send to the whole province',
   visit: '{{commune}}, received {{at}}',
   before: 'Now',
   after: 'With this rule',
   same: 'unchanged',
-  noChange: "Nothing changes in this example. It may lie outside the rule's days, or a later or more specific setting counts.",
+  noChange:
+    "Nothing changes in this example. It may lie outside the rule's days, or a later or more specific setting counts.",
   ofProvince: "the province's",
   kind: {
     own_procedures: 'Procedure, term and fee',

@@ -3,7 +3,8 @@ export const sheetsVi = {
   import: 'Nhập từ Excel',
   title: '{{list}}: nhập từ Excel',
   drop: 'Kéo tệp vào đây',
-  kinds: 'Excel (.xlsx), CSV hoặc Unicode Text, cứ để nguyên tiêu đề, dòng tổng và phông cũ. Bạn sẽ xem trước; chưa có gì được ghi.',
+  kinds:
+    'Excel (.xlsx), CSV hoặc Unicode Text, cứ để nguyên tiêu đề, dòng tổng và phông cũ. Bạn sẽ xem trước; chưa có gì được ghi.',
   choose: 'Chọn tệp',
   another: 'Chọn tệp khác',
   template: 'Tải mẫu trống',
@@ -82,7 +83,8 @@ export const sheetsEn: typeof sheetsVi = {
   import: 'Import from Excel',
   title: '{{list}}: import from Excel',
   drop: 'Drop a file here',
-  kinds: 'Excel (.xlsx), CSV or Unicode text, with its titles, totals and old fonts. You see it first; nothing is saved yet.',
+  kinds:
+    'Excel (.xlsx), CSV or Unicode text, with its titles, totals and old fonts. You see it first; nothing is saved yet.',
   choose: 'Choose a file',
   another: 'Choose another file',
   template: 'Get an empty template',
@@ -108,7 +110,8 @@ export const sheetsEn: typeof sheetsVi = {
   means: '“{{word}}” means',
   lacking: 'The file has no “{{field}}”, which new records need. For all rows:',
   try: 'Try it',
-  tryHint: 'Check the columns, then press “Try it”: the whole file is read and you see what would happen. Nothing is saved.',
+  tryHint:
+    'Check the columns, then press “Try it”: the whole file is read and you see what would happen. Nothing is saved.',
   take: 'Import {{n}} rows',
   goOn: 'Go on',
   open: 'See the list',
@@ -126,7 +129,8 @@ export const sheetsEn: typeof sheetsVi = {
   unchanged: 'there already',
   repeated: 'repeated',
   rejected: 'left out',
-  overwrites: 'In records that are here, the file’s values replace ours, empty cells too. The history keeps the old ones.',
+  overwrites:
+    'In records that are here, the file’s values replace ours, empty cells too. The history keeps the old ones.',
   'left-out': 'Left out',
   doubtful: 'Please check',
   flagged: 'Flagged',

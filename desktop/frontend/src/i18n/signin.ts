@@ -9,10 +9,12 @@ export const signInVi = {
     withCode: 'Đang dùng mã một lần…',
     codeFailed: 'Mã một lần không dùng được. Lấy mã mới (vungxa signin) hoặc đăng nhập bằng mật khẩu.',
     failed: 'Chưa đăng nhập được',
-    expired: 'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục; những gì đang nhập dở vẫn còn nếu cùng một cán bộ đăng nhập lại.',
+    expired:
+      'Phiên làm việc đã hết. Đăng nhập lại để tiếp tục; những gì đang nhập dở vẫn còn nếu cùng một cán bộ đăng nhập lại.',
     noOfficers: 'Máy này chưa có cán bộ nào. Mở bằng đường dẫn một lần mà chương trình in ra.',
     hint: 'Chưa có hoặc quên mật khẩu? Xin người quản trị một mã đăng nhập và gõ vào ô dưới đây.',
-    hintKeep: 'Quên mật khẩu? Xin người quản trị một mã, hoặc lấy đường dẫn một lần (vungxa signin), rồi dán vào ô dưới đây; mở nó trong thẻ này thì mất những gì đang nhập dở.',
+    hintKeep:
+      'Quên mật khẩu? Xin người quản trị một mã, hoặc lấy đường dẫn một lần (vungxa signin), rồi dán vào ô dưới đây; mở nó trong thẻ này thì mất những gì đang nhập dở.',
     codeLabel: 'Hoặc mã, đường dẫn một lần',
     useCode: 'Dùng mã',
     signedOut: 'Đã đăng xuất.',
@@ -45,10 +47,12 @@ export const signInEn: typeof signInVi = {
     withCode: 'Using the one-time code…',
     codeFailed: 'The one-time code can’t be used. Get a new one (vungxa signin) or sign in with a password.',
     failed: 'Not signed in',
-    expired: 'The session has ended. Sign in again to go on; what you were entering is kept if the same officer signs in again.',
+    expired:
+      'The session has ended. Sign in again to go on; what you were entering is kept if the same officer signs in again.',
     noOfficers: 'No officer is known on this device. Open it with the one-time link that the program prints.',
     hint: 'No password, or forgotten? Ask an administrator for a sign-in code and type it below.',
-    hintKeep: 'Password forgotten? Ask an administrator for a code, or get a one-time link (vungxa signin), and paste it below; opening it in this tab would lose what you were entering.',
+    hintKeep:
+      'Password forgotten? Ask an administrator for a code, or get a one-time link (vungxa signin), and paste it below; opening it in this tab would lose what you were entering.',
     codeLabel: 'Or a one-time code or link',
     useCode: 'Use code',
     signedOut: 'Signed out.',

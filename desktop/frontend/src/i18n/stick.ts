@@ -1,7 +1,8 @@
 // Words of the page of sticks, in both languages.
 export const stickVi = {
   title: 'Mang bằng USB',
-  explain: 'Nơi không có đường truyền: cắm USB, bấm nút, rồi đem USB tới máy kia và cũng bấm nút ở đó. Người mang không đọc được gì. Những gì đã ghi chỉ tính là đang trên đường đi, cho tới khi biên nhận về.',
+  explain:
+    'Nơi không có đường truyền: cắm USB, bấm nút, rồi đem USB tới máy kia và cũng bấm nút ở đó. Người mang không đọc được gì. Những gì đã ghi chỉ tính là đang trên đường đi, cho tới khi biên nhận về.',
   which: 'USB nào',
   none: 'Chưa thấy USB nào. Hãy cắm USB vào máy này.',
   path: 'Hoặc đường dẫn tới thư mục của USB',
@@ -21,7 +22,8 @@ export const stickVi = {
   for: 'Ghi cho máy nào',
   nobody: 'Máy này chưa biết máy nào khác.',
   carried: 'đã mang đi bằng USB, chưa có biên nhận của máy đó: {{n}} việc',
-  noKey: 'Chứng thư của máy này được cấp trước khi có cách mang bằng USB, nên chưa nhận được. Hãy đề nghị tỉnh cấp lại.',
+  noKey:
+    'Chứng thư của máy này được cấp trước khi có cách mang bằng USB, nên chưa nhận được. Hãy đề nghị tỉnh cấp lại.',
   readerNoKey: 'chứng thư cũ, chưa nhận được qua USB',
   goOn: 'Chỉ ghi phần mà USB trước không còn chỗ',
   swap: 'Nhận từ USB và ghi lên USB',
@@ -42,7 +44,8 @@ export const stickVi = {
 
 export const stickEn = {
   title: 'Carry by USB',
-  explain: 'Where there is no line: plug in a stick, press the button, take the stick to the other machine and press the button there too. Who carries it can read nothing. What was written counts as on its way until the receipt is back.',
+  explain:
+    'Where there is no line: plug in a stick, press the button, take the stick to the other machine and press the button there too. Who carries it can read nothing. What was written counts as on its way until the receipt is back.',
   which: 'Which stick',
   none: 'No stick is plugged in. Plug one into this machine.',
   path: 'Or the path of the stick',
@@ -62,7 +65,8 @@ export const stickEn = {
   for: 'Write for',
   nobody: 'This machine knows no other.',
   carried: 'carried by stick, without that machine’s receipt yet: {{n}} saves',
-  noKey: 'The certificate of this machine was issued before data could be carried, so it can’t take anything in. Have it issued anew.',
+  noKey:
+    'The certificate of this machine was issued before data could be carried, so it can’t take anything in. Have it issued anew.',
   readerNoKey: 'old certificate, can’t be reached by stick yet',
   goOn: 'Only what had no room on the last stick',
   swap: 'Take in from the stick and write to it',

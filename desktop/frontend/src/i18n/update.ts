@@ -8,7 +8,8 @@ export const updateVi = {
   self: 'máy này',
   fetched: '{{have}} trên {{all}}',
   now: 'Cập nhật ngay',
-  nowHow: 'Chương trình dừng vài giây, rồi mọi người ở máy này đăng nhập lại. Nếu bản mới không chạy được, bản cũ chạy tiếp.',
+  nowHow:
+    'Chương trình dừng vài giây, rồi mọi người ở máy này đăng nhập lại. Nếu bản mới không chạy được, bản cũ chạy tiếp.',
   asked: 'Máy đang cập nhật. Khi trang hỏi, hãy đăng nhập lại.',
   how: 'Mỗi máy tự cập nhật ngoài giờ làm việc, kể cả giờ nghỉ trưa. Máy chưa trả lời thì chưa có trong danh sách.',
 }
@@ -22,7 +23,8 @@ export const updateEn: typeof updateVi = {
   self: 'this machine',
   fetched: '{{have}} of {{all}}',
   now: 'Update now',
-  nowHow: 'The program stops for some seconds, and everybody at this machine signs in again. If the new one doesn’t work, the old one goes on.',
+  nowHow:
+    'The program stops for some seconds, and everybody at this machine signs in again. If the new one doesn’t work, the old one goes on.',
   asked: 'The machine is updating. Sign in again when the page asks.',
   how: 'Each machine updates itself outside office hours, also in the lunch break. One that hasn’t answered isn’t listed yet.',
 }

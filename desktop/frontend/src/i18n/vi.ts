@@ -46,14 +46,16 @@ export const vi = {
     retry: 'Thử lại',
     readOnly: 'Chỉ xem',
     broken: 'Trang gặp lỗi không lường trước',
-    brokenHint: 'Dữ liệu đã lưu không bị ảnh hưởng. Tải lại trang để tiếp tục; nếu còn lỗi, hãy báo người quản trị dòng chữ sau:',
+    brokenHint:
+      'Dữ liệu đã lưu không bị ảnh hưởng. Tải lại trang để tiếp tục; nếu còn lỗi, hãy báo người quản trị dòng chữ sau:',
     reload: 'Tải lại trang',
   },
   role: { box: 'Hộp cơ quan', laptop: 'Máy cán bộ', province: 'Tỉnh' },
   header: {
     unsent: 'Chưa tới tỉnh',
     unsentNoneHint: 'Không lần lưu nào có ở máy này còn chờ: đều có biên nhận do tỉnh ký sau khi ghi chắc chắn.',
-    unsentHint: 'Số lần lưu có ở máy này, của nó hay nhận từ máy khác, mà chưa thấy biên nhận của tỉnh. Dữ liệu vẫn an toàn trên máy và tự gửi khi có đường truyền.',
+    unsentHint:
+      'Số lần lưu có ở máy này, của nó hay nhận từ máy khác, mà chưa thấy biên nhận của tỉnh. Dữ liệu vẫn an toàn trên máy và tự gửi khi có đường truyền.',
     oldest: 'chưa gửi lâu nhất: {{age}}',
     carriedBy: 'Đang mang đi, chưa tới nơi: {{who}}.',
     officer: 'Cán bộ',
@@ -187,7 +189,8 @@ export const vi = {
     about: 'Bản ghi này',
     id: 'Mã nội bộ',
     changedElsewhere: 'Bản ghi vừa đổi ở nơi khác trong lúc bạn đang sửa.',
-    changedElsewhereHint: 'Bạn vẫn lưu được. Chỉ trường nào cả hai nơi cùng sửa mới thành xung đột, và cả hai giá trị đều được giữ.',
+    changedElsewhereHint:
+      'Bạn vẫn lưu được. Chỉ trường nào cả hai nơi cùng sửa mới thành xung đột, và cả hai giá trị đều được giữ.',
     notFound: 'Không tìm thấy bản ghi này trên máy này.',
     nothingChanged: 'Chưa có gì thay đổi để lưu.',
     required: 'bắt buộc',
@@ -204,7 +207,8 @@ export const vi = {
     keep: 'Thôi, giữ lại',
     ask: 'Xóa bản ghi này?',
     explain: 'Bản ghi bị ẩn khỏi mọi danh sách và chỉ số, ở mọi máy. Nó không mất: lịch sử còn nguyên.',
-    until: 'Khôi phục được, trong danh sách lọc “Đã xóa”, cho đến khi mọi máy và tỉnh đều đã nhận việc xóa, và ít nhất là 90 ngày.',
+    until:
+      'Khôi phục được, trong danh sách lọc “Đã xóa”, cho đến khi mọi máy và tỉnh đều đã nhận việc xóa, và ít nhất là 90 ngày.',
     done: 'Đã xóa.',
     doneHint: 'Bản ghi chỉ bị ẩn. Bấm “Khôi phục” để lấy lại ngay.',
     said: '{{who}} đã xóa bản ghi này lúc {{at}}, ở máy {{device}}',
@@ -258,9 +262,11 @@ export const vi = {
   conflict: {
     mark: 'xung đột',
     title: 'Xung đột cần người quyết định',
-    explain: 'Hai nơi cùng sửa một trường khi chưa thấy bản của nhau. Không giá trị nào bị mất. Chọn giá trị đúng để giữ.',
+    explain:
+      'Hai nơi cùng sửa một trường khi chưa thấy bản của nhau. Không giá trị nào bị mất. Chọn giá trị đúng để giữ.',
     chosen: 'Hai nơi đã ghi khác nhau',
-    explainChosen: 'Máy đã chọn giá trị đang hiển thị theo quy tắc của trường này. Giá trị kia vẫn còn; hãy giữ giá trị đó nếu nó mới đúng.',
+    explainChosen:
+      'Máy đã chọn giá trị đang hiển thị theo quy tắc của trường này. Giá trị kia vẫn còn; hãy giữ giá trị đó nếu nó mới đúng.',
     shown: 'đang hiển thị',
     hidden: 'không hiển thị',
     value: 'Giá trị',
@@ -315,7 +321,8 @@ export const vi = {
     damaged: 'Dữ liệu trên máy này có chỗ hỏng. Báo người quản trị; đừng xóa gì.',
     internal: 'Máy này gặp lỗi. Thử lại; nếu còn lỗi, báo người quản trị.',
     unreachable: 'Chương trình Vùng Xa trên máy này không trả lời. Kiểm tra chương trình còn chạy không rồi thử lại.',
-    nodeLost: 'Chương trình Vùng Xa trên máy này không trả lời. Những gì đang thấy là của lần đọc trước; trang tự nối lại.',
+    nodeLost:
+      'Chương trình Vùng Xa trên máy này không trả lời. Những gì đang thấy là của lần đọc trước; trang tự nối lại.',
   },
   kpi: {
     none: 'chưa có số',

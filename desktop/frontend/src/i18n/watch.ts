@@ -58,7 +58,8 @@ export const watchVi = {
     feeder: 'Đường điện',
     line: 'Đường truyền',
     saveSite: 'Lưu vị trí',
-    tableHow: 'Tải bảng về, điền trong Excel rồi nhập lại; ô trống không đổi gì. Khu vực lấy theo quyết định của tỉnh, chương trình không có sẵn. Nếu quyết định có thời hạn, thêm cột “Từ ngày” và “Đến ngày”.',
+    tableHow:
+      'Tải bảng về, điền trong Excel rồi nhập lại; ô trống không đổi gì. Khu vực lấy theo quyết định của tỉnh, chương trình không có sẵn. Nếu quyết định có thời hạn, thêm cột “Từ ngày” và “Đến ngày”.',
     import: 'Nhập bảng (Excel, CSV)',
     template: 'Tải bảng để điền',
     imported: 'Đã nhập {{n}} dòng.',
@@ -151,7 +152,8 @@ export const watchEn = {
     feeder: 'Feeder',
     line: 'Line',
     saveSite: 'Save the site',
-    tableHow: 'Download the table, fill it in with Excel and import it; an empty cell changes nothing. Take the regions from the province’s decision: none ship with the program. If it holds for a period, add the columns “From” and “Until”.',
+    tableHow:
+      'Download the table, fill it in with Excel and import it; an empty cell changes nothing. Take the regions from the province’s decision: none ship with the program. If it holds for a period, add the columns “From” and “Until”.',
     import: 'Import a table (Excel, CSV)',
     template: 'Download the table',
     imported: 'Rows imported: {{n}}.',

@@ -37,7 +37,9 @@ export function InboxPage({ schema }: { schema: Schema }) {
     <div className={css.page}>
       <Heading document={t('inbox.title')}>{t('inbox.title')}</Heading>
       <Kinds kind={kind} choose={choose} />
-      {readOnly && page.data !== undefined && page.data.items.length > 0 && <p className={css.small}>{t('inbox.readOnly')}</p>}
+      {readOnly && page.data !== undefined && page.data.items.length > 0 && (
+        <p className={css.small}>{t('inbox.readOnly')}</p>
+      )}
       {page.isError && <ProblemNote error={page.error} />}
       {page.data === undefined && !page.isError && <Reading />}
       {page.data?.items.length === 0 && (
@@ -52,7 +54,16 @@ export function InboxPage({ schema }: { schema: Schema }) {
           ))}
         </ul>
       )}
-      {page.data !== undefined && (back !== null || forth !== null) && <Pager from={cursors.length * pageSize} count={page.data.items.length} total={null} back={back} forth={forth} turn={turn} />}
+      {page.data !== undefined && (back !== null || forth !== null) && (
+        <Pager
+          from={cursors.length * pageSize}
+          count={page.data.items.length}
+          total={null}
+          back={back}
+          forth={forth}
+          turn={turn}
+        />
+      )}
     </div>
   )
 }
@@ -66,7 +77,13 @@ function Kinds({ kind, choose }: { kind: InboxKind | null; choose: (kind: InboxK
         {t('list.any')}
       </button>
       {kinds.map((one) => (
-        <button key={one} type="button" aria-pressed={kind === one} onClick={() => choose(kind === one ? null : one)} data-kind={one}>
+        <button
+          key={one}
+          type="button"
+          aria-pressed={kind === one}
+          onClick={() => choose(kind === one ? null : one)}
+          data-kind={one}
+        >
           {t(`inbox.kind.${one}`)}
           {counts !== undefined && ` (${countText(countOf(counts, one), language)})`}
         </button>

@@ -16,7 +16,14 @@ import css from './inbox.module.css'
 
 type Props = { schema: Schema; item: InboxItem; readOnly: boolean }
 
-const icons = { fork: 'conflict', refused: 'warning', edited: 'trash', late: 'clock', number: 'warning', conflict: 'conflict' } as const
+const icons = {
+  fork: 'conflict',
+  refused: 'warning',
+  edited: 'trash',
+  late: 'clock',
+  number: 'warning',
+  conflict: 'conflict',
+} as const
 
 export function Item({ schema, item, readOnly }: Props) {
   const { t, label } = useWords()
@@ -32,7 +39,9 @@ export function Item({ schema, item, readOnly }: Props) {
         </span>
         <Sentence item={item} collection={collection} />
         {item.damaged === true && <p>{t('list.damaged')}</p>}
-        {(item.kind === 'late' || item.kind === 'refused') && <Content schema={schema} collection={collection} wrote={item.wrote} />}
+        {(item.kind === 'late' || item.kind === 'refused') && (
+          <Content schema={schema} collection={collection} wrote={item.wrote} />
+        )}
         <Actions item={item} collection={collection} readOnly={readOnly} />
       </div>
     </li>
@@ -77,15 +86,26 @@ function Sentence({ item, collection }: { item: InboxItem; collection: Collectio
     return (
       <p>
         {item.title !== '' && <>{named}: </>}
-        {item.by === undefined ? t('inbox.hidden', { by, at: showMoment(item.at_ms), why }) : t('inbox.refused', { by, at: showMoment(item.at_ms), why, peer: item.by })}
+        {item.by === undefined
+          ? t('inbox.hidden', { by, at: showMoment(item.at_ms), why })
+          : t('inbox.refused', { by, at: showMoment(item.at_ms), why, peer: item.by })}
       </p>
     )
   }
-  if (item.kind === 'late') return <p>{item.at_ms === 0 ? t('inbox.lateForgotten') : t('inbox.late', { by, at: showMoment(item.at_ms) })}</p>
+  if (item.kind === 'late')
+    return <p>{item.at_ms === 0 ? t('inbox.lateForgotten') : t('inbox.late', { by, at: showMoment(item.at_ms) })}</p>
   const deleted = item.deleted
   return (
     <p>
-      {named}: {deleted === undefined ? t('inbox.editedOnly', { by, at: showMoment(item.at_ms) }) : t('inbox.edited', { by, at: showMoment(item.at_ms), who: deleted.officer, deletedAt: showMoment(deleted.at_ms) })}
+      {named}:{' '}
+      {deleted === undefined
+        ? t('inbox.editedOnly', { by, at: showMoment(item.at_ms) })
+        : t('inbox.edited', {
+            by,
+            at: showMoment(item.at_ms),
+            who: deleted.officer,
+            deletedAt: showMoment(deleted.at_ms),
+          })}
     </p>
   )
 }
@@ -114,17 +134,32 @@ function focusHeading() {
   document.querySelector<HTMLElement>('h1')?.focus()
 }
 
-function Actions({ item, collection, readOnly }: { item: InboxItem; collection: Collection | undefined; readOnly: boolean }) {
+function Actions({
+  item,
+  collection,
+  readOnly,
+}: {
+  item: InboxItem
+  collection: Collection | undefined
+  readOnly: boolean
+}) {
   const { t } = useWords()
   if (item.kind === 'fork') return null // the province settles it, or who switches a machine off
-  if (item.kind === 'late' || (item.kind === 'refused' && item.gone === true)) return readOnly ? null : <LateActions item={item} collection={collection} />
+  if (item.kind === 'late' || (item.kind === 'refused' && item.gone === true))
+    return readOnly ? null : <LateActions item={item} collection={collection} />
   const to = paths.record(item.collection, item.record)
   const title = item.title === '' ? item.record : item.title
   return (
     <div className={css.actions}>
-      {item.kind === 'refused' && !readOnly && <RefusedActions item={item} title={title} status={collection?.status ?? null} />}
+      {item.kind === 'refused' && !readOnly && (
+        <RefusedActions item={item} title={title} status={collection?.status ?? null} />
+      )}
       {item.kind === 'edited' && !readOnly && item.damaged !== true && <EditedActions item={item} title={title} />}
-      <Link to={to} className={css.open} aria-label={`${t(item.kind === 'conflict' && !readOnly ? 'inbox.settle' : 'inbox.open')}: ${title}`}>
+      <Link
+        to={to}
+        className={css.open}
+        aria-label={`${t(item.kind === 'conflict' && !readOnly ? 'inbox.settle' : 'inbox.open')}: ${title}`}
+      >
         {t(item.kind === 'conflict' && !readOnly ? 'inbox.settle' : 'inbox.open')} <Icon name="right" size={12} />
       </Link>
     </div>
@@ -148,7 +183,12 @@ function EditedActions({ item, title }: { item: InboxItem; title: string }) {
       <Button size="compact-sm" onClick={() => go('restore')} aria-label={`${t('inbox.restore')}: ${title}`}>
         {t('inbox.restore')}
       </Button>
-      <Button size="compact-sm" variant="default" onClick={() => go('remove')} aria-label={`${t('inbox.keepDeleted')}: ${title}`}>
+      <Button
+        size="compact-sm"
+        variant="default"
+        onClick={() => go('remove')}
+        aria-label={`${t('inbox.keepDeleted')}: ${title}`}
+      >
         {t('inbox.keepDeleted')}
       </Button>
     </>
@@ -160,7 +200,9 @@ function RefusedActions({ item, title, status }: { item: InboxItem; title: strin
   const { t } = useWords()
   const dismiss = useDismiss(item)
   // A step that the province has rejected is made again, if at all, by the record's own panel of steps.
-  const wrote = item.wrote.filter(({ what, field }) => (what === 'written' || what === 'added') && (item.by !== undefined || field !== status))
+  const wrote = item.wrote.filter(
+    ({ what, field }) => (what === 'written' || what === 'added') && (item.by !== undefined || field !== status),
+  )
   const again = wrote.flatMap(({ field }) => (field === undefined ? [] : [field]))
   const resend = () => {
     leavePrefill({ collection: item.collection, record: item.record, values: writtenValues(wrote), again })
@@ -174,7 +216,12 @@ function RefusedActions({ item, title, status }: { item: InboxItem; title: strin
           {t('inbox.resend')}
         </Button>
       )}
-      <Button size="compact-sm" variant="default" onClick={() => !dismiss.isPending && dismiss.mutate()} aria-label={`${t('inbox.dismiss')}: ${title}`}>
+      <Button
+        size="compact-sm"
+        variant="default"
+        onClick={() => !dismiss.isPending && dismiss.mutate()}
+        aria-label={`${t('inbox.dismiss')}: ${title}`}
+      >
         {t('inbox.dismiss')}
       </Button>
     </>

@@ -8,7 +8,14 @@ export const kinds: readonly InboxKind[] = ['fork', 'refused', 'edited', 'late',
 export type Count = { count: number; more: boolean }
 
 export function countOf(counts: InboxCounts, kind: InboxKind): Count {
-  const count = { fork: counts.forks, refused: counts.refused, edited: counts.edited, late: counts.late, number: counts.numbers, conflict: counts.conflicts }[kind]
+  const count = {
+    fork: counts.forks,
+    refused: counts.refused,
+    edited: counts.edited,
+    late: counts.late,
+    number: counts.numbers,
+    conflict: counts.conflicts,
+  }[kind]
   return { count, more: count >= counts.counted_to }
 }
 

@@ -12,11 +12,23 @@ export function Approvals({ limit }: { limit: number }) {
   const waiting = useLeaderRows('approvals', limit)
   const { data } = waiting
   const node = useNode().data
-  const reports = useReports(node !== undefined && node.province !== '').data?.filter(({ missing }) => missing > 0 && node?.role !== 'province') ?? []
+  const reports =
+    useReports(node !== undefined && node.province !== '').data?.filter(
+      ({ missing }) => missing > 0 && node?.role !== 'province',
+    ) ?? []
   return (
-    <Panel title={t('figures.approvals')} aside={data?.more ? <Link to={paths.approvals}>{t('figures.firstOf', { n: data.rows.length, all: data.total })}</Link> : null}>
+    <Panel
+      title={t('figures.approvals')}
+      aside={
+        data?.more ? (
+          <Link to={paths.approvals}>{t('figures.firstOf', { n: data.rows.length, all: data.total })}</Link>
+        ) : null
+      }
+    >
       <Awaited query={waiting} />
-      {data && (data.rows.length > 0 || reports.length === 0) && <Rows rows={data.rows} empty={t('figures.noApprovals')} />}
+      {data && (data.rows.length > 0 || reports.length === 0) && (
+        <Rows rows={data.rows} empty={t('figures.noApprovals')} />
+      )}
       <ul className={css.rows}>
         {reports.slice(0, limit).map(({ id, title }) => (
           <li key={id}>

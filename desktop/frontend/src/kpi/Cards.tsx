@@ -27,7 +27,11 @@ function Change({ card }: { card: Card }) {
   if (by === 0) return <small>{t('figures.same')}</small>
   return (
     <small>
-      {by !== null && <b data-tone={card.better && (by > 0 === (card.better === 'high') ? 'good' : 'poor')}>{`${by > 0 ? '▲' : '▼'} ${plain(Math.abs(by))} · `}</b>}
+      {by !== null && (
+        <b
+          data-tone={card.better && (by > 0 === (card.better === 'high') ? 'good' : 'poor')}
+        >{`${by > 0 ? '▲' : '▼'} ${plain(Math.abs(by))} · `}</b>
+      )}
       {t('figures.before', { value: amount(card.before, card.unit) })}
     </small>
   )

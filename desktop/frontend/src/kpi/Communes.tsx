@@ -22,21 +22,43 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
   const communes = useFigures(['communes', ids, period], (api) => api.figuresByCommune(ids, periodText(period)))
   const [words, setWords] = useState('')
   const worstFirst = (column: number) => ({ column, up: cards[column]?.better === 'high' })
-  const [order, setOrder] = useState(worstFirst(Math.max(0, cards.findIndex((card) => card.better !== undefined))))
+  const [order, setOrder] = useState(
+    worstFirst(
+      Math.max(
+        0,
+        cards.findIndex((card) => card.better !== undefined),
+      ),
+    ),
+  )
   const rank = ({ values }: CommuneFigures) => {
     const value = values[order.column]?.value ?? null
     return value === null ? Number.MAX_VALUE : order.up ? value : -value
   }
-  const rows = (communes.data ?? []).filter(({ name }) => folded(name).includes(folded(words.trim()))).sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'vi'))
+  const rows = (communes.data ?? [])
+    .filter(({ name }) => folded(name).includes(folded(words.trim())))
+    .sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'vi'))
   const covers = useCoverText()
-  const missing = (reach: Reach) => covers(reach) || reach.missing.map((machine) => missingText(machine, t)).join('; ') || t('figures.nothingMissing')
+  const missing = (reach: Reach) =>
+    covers(reach) || reach.missing.map((machine) => missingText(machine, t)).join('; ') || t('figures.nothingMissing')
   const table = () => ({
-    columns: [t('figures.commune'), ...cards.map((card) => label(card.label)), t('figures.missing')].map((heading) => ({ heading })),
-    rows: rows.map(({ name, values, reach }) => [name, ...values.map((one) => (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(2)))), missing(reach)]),
+    columns: [t('figures.commune'), ...cards.map((card) => label(card.label)), t('figures.missing')].map((heading) => ({
+      heading,
+    })),
+    rows: rows.map(({ name, values, reach }) => [
+      name,
+      ...values.map((one) => (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(2)))),
+      missing(reach),
+    ]),
   })
   const search = (
     <div className={css.tools}>
-      <TextInput size="xs" aria-label={t('figures.findCommune')} placeholder={t('figures.findCommune')} value={words} onChange={(event) => setWords(event.currentTarget.value)} />
+      <TextInput
+        size="xs"
+        aria-label={t('figures.findCommune')}
+        placeholder={t('figures.findCommune')}
+        value={words}
+        onChange={(event) => setWords(event.currentTarget.value)}
+      />
       <ExportTable title={`${t('figures.communes')} ${showPeriod(period)}`} table={table} />
     </div>
   )
@@ -49,8 +71,16 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
             <tr>
               <th scope="col">{t('figures.commune')}</th>
               {cards.map((card, i) => (
-                <th key={card.id} scope="col" className={css.number} aria-sort={i !== order.column ? 'none' : order.up ? 'ascending' : 'descending'}>
-                  <button type="button" onClick={() => setOrder(i === order.column ? { column: i, up: !order.up } : worstFirst(i))}>
+                <th
+                  key={card.id}
+                  scope="col"
+                  className={css.number}
+                  aria-sort={i !== order.column ? 'none' : order.up ? 'ascending' : 'descending'}
+                >
+                  <button
+                    type="button"
+                    onClick={() => setOrder(i === order.column ? { column: i, up: !order.up } : worstFirst(i))}
+                  >
                     {label(card.name)} {i === order.column && (order.up ? '↑' : '↓')}
                   </button>
                 </th>
@@ -68,7 +98,10 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
                 </th>
                 {cards.map((card, i) => (
                   <td key={card.id} className={css.number}>
-                    <Link to={withQuery(paths.figure(card.id), { commune: code, period: periodText(period) })} onClick={() => location.pathname === paths.figure(card.id) && ask({ commune: code })}>
+                    <Link
+                      to={withQuery(paths.figure(card.id), { commune: code, period: periodText(period) })}
+                      onClick={() => location.pathname === paths.figure(card.id) && ask({ commune: code })}
+                    >
                       {values[i] && <Value of={card} amount={values[i]} />}
                     </Link>
                   </td>
@@ -92,7 +125,12 @@ export function OneCommune({ code, ask }: { code: string; ask: Ask }) {
   return (
     <div className={css.line}>
       <h2>{name ?? code}</h2>
-      <Button className={css.tools} variant="default" size="compact-sm" onClick={() => ask({ commune: '', by: '', key: '' })}>
+      <Button
+        className={css.tools}
+        variant="default"
+        size="compact-sm"
+        onClick={() => ask({ commune: '', by: '', key: '' })}
+      >
         {t('figures.wholeProvince')}
       </Button>
     </div>

@@ -41,14 +41,23 @@ export function FigurePage({ id }: { id: string }) {
   const tools = (
     <>
       <PeriodPicker period={figure.period} asOfMs={figure.reach.as_of_ms} ask={ask} />
-      {card.better !== undefined && figure.reach.cover === undefined && <IssueButton figure={card} question={question} />}
+      {card.better !== undefined && figure.reach.cover === undefined && (
+        <IssueButton figure={card} question={question} />
+      )}
     </>
   )
   return (
-    <Sheet title={[capital(label(card.label)), only ? label(only.label) : question.key, showPeriod(figure.period)].filter(Boolean).join(' · ')} tools={tools}>
+    <Sheet
+      title={[capital(label(card.label)), only ? label(only.label) : question.key, showPeriod(figure.period)]
+        .filter(Boolean)
+        .join(' · ')}
+      tools={tools}
+    >
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={explained} />
-      <ReachLine reach={figure.reach}>{t('figures.compared', { period: showPeriod(figure.period), before: showPeriod(figure.before) })}</ReachLine>
+      <ReachLine reach={figure.reach}>
+        {t('figures.compared', { period: showPeriod(figure.period), before: showPeriod(figure.before) })}
+      </ReachLine>
       <Source of={figure} />
       <div className={css.columns}>
         <div className={css.stack}>
@@ -57,10 +66,19 @@ export function FigurePage({ id }: { id: string }) {
             <Judged card={card} />
             <Graph card={card} periods={figure.periods} large />
           </div>
-          {whole ? <Communes cards={[card]} period={figure.period} ask={ask} /> : figure.dimensions.length > 0 && <Split figure={figure} question={question} ask={ask} />}
+          {whole ? (
+            <Communes cards={[card]} period={figure.period} ask={ask} />
+          ) : (
+            figure.dimensions.length > 0 && <Split figure={figure} question={question} ask={ask} />
+          )}
           <Why figure={figure} question={question} />
         </div>
-        {figure.listed.counts && (may('read') ? <Behind key={JSON.stringify(question)} figure={figure} question={question} /> : <p className={css.remark}>{t('figures.onlyFigures')}</p>)}
+        {figure.listed.counts &&
+          (may('read') ? (
+            <Behind key={JSON.stringify(question)} figure={figure} question={question} />
+          ) : (
+            <p className={css.remark}>{t('figures.onlyFigures')}</p>
+          ))}
       </div>
     </Sheet>
   )
@@ -74,7 +92,13 @@ function Split({ figure: { card, split, dimensions: possible }, question, ask }:
   const buttons = dimensions
     .filter((by) => possible.includes(by) && (by !== 'officer' || may('read')))
     .map((by) => (
-      <Button key={by} size="compact-sm" variant={by === question.by ? 'filled' : 'default'} aria-pressed={by === question.by} onClick={() => ask({ by: by === question.by ? '' : by, key: '' })}>
+      <Button
+        key={by}
+        size="compact-sm"
+        variant={by === question.by ? 'filled' : 'default'}
+        aria-pressed={by === question.by}
+        onClick={() => ask({ by: by === question.by ? '' : by, key: '' })}
+      >
         {t(`figures.by.${by}`)}
       </Button>
     ))
@@ -95,7 +119,10 @@ function Split({ figure: { card, split, dimensions: possible }, question, ask }:
                   <Value of={card} amount={now} />
                 </td>
                 <td className={css.judged}>
-                  <span className={css.bar} style={{ width: `${(100 * Math.max(0, now.value ?? 0)) / (most || 1)}%` }} />
+                  <span
+                    className={css.bar}
+                    style={{ width: `${(100 * Math.max(0, now.value ?? 0)) / (most || 1)}%` }}
+                  />
                 </td>
               </tr>
             ))}
@@ -127,7 +154,9 @@ function Why({ figure, question }: Props) {
       </table>
       <details className={css.remark}>
         <summary>{t('figures.definition', { version: figure.pack })}</summary>
-        <pre>{figure.parts.map((part) => [`${part.id} (${part.file})`, ...part.definition].join('\n  ')).join('\n')}</pre>
+        <pre>
+          {figure.parts.map((part) => [`${part.id} (${part.file})`, ...part.definition].join('\n  ')).join('\n')}
+        </pre>
       </details>
     </Panel>
   )
@@ -140,9 +169,17 @@ function Behind({ figure: { card, listed }, question }: Props) {
   const { t, label, amount, plain } = useFigureWords()
   const { figureRows } = useApi()
   const [skip, setSkip] = useState(0)
-  const page = useFigures(['rows', card.id, question, skip], (api) => api.figureRows(card.id, { ...question, skip, limit }))
+  const page = useFigures(['rows', card.id, question, skip], (api) =>
+    api.figureRows(card.id, { ...question, skip, limit }),
+  )
   const { data } = page
-  const hidden = data && !data.more && !page.isFetching && listed.unit === 'count' && listed.definition.every((clause) => !clause.startsWith('sum')) && skip + data.rows.length < (listed.now.value ?? 0)
+  const hidden =
+    data &&
+    !data.more &&
+    !page.isFetching &&
+    listed.unit === 'count' &&
+    listed.definition.every((clause) => !clause.startsWith('sum')) &&
+    skip + data.rows.length < (listed.now.value ?? 0)
   const title = capital(label(listed.label))
   const all = async () => {
     const { rows, more } = await figureRows(card.id, { ...question, skip: 0, limit: mostExported })
@@ -163,10 +200,22 @@ function Behind({ figure: { card, listed }, question }: Props) {
       {data && (skip > 0 || data.more) && (
         <div className={`${css.line} ${css.remark}`}>
           {t('figures.rows', { from: skip + 1, to: skip + data.rows.length })}
-          <Button className={css.tools} variant="default" size="compact-sm" disabled={skip === 0} onClick={() => setSkip(skip - limit)}>
+          <Button
+            className={css.tools}
+            variant="default"
+            size="compact-sm"
+            disabled={skip === 0}
+            onClick={() => setSkip(skip - limit)}
+          >
             {t('figures.previousRows')}
           </Button>
-          <Button className={css.tools} variant="default" size="compact-sm" disabled={!data.more} onClick={() => setSkip(skip + limit)}>
+          <Button
+            className={css.tools}
+            variant="default"
+            size="compact-sm"
+            disabled={!data.more}
+            onClick={() => setSkip(skip + limit)}
+          >
             {t('figures.nextRows')}
           </Button>
         </div>

@@ -16,7 +16,9 @@ export function Graph({ card, periods, large = false }: { card: Card; periods: P
   if (values.every((value) => value === null)) return null
   const names = periods.map(showPeriod)
   const told = values.map((value, i) => `${names[i]}: ${value === null ? '–' : number(value, card.unit)}`).join('; ')
-  const labels = periods.map((period) => (showPeriod(period).includes('–') ? showDate(period.from) : showPeriod(period)))
+  const labels = periods.map((period) =>
+    showPeriod(period).includes('–') ? showDate(period.from) : showPeriod(period),
+  )
   return (
     <span className={css.graph} data-large={large || undefined} role="img" aria-label={told} title={told}>
       <Suspense>

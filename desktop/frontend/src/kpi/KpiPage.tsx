@@ -22,10 +22,19 @@ export function KpiPage() {
   const { data } = board
   const sets = data?.sets.filter(({ key }) => key !== 'morning') ?? []
   return (
-    <Sheet title={data ? `${t('app.kpi')} ${showPeriod(data.period)}` : t('app.kpi')} tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}>
+    <Sheet
+      title={data ? `${t('app.kpi')} ${showPeriod(data.period)}` : t('app.kpi')}
+      tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
+    >
       <div className={css.line}>
         {sets.map((one) => (
-          <Button key={one.key} size="compact-sm" variant={one.key === set ? 'filled' : 'default'} aria-pressed={one.key === set} onClick={() => ask({ set: one.key })}>
+          <Button
+            key={one.key}
+            size="compact-sm"
+            variant={one.key === set ? 'filled' : 'default'}
+            aria-pressed={one.key === set}
+            onClick={() => ask({ set: one.key })}
+          >
             {label(one.label)}
           </Button>
         ))}
@@ -34,10 +43,14 @@ export function KpiPage() {
       <Awaited query={board} />
       {data && (
         <>
-          <ReachLine reach={data.reach}>{t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}</ReachLine>
+          <ReachLine reach={data.reach}>
+            {t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}
+          </ReachLine>
           <Source of={data} />
           <Tiles cards={data.cards} periods={data.periods} question={question} />
-          {province && question.commune === undefined && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
+          {province && question.commune === undefined && (
+            <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />
+          )}
           <div className={css.columns}>
             {data.groups.map((group) => (
               <Panel key={group.label.en} title={label(group.label)}>
@@ -45,7 +58,10 @@ export function KpiPage() {
               </Panel>
             ))}
           </div>
-          {may('read') && data.reach.cover === undefined && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
+          {may('read') &&
+            data.reach.cover === undefined &&
+            set === 'operations' &&
+            Object.keys(question).length === 0 && <Overdue />}
         </>
       )}
     </Sheet>

@@ -18,13 +18,22 @@ export function MorningPage() {
   const province = useAtProvince()
   const board = useFigures(['set', 'morning'], (api) => api.figureSet('morning', {}))
   const { data } = board
-  const day = data && new Date(officeDay(data.reach.as_of_ms)).toLocaleDateString(language, { weekday: 'long', day: 'numeric', month: 'long', timeZone: 'UTC' })
+  const day =
+    data &&
+    new Date(officeDay(data.reach.as_of_ms)).toLocaleDateString(language, {
+      weekday: 'long',
+      day: 'numeric',
+      month: 'long',
+      timeZone: 'UTC',
+    })
   return (
     <Sheet title={day ?? t('figures.morning')}>
       <Awaited query={board} />
       {data && (
         <>
-          <ReachLine reach={data.reach}>{t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}</ReachLine>
+          <ReachLine reach={data.reach}>
+            {t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}
+          </ReachLine>
           <Tiles cards={data.cards} periods={data.periods} question={{}} />
         </>
       )}
@@ -43,7 +52,10 @@ export function Overdue() {
   const { t } = useWords()
   const overdue = useLeaderRows('overdue', 7)
   return (
-    <Panel title={t('figures.overdue')} aside={<Link to={paths.figure('all.overdue')}>{t('figures.everyRegister')}</Link>}>
+    <Panel
+      title={t('figures.overdue')}
+      aside={<Link to={paths.figure('all.overdue')}>{t('figures.everyRegister')}</Link>}
+    >
       <Awaited query={overdue} />
       {overdue.data && <Rows rows={overdue.data.rows} empty={t('figures.noOverdue')} />}
     </Panel>

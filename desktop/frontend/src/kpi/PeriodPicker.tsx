@@ -39,7 +39,15 @@ export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: 
       />
       {length === undefined &&
         (['from', 'to'] as const).map((end) => (
-          <DateInput key={end} w={135} aria-label={t(`figures.${end}`)} moment={false} typed={ends[end]} error={read(ends) === null} onType={(text) => type({ ...ends, [end]: text })} />
+          <DateInput
+            key={end}
+            w={135}
+            aria-label={t(`figures.${end}`)}
+            moment={false}
+            typed={ends[end]}
+            error={read(ends) === null}
+            onType={(text) => type({ ...ends, [end]: text })}
+          />
         ))}
       <Button variant="default" aria-label={t('figures.later')} onClick={() => go(beside(period, 1))}>
         ›

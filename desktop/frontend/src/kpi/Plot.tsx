@@ -13,7 +13,13 @@ const grey = '#76838f'
 
 /** The figure is a solid line with points and its target a dashed one, so colour tells nothing. */
 function draw(into: HTMLElement, width: number, height: number, { values, target, axes }: Line) {
-  const axis = { show: axes !== undefined, stroke: grey, font: '12px "Be Vietnam Pro"', ticks: { show: false }, grid: { stroke: `${grey}33`, width: 1 } }
+  const axis = {
+    show: axes !== undefined,
+    stroke: grey,
+    font: '12px "Be Vietnam Pro"',
+    ticks: { show: false },
+    grid: { stroke: `${grey}33`, width: 1 },
+  }
   const xs = values.map((_, i) => i)
   const options: UPlot.Options = {
     width,
@@ -24,9 +30,17 @@ function draw(into: HTMLElement, width: number, height: number, { values, target
     scales: { x: { time: false } },
     axes: [
       { ...axis, size: 28, splits: xs, values: () => axes?.labels ?? [] },
-      { ...axis, values: (_, marks) => marks.map((n) => n.toLocaleString(axes?.locale, { notation: n >= 1e5 ? 'compact' : 'standard' })) },
+      {
+        ...axis,
+        values: (_, marks) =>
+          marks.map((n) => n.toLocaleString(axes?.locale, { notation: n >= 1e5 ? 'compact' : 'standard' })),
+      },
     ],
-    series: [{}, { stroke: grey, dash: [4, 4], points: { show: false } }, { stroke: ink, width: 2, points: { show: true, size: axes ? 7 : 4, fill: ink } }],
+    series: [
+      {},
+      { stroke: grey, dash: [4, 4], points: { show: false } },
+      { stroke: ink, width: 2, points: { show: true, size: axes ? 7 : 4, fill: ink } },
+    ],
   }
   return new UPlot(options, [xs, xs.map(() => target), values], into)
 }

@@ -7,8 +7,15 @@ import { useWords, type Translate } from '../i18n'
 import css from './kpi.module.css'
 import { useAtProvince } from './queries'
 
-export function missingText({ name, connected, heard_ms: heard, unsent }: Reach['missing'][number], t: Translate): string {
-  const since = connected ? t('figures.reach.sending', { name }) : heard === null ? t('figures.reach.never', { name }) : t('figures.reach.silent', { name, at: showMoment(heard) })
+export function missingText(
+  { name, connected, heard_ms: heard, unsent }: Reach['missing'][number],
+  t: Translate,
+): string {
+  const since = connected
+    ? t('figures.reach.sending', { name })
+    : heard === null
+      ? t('figures.reach.never', { name })
+      : t('figures.reach.silent', { name, at: showMoment(heard) })
   return unsent ? `${since} (${t('figures.reach.unsent', { n: unsent })})` : since
 }
 
@@ -18,12 +25,22 @@ export function ReachLine({ reach, children }: { reach: Reach; children?: string
   const { t } = useWords()
   const province = useAtProvince()
   const [all, setAll] = useState(false)
-  if (reach.cover !== undefined) return <CoverLine reach={reach} cover={reach.cover}>{children}</CoverLine>
+  if (reach.cover !== undefined)
+    return (
+      <CoverLine reach={reach} cover={reach.cover}>
+        {children}
+      </CoverLine>
+    )
   const missing = reach.missing.map((machine) => (province ? `${machine.office}: ` : '') + missingText(machine, t))
   const shown = all || !province ? missing.length : named
   return (
     <p className={css.reach} data-coverage={missing.length + reach.unread === 0 ? 'complete' : 'incomplete'}>
-      {t('figures.reach.asOf', { at: showMoment(reach.as_of_ms), n: reach.machines - missing.length, all: reach.machines })} {children}{' '}
+      {t('figures.reach.asOf', {
+        at: showMoment(reach.as_of_ms),
+        n: reach.machines - missing.length,
+        all: reach.machines,
+      })}{' '}
+      {children}{' '}
       {missing.length > 0 && (
         <>
           <b className={css.doubt}>{missing.slice(0, shown).join('; ')}</b>

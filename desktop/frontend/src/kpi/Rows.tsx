@@ -17,7 +17,12 @@ export function Rows({ rows, empty }: { rows: LeaderRow[]; empty: string }) {
     <ul className={css.rows}>
       {rows.map((row) => {
         const collection = schema?.collections.find(({ id }) => id === row.task.collection)
-        return schema && collection && <Row key={row.task.id + (row.why[0]?.en ?? '')} schema={schema} collection={collection} row={row} />
+        return (
+          schema &&
+          collection && (
+            <Row key={row.task.id + (row.why[0]?.en ?? '')} schema={schema} collection={collection} row={row} />
+          )
+        )
       })}
     </ul>
   )
@@ -33,8 +38,14 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
     <li data-task={task.id} data-secret={task.secret}>
       {task.due !== null && <Chip tone={task.due.late ? 'bad' : 'plain'}>{label(task.due)}</Chip>}
       <div className={css.what}>
-        <Link to={paths.record(task.collection, task.id)}>{[task.about, task.who].filter(Boolean).join(', ') || task.code || task.id}</Link>
-        <small>{[row.commune, label(collection.label), day, task.department, holder, ...row.why.map(label)].filter(Boolean).join(' · ')}</small>
+        <Link to={paths.record(task.collection, task.id)}>
+          {[task.about, task.who].filter(Boolean).join(', ') || task.code || task.id}
+        </Link>
+        <small>
+          {[row.commune, label(collection.label), day, task.department, holder, ...row.why.map(label)]
+            .filter(Boolean)
+            .join(' · ')}
+        </small>
         {asking}
       </div>
       {task.secret && <span className={css.veiled}>{t('figures.secret')}</span>}

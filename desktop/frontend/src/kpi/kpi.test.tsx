@@ -11,7 +11,12 @@ import { useFigureWords } from './words'
 
 const words = { vi: 'đúng hạn', en: 'on time' }
 const figure: About = { id: 'boats.on_time', label: words, name: words, unit: 'percent', better: 'high', max: null }
-const known = (value: number, low: number | null = value, high: number | null = value): Amount => ({ state: 'known', value, low, high })
+const known = (value: number, low: number | null = value, high: number | null = value): Amount => ({
+  state: 'known',
+  value,
+  low,
+  high,
+})
 const none = (state: Amount['state']): Amount => ({ state, value: null, low: null, high: null })
 
 it.each([
@@ -31,14 +36,31 @@ it.each([
 })
 
 it('names the machines that are missing, and what they declared', async () => {
-  const machine = { name: 'Police', commune: '1', office: 'Bảo Lâm', connected: false, heard_ms: Date.UTC(2026, 11, 22, 9), unsent: 6 }
-  await draw(<ReachLine reach={{ as_of_ms: 0, machines: 5, missing: [machine], unsent: 6, unread: 0 }} />, { language: 'en' })
-  expect(screen.getByText(/4 of 5 machines/).textContent).toMatch(/Police not heard from since .*22\/12\/2026.*unsent: 6.*can’t be known/)
+  const machine = {
+    name: 'Police',
+    commune: '1',
+    office: 'Bảo Lâm',
+    connected: false,
+    heard_ms: Date.UTC(2026, 11, 22, 9),
+    unsent: 6,
+  }
+  await draw(<ReachLine reach={{ as_of_ms: 0, machines: 5, missing: [machine], unsent: 6, unread: 0 }} />, {
+    language: 'en',
+  })
+  expect(screen.getByText(/4 of 5 machines/).textContent).toMatch(
+    /Police not heard from since .*22\/12\/2026.*unsent: 6.*can’t be known/,
+  )
 })
 
 function Verdict({ early, after }: { early: boolean; after: Amount }) {
   const compared = { before: known(71), until: '', units: 1, few: false }
-  const effect: Effect = { figure, baseline: 71, target: 80, directed: { ...compared, after }, others: { ...compared, after: known(69) } }
+  const effect: Effect = {
+    figure,
+    baseline: 71,
+    target: 80,
+    directed: { ...compared, after },
+    others: { ...compared, after: known(69) },
+  }
   return <h1>{verdict({ early, after: { from: '2026-12-01', to: '2026-12-28' } }, effect, useFigureWords())}</h1>
 }
 
@@ -63,12 +85,32 @@ vi.mock('./Graph', () => ({ Graph: () => null })) // there is no canvas here
 it.each([120, 5001])('exports all %i rows behind a figure, or says why not', async (n) => {
   const period = { from: '2026-12-01', to: '2026-12-31' }
   const listed = { ...figure, now: known(n), direct: false, counts: true, file: '', definition: [] }
-  const frame = { period, before: period, periods: [], reach: { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 } }
+  const frame = {
+    period,
+    before: period,
+    periods: [],
+    reach: { as_of_ms: 0, machines: 1, missing: [], unsent: 0, unread: 0 },
+  }
   const card = { ...listed, before: known(0), target: null, trend: [] }
-  const explained: Explanation = { ...frame, card, listed, note: words, source: '', confidence: '', pack: 1, parts: [], dimensions: [], split: [] }
+  const explained: Explanation = {
+    ...frame,
+    card,
+    listed,
+    note: words,
+    source: '',
+    confidence: '',
+    pack: 1,
+    parts: [],
+    dimensions: [],
+    split: [],
+  }
   const api = fakeApi({
     explainFigure: () => Promise.resolve(explained),
-    figureRows: (_, { limit }) => Promise.resolve({ rows: Array.from({ length: Math.min(n, limit) }, () => ({ task: {} }) as LeaderRow), more: n > limit }),
+    figureRows: (_, { limit }) =>
+      Promise.resolve({
+        rows: Array.from({ length: Math.min(n, limit) }, () => ({ task: {} }) as LeaderRow),
+        more: n > limit,
+      }),
   })
   await draw(<FigurePage id={figure.id} />, { api, language: 'en' })
   fireEvent.click(await screen.findByText(/^Export/))

@@ -22,10 +22,14 @@ export function around(day: string, length: Length): Period {
     return { from, to: plusDays(from, 6) }
   }
   const first = date.getUTCMonth() - (date.getUTCMonth() % months[length])
-  return { from: dayAt(Date.UTC(date.getUTCFullYear(), first, 1)), to: dayAt(Date.UTC(date.getUTCFullYear(), first + months[length], 0)) }
+  return {
+    from: dayAt(Date.UTC(date.getUTCFullYear(), first, 1)),
+    to: dayAt(Date.UTC(date.getUTCFullYear(), first + months[length], 0)),
+  }
 }
 
-export const lengthOf = (period: Period) => lengths.find((length) => periodText(around(period.from, length)) === periodText(period))
+export const lengthOf = (period: Period) =>
+  lengths.find((length) => periodText(around(period.from, length)) === periodText(period))
 
 export function beside(period: Period, step: 1 | -1): Period {
   const length = lengthOf(period)
@@ -36,6 +40,11 @@ export function beside(period: Period, step: 1 | -1): Period {
 
 export function showPeriod(period: Period): string {
   const [from, to] = [showDate(period.from), showDate(period.to)]
-  const short: Partial<Record<Length | 'range', string>> = { day: from, month: from.slice(3), quarter: `Q${Number(period.to.slice(5, 7)) / 3}/${from.slice(6)}`, year: from.slice(6) }
+  const short: Partial<Record<Length | 'range', string>> = {
+    day: from,
+    month: from.slice(3),
+    quarter: `Q${Number(period.to.slice(5, 7)) / 3}/${from.slice(6)}`,
+    year: from.slice(6),
+  }
   return short[lengthOf(period) ?? 'range'] ?? `${from.slice(6) === to.slice(6) ? from.slice(0, 5) : from} – ${to}`
 }

@@ -13,20 +13,24 @@ export function useFigures<T>(key: unknown[], read: (api: Api) => Promise<T>, en
     queryFn: () => read(api),
     enabled,
     placeholderData: keepPreviousData,
-    refetchInterval: ({ state }) => (state.error !== null && asProblem(state.error).code === 'unavailable' ? 2_000 : 60_000),
+    refetchInterval: ({ state }) =>
+      state.error !== null && asProblem(state.error).code === 'unavailable' ? 2_000 : 60_000,
   })
 }
 
-export const useLeaderRows = (of: 'overdue' | 'approvals', limit: number, enabled = true) => useFigures([of, limit], (api) => api.leaderRows(of, limit), enabled)
+export const useLeaderRows = (of: 'overdue' | 'approvals', limit: number, enabled = true) =>
+  useFigures([of, limit], (api) => api.leaderRows(of, limit), enabled)
 
-export const useDirectives = (limit: number, enabled = true) => useFigures(['directives', limit], (api) => api.directives(limit), enabled)
+export const useDirectives = (limit: number, enabled = true) =>
+  useFigures(['directives', limit], (api) => api.directives(limit), enabled)
 
 export const useAtProvince = () => useNode().data?.role === 'province'
 
 /** Changes what a page asks. An empty text takes a part away. */
 export type Ask = (change: Partial<Record<keyof Question | 'set', string>>) => void
 
-const given = (parts: Record<string, string | undefined>) => Object.entries(parts).filter((part): part is [string, string] => Boolean(part[1]))
+const given = (parts: Record<string, string | undefined>) =>
+  Object.entries(parts).filter((part): part is [string, string] => Boolean(part[1]))
 
 export function withQuery(path: string, parts: Record<string, string | undefined>): string {
   const query = new URLSearchParams(given(parts)).toString()
@@ -35,7 +39,9 @@ export function withQuery(path: string, parts: Record<string, string | undefined
 
 /** The page's question lives in its address, so that Back returns to it. */
 export function useQuestion(): { question: Question; set: string | undefined; ask: Ask } {
-  const [parts, setParts] = useState<Record<string, string | undefined>>(() => Object.fromEntries(new URLSearchParams(location.search)))
+  const [parts, setParts] = useState<Record<string, string | undefined>>(() =>
+    Object.fromEntries(new URLSearchParams(location.search)),
+  )
   const by = dimensions.find((known) => known === parts.by)
   return {
     question: Object.fromEntries(given({ period: parts.period, commune: parts.commune, by, key: by && parts.key })),

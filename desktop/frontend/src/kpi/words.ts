@@ -19,7 +19,8 @@ export function difference(before: Amount, after: Amount, unit: Unit): number | 
   return before.value === null || after.value === null ? null : rounded(after.value, unit) - rounded(before.value, unit)
 }
 
-export const meets = (value: number, target: number, { better }: About) => (better === 'low' ? value <= target : value >= target)
+export const meets = (value: number, target: number, { better }: About) =>
+  better === 'low' ? value <= target : value >= target
 
 export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
@@ -32,12 +33,16 @@ export function useFigureWords() {
     ...words,
     plain,
     number,
-    amount: ({ state, value }: Amount, unit: Unit) => (value !== null ? number(value, unit) : t(state === 'unknown' ? 'figures.unknown' : 'figures.notApplicable')),
+    amount: ({ state, value }: Amount, unit: Unit) =>
+      value !== null ? number(value, unit) : t(state === 'unknown' ? 'figures.unknown' : 'figures.notApplicable'),
     /** Empty where nothing is known to be missing. Bounds are rounded outwards. */
     bounds: ({ value, low, high }: Amount, unit: Unit) => {
       if (value === null || (low !== null && low === high)) return ''
       if (low === null || high === null) return t('figures.unbounded')
-      return t('figures.between', { low: plain(rounded(low, unit, Math.floor)), high: number(rounded(high, unit, Math.ceil), unit) })
+      return t('figures.between', {
+        low: plain(rounded(low, unit, Math.floor)),
+        high: number(rounded(high, unit, Math.ceil), unit),
+      })
     },
   }
 }

@@ -17,7 +17,12 @@ import css from './list.module.css'
 
 const cardsInColumn = 20
 
-type Props = CollectionProps & { state: ListState; set: (change: Partial<ListState>) => void; total: number; onOpen: (id: string) => void }
+type Props = CollectionProps & {
+  state: ListState
+  set: (change: Partial<ListState>) => void
+  total: number
+  onOpen: (id: string) => void
+}
 
 export function Board({ schema, collection, state, set, total, onOpen }: Props) {
   const { t, label } = useWords()
@@ -28,11 +33,21 @@ export function Board({ schema, collection, state, set, total, onOpen }: Props) 
   const whole = toSearch(collection, state)
   const columns = useQueries({
     queries: statuses.map(({ code }) => {
-      const search: Search = { ...whole, limit: cardsInColumn, progress: true, filters: [...(whole.filters ?? []), { field: status, op: 'eq', value: code }] }
-      return { queryKey: ['records', collection.id, 'search', search], queryFn: () => api.search(collection.id, search) }
+      const search: Search = {
+        ...whole,
+        limit: cardsInColumn,
+        progress: true,
+        filters: [...(whole.filters ?? []), { field: status, op: 'eq', value: code }],
+      }
+      return {
+        queryKey: ['records', collection.id, 'search', search],
+        queryFn: () => api.search(collection.id, search),
+      }
     }),
   })
-  const elsewhere = total - columns.reduce((sum, { data, isFetching }) => sum + (data === undefined || isFetching ? total : data.total), 0)
+  const elsewhere =
+    total -
+    columns.reduce((sum, { data, isFetching }) => sum + (data === undefined || isFetching ? total : data.total), 0)
   const drag = useDrag({ schema, collection })
   return (
     <>
@@ -48,12 +63,22 @@ export function Board({ schema, collection, state, set, total, onOpen }: Props) 
               </h2>
               {error && <ProblemNote error={error} />}
               {data?.items.map((record) => (
-                <Link key={record.id} to={paths.record(collection.id, record.id)} className={css.card} data-row={record.id} onClick={() => onOpen(record.id)} {...drag.of(record)}>
+                <Link
+                  key={record.id}
+                  to={paths.record(collection.id, record.id)}
+                  className={css.card}
+                  data-row={record.id}
+                  onClick={() => onOpen(record.id)}
+                  {...drag.of(record)}
+                >
                   <Card schema={schema} collection={collection} record={record} />
                 </Link>
               ))}
               {data !== undefined && data.total > data.items.length && (
-                <Button variant="default" onClick={() => set({ view: 'list', conditions: { ...state.conditions, [status]: { eq: code } } })}>
+                <Button
+                  variant="default"
+                  onClick={() => set({ view: 'list', conditions: { ...state.conditions, [status]: { eq: code } } })}
+                >
                   {t('views.more', { total: data.total })}
                 </Button>
               )}
@@ -71,7 +96,11 @@ function useDrag({ schema, collection }: CollectionProps) {
   const readOnly = useReadOnly(collection)
   const [record, setRecord] = useState({ collection: collection.id, id: '', version: '' })
   const [dragging, setDragging] = useState(false)
-  const read = useQuery({ queryKey: ['records', collection.id, 'one', record.id], queryFn: () => api.record(collection.id, record.id), enabled: dragging })
+  const read = useQuery({
+    queryKey: ['records', collection.id, 'one', record.id],
+    queryFn: () => api.record(collection.id, record.id),
+    enabled: dragging,
+  })
   const { take, asking } = useTakeStep({ schema, collection, record })
   const of = (card: Rec) => ({
     draggable: !readOnly,
@@ -82,7 +111,9 @@ function useDrag({ schema, collection }: CollectionProps) {
     onDragEnd: () => setDragging(false),
   })
   const onto = (status: string) => {
-    const move = (read.data?.moves as Move[] | undefined)?.find(({ id }) => collection.moves.some((known) => known.id === id && known.to === status))
+    const move = (read.data?.moves as Move[] | undefined)?.find(({ id }) =>
+      collection.moves.some((known) => known.id === id && known.to === status),
+    )
     if (!dragging || move === undefined) return {}
     const accept = (event: { preventDefault: () => void }) => event.preventDefault()
     const onDrop: typeof accept = (event) => {
@@ -100,9 +131,12 @@ function Card({ schema, collection, record }: CollectionProps & { record: Rec })
   return (
     <>
       <p>{record.title}</p>
-      <small>{facts.flatMap((field) => valueText(schema, field, record.values[field.name], language, t) ?? []).join(' · ')}</small>
+      <small>
+        {facts.flatMap((field) => valueText(schema, field, record.values[field.name], language, t) ?? []).join(' · ')}
+      </small>
       <span>
-        {record.due !== undefined && <Chip tone={record.due.late ? 'bad' : 'plain'}>{label(record.due)}</Chip>} <ProgressChip progress={record.progress} />
+        {record.due !== undefined && <Chip tone={record.due.late ? 'bad' : 'plain'}>{label(record.due)}</Chip>}{' '}
+        <ProgressChip progress={record.progress} />
       </span>
     </>
   )

@@ -47,7 +47,14 @@ export function DeletedTable({ schema, collection, records, readOnly, onOpen }: 
         </thead>
         <tbody>
           {records.map((record) => (
-            <Row key={record.id} schema={schema} columns={columns} record={record} onOpen={onOpen} restore={readOnly ? null : () => restore(record)} />
+            <Row
+              key={record.id}
+              schema={schema}
+              columns={columns}
+              record={record}
+              onOpen={onOpen}
+              restore={readOnly ? null : () => restore(record)}
+            />
           ))}
         </tbody>
       </table>
@@ -55,7 +62,13 @@ export function DeletedTable({ schema, collection, records, readOnly, onOpen }: 
   )
 }
 
-type RowProps = { schema: Schema; columns: Field[]; record: Rec; onOpen: (id: string) => void; restore: (() => void) | null }
+type RowProps = {
+  schema: Schema
+  columns: Field[]
+  record: Rec
+  onOpen: (id: string) => void
+  restore: (() => void) | null
+}
 
 function Row({ schema, columns, record, onOpen, restore }: RowProps) {
   const { t } = useWords()
@@ -68,7 +81,12 @@ function Row({ schema, columns, record, onOpen, restore }: RowProps) {
             {i > 0 ? (
               shown
             ) : (
-              <Link to={paths.record(record.collection, record.id)} data-row={record.id} aria-label={record.title} onClick={() => onOpen(record.id)}>
+              <Link
+                to={paths.record(record.collection, record.id)}
+                data-row={record.id}
+                aria-label={record.title}
+                onClick={() => onOpen(record.id)}
+              >
                 {shown}
               </Link>
             )}
@@ -81,7 +99,12 @@ function Row({ schema, columns, record, onOpen, restore }: RowProps) {
       <td>{record.deleted?.device_name}</td>
       <td>
         {restore !== null && record.damaged !== true && (
-          <Button variant="default" size="compact-xs" onClick={restore} aria-label={t('deleted.restoreNamed', { title: record.title })}>
+          <Button
+            variant="default"
+            size="compact-xs"
+            onClick={restore}
+            aria-label={t('deleted.restoreNamed', { title: record.title })}
+          >
             {t('deleted.restore')}
           </Button>
         )}

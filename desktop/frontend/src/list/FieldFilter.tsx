@@ -30,8 +30,20 @@ function ChoiceFilter({ schema, field, condition, set }: Props) {
   ]
   const data = [...(items ?? answers), { value: emptyChoice, label: `(${t('list.empty')})` }]
   const value = condition.empty === true ? emptyChoice : (condition.eq ?? null)
-  const choose = (chosen: string | null) => set(chosen === emptyChoice ? { empty: true } : chosen === null ? {} : { eq: chosen })
-  return <Select size="xs" label={label(field.label)} data={data} value={value} onChange={choose} clearable searchable={data.length > 9} placeholder={t('list.any')} />
+  const choose = (chosen: string | null) =>
+    set(chosen === emptyChoice ? { empty: true } : chosen === null ? {} : { eq: chosen })
+  return (
+    <Select
+      size="xs"
+      label={label(field.label)}
+      data={data}
+      value={value}
+      onChange={choose}
+      clearable
+      searchable={data.length > 9}
+      placeholder={t('list.any')}
+    />
+  )
 }
 
 function TextFilter({ schema, field, condition, set }: Props) {
@@ -42,7 +54,11 @@ function TextFilter({ schema, field, condition, set }: Props) {
   const onType = (eq: string) => set({ eq })
   return (
     <div>
-      {list === null ? <TextInput {...common} value={typed} onChange={(e) => onType(e.currentTarget.value)} /> : <SuggestionFilter {...common} codes={list} typed={typed} onType={onType} />}
+      {list === null ? (
+        <TextInput {...common} value={typed} onChange={(e) => onType(e.currentTarget.value)} />
+      ) : (
+        <SuggestionFilter {...common} codes={list} typed={typed} onType={onType} />
+      )}
       <EmptyBox condition={condition} set={set} name={label(field.label)} />
     </div>
   )
@@ -59,7 +75,12 @@ function SuggestionFilter({ codes, typed, onType, ...common }: SuggestionProps) 
 function RangeFilter({ field, condition, set }: Props) {
   const { t, label } = useWords()
   const edge = (at: 'from' | 'to') => (
-    <DayInput name={`${label(field.label)}, ${t(`list.${at}`)}`} typed={condition[at] ?? ''} type={(typed) => set({ ...condition, [at]: typed })} disabled={condition.empty === true} />
+    <DayInput
+      name={`${label(field.label)}, ${t(`list.${at}`)}`}
+      typed={condition[at] ?? ''}
+      type={(typed) => set({ ...condition, [at]: typed })}
+      disabled={condition.empty === true}
+    />
   )
   return (
     <div role="group" aria-label={label(field.label)}>

@@ -29,7 +29,8 @@ export function FilterBar({ schema, collection, state, set, reset, toRows }: Pro
   const active = activeFields(state)
   const offered = quickFilters(collection)
   const [shown, setShown] = useState(active.length > 0 && state.understood === undefined)
-  const setCondition = (name: string, condition: Condition) => set({ conditions: { ...state.conditions, [name]: condition } })
+  const setCondition = (name: string, condition: Condition) =>
+    set({ conditions: { ...state.conditions, [name]: condition } })
   return (
     <div role="search" className={css.filters}>
       <div className={css.bar}>
@@ -38,7 +39,12 @@ export function FilterBar({ schema, collection, state, set, reset, toRows }: Pro
         {state.deleted && <span className={css.hint}>{t('deleted.order')}</span>}
         {!state.deleted && <TickFilter tick={state.tick} choose={(tick) => set({ tick })} />}
         {!state.deleted && fields.length > 0 && (
-          <Button variant="default" onClick={() => setShown(!shown)} aria-expanded={shown} aria-controls="field-filters">
+          <Button
+            variant="default"
+            onClick={() => setShown(!shown)}
+            aria-expanded={shown}
+            aria-controls="field-filters"
+          >
             {t('list.filters')}
             {active.length > 0 && ` (${active.length})`}
           </Button>
@@ -57,7 +63,13 @@ export function FilterBar({ schema, collection, state, set, reset, toRows }: Pro
       {shown && !state.deleted && (
         <div id="field-filters" className={css.fieldFilters}>
           {fields.map((field) => (
-            <FieldFilter key={field.name} schema={schema} field={field} condition={state.conditions[field.name] ?? {}} set={(condition) => setCondition(field.name, condition)} />
+            <FieldFilter
+              key={field.name}
+              schema={schema}
+              field={field}
+              condition={state.conditions[field.name] ?? {}}
+              set={(condition) => setCondition(field.name, condition)}
+            />
           ))}
         </div>
       )}
@@ -70,14 +82,16 @@ type QuickProps = { offered: QuickFilter[] } & Pick<Props, 'state' | 'set'>
 function QuickFilters({ offered, state, set }: QuickProps) {
   const { t } = useWords()
   const chosen = state.quick
-  const toggle = (quick: QuickFilter) => set({ quick: chosen.includes(quick) ? chosen.filter((q) => q !== quick) : [...chosen, quick] })
+  const toggle = (quick: QuickFilter) =>
+    set({ quick: chosen.includes(quick) ? chosen.filter((q) => q !== quick) : [...chosen, quick] })
   return (
     <div className={css.quick} role="group" aria-label={t('list.quick')}>
-      {!state.deleted && offered.map((quick) => (
-        <button key={quick} type="button" aria-pressed={chosen.includes(quick)} onClick={() => toggle(quick)}>
-          {t(`list.${quick}`)}
-        </button>
-      ))}
+      {!state.deleted &&
+        offered.map((quick) => (
+          <button key={quick} type="button" aria-pressed={chosen.includes(quick)} onClick={() => toggle(quick)}>
+            {t(`list.${quick}`)}
+          </button>
+        ))}
       <button type="button" aria-pressed={state.deleted} onClick={() => set({ deleted: !state.deleted })}>
         {t('deleted.filter')}
       </button>

@@ -15,7 +15,12 @@ function searching() {
   const search = vi.fn((_: string, query: Search): Promise<Page> => {
     asked.push(query)
     const second = query.cursor === 'p2'
-    const items = [boat({ Ten: second ? 'Sao Hôm' : 'Sao Mai' }, { id: second ? 'b2' : 'b1', title: second ? 'Sao Hôm' : 'Sao Mai' })]
+    const items = [
+      boat(
+        { Ten: second ? 'Sao Hôm' : 'Sao Mai' },
+        { id: second ? 'b2' : 'b1', title: second ? 'Sao Hôm' : 'Sao Mai' },
+      ),
+    ]
     return Promise.resolve({ items, total: 2013, next: second ? null : 'p2', as_of_ms: nodeState.now_ms })
   })
   return { asked, search }
@@ -27,14 +32,21 @@ describe('a list', () => {
   it('shows the columns of the pack, the tick in words, and how many there are as of when', async () => {
     await draw(page, { api: fakeApi(searching()) })
     expect(await screen.findByText('Sao Mai')).toBeDefined()
-    expect(screen.getAllByRole('columnheader').map((head) => head.textContent)).toEqual(['So (vi)', 'Ten (vi)', 'NgayDen (vi)', 'TinhTrang (vi)', 'Đã tới đâu'])
+    expect(screen.getAllByRole('columnheader').map((head) => head.textContent)).toEqual([
+      'So (vi)',
+      'Ten (vi)',
+      'NgayDen (vi)',
+      'TinhTrang (vi)',
+      'Đã tới đâu',
+    ])
     expect(screen.getByText('Đã đến')).toBeDefined()
     expect(screen.getByRole('row', { name: /Sao Mai/ }).textContent).toContain('đã lưu tại đây')
     expect(screen.getByText(/Có 2\.013 bản ghi · tính đến 23\/11\/2026 10:00/)).toBeDefined()
   })
 
   it('says of a damaged record that it is here and damaged', async () => {
-    const search = () => Promise.resolve({ items: [boat({}, { damaged: true })], total: 1, next: null, as_of_ms: nodeState.now_ms })
+    const search = () =>
+      Promise.resolve({ items: [boat({}, { damaged: true })], total: 1, next: null, as_of_ms: nodeState.now_ms })
     await draw(page, { api: fakeApi({ search }) })
     expect(await screen.findByText(/Bản ghi này bị hỏng/)).toBeDefined()
   })
@@ -42,7 +54,9 @@ describe('a list', () => {
   it('looks everywhere where a filter keeps a search from finding', async () => {
     const { asked, search } = searching()
     const filtered = vi.fn((collection: string, query: Search) =>
-      query.conflicted === true ? Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms }) : search(collection, query),
+      query.conflicted === true
+        ? Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms })
+        : search(collection, query),
     )
     await draw(page, { api: fakeApi({ search: filtered }) })
     await userEvent.click(await screen.findByRole('button', { name: 'Có xung đột' }))
@@ -131,7 +145,10 @@ describe('a list', () => {
   })
 
   it('shows the deleted in place of the others, newest first, and takes one back', async () => {
-    const gone = boat({}, { version: 'v9', deleted: { officer: 'Vàng A Páo', device_name: 'Hộp xã', at_ms: nodeState.now_ms } })
+    const gone = boat(
+      {},
+      { version: 'v9', deleted: { officer: 'Vàng A Páo', device_name: 'Hộp xã', at_ms: nodeState.now_ms } },
+    )
     const deleted = vi.fn(() => Promise.resolve({ items: [gone], total: 1, next: null }))
     const restore = vi.fn(() => Promise.resolve(boat()))
     await draw(page, { api: fakeApi({ ...searching(), deleted, restore }) })
@@ -155,8 +172,20 @@ describe('a list', () => {
 })
 
 it('masks secret records in the printed register', async () => {
-  const printed = { title: boats.label, columns: ['So', 'Ten', 'GhiChu'].map((field) => ({ field, label: boats.label })) }
-  const records = [false, true].map((secret) => boat({ So: '7', Ten: 'Sao Mai', GhiChu: 'Chở gỗ' }, { id: String(secret), secret }))
+  const printed = {
+    title: boats.label,
+    columns: ['So', 'Ten', 'GhiChu'].map((field) => ({ field, label: boats.label })),
+  }
+  const records = [false, true].map((secret) =>
+    boat({ So: '7', Ten: 'Sao Mai', GhiChu: 'Chở gỗ' }, { id: String(secret), secret }),
+  )
   await draw(<Register schema={schema} collection={{ ...boats, printed }} records={records} />)
-  expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual(['7', 'Sao Mai', 'Chở gỗ', '7', 'Hạn chế người xem', '•••'])
+  expect(screen.getAllByRole('cell').map((cell) => cell.textContent)).toEqual([
+    '7',
+    'Sao Mai',
+    'Chở gỗ',
+    '7',
+    'Hạn chế người xem',
+    '•••',
+  ])
 })

@@ -33,7 +33,11 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const { state, set, reset } = useListState(collection)
   const view = state.deleted ? null : state.view
   const progress = linksTo(schema, collection.id).length > 0
-  const shown = useSearchPage(collection.id, { ...toSearch(collection, state), ...(progress ? { progress } : {}) }, !state.deleted)
+  const shown = useSearchPage(
+    collection.id,
+    { ...toSearch(collection, state), ...(progress ? { progress } : {}) },
+    !state.deleted,
+  )
   const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)
   const page = state.deleted ? deleted : shown
   const { markOpened, takeOpened } = useListMemory()
@@ -63,24 +67,75 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <div className={css.head}>
         <Heading document={label(collection.label)}>{label(collection.label)}</Heading>
         {page.data !== undefined && <Totals page={page.data} />}
-        {state.deleted ? <ExportDeleted schema={schema} collection={collection} /> : <ListFiles collection={collection} search={toSearch(collection, state)} printed={view === 'register'} />}
+        {state.deleted ? (
+          <ExportDeleted schema={schema} collection={collection} />
+        ) : (
+          <ListFiles collection={collection} search={toSearch(collection, state)} printed={view === 'register'} />
+        )}
         {mayCreate && <NewButton create={create} />}
       </div>
-      {!state.deleted && collection.place === undefined && <ViewBar schema={schema} collection={collection} state={state} set={set} />}
+      {!state.deleted && collection.place === undefined && (
+        <ViewBar schema={schema} collection={collection} state={state} set={set} />
+      )}
       <FilterBar schema={schema} collection={collection} state={state} set={set} reset={reset} toRows={() => move(1)} />
       {page.isError && <ProblemNote error={page.error} />}
       <div ref={table} className={css.scroll}>
         {page.data === undefined && !page.isError && <Reading />}
-        {page.data !== undefined && view === 'board' && <Board schema={schema} collection={collection} state={state} set={set} total={page.data.total} onOpen={markOpened} />}
-        {page.data !== undefined && view === 'register' && <Register schema={schema} collection={collection} records={page.data.items} />}
-        {page.data !== undefined && view === 'list' && (
-          <RecordTable schema={schema} collection={collection} records={page.data.items} state={state} sortBy={(sort) => set({ sort })} onOpen={markOpened} />
+        {page.data !== undefined && view === 'board' && (
+          <Board
+            schema={schema}
+            collection={collection}
+            state={state}
+            set={set}
+            total={page.data.total}
+            onOpen={markOpened}
+          />
         )}
-        {page.data !== undefined && state.deleted && <DeletedTable schema={schema} collection={collection} records={page.data.items} readOnly={readOnly} onOpen={markOpened} />}
-        {page.data?.items.length === 0 && <Nothing schema={schema} collection={collection} state={state} searchAll={() => set({ ...firstState(collection), text: state.text })} />}
-        {page.data !== undefined && page.data.total > 0 && !isNarrowed(state) && (collection.defaults?.length ?? 0) > 1 && <Defaults schema={schema} collection={collection} />}
+        {page.data !== undefined && view === 'register' && (
+          <Register schema={schema} collection={collection} records={page.data.items} />
+        )}
+        {page.data !== undefined && view === 'list' && (
+          <RecordTable
+            schema={schema}
+            collection={collection}
+            records={page.data.items}
+            state={state}
+            sortBy={(sort) => set({ sort })}
+            onOpen={markOpened}
+          />
+        )}
+        {page.data !== undefined && state.deleted && (
+          <DeletedTable
+            schema={schema}
+            collection={collection}
+            records={page.data.items}
+            readOnly={readOnly}
+            onOpen={markOpened}
+          />
+        )}
+        {page.data?.items.length === 0 && (
+          <Nothing
+            schema={schema}
+            collection={collection}
+            state={state}
+            searchAll={() => set({ ...firstState(collection), text: state.text })}
+          />
+        )}
+        {page.data !== undefined &&
+          page.data.total > 0 &&
+          !isNarrowed(state) &&
+          (collection.defaults?.length ?? 0) > 1 && <Defaults schema={schema} collection={collection} />}
       </div>
-      {page.data !== undefined && view !== 'board' && <Pager from={state.cursors.length * pageSize} count={page.data.items.length} total={page.data.total} back={back} forth={forth} turn={turn} />}
+      {page.data !== undefined && view !== 'board' && (
+        <Pager
+          from={state.cursors.length * pageSize}
+          count={page.data.items.length}
+          total={page.data.total}
+          back={back}
+          forth={forth}
+          turn={turn}
+        />
+      )}
     </div>
   )
 }
@@ -151,25 +206,42 @@ function DefaultsTable({ schema, collection, rows }: CollectionProps & { rows: V
   const { t, label, language } = useWords()
   const fields = collection.fields.filter(({ name }) => rows.some((row) => row[name] !== undefined))
   // Packs share settings, and a row may be about a register that this pack lacks.
-  const applies = (row: Values) => fields.every((field) => fromTyped(field, listOf(schema, field), toTyped(field, row[field.name])).complaint?.kind !== 'notInList')
+  const applies = (row: Values) =>
+    fields.every(
+      (field) =>
+        fromTyped(field, listOf(schema, field), toTyped(field, row[field.name])).complaint?.kind !== 'notInList',
+    )
   return (
     <table className={css.defaults}>
       <caption>
         {t('list.defaults')} {collection.source}
       </caption>
       <thead>
-        <tr>{fields.map((field) => <th key={field.name}>{label(field.label)}</th>)}</tr>
+        <tr>
+          {fields.map((field) => (
+            <th key={field.name}>{label(field.label)}</th>
+          ))}
+        </tr>
       </thead>
       <tbody>
         {rows.filter(applies).map((row, i) => (
-          <tr key={i}>{fields.map((field) => <td key={field.name}>{valueText(schema, field, row[field.name], language, t) ?? '–'}</td>)}</tr>
+          <tr key={i}>
+            {fields.map((field) => (
+              <td key={field.name}>{valueText(schema, field, row[field.name], language, t) ?? '–'}</td>
+            ))}
+          </tr>
         ))}
       </tbody>
     </table>
   )
 }
 
-function Nothing({ schema, collection, state, searchAll }: CollectionProps & { state: ListState; searchAll: () => void }) {
+function Nothing({
+  schema,
+  collection,
+  state,
+  searchAll,
+}: CollectionProps & { state: ListState; searchAll: () => void }) {
   const { t } = useWords()
   const narrowed = isNarrowed(state)
   if (state.deleted)

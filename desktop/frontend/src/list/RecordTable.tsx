@@ -38,7 +38,15 @@ export function RecordTable({ schema, collection, records, state, sortBy, onOpen
       </thead>
       <tbody>
         {records.map((record) => (
-          <Row key={record.id} schema={schema} columns={columns} counted={counted} due={collection.due} record={record} onOpen={onOpen} />
+          <Row
+            key={record.id}
+            schema={schema}
+            columns={columns}
+            counted={counted}
+            due={collection.due}
+            record={record}
+            onOpen={onOpen}
+          />
         ))}
       </tbody>
     </table>
@@ -59,7 +67,13 @@ function ColumnHead({ field, sort, sortBy }: { field: Field; sort: Sort; sortBy:
   const hint = active ? (sort.desc ? t('list.sortDesc') : t('list.sortAsc')) : t('list.sortNone')
   return (
     <th scope="col" data-type={field.type} aria-sort={active ? ariaSort[`${sort.desc}`] : 'none'}>
-      <button type="button" className={css.sort} title={hint} aria-label={`${label(field.label)}: ${hint}`} onClick={() => sortBy({ field: field.name, desc: active && !sort.desc })}>
+      <button
+        type="button"
+        className={css.sort}
+        title={hint}
+        aria-label={`${label(field.label)}: ${hint}`}
+        onClick={() => sortBy({ field: field.name, desc: active && !sort.desc })}
+      >
         {label(field.label)}
         {active && <Icon name={sort.desc ? 'down' : 'up'} size={12} />}
       </button>
@@ -73,7 +87,14 @@ function openByLink(event: MouseEvent, opened: () => void) {
   opened()
 }
 
-type RowProps = { schema: Schema; columns: Field[]; counted: boolean; due: string | undefined; record: Rec; onOpen: (id: string) => void }
+type RowProps = {
+  schema: Schema
+  columns: Field[]
+  counted: boolean
+  due: string | undefined
+  record: Rec
+  onOpen: (id: string) => void
+}
 
 function Row({ schema, columns, counted, due, record, onOpen }: RowProps) {
   const to = paths.record(record.collection, record.id)
@@ -85,7 +106,14 @@ function Row({ schema, columns, counted, due, record, onOpen }: RowProps) {
   return (
     <tr onClick={open}>
       {columns.map((field, i) => (
-        <Cell key={field.name} schema={schema} field={field} record={record} late={field.name === due && record.due?.late === true} link={i === 0 ? { to, opened } : null} />
+        <Cell
+          key={field.name}
+          schema={schema}
+          field={field}
+          record={record}
+          late={field.name === due && record.due?.late === true}
+          link={i === 0 ? { to, opened } : null}
+        />
       ))}
       {counted && (
         <td>
@@ -99,7 +127,13 @@ function Row({ schema, columns, counted, due, record, onOpen }: RowProps) {
   )
 }
 
-type CellProps = { schema: Schema; field: Field; record: Rec; late: boolean; link: { to: string; opened: () => void } | null }
+type CellProps = {
+  schema: Schema
+  field: Field
+  record: Rec
+  late: boolean
+  link: { to: string; opened: () => void } | null
+}
 
 function Cell({ schema, field, record, late, link }: CellProps) {
   const { t, language } = useWords()
@@ -108,12 +142,22 @@ function Cell({ schema, field, record, late, link }: CellProps) {
   // A column cuts long text short; the whole of it is in the title.
   const whole = valueText(schema, field, value, language, t) ?? undefined
   return (
-    <td data-type={field.type} data-late={late || undefined} data-conflict={isConflicted(record, field.name)} title={whole}>
+    <td
+      data-type={field.type}
+      data-late={late || undefined}
+      data-conflict={isConflicted(record, field.name)}
+      title={whole}
+    >
       {link === null ? (
         shown
       ) : (
         <>
-          <Link to={link.to} data-row={record.id} aria-label={`${whole ?? ''} ${record.title}`.trim()} onClick={(event) => openByLink(event, link.opened)}>
+          <Link
+            to={link.to}
+            data-row={record.id}
+            aria-label={`${whole ?? ''} ${record.title}`.trim()}
+            onClick={(event) => openByLink(event, link.opened)}
+          >
             {shown}
           </Link>
           <Marks record={record} />

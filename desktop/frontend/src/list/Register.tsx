@@ -18,7 +18,12 @@ import { ProblemNote } from '../ui/ProblemNote'
 /** An old PC's browser lays out no more in reasonable time. */
 const mostRows = 3000
 
-export function Register({ schema, collection, records, below = '' }: CollectionProps & { records: Rec[]; below?: string }) {
+export function Register({
+  schema,
+  collection,
+  records,
+  below = '',
+}: CollectionProps & { records: Rec[]; below?: string }) {
   const { t, label, language } = useWords()
   const columns = (collection.printed?.columns ?? []).flatMap((column) => {
     const field = findField(collection, column.field)
@@ -29,20 +34,32 @@ export function Register({ schema, collection, records, below = '' }: Collection
     const harmless = [collection.code, collection.status].includes(field.name) || field.type === 'datetime'
     if (record.secret === true && !harmless) return field.name === collection.title ? t('links.secret') : '•••'
     const value = record.values[field.name]
-    return field.type === 'datetime' && typeof value === 'string' ? showDay(Date.parse(value)) : valueText(schema, field, value, language, t)
+    return field.type === 'datetime' && typeof value === 'string'
+      ? showDay(Date.parse(value))
+      : valueText(schema, field, value, language, t)
   }
   return (
     <Sheet title={label(collection.printed?.title ?? collection.label)} below={below}>
       <table>
         <thead>
-          <tr>{columns.map((field) => <th key={field.name}>{label(field.label)}</th>)}</tr>
+          <tr>
+            {columns.map((field) => (
+              <th key={field.name}>{label(field.label)}</th>
+            ))}
+          </tr>
         </thead>
         <tbody>
           {records.map((record) => (
             <tr key={record.id}>
               {columns.map((field, i) => (
                 <td key={field.name} data-type={field.name === collection.code ? 'number' : field.type}>
-                  {i > 0 ? text(record, field) : <Link to={paths.record(collection.id, record.id)} data-row={record.id}>{text(record, field) ?? '–'}</Link>}
+                  {i > 0 ? (
+                    text(record, field)
+                  ) : (
+                    <Link to={paths.record(collection.id, record.id)} data-row={record.id}>
+                      {text(record, field) ?? '–'}
+                    </Link>
+                  )}
                 </td>
               ))}
             </tr>
@@ -66,8 +83,13 @@ async function readAll(api: Api, collection: string, search: Search): Promise<Pa
 export function PrintButton({ schema, collection, state }: CollectionProps & { state: ListState }) {
   const { t } = useWords()
   const api = useApi()
-  const search = { ...toSearch(collection, { ...state, cursors: [], sort: { ...state.sort, desc: false } }), limit: 200 }
-  const { data, error, isPending, mutate, reset } = useMutation({ mutationFn: () => readAll(api, collection.id, search) })
+  const search = {
+    ...toSearch(collection, { ...state, cursors: [], sort: { ...state.sort, desc: false } }),
+    limit: 200,
+  }
+  const { data, error, isPending, mutate, reset } = useMutation({
+    mutationFn: () => readAll(api, collection.id, search),
+  })
   useEffect(() => {
     if (!data) return
     window.addEventListener('afterprint', reset)
@@ -83,7 +105,12 @@ export function PrintButton({ schema, collection, state }: CollectionProps & { s
       {error !== null && <ProblemNote error={error} />}
       {data && (
         <OnPaper>
-          <Register schema={schema} collection={collection} records={data.items} below={`${t('list.total', { total: data.items.length })} · ${t('remind.asOf', { at: showMoment(data.as_of_ms) })}`} />
+          <Register
+            schema={schema}
+            collection={collection}
+            records={data.items}
+            below={`${t('list.total', { total: data.items.length })} · ${t('remind.asOf', { at: showMoment(data.as_of_ms) })}`}
+          />
         </OnPaper>
       )}
     </>

@@ -25,7 +25,10 @@ export function ListMemory({ children }: { children: ReactNode }) {
   const [whose, setWhose] = useState<Whose | null>(null)
   const [byRisk, setByRisk] = useState(false)
   const opened = useRef<string | null>(null)
-  const remember = useCallback((collection: string, state: ListState) => setLists((last) => ({ ...last, [collection]: state })), [])
+  const remember = useCallback(
+    (collection: string, state: ListState) => setLists((last) => ({ ...last, [collection]: state })),
+    [],
+  )
   const markOpened = useCallback((id: string) => {
     opened.current = id
   }, [])
@@ -34,7 +37,10 @@ export function ListMemory({ children }: { children: ReactNode }) {
     opened.current = null
     return id
   }, [])
-  const memory = useMemo(() => ({ lists, remember, whose, setWhose, byRisk, setByRisk, markOpened, takeOpened }), [lists, remember, whose, byRisk, markOpened, takeOpened])
+  const memory = useMemo(
+    () => ({ lists, remember, whose, setWhose, byRisk, setByRisk, markOpened, takeOpened }),
+    [lists, remember, whose, byRisk, markOpened, takeOpened],
+  )
   return <MemoryContext value={memory}>{children}</MemoryContext>
 }
 
@@ -48,6 +54,16 @@ export function useListMemory(): Memory {
 export function useListState(collection: Collection) {
   const { lists, remember } = useListMemory()
   const state = lists[collection.id] ?? firstState(collection)
-  const set = (change: Partial<ListState>) => remember(collection.id, { ...state, cursors: [], understood: 'cursors' in change ? state.understood : undefined, ...change })
-  return { state, set, reset: () => remember(collection.id, { ...firstState(collection), sort: state.sort, view: state.view }) }
+  const set = (change: Partial<ListState>) =>
+    remember(collection.id, {
+      ...state,
+      cursors: [],
+      understood: 'cursors' in change ? state.understood : undefined,
+      ...change,
+    })
+  return {
+    state,
+    set,
+    reset: () => remember(collection.id, { ...firstState(collection), sort: state.sort, view: state.view }),
+  }
 }

@@ -52,7 +52,11 @@ function LineRow({ peer, set }: { peer: Peer; set: (cut: boolean) => void }) {
         <small>{contactText(peer, t)}</small>
       </td>
       <td>
-        <Button variant={peer.cut ? 'filled' : 'default'} onClick={() => set(!peer.cut)} data-action={peer.cut ? 'restore' : 'cut'}>
+        <Button
+          variant={peer.cut ? 'filled' : 'default'}
+          onClick={() => set(!peer.cut)}
+          data-action={peer.cut ? 'restore' : 'cut'}
+        >
           {peer.cut ? t('demo.restore', { name: peer.name }) : t('demo.cut', { name: peer.name })}
         </Button>
       </td>

@@ -75,7 +75,9 @@ function Waiting({ unsent }: { unsent: NodeState['unsent'] }) {
     <section className={css.card}>
       <h2>{`${t('header.unsent')}: ${showCount(unsent.count, language)}`}</h2>
       <p>{unsent.count === 0 ? t('header.unsentNoneHint') : t('header.unsentHint')}</p>
-      {unsent.count > 0 && unsent.oldest_ms !== null && now !== null && <p>{t('header.oldest', { age: ageText(unsent.oldest_ms, now, t) })}</p>}
+      {unsent.count > 0 && unsent.oldest_ms !== null && now !== null && (
+        <p>{t('header.oldest', { age: ageText(unsent.oldest_ms, now, t) })}</p>
+      )}
       {unsent.carried.length > 0 && <p>{t('header.carriedBy', { who: carriersText(unsent.carried, language) })}</p>}
     </section>
   )
@@ -104,7 +106,8 @@ function Keeping({ node: { protection, checking, views } }: { node: NodeState })
 
 function ViewState({ view }: { view: NodeState['views'][number] }) {
   const { t, language } = useWords()
-  if (view.state === 'computing') return <p data-view={view.name}>{t(`view.${view.name}`, { done: showCount(view.done, language) })}</p>
+  if (view.state === 'computing')
+    return <p data-view={view.name}>{t(`view.${view.name}`, { done: showCount(view.done, language) })}</p>
   if (view.unread > 0) return <p data-view={view.name}>{t('view.unread', { count: view.unread })}</p>
   return null
 }

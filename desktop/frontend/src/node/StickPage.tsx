@@ -23,7 +23,8 @@ export function StickPage() {
   const sticks = places.data?.sticks ?? []
   // A stick that is plugged in alone needs no choosing; one that was pulled is chosen no more.
   const plugged = sticks.some((stick) => stick.path === chosen) ? chosen : null
-  const path = typed.trim() !== '' ? typed.trim() : (plugged ?? (sticks.length === 1 ? (sticks[0]?.path ?? null) : null))
+  const path =
+    typed.trim() !== '' ? typed.trim() : (plugged ?? (sticks.length === 1 ? (sticks[0]?.path ?? null) : null))
   const readers = places.data?.readers ?? []
   const to = readers.filter((reader) => marked[reader.device] ?? reader.proposed).map((reader) => reader.device)
   const submit = (event: SubmitEvent) => {
@@ -46,7 +47,13 @@ export function StickPage() {
           <Sticks sticks={sticks} path={path} typed={typed} choose={setChosen} type={setTyped} />
           {path !== null && <Contents path={path} />}
           <Readers readers={readers} to={to} mark={(device, on) => setMarked({ ...marked, [device]: on })} />
-          {done?.written.some((one) => one.more) === true && <Checkbox label={t('stick.goOn')} checked={goOn} onChange={(event) => setGoOn(event.currentTarget.checked)} />}
+          {done?.written.some((one) => one.more) === true && (
+            <Checkbox
+              label={t('stick.goOn')}
+              checked={goOn}
+              onChange={(event) => setGoOn(event.currentTarget.checked)}
+            />
+          )}
           <div className={css.act}>
             <Button type="submit" disabled={path === null || swap.isPending} data-action="swap">
               {swap.isPending ? t('stick.working') : t('stick.swap')}
@@ -62,13 +69,24 @@ export function StickPage() {
   )
 }
 
-type SticksProps = { sticks: StickPlace[]; path: string | null; typed: string; choose: (path: string) => void; type: (path: string) => void }
+type SticksProps = {
+  sticks: StickPlace[]
+  path: string | null
+  typed: string
+  choose: (path: string) => void
+  type: (path: string) => void
+}
 
 function Sticks({ sticks, path, typed, choose, type }: SticksProps) {
   const { t, language } = useWords()
   return (
     <section className={css.part}>
-      <Radio.Group value={typed.trim() === '' ? (path ?? '') : ''} onChange={choose} label={t('stick.which')} name="stick">
+      <Radio.Group
+        value={typed.trim() === '' ? (path ?? '') : ''}
+        onChange={choose}
+        label={t('stick.which')}
+        name="stick"
+      >
         {sticks.length === 0 && <p className={css.quiet}>{t('stick.none')}</p>}
         <div className={css.choices}>
           {sticks.map((stick) => (
@@ -82,7 +100,14 @@ function Sticks({ sticks, path, typed, choose, type }: SticksProps) {
           ))}
         </div>
       </Radio.Group>
-      <TextInput label={t('stick.path')} value={typed} onChange={(event) => type(event.currentTarget.value)} maxLength={4096} spellCheck={false} className={css.path} />
+      <TextInput
+        label={t('stick.path')}
+        value={typed}
+        onChange={(event) => type(event.currentTarget.value)}
+        maxLength={4096}
+        spellCheck={false}
+        className={css.path}
+      />
     </section>
   )
 }
@@ -102,7 +127,11 @@ function Contents({ path }: { path: string }) {
           {t('stick.asksHow')} <Link to={paths.communes}>{t('invite.title')}</Link>.
         </Note>
       )}
-      {contents.data.files.length === 0 ? asks.length === 0 && <p className={css.quiet}>{t('stick.empty')}</p> : <Files files={contents.data.files} />}
+      {contents.data.files.length === 0 ? (
+        asks.length === 0 && <p className={css.quiet}>{t('stick.empty')}</p>
+      ) : (
+        <Files files={contents.data.files} />
+      )}
     </section>
   )
 }
@@ -146,7 +175,15 @@ function Files({ files }: { files: StickFile[] }) {
   )
 }
 
-function Readers({ readers, to, mark }: { readers: StickReader[]; to: string[]; mark: (device: string, on: boolean) => void }) {
+function Readers({
+  readers,
+  to,
+  mark,
+}: {
+  readers: StickReader[]
+  to: string[]
+  mark: (device: string, on: boolean) => void
+}) {
   const { t, language } = useWords()
   const id = useId()
   return (
@@ -183,14 +220,23 @@ function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
   const { t, label, language } = useWords()
   const ref = useRef<HTMLDivElement>(null)
   useEffect(() => ref.current?.focus(), [done])
-  const troubled = asks || done.written.some((one) => one.problem !== null || one.more) || done.files.some((file) => broken.has(file.state))
+  const troubled =
+    asks ||
+    done.written.some((one) => one.problem !== null || one.more) ||
+    done.files.some((file) => broken.has(file.state))
   return (
     <div ref={ref} tabIndex={-1} role="status" className={css.done}>
-      <Note tone={troubled ? 'wait' : 'plain'} title={t(asks ? 'stick.doneAsks' : troubled ? 'stick.doneButs' : 'stick.done')}>
+      <Note
+        tone={troubled ? 'wait' : 'plain'}
+        title={t(asks ? 'stick.doneAsks' : troubled ? 'stick.doneButs' : 'stick.done')}
+      >
         <p>
           {done.files.every((file) => notForHere.has(file.state))
             ? t('stick.nothingHere')
-            : t('stick.took', { entries: showCount(done.entries, language), receipts: showCount(done.receipts, language) })}
+            : t('stick.took', {
+                entries: showCount(done.entries, language),
+                receipts: showCount(done.receipts, language),
+              })}
         </p>
         <ul>
           {done.written.map((one) => (
@@ -199,7 +245,12 @@ function Done({ done, asks }: { done: StickSwapped; asks: boolean }) {
                 ? `${one.name}: ${label(one.problem)}`
                 : one.files.length === 0
                   ? t('stick.nothingNew', { name: one.name })
-                  : t('stick.wrote', { name: one.name, entries: showCount(one.entries, language), files: showCount(one.files.length, language), size: showBytes(one.bytes, language) })}
+                  : t('stick.wrote', {
+                      name: one.name,
+                      entries: showCount(one.entries, language),
+                      files: showCount(one.files.length, language),
+                      size: showBytes(one.bytes, language),
+                    })}
               {one.attachments > 0 && ` ${t('stick.attachments', { n: showCount(one.attachments, language) })}`}
               {one.more && one.problem === null && ` ${t('stick.more')}`}
             </li>

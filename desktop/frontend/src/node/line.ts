@@ -12,7 +12,8 @@ export function lineState(peer: Peer): LineState {
 }
 
 export function contactText(peer: Peer, t: Translate): string {
-  const last = peer.last_contact_ms === null ? t('line.never') : t('line.lastContact', { at: showMoment(peer.last_contact_ms) })
+  const last =
+    peer.last_contact_ms === null ? t('line.never') : t('line.lastContact', { at: showMoment(peer.last_contact_ms) })
   const why = peer.why_not === null || peer.why_not === '' ? '' : ` · ${t('line.reason', { why: peer.why_not })}`
   return last + why
 }

@@ -17,35 +17,65 @@ const Alerts = ({ live }: { live: boolean }) => (
   </SessionProvider>
 )
 
-const peer = (more: Partial<Peer> = {}): Peer => ({ device: 'p', name: 'Hộp xã', role: 'box', connected: true, cut: false, last_contact_ms: Date.UTC(2026, 10, 23, 2), why_not: null, ...more })
+const peer = (more: Partial<Peer> = {}): Peer => ({
+  device: 'p',
+  name: 'Hộp xã',
+  role: 'box',
+  connected: true,
+  cut: false,
+  last_contact_ms: Date.UTC(2026, 10, 23, 2),
+  why_not: null,
+  ...more,
+})
 const unsent = { count: 12, oldest_ms: nodeState.now_ms - 3_600_000, carried: [] }
 
 it.each<[string, Partial<NodeState>]>([
   ['Có mạng. Mọi việc đã tới tỉnh.', { peers: [peer()] }],
   ['Mất mạng từ 9:00. 12 việc đã lưu ở đây, chưa tới tỉnh.', { peers: [peer({ connected: false })], unsent }],
   ['Chưa nối được máy khác. Mọi việc đã tới tỉnh.', { peers: [peer({ connected: false, last_contact_ms: null })] }],
-  ['Có mạng. 12 việc đã lưu ở đây, chưa tới tỉnh. Lâu nhất: 3 ngày. Đang mang đi, chưa tới nơi: Máy của Páo.', { peers: [peer()], unsent: { count: 12, oldest_ms: nodeState.now_ms - 3 * 86_400_000, carried: [{ name: 'Máy của Páo', count: 9, since_ms: 0 }] } }],
+  [
+    'Có mạng. 12 việc đã lưu ở đây, chưa tới tỉnh. Lâu nhất: 3 ngày. Đang mang đi, chưa tới nơi: Máy của Páo.',
+    {
+      peers: [peer()],
+      unsent: {
+        count: 12,
+        oldest_ms: nodeState.now_ms - 3 * 86_400_000,
+        carried: [{ name: 'Máy của Páo', count: 9, since_ms: 0 }],
+      },
+    },
+  ],
   ['Mọi việc được lưu trên máy này.', { unsent }],
 ])('says in a sentence how the line is and what waits: %s', async (words, more) => {
   const api = fakeApi()
   await draw(<Standing node={{ ...nodeState, ...more }} />, { api })
-  await vi.waitFor(() => expect(screen.getByRole('link').textContent.replace('.', '. ').replace(/ +/g, ' ').trim()).toBe(words))
+  await vi.waitFor(() =>
+    expect(screen.getByRole('link').textContent.replace('.', '. ').replace(/ +/g, ' ').trim()).toBe(words),
+  )
 })
 
 it('speaks above the page only of what needs a hand', async () => {
   const view = { name: 'kpi', state: 'computing', done: 1, unread: 0, position: 4, store: 4 } as const
   const alerts = () => screen.getAllByRole('status')[0]?.textContent
-  const { rerender, unmount } = await draw(<Alerts live />, { api: fakeApi({ node: () => Promise.resolve({ ...nodeState, views: [view] }) }) })
+  const { rerender, unmount } = await draw(<Alerts live />, {
+    api: fakeApi({ node: () => Promise.resolve({ ...nodeState, views: [view] }) }),
+  })
   expect(alerts()).toBe('')
   rerender(<Alerts live={false} />)
   expect(screen.getByText(/không trả lời/)).toBeDefined()
   unmount()
-  await draw(<Alerts live />, { api: fakeApi({ node: () => Promise.resolve({ ...nodeState, damage: { count: 2, read_only: true, since_ms: null } }) }) })
+  await draw(<Alerts live />, {
+    api: fakeApi({
+      node: () => Promise.resolve({ ...nodeState, damage: { count: 2, read_only: true, since_ms: null } }),
+    }),
+  })
   expect(await screen.findByText('Kho dữ liệu có 2 chỗ hỏng')).toBeDefined()
 })
 
 it('tells of the machine what someone may ask: lines, protection, what is being read', async () => {
-  const says = { vi: 'Khóa nằm cùng đĩa với dữ liệu: ai lấy được đĩa thì mở được kho.', en: 'The key lies on the disk with the data: whoever takes the disk can open the store.' }
+  const says = {
+    vi: 'Khóa nằm cùng đĩa với dữ liệu: ai lấy được đĩa thì mở được kho.',
+    en: 'The key lies on the disk with the data: whoever takes the disk can open the store.',
+  }
   const node = {
     ...nodeState,
     peers: [peer({ connected: false })],
@@ -55,7 +85,13 @@ it('tells of the machine what someone may ask: lines, protection, what is being 
   } satisfies NodeState
   await draw(<MachinePage />, { api: fakeApi({ node: () => Promise.resolve(node) }) })
   expect(await screen.findByText(says.vi)).toBeDefined()
-  for (const words of ['không có đường', /Tệp khóa có chỗ hỏng/, /Đang kiểm tra kho dữ liệu: 75 %/, '2 hồ sơ bị hỏng, không có trong số liệu.']) expect(screen.getByText(words)).toBeDefined()
+  for (const words of [
+    'không có đường',
+    /Tệp khóa có chỗ hỏng/,
+    /Đang kiểm tra kho dữ liệu: 75 %/,
+    '2 hồ sơ bị hỏng, không có trong số liệu.',
+  ])
+    expect(screen.getByText(words)).toBeDefined()
 })
 
 it('cuts a line of the demo and says that it is cut', async () => {

@@ -17,18 +17,48 @@ const places: StickPlaces = {
   ],
 }
 const file: StickFile = {
-  name: 'VXABCDEF.VXB', size: 2048, modified_ms: 0, state: 'ready', says: { vi: 'Gửi cho máy này; bấm nút để nhận.', en: 'For this device.' },
-  by: 'Máy chủ tỉnh', to: [], readers: 1, part: 1, last: true, entries: 7, refused: [],
+  name: 'VXABCDEF.VXB',
+  size: 2048,
+  modified_ms: 0,
+  state: 'ready',
+  says: { vi: 'Gửi cho máy này; bấm nút để nhận.', en: 'For this device.' },
+  by: 'Máy chủ tỉnh',
+  to: [],
+  readers: 1,
+  part: 1,
+  last: true,
+  entries: 7,
+  refused: [],
 }
 const contents: StickContents = { path, free: 1, files: [file] }
 const done: StickSwapped = {
-  path, entries: 7, receipts: 1, files: [{ ...file, state: 'taken', says: { vi: 'Đã nhận.', en: 'Taken in.' } }],
-  written: [{ device: 'p', name: 'Máy chủ tỉnh', files: ['VXBBBBBB.VXB'], bytes: 4096, entries: 300, attachments: 2, more: true, problem: null, read_only: false }],
+  path,
+  entries: 7,
+  receipts: 1,
+  files: [{ ...file, state: 'taken', says: { vi: 'Đã nhận.', en: 'Taken in.' } }],
+  written: [
+    {
+      device: 'p',
+      name: 'Máy chủ tỉnh',
+      files: ['VXBBBBBB.VXB'],
+      bytes: 4096,
+      entries: 300,
+      attachments: 2,
+      more: true,
+      problem: null,
+      read_only: false,
+    },
+  ],
 }
 
 function open(more: Parameters<typeof fakeApi>[0] = {}) {
   const swapStick = vi.fn(() => Promise.resolve(done))
-  const api = fakeApi({ sticks: () => Promise.resolve(places), stick: () => Promise.resolve(contents), swapStick, ...more })
+  const api = fakeApi({
+    sticks: () => Promise.resolve(places),
+    stick: () => Promise.resolve(contents),
+    swapStick,
+    ...more,
+  })
   return { swapStick, drawn: draw(<StickPage />, { api }) }
 }
 
@@ -50,7 +80,9 @@ it('does both ways with one button, by keyboard, and says what came of it', asyn
   await userEvent.keyboard('{Enter}')
   expect(await screen.findByText('Đã nhận 7 lần lưu mới và 1 biên nhận.')).toBeDefined()
   expect(swapStick).toHaveBeenCalledWith({ path, to: ['p'] })
-  expect(screen.getByText(/Đã ghi cho Máy chủ tỉnh: 300 lần lưu, 1 tệp, 4 KB\. Kèm 2 tệp đính kèm\. Chưa đủ chỗ/)).toBeDefined()
+  expect(
+    screen.getByText(/Đã ghi cho Máy chủ tỉnh: 300 lần lưu, 1 tệp, 4 KB\. Kèm 2 tệp đính kèm\. Chưa đủ chỗ/),
+  ).toBeDefined()
   await userEvent.click(screen.getByRole('checkbox', { name: 'Chỉ ghi phần mà USB trước không còn chỗ' }))
   await userEvent.click(button)
   await waitFor(() => expect(swapStick).toHaveBeenLastCalledWith({ path, to: ['p'], go_on: true }))
@@ -60,15 +92,32 @@ it('takes a path that is typed, and asks for a stick where there is none', async
   const stick = vi.fn(() => Promise.resolve({ ...contents, files: [] }))
   const { swapStick, drawn } = open({ sticks: () => Promise.resolve({ ...places, sticks: [] }), stick })
   await drawn
-  expect((await screen.findByRole<HTMLButtonElement>('button', { name: 'Nhận từ USB và ghi lên USB' })).disabled).toBe(true)
+  expect((await screen.findByRole<HTMLButtonElement>('button', { name: 'Nhận từ USB và ghi lên USB' })).disabled).toBe(
+    true,
+  )
   await userEvent.type(screen.getByRole('textbox'), '/srv/usb{Enter}')
   await waitFor(() => expect(swapStick).toHaveBeenCalledWith({ path: '/srv/usb', to: ['p'] }))
 })
 
 it('says that a stick brings nothing, and once why nothing was written', async () => {
   const empty: StickSwapped = {
-    path, entries: 0, receipts: 0, files: [],
-    written: [{ device: 'p', name: 'Máy chủ tỉnh', files: [], bytes: 0, entries: 0, attachments: 0, more: true, read_only: false, problem: { vi: 'USB hết chỗ, chưa ghi được gì.', en: 'The stick is full.' } }],
+    path,
+    entries: 0,
+    receipts: 0,
+    files: [],
+    written: [
+      {
+        device: 'p',
+        name: 'Máy chủ tỉnh',
+        files: [],
+        bytes: 0,
+        entries: 0,
+        attachments: 0,
+        more: true,
+        read_only: false,
+        problem: { vi: 'USB hết chỗ, chưa ghi được gì.', en: 'The stick is full.' },
+      },
+    ],
   }
   await open({ swapStick: () => Promise.resolve(empty) }).drawn
   await userEvent.click(await screen.findByRole('button', { name: 'Nhận từ USB và ghi lên USB' }))
@@ -78,7 +127,11 @@ it('says that a stick brings nothing, and once why nothing was written', async (
 })
 
 it('does not call a stick done of which a file has to be brought again', async () => {
-  const short: StickFile = { ...file, state: 'short', says: { vi: 'Thiếu phần cuối của tệp.', en: 'The end of the file is missing.' } }
+  const short: StickFile = {
+    ...file,
+    state: 'short',
+    says: { vi: 'Thiếu phần cuối của tệp.', en: 'The end of the file is missing.' },
+  }
   await open({ swapStick: () => Promise.resolve({ ...done, files: [short], written: [] }) }).drawn
   await userEvent.click(await screen.findByRole('button', { name: /Nhận/ }))
   expect(await screen.findByText('Xong một phần. Có thể rút USB.')).toBeDefined()

@@ -42,7 +42,8 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
   const field = (name: keyof Channels) => ({
     label: t(`alarms.${name}`),
     value: form[name] ?? '',
-    onChange: (e: ChangeEvent<HTMLInputElement | HTMLSelectElement>) => setForm({ ...form, [name]: e.currentTarget.value }),
+    onChange: (e: ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
+      setForm({ ...form, [name]: e.currentTarget.value }),
   })
   return (
     <section className={css.card}>
@@ -58,9 +59,21 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
           <TextInput {...field('server')} placeholder={t('alarms.serverHint')} />
           <TextInput {...field('from')} />
           <TextInput {...field('to')} placeholder={t('alarms.toHint')} />
-          <NativeSelect {...field('security')} data={[{ value: 'starttls', label: 'STARTTLS (587)' }, { value: 'tls', label: 'TLS (465)' }, { value: 'none', label: t('alarms.plain') }]} />
+          <NativeSelect
+            {...field('security')}
+            data={[
+              { value: 'starttls', label: 'STARTTLS (587)' },
+              { value: 'tls', label: 'TLS (465)' },
+              { value: 'none', label: t('alarms.plain') },
+            ]}
+          />
           <TextInput {...field('user')} autoComplete="off" />
-          <TextInput {...field('password')} type="password" autoComplete="new-password" placeholder={alarms.channels.user === '' ? '' : t('alarms.kept')} />
+          <TextInput
+            {...field('password')}
+            type="password"
+            autoComplete="new-password"
+            placeholder={alarms.channels.user === '' ? '' : t('alarms.kept')}
+          />
         </div>
         <TextInput {...field('webhook')} placeholder="https://" />
         {save.isError && <ProblemNote error={save.error} />}
@@ -74,7 +87,14 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
           <span role="status">{save.isSuccess && t('offices.saved')}</span>
         </div>
         {alarms.deliveries.map(({ channel, at_ms: at, error }) => (
-          <Note key={channel} tone={error === '' ? 'plain' : 'wait'} title={t(error === '' ? 'alarms.sent' : 'alarms.failed', { by: t(`alarms.by.${channel}`), at: showMoment(at) })}>
+          <Note
+            key={channel}
+            tone={error === '' ? 'plain' : 'wait'}
+            title={t(error === '' ? 'alarms.sent' : 'alarms.failed', {
+              by: t(`alarms.by.${channel}`),
+              at: showMoment(at),
+            })}
+          >
             {error}
           </Note>
         ))}
@@ -92,7 +112,14 @@ function Metrics({ open }: { open: boolean }) {
       <h2>Prometheus</h2>
       <div className={css.form}>
         <p>{t(open ? 'alarms.metricsOn' : 'alarms.metricsOff')}</p>
-        {set.data !== undefined && <TextInput label={t('alarms.token')} readOnly value={set.data.token} onFocus={(e) => e.currentTarget.select()} />}
+        {set.data !== undefined && (
+          <TextInput
+            label={t('alarms.token')}
+            readOnly
+            value={set.data.token}
+            onFocus={(e) => e.currentTarget.select()}
+          />
+        )}
         {set.isError && <ProblemNote error={set.error} />}
         <div className={css.row}>
           <Button variant="default" onClick={() => set.mutate(true)}>

@@ -24,24 +24,78 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
         onSubmit={(event) => {
           event.preventDefault()
           // Entering only a telephone number must not stop the learning of habits.
-          const same = (['days', 'from', 'to', 'silent_hours'] as const).every((key) => form[key] === office.expected[key])
-          save.mutate(same && !office.set && (form.phone !== office.expected.phone || form.note !== office.expected.note) ? { ...form, usual: true } : form)
+          const same = (['days', 'from', 'to', 'silent_hours'] as const).every(
+            (key) => form[key] === office.expected[key],
+          )
+          save.mutate(
+            same && !office.set && (form.phone !== office.expected.phone || form.note !== office.expected.note)
+              ? { ...form, usual: true }
+              : form,
+          )
         }}
       >
-        <p className={css.soft}>{t(`offices.contractHow.${office.set ? 'set' : proposed === null ? 'usual' : 'habit'}`)}</p>
+        <p className={css.soft}>
+          {t(`offices.contractHow.${office.set ? 'set' : proposed === null ? 'usual' : 'habit'}`)}
+        </p>
         <fieldset className={css.days}>
           <legend>{t('offices.onDays')}</legend>
           {weekdays.map((day, n) => (
-            <Checkbox key={day} size="xs" styles={{ label: { paddingInlineStart: 5 } }} label={t(`offices.shortDays.${day}`)} aria-label={t(`offices.days.${day}`)} checked={((form.days >> n) & 1) === 1} onChange={() => set({ days: form.days ^ (1 << n) })} />
+            <Checkbox
+              key={day}
+              size="xs"
+              styles={{ label: { paddingInlineStart: 5 } }}
+              label={t(`offices.shortDays.${day}`)}
+              aria-label={t(`offices.days.${day}`)}
+              checked={((form.days >> n) & 1) === 1}
+              onChange={() => set({ days: form.days ^ (1 << n) })}
+            />
           ))}
         </fieldset>
         <div className={css.fields}>
-          <NumberInput size="xs" label={t('offices.from')} suffix={` ${t('offices.hourUnit')}`} min={0} max={23} value={form.from} onChange={(value) => set({ from: number(value, form.from) })} />
-          <NumberInput size="xs" label={t('offices.to')} suffix={` ${t('offices.hourUnit')}`} min={1} max={24} value={form.to} onChange={(value) => set({ to: number(value, form.to) })} />
-          <NumberInput size="xs" label={t('offices.silent')} suffix={` ${t('offices.hourUnit')}`} min={1} max={2160} value={form.silent_hours} onChange={(value) => set({ silent_hours: number(value, form.silent_hours) })} />
+          <NumberInput
+            size="xs"
+            label={t('offices.from')}
+            suffix={` ${t('offices.hourUnit')}`}
+            min={0}
+            max={23}
+            value={form.from}
+            onChange={(value) => set({ from: number(value, form.from) })}
+          />
+          <NumberInput
+            size="xs"
+            label={t('offices.to')}
+            suffix={` ${t('offices.hourUnit')}`}
+            min={1}
+            max={24}
+            value={form.to}
+            onChange={(value) => set({ to: number(value, form.to) })}
+          />
+          <NumberInput
+            size="xs"
+            label={t('offices.silent')}
+            suffix={` ${t('offices.hourUnit')}`}
+            min={1}
+            max={2160}
+            value={form.silent_hours}
+            onChange={(value) => set({ silent_hours: number(value, form.silent_hours) })}
+          />
         </div>
-        <TextInput size="xs" label={t('offices.phone')} type="tel" maxLength={40} value={form.phone} onChange={(event) => set({ phone: event.currentTarget.value })} />
-        <TextInput size="xs" label={t('offices.note')} placeholder={t('offices.noteHint')} maxLength={200} value={form.note} onChange={(event) => set({ note: event.currentTarget.value })} />
+        <TextInput
+          size="xs"
+          label={t('offices.phone')}
+          type="tel"
+          maxLength={40}
+          value={form.phone}
+          onChange={(event) => set({ phone: event.currentTarget.value })}
+        />
+        <TextInput
+          size="xs"
+          label={t('offices.note')}
+          placeholder={t('offices.noteHint')}
+          maxLength={200}
+          value={form.note}
+          onChange={(event) => set({ note: event.currentTarget.value })}
+        />
         {save.isError && <ProblemNote error={save.error} />}
         <div className={css.row}>
           <Button type="submit" size="compact-sm" loading={save.isPending}>

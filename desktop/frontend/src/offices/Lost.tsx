@@ -36,7 +36,12 @@ export function CutDialog({ machine, close }: { machine: Lost; close: () => void
     void client.invalidateQueries({ queryKey: ['offices'] })
   }
   return (
-    <Modal opened onClose={close} title={t('lost.title', { name: machine.name })} closeButtonProps={{ 'aria-label': t('app.close') }}>
+    <Modal
+      opened
+      onClose={close}
+      title={t('lost.title', { name: machine.name })}
+      closeButtonProps={{ 'aria-label': t('app.close') }}
+    >
       {done === null ? (
         <CutForm machine={machine} done={cut} />
       ) : (

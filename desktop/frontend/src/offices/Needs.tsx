@@ -24,7 +24,9 @@ export function Needs({ offices, now }: { offices: Office[]; now: number }) {
   const { t } = useWords()
   const [whole, setWhole] = useState(false)
   const [lost, setLost] = useState<Lost | null>(null)
-  const all = offices.filter(needsHand).sort((a, b) => urgent(a) - urgent(b) || (a.needs[0]?.since_ms ?? 0) - (b.needs[0]?.since_ms ?? 0))
+  const all = offices
+    .filter(needsHand)
+    .sort((a, b) => urgent(a) - urgent(b) || (a.needs[0]?.since_ms ?? 0) - (b.needs[0]?.since_ms ?? 0))
   const { helps } = useWaitingAsks()
   return (
     <section className={css.card}>
@@ -57,8 +59,12 @@ function NeedRow({ office, now, next, cut }: { office: Office; now: number; next
   const [need, ...others] = office.needs
   if (need === undefined) return null
   const small = [
-    ...(need.kind === 'silent' ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note] : []),
-    ['silent', 'lost', 'missing'].includes(need.kind) ? '' : t('offices.needSince', { at: showSince(need.since_ms, now) }),
+    ...(need.kind === 'silent'
+      ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note]
+      : []),
+    ['silent', 'lost', 'missing'].includes(need.kind)
+      ? ''
+      : t('offices.needSince', { at: showSince(need.since_ms, now) }),
     office.unsent > 0 ? t('offices.waits', { n: office.unsent }) : '',
     others.length > 0 ? t('offices.more', { n: others.length }) : '',
   ].filter((text) => text !== '')
@@ -99,7 +105,12 @@ function NeedButton({ office, need: { kind, device, machine }, cut }: { office: 
       </Button>
     )
   return (
-    <Button variant="default" size="compact-sm" aria-label={`${t('offices.open')}: ${office.name}`} onClick={() => navigate(paths.office(office.code))}>
+    <Button
+      variant="default"
+      size="compact-sm"
+      aria-label={`${t('offices.open')}: ${office.name}`}
+      onClick={() => navigate(paths.office(office.code))}
+    >
       {t('offices.open')}
     </Button>
   )

@@ -25,15 +25,23 @@ export function Notices({ province }: { province: ProvinceOffices }) {
   const [opened, setOpened] = useState(false)
   // What was typed before Esc comes back.
   const open = ({ from_ms: from, until_ms: until, ...rest }: Notice) => {
-    if (draft === null || draft.id !== rest.id) setDraft({ ...rest, from: showMoment(from), until: until === 0 ? '' : showMoment(until) })
+    if (draft === null || draft.id !== rest.id)
+      setDraft({ ...rest, from: showMoment(from), until: until === 0 ? '' : showMoment(until) })
     setOpened(true)
   }
-  const shown = notices.filter(({ id, until_ms: until }) => until > now || province.silences.some(({ cause, name }) => cause === 'notice' && name === id))
+  const shown = notices.filter(
+    ({ id, until_ms: until }) =>
+      until > now || province.silences.some(({ cause, name }) => cause === 'notice' && name === id),
+  )
   return (
     <section className={css.card}>
       <h2>
         {t('watch.notices')}
-        <Button size="compact-sm" variant="default" onClick={() => open({ kind: 'power', text: '', from_ms: now, until_ms: 0, communes: [] })}>
+        <Button
+          size="compact-sm"
+          variant="default"
+          onClick={() => open({ kind: 'power', text: '', from_ms: now, until_ms: 0, communes: [] })}
+        >
           {t('watch.announce')}
         </Button>
       </h2>
@@ -43,12 +51,22 @@ export function Notices({ province }: { province: ProvinceOffices }) {
             <button type="button" className={css.link} onClick={() => open(notice)}>
               {t(`watch.kind.${notice.kind}`)}: {showSince(notice.from_ms, now)} – {showSince(notice.until_ms, now)}
             </button>
-            <p className={css.soft}>{namesText(offices.filter(({ code }) => notice.communes.includes(code)), t)}</p>
+            <p className={css.soft}>
+              {namesText(
+                offices.filter(({ code }) => notice.communes.includes(code)),
+                t,
+              )}
+            </p>
           </li>
         ))}
         {shown.length === 0 && <li className={css.soft}>{t('watch.noNotices')}</li>}
       </ul>
-      <Modal opened={opened && draft !== null} onClose={() => setOpened(false)} title={t('watch.notices')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+      <Modal
+        opened={opened && draft !== null}
+        onClose={() => setOpened(false)}
+        title={t('watch.notices')}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
         {draft !== null && <NoticeForm draft={draft} setDraft={setDraft} offices={offices} now={now} />}
       </Modal>
     </section>
@@ -61,7 +79,17 @@ function momentOf(typed: string, hour: string, now: number): number {
   return Date.parse(parseDateTime(full) ?? parseDateTime(`${full} ${hour}`) ?? '')
 }
 
-function NoticeForm({ draft, setDraft, offices, now }: { draft: Draft; setDraft: (draft: Draft | null) => void; offices: Office[]; now: number }) {
+function NoticeForm({
+  draft,
+  setDraft,
+  offices,
+  now,
+}: {
+  draft: Draft
+  setDraft: (draft: Draft | null) => void
+  offices: Office[]
+  now: number
+}) {
   const { t } = useWords()
   const api = useApi()
   const [tried, setTried] = useState(false)
@@ -79,19 +107,65 @@ function NoticeForm({ draft, setDraft, offices, now }: { draft: Draft; setDraft:
   }
   const choices = [
     ...offices.map((office) => ({ value: office.code, label: office.name, all: [office] })),
-    ...(['feeder', 'line'] as const).flatMap((by) => supplies(offices, by).map((name) => ({ value: `${by}/${name}`, label: `${t(`watch.${by}`)}: ${name}`, all: offices.filter(({ site }) => site[by] === name) }))),
+    ...(['feeder', 'line'] as const).flatMap((by) =>
+      supplies(offices, by).map((name) => ({
+        value: `${by}/${name}`,
+        label: `${t(`watch.${by}`)}: ${name}`,
+        all: offices.filter(({ site }) => site[by] === name),
+      })),
+    ),
     { value: 'all', label: t('watch.wholeProvince'), all: offices },
   ]
-  const choose = (values: string[]) => set({ communes: [...new Set(choices.filter(({ value }) => values.includes(value)).flatMap(({ all }) => all.map(({ code }) => code)))] })
+  const choose = (values: string[]) =>
+    set({
+      communes: [
+        ...new Set(
+          choices.filter(({ value }) => values.includes(value)).flatMap(({ all }) => all.map(({ code }) => code)),
+        ),
+      ],
+    })
   const error = save.error ?? withdraw.error
   return (
     <form onSubmit={submit}>
       <div className={dialog.fields}>
-        <NativeSelect label={t('watch.what')} data={kinds.map((value) => ({ value, label: t(`watch.kind.${value}`) }))} value={draft.kind} onChange={(e) => set({ kind: e.currentTarget.value as Notice['kind'] })} data-autofocus />
-        <MultiSelect label={t('watch.where')} description={t('watch.whereHint')} data={choices} value={draft.communes} onChange={choose} searchable selectFirstOptionOnChange hidePickedOptions openOnFocus={false} />
-        <DateInput moment label={t('offices.from')} typed={from} onType={(typed) => set({ from: typed })} error={unread(notice.from_ms)} />
-        <DateInput moment label={t('offices.to')} typed={until} onType={(typed) => set({ until: typed })} error={unread(notice.until_ms)} />
-        <TextInput label={t('watch.text')} maxLength={200} value={draft.text} onChange={(e) => set({ text: e.currentTarget.value })} />
+        <NativeSelect
+          label={t('watch.what')}
+          data={kinds.map((value) => ({ value, label: t(`watch.kind.${value}`) }))}
+          value={draft.kind}
+          onChange={(e) => set({ kind: e.currentTarget.value as Notice['kind'] })}
+          data-autofocus
+        />
+        <MultiSelect
+          label={t('watch.where')}
+          description={t('watch.whereHint')}
+          data={choices}
+          value={draft.communes}
+          onChange={choose}
+          searchable
+          selectFirstOptionOnChange
+          hidePickedOptions
+          openOnFocus={false}
+        />
+        <DateInput
+          moment
+          label={t('offices.from')}
+          typed={from}
+          onType={(typed) => set({ from: typed })}
+          error={unread(notice.from_ms)}
+        />
+        <DateInput
+          moment
+          label={t('offices.to')}
+          typed={until}
+          onType={(typed) => set({ until: typed })}
+          error={unread(notice.until_ms)}
+        />
+        <TextInput
+          label={t('watch.text')}
+          maxLength={200}
+          value={draft.text}
+          onChange={(e) => set({ text: e.currentTarget.value })}
+        />
         {error !== null && <ProblemNote error={error} />}
       </div>
       <div className={dialog.buttons}>

@@ -27,11 +27,18 @@ const shownMs = 90 * 86_400_000
 export function OfficePage({ commune }: { commune: string }) {
   const { t } = useWords()
   const api = useApi()
-  const history = useQuery({ queryKey: ['offices', commune], queryFn: () => api.office(commune), refetchInterval: lookMs })
+  const history = useQuery({
+    queryKey: ['offices', commune],
+    queryFn: () => api.office(commune),
+    refetchInterval: lookMs,
+  })
   if (history.isError) return <ProblemNote error={history.error} />
   if (history.data === undefined) return <Reading />
   const { office, machines, touched, proposed, now_ms: now } = history.data
-  const first = Math.min(now - 3_600_000, ...machines.flatMap(({ stretches }) => stretches.slice(0, 1).map(({ from_ms }) => from_ms)))
+  const first = Math.min(
+    now - 3_600_000,
+    ...machines.flatMap(({ stretches }) => stretches.slice(0, 1).map(({ from_ms }) => from_ms)),
+  )
   const from = Math.max(first, now - shownMs)
   return (
     <div className={css.page}>
@@ -43,7 +50,8 @@ export function OfficePage({ commune }: { commune: string }) {
         <p className={css.soft}>
           <b data-heap={heapOf(office)} className={css.state}>
             {reasonText(office, now, t)}
-          </b>{' · '}
+          </b>
+          {' · '}
           {office.connected ? t('offices.connectedNow') : t('offices.lastSeen', { at: lastText(office, now, t) })}
         </p>
         <Why commune={commune} />
@@ -82,14 +90,18 @@ function Why({ commune }: { commune: string }) {
   const silence = province?.silences.find(({ communes }) => communes.includes(commune))
   if (province === undefined || silence === undefined) return null
   const { chip, why, sure } = silenceText(silence, province, t)
-  return <p className={css.soft}>{`${chip} (${sure}), ${t('offices.count', { n: silence.communes.length })}: ${why}.`}</p>
+  return (
+    <p className={css.soft}>{`${chip} (${sure}), ${t('offices.count', { n: silence.communes.length })}: ${why}.`}</p>
+  )
 }
 
 function Waiting({ office, now }: { office: Office; now: number }) {
   const { t, language } = useWords()
   const lines = [
     ...office.needs.slice(1).map((need) => `${need.machine}: ${needText(need, office, now, t)}`),
-    ...(office.unsent > 0 ? [t('offices.waitingUnsent', { n: showCount(office.unsent, language), age: oldestText(office, now, t) })] : []),
+    ...(office.unsent > 0
+      ? [t('offices.waitingUnsent', { n: showCount(office.unsent, language), age: oldestText(office, now, t) })]
+      : []),
     ...(office.conflicts > 0 ? [t('offices.waitingConflicts', { n: showCount(office.conflicts, language) })] : []),
   ]
   return (
@@ -115,7 +127,9 @@ function Machine({ machine, from, now }: { machine: OfficeMachine; from: number;
           t('offices.saidAt', { at: showSince(said, now) }),
           ...(machine.bye ? [t('offices.bye')] : []),
           t('offices.disk', { full: machine.full, free: showBytes(machine.free_mib * 1024 * 1024, language) }),
-          machine.backup_ms === null ? t('offices.backupNone') : t('offices.backupAt', { at: showDay(machine.backup_ms) }),
+          machine.backup_ms === null
+            ? t('offices.backupNone')
+            : t('offices.backupAt', { at: showDay(machine.backup_ms) }),
           ...(machine.cuts > 0 ? [t('offices.cuts', { n: machine.cuts })] : []),
           ...(machine.keys === 'none' ? [t('offices.keysNone')] : []),
           machine.version,

@@ -24,8 +24,16 @@ export function OfficeTable({ offices, now, shown, change }: Props) {
             {columns.map(({ id, number }) => {
               const current = shown.sort === id
               return (
-                <th key={id} scope="col" data-number={number} aria-sort={current ? (shown.desc ? 'descending' : 'ascending') : undefined}>
-                  <button type="button" onClick={() => change({ sort: id, desc: current ? !shown.desc : number === true })}>
+                <th
+                  key={id}
+                  scope="col"
+                  data-number={number}
+                  aria-sort={current ? (shown.desc ? 'descending' : 'ascending') : undefined}
+                >
+                  <button
+                    type="button"
+                    onClick={() => change({ sort: id, desc: current ? !shown.desc : number === true })}
+                  >
                     {t(`offices.column.${id}`)}
                     {current && <span aria-hidden="true">{shown.desc ? ' ↓' : ' ↑'}</span>}
                   </button>

@@ -106,7 +106,11 @@ function Province({ province }: { province: ProvinceOffices }) {
               </Button>
             </span>
           </h2>
-          {found.length === 0 ? <p className={css.empty}>{t('offices.nothing')}</p> : <OfficeTable offices={found} now={now} shown={shown} change={change} />}
+          {found.length === 0 ? (
+            <p className={css.empty}>{t('offices.nothing')}</p>
+          ) : (
+            <OfficeTable offices={found} now={now} shown={shown} change={change} />
+          )}
         </section>
       ) : (
         <div className={css.columns}>
@@ -157,7 +161,8 @@ function Sentence({ offices }: { offices: Office[] }) {
   })
   return (
     <p className={css.sentence}>
-      {well > 0 && <b>{well === offices.length ? t('offices.allWell') : t('offices.well', { n: well })}</b>} {rest.join(' ')}
+      {well > 0 && <b>{well === offices.length ? t('offices.allWell') : t('offices.well', { n: well })}</b>}{' '}
+      {rest.join(' ')}
     </p>
   )
 }

@@ -31,9 +31,23 @@ export function SiteForm({ office }: { office: Office }) {
         }}
       >
         <div className={css.fields}>
-          <NativeSelect size="xs" label={t('offices.column.region')} data={[0, 1, 2, 3].map((n) => ({ value: String(n), label: regionText(n) || '–' }))} value={String(site.region)} onChange={(e) => setSite({ ...site, region: Number(e.currentTarget.value) })} />
+          <NativeSelect
+            size="xs"
+            label={t('offices.column.region')}
+            data={[0, 1, 2, 3].map((n) => ({ value: String(n), label: regionText(n) || '–' }))}
+            value={String(site.region)}
+            onChange={(e) => setSite({ ...site, region: Number(e.currentTarget.value) })}
+          />
           {(['feeder', 'line'] as const).map((by) => (
-            <Autocomplete key={by} size="xs" label={t(`watch.${by}`)} maxLength={60} data={supplies(offices, by)} value={site[by]} onChange={(name) => setSite({ ...site, [by]: name })} />
+            <Autocomplete
+              key={by}
+              size="xs"
+              label={t(`watch.${by}`)}
+              maxLength={60}
+              data={supplies(offices, by)}
+              value={site[by]}
+              onChange={(name) => setSite({ ...site, [by]: name })}
+            />
           ))}
         </div>
         {save.isError && <ProblemNote error={save.error} />}
@@ -53,7 +67,13 @@ export function SitesPage() {
   const take = useChange(useApi().importSites)
   const offices = useOffices().data?.offices ?? []
   const forget = useRef<() => void>(null)
-  const head = [t('watch.code'), t('offices.column.name'), t('offices.column.region'), t('watch.feeder'), t('watch.line')]
+  const head = [
+    t('watch.code'),
+    t('offices.column.name'),
+    t('offices.column.region'),
+    t('watch.feeder'),
+    t('watch.line'),
+  ]
   const rows = offices.map(({ code, name, site }) => [code, name, regionText(site.region), site.feeder, site.line])
   const chosen = (file: File | null) => {
     if (file !== null) take.mutate(file)
@@ -71,7 +91,10 @@ export function SitesPage() {
               </Button>
             )}
           </FileButton>
-          <Button variant="default" onClick={() => saveFile(new Blob([csv([head, ...rows])], { type: 'text/csv' }), 'khu-vuc.csv')}>
+          <Button
+            variant="default"
+            onClick={() => saveFile(new Blob([csv([head, ...rows])], { type: 'text/csv' }), 'khu-vuc.csv')}
+          >
             {t('watch.template')}
           </Button>
         </div>

@@ -22,7 +22,8 @@ const shares: Record<string, (office: Office, most: number, now: number) => numb
   last: ({ connected, last_ms }, _, now) => (connected ? 0 : last_ms === null ? null : (now - last_ms) / (7 * dayMs)),
 }
 
-const styled = (share: number) => ({ '--share': `${Math.round(Math.min(1, Math.max(0, share)) * 100)}%` }) as CSSProperties
+const styled = (share: number) =>
+  ({ '--share': `${Math.round(Math.min(1, Math.max(0, share)) * 100)}%` }) as CSSProperties
 
 type Props = { offices: Office[]; now: number; by: string }
 

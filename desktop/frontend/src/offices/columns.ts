@@ -19,14 +19,27 @@ const by = (value: (office: Office) => number) => (a: Office, b: Office) => valu
 
 export const columns: Column[] = [
   { id: 'name', text: ({ name }) => name, order: byName },
-  { id: 'state', text: (office, now, t) => reasonText(office, now, t), order: by((office) => heaps.indexOf(heapOf(office))) },
+  {
+    id: 'state',
+    text: (office, now, t) => reasonText(office, now, t),
+    order: by((office) => heaps.indexOf(heapOf(office))),
+  },
   { id: 'last', text: lastText, order: by(({ connected, last_ms }) => (connected ? Infinity : (last_ms ?? 0))) },
   { id: 'unsent', number: true, text: ({ unsent }) => String(unsent), order: by(({ unsent }) => unsent) },
   { id: 'full', number: true, text: ({ full }) => `${full} %`, order: by(({ full }) => full) },
   { id: 'backup', text: ({ backup_ms }, _, t) => dayText(backup_ms, t), order: by(({ backup_ms }) => backup_ms ?? 0) },
-  { id: 'version', text: ({ version }, _, t) => (version === '' ? t('offices.unknown') : version), order: (a, b) => compareVersions(a.version, b.version) },
+  {
+    id: 'version',
+    text: ({ version }, _, t) => (version === '' ? t('offices.unknown') : version),
+    order: (a, b) => compareVersions(a.version, b.version),
+  },
   { id: 'region', text: ({ site }) => regionText(site.region), order: by(({ site }) => site.region) },
-  { id: 'conflicts', number: true, text: ({ conflicts }) => String(conflicts), order: by(({ conflicts }) => conflicts) },
+  {
+    id: 'conflicts',
+    number: true,
+    text: ({ conflicts }) => String(conflicts),
+    order: by(({ conflicts }) => conflicts),
+  },
   { id: 'machines', number: true, text: ({ machines }) => String(machines), order: by(({ machines }) => machines) },
 ]
 
@@ -49,7 +62,10 @@ export function tableOf(offices: Office[], now: number, t: Translate): Table {
     if (id === 'backup') return office.backup_ms
     return number === true ? parseFloat(text(office, now, t)) : text(office, now, t)
   }
-  const heads = columns.map(({ id }) => ({ heading: t(`offices.column.${id}`) + (id === 'full' ? ' (%)' : ''), moment: id === 'last' || id === 'backup' }))
+  const heads = columns.map(({ id }) => ({
+    heading: t(`offices.column.${id}`) + (id === 'full' ? ' (%)' : ''),
+    moment: id === 'last' || id === 'backup',
+  }))
   return {
     columns: [...heads, { heading: t('offices.column.phone') }],
     rows: offices.map((office) => [...columns.map((column) => cell(column, office)), office.expected.phone]),

@@ -13,7 +13,11 @@ function Line({ at, values, most }: { at: number[]; values: number[]; most: numb
   const [first = 0, last = 1] = [at[0], at.at(-1)]
   const x = (value: number) => ((value - first) / Math.max(1, last - first)) * (width - 8) + 4
   const y = (value: number) => height - 4 - (value / Math.max(1, most)) * (height - 12)
-  return <path d={values.map((value, i) => `${i === 0 ? 'M' : 'L'}${x(at[i] ?? 0).toFixed(1)} ${y(value).toFixed(1)}`).join(' ')} />
+  return (
+    <path
+      d={values.map((value, i) => `${i === 0 ? 'M' : 'L'}${x(at[i] ?? 0).toFixed(1)} ${y(value).toFixed(1)}`).join(' ')}
+    />
+  )
 }
 
 /** What had not reached the province on each of the last days. */
@@ -32,14 +36,26 @@ export function UnsentGraph({ days }: { days: number[] }) {
             <Line at={days.map((_, i) => i)} values={days} most={most} />
           </svg>
         )}
-        <figcaption>{most === 0 ? t('standing.arrived') : t('offices.unsentGraph', { most: showCount(most, language), today: showCount(today, language) })}</figcaption>
+        <figcaption>
+          {most === 0
+            ? t('standing.arrived')
+            : t('offices.unsentGraph', { most: showCount(most, language), today: showCount(today, language) })}
+        </figcaption>
       </figure>
     </section>
   )
 }
 
 /** When a machine ran, was off, or nobody knows. */
-export function TimelineGraph({ stretches, from, until }: { stretches: OfficeMachine['stretches']; from: number; until: number }) {
+export function TimelineGraph({
+  stretches,
+  from,
+  until,
+}: {
+  stretches: OfficeMachine['stretches']
+  from: number
+  until: number
+}) {
   const { t } = useWords()
   const share = (ms: number) => Math.min(100, Math.max(0, ((ms - from) / (until - from)) * 100))
   const kinds = [...new Set(stretches.map(({ kind }) => kind))]

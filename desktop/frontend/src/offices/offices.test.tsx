@@ -11,8 +11,19 @@ import { OfficesPage } from './OfficesPage'
 const now = Date.UTC(2026, 11, 23, 5)
 const dayMs = 86_400_000
 const fridays: Expected = { days: 16, from: 7, to: 9, silent_hours: 190, phone: '0206 000 512', note: 'Xe máy thứ Sáu' }
-const coBa = office('Xã Cô Ba', { state: 'silent', last_ms: now - 8 * dayMs, expected: fridays, needs: [{ kind: 'silent', device: '', machine: '', since_ms: now - dayMs, value: 0, days: null }] })
-const province: ProvinceOffices = { now_ms: now, unsent: [0, 4, 2], silences: [], notices: [], offices: [office('Xã Bảo Lâm'), coBa, office('Xã Bảo Lạc', { state: 'late', last_ms: now - dayMs, unsent: 4 })] }
+const coBa = office('Xã Cô Ba', {
+  state: 'silent',
+  last_ms: now - 8 * dayMs,
+  expected: fridays,
+  needs: [{ kind: 'silent', device: '', machine: '', since_ms: now - dayMs, value: 0, days: null }],
+})
+const province: ProvinceOffices = {
+  now_ms: now,
+  unsent: [0, 4, 2],
+  silences: [],
+  notices: [],
+  offices: [office('Xã Bảo Lâm'), coBa, office('Xã Bảo Lạc', { state: 'late', last_ms: now - dayMs, unsent: 4 })],
+}
 
 beforeEach(() => history.replaceState(null, '', '/'))
 
@@ -35,14 +46,20 @@ it('finds by a line that stays in the address, by the keyboard alone', async () 
 })
 
 it('gives Excel numbers and moments, not their words', () => {
-  const { rows } = tableOf([{ ...office('Xã Thử'), full: 42, backup_ms: now - 1 }], now, ((key: string) => key) as never)
+  const { rows } = tableOf(
+    [{ ...office('Xã Thử'), full: 42, backup_ms: now - 1 }],
+    now,
+    ((key: string) => key) as never,
+  )
   expect(rows[0]).toEqual(expect.arrayContaining(['Xã Thử', 42, now - 1]))
 })
 
 it('shows one office, and takes when it is expected', async () => {
   const one: OfficeHistory = { now_ms: now, office: coBa, proposed: null, touched: [now - 8 * dayMs], machines: [] }
   const expectOffice = vi.fn(() => Promise.resolve(undefined))
-  await draw(<OfficePage commune="01" />, { api: fakeApi({ office: () => Promise.resolve(one), offices: () => Promise.resolve(province), expectOffice }) })
+  await draw(<OfficePage commune="01" />, {
+    api: fakeApi({ office: () => Promise.resolve(one), offices: () => Promise.resolve(province), expectOffice }),
+  })
   await userEvent.click(await screen.findByLabelText('thứ Hai'))
   await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
   expect(await screen.findByText('Đã lưu.')).toBeDefined()

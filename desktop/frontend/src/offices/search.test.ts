@@ -6,7 +6,14 @@ const now = Date.UTC(2026, 11, 23, 5)
 const days = (n: number) => now - n * 86_400_000
 const all = [
   office('Xã Bảo Lạc', { state: 'late', unsent: 12, oldest_ms: days(5), version: 'v1.10.0', last_ms: days(2) }),
-  office('Xã Cô Ba', { state: 'silent', unsent: 3, oldest_ms: days(1), version: 'v1.1.4', last_ms: days(6), needs: [{ kind: 'silent', device: '', machine: '', since_ms: now, value: 0, days: null }] }),
+  office('Xã Cô Ba', {
+    state: 'silent',
+    unsent: 3,
+    oldest_ms: days(1),
+    version: 'v1.1.4',
+    last_ms: days(6),
+    needs: [{ kind: 'silent', device: '', machine: '', since_ms: now, value: 0, days: null }],
+  }),
   office('Phường Thục Phán', { state: 'well', version: 'v1.2.0', full: 91, connected: true }),
   office('Xã Đức Hạnh', { state: 'new', version: '' }),
 ]
@@ -33,5 +40,10 @@ it.each([
   ['im lặng quá', ''],
 ])('“%s” finds %s', (line, want) => {
   const fits = readSearch(line)
-  expect(all.filter((one) => fits(one, now)).map(({ name }) => name.replace(/^(Xã|Phường) /, '')).join(', ')).toBe(want)
+  expect(
+    all
+      .filter((one) => fits(one, now))
+      .map(({ name }) => name.replace(/^(Xã|Phường) /, ''))
+      .join(', '),
+  ).toBe(want)
 })

@@ -20,19 +20,34 @@ const words: [string[], Test][] = [
   [['da cat', 'cat', 'cut off'], ({ state }) => state === 'cut'],
   [['moi', 'new'], ({ state }) => state === 'new'],
   [['dang noi', 'noi', 'connected'], ({ connected }) => connected],
-  ...[1, 2, 3].map((n): [string[], Test] => [['khu vuc', 'kv', 'region'].flatMap((word) => [`${word} ${n}`, `${word} ${'i'.repeat(n)}`]), ({ site }) => site.region === n]),
+  ...[1, 2, 3].map((n): [string[], Test] => [
+    ['khu vuc', 'kv', 'region'].flatMap((word) => [`${word} ${n}`, `${word} ${'i'.repeat(n)}`]),
+    ({ site }) => site.region === n,
+  ]),
 ]
 
 /** A figure that an office has: plain, or an age in hours where a time is asked for. */
-type Figure = { names: string[]; value: (office: Office, now: number) => number; hours?: (office: Office, now: number) => number | null }
+type Figure = {
+  names: string[]
+  value: (office: Office, now: number) => number
+  hours?: (office: Office, now: number) => number | null
+}
 
 const since = (ms: number | null, now: number) => (ms === null ? null : (now - ms) / hourMs)
 
 const silence = ({ connected, last_ms }: Office, now: number) => (connected ? 0 : (since(last_ms, now) ?? Infinity))
 
 export const figures: Figure[] = [
-  { names: ['chua gui', 'unsent'], value: ({ unsent }) => unsent, hours: ({ oldest_ms }, now) => since(oldest_ms, now) },
-  { names: ['sao luu', 'backup'], value: ({ backup_ms }, now) => (since(backup_ms, now) ?? NaN) / 24, hours: ({ backup_ms }, now) => since(backup_ms, now) },
+  {
+    names: ['chua gui', 'unsent'],
+    value: ({ unsent }) => unsent,
+    hours: ({ oldest_ms }, now) => since(oldest_ms, now),
+  },
+  {
+    names: ['sao luu', 'backup'],
+    value: ({ backup_ms }, now) => (since(backup_ms, now) ?? NaN) / 24,
+    hours: ({ backup_ms }, now) => since(backup_ms, now),
+  },
   { names: ['im', 'silent'], value: (office, now) => silence(office, now) / 24, hours: silence },
   { names: ['dia', 'disk'], value: ({ full }) => full },
   { names: ['viec can xem', 'mau thuan', 'conflicts'], value: ({ conflicts }) => conflicts },
@@ -42,7 +57,17 @@ export const figures: Figure[] = [
 const versions = ['phien ban', 'version']
 
 /** What a unit is in hours. */
-const units: Record<string, number> = { phut: 1 / 60, minutes: 1 / 60, gio: 1, h: 1, hours: 1, ngay: 24, days: 24, tuan: 168, weeks: 168 }
+const units: Record<string, number> = {
+  phut: 1 / 60,
+  minutes: 1 / 60,
+  gio: 1,
+  h: 1,
+  hours: 1,
+  ngay: 24,
+  days: 24,
+  tuan: 168,
+  weeks: 168,
+}
 
 const compares: Record<string, (order: number) => boolean> = {
   '<': (order) => order < 0,
@@ -64,7 +89,9 @@ const endOfBound = new RegExp(`([<>=≤≥] ?v?[\\d.]+(?: ?(?:${anyUnit}))?) (?!
 export function readSearch(line: string): Test {
   const tests = line
     .split(/[·;]/)
-    .flatMap((part) => folded(part).replace(/\s+/g, ' ').replace('im, co ly do', 'im co ly do').replace(endOfBound, '$1,').split(','))
+    .flatMap((part) =>
+      folded(part).replace(/\s+/g, ' ').replace('im, co ly do', 'im co ly do').replace(endOfBound, '$1,').split(','),
+    )
     .flatMap((part) => readPart(part.trim()))
   return (office, now) => tests.every((test) => test(office, now))
 }
@@ -86,7 +113,11 @@ function readPart(text: string): Test[] {
   if (known !== undefined) return [known[1]]
   const figure = figures.find(({ names }) => names.includes(text))
   if (figure !== undefined) return [(office, now) => figure.value(office, now) > 0]
-  return bySpaces(text) ?? [({ name, code, site }) => folded(`${name}\n${site.feeder}\n${site.line}`).includes(text) || code === text]
+  return (
+    bySpaces(text) ?? [
+      ({ name, code, site }) => folded(`${name}\n${site.feeder}\n${site.line}`).includes(text) || code === text,
+    ]
+  )
 }
 
 /** Several words in a row with nothing between them, as people type: "trễ bảo lạc". */
@@ -111,7 +142,12 @@ function readBound([, name = '', sign = '', number = '', unit = '']: RegExpExecA
 
 /** Orders "v1.10.2" after "1.9", as far as the shorter one goes. */
 export function compareVersions(a: string, b: string): number {
-  const parts = (version: string) => version.replace(/^v/, '').replace(/[-+].*$/, '').split('.').map(Number)
+  const parts = (version: string) =>
+    version
+      .replace(/^v/, '')
+      .replace(/[-+].*$/, '')
+      .split('.')
+      .map(Number)
   const [left, right] = [parts(a), parts(b)]
   for (const [i, part] of right.entries()) {
     const order = (left[i] ?? 0) - part

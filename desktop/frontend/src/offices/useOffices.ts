@@ -12,5 +12,8 @@ export function useOffices(enabled = true) {
 /** A change after which the offices are read again. */
 export function useChange<In, Out>(change: (input: In) => Promise<Out>) {
   const client = useQueryClient()
-  return useMutation({ mutationFn: (input: In) => change(input), onSuccess: () => client.invalidateQueries({ queryKey: ['offices'] }) })
+  return useMutation({
+    mutationFn: (input: In) => change(input),
+    onSuccess: () => client.invalidateQueries({ queryKey: ['offices'] }),
+  })
 }

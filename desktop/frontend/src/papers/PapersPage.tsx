@@ -30,7 +30,12 @@ export function PapersPage() {
       <div className={css.bar}>
         <div role="group" aria-label={t('papers.for')} className={css.readers}>
           {(Object.keys(papers) as Reader[]).map((one) => (
-            <Button key={one} variant={one === reader ? 'light' : 'default'} aria-pressed={one === reader} onClick={() => choose(one)}>
+            <Button
+              key={one}
+              variant={one === reader ? 'light' : 'default'}
+              aria-pressed={one === reader}
+              onClick={() => choose(one)}
+            >
               {t(`papers.${one}`)}
             </Button>
           ))}

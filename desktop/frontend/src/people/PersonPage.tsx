@@ -23,8 +23,15 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
   const receive = () => receiving !== undefined && navigate(paths.receiveFor(receiving.id, collection, id))
   useShortcuts({ Escape: () => navigate(paths.home), n: receive })
   const data = person.data
-  if (data === undefined) return <div className={css.page}>{person.isError ? <ProblemNote error={person.error} /> : <Reading />}</div>
-  const facts = [data.born === '' ? '' : t('person.born', { born: showDate(data.born) }), data.phone, data.number, data.address, data.email]
+  if (data === undefined)
+    return <div className={css.page}>{person.isError ? <ProblemNote error={person.error} /> : <Reading />}</div>
+  const facts = [
+    data.born === '' ? '' : t('person.born', { born: showDate(data.born) }),
+    data.phone,
+    data.number,
+    data.address,
+    data.email,
+  ]
   const done = (task: Task) => task.due?.done === true
   return (
     <div className={css.page}>
@@ -39,8 +46,16 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
           </Button>
         )}
       </div>
-      <Tasks ofOne schema={schema} title={t('person.open')} tasks={data.tasks.filter((task) => !done(task))} empty={t('person.nothing')} />
-      {data.tasks.some(done) && <Tasks ofOne schema={schema} title={t('person.done')} tasks={data.tasks.filter(done)} empty={null} />}
+      <Tasks
+        ofOne
+        schema={schema}
+        title={t('person.open')}
+        tasks={data.tasks.filter((task) => !done(task))}
+        empty={t('person.nothing')}
+      />
+      {data.tasks.some(done) && (
+        <Tasks ofOne schema={schema} title={t('person.done')} tasks={data.tasks.filter(done)} empty={null} />
+      )}
       <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
     </div>
   )

@@ -12,14 +12,25 @@ import { officialField } from './entry'
 import { codeInput } from './Fields'
 import css from './portal.module.css'
 
-export function CodeBox({ record, system, hint, done }: { record: Rec; system: string; hint?: string; done: () => void }) {
+export function CodeBox({
+  record,
+  system,
+  hint,
+  done,
+}: {
+  record: Rec
+  system: string
+  hint?: string
+  done: () => void
+}) {
   const { t } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
   const notice = useNotice()
   const [typed, setTyped] = useState('')
   const save = useMutation({
-    mutationFn: (code: string) => api.change(record.collection, record.id, { version: record.version, values: { [officialField]: code } }),
+    mutationFn: (code: string) =>
+      api.change(record.collection, record.id, { version: record.version, values: { [officialField]: code } }),
     onSuccess: (saved) => {
       accept(saved)
       notice(t('portal.closed', { name: saved.title }), String(saved.values[officialField] ?? ''))
@@ -31,7 +42,8 @@ export function CodeBox({ record, system, hint, done }: { record: Rec; system: s
   }
   const has = record.values[officialField]
   const problem = save.error === null ? null : asProblem(save.error)
-  const why = problem === null ? undefined : (errorsByField(problem).fields[officialField] ?? problemSentence(problem, t))
+  const why =
+    problem === null ? undefined : (errorsByField(problem).fields[officialField] ?? problemSentence(problem, t))
   return (
     <form
       className={css.code}

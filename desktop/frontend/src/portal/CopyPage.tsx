@@ -42,7 +42,9 @@ export function CopyPage({ schema, first }: { schema: Schema; first?: Which | un
         <Heading document={t('portal.title')} focus={false}>
           <Link to={paths.heap('official')}>{t('portal.title')}</Link>
         </Heading>
-        {waiting.data !== undefined && <span data-waiting={waiting.data.total}>{t('portal.waiting', { count: waiting.data.total })}</span>}
+        {waiting.data !== undefined && (
+          <span data-waiting={waiting.data.total}>{t('portal.waiting', { count: waiting.data.total })}</span>
+        )}
         <Narrow />
       </div>
       {(waiting.isError || order.error !== null) && <ProblemNote error={waiting.error ?? order.error} />}
@@ -56,12 +58,27 @@ export function CopyPage({ schema, first }: { schema: Schema; first?: Which | un
         </Note>
       )}
       {(waiting.data === undefined || order.order === undefined) && !waiting.isError && <Reading />}
-      {current !== undefined && order.order !== undefined && <Dossier key={current.id} schema={schema} which={current} order={order.order} more={rest.length > 0} pass={pass} />}
+      {current !== undefined && order.order !== undefined && (
+        <Dossier
+          key={current.id}
+          schema={schema}
+          which={current}
+          order={order.order}
+          more={rest.length > 0}
+          pass={pass}
+        />
+      )}
     </div>
   )
 }
 
-type DossierProps = { schema: Schema; which: Which; order: NonNullable<ReturnType<typeof useOrder>['order']>; more: boolean; pass: () => void }
+type DossierProps = {
+  schema: Schema
+  which: Which
+  order: NonNullable<ReturnType<typeof useOrder>['order']>
+  more: boolean
+  pass: () => void
+}
 
 function Dossier({ schema, which, order, more, pass }: DossierProps) {
   const { t } = useWords()
@@ -106,7 +123,12 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
 function useQuestions(code: string): string[] | undefined {
   const api = useApi()
   const asked = code !== '' && code !== unlisted
-  const { data, isPending } = useQuery({ queryKey: ['procedure', code], queryFn: () => api.procedure(code), enabled: asked, staleTime: Infinity })
+  const { data, isPending } = useQuery({
+    queryKey: ['procedure', code],
+    queryFn: () => api.procedure(code),
+    enabled: asked,
+    staleTime: Infinity,
+  })
   return asked && isPending ? undefined : (data?.asks ?? []).map(({ label }) => label)
 }
 
@@ -114,7 +136,14 @@ function useQuestions(code: string): string[] | undefined {
 function Narrow() {
   const { t } = useWords()
   const [refused, setRefused] = useState(false)
-  const open = () => setRefused(window.open(location.href, 'vungxa-portal', `popup,width=390,height=${screen.availHeight},left=${screen.availWidth - 390},top=0`) === null)
+  const open = () =>
+    setRefused(
+      window.open(
+        location.href,
+        'vungxa-portal',
+        `popup,width=390,height=${screen.availHeight},left=${screen.availWidth - 390},top=0`,
+      ) === null,
+    )
   return (
     <span className={css.narrow}>
       {refused ? (

@@ -26,24 +26,42 @@ export function Fields({ schema, collection, record, order, questions }: Props) 
     if (!done) return
     add(entry.key)
     // The button goes with the last one: the code comes next.
-    if (nextOf(entries, new Set([...copied, entry.key]), entry.key) === undefined) document.getElementById(codeInput)?.focus()
+    if (nextOf(entries, new Set([...copied, entry.key]), entry.key) === undefined)
+      document.getElementById(codeInput)?.focus()
   }
   const said = entries.find(({ key }) => key === last)
   return (
     <>
       {next !== undefined && (
-        <button ref={button} type="button" className={css.next} data-next-field={next.label} onClick={() => void copy(next)}>
+        <button
+          ref={button}
+          type="button"
+          className={css.next}
+          data-next-field={next.label}
+          onClick={() => void copy(next)}
+        >
           {t('portal.next', { field: next.label })}
           <b>{next.text}</b>
         </button>
       )}
       <p role="status" className={css.said}>
-        {failed !== null ? t('portal.cannotCopy') : next === undefined ? t('portal.allCopied') : said === undefined ? t('portal.how') : t('portal.copied', { field: said.label })}
+        {failed !== null
+          ? t('portal.cannotCopy')
+          : next === undefined
+            ? t('portal.allCopied')
+            : said === undefined
+              ? t('portal.how')
+              : t('portal.copied', { field: said.label })}
       </p>
       <ul className={css.fields} aria-label={t('portal.fields')}>
         {entries.map((entry) => (
           <li key={entry.key}>
-            <button type="button" aria-label={`${entry.label}: ${entry.text}. ${copied.has(entry.key) ? t('portal.ticked') : ''}`} data-copied={copied.has(entry.key)} onClick={() => void copy(entry)}>
+            <button
+              type="button"
+              aria-label={`${entry.label}: ${entry.text}. ${copied.has(entry.key) ? t('portal.ticked') : ''}`}
+              data-copied={copied.has(entry.key)}
+              onClick={() => void copy(entry)}
+            >
               <span aria-hidden="true">{copied.has(entry.key) ? '✓' : ''}</span>
               <small>{entry.label}</small>
               <span className={css.value} data-select={entry.key === failed || undefined}>

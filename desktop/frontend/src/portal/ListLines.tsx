@@ -8,7 +8,12 @@ import { findField, listOf, toTyped } from '../schema/fields'
 import { isOpen, keyOf, toggle } from './choice'
 import css from './portal.module.css'
 
-type Props = { schema: Schema; lines: ListLine[]; chosen: ReadonlySet<string>; choose: (chosen: ReadonlySet<string>) => void }
+type Props = {
+  schema: Schema
+  lines: ListLine[]
+  chosen: ReadonlySet<string>
+  choose: (chosen: ReadonlySet<string>) => void
+}
 
 export function ListLines({ schema, lines, chosen, choose }: Props) {
   const { t, label } = useWords()
@@ -53,7 +58,11 @@ export function ListLines({ schema, lines, chosen, choose }: Props) {
                   size="xs"
                   checked={chosen.has(keyOf(line, change)) && isOpen(line, chosen, change)}
                   disabled={!isOpen(line, chosen, change)}
-                  label={t('portal.change', { field: nameOf(line, change), ours: words(line, change, change.ours), theirs: words(line, change, change.theirs) })}
+                  label={t('portal.change', {
+                    field: nameOf(line, change),
+                    ours: words(line, change, change.ours),
+                    theirs: words(line, change, change.theirs),
+                  })}
                   onChange={() => choose(toggle(lines, chosen, line, change))}
                 />
               ))}

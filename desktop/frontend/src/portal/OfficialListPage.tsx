@@ -30,7 +30,10 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
   const notice = useNotice()
   const [file, setFile] = useState<File | null>(null)
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set())
-  const compare = useMutation({ mutationFn: (list: File) => api.compareList(list), onSuccess: ({ lines }) => setChosen(proposed(lines)) })
+  const compare = useMutation({
+    mutationFn: (list: File) => api.compareList(list),
+    onSuccess: ({ lines }) => setChosen(proposed(lines)),
+  })
   const read = (list: File | null) => {
     if (list === null) return
     setFile(list)
@@ -41,11 +44,13 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
       const records = toTake(lines, chosen)
       const all: Taken = { saved: 0, refused: [] }
       for (let from = 0; from < records.length && all.stopped === undefined; from += atOnce) {
-        const { saved, refused, stopped } = await api.takeFromList(records.slice(from, from + atOnce)).catch((error: unknown) => {
-          if (all.saved === 0) throw error
-          const said = problemSentence(asProblem(error), t)
-          return { saved: 0, refused: [], stopped: { vi: said, en: said } }
-        })
+        const { saved, refused, stopped } = await api
+          .takeFromList(records.slice(from, from + atOnce))
+          .catch((error: unknown) => {
+            if (all.saved === 0) throw error
+            const said = problemSentence(asProblem(error), t)
+            return { saved: 0, refused: [], stopped: { vi: said, en: said } }
+          })
         all.saved += saved
         all.refused.push(...refused)
         if (stopped !== undefined) all.stopped = stopped
@@ -70,7 +75,11 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
         <p>{t('portal.listHint')}</p>
       </div>
       <div className={css.buttons}>
-        <FileButton onChange={read} accept=".xlsx,.xls,.csv,.txt,.htm,.html" inputProps={{ 'aria-label': t('portal.choose') }}>
+        <FileButton
+          onChange={read}
+          accept=".xlsx,.xls,.csv,.txt,.htm,.html"
+          inputProps={{ 'aria-label': t('portal.choose') }}
+        >
           {(props) => (
             <Button {...props} size="sm" variant={data === undefined ? 'filled' : 'default'}>
               {t('portal.choose')}
@@ -94,14 +103,22 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
       )}
       {data !== undefined && (
         <>
-          <p role="status">{data.total === 0 ? t('portal.nothing', { same: data.same, rows: data.rows }) : t('portal.rows', { rows: data.rows, same: data.same, total: data.total })}</p>
+          <p role="status">
+            {data.total === 0
+              ? t('portal.nothing', { same: data.same, rows: data.rows })
+              : t('portal.rows', { rows: data.rows, same: data.same, total: data.total })}
+          </p>
           <Unknown schema={schema} words={data.words} again={() => read(file)} />
           {data.lines.length > 0 && (
             <>
               <ListLines schema={schema} lines={data.lines} chosen={chosen} choose={setChosen} />
               {data.lines.length < data.total && <p>{t('portal.first', { shown: data.lines.length })}</p>}
               <div className={css.take}>
-                <Button size="sm" disabled={count === 0 || take.isPending || compare.isPending} onClick={() => take.mutate(data.lines)}>
+                <Button
+                  size="sm"
+                  disabled={count === 0 || take.isPending || compare.isPending}
+                  onClick={() => take.mutate(data.lines)}
+                >
                   {take.isPending ? t('portal.taking') : t('portal.take', { count })}
                 </Button>
               </div>
@@ -134,7 +151,11 @@ function Unknown({ schema, words, again }: { schema: Schema; words: Comparison['
     .filter(({ status }) => status === '')
     .map(({ text, rows }) => (
       <Note key={text} tone="wait" title={t('portal.meaning', { word: text, rows })}>
-        {may('manage') ? <StatusSelect schema={schema} word={text} value={null} onChange={(status) => mean.mutate({ text, status })} /> : t('portal.askManager')}
+        {may('manage') ? (
+          <StatusSelect schema={schema} word={text} value={null} onChange={(status) => mean.mutate({ text, status })} />
+        ) : (
+          t('portal.askManager')
+        )}
         {mean.isError && <ProblemNote error={mean.error} />}
       </Note>
     ))

@@ -25,7 +25,11 @@ export function OrderPage({ schema }: { schema: Schema }) {
   return (
     <Part title={t('settings.portal')} hint={t('settings.portalHint')}>
       {error !== null && <ProblemNote error={error} />}
-      {order === undefined || collection === undefined ? <Reading /> : <Lines key={JSON.stringify(order)} collection={collection} order={order} proposed={proposed} />}
+      {order === undefined || collection === undefined ? (
+        <Reading />
+      ) : (
+        <Lines key={JSON.stringify(order)} collection={collection} order={order} proposed={proposed} />
+      )}
       {source !== null && <p className={css.source}>{t('portal.noOfficialOrder')}</p>}
       <Words schema={schema} />
     </Part>
@@ -65,25 +69,46 @@ function Lines({ collection, order, proposed }: { collection: Collection; order:
         save.mutate()
       }}
     >
-      <TextInput label={t('portal.system')} value={system} required onChange={(event) => set({ system: event.currentTarget.value, lines })} />
+      <TextInput
+        label={t('portal.system')}
+        value={system}
+        required
+        onChange={(event) => set({ system: event.currentTarget.value, lines })}
+      />
       <ol aria-label={t('portal.fields')}>
         {lines.map((line, at) => (
-          <li key={`${line.field} ${lines.slice(0, at).filter(({ field }) => field === line.field).length}`} data-line={line.field}>
+          <li
+            key={`${line.field} ${lines.slice(0, at).filter(({ field }) => field === line.field).length}`}
+            data-line={line.field}
+          >
             <span>{nameOf(line.field)}</span>
             <TextInput
               size="xs"
               aria-label={t('portal.called', { field: nameOf(line.field) })}
               placeholder={nameOf(line.field)}
               value={line.called}
-              onChange={(event) => put(lines.map((one, i) => (i === at ? { ...one, called: event.currentTarget.value } : one)))}
+              onChange={(event) =>
+                put(lines.map((one, i) => (i === at ? { ...one, called: event.currentTarget.value } : one)))
+              }
             />
-            <ActionIcon aria-label={t('portal.up', { field: nameOf(line.field) })} disabled={at === 0} onClick={() => move(at, -1)}>
+            <ActionIcon
+              aria-label={t('portal.up', { field: nameOf(line.field) })}
+              disabled={at === 0}
+              onClick={() => move(at, -1)}
+            >
               <Icon name="up" />
             </ActionIcon>
-            <ActionIcon aria-label={t('portal.down', { field: nameOf(line.field) })} disabled={at === lines.length - 1} onClick={() => move(at, 1)}>
+            <ActionIcon
+              aria-label={t('portal.down', { field: nameOf(line.field) })}
+              disabled={at === lines.length - 1}
+              onClick={() => move(at, 1)}
+            >
               <Icon name="down" />
             </ActionIcon>
-            <ActionIcon aria-label={t('portal.leaveOut', { field: nameOf(line.field) })} onClick={() => put(lines.filter((_, i) => i !== at))}>
+            <ActionIcon
+              aria-label={t('portal.leaveOut', { field: nameOf(line.field) })}
+              onClick={() => put(lines.filter((_, i) => i !== at))}
+            >
               <Icon name="cut" />
             </ActionIcon>
           </li>

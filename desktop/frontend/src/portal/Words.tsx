@@ -30,19 +30,39 @@ export function Words({ schema }: { schema: Schema }) {
         <tbody>
           {words.map((word) => (
             <tr key={word.text}>
-              <th scope="row">{word.own === undefined ? word.text : <Link to={paths.record(wordsRegister, word.own.id)}>{word.text}</Link>}</th>
+              <th scope="row">
+                {word.own === undefined ? (
+                  word.text
+                ) : (
+                  <Link to={paths.record(wordsRegister, word.own.id)}>{word.text}</Link>
+                )}
+              </th>
               <td>
-                <StatusSelect schema={schema} word={word.text} value={word.status} onChange={(chosen) => mean.mutate({ ...word, status: chosen })} />
+                <StatusSelect
+                  schema={schema}
+                  word={word.text}
+                  value={word.status}
+                  onChange={(chosen) => mean.mutate({ ...word, status: chosen })}
+                />
               </td>
             </tr>
           ))}
           <tr>
             <th scope="row">
-              <TextInput size="xs" aria-label={t('portal.newWord')} placeholder={t('portal.newWord')} value={text} onChange={(event) => setText(event.currentTarget.value)} />
+              <TextInput
+                size="xs"
+                aria-label={t('portal.newWord')}
+                placeholder={t('portal.newWord')}
+                value={text}
+                onChange={(event) => setText(event.currentTarget.value)}
+              />
             </th>
             <td className={css.buttons}>
               <StatusSelect schema={schema} word={t('portal.newWord')} value={status} onChange={setStatus} />
-              <Button disabled={text.trim() === '' || status === null || mean.isPending} onClick={() => status !== null && mean.mutate({ text: text.trim(), status })}>
+              <Button
+                disabled={text.trim() === '' || status === null || mean.isPending}
+                onClick={() => status !== null && mean.mutate({ text: text.trim(), status })}
+              >
                 {t('portal.addWord')}
               </Button>
             </td>
@@ -57,7 +77,9 @@ type SelectProps = { schema: Schema; word: string; value: string | null; onChang
 
 export function StatusSelect({ schema, word, value, onChange }: SelectProps) {
   const { t, label } = useWords()
-  const field = schema.collections.find(({ id }) => id === wordsRegister)?.fields.find(({ name }) => name === 'TrangThai')
+  const field = schema.collections
+    .find(({ id }) => id === wordsRegister)
+    ?.fields.find(({ name }) => name === 'TrangThai')
   const items = schema.code_lists[field?.list ?? '']?.items ?? []
   return (
     <Select

@@ -4,7 +4,8 @@ import { officialField } from './entry'
 
 export const keyOf = (line: ListLine, { field }: ListChange) => `${line.row} ${line.id} ${field}`
 
-export const proposed = (lines: ListLine[]): Set<string> => new Set(lines.flatMap((line) => line.changes.filter(({ take }) => take).map((change) => keyOf(line, change))))
+export const proposed = (lines: ListLine[]): Set<string> =>
+  new Set(lines.flatMap((line) => line.changes.filter(({ take }) => take).map((change) => keyOf(line, change))))
 
 const codeKey = (line: ListLine) => `${line.row} ${line.id} ${officialField}`
 
@@ -13,12 +14,19 @@ export function isOpen(line: ListLine, chosen: ReadonlySet<string>, change: List
   return line.by === 'code' || change.field === officialField || chosen.has(codeKey(line))
 }
 
-export function toggle(lines: ListLine[], chosen: ReadonlySet<string>, line: ListLine, change: ListChange): Set<string> {
+export function toggle(
+  lines: ListLine[],
+  chosen: ReadonlySet<string>,
+  line: ListLine,
+  change: ListChange,
+): Set<string> {
   const next = new Set(chosen)
   const key = keyOf(line, change)
   if (!next.delete(key)) next.add(key)
   if (change.field !== officialField) return next
-  const rivals = next.has(key) ? lines.filter((other) => other !== line && (other.row === line.row || other.id === line.id) && other.by !== 'code') : [line]
+  const rivals = next.has(key)
+    ? lines.filter((other) => other !== line && (other.row === line.row || other.id === line.id) && other.by !== 'code')
+    : [line]
   for (const rival of rivals) for (const one of rival.changes) next.delete(keyOf(rival, one))
   return next
 }

@@ -24,7 +24,14 @@ export type Entry = { key: string; label: string; text: string }
  * Fields without a value are left out, and answers that were left for later. A list whose items are
  * "question: answer" gives an entry for each; `questions` are those that are known, for one may have a colon in it.
  */
-export function entriesOf(schema: Schema, collection: Collection, record: Rec, order: Line[], nameOf: (field: Field) => string, questions: string[] = []): Entry[] {
+export function entriesOf(
+  schema: Schema,
+  collection: Collection,
+  record: Rec,
+  order: Line[],
+  nameOf: (field: Field) => string,
+  questions: string[] = [],
+): Entry[] {
   return order.flatMap(({ field: name, called }, at) => {
     const field = findField(collection, name)
     const value = record.values[name]
@@ -33,7 +40,9 @@ export function entriesOf(schema: Schema, collection: Collection, record: Rec, o
     const key = `${at} ${name}`
     if (Array.isArray(value)) {
       const open = leftForLater(value)
-      return value.flatMap((item, i) => (open.has(i) ? [] : [{ key: `${key} ${i}`, ...answered(item, label, questions) }]))
+      return value.flatMap((item, i) =>
+        open.has(i) ? [] : [{ key: `${key} ${i}`, ...answered(item, label, questions) }],
+      )
     }
     const text = textOf(schema, field, value)
     return text === '' ? [] : [{ key, label, text }]

@@ -32,7 +32,14 @@ const told: Comparison = {
   words: [],
   faults: [],
   lines: [
-    line(1, 'a', { by: 'code', doubt: '', changes: [{ field: 'TinhTrang', ours: 'den', theirs: 'roi', take: true }, { field: 'Ten', ours: 'Sao Mai', theirs: 'Sao Hôm', take: false }] }),
+    line(1, 'a', {
+      by: 'code',
+      doubt: '',
+      changes: [
+        { field: 'TinhTrang', ours: 'den', theirs: 'roi', take: true },
+        { field: 'Ten', ours: 'Sao Mai', theirs: 'Sao Hôm', take: false },
+      ],
+    }),
     line(2, 'b', {}),
     line(2, 'c', {}),
   ],
@@ -40,9 +47,16 @@ const told: Comparison = {
 
 it('takes over what is proposed and what is ticked, and one dossier alone for a row', async () => {
   const user = userEvent.setup()
-  const takeFromList = vi.fn(() => Promise.resolve({ saved: 1, refused: [], stopped: { vi: 'Ổ đĩa đầy.', en: 'The disk is full.' } }))
+  const takeFromList = vi.fn(() =>
+    Promise.resolve({ saved: 1, refused: [], stopped: { vi: 'Ổ đĩa đầy.', en: 'The disk is full.' } }),
+  )
   const compareList = vi.fn(() => Promise.resolve(told))
-  await draw(<OfficialListPage schema={{ ...schema, collections: [{ ...boats, fields: [...boats.fields, field('MaTrenCong', 'text')] }] }} />, { api: fakeApi({ compareList, takeFromList }) })
+  await draw(
+    <OfficialListPage
+      schema={{ ...schema, collections: [{ ...boats, fields: [...boats.fields, field('MaTrenCong', 'text')] }] }}
+    />,
+    { api: fakeApi({ compareList, takeFromList }) },
+  )
   const input = document.querySelector<HTMLInputElement>('input[type="file"]')
   if (input === null) throw new Error('there is no place for a file')
   await user.upload(input, new File(['x'], 'ds.csv', { type: 'text/csv' }))
@@ -61,5 +75,7 @@ it('takes over what is proposed and what is ticked, and one dossier alone for a 
     ]),
   )
   await waitFor(() => expect(compareList).toHaveBeenCalledTimes(2))
-  expect((await screen.findByText(/^Đã ghi vào 1 hồ sơ, rồi phải dừng/)).closest('[role="alert"]')?.textContent).toContain('Ổ đĩa đầy.')
+  expect(
+    (await screen.findByText(/^Đã ghi vào 1 hồ sơ, rồi phải dừng/)).closest('[role="alert"]')?.textContent,
+  ).toContain('Ổ đĩa đầy.')
 })

@@ -13,7 +13,11 @@ const said = (values: Record<string, unknown>, name: string) => (typeof values[n
 export function useStatusWords(schema: Schema): { words: Word[]; error: unknown } {
   const register = schema.collections.find(({ id }) => id === wordsRegister)
   const page = useSearchPage(wordsRegister, { limit: 200 }, register !== undefined)
-  const own = (page.data?.items ?? []).map((record) => ({ text: said(record.values, 'Chu'), status: said(record.values, 'TrangThai'), own: record }))
+  const own = (page.data?.items ?? []).map((record) => ({
+    text: said(record.values, 'Chu'),
+    status: said(record.values, 'TrangThai'),
+    own: record,
+  }))
   const proposed = (register?.defaults ?? []).map((row) => ({ text: said(row, 'Chu'), status: said(row, 'TrangThai') }))
   const known = new Set(own.map(({ text }) => folded(text)))
   return { words: [...own, ...proposed.filter(({ text }) => !known.has(folded(text)))], error: page.error }

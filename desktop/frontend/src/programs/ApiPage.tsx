@@ -17,8 +17,18 @@ export function ApiPage() {
   const api = useApi()
   const described = useQuery({ queryKey: ['description'], queryFn: api.description, staleTime: Infinity })
   return (
-    <Part title={t('settings.api')} hint={t('programs.how')} action={<a href={descriptionPath} download>openapi.json</a>}>
-      <pre className={css.example}>{`curl -H "Authorization: Bearer $TOKEN" "${location.origin}/api/v0/changes?since=$POSITION&wait=25"`}</pre>
+    <Part
+      title={t('settings.api')}
+      hint={t('programs.how')}
+      action={
+        <a href={descriptionPath} download>
+          openapi.json
+        </a>
+      }
+    >
+      <pre
+        className={css.example}
+      >{`curl -H "Authorization: Bearer $TOKEN" "${location.origin}/api/v0/changes?since=$POSITION&wait=25"`}</pre>
       {described.isError && <ProblemNote error={described.error} />}
       {described.isPending && <Reading />}
       {described.data !== undefined && <Operations doc={described.data} />}
@@ -31,19 +41,34 @@ function Operations({ doc }: { doc: Description }) {
   const [typed, setTyped] = useState('')
   const [all, setAll] = useState(false)
   const found = Object.entries(doc.paths)
-    .flatMap(([path, methods]) => Object.entries(methods).map(([method, op]) => ({ address: `${method.toUpperCase()} ${path}`, op })))
+    .flatMap(([path, methods]) =>
+      Object.entries(methods).map(([method, op]) => ({ address: `${method.toUpperCase()} ${path}`, op })),
+    )
     .filter(({ op }) => all || op.security?.some((way) => 'token' in way))
     .filter(({ address, op }) => folded(`${address} ${op.summary ?? ''}`).includes(folded(typed.trim())))
   return (
     <>
       <div className={css.bar}>
-        <TextInput className={settings.find} aria-label={t('programs.find')} placeholder={t('programs.find')} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} />
+        <TextInput
+          className={settings.find}
+          aria-label={t('programs.find')}
+          placeholder={t('programs.find')}
+          value={typed}
+          onChange={(e) => setTyped(e.currentTarget.value)}
+        />
         <Checkbox label={t('programs.all')} checked={all} onChange={(e) => setAll(e.currentTarget.checked)} />
       </div>
       {found.length === 0 && <p>{t('programs.nothing')}</p>}
       <div className={css.operations}>
         {found.map(({ address, op }) => (
-          <Opens key={address} head={<span lang="en"><code>{address}</code> {op.summary}</span>}>
+          <Opens
+            key={address}
+            head={
+              <span lang="en">
+                <code>{address}</code> {op.summary}
+              </span>
+            }
+          >
             <Details doc={doc} op={op} />
           </Opens>
         ))}
@@ -89,7 +114,9 @@ function Details({ doc, op }: { doc: Description; op: Operation }) {
         </section>
       )}
       {part(t('programs.body'), op.requestBody)}
-      {Object.entries(op.responses).flatMap(([status, answer]) => (status === 'default' ? [] : part(`${t('programs.answer')} ${status}`, answer)))}
+      {Object.entries(op.responses).flatMap(([status, answer]) =>
+        status === 'default' ? [] : part(`${t('programs.answer')} ${status}`, answer),
+      )}
     </div>
   )
 }
@@ -101,17 +128,34 @@ function Fields({ doc, shape }: { doc: Description; shape: Shape }) {
       {Object.entries(shape.properties ?? {}).map(([name, field]) => {
         const line = (
           <>
-            <code>{name}</code> <small>{[typeOf(doc, field), ...(shape.required?.includes(name) === true ? [t('programs.required')] : [])].join(', ')}</small> <span lang="en">{field.description}</span>
+            <code>{name}</code>{' '}
+            <small>
+              {[typeOf(doc, field), ...(shape.required?.includes(name) === true ? [t('programs.required')] : [])].join(
+                ', ',
+              )}
+            </small>{' '}
+            <span lang="en">{field.description}</span>
           </>
         )
         const within = inner(doc, field)
-        return <li key={name}>{within.properties === undefined ? line : <Opens head={line}><Fields doc={doc} shape={within} /></Opens>}</li>
+        return (
+          <li key={name}>
+            {within.properties === undefined ? (
+              line
+            ) : (
+              <Opens head={line}>
+                <Fields doc={doc} shape={within} />
+              </Opens>
+            )}
+          </li>
+        )
       })}
     </ul>
   )
 }
 
-const followed = (doc: Description, shape: Shape): Shape => (shape.$ref === undefined ? shape : (doc.components.schemas[shape.$ref.replace(/.*\//, '')] ?? {}))
+const followed = (doc: Description, shape: Shape): Shape =>
+  shape.$ref === undefined ? shape : (doc.components.schemas[shape.$ref.replace(/.*\//, '')] ?? {})
 
 /** What the items of a list or the values of a map are; of anything else, itself. */
 function inner(doc: Description, shape: Shape): Shape {

@@ -38,8 +38,18 @@ export function TokensPage() {
       {list.isError && <ProblemNote error={list.error} />}
       {list.isPending && <Reading />}
       {list.data !== undefined && <Table tokens={list.data.tokens} offered={offered} revoke={setOpen} />}
-      <Modal opened={open !== null} onClose={close} size="lg" title={open === null || open === 'new' ? t('programs.add') : t('programs.revokeOf', { name: open.name })} closeButtonProps={{ 'aria-label': t('app.close') }}>
-        {open === 'new' ? <NewToken offered={offered} onDone={close} /> : open !== null && <Revoke name={open.name} onDone={close} />}
+      <Modal
+        opened={open !== null}
+        onClose={close}
+        size="lg"
+        title={open === null || open === 'new' ? t('programs.add') : t('programs.revokeOf', { name: open.name })}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
+        {open === 'new' ? (
+          <NewToken offered={offered} onDone={close} />
+        ) : (
+          open !== null && <Revoke name={open.name} onDone={close} />
+        )}
       </Modal>
     </Part>
   )
@@ -62,7 +72,10 @@ function Table({ tokens, offered, revoke }: { tokens: Token[]; offered: Offered;
       </thead>
       <tbody>
         {tokens.map((token) => (
-          <tr key={`${token.name} ${token.made_ms}`} className={token.revoked_ms === undefined ? undefined : settings.gone}>
+          <tr
+            key={`${token.name} ${token.made_ms}`}
+            className={token.revoked_ms === undefined ? undefined : settings.gone}
+          >
             <th scope="row">{token.name}</th>
             <td>
               {token.rights.map((right) => t(`programs.right.${right}`)).join(', ')}
@@ -75,7 +88,11 @@ function Table({ tokens, offered, revoke }: { tokens: Token[]; offered: Offered;
             <td>
               <div className={settings.row}>
                 {token.revoked_ms === undefined ? (
-                  <Button variant="default" aria-label={t('programs.revokeOf', { name: token.name })} onClick={() => revoke(token)}>
+                  <Button
+                    variant="default"
+                    aria-label={t('programs.revokeOf', { name: token.name })}
+                    onClick={() => revoke(token)}
+                  >
                     {t('programs.revoke')}
                   </Button>
                 ) : (
@@ -92,13 +109,18 @@ function Table({ tokens, offered, revoke }: { tokens: Token[]; offered: Offered;
 
 function useChange<T>(change: () => Promise<T>) {
   const client = useQueryClient()
-  return useMutation({ mutationFn: change, gcTime: 0, onSettled: () => client.invalidateQueries({ queryKey: ['office'] }) })
+  return useMutation({
+    mutationFn: change,
+    gcTime: 0,
+    onSettled: () => client.invalidateQueries({ queryKey: ['office'] }),
+  })
 }
 
 function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void }) {
   const { t } = useWords()
   const api = useApi()
-  const choices = useNode().data?.read_only === true ? (['read', 'figures'] as const) : (['read', 'write', 'figures'] as const)
+  const choices =
+    useNode().data?.read_only === true ? (['read', 'figures'] as const) : (['read', 'write', 'figures'] as const)
   const [name, setName] = useState('')
   const [rights, setRights] = useState<TokenScope['rights']>(['read'])
   const [collections, setCollections] = useState<string[]>([])
@@ -107,7 +129,14 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
   if (make.isSuccess)
     return (
       <div className={dialog.fields}>
-        <TextInput label={t('programs.secret', { name })} description={t('programs.secretHint')} readOnly autoFocus value={make.data.secret} onFocus={(e) => e.currentTarget.select()} />
+        <TextInput
+          label={t('programs.secret', { name })}
+          description={t('programs.secretHint')}
+          readOnly
+          autoFocus
+          value={make.data.secret}
+          onFocus={(e) => e.currentTarget.select()}
+        />
         <div className={dialog.buttons}>
           <Button onClick={onDone}>{t('app.close')}</Button>
         </div>
@@ -121,8 +150,19 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
         make.mutate()
       }}
     >
-      <TextInput label={t('programs.name')} description={t('programs.nameHint')} data-autofocus autoComplete="off" value={name} onChange={(e) => setName(e.currentTarget.value)} />
-      <Checkbox.Group label={t('programs.rights')} value={rights} onChange={(chosen) => setRights(choices.filter((right) => chosen.includes(right)))}>
+      <TextInput
+        label={t('programs.name')}
+        description={t('programs.nameHint')}
+        data-autofocus
+        autoComplete="off"
+        value={name}
+        onChange={(e) => setName(e.currentTarget.value)}
+      />
+      <Checkbox.Group
+        label={t('programs.rights')}
+        value={rights}
+        onChange={(chosen) => setRights(choices.filter((right) => chosen.includes(right)))}
+      >
         <div className={css.choices}>
           {choices.map((right) => (
             <Checkbox key={right} value={right} label={t(`programs.right.${right}`)} />
@@ -130,7 +170,12 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
         </div>
       </Checkbox.Group>
       {reads && (
-        <Checkbox.Group label={t('programs.collections')} description={t('programs.collectionsHint')} value={collections} onChange={setCollections}>
+        <Checkbox.Group
+          label={t('programs.collections')}
+          description={t('programs.collectionsHint')}
+          value={collections}
+          onChange={setCollections}
+        >
           <div className={css.choices}>
             {offered.map((c) => (
               <Checkbox key={c.id} value={c.id} label={c.name} />

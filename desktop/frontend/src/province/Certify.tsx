@@ -29,14 +29,23 @@ export function Certify({ province, waits }: { province: ProvinceCommunes; waits
     <>
       {certify.isSuccess && <Done done={certify.data} />}
       {certify.isError && <ProblemNote error={certify.error} />}
-      {province.open_ms !== null && <Note tone="plain">{t('invite.open', { until: showMoment(province.open_ms) })}</Note>}
+      {province.open_ms !== null && (
+        <Note tone="plain">{t('invite.open', { until: showMoment(province.open_ms) })}</Note>
+      )}
       {(waits > 0 || province.requests > 0) && (
         <form className={node.card} onSubmit={submit} data-waits={waits}>
           {waits > 0 && <h2>{t('invite.waiting', { n: waits })}</h2>}
           {province.requests > 0 && <h2>{t('invite.requests', { n: province.requests })}</h2>}
           <p>{t(province.key === 'here' ? 'invite.waitingHow' : 'invite.away')}</p>
           <div className={css.form}>
-            <PasswordInput className={css.passphrase} label={t('invite.passphrase')} name="passphrase" autoComplete="off" value={passphrase} onChange={(e) => setPassphrase(e.currentTarget.value)} />
+            <PasswordInput
+              className={css.passphrase}
+              label={t('invite.passphrase')}
+              name="passphrase"
+              autoComplete="off"
+              value={passphrase}
+              onChange={(e) => setPassphrase(e.currentTarget.value)}
+            />
             <Button type="submit" loading={certify.isPending}>
               {t('invite.certify')}
             </Button>

@@ -11,7 +11,11 @@ export function CommunePicker({ value, onChange, label }: Props) {
   return (
     <MultiSelect
       label={label ?? t('picker.label')}
-      description={value.length === 0 ? t('picker.all', { n: joined.length }) : t('picker.some', { n: value.length, of: joined.length })}
+      description={
+        value.length === 0
+          ? t('picker.all', { n: joined.length })
+          : t('picker.some', { n: value.length, of: joined.length })
+      }
       placeholder={t('picker.type')}
       nothingFoundMessage={t('picker.nothing')}
       data={joined.map(({ code, name }) => ({ value: code, label: name }))}

@@ -67,7 +67,9 @@ function Communes({ province }: { province: ProvinceCommunes }) {
   const size = (which: Shown) => (which === 'all' ? all : all.filter((c) => heapOf(c) === which)).length
   const open = size('uninvited') + size('old')
   const held = all.filter(({ state }) => state === 'invited' || state === 'invited-anew').length
-  const listed = all.filter((c) => (heap === 'all' || heapOf(c) === heap) && folded(c.name).includes(folded(typed.trim())))
+  const listed = all.filter(
+    (c) => (heap === 'all' || heapOf(c) === heap) && folded(c.name).includes(folded(typed.trim())),
+  )
   const invite = (communes: string[]) => letters.mutate({ communes, invite: { days, address: address.trim() } })
   return (
     <>
@@ -76,8 +78,25 @@ function Communes({ province }: { province: ProvinceCommunes }) {
       {letters.isError && <ProblemNote error={letters.error} />}
       <section className={node.card}>
         <div className={css.form}>
-          <TextInput className={css.address} label={t('invite.address')} description={t('invite.addressHint')} name="address" value={address} onChange={(e) => setAddress(e.currentTarget.value)} />
-          <NumberInput className={css.days} label={t('invite.days')} name="days" min={1} max={365} suffix={` ${t('invite.unit')}`} clampBehavior="strict" value={days} onChange={(n) => setDays(Number(n) || thirty)} />
+          <TextInput
+            className={css.address}
+            label={t('invite.address')}
+            description={t('invite.addressHint')}
+            name="address"
+            value={address}
+            onChange={(e) => setAddress(e.currentTarget.value)}
+          />
+          <NumberInput
+            className={css.days}
+            label={t('invite.days')}
+            name="days"
+            min={1}
+            max={365}
+            suffix={` ${t('invite.unit')}`}
+            clampBehavior="strict"
+            value={days}
+            onChange={(n) => setDays(Number(n) || thirty)}
+          />
           {open > 0 && (
             <Button disabled={letters.isPending} onClick={() => invite([])}>
               {t('invite.all', { n: open })}
@@ -92,11 +111,22 @@ function Communes({ province }: { province: ProvinceCommunes }) {
         <p className={css.soft}>{t('invite.firewall', { ports: province.ports.join(', ') })}</p>
       </section>
       <div className={css.bar}>
-        <TextInput aria-label={t('invite.find')} placeholder={t('invite.find')} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} />
+        <TextInput
+          aria-label={t('invite.find')}
+          placeholder={t('invite.find')}
+          value={typed}
+          onChange={(e) => setTyped(e.currentTarget.value)}
+        />
         {shown
           .filter((value) => value === 'all' || value === heap || size(value) > 0)
           .map((value) => (
-            <Button key={value} size="xs" variant={value === heap ? 'light' : 'default'} aria-pressed={value === heap} onClick={() => setHeap(value)}>
+            <Button
+              key={value}
+              size="xs"
+              variant={value === heap ? 'light' : 'default'}
+              aria-pressed={value === heap}
+              onClick={() => setHeap(value)}
+            >
               {t(`invite.count.${value}`)} {size(value)}
             </Button>
           ))}
@@ -107,12 +137,24 @@ function Communes({ province }: { province: ProvinceCommunes }) {
         <table className={node.table}>
           <tbody>
             {listed.map((commune) => (
-              <Row key={commune.code} commune={commune} busy={letters.isPending} invite={() => invite([commune.code])} print={() => letters.mutate({ communes: [commune.code] })} lost={() => setLost(commune)} />
+              <Row
+                key={commune.code}
+                commune={commune}
+                busy={letters.isPending}
+                invite={() => invite([commune.code])}
+                print={() => letters.mutate({ communes: [commune.code] })}
+                lost={() => setLost(commune)}
+              />
             ))}
           </tbody>
         </table>
       )}
-      <Modal opened={lost !== null} onClose={() => setLost(null)} title={t('invite.lostTitle', { name: lost?.name ?? '' })} closeButtonProps={{ 'aria-label': t('app.close') }}>
+      <Modal
+        opened={lost !== null}
+        onClose={() => setLost(null)}
+        title={t('invite.lostTitle', { name: lost?.name ?? '' })}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
         <div className={dialog.words}>
           <p>
             <Link to={paths.setting('lost')}>{t('lost.first')}</Link>. {t('invite.lostIntro')}

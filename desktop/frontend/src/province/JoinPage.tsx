@@ -54,12 +54,36 @@ export function Join({ children }: { children?: ReactNode }) {
           {state.province !== '' && state.can && state.since_ms === null && (
             <details>
               <summary>{t(`${of}.moved`)}</summary>
-              <CodeForm about={t(`${of}.movedHow`)} busy={ask.isPending} submit={(code) => ask.mutate(() => api.join(code))} />
+              <CodeForm
+                about={t(`${of}.movedHow`)}
+                busy={ask.isPending}
+                submit={(code) => ask.mutate(() => api.join(code))}
+              />
             </details>
           )}
-          {state.since_ms !== null && state.offer !== '' && <Offer state={state} busy={ask.isPending} ask={ask.mutate} />}
-          {state.since_ms !== null && state.offer === '' && <Waiting state={state} written={ask.data?.on_stick !== undefined && ask.data.on_stick !== ''} busy={ask.isPending} ask={ask.mutate} />}
-          {state.province === '' && state.since_ms === null && (state.can ? <CodeForm about={t(`${of}.about`)} first busy={ask.isPending} submit={(code) => ask.mutate(() => api.join(code))} /> : <Cannot />)}
+          {state.since_ms !== null && state.offer !== '' && (
+            <Offer state={state} busy={ask.isPending} ask={ask.mutate} />
+          )}
+          {state.since_ms !== null && state.offer === '' && (
+            <Waiting
+              state={state}
+              written={ask.data?.on_stick !== undefined && ask.data.on_stick !== ''}
+              busy={ask.isPending}
+              ask={ask.mutate}
+            />
+          )}
+          {state.province === '' &&
+            state.since_ms === null &&
+            (state.can ? (
+              <CodeForm
+                about={t(`${of}.about`)}
+                first
+                busy={ask.isPending}
+                submit={(code) => ask.mutate(() => api.join(code))}
+              />
+            ) : (
+              <Cannot />
+            ))}
         </>
       )}
       {children}
@@ -89,7 +113,17 @@ function CodeForm({ about, first = false, busy, submit }: CodeProps) {
   return (
     <form className={node.card} onSubmit={send}>
       <p>{about}</p>
-      <TextInput label={t('join.code')} description={t('join.codeHint')} placeholder="vungxa.tinh.gov.vn/XXXX-XXXX-XXXX-XXXX-XXXX" name="code" value={code} onChange={(e) => setCode(e.currentTarget.value)} autoComplete="off" spellCheck={false} autoFocus={first} />
+      <TextInput
+        label={t('join.code')}
+        description={t('join.codeHint')}
+        placeholder="vungxa.tinh.gov.vn/XXXX-XXXX-XXXX-XXXX-XXXX"
+        name="code"
+        value={code}
+        onChange={(e) => setCode(e.currentTarget.value)}
+        autoComplete="off"
+        spellCheck={false}
+        autoFocus={first}
+      />
       <Button type="submit" className={css.submit}>
         {busy ? t(`${of}.working`) : t(`${of}.submit`)}
       </Button>
@@ -134,14 +168,21 @@ function Waiting({ state, written, busy, ask }: WaitingProps) {
       {byStick && <h2>{t('join.noLine')}</h2>}
       {byStick && <p>{t('join.noLineHow')}</p>}
       <div className={css.form}>
-        {byStick && sticks.map(({ path, label }) => (
-          <Button key={path} disabled={busy} onClick={() => ask(() => api.joinByStick(path))}>
-            {t('join.stick', { place: label === '' ? path : label })}
-          </Button>
-        ))}
+        {byStick &&
+          sticks.map(({ path, label }) => (
+            <Button key={path} disabled={busy} onClick={() => ask(() => api.joinByStick(path))}>
+              {t('join.stick', { place: label === '' ? path : label })}
+            </Button>
+          ))}
         {byStick && sticks.length === 0 && (
           <>
-            <TextInput className={css.address} label={t('join.path')} name="path" value={path} onChange={(e) => setPath(e.currentTarget.value)} />
+            <TextInput
+              className={css.address}
+              label={t('join.path')}
+              name="path"
+              value={path}
+              onChange={(e) => setPath(e.currentTarget.value)}
+            />
             <Button disabled={busy || path.trim() === ''} onClick={() => ask(() => api.joinByStick(path.trim()))}>
               {t('join.byPath')}
             </Button>

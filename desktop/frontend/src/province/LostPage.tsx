@@ -26,11 +26,20 @@ const listed = 50
 export function LostPage() {
   const { t } = useWords()
   const api = useApi()
-  const machines = useQuery({ queryKey: ['province', 'machines'], queryFn: api.provinceMachines, refetchInterval: lookMs })
+  const machines = useQuery({
+    queryKey: ['province', 'machines'],
+    queryFn: api.provinceMachines,
+    refetchInterval: lookMs,
+  })
   const [typed, setTyped] = useState('')
   const [lost, setLost] = useState<ProvinceMachine | null>(null)
   const [done, setDone] = useState<Revoked | null>(null)
-  const all = [...(machines.data ?? [])].sort((a, b) => Number(b.cut !== null) - Number(a.cut !== null) || a.office.localeCompare(b.office, 'vi') || a.name.localeCompare(b.name, 'vi'))
+  const all = [...(machines.data ?? [])].sort(
+    (a, b) =>
+      Number(b.cut !== null) - Number(a.cut !== null) ||
+      a.office.localeCompare(b.office, 'vi') ||
+      a.name.localeCompare(b.name, 'vi'),
+  )
   const found = all.filter(({ name, office }) => folded(`${name} ${office}`).includes(folded(typed.trim())))
   return (
     <Part title={t('settings.lost')} hint={t('settings.lostHint')}>
@@ -41,7 +50,15 @@ export function LostPage() {
           {done.office_key && t('lost.key')}
         </Note>
       )}
-      {all.length > 0 && <TextInput className={css.find} aria-label={t('lost.find')} placeholder={t('lost.find')} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} />}
+      {all.length > 0 && (
+        <TextInput
+          className={css.find}
+          aria-label={t('lost.find')}
+          placeholder={t('lost.find')}
+          value={typed}
+          onChange={(e) => setTyped(e.currentTarget.value)}
+        />
+      )}
       {machines.isSuccess && found.length === 0 && <p>{t(all.length === 0 ? 'lost.none' : 'lost.nothing')}</p>}
       {found.length > 0 && (
         <table className={node.table}>
@@ -60,7 +77,12 @@ export function LostPage() {
         </table>
       )}
       {found.length > listed && <p className={css.soft}>{t('lost.more', { n: found.length - listed })}</p>}
-      <Modal opened={lost !== null} onClose={() => setLost(null)} title={t('lost.title', { name: lost === null ? '' : `${lost.name}, ${lost.office}` })} closeButtonProps={{ 'aria-label': t('app.close') }}>
+      <Modal
+        opened={lost !== null}
+        onClose={() => setLost(null)}
+        title={t('lost.title', { name: lost === null ? '' : `${lost.name}, ${lost.office}` })}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
         {lost !== null && (
           <CutForm
             machine={lost}
@@ -121,7 +143,9 @@ export function CutForm({ machine, done }: { machine: { device: string }; done: 
     onSuccess: done,
     onSettled: () => client.invalidateQueries({ queryKey: ['province', 'machines'] }),
   })
-  const wrong = revoke.isError ? asProblem(revoke.error).errors.find(({ location }) => location === 'password')?.message : undefined
+  const wrong = revoke.isError
+    ? asProblem(revoke.error).errors.find(({ location }) => location === 'password')?.message
+    : undefined
   const submit = (event: SyntheticEvent) => {
     event.preventDefault()
     if (reason.trim() !== '' && password !== '' && !revoke.isPending) revoke.mutate()
@@ -133,8 +157,25 @@ export function CutForm({ machine, done }: { machine: { device: string }; done: 
         <p>{t('lost.later')}</p>
         <p>{t('lost.forGood')}</p>
         {revoke.isError && wrong === undefined && <ProblemNote error={revoke.error} />}
-        <TextInput label={t('lost.reason')} description={t('lost.reasonHint')} name="reason" maxLength={300} required value={reason} onChange={(e) => setReason(e.currentTarget.value)} data-autofocus />
-        <PasswordInput label={t('lost.password')} name="password" autoComplete="current-password" required value={password} error={wrong} onChange={(e) => setPassword(e.currentTarget.value)} />
+        <TextInput
+          label={t('lost.reason')}
+          description={t('lost.reasonHint')}
+          name="reason"
+          maxLength={300}
+          required
+          value={reason}
+          onChange={(e) => setReason(e.currentTarget.value)}
+          data-autofocus
+        />
+        <PasswordInput
+          label={t('lost.password')}
+          name="password"
+          autoComplete="current-password"
+          required
+          value={password}
+          error={wrong}
+          onChange={(e) => setPassword(e.currentTarget.value)}
+        />
       </div>
       <div className={dialog.buttons}>
         <Button type="submit" color="red" loading={revoke.isPending}>

@@ -10,7 +10,11 @@ const lookMs = 30_000
 export function MembersNote() {
   const { t } = useWords()
   const api = useApi()
-  const all = useQuery({ queryKey: ['province', 'members'], queryFn: api.provinceMembers, refetchInterval: lookMs }).data
+  const all = useQuery({
+    queryKey: ['province', 'members'],
+    queryFn: api.provinceMembers,
+    refetchInterval: lookMs,
+  }).data
   if (all === undefined) return null
   const bad = all.state === 'lost' || all.state === 'removed'
   const missing = bad || all.state === 'short'

@@ -17,8 +17,24 @@ type Members = components['schemas']['ProvinceMembers']
 
 const lookMs = 3_000
 
-const groupTones = { alone: 'plain', whole: 'plain', changing: 'wait', short: 'wait', lost: 'bad', removed: 'bad' } as const
-const tones = { leads: 'ok', serves: 'ok', waits: 'wait', filling: 'wait', joins: 'wait', leaves: 'wait', full: 'bad', away: 'bad' } as const
+const groupTones = {
+  alone: 'plain',
+  whole: 'plain',
+  changing: 'wait',
+  short: 'wait',
+  lost: 'bad',
+  removed: 'bad',
+} as const
+const tones = {
+  leads: 'ok',
+  serves: 'ok',
+  waits: 'wait',
+  filling: 'wait',
+  joins: 'wait',
+  leaves: 'wait',
+  full: 'bad',
+  away: 'bad',
+} as const
 
 export function MembersPage() {
   const { t } = useWords()
@@ -112,11 +128,27 @@ function guides({ state, dir, members }: Members, t: Translate): Guide[] {
         [t('members.add.password')],
       ],
     },
-    { title: t('members.replace.title'), fits: state === 'short', steps: [[t('members.replace.back')], [t('members.replace.remove', { name: away?.name ?? t('members.it') }), `province member remove ${away?.device ?? t('members.name')} ${here}`]] },
+    {
+      title: t('members.replace.title'),
+      fits: state === 'short',
+      steps: [
+        [t('members.replace.back')],
+        [
+          t('members.replace.remove', { name: away?.name ?? t('members.it') }),
+          `province member remove ${away?.device ?? t('members.name')} ${here}`,
+        ],
+      ],
+    },
     {
       title: t('members.recover.title'),
       fits: state === 'lost',
-      steps: [[t('members.recover.back')], [t('members.recover.off')], [t('members.recover.alone'), `province member recover --yes ${here}`], [t('members.recover.again')], [t('members.since')]],
+      steps: [
+        [t('members.recover.back')],
+        [t('members.recover.off')],
+        [t('members.recover.alone'), `province member recover --yes ${here}`],
+        [t('members.recover.again')],
+        [t('members.since')],
+      ],
     },
     {
       title: t('members.restore.title'),

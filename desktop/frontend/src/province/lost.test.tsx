@@ -7,16 +7,35 @@ import { ActsPage } from '../settings/ActsPage'
 import { draw, fakeApi } from '../testing/render'
 import { LostPage } from './LostPage'
 
-const machine = (name: string, cut: ProvinceMachine['cut'] = null): ProvinceMachine => ({ device: name, name, office: 'Xã Bảo Lâm', last_heard_ms: null, cut })
-const stolen = machine('Máy cũ', { at_ms: Date.UTC(2026, 10, 2), by: 'Lò Thị Mẫu', reason: 'mất ở bến xe', heard: ['Máy chính'], waits: ['Máy hai'] })
+const machine = (name: string, cut: ProvinceMachine['cut'] = null): ProvinceMachine => ({
+  device: name,
+  name,
+  office: 'Xã Bảo Lâm',
+  last_heard_ms: null,
+  cut,
+})
+const stolen = machine('Máy cũ', {
+  at_ms: Date.UTC(2026, 10, 2),
+  by: 'Lò Thị Mẫu',
+  reason: 'mất ở bến xe',
+  heard: ['Máy chính'],
+  waits: ['Máy hai'],
+})
 
 it('cuts a lost machine off by a reason and the password, and says who has heard', async () => {
   const answers = [
-    () => Promise.reject(new Problem('invalid', 422, 'Mật khẩu không đúng.', [{ location: 'password', message: 'Mật khẩu không đúng.' }])),
+    () =>
+      Promise.reject(
+        new Problem('invalid', 422, 'Mật khẩu không đúng.', [
+          { location: 'password', message: 'Mật khẩu không đúng.' },
+        ]),
+      ),
     () => Promise.resolve({ machine: 'Máy hai', office: 'Xã Bảo Lâm', office_key: false }),
   ]
   const revoke = vi.fn(() => (answers.shift() ?? (() => Promise.reject(new Error('once more'))))())
-  await draw(<LostPage />, { api: fakeApi({ provinceMachines: () => Promise.resolve([machine('Máy hai'), stolen]), revoke }) })
+  await draw(<LostPage />, {
+    api: fakeApi({ provinceMachines: () => Promise.resolve([machine('Máy hai'), stolen]), revoke }),
+  })
   expect(await screen.findByText('Chưa nghe tin: Máy hai. Đường truyền hoặc USB tới sẽ báo.')).toBeDefined()
   await userEvent.type(screen.getByLabelText('Tìm máy hoặc xã'), 'may hai')
   await userEvent.click(screen.getByRole('button', { name: /^Cắt máy/ }))
@@ -30,8 +49,19 @@ it('cuts a lost machine off by a reason and the password, and says who has heard
 })
 
 it('finds an act of the log without accents', async () => {
-  const act = (vi: string, about: string) => ({ at_ms: Date.UTC(2026, 10, 2), by: 'Lò Thị Mẫu', kind: { vi, en: vi }, about, why: '', where: 'Máy chính' })
-  await draw(<ActsPage />, { api: fakeApi({ acts: () => Promise.resolve({ acts: [act('Cắt máy', 'Máy hai'), act('Sao lưu', 'USB')], total: 2 }) }) })
+  const act = (vi: string, about: string) => ({
+    at_ms: Date.UTC(2026, 10, 2),
+    by: 'Lò Thị Mẫu',
+    kind: { vi, en: vi },
+    about,
+    why: '',
+    where: 'Máy chính',
+  })
+  await draw(<ActsPage />, {
+    api: fakeApi({
+      acts: () => Promise.resolve({ acts: [act('Cắt máy', 'Máy hai'), act('Sao lưu', 'USB')], total: 2 }),
+    }),
+  })
   await userEvent.type(await screen.findByLabelText('Tìm trong nhật ký'), 'cat may')
   expect(screen.getByRole('row', { name: /Máy hai/ })).toBeDefined()
   expect(screen.queryByText('USB')).toBeNull()

@@ -9,7 +9,16 @@ import { JoinPage } from './JoinPage'
 
 vi.mock('../reception/print', () => ({ printHtml: vi.fn() }))
 
-const commune = (name: string, state: ProvinceCommune['state']): ProvinceCommune => ({ code: name, name, state, until_ms: Date.UTC(2026, 11, 24), asked_ms: null, joined_ms: Date.UTC(2026, 10, 2), machine: 'Máy chính', others: 0 })
+const commune = (name: string, state: ProvinceCommune['state']): ProvinceCommune => ({
+  code: name,
+  name,
+  state,
+  until_ms: Date.UTC(2026, 11, 24),
+  asked_ms: null,
+  joined_ms: Date.UTC(2026, 10, 2),
+  machine: 'Máy chính',
+  others: 0,
+})
 const province: ProvinceCommunes = {
   name: 'Tỉnh Cao Bằng',
   address: '10.0.0.1',
@@ -24,7 +33,9 @@ it('certifies who waits by one passphrase, and invites by a printed letter', asy
   const certify = vi.fn(() => Promise.resolve({ certified: 1, answers: 0, problems: [] }))
   const invite = vi.fn(() => Promise.resolve({ communes: ['Xã Yên Thổ'] }))
   const letters = vi.fn(() => Promise.resolve({ html: '<p>thư</p>' }))
-  await draw(<CommunesPage />, { api: fakeApi({ province: () => Promise.resolve(province), certify, invite, letters }) })
+  await draw(<CommunesPage />, {
+    api: fakeApi({ province: () => Promise.resolve(province), certify, invite, letters }),
+  })
   await userEvent.type(await screen.findByLabelText('Câu mật khẩu của khóa tỉnh'), 'một câu dài{Enter}')
   expect(await screen.findByText('Đã chứng nhận 1 văn phòng.')).toBeDefined()
   expect(certify).toHaveBeenCalledExactlyOnceWith({ passphrase: 'một câu dài' })
@@ -38,8 +49,18 @@ it('certifies who waits by one passphrase, and invites by a printed letter', asy
 
 it('names the province that has answered, and enters only when somebody agrees', async () => {
   const asks = { vi: 'Vào Tỉnh Cao Bằng? Hồ sơ của văn phòng này sẽ được gửi tới đó.', en: '' }
-  const offered: Joining = { province: '', can: true, since_ms: 1, why: asks, offer: 'Tỉnh Cao Bằng', on_stick: '', clock: null }
-  const enterProvince = vi.fn(() => Promise.resolve({ ...offered, since_ms: null, offer: '', province: 'Tỉnh Cao Bằng' }))
+  const offered: Joining = {
+    province: '',
+    can: true,
+    since_ms: 1,
+    why: asks,
+    offer: 'Tỉnh Cao Bằng',
+    on_stick: '',
+    clock: null,
+  }
+  const enterProvince = vi.fn(() =>
+    Promise.resolve({ ...offered, since_ms: null, offer: '', province: 'Tỉnh Cao Bằng' }),
+  )
   await draw(<JoinPage />, { api: fakeApi({ joining: () => Promise.resolve(offered), enterProvince }) })
   expect(await screen.findByText(asks.vi)).toBeDefined()
   await userEvent.click(screen.getByRole('button', { name: 'Vào Tỉnh Cao Bằng' }))
@@ -48,7 +69,10 @@ it('names the province that has answered, and enters only when somebody agrees',
 
 it('joins by the code, and shows why the province refuses', async () => {
   const none: Joining = { province: '', can: true, since_ms: null, why: null, offer: '', on_stick: '', clock: null }
-  const answers = [() => Promise.reject(new Problem('forbidden', 403, 'Thư mời này là của Xã Lý Bôn.')), () => Promise.resolve({ ...none, province: 'Tỉnh Cao Bằng' })]
+  const answers = [
+    () => Promise.reject(new Problem('forbidden', 403, 'Thư mời này là của Xã Lý Bôn.')),
+    () => Promise.resolve({ ...none, province: 'Tỉnh Cao Bằng' }),
+  ]
   const join = vi.fn(() => (answers.shift() ?? (() => Promise.resolve(none)))())
   await draw(<JoinPage />, { api: fakeApi({ joining: () => Promise.resolve(none), join }) })
   await userEvent.type(await screen.findByLabelText('Mã trên thư mời'), '10.0.0.1/abcd{Enter}')

@@ -34,12 +34,29 @@ export function AsksCard({ procedure, said, set, asked, print, goOn }: Props) {
       <div className={css.grid}>
         {procedure.asks.map(({ name, label, type, required }) => {
           const typed = said[name] ?? ''
-          const error = open.includes(name) ? t('reception.notAsked') : lived.test(name) && isToCome(typed, now) ? t('reception.toCome') : undefined
+          const error = open.includes(name)
+            ? t('reception.notAsked')
+            : lived.test(name) && isToCome(typed, now)
+              ? t('reception.toCome')
+              : undefined
           const common = { name: questionInput(name), label, error, withAsterisk: required }
           return type === 'date' ? (
-            <DateInput key={name} {...common} moment={false} typed={typed} onType={(text) => set({ ...said, [name]: text })} />
+            <DateInput
+              key={name}
+              {...common}
+              moment={false}
+              typed={typed}
+              onType={(text) => set({ ...said, [name]: text })}
+            />
           ) : (
-            <TextInput key={name} {...common} autoComplete="off" inputMode={type === 'number' ? 'numeric' : 'text'} value={typed} onChange={(e) => set({ ...said, [name]: e.currentTarget.value })} />
+            <TextInput
+              key={name}
+              {...common}
+              autoComplete="off"
+              inputMode={type === 'number' ? 'numeric' : 'text'}
+              value={typed}
+              onChange={(e) => set({ ...said, [name]: e.currentTarget.value })}
+            />
           )
         })}
       </div>

@@ -11,7 +11,12 @@ import { feeText } from './fees'
 import css from './reception.module.css'
 import type { Draft } from './state'
 
-type Props = { procedure: Procedure | undefined; draft: Draft; set: (change: Partial<Draft>) => void; due: DueAnswer | undefined }
+type Props = {
+  procedure: Procedure | undefined
+  draft: Draft
+  set: (change: Partial<Draft>) => void
+  due: DueAnswer | undefined
+}
 
 export function DueCard({ procedure, draft, set, due }: Props) {
   const { t, language } = useWords()
@@ -30,7 +35,9 @@ export function DueCard({ procedure, draft, set, due }: Props) {
     <Card title={t('reception.due')} aside={aside}>
       {draft.due === '' && (
         <p className={css.big} data-due={at ?? ''}>
-          {at === null ? t('reception.noTerm') : t('reception.before', { at: now === null ? showMoment(at) : whenText(at, now, t) })}
+          {at === null
+            ? t('reception.noTerm')
+            : t('reception.before', { at: now === null ? showMoment(at) : whenText(at, now, t) })}
         </p>
       )}
       {due?.provisional === true && <p className={css.small}>{t('reception.provisional')}</p>}
@@ -45,7 +52,10 @@ export function DueCard({ procedure, draft, set, due }: Props) {
         <Select
           size="xs"
           aria-label={t('reception.term')}
-          data={[{ value: '', label: t('reception.usualTerm') }, ...terms.map((term, i) => ({ value: String(i), label: term.when }))]}
+          data={[
+            { value: '', label: t('reception.usualTerm') },
+            ...terms.map((term, i) => ({ value: String(i), label: term.when })),
+          ]}
           value={draft.term === null ? '' : String(draft.term)}
           allowDeselect={false}
           onChange={(value) => set({ term: value === null || value === '' ? null : Number(value) })}
@@ -54,7 +64,13 @@ export function DueCard({ procedure, draft, set, due }: Props) {
       {(procedure?.fees ?? []).length > 0 && <p className={css.small}>{feeText(procedure, t)}</p>}
       {own || (at === null && draft.what !== '') ? (
         <div className={css.grid}>
-          <DateInput label={t('reception.received')} moment placeholder={t('reception.now')} typed={draft.received} onType={(received) => set({ received })} />
+          <DateInput
+            label={t('reception.received')}
+            moment
+            placeholder={t('reception.now')}
+            typed={draft.received}
+            onType={(received) => set({ received })}
+          />
           <DateInput label={t('reception.due')} moment typed={draft.due} onType={(text) => set({ due: text })} />
         </div>
       ) : (

@@ -20,12 +20,18 @@ export function PersonCard({ person, set, wrong }: Props) {
   const change = (part: Partial<PersonDraft>) => set({ ...person, ...part })
   const known = (found: Person) => set(knownPerson(found))
   const common = {
-    find: (text: string, signal: AbortSignal) => (text.length < 2 || text.includes('|') ? Promise.resolve([]) : api.people(text, signal)),
+    find: (text: string, signal: AbortSignal) =>
+      text.length < 2 || text.includes('|') ? Promise.resolve([]) : api.people(text, signal),
     scope: 'people',
     keyOf: (found: Person) => `${found.name}|${found.number}|${found.phone}|${found.address}`,
     show: (found: Person) => (
       <>
-        {found.name} <small>{[found.born === '' ? '' : showDate(found.born), found.address, found.phone, found.number].filter((part) => part !== '').join(' · ')}</small>
+        {found.name}{' '}
+        <small>
+          {[found.born === '' ? '' : showDate(found.born), found.address, found.phone, found.number]
+            .filter((part) => part !== '')
+            .join(' · ')}
+        </small>
       </>
     ),
     onPick: known,
@@ -55,12 +61,37 @@ export function PersonCard({ person, set, wrong }: Props) {
             error={wrong ? t('form.required') : undefined}
           />
         </div>
-        <TextInput label={t('reception.number')} name="person-number" inputMode="numeric" autoComplete="off" value={person.number} onChange={(e) => set(readCard(e.currentTarget.value) ?? { ...person, number: e.currentTarget.value })} />
-        <Finder<Person> {...common} label={t('reception.phone')} name="person-phone" text={person.phone} onText={(phone) => change({ phone })} />
+        <TextInput
+          label={t('reception.number')}
+          name="person-number"
+          inputMode="numeric"
+          autoComplete="off"
+          value={person.number}
+          onChange={(e) => set(readCard(e.currentTarget.value) ?? { ...person, number: e.currentTarget.value })}
+        />
+        <Finder<Person>
+          {...common}
+          label={t('reception.phone')}
+          name="person-phone"
+          text={person.phone}
+          onText={(phone) => change({ phone })}
+        />
         <div className={css.wide}>
-          <TextInput label={t('reception.address')} name="person-address" autoComplete="off" value={person.address} onChange={(e) => change({ address: e.currentTarget.value })} />
+          <TextInput
+            label={t('reception.address')}
+            name="person-address"
+            autoComplete="off"
+            value={person.address}
+            onChange={(e) => change({ address: e.currentTarget.value })}
+          />
         </div>
-        <DateInput label={t('reception.born')} moment={false} typed={person.born} onType={(born) => change({ born })} error={isToCome(person.born, now) ? t('reception.toCome') : undefined} />
+        <DateInput
+          label={t('reception.born')}
+          moment={false}
+          typed={person.born}
+          onType={(born) => change({ born })}
+          error={isToCome(person.born, now) ? t('reception.toCome') : undefined}
+        />
       </div>
     </Card>
   )

@@ -8,12 +8,24 @@ import { Finder } from '../ui/Finder'
 
 export type Choice = ProcedureFound | { code: ''; name: string }
 
-type Props = { id?: string; label: string; text: string; onText: (text: string) => void; onPick: (choice: Choice) => void; error?: ReactNode; description?: ReactNode; autoFocus?: boolean }
+type Props = {
+  id?: string
+  label: string
+  text: string
+  onText: (text: string) => void
+  onPick: (choice: Choice) => void
+  error?: ReactNode
+  description?: ReactNode
+  autoFocus?: boolean
+}
 
 export function ProcedureFinder(props: Props) {
   const { t } = useWords()
   const api = useApi()
-  const find = async (text: string, signal: AbortSignal): Promise<Choice[]> => [...(await api.procedures(text, signal)), { code: '', name: text }]
+  const find = async (text: string, signal: AbortSignal): Promise<Choice[]> => [
+    ...(await api.procedures(text, signal)),
+    { code: '', name: text },
+  ]
   return (
     <Finder<Choice>
       {...props}
@@ -29,7 +41,9 @@ export function ProcedureFinder(props: Props) {
         ) : (
           <>
             {choice.name} <small>{`${choice.code} · ${'field' in choice ? choice.field : ''}`}</small>
-            {'field' in choice && (index === 0 || choice.suggested !== undefined) && <ProcedureFacts code={choice.code} suggested={choice.suggested} />}
+            {'field' in choice && (index === 0 || choice.suggested !== undefined) && (
+              <ProcedureFacts code={choice.code} suggested={choice.suggested} />
+            )}
           </>
         )
       }

@@ -37,7 +37,11 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
     const search = new URLSearchParams(location.search)
     return { procedure: search.get('procedure') ?? '', of: search.get('of') ?? '' }
   })
-  const kept = useKeptDraft<Draft>(['reception', collection.id, asked.procedure, asked.of.replace('/', '.')].filter((part) => part !== '').join('.'), emptyDraft, isTyped)
+  const kept = useKeptDraft<Draft>(
+    ['reception', collection.id, asked.procedure, asked.of.replace('/', '.')].filter((part) => part !== '').join('.'),
+    emptyDraft,
+    isTyped,
+  )
   const title = t('reception.title')
   if (kept.draft === null)
     return (
@@ -46,41 +50,75 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
         <Reading />
       </div>
     )
-  return <Reception collection={collection} draft={kept.draft} set={kept.set} kept={kept.kept} drop={kept.drop} openWhole={openWhole} begunWith={asked} />
+  return (
+    <Reception
+      collection={collection}
+      draft={kept.draft}
+      set={kept.set}
+      kept={kept.kept}
+      drop={kept.drop}
+      openWhole={openWhole}
+      begunWith={asked}
+    />
+  )
 }
 
-type Props = PageProps & { begunWith: { procedure: string; of: string }; draft: Draft; set: (change: Partial<Draft>) => void; kept: boolean; drop: () => void }
+type Props = PageProps & {
+  begunWith: { procedure: string; of: string }
+  draft: Draft
+  set: (change: Partial<Draft>) => void
+  kept: boolean
+  drop: () => void
+}
 
 function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }: Props) {
   const { t } = useWords()
   const api = useApi()
   const now = useNow()
-  const procedure = useQuery({ queryKey: ['procedure', draft.code], queryFn: () => api.procedure(draft.code), enabled: draft.code !== '', staleTime: Infinity }).data
+  const procedure = useQuery({
+    queryKey: ['procedure', draft.code],
+    queryFn: () => api.procedure(draft.code),
+    enabled: draft.code !== '',
+    staleTime: Infinity,
+  }).data
   const due = useDue(draft, now)
   const saving = useSaveReception(collection, drop)
   const form = useRef<HTMLFormElement>(null)
-  const [asked, setAsked] = useState<{ slips: Slip[]; questions: string[]; print: boolean }>({ slips: [], questions: [], print: true })
+  const [asked, setAsked] = useState<{ slips: Slip[]; questions: string[]; print: boolean }>({
+    slips: [],
+    questions: [],
+    print: true,
+  })
   const [lacking, setLacking] = useState(false)
   const submit = (print: boolean) => {
     if (saving.isPending || now === null) return
     if (draft.what === '' || draft.person.name.trim() === '') {
       setLacking(true)
-      return form.current?.querySelector<HTMLElement>(draft.what === '' ? '[name="procedure"]' : '[name="person-name"]')?.focus()
+      return form.current
+        ?.querySelector<HTMLElement>(draft.what === '' ? '[name="procedure"]' : '[name="person-name"]')
+        ?.focus()
     }
     const odd = slipsOf(draft.person, draft.received === '' ? null : momentOf(draft.received, now), now)
     const open = openQuestions(procedure, draft.said)
     const unseen = open.find((name) => !asked.questions.includes(name))
     if (unseen !== undefined || odd.some((slip) => !asked.slips.includes(slip))) {
       setAsked({ slips: odd, questions: open, print })
-      return unseen === undefined ? undefined : form.current?.querySelector<HTMLElement>(`[name="${questionInput(unseen)}"]`)?.focus()
+      return unseen === undefined
+        ? undefined
+        : form.current?.querySelector<HTMLElement>(`[name="${questionInput(unseen)}"]`)?.focus()
     }
     saving.mutate({ draft, now, print })
   }
   useSaveKeys(() => submit(true))
-  const toStart = () => requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[name="procedure"]')?.focus())
-  const toPerson = () => requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[name="person-name"]')?.focus())
+  const toStart = () =>
+    requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[name="procedure"]')?.focus())
+  const toPerson = () =>
+    requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[name="person-name"]')?.focus())
   const fromPaper = ({ procedure: code, what = '', ...person }: FromPaper) => {
-    set({ person: { ...draft.person, ...person }, ...(code === undefined || code === draft.code ? {} : { ...chosen, asked: what, code, what }) })
+    set({
+      person: { ...draft.person, ...person },
+      ...(code === undefined || code === draft.code ? {} : { ...chosen, asked: what, code, what }),
+    })
     if (code === undefined && draft.what === '') toStart()
     else toPerson()
   }
@@ -96,10 +134,14 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
         <p className={css.kept}>
           {kept && <b>{t('reception.kept')}</b>} {t('reception.keys')}{' '}
           {isTyped(draft) && (
-            <button type="button" className={css.why} onClick={() => {
+            <button
+              type="button"
+              className={css.why}
+              onClick={() => {
                 set(emptyDraft)
                 toStart()
-              }}>
+              }}
+            >
               {t('reception.clear')}
             </button>
           )}
@@ -129,7 +171,11 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
         }}
       >
         <div className={css.column}>
-          <PaperReader wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']} has={(part) => (part === 'procedure' ? draft.what : draft.person[part])} onAccept={fromPaper} />
+          <PaperReader
+            wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
+            has={(part) => (part === 'procedure' ? draft.what : draft.person[part])}
+            onAccept={fromPaper}
+          />
           <ProcedureFinder
             label={t('reception.what')}
             text={draft.asked}
@@ -141,9 +187,22 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
             error={lacking && draft.what === '' ? t('reception.whatNeeded') : undefined}
             autoFocus
           />
-          <PersonCard person={draft.person} set={(person) => set({ person })} wrong={lacking && draft.person.name.trim() === ''} />
+          <PersonCard
+            person={draft.person}
+            set={(person) => set({ person })}
+            wrong={lacking && draft.person.name.trim() === ''}
+          />
           <Similar collection={collection} draft={draft} />
-          {procedure !== undefined && procedure.asks.length > 0 && <AsksCard procedure={procedure} said={draft.said} set={(said) => set({ said })} asked={asked.questions} print={asked.print} goOn={() => submit(asked.print)} />}
+          {procedure !== undefined && procedure.asks.length > 0 && (
+            <AsksCard
+              procedure={procedure}
+              said={draft.said}
+              set={(said) => set({ said })}
+              asked={asked.questions}
+              print={asked.print}
+              goOn={() => submit(asked.print)}
+            />
+          )}
         </div>
         <div className={css.column}>
           {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
@@ -157,7 +216,11 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
                 {t('reception.saveOnly')}
               </Button>
             </div>
-            <button type="button" className={css.again} onClick={() => openWhole(toValues(collection, draft, procedure, due, now ?? 0))}>
+            <button
+              type="button"
+              className={css.again}
+              onClick={() => openWhole(toValues(collection, draft, procedure, due, now ?? 0))}
+            >
               {t('reception.whole')}
             </button>
           </Card>
@@ -172,7 +235,12 @@ const chosen = { variant: 0, missing: [], said: {}, term: null }
 
 function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: () => void) {
   const api = useApi()
-  const found = useQuery({ queryKey: ['procedure', asked], queryFn: () => api.procedure(asked), enabled: asked !== '', staleTime: Infinity }).data
+  const found = useQuery({
+    queryKey: ['procedure', asked],
+    queryFn: () => api.procedure(asked),
+    enabled: asked !== '',
+    staleTime: Infinity,
+  }).data
   const begun = useRef(false)
   useEffect(() => {
     if (found === undefined || begun.current) return
@@ -186,7 +254,11 @@ function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: (
 function useAskedBy(of: string, draft: Draft, set: Props['set']) {
   const api = useApi()
   const [collection = '', id = ''] = of.split('/')
-  const found = useQuery({ queryKey: ['records', 'person', collection, id], queryFn: () => api.personOf(collection, id), enabled: id !== '' }).data
+  const found = useQuery({
+    queryKey: ['records', 'person', collection, id],
+    queryFn: () => api.personOf(collection, id),
+    enabled: id !== '',
+  }).data
   const begun = useRef(false)
   useEffect(() => {
     if (found === undefined || begun.current) return
@@ -196,16 +268,22 @@ function useAskedBy(of: string, draft: Draft, set: Props['set']) {
 }
 
 /** Of what the due date is asked. */
-const askOf = ({ code, term }: Draft, received: number) => ({ procedure: code, received_ms: received, ...(term === null ? {} : { term }) })
+const askOf = ({ code, term }: Draft, received: number) => ({
+  procedure: code,
+  received_ms: received,
+  ...(term === null ? {} : { term }),
+})
 
 function useDue(draft: Draft, now: number | null): DueAnswer | undefined {
   const api = useApi()
-  const received = now === null ? null : draft.received === '' ? Math.floor(now / 60_000) * 60_000 : momentOf(draft.received, now)
+  const received =
+    now === null ? null : draft.received === '' ? Math.floor(now / 60_000) * 60_000 : momentOf(draft.received, now)
   return useQuery({
     queryKey: ['due', draft.code, draft.term, received],
     queryFn: () => api.due(askOf(draft, received ?? 0)),
     enabled: draft.code !== '' && received !== null,
-    placeholderData: (last, query) => (query?.queryKey[1] === draft.code && query.queryKey[2] === draft.term ? last : undefined), // of the minute before
+    placeholderData: (last, query) =>
+      query?.queryKey[1] === draft.code && query.queryKey[2] === draft.term ? last : undefined, // of the minute before
   }).data
 }
 
@@ -217,7 +295,15 @@ function useSaveReception(collection: Collection, drop: () => void) {
   return useMutation({
     mutationFn: async ({ draft, now, print }: { draft: Draft; now: number; print: boolean }) => {
       // Asked for here, since who types fast saves before the page has them.
-      const [procedure, due] = draft.code === '' ? [] : await Promise.all([api.procedure(draft.code), momentOf(draft.due, now) === null ? api.due(askOf(draft, momentOf(draft.received, now) ?? now)) : undefined])
+      const [procedure, due] =
+        draft.code === ''
+          ? []
+          : await Promise.all([
+              api.procedure(draft.code),
+              momentOf(draft.due, now) === null
+                ? api.due(askOf(draft, momentOf(draft.received, now) ?? now))
+                : undefined,
+            ])
       const saved = await api.create(collection.id, toValues(collection, draft, procedure, due, now))
       // It is saved: a printer that fails takes nothing back.
       const slip = print ? await api.printSlip(collection.id, saved.id, 'receipt').catch(() => null) : null
@@ -226,7 +312,10 @@ function useSaveReception(collection: Collection, drop: () => void) {
     onSuccess: ({ saved, print, slip }) => {
       drop()
       accept(saved)
-      notice(t('reception.saved', { code: String(saved.values[collection.code ?? ''] ?? '') }), print && slip === null ? t('reception.notPrinted') : undefined)
+      notice(
+        t('reception.saved', { code: String(saved.values[collection.code ?? ''] ?? '') }),
+        print && slip === null ? t('reception.notPrinted') : undefined,
+      )
       if (slip !== null) printHtml(slip.html)
       navigate(paths.record(collection.id, saved.id), { replace: true, unguarded: true })
     },
@@ -250,7 +339,9 @@ function Similar({ collection, draft }: { collection: Collection; draft: Draft }
       <ul className={css.odd}>
         {found.map((record) => (
           <li key={record.id}>
-            <Link to={paths.record(collection.id, record.id)}>{`${String(record.values[collection.code ?? ''] ?? record.title)}, ${showMoment(record.created_ms)}`}</Link>
+            <Link
+              to={paths.record(collection.id, record.id)}
+            >{`${String(record.values[collection.code ?? ''] ?? record.title)}, ${showMoment(record.created_ms)}`}</Link>
           </li>
         ))}
       </ul>

@@ -27,4 +27,6 @@ it.each([
   [{}, now + 365 * 86_400_000, ['future']],
   [{}, now - 365 * 86_400_000, ['old']],
   [{}, null, []],
-])('points out slips of the finger: %j', (person, received, slips) => expect(slipsOf({ ...nobody, ...person }, received, now)).toEqual(slips))
+])('points out slips of the finger: %j', (person, received, slips) =>
+  expect(slipsOf({ ...nobody, ...person }, received, now)).toEqual(slips),
+)

@@ -9,17 +9,59 @@ import { ReceptionPage } from './ReceptionPage'
 const dossiers: Collection = {
   ...boats,
   id: 'dossiers',
-  fields: ['MaTTHC', 'TenTTHC', 'NgayTiepNhan', 'NgayHenTra', 'GiayToDaNhan', 'GiayToConThieu', 'NoiDungKhai', 'Ai'].map((name) => field(name, 'text')),
+  fields: [
+    'MaTTHC',
+    'TenTTHC',
+    'NgayTiepNhan',
+    'NgayHenTra',
+    'GiayToDaNhan',
+    'GiayToConThieu',
+    'NoiDungKhai',
+    'Ai',
+  ].map((name) => field(name, 'text')),
   person: { name: 'Ai', number: '', phone: '', address: '', email: '', born: '' },
 }
-const births: ProcedureFound = { code: '1.1', name: 'Khai sinh', short: '', field: 'Hộ tịch', most_used: true, own: false, province: false }
-const whole: Procedure = { ...births, who: [], term: null, other_terms: [], fees: [], cases: [], asks: [], result: '', help: '', seen_with: [], sources: {}, replaced_by: null }
+const births: ProcedureFound = {
+  code: '1.1',
+  name: 'Khai sinh',
+  short: '',
+  field: 'Hộ tịch',
+  most_used: true,
+  own: false,
+  province: false,
+}
+const whole: Procedure = {
+  ...births,
+  who: [],
+  term: null,
+  other_terms: [],
+  fees: [],
+  cases: [],
+  asks: [],
+  result: '',
+  help: '',
+  seen_with: [],
+  sources: {},
+  replaced_by: null,
+}
 const dueMs = Date.UTC(2026, 10, 23, 10)
-const due: DueAnswer = { due_ms: dueMs, provisional: false, steps: [], term: null, values: { NgayHenTra: new Date(dueMs).toISOString() } }
+const due: DueAnswer = {
+  due_ms: dueMs,
+  provisional: false,
+  steps: [],
+  term: null,
+  values: { NgayHenTra: new Date(dueMs).toISOString() },
+}
 
 async function open(answer: () => Promise<DueAnswer>, asked = whole, more: Parameters<typeof fakeApi>[0] = {}) {
   const create = vi.fn((_: string, values: Values) => Promise.resolve(boat(values)))
-  const api = fakeApi({ create, due: answer, procedure: () => Promise.resolve(asked), procedures: (text) => Promise.resolve(text === 'khai sinh' ? [births] : []), ...more })
+  const api = fakeApi({
+    create,
+    due: answer,
+    procedure: () => Promise.resolve(asked),
+    procedures: (text) => Promise.resolve(text === 'khai sinh' ? [births] : []),
+    ...more,
+  })
   await draw(<ReceptionPage collection={dossiers} openWhole={() => undefined} />, { api })
   await userEvent.type(await screen.findByLabelText('Người dân cần gì?', { selector: 'input' }), 'khai sinh{Enter}')
   return create
@@ -53,7 +95,10 @@ it('waits for the due date, however fast one saves', async () => {
 
 it('asks once for what the procedure has to know, and keeps what is left for later', async () => {
   const ask = (name: string, label: string) => ({ name, label, type: 'text' as const, required: true })
-  const create = await open(() => Promise.resolve(due), { ...whole, asks: [ask('child', 'Tên trẻ'), ask('place', 'Nơi sinh')] })
+  const create = await open(() => Promise.resolve(due), {
+    ...whole,
+    asks: [ask('child', 'Tên trẻ'), ask('place', 'Nơi sinh')],
+  })
   await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
   await userEvent.keyboard('{Control>}{Enter}{/Control}')
   expect(document.activeElement).toBe(await screen.findByLabelText(/^Tên trẻ/))
@@ -66,7 +111,11 @@ it('asks once for what the procedure has to know, and keeps what is left for lat
 
 it('prints nothing where one only saves and leaves questions for later', async () => {
   const printSlip = vi.fn(() => Promise.reject(new Error('nothing is to be printed')))
-  const create = await open(() => Promise.resolve(due), { ...whole, asks: [{ name: 'child', label: 'Tên trẻ', type: 'text', required: true }] }, { printSlip })
+  const create = await open(
+    () => Promise.resolve(due),
+    { ...whole, asks: [{ name: 'child', label: 'Tên trẻ', type: 'text', required: true }] },
+    { printSlip },
+  )
   await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
   await userEvent.click(screen.getByRole('button', { name: 'Chỉ lưu' }))
   await userEvent.click(await screen.findByRole('button', { name: 'Để sau, chỉ lưu' }))

@@ -22,7 +22,18 @@ export type Draft = {
   due: string
 }
 
-export const emptyDraft: Draft = { asked: '', code: '', what: '', person: nobody, variant: 0, missing: [], said: {}, term: null, received: '', due: '' }
+export const emptyDraft: Draft = {
+  asked: '',
+  code: '',
+  what: '',
+  person: nobody,
+  variant: 0,
+  missing: [],
+  said: {},
+  term: null,
+  received: '',
+  due: '',
+}
 
 /** Whether anything was typed that would be missed. */
 export function isTyped(draft: Draft): boolean {
@@ -57,13 +68,17 @@ const later = ': để sau'
 
 /** The names of a procedure's questions that need an answer and have none. */
 export function openQuestions(procedure: Procedure | undefined, said: Draft['said']): string[] {
-  return (procedure?.asks ?? []).filter(({ name, required }) => required && (said[name] ?? '').trim() === '').map(({ name }) => name)
+  return (procedure?.asks ?? [])
+    .filter(({ name, required }) => required && (said[name] ?? '').trim() === '')
+    .map(({ name }) => name)
 }
 
 /** Which of a dossier's answers are still open: what was asked, by its place in the list. */
 export function leftForLater(answers: Value | undefined): Map<number, string> {
   const lines = Array.isArray(answers) ? answers : []
-  return new Map(lines.flatMap((line, at) => (line.endsWith(later) ? [[at, line.slice(0, -later.length)] as const] : [])))
+  return new Map(
+    lines.flatMap((line, at) => (line.endsWith(later) ? [[at, line.slice(0, -later.length)] as const] : [])),
+  )
 }
 
 /** The fields of a dossier that a reception fills in besides those that say whom it is for and until when. */
@@ -89,10 +104,18 @@ export const unlisted = 'KHAC'
 const usual: Values = { KenhThucHien: '1', LoaiDoiTuong: '0', TrangThaiHoSo: '2' }
 
 /** The record that the draft becomes. A date that an officer has typed comes before the computed one. */
-export function toValues({ person: named }: Collection, draft: Draft, procedure: Procedure | undefined, due: DueAnswer | undefined, nowMs: number): Values {
+export function toValues(
+  { person: named }: Collection,
+  draft: Draft,
+  procedure: Procedure | undefined,
+  due: DueAnswer | undefined,
+  nowMs: number,
+): Values {
   const own = momentOf(draft.due, nowMs)
   const papers = papersOf(procedure, draft.variant)
-  const shown = (procedure?.cases[draft.variant]?.papers ?? []).filter(({ kind }) => kind === 'show').map(({ name }) => name)
+  const shown = (procedure?.cases[draft.variant]?.papers ?? [])
+    .filter(({ kind }) => kind === 'show')
+    .map(({ name }) => name)
   const open = openQuestions(procedure, draft.said)
   const said = (procedure?.asks ?? []).flatMap(({ name, label }) => {
     const answer = (draft.said[name] ?? '').trim()

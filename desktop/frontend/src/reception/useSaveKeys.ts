@@ -9,7 +9,12 @@ export function useSaveKeys(save: () => void): void {
   })
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (isKeyTaken() || !(event.ctrlKey || event.metaKey) || (event.key !== 'Enter' && event.key.toLowerCase() !== 's')) return
+      if (
+        isKeyTaken() ||
+        !(event.ctrlKey || event.metaKey) ||
+        (event.key !== 'Enter' && event.key.toLowerCase() !== 's')
+      )
+        return
       event.preventDefault()
       latest.current()
     }

@@ -94,7 +94,12 @@ function Siblings({ schema, field, siblings, keep }: SiblingsProps) {
             </td>
             {keep !== null && (
               <td>
-                <Button variant="default" size="compact-xs" onClick={() => keep(sibling.value)} aria-label={t('conflict.keepNamed', { value: text(sibling.value), field: name })}>
+                <Button
+                  variant="default"
+                  size="compact-xs"
+                  onClick={() => keep(sibling.value)}
+                  aria-label={t('conflict.keepNamed', { value: text(sibling.value), field: name })}
+                >
                   {t('conflict.keep')}
                 </Button>
               </td>

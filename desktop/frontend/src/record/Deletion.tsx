@@ -27,10 +27,20 @@ export function DeleteButton({ record }: { record: Rec }) {
   const close = () => setAsking(false)
   return (
     <>
-      <Button variant="default" onClick={() => setAsking(true)} leftSection={<Icon name="trash" />} aria-keyshortcuts="Delete">
+      <Button
+        variant="default"
+        onClick={() => setAsking(true)}
+        leftSection={<Icon name="trash" />}
+        aria-keyshortcuts="Delete"
+      >
         {t('deleted.delete')}
       </Button>
-      <Modal opened={asking} onClose={close} title={t('deleted.ask')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+      <Modal
+        opened={asking}
+        onClose={close}
+        title={t('deleted.ask')}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
         <div className={dialog.words}>
           <strong>{record.title}</strong>
           <p>{t('deleted.explain')}</p>
@@ -41,7 +51,12 @@ export function DeleteButton({ record }: { record: Rec }) {
           <Button onClick={close} data-autofocus>
             {t('deleted.keep')}
           </Button>
-          <Button color="red" variant="outline" aria-disabled={existence.isPending} onClick={() => !existence.isPending && existence.mutate({ to: 'remove', of: record })}>
+          <Button
+            color="red"
+            variant="outline"
+            aria-disabled={existence.isPending}
+            onClick={() => !existence.isPending && existence.mutate({ to: 'remove', of: record })}
+          >
             {t('deleted.delete')}
           </Button>
         </div>

@@ -34,8 +34,24 @@ export function DeriveButton(props: Props) {
       <Button variant="default" size="compact-sm" onClick={() => setOpened(true)}>
         {label(link.label)}
       </Button>
-      <Modal opened={opened && !links.isPending} onClose={close} title={label(link.label)} withCloseButton={false} size="lg">
-        {group === undefined ? <ProblemNote error={links.error} /> : <DeriveForm {...props} proposed={typeIn(collection, group.proposed as Values)} typed={typed} setTyped={setTyped} close={close} />}
+      <Modal
+        opened={opened && !links.isPending}
+        onClose={close}
+        title={label(link.label)}
+        withCloseButton={false}
+        size="lg"
+      >
+        {group === undefined ? (
+          <ProblemNote error={links.error} />
+        ) : (
+          <DeriveForm
+            {...props}
+            proposed={typeIn(collection, group.proposed as Values)}
+            typed={typed}
+            setTyped={setTyped}
+            close={close}
+          />
+        )}
       </Modal>
     </>
   )
@@ -46,7 +62,15 @@ const bullet = /^(\d{1,2}[.)]|[-–•+])\s+/
 
 type FormProps = Props & { proposed: Draft; typed: Draft; setTyped: (typed: Draft) => void; close: () => void }
 
-function DeriveForm({ schema, target: { collection, name, link }, origin, proposed, typed, setTyped, close }: FormProps) {
+function DeriveForm({
+  schema,
+  target: { collection, name, link },
+  origin,
+  proposed,
+  typed,
+  setTyped,
+  close,
+}: FormProps) {
   const { t, label } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
@@ -81,10 +105,23 @@ function DeriveForm({ schema, target: { collection, name, link }, origin, propos
   const errors = { ...(save.error === null ? {} : placeErrors(collection, asProblem(save.error)).fields), ...wrong }
   const due = parseDateTime(draft[collection.due ?? ''] ?? '')
   return (
-    <form className={dialog.fields} noValidate onSubmit={submit} onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit(event)}>
+    <form
+      className={dialog.fields}
+      noValidate
+      onSubmit={submit}
+      onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit(event)}
+    >
       {link.counts && <p>{t('links.lines')}</p>}
       {fields.map((field) => (
-        <FieldInput key={field.name} collection={collection} field={field} list={listOf(schema, field)} typed={draft[field.name] ?? ''} onType={(into, text) => setTyped({ ...typed, [into]: text })} error={errors[field.name]} />
+        <FieldInput
+          key={field.name}
+          collection={collection}
+          field={field}
+          list={listOf(schema, field)}
+          typed={draft[field.name] ?? ''}
+          onType={(into, text) => setTyped({ ...typed, [into]: text })}
+          error={errors[field.name]}
+        />
       ))}
       {due !== null && now !== null && Date.parse(due) < now && <Note tone="wait" title={t('links.past')} />}
       {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}

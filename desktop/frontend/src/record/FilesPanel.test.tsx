@@ -6,8 +6,22 @@ import { boat } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { FilesPanel } from './FilesPanel'
 
-const scan: RecordFile = { hash: 'ab', name: 'giấy chứng sinh.png', size: 3_000, picture: true, here: true, at_province: false }
-const form: RecordFile = { hash: 'cd', name: 'tờ khai.pdf', size: 90_000, picture: false, here: true, at_province: true }
+const scan: RecordFile = {
+  hash: 'ab',
+  name: 'giấy chứng sinh.png',
+  size: 3_000,
+  picture: true,
+  here: true,
+  at_province: false,
+}
+const form: RecordFile = {
+  hash: 'cd',
+  name: 'tờ khai.pdf',
+  size: 90_000,
+  picture: false,
+  here: true,
+  at_province: true,
+}
 
 beforeEach(() => {
   URL.createObjectURL = vi.fn(() => 'blob:x')
@@ -16,7 +30,9 @@ beforeEach(() => {
 
 it('shows pictures, and of each file whether the province has it', async () => {
   const fileContent = vi.fn(() => Promise.resolve(new Blob(['x'], { type: 'image/png' })))
-  await draw(<FilesPanel record={boat({}, { files: [scan, form] })} readOnly={false} />, { api: fakeApi({ fileContent }) })
+  await draw(<FilesPanel record={boat({}, { files: [scan, form] })} readOnly={false} />, {
+    api: fakeApi({ fileContent }),
+  })
   expect((await screen.findByRole('img', { name: scan.name })).closest('li')?.textContent).toContain('chưa tới tỉnh')
   expect(screen.getByText('tờ khai.pdf').closest('li')?.textContent).toContain('tỉnh đã có')
   expect(fileContent.mock.calls).toEqual([['boats', 'b1', 'ab']])
@@ -30,12 +46,19 @@ it('takes what is dropped anywhere, one after the other, and refuses what is too
   Object.defineProperty(large, 'size', { value: 50 * 1024 * 1024 + 1 })
   fireEvent.drop(document.body, { dataTransfer: { types: ['Files'], files: [...small, large] } })
   expect(await screen.findByText(/phim.mp4 lớn quá 50 MB/)).toBeDefined()
-  await waitFor(() => expect(attachFile.mock.calls).toEqual([['boats', 'b1', small[0]], ['boats', 'b1', small[1]]]))
+  await waitFor(() =>
+    expect(attachFile.mock.calls).toEqual([
+      ['boats', 'b1', small[0]],
+      ['boats', 'b1', small[1]],
+    ]),
+  )
 })
 
 it('takes a file off, and shows none where a register keeps none', async () => {
   const detachFile = vi.fn(() => Promise.resolve(boat()))
-  const { unmount } = await draw(<FilesPanel record={boat({}, { files: [form] })} readOnly={false} />, { api: fakeApi({ detachFile }) })
+  const { unmount } = await draw(<FilesPanel record={boat({}, { files: [form] })} readOnly={false} />, {
+    api: fakeApi({ detachFile }),
+  })
   await userEvent.click(await screen.findByRole('button', { name: /tờ khai.pdf/ }))
   await userEvent.click(await screen.findByRole('button', { name: 'Gỡ khỏi hồ sơ' }))
   expect(detachFile).toHaveBeenCalledWith('boats', 'b1', 'cd')

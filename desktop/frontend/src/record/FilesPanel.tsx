@@ -25,7 +25,12 @@ export function FilesPanel({ record, readOnly }: { record: Rec; readOnly: boolea
   if (files === undefined || (readOnly && files.length === 0)) return null
   const opened = files.find(({ hash }) => hash === open)
   return (
-    <section className={page.section} aria-label={t('files.title')} data-files={files.length} data-over={over || undefined}>
+    <section
+      className={page.section}
+      aria-label={t('files.title')}
+      data-files={files.length}
+      data-over={over || undefined}
+    >
       <div className={css.head}>
         <h2>{t('files.title')}</h2>
         {!readOnly && (
@@ -75,8 +80,16 @@ export function FilesPanel({ record, readOnly }: { record: Rec; readOnly: boolea
           </li>
         ))}
       </ul>
-      <Modal opened={opened !== undefined} onClose={() => setOpen(null)} size="xl" title={opened?.name} closeButtonProps={{ 'aria-label': t('app.close') }}>
-        {opened !== undefined && <Opened record={record} file={opened} readOnly={readOnly} close={() => setOpen(null)} />}
+      <Modal
+        opened={opened !== undefined}
+        onClose={() => setOpen(null)}
+        size="xl"
+        title={opened?.name}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
+        {opened !== undefined && (
+          <Opened record={record} file={opened} readOnly={readOnly} close={() => setOpen(null)} />
+        )}
       </Modal>
     </section>
   )
@@ -108,7 +121,17 @@ function Shown({ blob, name }: { blob: Blob; name: string }) {
   return <img src={url} alt={name} />
 }
 
-function Opened({ record, file, readOnly, close }: { record: Rec; file: RecordFile; readOnly: boolean; close: () => void }) {
+function Opened({
+  record,
+  file,
+  readOnly,
+  close,
+}: {
+  record: Rec
+  file: RecordFile
+  readOnly: boolean
+  close: () => void
+}) {
   const { t, language } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
@@ -128,11 +151,14 @@ function Opened({ record, file, readOnly, close }: { record: Rec; file: RecordFi
   })
   return (
     <div className={css.opened}>
-      {(content.isError || download.isError) && <ProblemNote error={content.error ?? download.error} title={t('files.unread')} />}
+      {(content.isError || download.isError) && (
+        <ProblemNote error={content.error ?? download.error} title={t('files.unread')} />
+      )}
       {remove.isError && <ProblemNote error={remove.error} title={t('problem.notSaved')} />}
       {file.picture && content.data !== undefined && <Shown blob={content.data} name={file.name} />}
       <p className={css.none}>
-        {showBytes(file.size, language)} · {t(file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming')}
+        {showBytes(file.size, language)} ·{' '}
+        {t(file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming')}
       </p>
       <div className={dialog.buttons}>
         <Button disabled={!file.here} onClick={() => download.mutate()}>

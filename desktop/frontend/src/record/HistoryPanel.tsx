@@ -38,7 +38,14 @@ export function HistoryPanel({ schema, collection, record }: CollectionProps & {
   })
   return (
     <section className={page.section} aria-label={t('history.title')} data-history={open}>
-      <button ref={button} type="button" className={css.toggle} aria-expanded={open} aria-keyshortcuts="h" onClick={toggle}>
+      <button
+        ref={button}
+        type="button"
+        className={css.toggle}
+        aria-expanded={open}
+        aria-keyshortcuts="h"
+        onClick={toggle}
+      >
         <Icon name={open ? 'down' : 'right'} /> {t('history.title')} <kbd>h</kbd>
       </button>
       {open && <Saves schema={schema} collection={collection} record={record} />}
@@ -63,9 +70,7 @@ function Saves({ schema, collection, record }: CollectionProps & { record: Rec }
   }
   return (
     <div ref={panel} className={css.panel}>
-      <p className={css.total}>
-        {t('history.total', { total: showCount(total, language) })}
-      </p>
+      <p className={css.total}>{t('history.total', { total: showCount(total, language) })}</p>
       <ol className={css.saves}>
         {saves.map((save) => (
           <SaveItem key={save.id} schema={schema} collection={collection} save={save} />
@@ -74,7 +79,14 @@ function Saves({ schema, collection, record }: CollectionProps & { record: Rec }
       {damaged > 0 && <Note tone="bad">{t('history.damaged', { count: damaged })}</Note>}
       {older && next === null && <Note tone="plain">{t('history.older')}</Note>}
       {(next !== null || cursors.length > 0) && (
-        <Pager from={cursors.length * pageSize} count={saves.length} total={total} back={cursors.length === 0 ? null : cursors.slice(0, -1)} forth={next === null ? null : [...cursors, next]} turn={turn} />
+        <Pager
+          from={cursors.length * pageSize}
+          count={saves.length}
+          total={total}
+          back={cursors.length === 0 ? null : cursors.slice(0, -1)}
+          forth={next === null ? null : [...cursors, next]}
+          turn={turn}
+        />
       )}
     </div>
   )
@@ -153,11 +165,22 @@ function WroteItem({ schema, collection, wrote }: CollectionProps & { wrote: Wro
     <li data-wrote={wrote.field}>
       <span className={css.field}>{field === undefined ? t('history.otherField') : label(field.label)}</span>
       <span className={css.value}>
-        {wrote.what === 'removed' ? <del>{text}</del> : wrote.what === 'added' ? `+ ${text ?? ''}` : (text ?? t('conflict.emptyValue'))} <Marks wrote={wrote} waits={field?.review === true} />
+        {wrote.what === 'removed' ? (
+          <del>{text}</del>
+        ) : wrote.what === 'added' ? (
+          `+ ${text ?? ''}`
+        ) : (
+          (text ?? t('conflict.emptyValue'))
+        )}{' '}
+        <Marks wrote={wrote} waits={field?.review === true} />
       </span>
       <span className={css.before}>
         {wrote.replaced.map((past, i) => (
-          <Before key={i} past={past} text={saidText(schema, collection, past, language, t) ?? t('conflict.emptyValue')} />
+          <Before
+            key={i}
+            past={past}
+            text={saidText(schema, collection, past, language, t) ?? t('conflict.emptyValue')}
+          />
         ))}
         {wrote.lost > 0 && <span>{t('history.lost', { count: wrote.lost })}</span>}
       </span>

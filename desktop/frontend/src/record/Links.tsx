@@ -14,7 +14,11 @@ import page from './record.module.css'
 export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> }) {
   const { t, label } = useWords()
   const targets = linksTo(schema, collection.id)
-  const { data, error } = useLinks(collection.id, record.id, targets.length > 0 || collection.fields.some(({ link }) => link !== undefined))
+  const { data, error } = useLinks(
+    collection.id,
+    record.id,
+    targets.length > 0 || collection.fields.some(({ link }) => link !== undefined),
+  )
   if (data === undefined) return error && <ProblemNote error={error} />
   return (
     <>
@@ -29,7 +33,9 @@ export function Links({ schema, collection, record }: CollectionProps & { record
           <ul className={css.rows}>
             {data.groups
               .find((group) => group.collection === target.collection.id && group.field === target.name)
-              ?.children.map((child) => <Child key={child.record.id} schema={schema} {...child} />)}
+              ?.children.map((child) => (
+                <Child key={child.record.id} schema={schema} {...child} />
+              ))}
           </ul>
         </section>
       ))}
@@ -46,7 +52,13 @@ function Origins({ origins }: Pick<Linked, 'origins'>) {
         {origins.map(({ label: how, record }, i) => (
           <li key={i}>
             <small>{label(how)}</small>
-            {record === null ? t('links.gone') : <Link to={paths.record(record.collection, record.id)}>{[record.code, record.who, record.about].filter(Boolean).join(' · ')}</Link>}
+            {record === null ? (
+              t('links.gone')
+            ) : (
+              <Link to={paths.record(record.collection, record.id)}>
+                {[record.code, record.who, record.about].filter(Boolean).join(' · ')}
+              </Link>
+            )}
           </li>
         ))}
       </ol>
@@ -63,10 +75,18 @@ function Child({ schema, record, ordinal, progress }: LinkGroup['children'][numb
     <li>
       <small>{ordinal > 0 ? `${ordinal}.` : record.code}</small>
       <Link to={paths.record(record.collection, record.id)}>{record.about}</Link>
-      {status !== null && <small>{[record.holder ?? record.department, label(status)].filter(Boolean).join(' · ')}</small>}
+      {status !== null && (
+        <small>{[record.holder ?? record.department, label(status)].filter(Boolean).join(' · ')}</small>
+      )}
       {due !== null && <Chip tone={due.late ? 'bad' : due.done ? 'ok' : 'plain'}>{label(due)}</Chip>}
-      {progress === undefined && targets.length > 0 ? <Chip tone="wait">{t('links.unassigned')}</Chip> : <ProgressChip progress={progress} />}
-      {targets.map((target, i) => <DeriveButton key={i} schema={schema} target={target} origin={record.id} />)}
+      {progress === undefined && targets.length > 0 ? (
+        <Chip tone="wait">{t('links.unassigned')}</Chip>
+      ) : (
+        <ProgressChip progress={progress} />
+      )}
+      {targets.map((target, i) => (
+        <DeriveButton key={i} schema={schema} target={target} origin={record.id} />
+      ))}
     </li>
   )
 }

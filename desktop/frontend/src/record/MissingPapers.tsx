@@ -13,7 +13,15 @@ import css from './record.module.css'
 /** Null while it isn't known, and of what is in no list. */
 export function useProcedure(code: string): Procedure | null {
   const api = useApi()
-  return useQuery({ queryKey: ['procedure', code], queryFn: () => api.procedure(code), enabled: code !== '' && code !== unlisted, staleTime: Infinity, retry: false }).data ?? null
+  return (
+    useQuery({
+      queryKey: ['procedure', code],
+      queryFn: () => api.procedure(code),
+      enabled: code !== '' && code !== unlisted,
+      staleTime: Infinity,
+      retry: false,
+    }).data ?? null
+  )
 }
 
 /** The case whose papers were handed in, as far as one can tell; else the usual one. */
@@ -36,13 +44,23 @@ export function MissingPapers({ field, code, held, typed, onType, error }: Props
   const { t, label } = useWords()
   const procedure = useProcedure(code)
   const [chosen, setChosen] = useState<{ code: string; variant: number } | null>(null)
-  const variant = procedure === null ? 0 : chosen?.code === code ? chosen.variant : likelyCase(procedure, [...held, ...splitLines(typed)])
+  const variant =
+    procedure === null
+      ? 0
+      : chosen?.code === code
+        ? chosen.variant
+        : likelyCase(procedure, [...held, ...splitLines(typed)])
   const names = papersOf(procedure ?? undefined, variant)
   const lines = typed.split('\n')
   const missing = names.filter((name) => lines.includes(name))
   const others = lines.filter((line) => !names.includes(line)).join('\n')
-  const say = (ticked: string[], rest: string) => onType(field.name, [...ticked, ...(rest === '' ? [] : [rest])].join('\n'))
-  const toggle = (name: string) => say(names.filter((other) => (other === name ? !missing.includes(name) : missing.includes(other))), others)
+  const say = (ticked: string[], rest: string) =>
+    onType(field.name, [...ticked, ...(rest === '' ? [] : [rest])].join('\n'))
+  const toggle = (name: string) =>
+    say(
+      names.filter((other) => (other === name ? !missing.includes(name) : missing.includes(other))),
+      others,
+    )
   return (
     <div className={css.papers} role="group" aria-label={label(field.label)} data-papers={names.length}>
       {names.length > 0 && <b>{label(field.label)}</b>}
@@ -50,14 +68,24 @@ export function MissingPapers({ field, code, held, typed, onType, error }: Props
         <Select
           size="xs"
           aria-label={t('reception.case')}
-          data={procedure.cases.map((one, i) => ({ value: String(i), label: one.name === '' ? t('reception.usualCase') : one.name }))}
+          data={procedure.cases.map((one, i) => ({
+            value: String(i),
+            label: one.name === '' ? t('reception.usualCase') : one.name,
+          }))}
           value={String(variant)}
           allowDeselect={false}
           onChange={(value) => setChosen({ code, variant: Number(value ?? 0) })}
         />
       )}
       {names.map((name, i) => (
-        <Checkbox key={name} data-autofocus={i === 0 || undefined} label={name} description={held.includes(name) ? t('reception.held') : undefined} checked={missing.includes(name)} onChange={() => toggle(name)} />
+        <Checkbox
+          key={name}
+          data-autofocus={i === 0 || undefined}
+          label={name}
+          description={held.includes(name) ? t('reception.held') : undefined}
+          checked={missing.includes(name)}
+          onChange={() => toggle(name)}
+        />
       ))}
       <Textarea
         id={inputId(field.name)}

@@ -7,11 +7,23 @@ import { draw, fakeApi } from '../testing/render'
 import { NextSteps } from './NextSteps'
 
 it('says of a step only what an officer has changed, so that the node works out the rest', async () => {
-  const move: Move = { id: 'back', label: { vi: 'Đã về', en: 'Back' }, asks: [], offers: ['GioRoi', 'GhiChu'], values: { GioRoi: '2026-11-22T01:00:00Z', GhiChu: null }, slip: '' }
+  const move: Move = {
+    id: 'back',
+    label: { vi: 'Đã về', en: 'Back' },
+    asks: [],
+    offers: ['GioRoi', 'GhiChu'],
+    values: { GioRoi: '2026-11-22T01:00:00Z', GhiChu: null },
+    slip: '',
+  }
   const taken = vi.fn(() => Promise.resolve(boat()))
-  await draw(<NextSteps schema={schema} collection={boats} record={boat({}, { moves: [move] })} />, { api: fakeApi({ move: taken }) })
+  await draw(<NextSteps schema={schema} collection={boats} record={boat({}, { moves: [move] })} />, {
+    api: fakeApi({ move: taken }),
+  })
   await userEvent.click(screen.getByRole('button', { name: 'Đã về' }))
   await userEvent.type(await screen.findByLabelText(/GhiChu/), 'muộn')
   await userEvent.keyboard('{Tab}{Enter}')
-  await vi.waitFor(() => expect(taken).toHaveBeenCalledWith('boats', 'b1', 'back', { version: 'v1', values: { GhiChu: 'muộn' } }), 5000)
+  await vi.waitFor(
+    () => expect(taken).toHaveBeenCalledWith('boats', 'b1', 'back', { version: 'v1', values: { GhiChu: 'muộn' } }),
+    5000,
+  )
 })

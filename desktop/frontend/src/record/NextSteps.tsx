@@ -32,7 +32,15 @@ export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
     <div className={css.moves} role="group" aria-label={t('status.to')}>
       {moves.length === 0 && <p className={css.small}>{t('status.none')}</p>}
       {moves.map((move, i) => (
-        <Button key={move.id} variant={i === 0 ? 'filled' : 'default'} size="compact-sm" fullWidth justify="flex-start" onClick={() => take(move)} data-move={move.id}>
+        <Button
+          key={move.id}
+          variant={i === 0 ? 'filled' : 'default'}
+          size="compact-sm"
+          fullWidth
+          justify="flex-start"
+          onClick={() => take(move)}
+          data-move={move.id}
+        >
           {label(move.label)}
         </Button>
       ))}
@@ -42,7 +50,13 @@ export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
 }
 
 /** Takes a step: at once, or after asking for what it needs. `asking` is the question, or why it wasn't done. */
-export function useTakeStep({ schema, collection, record, whose, onDone }: Props & { whose?: string; onDone?: () => void }) {
+export function useTakeStep({
+  schema,
+  collection,
+  record,
+  whose,
+  onDone,
+}: Props & { whose?: string; onDone?: () => void }) {
   const { t } = useWords()
   const [chosen, setChosen] = useState<Move | null>(null)
   const step = useStep(record, () => {
@@ -59,7 +73,18 @@ export function useTakeStep({ schema, collection, record, whose, onDone }: Props
     <>
       {step.isError && chosen === null && <ProblemNote error={step.error} title={t('problem.notSaved')} />}
       {chosen !== null && (
-        <StepDialog key={chosen.id} record={record} schema={schema} collection={collection} move={chosen} whose={whose} error={step.error} saving={step.isPending} go={(values) => step.mutate({ move: chosen, values })} close={() => setChosen(null)} />
+        <StepDialog
+          key={chosen.id}
+          record={record}
+          schema={schema}
+          collection={collection}
+          move={chosen}
+          whose={whose}
+          error={step.error}
+          saving={step.isPending}
+          go={(values) => step.mutate({ move: chosen, values })}
+          close={() => setChosen(null)}
+        />
       )}
     </>
   )
@@ -74,9 +99,12 @@ function useStep(record: Stepping, done: () => void) {
   return useMutation({
     mutationFn: async ({ move, values }: { move: Move; values: Values }) => {
       const said = { version: record.version, values }
-      const saved = await (move.id === '' ? api.change(record.collection, record.id, said) : api.move(record.collection, record.id, move.id, said))
+      const saved = await (move.id === ''
+        ? api.change(record.collection, record.id, said)
+        : api.move(record.collection, record.id, move.id, said))
       // It is saved: a printer that fails takes nothing back.
-      const slip = move.slip === '' ? null : await api.printSlip(record.collection, record.id, move.slip).catch(() => null)
+      const slip =
+        move.slip === '' ? null : await api.printSlip(record.collection, record.id, move.slip).catch(() => null)
       return { saved, move, slip }
     },
     onSuccess: ({ saved, move, slip }) => {
@@ -88,12 +116,21 @@ function useStep(record: Stepping, done: () => void) {
   })
 }
 
-type DialogProps = Props & { move: Move; whose: string | undefined; error: unknown; saving: boolean; go: (values: Values) => void; close: () => void }
+type DialogProps = Props & {
+  move: Move
+  whose: string | undefined
+  error: unknown
+  saving: boolean
+  go: (values: Values) => void
+  close: () => void
+}
 
 function StepDialog({ schema, collection, record, move, whose, error, saving, go, close }: DialogProps) {
   const { t, label } = useWords()
   const now = useNow()
-  const fields = [...move.asks, ...move.offers].map((name) => findField(collection, name)).filter((field) => field !== undefined)
+  const fields = [...move.asks, ...move.offers]
+    .map((name) => findField(collection, name))
+    .filter((field) => field !== undefined)
   const [proposed] = useState<Draft>(() => typeIn(collection, move.values))
   const [draft, setDraft] = useState(proposed)
   const [wrong, setWrong] = useState<Record<string, string>>({})
@@ -104,15 +141,25 @@ function StepDialog({ schema, collection, record, move, whose, error, saving, go
     const typed = now === null ? draft : completeDraft(collection, draft, now)
     setDraft(typed)
     // What stands there as proposed isn't said: the node knows the time by then, and dates follow from what is said.
-    const answered = fields.filter(({ name }) => move.asks.includes(name) || (typed[name] ?? '') !== (proposed[name] ?? ''))
+    const answered = fields.filter(
+      ({ name }) => move.asks.includes(name) || (typed[name] ?? '') !== (proposed[name] ?? ''),
+    )
     const read = answered.map((field) => [field, readField(schema, field, typed, move)] as const)
-    const complaints = Object.fromEntries(read.flatMap(([{ name }, { complaint }]) => (complaint === undefined ? [] : [[name, complaint]])))
+    const complaints = Object.fromEntries(
+      read.flatMap(([{ name }, { complaint }]) => (complaint === undefined ? [] : [[name, complaint]])),
+    )
     setWrong(complaintTexts(complaints, t))
-    if (Object.keys(complaints).length === 0 && !saving) go(Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null])))
+    if (Object.keys(complaints).length === 0 && !saving)
+      go(Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null])))
   }
   const errors: Record<string, string> = { ...said.fields, ...wrong }
   return (
-    <Modal opened onClose={close} title={whose === undefined ? label(move.label) : `${label(move.label)} · ${whose}`} withCloseButton={false}>
+    <Modal
+      opened
+      onClose={close}
+      title={whose === undefined ? label(move.label) : `${label(move.label)} · ${whose}`}
+      withCloseButton={false}
+    >
       <form
         className={dialog.fields}
         noValidate
@@ -124,11 +171,15 @@ function StepDialog({ schema, collection, record, move, whose, error, saving, go
       >
         {fields.map((field) => {
           const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }
-          if (receives(collection) && field.name === known.missing) return <PapersToBring key={field.name} {...common} record={record} />
-          if (field.name === collection.due && move.asks.includes(field.name)) return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
+          if (receives(collection) && field.name === known.missing)
+            return <PapersToBring key={field.name} {...common} record={record} />
+          if (field.name === collection.due && move.asks.includes(field.name))
+            return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
           return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
         })}
-        {problem !== null && Object.keys(said.fields).length === 0 && <ProblemNote error={problem} title={t('problem.notSaved')} />}
+        {problem !== null && Object.keys(said.fields).length === 0 && (
+          <ProblemNote error={problem} title={t('problem.notSaved')} />
+        )}
         <div className={dialog.buttons}>
           <Button type="submit" data-autofocus={move.asks.length === 0 ? true : undefined}>
             {saving ? t('record.saving') : label(move.label)}
@@ -143,7 +194,10 @@ function StepDialog({ schema, collection, record, move, whose, error, saving, go
 }
 
 /** A row of a list doesn't say which papers there are: the record does. */
-function PapersToBring({ record, ...rest }: Omit<ComponentProps<typeof MissingPapers>, 'code' | 'held'> & { record: Stepping }) {
+function PapersToBring({
+  record,
+  ...rest
+}: Omit<ComponentProps<typeof MissingPapers>, 'code' | 'held'> & { record: Stepping }) {
   const values = useRecord(record.collection, record.id).data?.values
   const [code, held] = [values?.[known.code], values?.[known.papers]]
   return <MissingPapers {...rest} code={typeof code === 'string' ? code : ''} held={Array.isArray(held) ? held : []} />
@@ -153,12 +207,19 @@ function PapersToBring({ record, ...rest }: Omit<ComponentProps<typeof MissingPa
 function NewDeadline({ record, field, ...rest }: ComponentProps<typeof FieldInput> & { record: Stepping }) {
   const { t } = useWords()
   const due = useRecord(record.collection, record.id).data?.values[field.name]
-  const hint = typeof due === 'string' ? t('links.currentDue', { at: field.type === 'date' ? showDate(due) : showMoment(Date.parse(due)) }) : ''
+  const hint =
+    typeof due === 'string'
+      ? t('links.currentDue', { at: field.type === 'date' ? showDate(due) : showMoment(Date.parse(due)) })
+      : ''
   return <FieldInput {...rest} field={{ ...field, hint: { vi: hint, en: hint } }} />
 }
 
 function readField(schema: Schema, field: Field, draft: Draft, move: Move) {
-  return fromTyped({ ...field, required: move.asks.includes(field.name) }, listOf(schema, field), draft[field.name] ?? '')
+  return fromTyped(
+    { ...field, required: move.asks.includes(field.name) },
+    listOf(schema, field),
+    draft[field.name] ?? '',
+  )
 }
 
 /** How the record stands to its due date, beside its status. */

@@ -19,7 +19,8 @@ export function OpenQuestions({ record }: { record: Rec }) {
   const answers = record.values[fields.said]
   const open = leftForLater(answers)
   const save = useMutation({
-    mutationFn: (lines: string[]) => api.change(record.collection, record.id, { version: record.version, values: { [fields.said]: lines } }),
+    mutationFn: (lines: string[]) =>
+      api.change(record.collection, record.id, { version: record.version, values: { [fields.said]: lines } }),
     onSuccess: (saved) => {
       accept(saved)
       notice(t('record.saved'))
@@ -28,7 +29,8 @@ export function OpenQuestions({ record }: { record: Rec }) {
   if (open.size === 0 || !Array.isArray(answers)) return null
   const isSaid = (at: number) => (said[at] ?? '').trim() !== ''
   const submit = () => {
-    if (answers.some((_, at) => isSaid(at)) && !save.isPending) save.mutate(answers.map((line, at) => (isSaid(at) ? `${open.get(at) ?? ''}: ${(said[at] ?? '').trim()}` : line)))
+    if (answers.some((_, at) => isSaid(at)) && !save.isPending)
+      save.mutate(answers.map((line, at) => (isSaid(at) ? `${open.get(at) ?? ''}: ${(said[at] ?? '').trim()}` : line)))
   }
   return (
     <form
@@ -44,7 +46,13 @@ export function OpenQuestions({ record }: { record: Rec }) {
       {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
       <div className={css.grid}>
         {Array.from(open, ([at, question]) => (
-          <TextInput key={at} label={question} autoComplete="off" value={said[at] ?? ''} onChange={(e) => setSaid({ ...said, [at]: e.currentTarget.value })} />
+          <TextInput
+            key={at}
+            label={question}
+            autoComplete="off"
+            value={said[at] ?? ''}
+            onChange={(e) => setSaid({ ...said, [at]: e.currentTarget.value })}
+          />
         ))}
       </div>
       <div className={css.answer}>

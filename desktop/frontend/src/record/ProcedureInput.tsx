@@ -20,7 +20,11 @@ type Props = { collection: Collection; form: FormState }
 
 export function ProcedureInput({ collection, form }: Props) {
   const { t } = useWords()
-  const [opened] = useState(() => ({ code: form.typed(fields.code), due: form.typed(fields.due), missing: form.typed(fields.missing) }))
+  const [opened] = useState(() => ({
+    code: form.typed(fields.code),
+    due: form.typed(fields.due),
+    missing: form.typed(fields.missing),
+  }))
   const [asked, setAsked] = useState<string | null>(null)
   const code = form.typed(fields.code)
   const name = form.typed(fields.what)
@@ -59,34 +63,42 @@ function OtherTerms({ collection, form, opened }: Props & { opened: { due: strin
   const dates = typeIn(collection, (due?.values ?? {}) as Values)
   const until = dates[fields.due] ?? ''
   const held = splitLines(form.typed(fields.papers))
-  const wanted = procedure === null ? [] : papersToKeep(procedure, likelyCase(procedure, held)).filter((name) => !held.includes(name))
+  const wanted =
+    procedure === null
+      ? []
+      : papersToKeep(procedure, likelyCase(procedure, held)).filter((name) => !held.includes(name))
   const missing = wanted.join('\n')
-  const write = (values: Record<string, string>) => Object.entries(values).forEach(([name, text]) => form.type(name, text))
+  const write = (values: Record<string, string>) =>
+    Object.entries(values).forEach(([name, text]) => form.type(name, text))
   return (
     <div className={css.offers}>
-    <Note tone="wait" title={t('reception.otherProcedure')}>
-      <p className={css.offer} data-offer="due">
-        {until === opened.due ? t('reception.sameDue', { at: until }) : until === '' ? t('reception.noNewDue', { was: opened.due }) : t('reception.newDue', { at: until, was: opened.due === '' ? t('reception.noDue') : opened.due })}
-        {until !== '' && until !== form.typed(fields.due) && (
-          <Button variant="default" size="compact-sm" onClick={() => write(dates)}>
-            {t('reception.takeDue')}
-          </Button>
-        )}
-        {until !== '' && until === form.typed(fields.due) && until !== opened.due && <b>{t('reception.taken')}</b>}
-      </p>
-      {wanted.length > 0 && (
-        <p className={css.offer} data-offer="papers">
-          {t('reception.newPapers', { papers: wanted.join(', ') })}
-          {missing === form.typed(fields.missing) ? (
-            <b>{t('reception.taken')}</b>
-          ) : (
-            <Button variant="default" size="compact-sm" onClick={() => write({ [fields.missing]: missing })}>
-              {t('reception.takePapers')}
+      <Note tone="wait" title={t('reception.otherProcedure')}>
+        <p className={css.offer} data-offer="due">
+          {until === opened.due
+            ? t('reception.sameDue', { at: until })
+            : until === ''
+              ? t('reception.noNewDue', { was: opened.due })
+              : t('reception.newDue', { at: until, was: opened.due === '' ? t('reception.noDue') : opened.due })}
+          {until !== '' && until !== form.typed(fields.due) && (
+            <Button variant="default" size="compact-sm" onClick={() => write(dates)}>
+              {t('reception.takeDue')}
             </Button>
           )}
+          {until !== '' && until === form.typed(fields.due) && until !== opened.due && <b>{t('reception.taken')}</b>}
         </p>
-      )}
-    </Note>
+        {wanted.length > 0 && (
+          <p className={css.offer} data-offer="papers">
+            {t('reception.newPapers', { papers: wanted.join(', ') })}
+            {missing === form.typed(fields.missing) ? (
+              <b>{t('reception.taken')}</b>
+            ) : (
+              <Button variant="default" size="compact-sm" onClick={() => write({ [fields.missing]: missing })}>
+                {t('reception.takePapers')}
+              </Button>
+            )}
+          </p>
+        )}
+      </Note>
     </div>
   )
 }

@@ -20,7 +20,8 @@ const input = (name: string) => screen.getByLabelText(`${name} (vi)`, { selector
 describe('a form of a collection that no code knows', () => {
   it('has an input for every field, with its hint, and no doubts about sources', async () => {
     await draw(form(null))
-    for (const { name } of boats.fields) expect(screen.getAllByLabelText(`${name} (vi)`).length, name).toBeGreaterThan(0)
+    for (const { name } of boats.fields)
+      expect(screen.getAllByLabelText(`${name} (vi)`).length, name).toBeGreaterThan(0)
     expect(screen.queryByText('chưa có văn bản gốc')).toBeNull()
     expect(screen.getByPlaceholderText('nn/tt/nnnn gg:pp')).toBeDefined()
   })
@@ -105,7 +106,9 @@ describe('an edit', () => {
     expect(screen.getByText(/vừa đổi ở nơi khác/)).toBeDefined()
     expect(input('GhiChu')).toHaveProperty('value', '')
     await user.keyboard('{Control>}{Enter}{/Control}')
-    await waitFor(() => expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { Ten: 'Sao Hôm' } }))
+    await waitFor(() =>
+      expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { Ten: 'Sao Hôm' } }),
+    )
   })
 
   it('leaves the status to its own panel', async () => {
@@ -114,7 +117,13 @@ describe('an edit', () => {
   })
 
   it('keeps what was typed when the node refuses, with its words beside the field', async () => {
-    const change = vi.fn(() => Promise.reject(new Problem('invalid', 422, 'Chưa lưu được: có trường cần sửa.', [{ location: 'values.Ten', message: 'Tên này đã có.' }])))
+    const change = vi.fn(() =>
+      Promise.reject(
+        new Problem('invalid', 422, 'Chưa lưu được: có trường cần sửa.', [
+          { location: 'values.Ten', message: 'Tên này đã có.' },
+        ]),
+      ),
+    )
     await draw(form(boat()), { api: fakeApi({ change }) })
     const user = userEvent.setup()
     await user.type(input('Ten'), ' 2{Control>}{Enter}{/Control}')

@@ -1,6 +1,13 @@
 // The form of any collection, for a new record or an edit, laid out by the pack's sections.
 import { Button } from '@mantine/core'
-import { useEffect, useRef, useState, type FocusEvent, type KeyboardEvent as ReactKeyboardEvent, type SyntheticEvent } from 'react'
+import {
+  useEffect,
+  useRef,
+  useState,
+  type FocusEvent,
+  type KeyboardEvent as ReactKeyboardEvent,
+  type SyntheticEvent,
+} from 'react'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { petitions, SortingSuggestion } from '../ai/Sorting'
 import type { Collection, Field, Rec, Schema, Values } from '../api/types'
@@ -55,7 +62,9 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
         )}
         <FormErrors collection={collection} form={form} />
         {form.nothingChanged && <Note tone="plain" title={t('record.nothingChanged')} alert />}
-        {openedOn === null && collection.person !== null && !receives(collection) && <SimilarNote collection={collection} person={collection.person} typed={form.typed} />}
+        {openedOn === null && collection.person !== null && !receives(collection) && (
+          <SimilarNote collection={collection} person={collection.person} typed={form.typed} />
+        )}
         {openedOn === null && collection.person !== null && <PersonFromPaper person={collection.person} form={form} />}
         <Sections schema={schema} collection={collection} record={openedOn} form={form} />
         <div className={css.formButtons}>
@@ -116,7 +125,12 @@ function useLastField() {
 function useFocusOnOpen() {
   const ref = useRef<HTMLFormElement>(null)
   useEffect(
-    () => whenUncovered(() => ref.current?.querySelector<HTMLElement>('input:not([type=hidden], [data-generated], [name^=paper]), textarea')?.focus({ preventScroll: true })),
+    () =>
+      whenUncovered(() =>
+        ref.current
+          ?.querySelector<HTMLElement>('input:not([type=hidden], [data-generated], [name^=paper]), textarea')
+          ?.focus({ preventScroll: true }),
+      ),
     [],
   )
   return ref
@@ -124,8 +138,15 @@ function useFocusOnOpen() {
 
 function PersonFromPaper({ person, form }: { person: NonNullable<Collection['person']>; form: FormState }) {
   const wanted = (['name', 'number', 'born', 'address', 'phone'] as const).filter((part) => person[part] !== '')
-  const take = (read: FromPaper) => wanted.forEach((part) => read[part] !== undefined && form.type(person[part], read[part]))
-  return <PaperReader wanted={wanted} has={(part) => (part === 'procedure' ? '' : form.typed(person[part]))} onAccept={take} />
+  const take = (read: FromPaper) =>
+    wanted.forEach((part) => read[part] !== undefined && form.type(person[part], read[part]))
+  return (
+    <PaperReader
+      wanted={wanted}
+      has={(part) => (part === 'procedure' ? '' : form.typed(person[part]))}
+      onAccept={take}
+    />
+  )
 }
 
 type SectionsProps = { schema: Schema; collection: Collection; record: Rec | null; form: FormState }
@@ -134,22 +155,48 @@ function Sections({ schema, collection, record, form }: SectionsProps) {
   const { label } = useWords()
   const receiving = receives(collection)
   // The procedure's name stands in the field in which it is chosen.
-  const shown = (field: Field) => field.name !== collection.first_due && (record === null || field.name !== collection.status) && !(receiving && field.name === fields.what)
+  const shown = (field: Field) =>
+    field.name !== collection.first_due &&
+    (record === null || field.name !== collection.status) &&
+    !(receiving && field.name === fields.what)
   return layout(collection).map((section, i) => (
     <fieldset key={i} className={css.section}>
       {section.label !== null && <legend>{label(section.label)}</legend>}
       <div className={css.grid}>
         {section.fields.filter(shown).map((field) => (
-          <div key={field.name} data-wide={field.type === 'multiline' || field.type === 'list' || (receiving && field.name === fields.code)}>
+          <div
+            key={field.name}
+            data-wide={field.type === 'multiline' || field.type === 'list' || (receiving && field.name === fields.code)}
+          >
             {receiving && field.name === fields.code ? (
               <ProcedureInput collection={collection} form={form} />
             ) : receiving && field.name === fields.missing ? (
-              <MissingPapers field={field} code={form.typed(fields.code)} held={splitLines(form.typed(fields.papers))} typed={form.typed(field.name)} onType={form.type} error={form.errors[field.name]} />
+              <MissingPapers
+                field={field}
+                code={form.typed(fields.code)}
+                held={splitLines(form.typed(fields.papers))}
+                typed={form.typed(field.name)}
+                onType={form.type}
+                error={form.errors[field.name]}
+              />
             ) : (
-              <FieldInput collection={collection} field={field} list={listOf(schema, field)} typed={form.typed(field.name)} onType={form.type} error={form.errors[field.name]} />
+              <FieldInput
+                collection={collection}
+                field={field}
+                list={listOf(schema, field)}
+                typed={form.typed(field.name)}
+                onType={form.type}
+                error={form.errors[field.name]}
+              />
             )}
             {collection.id === petitions.register && field.name === petitions.text && (
-              <SortingSuggestion schema={schema} collection={collection} id={record?.id} typed={form.typed} onAccept={(values) => Object.entries(values).forEach(([name, value]) => form.type(name, String(value)))} />
+              <SortingSuggestion
+                schema={schema}
+                collection={collection}
+                id={record?.id}
+                typed={form.typed}
+                onAccept={(values) => Object.entries(values).forEach(([name, value]) => form.type(name, String(value)))}
+              />
             )}
           </div>
         ))}

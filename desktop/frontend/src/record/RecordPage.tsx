@@ -28,7 +28,10 @@ function useSaved() {
   const notice = useNotice()
   const apart = useApart()
   return (record: Rec) => {
-    notice(t('record.saved'), apart || record.tick === 'province' || record.tick === 'covered' ? undefined : t('record.savedLater'))
+    notice(
+      t('record.saved'),
+      apart || record.tick === 'province' || record.tick === 'covered' ? undefined : t('record.savedLater'),
+    )
     navigate(paths.record(record.collection, record.id), { replace: true, unguarded: true })
   }
 }
@@ -46,11 +49,19 @@ export function NewPage({ schema, collection }: CollectionProps) {
   }
   const [whole, setWhole] = useState<Values | null>(null)
   const holding = useWhatHolds(collection)
-  if (prefill === null && whole === null && receives(collection)) return <ReceptionPage collection={collection} openWhole={setWhole} />
+  if (prefill === null && whole === null && receives(collection))
+    return <ReceptionPage collection={collection} openWhole={setWhole} />
   if (holding === null) return <Reading />
   return (
     <Frame collection={collection} title={title} focus={false}>
-      <RecordForm schema={schema} collection={collection} record={null} initial={prefill?.values ?? whole ?? holding} onSaved={onSaved} onCancel={() => navigate(paths.list(collection.id))} />
+      <RecordForm
+        schema={schema}
+        collection={collection}
+        record={null}
+        initial={prefill?.values ?? whole ?? holding}
+        onSaved={onSaved}
+        onCancel={() => navigate(paths.list(collection.id))}
+      />
     </Frame>
   )
 }
@@ -81,7 +92,11 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
     const missing = record.isError && asProblem(record.error).code === 'not_found'
     return (
       <Frame collection={collection} title={label(collection.label)}>
-        {record.isError ? <ProblemNote error={record.error} title={missing ? t('record.notFound') : t('problem.title')} /> : <Reading />}
+        {record.isError ? (
+          <ProblemNote error={record.error} title={missing ? t('record.notFound') : t('problem.title')} />
+        ) : (
+          <Reading />
+        )}
       </Frame>
     )
   }
@@ -89,11 +104,23 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
   if (editing && !readOnly && !deleted)
     return (
       <Frame collection={collection} title={`${t('record.edit')}: ${record.data.title}`} focus={false}>
-        <EditForm key={id} schema={schema} collection={collection} record={record.data} onSaved={onSaved} onCancel={() => navigate(here)} />
+        <EditForm
+          key={id}
+          schema={schema}
+          collection={collection}
+          record={record.data}
+          onSaved={onSaved}
+          onCancel={() => navigate(here)}
+        />
       </Frame>
     )
   return (
-    <Frame collection={collection} title={record.data.title} about={aboutOf(collection, record.data)} action={readOnly || deleted ? undefined : <Actions edit={edit} record={record.data} />}>
+    <Frame
+      collection={collection}
+      title={record.data.title}
+      about={aboutOf(collection, record.data)}
+      action={readOnly || deleted ? undefined : <Actions edit={edit} record={record.data} />}
+    >
       <RecordView schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
     </Frame>
   )
@@ -141,7 +168,14 @@ function EditButton({ edit }: { edit: () => void }) {
   )
 }
 
-type FrameProps = { collection: Collection; title: string; about?: string; action?: ReactNode; focus?: boolean; children: ReactNode }
+type FrameProps = {
+  collection: Collection
+  title: string
+  about?: string
+  action?: ReactNode
+  focus?: boolean
+  children: ReactNode
+}
 
 function Frame({ collection, title, about = '', action, focus = true, children }: FrameProps) {
   const { t, label } = useWords()
@@ -150,7 +184,11 @@ function Frame({ collection, title, about = '', action, focus = true, children }
     <div className={css.page}>
       <div className={css.head}>
         <div className={css.headWords}>
-          <Link to={paths.list(collection.id)} className={css.back} aria-label={`${t('record.back')}: ${label(collection.label)}`}>
+          <Link
+            to={paths.list(collection.id)}
+            className={css.back}
+            aria-label={`${t('record.back')}: ${label(collection.label)}`}
+          >
             <Icon name="left" /> {label(collection.label)}
           </Link>
           <Heading key={title} document={title} focus={focus}>

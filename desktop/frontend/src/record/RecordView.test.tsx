@@ -6,7 +6,9 @@ import { boat, boats, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { RecordView } from './RecordView'
 
-const view = (record: Rec, readOnly = false) => <RecordView schema={schema} collection={boats} record={record} readOnly={readOnly} />
+const view = (record: Rec, readOnly = false) => (
+  <RecordView schema={schema} collection={boats} record={record} readOnly={readOnly} />
+)
 
 const sibling = (value: Sibling['value'], shown: boolean, more: Partial<Sibling> = {}): Sibling => ({
   value,
@@ -21,7 +23,11 @@ const sibling = (value: Sibling['value'], shown: boolean, more: Partial<Sibling>
 
 const conflicted = boat(
   { BenDau: '01' },
-  { version: 'v5', conflicts: ['BenDau'], cells: { BenDau: { conflict: true, siblings: [sibling('01', true), sibling(null, false)] } } },
+  {
+    version: 'v5',
+    conflicts: ['BenDau'],
+    cells: { BenDau: { conflict: true, siblings: [sibling('01', true), sibling(null, false)] } },
+  },
 )
 
 it('asks nobody to settle what the field’s rule has chosen, and keeps the other value at hand', async () => {
@@ -46,7 +52,10 @@ it('shows both sides of a conflict with who, where and when, and settles by a ch
 
 it('offers no change on a page that is for viewing', async () => {
   await draw(view(conflicted, true))
-  expect(screen.queryAllByRole('button').map((button) => button.textContent)).toEqual([expect.stringContaining('ô còn trống'), expect.stringContaining('Lịch sử')])
+  expect(screen.queryAllByRole('button').map((button) => button.textContent)).toEqual([
+    expect.stringContaining('ô còn trống'),
+    expect.stringContaining('Lịch sử'),
+  ])
   expect(screen.getByText('Bến Thượng', { selector: 'dd span' })).toBeDefined()
 })
 
@@ -56,7 +65,9 @@ it('offers the next statuses of the pack and sends the version that was seen', a
   const moves = within(screen.getByRole('group', { name: 'Chuyển sang' })).getAllByRole('button')
   expect(moves.map((button) => button.textContent)).toEqual(['→ Đang đỗ', '→ Đã rời'])
   await userEvent.click(screen.getByRole('button', { name: /Đã rời/ }))
-  await waitFor(() => expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { TinhTrang: 'roi' } }))
+  await waitFor(() =>
+    expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { TinhTrang: 'roi' } }),
+  )
 })
 
 it('marks a temporary code, says what is missing, and puts flags beside their fields', async () => {
@@ -76,6 +87,10 @@ it.each([
 ] as const)('tells in words where a record at "%s" has got to', async (tick, states, sentence) => {
   await draw(view(boat({}, { tick })))
   const card = screen.getByRole('region', { name: 'Đã tới đâu' })
-  expect(within(card).getAllByText(/^(xong|chưa)$/).map((step) => step.textContent)).toEqual(states)
+  expect(
+    within(card)
+      .getAllByText(/^(xong|chưa)$/)
+      .map((step) => step.textContent),
+  ).toEqual(states)
   expect(card.textContent).toContain(sentence)
 })

@@ -30,8 +30,14 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   const [whole, setWhole] = useState(false)
   const deleted = record.deleted !== undefined
   const all = layout(collection)
-  const shown = (field: Field) => whole || !isEmpty(record.values[field.name]) || isConflicted(record, field.name) || record.flags.some((flag) => flag.fields.includes(field.name))
-  const sections = all.map(({ label, fields }) => ({ label, fields: fields.filter(shown) })).filter(({ fields }) => fields.length > 0)
+  const shown = (field: Field) =>
+    whole ||
+    !isEmpty(record.values[field.name]) ||
+    isConflicted(record, field.name) ||
+    record.flags.some((flag) => flag.fields.includes(field.name))
+  const sections = all
+    .map(({ label, fields }) => ({ label, fields: fields.filter(shown) }))
+    .filter(({ fields }) => fields.length > 0)
   const empty = all.flatMap(({ fields }) => fields).filter((field) => !shown(field)).length
   return (
     <div className={css.view}>
@@ -40,7 +46,12 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {!deleted && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
         {!deleted && !readOnly && <OpenQuestions key={record.version} record={record} />}
-        {!deleted && !readOnly && collection.id === petitions.register && record.moves?.some(({ id }) => id === petitions.move) === true && <SavedSorting key={record.id} schema={schema} collection={collection} record={record} />}
+        {!deleted &&
+          !readOnly &&
+          collection.id === petitions.register &&
+          record.moves?.some(({ id }) => id === petitions.move) === true && (
+            <SavedSorting key={record.id} schema={schema} collection={collection} record={record} />
+          )}
         {record.secret === true && (
           <Note tone="plain" title={t('links.secret')}>
             {t('links.secretHint')}
@@ -49,7 +60,11 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {!deleted && <Links schema={schema} collection={collection} record={record} />}
         {!deleted && <FilesPanel record={record} readOnly={readOnly} />}
         {sections.map((section, i) => (
-          <section key={i} className={css.section} aria-label={section.label === null ? undefined : label(section.label)}>
+          <section
+            key={i}
+            className={css.section}
+            aria-label={section.label === null ? undefined : label(section.label)}
+          >
             {section.label !== null && (
               <h2>
                 {label(section.label)}
@@ -76,7 +91,9 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
       </div>
       <aside className={css.aside}>
         {!readOnly && !deleted && <StatusMoves schema={schema} collection={collection} record={record} />}
-        {record.submission !== undefined && <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />}
+        {record.submission !== undefined && (
+          <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
+        )}
         {!deleted && <SlipsCard collection={collection} record={record} readOnly={readOnly} />}
         <Ticks record={record} />
         <Flags record={record} />
@@ -86,13 +103,18 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   )
 }
 
-const isEmpty = (value: Value | undefined) => value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
+const isEmpty = (value: Value | undefined) =>
+  value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
 
 function Fact({ schema, field, record }: { schema: Schema; field: Field; record: Rec }) {
   const { t, label } = useWords()
   const flags = record.flags.filter((flag) => flag.fields.includes(field.name))
   return (
-    <div data-field={field.name} data-wide={field.type === 'multiline' || field.type === 'list'} data-conflict={record.conflicts.includes(field.name)}>
+    <div
+      data-field={field.name}
+      data-wide={field.type === 'multiline' || field.type === 'list'}
+      data-conflict={record.conflicts.includes(field.name)}
+    >
       <dt>{label(field.label)}</dt>
       <dd>
         <FieldValue schema={schema} field={field} value={record.values[field.name]} />

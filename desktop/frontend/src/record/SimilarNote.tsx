@@ -26,7 +26,8 @@ export function SimilarNote({ collection, person, typed }: Props) {
     <Note tone="wait" title={t('links.similar')}>
       {data.slice(0, 3).map((record) => (
         <p key={record.id}>
-          {showDay(record.created_ms)} · <Link to={paths.record(collection.id, record.id)}>{record.title.slice(0, 160)}</Link>
+          {showDay(record.created_ms)} ·{' '}
+          <Link to={paths.record(collection.id, record.id)}>{record.title.slice(0, 160)}</Link>
         </p>
       ))}
     </Note>

@@ -13,13 +13,22 @@ import css from './record.module.css'
 /** The form that a citizen gets at the counter. */
 const receipt = 'receipt'
 
-export function SlipsCard({ collection, record, readOnly }: { collection: Collection; record: Rec; readOnly: boolean }) {
+export function SlipsCard({
+  collection,
+  record,
+  readOnly,
+}: {
+  collection: Collection
+  record: Rec
+  readOnly: boolean
+}) {
   const { t, label } = useWords()
   const api = useApi()
   const notice = useNotice()
   const cache = useQueryClient()
   const print = useMutation({
-    mutationFn: ({ form, ...which }: { form: string; anew?: boolean; printed_ms?: number }) => api.printSlip(record.collection, record.id, form, which),
+    mutationFn: ({ form, ...which }: { form: string; anew?: boolean; printed_ms?: number }) =>
+      api.printSlip(record.collection, record.id, form, which),
     onSuccess: (slip) => {
       printHtml(slip.html)
       void cache.invalidateQueries({ queryKey: ['records', record.collection] })
@@ -35,16 +44,26 @@ export function SlipsCard({ collection, record, readOnly }: { collection: Collec
         {printed.map((slip) => (
           <li key={`${slip.form} ${slip.at_ms}`}>
             <span>
-              {label(slip.title)} <small>{[showMoment(slip.at_ms), slip.by].filter((part) => part !== '').join(' · ')}</small>
+              {label(slip.title)}{' '}
+              <small>{[showMoment(slip.at_ms), slip.by].filter((part) => part !== '').join(' · ')}</small>
             </span>
-            <Button variant="default" size="compact-xs" onClick={() => print.mutate({ form: slip.form, printed_ms: slip.at_ms })}>
+            <Button
+              variant="default"
+              size="compact-xs"
+              onClick={() => print.mutate({ form: slip.form, printed_ms: slip.at_ms })}
+            >
               {t('reception.printAgain')}
             </Button>
           </li>
         ))}
       </ul>
       {!readOnly && receives(collection) && (
-        <Button variant="default" size="compact-sm" data-print={receipt} onClick={() => print.mutate({ form: receipt, anew: printed.some(({ form }) => form === receipt) })}>
+        <Button
+          variant="default"
+          size="compact-sm"
+          data-print={receipt}
+          onClick={() => print.mutate({ form: receipt, anew: printed.some(({ form }) => form === receipt) })}
+        >
           {printed.some(({ form }) => form === receipt) ? t('reception.printAnew') : t('reception.print')}
         </Button>
       )}

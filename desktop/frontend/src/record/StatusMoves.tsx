@@ -31,7 +31,13 @@ export function StatusMoves({ schema, collection, record }: CollectionProps & { 
         <DueWords record={record} />
       </p>
       {record.due?.late === false && <RecordDelay record={record} />}
-      {collection.moves.length > 0 ? <NextSteps schema={schema} collection={collection} record={record} /> : next === null ? <AnyStatus key={record.version} list={list} now={record.values[field.name]} go={go} /> : <NextStatuses list={list} next={next} go={go} />}
+      {collection.moves.length > 0 ? (
+        <NextSteps schema={schema} collection={collection} record={record} />
+      ) : next === null ? (
+        <AnyStatus key={record.version} list={list} now={record.values[field.name]} go={go} />
+      ) : (
+        <NextStatuses list={list} next={next} go={go} />
+      )}
       {move.isError && <ProblemNote error={move.error} title={t('problem.notSaved')} />}
     </section>
   )
@@ -43,7 +49,8 @@ function useMove(record: Rec) {
   const accept = useAcceptRecord()
   const notice = useNotice()
   return useMutation({
-    mutationFn: (values: Record<string, string>) => api.change(record.collection, record.id, { version: record.version, values }),
+    mutationFn: (values: Record<string, string>) =>
+      api.change(record.collection, record.id, { version: record.version, values }),
     onSuccess: (saved) => {
       accept(saved)
       notice(t('status.moved'), t('record.saved'))
@@ -59,7 +66,15 @@ function NextStatuses({ list, next, go }: MovesProps & { next: string[] }) {
   return (
     <div className={css.moves} role="group" aria-label={t('status.to')}>
       {next.map((code) => (
-        <Button key={code} variant="light" size="compact-sm" fullWidth justify="flex-start" onClick={() => go(code)} data-status={code}>
+        <Button
+          key={code}
+          variant="light"
+          size="compact-sm"
+          fullWidth
+          justify="flex-start"
+          onClick={() => go(code)}
+          data-status={code}
+        >
           → {codeText(list, code, language)}
         </Button>
       ))}
@@ -70,13 +85,22 @@ function NextStatuses({ list, next, go }: MovesProps & { next: string[] }) {
 function AnyStatus({ list, now, go }: MovesProps & { now: unknown }) {
   const { t, language } = useWords()
   const [chosen, setChosen] = useState<string | null>(null)
-  const data = (list?.items ?? []).filter((item) => item.code !== now).map((item) => ({ value: item.code, label: pick(item.label, language) }))
+  const data = (list?.items ?? [])
+    .filter((item) => item.code !== now)
+    .map((item) => ({ value: item.code, label: pick(item.label, language) }))
   const apply = () => {
     if (chosen !== null) go(chosen)
   }
   return (
     <div className={css.moves}>
-      <Select data={data} value={chosen} onChange={setChosen} placeholder={t('status.choose')} aria-label={t('status.choose')} size="xs" />
+      <Select
+        data={data}
+        value={chosen}
+        onChange={setChosen}
+        placeholder={t('status.choose')}
+        aria-label={t('status.choose')}
+        size="xs"
+      />
       <Button size="compact-sm" onClick={apply} disabled={chosen === null}>
         {t('status.apply')}
       </Button>

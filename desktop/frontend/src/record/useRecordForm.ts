@@ -25,7 +25,14 @@ export type FormState = {
 }
 
 /** `record` is what the form was opened on (null for a new one); later versions don't touch it. */
-export function useRecordForm(schema: Schema, collection: Collection, record: Rec | null, onSaved: (record: Rec) => void, initial: Values = {}, again: string[] = []): FormState {
+export function useRecordForm(
+  schema: Schema,
+  collection: Collection,
+  record: Rec | null,
+  onSaved: (record: Rec) => void,
+  initial: Values = {},
+  again: string[] = [],
+): FormState {
   const { t } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
@@ -41,7 +48,11 @@ export function useRecordForm(schema: Schema, collection: Collection, record: Re
     mutationFn: (values: Values) =>
       opened.record === null
         ? api.create(collection.id, values)
-        : api.change(collection.id, opened.record.id, { version: opened.record.version, values, ...(again.length > 0 ? { again: true } : {}) }),
+        : api.change(collection.id, opened.record.id, {
+            version: opened.record.version,
+            values,
+            ...(again.length > 0 ? { again: true } : {}),
+          }),
     onSuccess: (saved) => {
       accept(saved)
       onSaved(saved)
@@ -54,11 +65,14 @@ export function useRecordForm(schema: Schema, collection: Collection, record: Re
     },
   })
 
-  const type = useCallback((name: string, text: string) => {
-    setDraft((last) => typeField(schema, collection, last, name, text))
-    setErrors((last) => Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)))
-    setNothingChanged(false)
-  }, [schema, collection])
+  const type = useCallback(
+    (name: string, text: string) => {
+      setDraft((last) => typeField(schema, collection, last, name, text))
+      setErrors((last) => Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)))
+      setNothingChanged(false)
+    },
+    [schema, collection],
+  )
 
   const dirty = useMemo(() => changedFields(opened.draft, draft).length > 0, [opened, draft])
 
@@ -69,7 +83,10 @@ export function useRecordForm(schema: Schema, collection: Collection, record: Re
     if (opened.record !== null && !dirty && again.length === 0) return setNothingChanged(true)
     const typed = now === null ? draft : completeDraft(collection, draft, now)
     setDraft(typed)
-    const reading = opened.record === null ? readNew(schema, collection, typed) : readChanges(schema, collection, opened.draft, typed, again)
+    const reading =
+      opened.record === null
+        ? readNew(schema, collection, typed)
+        : readChanges(schema, collection, opened.draft, typed, again)
     const found = complaintTexts(reading.complaints, t)
     setErrors(found)
     if (Object.keys(found).length > 0) return setFailures((n) => n + 1)

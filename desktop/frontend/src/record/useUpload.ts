@@ -45,7 +45,8 @@ export function useIncoming(wanted: boolean, add: (files: File[]) => void): bool
     if (!wanted) return
     const stop = new AbortController()
     const holds = (event: DragEvent) => event.dataTransfer?.types.includes('Files') === true
-    const listen = <K extends keyof WindowEventMap>(name: K, hear: (event: WindowEventMap[K]) => void) => window.addEventListener(name, hear, { signal: stop.signal })
+    const listen = <K extends keyof WindowEventMap>(name: K, hear: (event: WindowEventMap[K]) => void) =>
+      window.addEventListener(name, hear, { signal: stop.signal })
     listen('dragover', (event) => {
       if (!holds(event)) return
       event.preventDefault() // else the browser leaves the page for the file
@@ -62,7 +63,10 @@ export function useIncoming(wanted: boolean, add: (files: File[]) => void): bool
     })
     listen('paste', (event) => {
       const files = [...(event.clipboardData?.files ?? [])]
-      if (files.length > 0 && !isQuiet()) latest.current(files.map((file) => (file.name === 'image.png' ? new File([file], pasted, { type: file.type }) : file)))
+      if (files.length > 0 && !isQuiet())
+        latest.current(
+          files.map((file) => (file.name === 'image.png' ? new File([file], pasted, { type: file.type }) : file)),
+        )
     })
     return () => stop.abort()
   }, [wanted, pasted])

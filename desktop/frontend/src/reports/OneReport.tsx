@@ -27,10 +27,14 @@ export function OneReport({ id }: { id: string }) {
   const [chosen, setChosen] = useState<string | null>(null)
   const { data: page, error } = useReport(id, which)
   const change = useReportChange(id)
-  const download = useMutation({ scope: { id }, mutationFn: async (name: string) => saveFile(await api.reportWorkbook(id, which), `${name.slice(0, 100)}.xlsx`) })
+  const download = useMutation({
+    scope: { id },
+    mutationFn: async (name: string) => saveFile(await api.reportWorkbook(id, which), `${name.slice(0, 100)}.xlsx`),
+  })
   const current = Object.keys(which).length === 0
   const writes = useRights().may('write') && current
-  if (page === undefined) return <div className={css.page}>{error === null ? <Reading /> : <ProblemNote error={error} />}</div>
+  if (page === undefined)
+    return <div className={css.page}>{error === null ? <Reading /> : <ProblemNote error={error} />}</div>
   const { report, editing } = page
   const counts = tally(page)
   const cells = cellsOf(page)
@@ -41,7 +45,11 @@ export function OneReport({ id }: { id: string }) {
       <header className={css.top}>
         <div>
           <Heading document={report.title}>{report.title}</Heading>
-          <Facts report={report}>{editing && counts.register > 0 && <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>}</Facts>
+          <Facts report={report}>
+            {editing && counts.register > 0 && (
+              <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>
+            )}
+          </Facts>
         </div>
         <div className={css.actions}>
           {!current && (
@@ -52,7 +60,12 @@ export function OneReport({ id }: { id: string }) {
           <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
             {t(province && current ? 'reports.totalExcel' : 'reports.excel')}
           </Button>
-          {writes && (province ? <ProvinceActions id={id} page={page} change={change} /> : <OfficeActions id={id} page={page} change={change} />)}
+          {writes &&
+            (province ? (
+              <ProvinceActions id={id} page={page} change={change} />
+            ) : (
+              <OfficeActions id={id} page={page} change={change} />
+            ))}
         </div>
       </header>
       {editing && (
@@ -67,12 +80,21 @@ export function OneReport({ id }: { id: string }) {
       {failure !== null && <ProblemNote error={failure} />}
       {page.no_total && <Note tone="wait">{label(page.no_total)}</Note>}
       <div className={css.columns}>
-        <Sheets blocks={page.blocks} chosen={chosen} onChoose={setChosen} onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined} />
+        <Sheets
+          blocks={page.blocks}
+          chosen={chosen}
+          onChoose={setChosen}
+          onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined}
+        />
         <aside className={css.side}>
           <Warnings page={page} />
           {cells.some(({ text }) => text.startsWith('≥ ')) && <Note tone="plain">{t('reports.atLeast')}</Note>}
           {cells.some(({ input }) => input !== undefined) && (
-            <CellCard id={id} cell={cells.find(({ ref }) => ref === chosen)} onReset={types ? (reset) => change.mutate(() => api.fillReport(id, { reset })) : undefined} />
+            <CellCard
+              id={id}
+              cell={cells.find(({ ref }) => ref === chosen)}
+              onReset={types ? (reset) => change.mutate(() => api.fillReport(id, { reset })) : undefined}
+            />
           )}
           <Sendings page={page} shown={which.sending} onOpen={(sending) => setWhich({ ...which, sending })} />
           <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
@@ -89,9 +111,17 @@ function OfficeActions({ id, page, change }: Actions) {
   const api = useApi()
   const say = useNotice()
   const forget = useRef<() => void>(null)
-  if (!page.editing) return <Button onClick={() => change.mutate(() => api.fillReport(id, {}))}>{t(page.report.disaster ? 'reports.next' : 'reports.again')}</Button>
+  if (!page.editing)
+    return (
+      <Button onClick={() => change.mutate(() => api.fillReport(id, {}))}>
+        {t(page.report.disaster ? 'reports.next' : 'reports.again')}
+      </Button>
+    )
   const take = (file: File | null) => {
-    if (file !== null) change.mutate(async () => api.fillReport(id, { workbook: await encoded(file, t) }), { onSuccess: () => say(t('reports.taken')) })
+    if (file !== null)
+      change.mutate(async () => api.fillReport(id, { workbook: await encoded(file, t) }), {
+        onSuccess: () => say(t('reports.taken')),
+      })
     forget.current?.() // so that the same file can be chosen again
   }
   return (
@@ -120,7 +150,10 @@ function ProvinceActions({ id, page: { report }, change }: Actions) {
         </Button>
       )}
       {report.missing > 0 && (
-        <Button loading={change.isPending} onClick={() => change.mutate(() => api.remindReport(id), { onSuccess: () => say(t('reports.remindDone')) })}>
+        <Button
+          loading={change.isPending}
+          onClick={() => change.mutate(() => api.remindReport(id), { onSuccess: () => say(t('reports.remindDone')) })}
+        >
           {t('reports.remind', { n: report.missing })}
         </Button>
       )}

@@ -56,7 +56,12 @@ function List() {
           </li>
         ))}
       </ul>
-      <Modal opened={disaster} onClose={() => setDisaster(false)} title={t('reports.disaster')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+      <Modal
+        opened={disaster}
+        onClose={() => setDisaster(false)}
+        title={t('reports.disaster')}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
         {now !== null && <BeginDisaster now={now} province={province} />}
       </Modal>
     </div>
@@ -69,7 +74,10 @@ function BeginDisaster({ now, province }: { now: number; province: boolean }) {
   const [typed, setTyped] = useState(showMoment(now))
   const [communes, setCommunes] = useState<string[]>([])
   const began = parseDateTime(inFull(typed, true, now))
-  const begin = useMutation({ mutationFn: (at: string) => api.beginDisaster(at, communes), onSuccess: ({ id }) => navigate(paths.report(id)) })
+  const begin = useMutation({
+    mutationFn: (at: string) => api.beginDisaster(at, communes),
+    onSuccess: ({ id }) => navigate(paths.report(id)),
+  })
   const submit = (event: SyntheticEvent) => {
     event.preventDefault()
     if (began !== null && !begin.isPending) begin.mutate(began)
@@ -78,7 +86,14 @@ function BeginDisaster({ now, province }: { now: number; province: boolean }) {
     <form onSubmit={submit} className={dialog.fields} noValidate>
       <p>{t('reports.disasterHint')}</p>
       {begin.isError && <ProblemNote error={begin.error} title={t('problem.notSaved')} />}
-      <DateInput moment label={t('reports.began')} typed={typed} onType={setTyped} error={began === null && t('reports.needMoment')} data-autofocus />
+      <DateInput
+        moment
+        label={t('reports.began')}
+        typed={typed}
+        onType={setTyped}
+        error={began === null && t('reports.needMoment')}
+        data-autofocus
+      />
       {province && <CommunePicker value={communes} onChange={setCommunes} />}
       <div className={dialog.buttons}>
         <Button type="submit">{t(province ? 'reports.requestDo' : 'reports.begin')}</Button>

@@ -67,7 +67,13 @@ export function RequestPage() {
         <div className={css.columns}>
           <Sheets blocks={template.page.blocks} chosen={chosen} onChoose={setChosen} anyCell />
           <aside className={css.side}>
-            {cell && <Correction cell={cell} marks={template.marks} onChange={(marks) => read.mutate({ file: template.file, marks })} />}
+            {cell && (
+              <Correction
+                cell={cell}
+                marks={template.marks}
+                onChange={(marks) => read.mutate({ file: template.file, marks })}
+              />
+            )}
             <Order key={template.workbook} template={template} now={now} />
           </aside>
         </div>
@@ -76,9 +82,23 @@ export function RequestPage() {
   )
 }
 
-const kinds = [['', 'markAuto'], ['number', 'markNumber'], ['rate', 'markRate'], ['text', 'markText'], ['fixed', 'markFixed']] as const
+const kinds = [
+  ['', 'markAuto'],
+  ['number', 'markNumber'],
+  ['rate', 'markRate'],
+  ['text', 'markText'],
+  ['fixed', 'markFixed'],
+] as const
 
-function Correction({ cell: { ref, input }, marks, onChange }: { cell: ReportCell; marks: Marks; onChange: (marks: Marks) => void }) {
+function Correction({
+  cell: { ref, input },
+  marks,
+  onChange,
+}: {
+  cell: ReportCell
+  marks: Marks
+  onChange: (marks: Marks) => void
+}) {
   const { t, label } = useWords()
   const figures = useSchema().data?.code_lists['ChiSo']?.items ?? []
   const { [ref]: mark = '', ...others } = marks
@@ -90,7 +110,12 @@ function Correction({ cell: { ref, input }, marks, onChange }: { cell: ReportCel
         <h2>{input?.name ?? ref}</h2>
         <small>{input?.counts ? label(input.counts) : t(input ? 'reports.keyHand' : 'reports.markFixed')}</small>
       </div>
-      <NativeSelect label={t('reports.mark')} value={kind} data={kinds.map(([value, name]) => ({ value, label: t(`reports.${name}`) }))} onChange={(event) => set(event.currentTarget.value)} />
+      <NativeSelect
+        label={t('reports.mark')}
+        value={kind}
+        data={kinds.map(([value, name]) => ({ value, label: t(`reports.${name}`) }))}
+        onChange={(event) => set(event.currentTarget.value)}
+      />
       {(kind === 'number' || kind === 'rate') && (
         <Select
           label={t('reports.figure')}
@@ -114,7 +139,11 @@ function Order({ template: { file, workbook, marks, page }, now }: { template: T
   const { report } = page
   const named = (day: string) => (day !== '' ? showDate(day) : report.disaster ? showDay(now) : '')
   const [title, setTitle] = useState((report.title || file.name.replace(/\.\w+$/, '')).slice(0, 300))
-  const [typed, setTyped] = useState({ from: named(report.from), to: named(report.to), due: report.disaster ? showMoment(now + dayMs) : '' })
+  const [typed, setTyped] = useState({
+    from: named(report.from),
+    to: named(report.to),
+    due: report.disaster ? showMoment(now + dayMs) : '',
+  })
   const [disaster, setDisaster] = useState(report.disaster)
   const [communes, setCommunes] = useState<string[]>([])
   const [tried, setTried] = useState(false)
@@ -125,7 +154,8 @@ function Order({ template: { file, workbook, marks, page }, now }: { template: T
   const submit = (event: SyntheticEvent) => {
     event.preventDefault()
     setTried(true)
-    if (from !== null && to !== null && due !== null && !send.isPending) send.mutate({ workbook, marks, title, from, to, due, disaster, communes })
+    if (from !== null && to !== null && due !== null && !send.isPending)
+      send.mutate({ workbook, marks, title, from, to, due, disaster, communes })
   }
   const date = (name: keyof typeof typed, value: string | null) => ({
     moment: name === 'due',
@@ -135,12 +165,21 @@ function Order({ template: { file, workbook, marks, page }, now }: { template: T
   })
   return (
     <form className={css.form} onSubmit={submit} noValidate>
-      <TextInput label={t('reports.name')} maxLength={300} value={title} onChange={(event) => setTitle(event.currentTarget.value)} />
+      <TextInput
+        label={t('reports.name')}
+        maxLength={300}
+        value={title}
+        onChange={(event) => setTitle(event.currentTarget.value)}
+      />
       <DateInput label={t('reports.from')} {...date('from', from)} />
       <DateInput label={t('reports.to')} {...date('to', to)} />
       <DateInput label={t('reports.deadline')} {...date('due', due)} />
       <CommunePicker value={communes} onChange={setCommunes} />
-      <Checkbox label={t('reports.daily')} checked={disaster} onChange={(event) => setDisaster(event.currentTarget.checked)} />
+      <Checkbox
+        label={t('reports.daily')}
+        checked={disaster}
+        onChange={(event) => setDisaster(event.currentTarget.checked)}
+      />
       {send.isError && <ProblemNote error={send.error} title={t('problem.notSaved')} />}
       <Button type="submit" loading={send.isPending}>
         {t('reports.requestDo')}

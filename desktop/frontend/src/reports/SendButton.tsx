@@ -27,20 +27,37 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   return (
     <>
       <Button onClick={() => setOpened(true)}>{t('reports.send')}</Button>
-      <Modal opened={opened} onClose={close} title={t('reports.send')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+      <Modal
+        opened={opened}
+        onClose={close}
+        title={t('reports.send')}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
         <div className={dialog.fields}>
           {send.isError && <ProblemNote error={send.error} title={t('problem.notSaved')} />}
           <Warnings page={page} />
           {last > 0 && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
           {empty > 0 && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
-          {!disaster && register > 0 && now !== null && officeDay(now) <= to && <Note tone="plain">{t('reports.running')}</Note>}
+          {!disaster && register > 0 && now !== null && officeDay(now) <= to && (
+            <Note tone="plain">{t('reports.running')}</Note>
+          )}
           <p>{t('reports.sendHint')}</p>
-          {disaster && <Checkbox label={t('reports.final')} checked={final} onChange={(event) => setFinal(event.currentTarget.checked)} />}
+          {disaster && (
+            <Checkbox
+              label={t('reports.final')}
+              checked={final}
+              onChange={(event) => setFinal(event.currentTarget.checked)}
+            />
+          )}
           <div className={dialog.buttons}>
             <Button variant="default" onClick={close}>
               {t('reports.back')}
             </Button>
-            <Button data-autofocus loading={saving || send.isPending} onClick={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}>
+            <Button
+              data-autofocus
+              loading={saving || send.isPending}
+              onClick={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
+            >
               {t('reports.sendNow')}
             </Button>
           </div>

@@ -91,12 +91,19 @@ function Content({ cell, onChoose, onType, anyCell = false }: Handlers & { cell:
   if (input === undefined && (!anyCell || cell.sum === true)) return <span>{cell.text}</span>
   if (input === undefined || onType === undefined) {
     return (
-      <button type="button" name={ref} aria-label={`${input?.name ?? ref} ${cell.text}`} onClick={() => onChoose(ref)} onKeyDown={move}>
+      <button
+        type="button"
+        name={ref}
+        aria-label={`${input?.name ?? ref} ${cell.text}`}
+        onClick={() => onChoose(ref)}
+        onKeyDown={move}
+      >
         {cell.text === '' && input?.origin === 'register' ? '✓' : cell.text}
       </button>
     )
   }
-  const keep = (value: string) => void onType({ [ref]: value }).then(() => setTyped((now) => (now === value ? null : now)), shownAbove)
+  const keep = (value: string) =>
+    void onType({ [ref]: value }).then(() => setTyped((now) => (now === value ? null : now)), shownAbove)
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     if (event.key === 'Enter' && typed === null && input.origin === 'last') keep(input.value) // confirms it
     if (input.choices === undefined || event.key === 'Enter') move(event)
@@ -151,10 +158,15 @@ function move(event: KeyboardEvent<HTMLElement>) {
   const { key, currentTarget: own } = event
   const step = steps[key]
   const sideways = key === 'ArrowLeft' || key === 'ArrowRight'
-  const busy = own instanceof HTMLInputElement ? sideways && (own.selectionStart !== 0 || own.selectionEnd !== own.value.length) : key === 'Enter'
+  const busy =
+    own instanceof HTMLInputElement
+      ? sideways && (own.selectionStart !== 0 || own.selectionEnd !== own.value.length)
+      : key === 'Enter'
   if (step === undefined || busy || event.nativeEvent.isComposing) return
   const all = [...(own.closest('[data-sheets]')?.querySelectorAll<HTMLElement>('[name]') ?? [])]
-  const line = sideways ? all : all.filter((other) => columnOf(other.getAttribute('name')) === columnOf(own.getAttribute('name')))
+  const line = sideways
+    ? all
+    : all.filter((other) => columnOf(other.getAttribute('name')) === columnOf(own.getAttribute('name')))
   const next = line[line.indexOf(own) + step] ?? all[all.indexOf(own) + step]
   event.preventDefault()
   next?.focus()
@@ -165,7 +177,10 @@ function spread(text: string, from: HTMLElement): Record<string, string> {
   const cells: Record<string, string> = {}
   let row: Element | null = from.closest('tr')
   for (const line of text.split(/\r?\n/)) {
-    let cell = [...(row?.children ?? [])].find((td) => columnOf(td.getAttribute('data-cell')) === columnOf(from.getAttribute('name'))) ?? null
+    let cell =
+      [...(row?.children ?? [])].find(
+        (td) => columnOf(td.getAttribute('data-cell')) === columnOf(from.getAttribute('name')),
+      ) ?? null
     for (const value of line.split('\t')) {
       const name = cell?.querySelector('input')?.name
       if (name !== undefined) cells[name] = value

@@ -9,7 +9,15 @@ import { ProblemNote } from '../ui/ProblemNote'
 import { TickMark } from '../ui/Tick'
 import css from './reports.module.css'
 
-export function CellCard({ id, cell, onReset }: { id: string; cell: ReportCell | undefined; onReset: ((ref: string) => void) | undefined }) {
+export function CellCard({
+  id,
+  cell,
+  onReset,
+}: {
+  id: string
+  cell: ReportCell | undefined
+  onReset: ((ref: string) => void) | undefined
+}) {
   const { t, label } = useWords()
   if (cell?.input === undefined) return <p className={css.facts}>{t('reports.choose')}</p>
   const { name, value, counts, counted, last } = cell.input
@@ -52,8 +60,17 @@ function Rows({ id, cell }: { id: string; cell: string }) {
         .flatMap(({ rows }) => rows)
         .map(({ task, received_ms: received, resolved_ms: resolved }) => (
           <li key={task.id}>
-            <Link to={paths.record(task.collection, task.id)}>{[task.who, task.about].filter(Boolean).join(' · ') || task.code}</Link>
-            <small>{[received !== null && t('reports.received', { day: showDay(received) }), resolved !== null && t('reports.resolved', { day: showDay(resolved) })].filter(Boolean).join(', ')}</small>
+            <Link to={paths.record(task.collection, task.id)}>
+              {[task.who, task.about].filter(Boolean).join(' · ') || task.code}
+            </Link>
+            <small>
+              {[
+                received !== null && t('reports.received', { day: showDay(received) }),
+                resolved !== null && t('reports.resolved', { day: showDay(resolved) }),
+              ]
+                .filter(Boolean)
+                .join(', ')}
+            </small>
           </li>
         ))}
       {hidden > 0 && <li>{t('reports.hidden', { n: hidden })}</li>}
@@ -73,7 +90,15 @@ function Rows({ id, cell }: { id: string; cell: string }) {
   )
 }
 
-export function Sendings({ page: { sendings }, shown, onOpen }: { page: ReportPage; shown: number | undefined; onOpen: (sending: number) => void }) {
+export function Sendings({
+  page: { sendings },
+  shown,
+  onOpen,
+}: {
+  page: ReportPage
+  shown: number | undefined
+  onOpen: (sending: number) => void
+}) {
   const { t } = useWords()
   if (!sendings) return null
   const rows = sendings.map(({ at_ms: at, by, tick, final }, i) => (

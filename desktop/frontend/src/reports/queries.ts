@@ -11,7 +11,11 @@ export function useReports(enabled = true) {
 
 export function useReport(id: string, which: Which) {
   const api = useApi()
-  return useQuery({ queryKey: ['records', 'report', id, which], queryFn: () => api.report(id, which), placeholderData: keepPreviousData })
+  return useQuery({
+    queryKey: ['records', 'report', id, which],
+    queryFn: () => api.report(id, which),
+    placeholderData: keepPreviousData,
+  })
 }
 
 /** Runs a report's changes one after another, and shows the report that each answers with. */
@@ -33,7 +37,9 @@ export const cellsOf = (page: ReportPage) => page.blocks.flatMap(({ rows }) => r
 
 /** How many of the cells that take a figure come from where. */
 export function tally(page: ReportPage) {
-  const figures = cellsOf(page).flatMap(({ input }) => (input?.kind === 'number' || input?.kind === 'rate' ? [input.origin] : []))
+  const figures = cellsOf(page).flatMap(({ input }) =>
+    input?.kind === 'number' || input?.kind === 'rate' ? [input.origin] : [],
+  )
   const count = (origin: string) => figures.filter((own) => own === origin).length
   return { all: figures.length, register: count('register'), last: count('last'), empty: count('empty') }
 }

@@ -25,20 +25,33 @@ export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; 
   const rows = page.communes
     .map((c) => ({
       c,
-      where: [c.region > 0 ? t('roadmap.region', { region: roman(c.region) }) : '', t('roadmap.phaseSince', { n: c.phase, day: showDate(c.since) })].filter(Boolean),
+      where: [
+        c.region > 0 ? t('roadmap.region', { region: roman(c.region) }) : '',
+        t('roadmap.phaseSince', { n: c.phase, day: showDate(c.since) }),
+      ].filter(Boolean),
       lacks: c.lacks.map((lack) => ({ ...lack, text: lackText(page.phases, lack, t, language) })),
     }))
-    .filter(({ c, where, lacks }) => folded([c.name, ...where, ...lacks.map(({ text }) => text)].join(' ')).includes(folded(find.trim())))
+    .filter(({ c, where, lacks }) =>
+      folded([c.name, ...where, ...lacks.map(({ text }) => text)].join(' ')).includes(folded(find.trim())),
+    )
     .sort((a, b) => Number(last(a.c)) - Number(last(b.c)) || a.c.phase - b.c.phase || a.lacks.length - b.lacks.length)
   const shown = all || find !== '' ? rows : rows.slice(0, few)
   return (
     <section className={offices.card}>
       <div className={css.head}>
         <h2>{t('roadmap.next')}</h2>
-        <TextInput size="xs" aria-label={t('roadmap.find')} placeholder={t('roadmap.find')} value={find} onChange={(e) => setFind(e.currentTarget.value)} />
+        <TextInput
+          size="xs"
+          aria-label={t('roadmap.find')}
+          placeholder={t('roadmap.find')}
+          value={find}
+          onChange={(e) => setFind(e.currentTarget.value)}
+        />
       </div>
       {order.isError && <ProblemNote error={order.error} />}
-      {rows.length === 0 && <p className={offices.empty}>{t(page.communes.length === 0 ? 'roadmap.nobody' : 'roadmap.noMatch')}</p>}
+      {rows.length === 0 && (
+        <p className={offices.empty}>{t(page.communes.length === 0 ? 'roadmap.nobody' : 'roadmap.noMatch')}</p>
+      )}
       <table className={css.rows}>
         <tbody>
           {shown.map(({ c, where, lacks }) => (
@@ -59,11 +72,18 @@ export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; 
               </td>
               <td className={css.acts}>
                 {c.ready !== '' && !last(c) && (
-                  <Button disabled={order.isPending} onClick={() => order.mutate({ do: 'set', communes: [c.code], phase: c.phase + 1 })}>
+                  <Button
+                    disabled={order.isPending}
+                    onClick={() => order.mutate({ do: 'set', communes: [c.code], phase: c.phase + 1 })}
+                  >
                     {t('roadmap.raise', { n: c.phase + 1 })}
                   </Button>
                 )}{' '}
-                <Button variant="default" aria-label={t('roadmap.noteOf', { name: c.name })} onClick={() => setNoting(c)}>
+                <Button
+                  variant="default"
+                  aria-label={t('roadmap.noteOf', { name: c.name })}
+                  onClick={() => setNoting(c)}
+                >
                   {t('roadmap.note')}
                 </Button>
               </td>
@@ -93,11 +113,23 @@ function NoteForm({ page, commune, close }: { page: Roadmap; commune: CommunePha
   const submit = (event: SyntheticEvent) => {
     event.preventDefault()
     // A wave may have moved the commune while this was open.
-    order.mutate({ do: 'set', communes: [commune.code], trained: Number(trained), ...(phase === commune.phase ? {} : { phase }) }, { onSuccess: close })
+    order.mutate(
+      { do: 'set', communes: [commune.code], trained: Number(trained), ...(phase === commune.phase ? {} : { phase }) },
+      { onSuccess: close },
+    )
   }
   return (
     <form className={asks.stack} onSubmit={submit}>
-      <TextInput data-autofocus type="number" required min={0} max={1000} label={t('roadmap.trained')} value={trained} onChange={(e) => setTrained(e.currentTarget.value)} />
+      <TextInput
+        data-autofocus
+        type="number"
+        required
+        min={0}
+        max={1000}
+        label={t('roadmap.trained')}
+        value={trained}
+        onChange={(e) => setTrained(e.currentTarget.value)}
+      />
       <NativeSelect
         label={t('roadmap.phaseField')}
         description={t('roadmap.phaseHint')}

@@ -35,7 +35,13 @@ export function OfficeRoadmap() {
         {road?.phases.map((phase, i) => (
           <li key={i} aria-current={road.phase === i + 1 && 'step'}>
             <h2>{`${i + 1} · ${label(phase.label)}`}</h2>
-            {road.phase === i + 1 && <small>{[t('roadmap.here'), road.since === '' ? '' : t('roadmap.since', { day: showDate(road.since) })].join(' ')}</small>}
+            {road.phase === i + 1 && (
+              <small>
+                {[t('roadmap.here'), road.since === '' ? '' : t('roadmap.since', { day: showDate(road.since) })].join(
+                  ' ',
+                )}
+              </small>
+            )}
           </li>
         ))}
       </ol>
@@ -53,7 +59,8 @@ export function OfficeRoadmap() {
           <h2>{t('roadmap.lacks')}</h2>
           {lacks.map(({ check, since }) => (
             <p key={check.id}>
-              {`${label(check.label)}: ${bounds(check, t)}`} <span className={offices.soft}>{t('roadmap.since', { day: showDate(since) })}</span>
+              {`${label(check.label)}: ${bounds(check, t)}`}{' '}
+              <span className={offices.soft}>{t('roadmap.since', { day: showDate(since) })}</span>
             </p>
           ))}
         </section>
@@ -88,7 +95,18 @@ function News({ news }: { news: OfficeNews }) {
   return (
     <form className={asks.buttons} onSubmit={submit}>
       <b>{titleOf(news, t)}</b>
-      {told ? t('roadmap.told', { text: news.trouble }) : <TextInput flex={1} maxLength={300} aria-label={t('roadmap.trouble')} placeholder={t('roadmap.trouble')} value={text} onChange={(e) => setText(e.currentTarget.value)} />}
+      {told ? (
+        t('roadmap.told', { text: news.trouble })
+      ) : (
+        <TextInput
+          flex={1}
+          maxLength={300}
+          aria-label={t('roadmap.trouble')}
+          placeholder={t('roadmap.trouble')}
+          value={text}
+          onChange={(e) => setText(e.currentTarget.value)}
+        />
+      )}
       <Button type="submit" variant="default" disabled={tell.isPending || (!told && text.trim() === '')}>
         {t(told ? 'roadmap.fine' : 'roadmap.tell')}
       </Button>

@@ -20,7 +20,9 @@ export function RoadmapPage() {
   const [all, setAll] = useState(false)
   if (data === undefined) return error === null ? <Reading /> : <ProblemNote error={error} />
   const hardest = data.communes.filter(({ region }) => region === 3)
-  const dark = data.communes.filter(({ lacks }) => lacks.some((lack) => lack.value !== null && checkOf(data.phases, lack)?.measure === 'power_cuts')).length
+  const dark = data.communes.filter(({ lacks }) =>
+    lacks.some((lack) => lack.value !== null && checkOf(data.phases, lack)?.measure === 'power_cuts'),
+  ).length
   const print = () => {
     flushSync(() => setAll(true))
     window.print()
@@ -30,7 +32,9 @@ export function RoadmapPage() {
       <div className={css.top}>
         <Heading document={t('roadmap.title')}>{t('roadmap.title')}</Heading>
         <p className={offices.soft}>
-          {hardest.length > 0 && t('roadmap.hardest', { n: hardest.filter(({ phase }) => phase > 1).length, of: hardest.length })} {dark > 0 && <b>{t('roadmap.power', { n: dark })}</b>}
+          {hardest.length > 0 &&
+            t('roadmap.hardest', { n: hardest.filter(({ phase }) => phase > 1).length, of: hardest.length })}{' '}
+          {dark > 0 && <b>{t('roadmap.power', { n: dark })}</b>}
         </p>
         <Button variant="default" onClick={print}>
           {t('roadmap.print')}

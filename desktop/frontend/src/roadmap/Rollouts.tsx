@@ -22,15 +22,24 @@ export function Rollouts({ page }: { page: Roadmap }) {
   const order = useOrder()
   const [asking, setAsking] = useState<{ text: string; what: RoadmapOrder } | null>(null)
   const { rollouts, communes, phases } = page
-  const busy = (kind: string, subject?: string) => rollouts.some((r) => !ended(r) && r.kind === kind && (subject ?? r.subject) === r.subject)
-  const done = page.releases.findIndex((version) => rollouts.some((r) => r.kind === 'release' && r.subject === version && r.state === 'done'))
+  const busy = (kind: string, subject?: string) =>
+    rollouts.some((r) => !ended(r) && r.kind === kind && (subject ?? r.subject) === r.subject)
+  const done = page.releases.findIndex((version) =>
+    rollouts.some((r) => r.kind === 'release' && r.subject === version && r.state === 'done'),
+  )
   const versions = busy('release') ? [] : page.releases.slice(0, done < 0 ? 2 : Math.min(2, done))
   const starts = [
-    ...versions.map((version) => ({ text: t('roadmap.send', { version }), what: { do: 'release', version } satisfies RoadmapOrder })),
+    ...versions.map((version) => ({
+      text: t('roadmap.send', { version }),
+      what: { do: 'release', version } satisfies RoadmapOrder,
+    })),
     ...phases
       .map((_, i) => ({ n: i + 1, ready: communes.filter((c) => c.phase === i && c.ready !== '').length }))
       .filter(({ n, ready }) => ready > 1 && !busy('phase', String(n)))
-      .map(({ n, ready }) => ({ text: t('roadmap.raiseAll', { n, ready }), what: { do: 'phase', phase: n } satisfies RoadmapOrder })),
+      .map(({ n, ready }) => ({
+        text: t('roadmap.raiseAll', { n, ready }),
+        what: { do: 'phase', phase: n } satisfies RoadmapOrder,
+      })),
   ]
   return (
     <section className={offices.right} aria-label={t('roadmap.waves')}>
@@ -54,7 +63,11 @@ export function Rollouts({ page }: { page: Roadmap }) {
             <p>{t('roadmap.beginAsk')}</p>
             {asking.what.do === 'release' && <p>{t('roadmap.installs')}</p>}
             <div className={asks.buttons}>
-              <Button data-autofocus disabled={order.isPending} onClick={() => order.mutate(asking.what, { onSettled: () => setAsking(null) })}>
+              <Button
+                data-autofocus
+                disabled={order.isPending}
+                onClick={() => order.mutate(asking.what, { onSettled: () => setAsking(null) })}
+              >
                 {t('roadmap.begin')}
               </Button>
             </div>
@@ -68,7 +81,8 @@ export function Rollouts({ page }: { page: Roadmap }) {
 function Card({ page, r }: { page: Roadmap; r: Rollout }) {
   const { t, language } = useWords()
   const [open] = useState(!ended(r))
-  const stop = r.state === 'stopped' || r.state === 'back' ? r.story.filter(({ what }) => what === 'stopped').at(-1) : undefined
+  const stop =
+    r.state === 'stopped' || r.state === 'back' ? r.story.filter(({ what }) => what === 'stopped').at(-1) : undefined
   return (
     <details className={`${offices.card} ${css.rollout}`} open={open} data-rollout={r.kind}>
       <summary>
@@ -120,9 +134,16 @@ function WaveCell({ page, r, n }: { page: Roadmap; r: Rollout; n: number }) {
   const before = r.waves[n - 2]
   if (n > r.open) {
     if (ended(r)) return t('roadmap.notSent')
-    return n === r.open + 1 && before !== undefined ? t('roadmap.opensWhen', { n: before.enough, wave: n - 1, well: before.well }) : t('roadmap.after', { n: n - 1 })
+    return n === r.open + 1 && before !== undefined
+      ? t('roadmap.opensWhen', { n: before.enough, wave: n - 1, well: before.well })
+      : t('roadmap.after', { n: n - 1 })
   }
-  const heaps = states.map((state) => ({ state, of: r.recipients.filter((c) => c.wave === n && state === (c.silent ? 'silent' : c.state)) })).filter(({ of }) => of.length > 0)
+  const heaps = states
+    .map((state) => ({
+      state,
+      of: r.recipients.filter((c) => c.wave === n && state === (c.silent ? 'silent' : c.state)),
+    }))
+    .filter(({ of }) => of.length > 0)
   return (
     <>
       <div className={css.tiles}>
@@ -142,7 +163,8 @@ function Steering({ r }: { r: Rollout }) {
   const { t } = useWords()
   const order = useOrder()
   const [asking, setAsking] = useState<'back' | 'onward' | null>(null)
-  const give = (what: RoadmapOrder['do']) => order.mutate({ do: what, rollout: r.id, wave: r.open }, { onSettled: () => setAsking(null) })
+  const give = (what: RoadmapOrder['do']) =>
+    order.mutate({ do: what, rollout: r.id, wave: r.open }, { onSettled: () => setAsking(null) })
   const toggle = r.state === 'going' ? 'pause' : 'resume'
   return (
     <div className={css.foot}>
@@ -151,7 +173,12 @@ function Steering({ r }: { r: Rollout }) {
           {t(`roadmap.${toggle}`)}
         </Button>
       )}
-      <Button variant="default" c="var(--bad)" disabled={order.isPending} onClick={() => (r.state === 'stopped' ? give('back') : setAsking('back'))}>
+      <Button
+        variant="default"
+        c="var(--bad)"
+        disabled={order.isPending}
+        onClick={() => (r.state === 'stopped' ? give('back') : setAsking('back'))}
+      >
         {t('roadmap.back')}
       </Button>
       {r.state === 'going' && (
@@ -183,11 +210,22 @@ function ByDay({ r: { days, recipients } }: { r: Rollout }) {
   const line = (who: 'all' | 'hard') => ['0,100', ...shares(who).map((share, i) => `${i + 1},${100 - share}`)].join(' ')
   return (
     <figure className={css.days}>
-      <svg role="img" aria-label={`${t('roadmap.byDay')}: ${shares('all').join(', ')}`} viewBox={`0 0 ${days.length} 100`} preserveAspectRatio="none">
+      <svg
+        role="img"
+        aria-label={`${t('roadmap.byDay')}: ${shares('all').join(', ')}`}
+        viewBox={`0 0 ${days.length} 100`}
+        preserveAspectRatio="none"
+      >
         <polyline points={line('all')} />
         <polyline points={line('hard')} strokeDasharray="4 3" />
       </svg>
-      <figcaption className={offices.soft}>{t('roadmap.reached', { day: days.length, all: shares('all').at(-1), hard: of.hard === 0 ? '–' : shares('hard').at(-1) })}</figcaption>
+      <figcaption className={offices.soft}>
+        {t('roadmap.reached', {
+          day: days.length,
+          all: shares('all').at(-1),
+          hard: of.hard === 0 ? '–' : shares('hard').at(-1),
+        })}
+      </figcaption>
     </figure>
   )
 }

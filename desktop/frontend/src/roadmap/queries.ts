@@ -12,5 +12,8 @@ export function useRoadmap(enabled = true) {
 export function useOrder() {
   const api = useApi()
   const client = useQueryClient()
-  return useMutation({ mutationFn: api.steerRoadmap, onSettled: () => client.invalidateQueries({ queryKey: ['roadmap'] }) })
+  return useMutation({
+    mutationFn: api.steerRoadmap,
+    onSettled: () => client.invalidateQueries({ queryKey: ['roadmap'] }),
+  })
 }

@@ -28,7 +28,16 @@ export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string
       </Button>
       <Dialog size="md" opened={opened} onClose={() => setOpened(false)} title={title}>
         <p>{t('rules.endHint')}</p>
-        {dated && <DateInput label={t('rules.until')} data-autofocus moment={false} typed={typed} onType={setTyped} error={last === null && t('form.dateHint')} />}
+        {dated && (
+          <DateInput
+            label={t('rules.until')}
+            data-autofocus
+            moment={false}
+            typed={typed}
+            onType={setTyped}
+            error={last === null && t('form.dateHint')}
+          />
+        )}
         {end.isError && <ProblemNote error={end.error} title={t('problem.notSaved')} />}
         <div className={css.buttons}>
           {dated && (

@@ -27,7 +27,9 @@ export function RuleForm(props: RuleFormProps) {
   const { schema, collection, kind, old, close } = props
   const { t } = useWords()
   const form = useRuleForm(props)
-  const communes = (useJoined().data ?? []).filter(({ code }) => form.communes.length === 0 || form.communes.includes(code))
+  const communes = (useJoined().data ?? []).filter(
+    ({ code }) => form.communes.length === 0 || form.communes.includes(code),
+  )
   const guard = useLeaveGuard(form.dirty)
   const [closing, setClosing] = useState(false)
   const cancel = () => (form.dirty ? setClosing(true) : close())
@@ -35,7 +37,14 @@ export function RuleForm(props: RuleFormProps) {
   useShortcuts({ Escape: cancel })
   const input = (field: Field) => (
     <div key={field.name} data-wide={field.type === 'multiline' || field.type === 'list'}>
-      <FieldInput collection={collection} field={field} list={listOf(schema, field)} typed={form.draft[field.name] ?? ''} onType={form.type} error={form.errors[field.name]} />
+      <FieldInput
+        collection={collection}
+        field={field}
+        list={listOf(schema, field)}
+        typed={form.draft[field.name] ?? ''}
+        onType={form.type}
+        error={form.errors[field.name]}
+      />
     </div>
   )
   const fillIn = ({ code, name }: Choice) => {
@@ -49,7 +58,9 @@ export function RuleForm(props: RuleFormProps) {
       <div className={css.halves}>
         <section className={node.card}>
           {form.replaces !== '' && <Note tone="plain">{t(kind.one_day ? 'rules.replacesDay' : 'rules.replaces')}</Note>}
-          {kind.id === 'own_procedures' && old === null && <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />}
+          {kind.id === 'own_procedures' && old === null && (
+            <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />
+          )}
           <div className={css.fields}>{form.fields.rule.map(input)}</div>
           <CommunePicker value={form.communes} onChange={form.setCommunes} />
         </section>
@@ -66,7 +77,13 @@ export function RuleForm(props: RuleFormProps) {
             />
             {form.fields.example.map(input)}
           </div>
-          {['office_days', 'office_hours'].includes(kind.id) && <FindProcedure label={t('rules.procedure')} hint={t('rules.anyProcedure')} onPick={({ code }) => form.setWhere({ ...form.where, procedure: code })} />}
+          {['office_days', 'office_hours'].includes(kind.id) && (
+            <FindProcedure
+              label={t('rules.procedure')}
+              hint={t('rules.anyProcedure')}
+              onPick={({ code }) => form.setWhere({ ...form.where, procedure: code })}
+            />
+          )}
           <div className={css.buttons}>
             <Button variant={form.tried === undefined ? 'filled' : 'default'} onClick={form.tryOut}>
               {t('rules.try')}
@@ -75,7 +92,12 @@ export function RuleForm(props: RuleFormProps) {
               {form.communes.length === 0 ? t('rules.sendAll') : t('asks.sendTo', { n: form.communes.length })}
             </Button>
             {form.replaces === '' && (
-              <Button variant="default" title={t('roadmap.sendRuleHint')} disabled={form.tried === undefined || form.sending} onClick={form.inWaves}>
+              <Button
+                variant="default"
+                title={t('roadmap.sendRuleHint')}
+                disabled={form.tried === undefined || form.sending}
+                onClick={form.inWaves}
+              >
                 {t('roadmap.sendRule')}
               </Button>
             )}
@@ -85,11 +107,20 @@ export function RuleForm(props: RuleFormProps) {
           </div>
           {form.problem !== null && <ProblemNote error={form.problem} />}
           <div aria-live="polite" className={css.stack}>
-            {form.tried === undefined ? <p className={offices.soft}>{t(Object.keys(form.errors).length > 0 ? 'rules.correct' : 'rules.tryFirst')}</p> : <Trial trial={form.tried} />}
+            {form.tried === undefined ? (
+              <p className={offices.soft}>
+                {t(Object.keys(form.errors).length > 0 ? 'rules.correct' : 'rules.tryFirst')}
+              </p>
+            ) : (
+              <Trial trial={form.tried} />
+            )}
           </div>
         </section>
       </div>
-      <LeaveDialog guard={closing ? { asking: true, stay: () => setClosing(false), leave: close } : guard} onStay={() => document.getElementById(inputId('basis'))?.focus()} />
+      <LeaveDialog
+        guard={closing ? { asking: true, stay: () => setClosing(false), leave: close } : guard}
+        onStay={() => document.getElementById(inputId('basis'))?.focus()}
+      />
     </div>
   )
 }
@@ -105,7 +136,9 @@ function FindProcedure({ label, hint, onPick }: { label: string; hint: string; o
 
 function Trial({ trial }: { trial: RuleTrial }) {
   const { t, label } = useWords()
-  const example = <p className={offices.soft}>{t('rules.visit', { commune: trial.commune, at: showMoment(trial.received_ms) })}</p>
+  const example = (
+    <p className={offices.soft}>{t('rules.visit', { commune: trial.commune, at: showMoment(trial.received_ms) })}</p>
+  )
   if (trial.slip !== '')
     return (
       <>
@@ -116,7 +149,9 @@ function Trial({ trial }: { trial: RuleTrial }) {
   return (
     <>
       {example}
-      {trial.lines.every(({ before, after }) => before.vi === after.vi) && <Note tone="wait">{t('rules.noChange')}</Note>}
+      {trial.lines.every(({ before, after }) => before.vi === after.vi) && (
+        <Note tone="wait">{t('rules.noChange')}</Note>
+      )}
       <table className={node.table} data-trial>
         <thead>
           <tr>
@@ -130,7 +165,13 @@ function Trial({ trial }: { trial: RuleTrial }) {
             <tr key={line.label.vi}>
               <th scope="row">{label(line.label)}</th>
               <td className={css.told}>{label(line.before) || '–'}</td>
-              <td className={css.told}>{line.before.vi === line.after.vi ? <small>{t('rules.same')}</small> : <b>{label(line.after) || '–'}</b>}</td>
+              <td className={css.told}>
+                {line.before.vi === line.after.vi ? (
+                  <small>{t('rules.same')}</small>
+                ) : (
+                  <b>{label(line.after) || '–'}</b>
+                )}
+              </td>
             </tr>
           ))}
         </tbody>

@@ -39,16 +39,47 @@ export function RulesPage({ schema }: { schema: Schema }) {
   const see = useSend(api.seeRules)
   if (data === undefined || now === null) return error === null ? <Reading /> : <ProblemNote error={error} />
   const collection = schema.collections.find(({ id }) => id === form?.kind.id)
-  if (form !== null && collection !== undefined) return <RuleForm {...form} schema={schema} collection={collection} slips={data.slips} now={now} close={() => setForm(null)} />
+  if (form !== null && collection !== undefined)
+    return (
+      <RuleForm
+        {...form}
+        schema={schema}
+        collection={collection}
+        slips={data.slips}
+        now={now}
+        close={() => setForm(null)}
+      />
+    )
   const rows = data.rules
-    .flatMap((rule) => data.kinds.filter(({ id }) => id === rule.kind).map((kind) => ({ rule, kind, state: standing(kind, rule, officeDay(now)), ...describe(schema, kind, rule, language, t) })))
+    .flatMap((rule) =>
+      data.kinds
+        .filter(({ id }) => id === rule.kind)
+        .map((kind) => ({
+          rule,
+          kind,
+          state: standing(kind, rule, officeDay(now)),
+          ...describe(schema, kind, rule, language, t),
+        })),
+    )
     .map((row) => ({ ...row, past: tones[row.state] === 'plain' }))
-    .filter(({ rule, title, facts, state }) => folded([title, facts, rule.basis, kindName(rule.kind, t), t(`rules.standing.${state}`)].join(' ')).includes(folded(find.trim())))
+    .filter(({ rule, title, facts, state }) =>
+      folded([title, facts, rule.basis, kindName(rule.kind, t), t(`rules.standing.${state}`)].join(' ')).includes(
+        folded(find.trim()),
+      ),
+    )
     .sort((a, b) => Number(a.past) - Number(b.past))
   const heading = t(inOffice ? 'rules.titleOffice' : 'rules.title')
   const table = () => ({
-    columns: (['rules.title', 'asks.text', 'rules.basis', 'rules.when', 'asks.standing'] as const).map((key) => ({ heading: t(key) })),
-    rows: rows.map(({ rule, kind, title, facts, state }) => [title, facts, rule.basis, days(kind, rule, t), t(`rules.standing.${state}`)]),
+    columns: (['rules.title', 'asks.text', 'rules.basis', 'rules.when', 'asks.standing'] as const).map((key) => ({
+      heading: t(key),
+    })),
+    rows: rows.map(({ rule, kind, title, facts, state }) => [
+      title,
+      facts,
+      rule.basis,
+      days(kind, rule, t),
+      t(`rules.standing.${state}`),
+    ]),
   })
   return (
     <div className={offices.page}>
@@ -58,10 +89,18 @@ export function RulesPage({ schema }: { schema: Schema }) {
           <p className={offices.soft}>{t(inOffice ? 'rules.aboutOffice' : 'rules.about')}</p>
         </div>
         <div className={css.buttons}>
-          <TextInput size="xs" aria-label={t('asks.find')} placeholder={t('asks.find')} value={find} onChange={(e) => setFind(e.currentTarget.value)} />
+          <TextInput
+            size="xs"
+            aria-label={t('asks.find')}
+            placeholder={t('asks.find')}
+            value={find}
+            onChange={(e) => setFind(e.currentTarget.value)}
+          />
           {rows.length > 0 && <ExportTable title={heading} table={table} />}
           {writes && <NewRule kinds={data.kinds} begin={(kind) => setForm({ kind, old: null })} />}
-          {inOffice && data.rules.some(({ unseen }) => unseen) && <Button onClick={() => see.mutate()}>{t('rules.seen')}</Button>}
+          {inOffice && data.rules.some(({ unseen }) => unseen) && (
+            <Button onClick={() => see.mutate()}>{t('rules.seen')}</Button>
+          )}
         </div>
       </div>
       {see.isError && <ProblemNote error={see.error} />}
@@ -82,7 +121,9 @@ export function RulesPage({ schema }: { schema: Schema }) {
             <tr key={rule.id} data-rule={rule.kind} data-state={state}>
               <th scope="row" className={css.said}>
                 {title}
-                <small>{[kindName(kind.id, t), facts].filter((text) => text !== '' && text !== title).join(' · ')}</small>
+                <small>
+                  {[kindName(kind.id, t), facts].filter((text) => text !== '' && text !== title).join(' · ')}
+                </small>
               </th>
               <td className={css.basis}>
                 {rule.basis} <small>{rule.by}</small>
@@ -97,7 +138,9 @@ export function RulesPage({ schema }: { schema: Schema }) {
                     <Button variant="default" onClick={() => setForm({ kind, old: rule })}>
                       {t(past ? 'rules.again' : 'rules.edit')}
                     </Button>
-                    {state !== 'withdrawn' && <EndRule rule={rule} title={title} dated={state === 'holds' && !kind.one_day} now={now} />}
+                    {state !== 'withdrawn' && (
+                      <EndRule rule={rule} title={title} dated={state === 'holds' && !kind.one_day} now={now} />
+                    )}
                   </div>
                 </td>
               )}
@@ -108,7 +151,13 @@ export function RulesPage({ schema }: { schema: Schema }) {
       {inOffice &&
         rows
           .filter(({ kind, past }) => kind.one_day && !past)
-          .map(({ rule, kind, title }) => <PromisedDates key={rule.id} name={`${title}, ${days(kind, rule, t)}`} day={{ id: rule.record, version: rule.id, values: rule.values }} />)}
+          .map(({ rule, kind, title }) => (
+            <PromisedDates
+              key={rule.id}
+              name={`${title}, ${days(kind, rule, t)}`}
+              day={{ id: rule.record, version: rule.id, values: rule.values }}
+            />
+          ))}
     </div>
   )
 }
@@ -135,7 +184,8 @@ function Here({ rule }: { rule: Rule }) {
   const { t } = useWords()
   return (
     <>
-      {rule.unseen && <Badge tone="wait">{t('rules.fresh')}</Badge>} {rule.own.length > 0 && <Link to={paths.list(rule.kind)}>{t('rules.ownHere')}</Link>}
+      {rule.unseen && <Badge tone="wait">{t('rules.fresh')}</Badge>}{' '}
+      {rule.own.length > 0 && <Link to={paths.list(rule.kind)}>{t('rules.ownHere')}</Link>}
     </>
   )
 }

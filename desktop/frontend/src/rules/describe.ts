@@ -6,7 +6,15 @@ import { showDate } from '../format/time'
 import { pick, type Language, type Translate } from '../i18n'
 
 /** The collections are named for an office's own settings, so rules have names of their own. */
-const named = ['own_procedures', 'office_days', 'office_hours', 'terms', 'copy_fees', 'slip_forms', 'code_items'] as const
+const named = [
+  'own_procedures',
+  'office_days',
+  'office_hours',
+  'terms',
+  'copy_fees',
+  'slip_forms',
+  'code_items',
+] as const
 
 export function kindName(id: string, t: Translate): string {
   const known = named.find((name) => name === id)
@@ -20,11 +28,17 @@ export function describe(schema: Schema, kind: RuleKind, rule: Rule, language: L
     .map((field) => ({ field, text: valueText(schema, field, rule.values[field.name], language, t) }))
     .filter(({ text }) => text !== null)
   const title = said.find(({ field }) => field.name === collection?.title && kind.id !== 'office_hours')
-  const facts = said.filter((one) => one !== title).map(({ field, text }) => `${pick(field.label, language)}: ${text ?? ''}`)
+  const facts = said
+    .filter((one) => one !== title)
+    .map(({ field, text }) => `${pick(field.label, language)}: ${text ?? ''}`)
   return { title: title?.text ?? kindName(kind.id, t), facts: facts.join(' · ') }
 }
 
-export function standing(kind: RuleKind, { from, until }: Rule, today: string): 'withdrawn' | 'coming' | 'over' | 'holds' {
+export function standing(
+  kind: RuleKind,
+  { from, until }: Rule,
+  today: string,
+): 'withdrawn' | 'coming' | 'over' | 'holds' {
   if (until !== '' && until < from) return 'withdrawn'
   if (today < from) return 'coming'
   const last = kind.one_day ? from : until

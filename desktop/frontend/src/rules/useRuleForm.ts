@@ -13,24 +13,50 @@ import { complaintTexts, placeErrors } from '../record/complaints'
 import { changedFields, completeDraft, openDraft, readNew, typeIn } from '../schema/draft'
 import { standing } from './describe'
 
-export type RuleFormProps = { schema: Schema; collection: Collection; kind: RuleKind; old: Rule | null; slips: Record<string, string>; now: number; close: () => void }
+export type RuleFormProps = {
+  schema: Schema
+  collection: Collection
+  kind: RuleKind
+  old: Rule | null
+  slips: Record<string, string>
+  now: number
+  close: () => void
+}
 
 /** The kind's own fields, a rule's days and basis, and the example's fields: all are typed and read alike. */
 function fieldsOf({ collection, kind }: RuleFormProps, t: Translate) {
   const own = collection.fields.filter(({ name }) => kind.fields.includes(name))
   const field = (name: string, type: Field['type'], label: string, required = false): Field[] =>
-    own.slice(0, 1).map((like) => ({ ...like, name, type, required, label: { vi: label, en: label }, hint: null, list: null, max: 300 }))
-  const days = kind.one_day ? field('from', 'date', t('rules.day'), true) : [...field('from', 'date', t('rules.from'), true), ...field('until', 'date', t('rules.until'))]
+    own.slice(0, 1).map((like) => ({
+      ...like,
+      name,
+      type,
+      required,
+      label: { vi: label, en: label },
+      hint: null,
+      list: null,
+      max: 300,
+    }))
+  const days = kind.one_day
+    ? field('from', 'date', t('rules.day'), true)
+    : [...field('from', 'date', t('rules.from'), true), ...field('until', 'date', t('rules.until'))]
   return {
     rule: [...own, ...days, ...field('basis', 'text', t('rules.basis'), true)],
-    example: [...field('received', 'datetime', t('rules.received')), ...(kind.id === 'copy_fees' ? field('pages', 'integer', t('rules.pages')) : [])],
+    example: [
+      ...field('received', 'datetime', t('rules.received')),
+      ...(kind.id === 'copy_fees' ? field('pages', 'integer', t('rules.pages')) : []),
+    ],
   }
 }
 
 /** A changed rule begins today, so that what held before stays on record. */
 function firstValues({ collection, kind, old, now }: RuleFormProps): Values {
   const today = officeDay(now)
-  if (old === null) return { ...(collection.defaults?.length === 1 ? (collection.defaults[0] as Values) : {}), from: kind.one_day ? null : today }
+  if (old === null)
+    return {
+      ...(collection.defaults?.length === 1 ? (collection.defaults[0] as Values) : {}),
+      from: kind.one_day ? null : today,
+    }
   const from = kind.one_day || old.from > today ? old.from : today
   return { ...old.values, from, until: old.until < from ? null : old.until, basis: old.basis }
 }
@@ -44,7 +70,9 @@ export function useRuleForm(props: RuleFormProps) {
   const collection = { ...props.collection, fields: [...fields.rule, ...fields.example] }
   const [opened] = useState(() => ({ ...openDraft(collection, null), ...typeIn(collection, firstValues(props)) }))
   const [draft, setDraft] = useState(opened)
-  const [communes, setCommunes] = useState(old === null || old.everyone ? [] : [...old.applied, ...old.arrived, ...old.queued])
+  const [communes, setCommunes] = useState(
+    old === null || old.everyone ? [] : [...old.applied, ...old.arrived, ...old.queued],
+  )
   const [where, setWhere] = useState({ commune: '', procedure: '' })
   const [errors, setErrors] = useState<Record<string, string>>({})
 
@@ -52,17 +80,32 @@ export function useRuleForm(props: RuleFormProps) {
   const replaces = old !== null && ['holds', 'coming'].includes(standing(kind, old, officeDay(now))) ? old.id : ''
   const reading = readNew(schema, collection, completeDraft(collection, draft, now))
   const { from, until, basis, received, pages, ...values } = reading.values
-  const rule: RuleDraft = { kind: kind.id, values, from: String(from), basis: String(basis), communes, replaces, ...(typeof until === 'string' ? { until } : {}) }
-  const example: RuleExample = { ...where, ...(typeof received === 'string' ? { received } : {}), ...(typeof pages === 'number' ? { pages } : {}) }
+  const rule: RuleDraft = {
+    kind: kind.id,
+    values,
+    from: String(from),
+    basis: String(basis),
+    communes,
+    replaces,
+    ...(typeof until === 'string' ? { until } : {}),
+  }
+  const example: RuleExample = {
+    ...where,
+    ...(typeof received === 'string' ? { received } : {}),
+    ...(typeof pages === 'number' ? { pages } : {}),
+  }
 
   const trial = useMutation({
     mutationFn: (both: [RuleDraft, RuleExample]) => api.tryRule(...both),
     onError: (error) => setErrors(placeErrors(collection, asProblem(error)).fields),
   })
-  const send = useSend(async (sent: RuleDraft) => ({ ...sent, ...(await api.sendRule(sent)) }), ({ waves }) => {
-    notice(t(waves === true ? 'roadmap.ruleSent' : 'asks.queued'))
-    close()
-  })
+  const send = useSend(
+    async (sent: RuleDraft) => ({ ...sent, ...(await api.sendRule(sent)) }),
+    ({ waves }) => {
+      notice(t(waves === true ? 'roadmap.ruleSent' : 'asks.queued'))
+      close()
+    },
+  )
   const complete = Object.keys(reading.complaints).length === 0
   const tried = complete && JSON.stringify(trial.variables) === JSON.stringify([rule, example]) ? trial.data : undefined
   const tryOut = () => {
@@ -84,5 +127,22 @@ export function useRuleForm(props: RuleFormProps) {
     setErrors((last) => Object.fromEntries(Object.entries(last).filter(([field]) => field !== name)))
   }
   const dirty = changedFields(opened, draft).length > 0
-  return { fields, replaces, draft, type, errors, dirty, communes, setCommunes, where, setWhere, tried, tryOut, submit, inWaves, sending: send.isPending, problem: send.error ?? trial.error }
+  return {
+    fields,
+    replaces,
+    draft,
+    type,
+    errors,
+    dirty,
+    communes,
+    setCommunes,
+    where,
+    setWhere,
+    tried,
+    tryOut,
+    submit,
+    inWaves,
+    sending: send.isPending,
+    problem: send.error ?? trial.error,
+  }
 }

@@ -24,19 +24,35 @@ export function typeField(schema: Schema, collection: Collection, draft: Draft, 
   const items = (field && listOf(schema, field)?.items) ?? []
   // Records are in Vietnamese, whatever language the page is in.
   const labelOf = (code: string | undefined) => items.find((item) => item.code === code)?.label.vi ?? ''
-  const followers = collection.fields.filter(({ name: other, label_of }) => label_of === name && ['', labelOf(draft[name])].includes(draft[other] ?? ''))
-  return { ...draft, [name]: typed, ...Object.fromEntries(followers.map((follower) => [follower.name, labelOf(typed)])) }
+  const followers = collection.fields.filter(
+    ({ name: other, label_of }) => label_of === name && ['', labelOf(draft[name])].includes(draft[other] ?? ''),
+  )
+  return {
+    ...draft,
+    [name]: typed,
+    ...Object.fromEntries(followers.map((follower) => [follower.name, labelOf(typed)])),
+  }
 }
 
 /** The draft with short dates in full, as the fields show them once they are left. */
 export function completeDraft(collection: Collection, draft: Draft, nowMs: number): Draft {
   const dates = collection.fields.filter(({ type }) => type === 'date' || type === 'datetime')
-  return { ...draft, ...Object.fromEntries(dates.map(({ name, type }) => [name, withHour(collection, name, inFull(draft[name] ?? '', type === 'datetime', nowMs))])) }
+  return {
+    ...draft,
+    ...Object.fromEntries(
+      dates.map(({ name, type }) => [
+        name,
+        withHour(collection, name, inFull(draft[name] ?? '', type === 'datetime', nowMs)),
+      ]),
+    ),
+  }
 }
 
 /** A task's deadline typed as a day alone means all of that day. */
 function withHour(collection: Collection, name: string, typed: string): string {
-  return collection.first_due !== undefined && name === collection.due && parseDate(typed) !== null ? `${typed} 23:59` : typed
+  return collection.first_due !== undefined && name === collection.due && parseDate(typed) !== null
+    ? `${typed} 23:59`
+    : typed
 }
 
 /** Names of fields whose text is not what the form was opened with. */
@@ -53,7 +69,13 @@ export function readNew(schema: Schema, collection: Collection, draft: Draft): D
 }
 
 /** Reads an edit: only what was changed travels, and what is to be sent again, so that nothing unseen is overwritten. */
-export function readChanges(schema: Schema, collection: Collection, opened: Draft, draft: Draft, again: string[] = []): DraftReading {
+export function readChanges(
+  schema: Schema,
+  collection: Collection,
+  opened: Draft,
+  draft: Draft,
+  again: string[] = [],
+): DraftReading {
   return readFields(schema, collection, draft, [...changedFields(opened, draft), ...again])
 }
 

@@ -50,8 +50,17 @@ describe('reading what was typed', () => {
 })
 
 it('shows stored values as they are typed, and reads them back', () => {
-  const values = { Ten: 'Sao Mai', NgayDen: '2026-11-03', GioRoi: '2026-11-02T23:00:00Z', BenDau: '01', SoNguoi: 7, CoDen: true, DoTheo: ['a', 'b'] }
-  for (const [name, value] of Object.entries(values)) expect(read(name, toTyped(of(name), value)).value, name).toEqual(value)
+  const values = {
+    Ten: 'Sao Mai',
+    NgayDen: '2026-11-03',
+    GioRoi: '2026-11-02T23:00:00Z',
+    BenDau: '01',
+    SoNguoi: 7,
+    CoDen: true,
+    DoTheo: ['a', 'b'],
+  }
+  for (const [name, value] of Object.entries(values))
+    expect(read(name, toTyped(of(name), value)).value, name).toEqual(value)
   expect(toTyped(of('NgayDen'), null)).toBe('')
 })
 
@@ -65,7 +74,9 @@ it('marks only codes that a device gave for the time being', () => {
 it('lays out every field once, those of no section last', () => {
   const sections = layout(boats)
   expect(sections.map(({ label }) => label?.vi)).toEqual(['Con thuyền', undefined])
-  expect(sections.flatMap(({ fields }) => fields.map(({ name }) => name)).sort()).toEqual(boats.fields.map(({ name }) => name).sort())
+  expect(sections.flatMap(({ fields }) => fields.map(({ name }) => name)).sort()).toEqual(
+    boats.fields.map(({ name }) => name).sort(),
+  )
 })
 
 it('offers the statuses that the pack allows, or any where it says none', () => {

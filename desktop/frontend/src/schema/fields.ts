@@ -13,7 +13,9 @@ export function listOf(schema: Schema, field: Field): CodeList | null {
 
 /** The links that point at a collection, each with the collection that has it. */
 export function linksTo(schema: Schema, id: string) {
-  return schema.collections.flatMap((collection) => collection.fields.flatMap(({ name, link }) => (link?.to === id ? [{ collection, name, link }] : [])))
+  return schema.collections.flatMap((collection) =>
+    collection.fields.flatMap(({ name, link }) => (link?.to === id ? [{ collection, name, link }] : [])),
+  )
 }
 
 /** A list is bound to its items only when an official text or a source says so. */
@@ -38,12 +40,16 @@ export type Reading = { value: Value; complaint?: never } | { value?: never; com
 
 /** Reads typed text as the field's value. Blank text is a missing value, which only `required` minds. */
 export function fromTyped(field: Field, list: CodeList | null, typed: string): Reading {
-  if (typed.trim() === '') return field.required && field.generated === '' ? { complaint: { kind: 'required' } } : { value: null }
+  if (typed.trim() === '')
+    return field.required && field.generated === '' ? { complaint: { kind: 'required' } } : { value: null }
   switch (field.type) {
     case 'date':
       return orComplain(parseDate(typed), isNoDay(typed) ? 'noSuchDay' : 'badDate')
     case 'datetime':
-      return orComplain(parseDateTime(typed), isNoDay(typed) ? 'noSuchDay' : parseDate(typed) === null ? 'badDateTime' : 'noHour')
+      return orComplain(
+        parseDateTime(typed),
+        isNoDay(typed) ? 'noSuchDay' : parseDate(typed) === null ? 'badDateTime' : 'noHour',
+      )
     case 'bool':
       return { value: typed === 'true' }
     case 'integer':

@@ -20,7 +20,12 @@ it('picks the kind of filter by type and list', () => {
 })
 
 it('turns typed conditions into filters with values of the field', () => {
-  const conditions = { NgayDen: { from: '1/11/2026', to: '30/11/2026' }, BenDau: { eq: '01' }, CoDen: { eq: 'false' }, Hang: { empty: true, eq: 'gao' } }
+  const conditions = {
+    NgayDen: { from: '1/11/2026', to: '30/11/2026' },
+    BenDau: { eq: '01' },
+    CoDen: { eq: 'false' },
+    Hang: { empty: true, eq: 'gao' },
+  }
   expect(toSearch(boats, state({ conditions })).filters).toEqual([
     { field: 'NgayDen', op: 'from', value: '2026-11-01' },
     { field: 'NgayDen', op: 'to', value: '2026-11-30' },
@@ -43,7 +48,10 @@ it('waits with a half-typed day instead of asking for something else', () => {
 })
 
 it('sends text, quick filters, tick and the cursor of the page that is shown', () => {
-  const asked = toSearch(boats, state({ text: ' ban pho ', quick: ['conflicted', 'overdue'], tick: 'office', cursors: ['c2', 'c3'] }))
+  const asked = toSearch(
+    boats,
+    state({ text: ' ban pho ', quick: ['conflicted', 'overdue'], tick: 'office', cursors: ['c2', 'c3'] }),
+  )
   expect(asked).toMatchObject({ text: 'ban pho', conflicted: true, overdue: true, tick: 'office', cursor: 'c3' })
   expect(asked).not.toHaveProperty('flagged')
 })
@@ -51,5 +59,17 @@ it('sends text, quick filters, tick and the cursor of the page that is shown', (
 it('knows whether a list is narrowed, and by which fields', () => {
   expect(isNarrowed(state())).toBe(false)
   expect(isNarrowed(state({ quick: ['flagged'] }))).toBe(true)
-  expect(activeFields(state({ conditions: { Hang: {}, BenDau: { eq: '' }, NgayDen: { to: '1/11/2026' }, GioRoi: { from: '99/99' }, CoDen: { empty: true } } }))).toEqual(['NgayDen', 'CoDen'])
+  expect(
+    activeFields(
+      state({
+        conditions: {
+          Hang: {},
+          BenDau: { eq: '' },
+          NgayDen: { to: '1/11/2026' },
+          GioRoi: { from: '99/99' },
+          CoDen: { empty: true },
+        },
+      }),
+    ),
+  ).toEqual(['NgayDen', 'CoDen'])
 })

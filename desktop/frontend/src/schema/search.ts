@@ -27,7 +27,17 @@ export type ListState = {
 }
 
 export function firstState(collection: Collection): ListState {
-  return { view: 'list', whose: null, text: '', conditions: {}, quick: [], tick: null, deleted: false, sort: collection.sort, cursors: [] }
+  return {
+    view: 'list',
+    whose: null,
+    text: '',
+    conditions: {},
+    quick: [],
+    tick: null,
+    deleted: false,
+    sort: collection.sort,
+    cursors: [],
+  }
 }
 
 export type FilterKind = 'choice' | 'range' | 'bool' | 'text'
@@ -39,13 +49,23 @@ export function filterKind(schema: Schema, field: Field): FilterKind {
 }
 
 export function isNarrowed(state: ListState): boolean {
-  return state.deleted || state.whose !== null || state.text !== '' || state.quick.length > 0 || state.tick !== null || activeFields(state).length > 0
+  return (
+    state.deleted ||
+    state.whose !== null ||
+    state.text !== '' ||
+    state.quick.length > 0 ||
+    state.tick !== null ||
+    activeFields(state).length > 0
+  )
 }
 
 /** The fields whose conditions narrow the list: not those where what is typed is no day. */
 export function activeFields(state: ListState): string[] {
   return Object.entries(state.conditions)
-    .filter(([, c]) => c.empty === true || (c.eq ?? '').trim() !== '' || [c.from, c.to].some((day) => parseDate(day ?? '') !== null))
+    .filter(
+      ([, c]) =>
+        c.empty === true || (c.eq ?? '').trim() !== '' || [c.from, c.to].some((day) => parseDate(day ?? '') !== null),
+    )
     .map(([name]) => name)
 }
 
@@ -72,7 +92,8 @@ function toFilters(field: Field, condition: Condition | undefined): Filter[] {
   if (eq !== '') filters.push({ field: field.name, op: 'eq', value: eqValue(field, eq) })
   for (const op of ['from', 'to'] as const) {
     const day = parseDate(condition[op] ?? '')
-    if (day !== null) filters.push({ field: field.name, op, value: field.type === 'datetime' ? edgeOfDay(day, op) : day })
+    if (day !== null)
+      filters.push({ field: field.name, op, value: field.type === 'datetime' ? edgeOfDay(day, op) : day })
   }
   return filters
 }

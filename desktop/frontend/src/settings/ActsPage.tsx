@@ -19,16 +19,29 @@ export function ActsPage() {
   const log = useQuery({ queryKey: ['office', 'acts'], queryFn: api.acts })
   const [typed, setTyped] = useState('')
   const { acts, total } = log.data ?? { acts: [], total: 0 }
-  const found = acts.filter((act) => folded([label(act.kind), act.about, act.by, act.why, act.where].join(' ')).includes(folded(typed.trim())))
+  const found = acts.filter((act) =>
+    folded([label(act.kind), act.about, act.by, act.why, act.where].join(' ')).includes(folded(typed.trim())),
+  )
   const table = () => ({
-    columns: (['acts.at', 'acts.act', 'acts.about', 'sheets.why', 'acts.by', 'sheets.where'] as const).map((key) => ({ heading: t(key), moment: key === 'acts.at' })),
+    columns: (['acts.at', 'acts.act', 'acts.about', 'sheets.why', 'acts.by', 'sheets.where'] as const).map((key) => ({
+      heading: t(key),
+      moment: key === 'acts.at',
+    })),
     rows: found.map((act) => [act.at_ms, label(act.kind), act.about, act.why, byWhom(act.by, t), act.where]),
   })
   return (
     <Part title={t('settings.acts')} hint={t('acts.verify')}>
       {log.isError && <ProblemNote error={log.error} />}
       {log.isPending && <Reading />}
-      {acts.length > 0 && <TextInput className={css.find} aria-label={t('acts.find')} placeholder={t('acts.find')} value={typed} onChange={(e) => setTyped(e.currentTarget.value)} />}
+      {acts.length > 0 && (
+        <TextInput
+          className={css.find}
+          aria-label={t('acts.find')}
+          placeholder={t('acts.find')}
+          value={typed}
+          onChange={(e) => setTyped(e.currentTarget.value)}
+        />
+      )}
       {log.isSuccess && found.length === 0 && <p>{t(acts.length === 0 ? 'acts.none' : 'acts.nothing')}</p>}
       {found.length > 0 && (
         <table className={node.table}>

@@ -33,7 +33,14 @@ export function AddMachine() {
       <Button leftSection={<Icon name="plus" />} onClick={() => setOpen(true)}>
         {t('addMachine.open')}
       </Button>
-      <Modal opened={open} onClose={close} size="lg" title={t('addMachine.open')} closeButtonProps={{ 'aria-label': t('app.close') }} closeOnClickOutside={false}>
+      <Modal
+        opened={open}
+        onClose={close}
+        size="lg"
+        title={t('addMachine.open')}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+        closeOnClickOutside={false}
+      >
         <Inviting onDone={close} />
       </Modal>
     </>
@@ -48,8 +55,15 @@ function useInvitation() {
     const last = client.getQueryData<Invitation>(key)
     return last === undefined || last.state === 'opening' ? api.inviteMachine() : api.invitation()
   }
-  const lives = (last: Invitation | undefined) => last !== undefined && last.state !== 'joined' && last.state !== 'failed'
-  return useQuery({ queryKey: key, queryFn: follow, staleTime: 0, refetchOnWindowFocus: false, refetchInterval: ({ state }) => (lives(state.data) ? lookMs : false) })
+  const lives = (last: Invitation | undefined) =>
+    last !== undefined && last.state !== 'joined' && last.state !== 'failed'
+  return useQuery({
+    queryKey: key,
+    queryFn: follow,
+    staleTime: 0,
+    refetchOnWindowFocus: false,
+    refetchInterval: ({ state }) => (lives(state.data) ? lookMs : false),
+  })
 }
 
 function Inviting({ onDone }: { onDone: () => void }) {
@@ -60,7 +74,12 @@ function Inviting({ onDone }: { onDone: () => void }) {
   const agree = useMutation({ mutationFn: api.agreeWords, onSuccess: (now) => client.setQueryData(key, now) })
   const [stick, setStick] = useState(false)
   const now = invitation.data
-  if (now === undefined) return invitation.isError ? <ProblemNote error={invitation.error} /> : <p role="status">{t('addMachine.opening')}</p>
+  if (now === undefined)
+    return invitation.isError ? (
+      <ProblemNote error={invitation.error} />
+    ) : (
+      <p role="status">{t('addMachine.opening')}</p>
+    )
   const again = () => void client.resetQueries({ queryKey: key })
   return (
     <div className={dialog.words} data-invitation={now.state}>
@@ -71,13 +90,29 @@ function Inviting({ onDone }: { onDone: () => void }) {
         </Note>
       )}
       {now.state === 'opening' && <p role="status">{t('addMachine.opening')}</p>}
-      {now.state === 'waiting' && (stick ? <ByStick onJoined={(joined) => void client.cancelQueries({ queryKey: key }).then(() => client.setQueryData(key, joined))} /> : <Code invitation={now} />)}
+      {now.state === 'waiting' &&
+        (stick ? (
+          <ByStick
+            onJoined={(joined) =>
+              void client.cancelQueries({ queryKey: key }).then(() => client.setQueryData(key, joined))
+            }
+          />
+        ) : (
+          <Code invitation={now} />
+        ))}
       {now.state === 'waiting' && (
         <button type="button" className={signIn.other} onClick={() => setStick(!stick)}>
           {t(stick ? 'addMachine.byLine' : 'addMachine.byStick')}
         </button>
       )}
-      {now.state === 'words' && !now.agreed && <FourWords ask={t('addMachine.compare', { name: now.machine })} words={now.words} busy={agree.isPending} onAnswer={(same) => agree.mutate(same)} />}
+      {now.state === 'words' && !now.agreed && (
+        <FourWords
+          ask={t('addMachine.compare', { name: now.machine })}
+          words={now.words}
+          busy={agree.isPending}
+          onAnswer={(same) => agree.mutate(same)}
+        />
+      )}
       {now.state === 'words' && now.agreed && <p role="status">{t('addMachine.waiting')}</p>}
       {now.state === 'failed' && (
         <div className={dialog.buttons}>
@@ -117,7 +152,15 @@ function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
     <form className={dialog.fields} onSubmit={submit}>
       <p>{t('addMachine.stickHow')}</p>
       {take.isError && <ProblemNote error={take.error} />}
-      <TextInput label={t('addMachine.stickCode')} placeholder="XXXX-XXXX-XXXX" value={code} onChange={(e) => setCode(e.currentTarget.value.toUpperCase())} name="stick-code" autoComplete="off" data-autofocus />
+      <TextInput
+        label={t('addMachine.stickCode')}
+        placeholder="XXXX-XXXX-XXXX"
+        value={code}
+        onChange={(e) => setCode(e.currentTarget.value.toUpperCase())}
+        name="stick-code"
+        autoComplete="off"
+        data-autofocus
+      />
       <div className={dialog.buttons}>
         <Button type="submit" disabled={take.isPending}>
           {t('addMachine.stickTake')}
@@ -145,7 +188,13 @@ function Joined({ invitation, onDone }: { invitation: Invitation; onDone: () => 
     <>
       <p>{t(invitation.code === '' ? 'addMachine.joinedStick' : 'addMachine.joined', { name: invitation.machine })}</p>
       {code.isError && <ProblemNote error={code.error} />}
-      <Select label={t('addMachine.who')} data={here.map(({ id, name }) => ({ value: id, label: name }))} value={officer} onChange={repick} allowDeselect={false} />
+      <Select
+        label={t('addMachine.who')}
+        data={here.map(({ id, name }) => ({ value: id, label: name }))}
+        value={officer}
+        onChange={repick}
+        allowDeselect={false}
+      />
       {code.data !== undefined && (
         <>
           <p className={css.code} data-code>
@@ -156,7 +205,10 @@ function Joined({ invitation, onDone }: { invitation: Invitation; onDone: () => 
       )}
       <div className={dialog.buttons}>
         {code.data === undefined && (
-          <Button onClick={() => officer !== null && code.mutate(officer)} disabled={officer === null || code.isPending}>
+          <Button
+            onClick={() => officer !== null && code.mutate(officer)}
+            disabled={officer === null || code.isPending}
+          >
             {t('addMachine.code')}
           </Button>
         )}

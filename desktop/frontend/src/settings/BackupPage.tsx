@@ -30,7 +30,9 @@ export function BackupPage() {
       {make.isSuccess && <Made made={make.data} />}
       {backups.data !== undefined && (
         <section className={node.card}>
-          <p data-backup={last?.made_ms ?? ''}>{last === null ? t('care.noneYet') : t('care.last', { at: showMoment(last.made_ms), to: last.to })}</p>
+          <p data-backup={last?.made_ms ?? ''}>
+            {last === null ? t('care.noneYet') : t('care.last', { at: showMoment(last.made_ms), to: last.to })}
+          </p>
           {places.length === 0 && <p>{t('care.plug')}</p>}
           {make.isPending && <p role="status">{t('care.working')}</p>}
           <div className={css.places}>
@@ -52,7 +54,8 @@ function Made({ made }: { made: BackupMade }) {
     <>
       <Note tone={made.same_disk ? 'wait' : 'plain'} title={t('care.made')} alert>
         {made.same_disk && t('care.sameDisk')}
-        {made.left_out.length > 0 && ` ${t('care.unread')} ${made.left_out.map((part) => pick(part, language)).join(' ')}`}
+        {made.left_out.length > 0 &&
+          ` ${t('care.unread')} ${made.left_out.map((part) => pick(part, language)).join(' ')}`}
       </Note>
       {made.recovery_key !== '' && (
         <section className={node.card} data-recovery>

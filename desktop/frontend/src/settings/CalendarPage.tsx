@@ -19,7 +19,11 @@ export function CalendarPage() {
   const [picked, setPicked] = useState<number | null>(null)
   const this_ = now === undefined ? null : Number(officeDay(now).slice(0, 4))
   const year = picked ?? this_
-  const calendar = useQuery({ queryKey: ['office', 'calendar', year], queryFn: () => api.calendar(year ?? 0), enabled: year !== null })
+  const calendar = useQuery({
+    queryKey: ['office', 'calendar', year],
+    queryFn: () => api.calendar(year ?? 0),
+    enabled: year !== null,
+  })
   const years = this_ === null ? [] : [this_ - 1, this_, this_ + 1]
   return (
     <Part
@@ -27,7 +31,15 @@ export function CalendarPage() {
       hint={t('settings.calendarHint')}
       action={
         <div style={{ display: 'flex', gap: 8 }}>
-          <Select size="xs" w={90} aria-label={t('care.year')} data={years.map(String)} value={year === null ? null : String(year)} allowDeselect={false} onChange={(value) => setPicked(Number(value))} />
+          <Select
+            size="xs"
+            w={90}
+            aria-label={t('care.year')}
+            data={years.map(String)}
+            value={year === null ? null : String(year)}
+            allowDeselect={false}
+            onChange={(value) => setPicked(Number(value))}
+          />
           <Button onClick={() => navigate(paths.new('office_days'))}>{t('care.addDay')}</Button>
         </div>
       }
@@ -41,10 +53,22 @@ export function CalendarPage() {
               <th scope="row">{showDate(day.day)}</th>
               <td>{t(day.work ? 'care.work' : 'care.off')}</td>
               <td>
-                {day.record === '' || day.record === undefined ? pick(day.name, language) : <Link to={paths.record('office_days', day.record)}>{pick(day.name, language)}</Link>}
+                {day.record === '' || day.record === undefined ? (
+                  pick(day.name, language)
+                ) : (
+                  <Link to={paths.record('office_days', day.record)}>{pick(day.name, language)}</Link>
+                )}
                 <small>{day.basis}</small>
               </td>
-              <td>{day.from === 'office' ? t('care.own') : day.from === 'province' ? <Link to={paths.rules}>{t('rules.ofProvince')}</Link> : <SourceMark source={null} confidence={day.confidence} />}</td>
+              <td>
+                {day.from === 'office' ? (
+                  t('care.own')
+                ) : day.from === 'province' ? (
+                  <Link to={paths.rules}>{t('rules.ofProvince')}</Link>
+                ) : (
+                  <SourceMark source={null} confidence={day.confidence} />
+                )}
+              </td>
             </tr>
           ))}
         </tbody>

@@ -29,7 +29,11 @@ export function MachinesPage() {
                 {machine.name}
                 <small>{roleText(machine.role, t)}</small>
               </th>
-              <td>{machine.role !== 'province' && machine.lost === undefined && <DigitChoice machine={machine} taken={machines.data.map(({ digit }) => digit ?? 0)} />}</td>
+              <td>
+                {machine.role !== 'province' && machine.lost === undefined && (
+                  <DigitChoice machine={machine} taken={machines.data.map(({ digit }) => digit ?? 0)} />
+                )}
+              </td>
               <td>{heardText(machine, t)}</td>
               <td>{!machine.self && machine.lost === undefined && <OpenPage machine={machine} />}</td>
             </tr>
@@ -42,7 +46,8 @@ export function MachinesPage() {
 }
 
 function heardText({ self, lost, last_heard_ms: heard }: CoveredDevice, t: Translate): string {
-  if (lost !== undefined) return t(lost.reason === '' ? 'care.lost' : 'care.lostWhy', { at: showMoment(lost.at_ms), reason: lost.reason })
+  if (lost !== undefined)
+    return t(lost.reason === '' ? 'care.lost' : 'care.lostWhy', { at: showMoment(lost.at_ms), reason: lost.reason })
   if (self) return t('kpi.self')
   return heard === null ? t('kpi.neverHeard') : `${t('kpi.lastHeard')}: ${showMoment(heard)}`
 }
@@ -61,7 +66,10 @@ function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number
     <Select
       size="xs"
       aria-label={t('care.digit', { name: machine.name })}
-      data={[{ value: '0', label: t('care.noDigit') }, ...free.map((digit) => ({ value: String(digit), label: t('care.digitIs', { digit }) }))]}
+      data={[
+        { value: '0', label: t('care.noDigit') },
+        ...free.map((digit) => ({ value: String(digit), label: t('care.digitIs', { digit }) })),
+      ]}
       value={String(machine.digit ?? 0)}
       allowDeselect={false}
       disabled={give.isPending}

@@ -34,11 +34,31 @@ export function OfficersPage({ schema }: { schema: Schema }) {
       }
     >
       {officers.isError && <ProblemNote error={officers.error} />}
-      {officers.data === undefined ? !officers.isError && <Reading /> : <Table schema={schema} officers={officers.data} open={setOpen} />}
-      <Modal opened={open !== null} onClose={close} size="lg" title={open === null ? '' : titleOf(open, t)} closeButtonProps={{ 'aria-label': t('app.close') }}>
-        {open?.what === 'form' && <OfficerForm schema={schema} officer={open.officer} others={officers.data ?? []} onDone={close} onAdded={(officer, code) => setOpen({ what: 'code', officer, code })} />}
+      {officers.data === undefined ? (
+        !officers.isError && <Reading />
+      ) : (
+        <Table schema={schema} officers={officers.data} open={setOpen} />
+      )}
+      <Modal
+        opened={open !== null}
+        onClose={close}
+        size="lg"
+        title={open === null ? '' : titleOf(open, t)}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
+        {open?.what === 'form' && (
+          <OfficerForm
+            schema={schema}
+            officer={open.officer}
+            others={officers.data ?? []}
+            onDone={close}
+            onAdded={(officer, code) => setOpen({ what: 'code', officer, code })}
+          />
+        )}
         {open?.what === 'leave' && open.officer !== null && <Leave officer={open.officer} onDone={close} />}
-        {open?.what === 'code' && open.officer !== null && <Code officer={open.officer} first={open.code} onDone={close} />}
+        {open?.what === 'code' && open.officer !== null && (
+          <Code officer={open.officer} first={open.code} onDone={close} />
+        )}
       </Modal>
     </Part>
   )
@@ -52,7 +72,8 @@ function titleOf({ what, officer }: Open, t: ReturnType<typeof useWords>['t']): 
 
 function Table({ schema, officers, open }: { schema: Schema; officers: OfficeOfficer[]; open: (what: Open) => void }) {
   const { t, label } = useWords()
-  const roles = (officer: OfficeOfficer) => schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
+  const roles = (officer: OfficeOfficer) =>
+    schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
   return (
     <table className={node.table}>
       <thead>
@@ -79,7 +100,11 @@ function Table({ schema, officers, open }: { schema: Schema; officers: OfficeOff
                     {t('officers.code')}
                   </Button>
                 )}
-                <Button variant="default" onClick={() => open({ what: 'form', officer })} aria-label={t('officers.change', { name: officer.name })}>
+                <Button
+                  variant="default"
+                  onClick={() => open({ what: 'form', officer })}
+                  aria-label={t('officers.change', { name: officer.name })}
+                >
                   {t('record.edit')}
                 </Button>
                 <Button variant="default" onClick={() => open({ what: 'leave', officer })}>
@@ -109,7 +134,13 @@ function useSaveOfficer(onDone: () => void) {
   })
 }
 
-type FormProps = { schema: Schema; officer: OfficeOfficer | null; others: OfficeOfficer[]; onDone: () => void; onAdded: (officer: OfficeOfficer, code: SignInCode) => void }
+type FormProps = {
+  schema: Schema
+  officer: OfficeOfficer | null
+  others: OfficeOfficer[]
+  onDone: () => void
+  onAdded: (officer: OfficeOfficer, code: SignInCode) => void
+}
 
 function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   const { t, label, language } = useWords()
@@ -140,15 +171,31 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   return (
     <form onSubmit={submit} className={dialog.fields} noValidate>
       {error !== null && <ProblemNote error={error} title={t('problem.notSaved')} />}
-      <TextInput label={t('officers.name')} value={name} onChange={(e) => setName(e.currentTarget.value)} name="name" autoComplete="off" data-autofocus error={tried && name.trim() === '' ? t('form.required') : undefined} />
-      <Checkbox.Group label={t('officers.roles')} value={roles} onChange={setRoles} error={tried && roles.length === 0 ? t('officers.needRole') : undefined}>
+      <TextInput
+        label={t('officers.name')}
+        value={name}
+        onChange={(e) => setName(e.currentTarget.value)}
+        name="name"
+        autoComplete="off"
+        data-autofocus
+        error={tried && name.trim() === '' ? t('form.required') : undefined}
+      />
+      <Checkbox.Group
+        label={t('officers.roles')}
+        value={roles}
+        onChange={setRoles}
+        error={tried && roles.length === 0 ? t('officers.needRole') : undefined}
+      >
         {schema.roles.map((role) => (
           <Checkbox key={role.id} value={role.id} label={label(role.label)} description={label(role.hint)} mt={6} />
         ))}
       </Checkbox.Group>
       <MultiSelect
         label={t('officers.fields')}
-        data={(schema.code_lists.LinhVuc?.items ?? []).map((item) => ({ value: item.code, label: pick(item.label, language) }))}
+        data={(schema.code_lists.LinhVuc?.items ?? []).map((item) => ({
+          value: item.code,
+          label: pick(item.label, language),
+        }))}
         value={fields}
         onChange={setFields}
         searchable
@@ -156,7 +203,9 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
       <Select
         label={t('officers.standIn')}
         placeholder={t('officers.nobody')}
-        data={others.filter(({ id, left }) => left === null && id !== officer?.id).map(({ id, name: other }) => ({ value: id, label: other }))}
+        data={others
+          .filter(({ id, left }) => left === null && id !== officer?.id)
+          .map(({ id, name: other }) => ({ value: id, label: other }))}
         value={standIn === '' ? null : standIn}
         onChange={(id) => setStandIn(id ?? '')}
         clearable
@@ -181,7 +230,20 @@ function Leave({ officer, onDone }: { officer: OfficeOfficer; onDone: () => void
       {officer.left === null && <p>{t('officers.leaving', { name })}</p>}
       {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
       <div className={dialog.buttons}>
-        <Button onClick={() => save.mutate({ id, name, roles, fields, stand_in, ...(officer.left === null && now !== undefined ? { left: officeDay(now) } : {}) })}>{t(officer.left === null ? 'officers.leave' : 'officers.back')}</Button>
+        <Button
+          onClick={() =>
+            save.mutate({
+              id,
+              name,
+              roles,
+              fields,
+              stand_in,
+              ...(officer.left === null && now !== undefined ? { left: officeDay(now) } : {}),
+            })
+          }
+        >
+          {t(officer.left === null ? 'officers.leave' : 'officers.back')}
+        </Button>
         <Button variant="default" onClick={onDone} data-autofocus>
           {t('record.cancel')}
         </Button>
@@ -191,25 +253,46 @@ function Leave({ officer, onDone }: { officer: OfficeOfficer; onDone: () => void
 }
 
 /** A code for the first sign-in or a forgotten password, at this machine or another one of the office. */
-function Code({ officer, first, onDone }: { officer: OfficeOfficer; first: SignInCode | undefined; onDone: () => void }) {
+function Code({
+  officer,
+  first,
+  onDone,
+}: {
+  officer: OfficeOfficer
+  first: SignInCode | undefined
+  onDone: () => void
+}) {
   const { t } = useWords()
   const api = useApi()
   const node = useNode().data
   const [device, setDevice] = useState('')
   const made = useMutation({ mutationFn: () => api.officerCode(officer.id, device) })
   const code = made.data ?? first
-  const machines = [{ value: '', label: `${node?.name ?? ''} (${t('officers.here')})` }, ...(node?.peers ?? []).filter(({ role }) => role !== 'province').map((peer) => ({ value: peer.device, label: peer.name }))]
+  const machines = [
+    { value: '', label: `${node?.name ?? ''} (${t('officers.here')})` },
+    ...(node?.peers ?? [])
+      .filter(({ role }) => role !== 'province')
+      .map((peer) => ({ value: peer.device, label: peer.name })),
+  ]
   return (
     <div className={dialog.words}>
       {made.isError && <ProblemNote error={made.error} />}
       {code === undefined ? (
-        <Select label={t('officers.codeAt')} data={machines} value={device} onChange={(value) => setDevice(value ?? '')} allowDeselect={false} />
+        <Select
+          label={t('officers.codeAt')}
+          data={machines}
+          value={device}
+          onChange={(value) => setDevice(value ?? '')}
+          allowDeselect={false}
+        />
       ) : (
         <>
           <p className={css.code} data-code>
             {code.code}
           </p>
-          <p>{t('officers.codeHow', { name: officer.name, machine: code.device_name, until: showMoment(code.until_ms) })}</p>
+          <p>
+            {t('officers.codeHow', { name: officer.name, machine: code.device_name, until: showMoment(code.until_ms) })}
+          </p>
         </>
       )}
       <div className={dialog.buttons}>

@@ -8,7 +8,17 @@ import { Heading } from '../ui/Heading'
 import { Icon } from '../ui/icons'
 import css from './settings.module.css'
 
-export function Part({ title, hint, action, children }: { title: string; hint?: string; action?: ReactNode; children: ReactNode }) {
+export function Part({
+  title,
+  hint,
+  action,
+  children,
+}: {
+  title: string
+  hint?: string
+  action?: ReactNode
+  children: ReactNode
+}) {
   const { t } = useWords()
   return (
     <div className={shell.other}>

@@ -19,7 +19,11 @@ export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' |
   const api = useApi()
   const client = useQueryClient()
   const notice = useNotice()
-  const promised = useQuery({ queryKey: ['records', 'promised', day.id, day.version], queryFn: () => api.promised(day.id), enabled: may('read') })
+  const promised = useQuery({
+    queryKey: ['records', 'promised', day.id, day.version],
+    queryFn: () => api.promised(day.id),
+    enabled: may('read'),
+  })
   // Their list stays: the citizens are still to be called.
   const [moved, setMoved] = useState<Promised[] | null>(null)
   const move = useMutation({

@@ -60,9 +60,19 @@ const parts = [
 ] as const
 
 /** Parts that only an office has, or only a province. */
-const only = { update: 'office', province: 'office', suggestions: 'office', centre: 'province', members: 'province', lost: 'province', sites: 'province', alarms: 'province' } as const
+const only = {
+  update: 'office',
+  province: 'office',
+  suggestions: 'office',
+  centre: 'province',
+  members: 'province',
+  lost: 'province',
+  sites: 'province',
+  alarms: 'province',
+} as const
 
-const belongs = (part: string, atProvince: boolean) => (part in only ? (only[part as keyof typeof only] === 'province') === atProvince : true)
+const belongs = (part: string, atProvince: boolean) =>
+  part in only ? (only[part as keyof typeof only] === 'province') === atProvince : true
 
 /** The centre keeps no registers, and watches no offices. */
 const ofCentre = ['officers', 'keys', 'backup', 'lost', 'acts']
@@ -75,21 +85,25 @@ const hinted = ['office', 'office_hours', 'office_days', 'code_items'] as const
 function Index({ schema }: { schema: Schema }) {
   const { t, label } = useWords()
   const atCentre = useAtCentre()
-  const registers = schema.collections.filter((c) => !atCentre && c.place === 'settings' && c.kept_by === undefined && !onPages.includes(c.id))
+  const registers = schema.collections.filter(
+    (c) => !atCentre && c.place === 'settings' && c.kept_by === undefined && !onPages.includes(c.id),
+  )
   const atProvince = useNode().data?.role === 'province'
   const hint = (id: string) => hinted.find((known) => known === id)
   return (
     <div className={shell.other}>
       <Heading document={t('settings.title')}>{t('settings.title')}</Heading>
       <ul className={shell.others}>
-        {parts.filter(({ part }) => (atCentre ? ofCentre.includes(part) : belongs(part, atProvince))).map(({ part }) => (
-          <li key={part}>
-            <Link to={paths.setting(part)}>
-              <b>{t(`settings.${part}`)}</b>
-              {t(`settings.${part}Hint`)}
-            </Link>
-          </li>
-        ))}
+        {parts
+          .filter(({ part }) => (atCentre ? ofCentre.includes(part) : belongs(part, atProvince)))
+          .map(({ part }) => (
+            <li key={part}>
+              <Link to={paths.setting(part)}>
+                <b>{t(`settings.${part}`)}</b>
+                {t(`settings.${part}Hint`)}
+              </Link>
+            </li>
+          ))}
         {registers.map((c) => {
           const known = hint(c.id)
           return (
@@ -111,14 +125,21 @@ function Index({ schema }: { schema: Schema }) {
 function RegisterLink({ collection, children }: { collection: Collection; children: ReactNode }) {
   const readOnly = useNode().data?.read_only === true
   const only = useSearchPage(collection.id, { limit: 1 }, collection.single === true).data?.items[0]
-  const one = only === undefined ? (readOnly ? paths.list(collection.id) : paths.new(collection.id)) : paths.record(collection.id, only.id)
+  const one =
+    only === undefined
+      ? readOnly
+        ? paths.list(collection.id)
+        : paths.new(collection.id)
+      : paths.record(collection.id, only.id)
   return <Link to={collection.single === true ? one : paths.list(collection.id)}>{children}</Link>
 }
 
 /** How sure the pack is of its registers and lists: said here, once, and not beside each field. */
 function Unsure({ schema }: { schema: Schema }) {
   const { t, label } = useWords()
-  const registers = schema.collections.filter(({ confidence }) => confidence !== null && confidence !== 'V').map((c) => ({ ...c, open: false }))
+  const registers = schema.collections
+    .filter(({ confidence }) => confidence !== null && confidence !== 'V')
+    .map((c) => ({ ...c, open: false }))
   const lists = Object.entries(schema.code_lists).filter(([, list]) => list.open || list.confidence !== 'V')
   const unsure = [...registers.map((c) => [c.id, c] as const), ...lists]
   if (unsure.length === 0) return null

@@ -14,7 +14,12 @@ import css from './settings.module.css'
 
 const lookMs = 2_000
 
-const tones: Record<string, 'ok' | 'wait' | 'bad' | undefined> = { running: 'ok', fetching: 'wait', waiting: 'wait', failed: 'bad' }
+const tones: Record<string, 'ok' | 'wait' | 'bad' | undefined> = {
+  running: 'ok',
+  fetching: 'wait',
+  waiting: 'wait',
+  failed: 'bad',
+}
 
 export function UpdatePage() {
   const { t } = useWords()
@@ -28,7 +33,8 @@ export function UpdatePage() {
       {data !== undefined && (
         <section className={node.card}>
           <p>
-            {t('update.running', { version: data.running })} {data.former !== '' && t('update.former', { version: data.former })}
+            {t('update.running', { version: data.running })}{' '}
+            {data.former !== '' && t('update.former', { version: data.former })}
           </p>
           {data.offered === '' ? <p>{t('update.none')}</p> : <Offered update={data} />}
           {data.ready && (
@@ -53,7 +59,9 @@ function Offered({ update }: { update: OfficeUpdate }) {
   const { t, language } = useWords()
   const own = useNode().data?.device
   const size = ({ device, bytes }: OfficeUpdate['machines'][number]) =>
-    device === own ? t('update.fetched', { have: showBytes(update.fetched, language), all: showBytes(bytes, language) }) : showBytes(bytes, language)
+    device === own
+      ? t('update.fetched', { have: showBytes(update.fetched, language), all: showBytes(bytes, language) })
+      : showBytes(bytes, language)
   return (
     <>
       <h2>{t(update.withdrawn ? 'update.withdrawn' : 'update.offered', { version: update.offered })}</h2>
@@ -67,7 +75,8 @@ function Offered({ update }: { update: OfficeUpdate }) {
                 {machine.device === own && <small>{t('update.self')}</small>}
               </th>
               <td>
-                <Chip tone={tones[machine.state] ?? 'plain'}>{pick(machine.says, language)}</Chip> {machine.state === 'fetching' ? size(machine) : machine.detail}
+                <Chip tone={tones[machine.state] ?? 'plain'}>{pick(machine.says, language)}</Chip>{' '}
+                {machine.state === 'fetching' ? size(machine) : machine.detail}
               </td>
               <td>{showMoment(machine.at_ms)}</td>
             </tr>

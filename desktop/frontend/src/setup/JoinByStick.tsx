@@ -14,7 +14,9 @@ const plugMs = 3_000
 type Props = { api: Api; secret: string; onEntered: (state: Entering) => void }
 
 function usePlugged({ api, secret }: Pick<Props, 'api' | 'secret'>): StickPlace[] {
-  return useQuery({ queryKey: ['enter-sticks'], queryFn: () => api.enterSticks(secret), refetchInterval: plugMs }).data ?? []
+  return (
+    useQuery({ queryKey: ['enter-sticks'], queryFn: () => api.enterSticks(secret), refetchInterval: plugMs }).data ?? []
+  )
 }
 
 const nameOf = (stick: StickPlace) => stick.label || stick.path
@@ -23,13 +25,22 @@ const nameOf = (stick: StickPlace) => stick.label || stick.path
 export function StickFirst({ api, secret, machine, onEntered }: Props & { machine: string }) {
   const { t } = useWords()
   const plugged = usePlugged({ api, secret })
-  const write = useMutation({ mutationFn: (path: string) => api.enterByStick(secret, { path, machine }), onSuccess: onEntered })
+  const write = useMutation({
+    mutationFn: (path: string) => api.enterByStick(secret, { path, machine }),
+    onSuccess: onEntered,
+  })
   return (
     <>
       <p className={css.hint}>{t('enter.byStick')}</p>
       {write.isError && <ProblemNote error={write.error} />}
       {plugged.map((stick) => (
-        <Button key={stick.path} variant="default" size="sm" onClick={() => write.mutate(stick.path)} disabled={write.isPending}>
+        <Button
+          key={stick.path}
+          variant="default"
+          size="sm"
+          onClick={() => write.mutate(stick.path)}
+          disabled={write.isPending}
+        >
           {t('enter.useStick', { stick: nameOf(stick) })}
         </Button>
       ))}
@@ -41,7 +52,10 @@ export function StickFirst({ api, secret, machine, onEntered }: Props & { machin
 export function StickOut({ api, secret, code, onEntered }: Props & { code: string }) {
   const { t } = useWords()
   const plugged = usePlugged({ api, secret })
-  const take = useMutation({ mutationFn: (path: string) => api.enterByStick(secret, { path, machine: '' }), onSuccess: onEntered })
+  const take = useMutation({
+    mutationFn: (path: string) => api.enterByStick(secret, { path, machine: '' }),
+    onSuccess: onEntered,
+  })
   return (
     <div className={css.form}>
       <p>{t('enter.stickOut')}</p>

@@ -29,7 +29,14 @@ export function JoinForm({ api, secret, onJoined }: Props) {
   }, [joined]) // eslint-disable-line react-hooks/exhaustive-deps -- once
   switch (now?.state) {
     case 'words':
-      return <FourWords ask={t('enter.compare', { office: now.office })} words={now.words} busy={answer.isPending} onAnswer={(same) => answer.mutate(same)} />
+      return (
+        <FourWords
+          ask={t('enter.compare', { office: now.office })}
+          words={now.words}
+          busy={answer.isPending}
+          onAnswer={(same) => answer.mutate(same)}
+        />
+      )
     case 'looking':
     case 'waiting':
       return <p role="status">{t(`enter.${now.state}`)}</p>
@@ -45,13 +52,22 @@ export function JoinForm({ api, secret, onJoined }: Props) {
 /** How it is doing, asked for while something can happen. */
 function useEntering(api: Api, secret: string): Entering | undefined {
   const busy = (state: Entering['state'] | undefined) => state === 'looking' || state === 'words' || state === 'waiting'
-  return useQuery({ queryKey: ['entering'], queryFn: () => api.entering(secret), refetchInterval: ({ state }) => (busy(state.data?.state) ? lookMs : false) }).data
+  return useQuery({
+    queryKey: ['entering'],
+    queryFn: () => api.entering(secret),
+    refetchInterval: ({ state }) => (busy(state.data?.state) ? lookMs : false),
+  }).data
 }
 
 /** What was typed stays when a try has failed. */
 const typed = { code: '', machine: '', address: '' }
 
-function Order({ api, secret, problem, onBegun }: Omit<Props, 'onJoined'> & { problem: Entering['problem']; onBegun: (state: Entering) => void }) {
+function Order({
+  api,
+  secret,
+  problem,
+  onBegun,
+}: Omit<Props, 'onJoined'> & { problem: Entering['problem']; onBegun: (state: Entering) => void }) {
   const { t, language } = useWords()
   const [order, setOrder] = useState({ ...typed, machine: typed.machine || t('enter.machineFirst') })
   const [tried, setTried] = useState(false)
@@ -60,7 +76,15 @@ function Order({ api, secret, problem, onBegun }: Omit<Props, 'onJoined'> & { pr
     setOrder({ ...order, ...change })
   }
   const short = order.code.replace(/[^\p{L}\d]/gu, '').length < shortestCode
-  const begin = useMutation({ mutationFn: () => api.enterOffice(secret, { code: order.code.trim(), machine: order.machine.trim(), address: order.address.trim() }), onSuccess: onBegun })
+  const begin = useMutation({
+    mutationFn: () =>
+      api.enterOffice(secret, {
+        code: order.code.trim(),
+        machine: order.machine.trim(),
+        address: order.address.trim(),
+      }),
+    onSuccess: onBegun,
+  })
   const submit = (event: SyntheticEvent) => {
     event.preventDefault()
     setTried(true)
@@ -94,7 +118,14 @@ function Order({ api, secret, problem, onBegun }: Omit<Props, 'onJoined'> & { pr
         maxLength={64}
         error={tried && order.machine.trim() === '' ? t('form.required') : undefined}
       />
-      <TextInput label={t('enter.address')} description={t('enter.addressHint')} value={order.address} onChange={(e) => say({ address: e.currentTarget.value })} name="address" autoComplete="off" />
+      <TextInput
+        label={t('enter.address')}
+        description={t('enter.addressHint')}
+        value={order.address}
+        onChange={(e) => say({ address: e.currentTarget.value })}
+        name="address"
+        autoComplete="off"
+      />
       <Button type="submit" size="sm">
         {t('enter.submit')}
       </Button>

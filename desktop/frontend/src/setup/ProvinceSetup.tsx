@@ -24,7 +24,11 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
   const short = (secretText: string) => countCharacters(secretText) < shortestPassword
   const found = useMutation({
     mutationFn: async () => {
-      const { officer } = await api.foundProvince(secret, { province: province ?? '', officer: { name: name.trim(), password }, passphrase })
+      const { officer } = await api.foundProvince(secret, {
+        province: province ?? '',
+        officer: { name: name.trim(), password },
+        passphrase,
+      })
       await opened(api)
       return api.signIn({ officer, password })
     },
@@ -33,7 +37,8 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
   const submit = (event: SyntheticEvent) => {
     event.preventDefault()
     setTried(true)
-    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase) && !found.isPending) found.mutate()
+    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase) && !found.isPending)
+      found.mutate()
   }
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   const tooShort = t('password.short', { min: shortestPassword })
@@ -42,10 +47,42 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
       <p>{t('foundProvince.about')}</p>
       {provinces.isError && <ProblemNote error={provinces.error} />}
       {found.isError && <ProblemNote error={found.error} />}
-      <Select label={t('foundProvince.province')} name="province" searchable filter={byFolded} data={(provinces.data ?? []).map(({ code, name: label }) => ({ value: code, label }))} value={province} onChange={setProvince} error={say(province === null, t('foundProvince.needed'))} />
-      <TextInput label={t('setup.name')} name="officer" autoComplete="name" value={name} onChange={(e) => setName(e.currentTarget.value)} error={say(name.trim() === '', t('form.required'))} />
-      <PasswordInput label={t('signIn.password')} description={t('password.rule', { min: shortestPassword })} name="password" autoComplete="new-password" value={password} onChange={(e) => setPassword(e.currentTarget.value)} error={say(short(password), tooShort)} />
-      <PasswordInput label={t('foundProvince.passphrase')} description={t('foundProvince.passphraseHint')} name="passphrase" autoComplete="off" value={passphrase} onChange={(e) => setPassphrase(e.currentTarget.value)} error={say(short(passphrase), tooShort)} />
+      <Select
+        label={t('foundProvince.province')}
+        name="province"
+        searchable
+        filter={byFolded}
+        data={(provinces.data ?? []).map(({ code, name: label }) => ({ value: code, label }))}
+        value={province}
+        onChange={setProvince}
+        error={say(province === null, t('foundProvince.needed'))}
+      />
+      <TextInput
+        label={t('setup.name')}
+        name="officer"
+        autoComplete="name"
+        value={name}
+        onChange={(e) => setName(e.currentTarget.value)}
+        error={say(name.trim() === '', t('form.required'))}
+      />
+      <PasswordInput
+        label={t('signIn.password')}
+        description={t('password.rule', { min: shortestPassword })}
+        name="password"
+        autoComplete="new-password"
+        value={password}
+        onChange={(e) => setPassword(e.currentTarget.value)}
+        error={say(short(password), tooShort)}
+      />
+      <PasswordInput
+        label={t('foundProvince.passphrase')}
+        description={t('foundProvince.passphraseHint')}
+        name="passphrase"
+        autoComplete="off"
+        value={passphrase}
+        onChange={(e) => setPassphrase(e.currentTarget.value)}
+        error={say(short(passphrase), tooShort)}
+      />
       <Button type="submit" size="sm">
         {found.isPending ? t('setup.working') : t('foundProvince.submit')}
       </Button>

@@ -23,7 +23,10 @@ type Props = { api: Api; secret: string | null; onFounded: (signedIn: SignedIn) 
 
 /** What else can be begun here. */
 const others = {
-  setup: [{ to: 'enter', words: 'enter.choose' }, { to: 'foundProvince', words: 'foundProvince.choose' }],
+  setup: [
+    { to: 'enter', words: 'enter.choose' },
+    { to: 'foundProvince', words: 'foundProvince.choose' },
+  ],
   enter: [{ to: 'setup', words: 'enter.found' }],
   foundProvince: [{ to: 'setup', words: 'foundProvince.back' }],
 } as const
@@ -44,13 +47,16 @@ export function SetupPage({ api, secret, onFounded, onJoined }: Props) {
         </div>
         {secret === null && <Note tone="wait">{t('setup.byLink')}</Note>}
         {secret !== null && what === 'enter' && <JoinForm api={api} secret={secret} onJoined={onJoined} />}
-        {secret !== null && what === 'foundProvince' && <ProvinceSetup api={api} secret={secret} opened={opened} onFounded={onFounded} />}
+        {secret !== null && what === 'foundProvince' && (
+          <ProvinceSetup api={api} secret={secret} opened={opened} onFounded={onFounded} />
+        )}
         {secret !== null && what === 'setup' && <SetupForm api={api} secret={secret} onFounded={onFounded} />}
-        {secret !== null && others[what].map((other) => (
-          <button key={other.to} type="button" className={css.other} onClick={() => setWhat(other.to)}>
-            {t(other.words)}
-          </button>
-        ))}
+        {secret !== null &&
+          others[what].map((other) => (
+            <button key={other.to} type="button" className={css.other} onClick={() => setWhat(other.to)}>
+              {t(other.words)}
+            </button>
+          ))}
       </main>
     </div>
   )
@@ -74,7 +80,11 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
   }
   const found = useMutation({
     mutationFn: async () => {
-      const { officer } = await api.found(secret, { commune: place?.code ?? '', machine: machine.trim(), officer: { name: name.trim(), password } })
+      const { officer } = await api.found(secret, {
+        commune: place?.code ?? '',
+        machine: machine.trim(),
+        officer: { name: name.trim(), password },
+      })
       await opened(api)
       return api.signIn({ officer, password })
     },
@@ -115,8 +125,23 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
         error={say(faults.place, t('setup.communeNeeded'))}
         autoFocus
       />
-      <TextInput label={t('setup.machine')} description={t('setup.machineHint')} value={machine} onChange={(e) => setMachine(e.currentTarget.value)} name="machine" maxLength={64} error={say(faults.machine, t('form.required'))} />
-      <TextInput label={t('setup.name')} value={name} onChange={(e) => setName(e.currentTarget.value)} name="officer" autoComplete="name" error={say(faults.name, t('form.required'))} />
+      <TextInput
+        label={t('setup.machine')}
+        description={t('setup.machineHint')}
+        value={machine}
+        onChange={(e) => setMachine(e.currentTarget.value)}
+        name="machine"
+        maxLength={64}
+        error={say(faults.machine, t('form.required'))}
+      />
+      <TextInput
+        label={t('setup.name')}
+        value={name}
+        onChange={(e) => setName(e.currentTarget.value)}
+        name="officer"
+        autoComplete="name"
+        error={say(faults.name, t('form.required'))}
+      />
       <div className={css.pair}>
         <PasswordInput
           label={t('signIn.password')}

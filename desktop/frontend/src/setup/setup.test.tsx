@@ -6,7 +6,14 @@ import { draw, fakeApi } from '../testing/render'
 import { SetupPage } from './SetupPage'
 
 const place = { code: '01290', name: 'Xã Bảo Lâm', province: 'Tỉnh Cao Bằng' }
-const signedIn = { secret: 's', officer: { id: 'nong-thi-hoa', name: 'Nông Thị Hoa' }, password_set: true, by_code: false, roles: [], rights: [] }
+const signedIn = {
+  secret: 's',
+  officer: { id: 'nong-thi-hoa', name: 'Nông Thị Hoa' },
+  password_set: true,
+  by_code: false,
+  roles: [],
+  rights: [],
+}
 
 it('founds an office by keys alone, waits for the node, and signs in', async () => {
   const looks = [true, false]
@@ -24,13 +31,20 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   await userEvent.click(screen.getByLabelText('Nhập lại mật khẩu'))
   await userEvent.keyboard('mùa lúa chín vàng{Enter}')
   await waitFor(() => expect(onFounded).toHaveBeenCalledWith(signedIn))
-  expect(api.found).toHaveBeenCalledExactlyOnceWith('xyz', { commune: '01290', machine: 'Máy một cửa', officer: { name: 'Nông Thị Hoa', password: 'mùa lúa chín vàng' } })
+  expect(api.found).toHaveBeenCalledExactlyOnceWith('xyz', {
+    commune: '01290',
+    machine: 'Máy một cửa',
+    officer: { name: 'Nông Thị Hoa', password: 'mùa lúa chín vàng' },
+  })
   expect(api.signIn).toHaveBeenCalledWith({ officer: 'nong-thi-hoa', password: 'mùa lúa chín vàng' })
 })
 
 it('says what is missing before it asks the node, and how to open the page without the link', async () => {
   const api = fakeApi()
-  const { unmount } = await draw(<SetupPage api={api} secret="xyz" onFounded={() => undefined} onJoined={() => undefined} />, { api })
+  const { unmount } = await draw(
+    <SetupPage api={api} secret="xyz" onFounded={() => undefined} onJoined={() => undefined} />,
+    { api },
+  )
   await userEvent.click(screen.getByRole('button', { name: 'Bắt đầu làm việc' }))
   expect(screen.getByText(/Chọn xã trong danh sách/)).toBeDefined()
   expect(api.found).not.toHaveBeenCalled()
@@ -45,7 +59,10 @@ it('joins an office by its code once the four words are the same, and keeps what
   const states: Entering[] = [none, { ...none, state: 'words', office: 'Xã Bảo Lâm', words }]
   const api = fakeApi({
     entering: () => Promise.resolve(states.shift() ?? { ...none, state: 'joined' }),
-    enterOffice: vi.fn().mockResolvedValueOnce({ ...none, state: 'failed', problem: { vi: 'Mã gõ sai.', en: 'wrong' } }).mockResolvedValue({ ...none, state: 'looking' }),
+    enterOffice: vi
+      .fn()
+      .mockResolvedValueOnce({ ...none, state: 'failed', problem: { vi: 'Mã gõ sai.', en: 'wrong' } })
+      .mockResolvedValue({ ...none, state: 'looking' }),
     sameWords: vi.fn(() => Promise.resolve<Entering>({ ...none, state: 'waiting' })),
   })
   const onJoined = vi.fn()

@@ -16,11 +16,22 @@ const headerRows = Array.from({ length: 61 }, (_, i) => String(i + 1))
 export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
   const { t } = useWords()
   const { preview, choices, choose } = props
-  const orders = [{ value: '', label: t('sheets.byColumn') }, ...(['dmy', 'mdy'] as const).map((value) => ({ value, label: t(`sheets.${value}`) }))]
+  const orders = [
+    { value: '', label: t('sheets.byColumn') },
+    ...(['dmy', 'mdy'] as const).map((value) => ({ value, label: t(`sheets.${value}`) })),
+  ]
   return (
     <fieldset className={css.card} disabled={disabled}>
       <div className={css.options}>
-        {preview.sheets.length > 1 && <NativeSelect size="xs" label={t('sheets.sheet')} data={preview.sheets} value={choices.sheet ?? preview.sheet} onChange={(e) => choose({ sheet: e.currentTarget.value })} />}
+        {preview.sheets.length > 1 && (
+          <NativeSelect
+            size="xs"
+            label={t('sheets.sheet')}
+            data={preview.sheets}
+            value={choices.sheet ?? preview.sheet}
+            onChange={(e) => choose({ sheet: e.currentTarget.value })}
+          />
+        )}
         <NativeSelect
           size="xs"
           label={t('sheets.header')}
@@ -28,7 +39,13 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
           value={choices.header ?? preview.header}
           onChange={(e) => choose({ sheet: preview.sheet, header: Number(e.currentTarget.value) })}
         />
-        <NativeSelect size="xs" label={t('sheets.dates')} data={orders} value={choices.dates ?? ''} onChange={(e) => choose({ ...choices, dates: e.currentTarget.value })} />
+        <NativeSelect
+          size="xs"
+          label={t('sheets.dates')}
+          data={orders}
+          value={choices.dates ?? ''}
+          onChange={(e) => choose({ ...choices, dates: e.currentTarget.value })}
+        />
       </div>
       {[...new Set([...preview.lacking, ...Object.keys(choices.values ?? {})])].map((name) => (
         <Lacking key={name} {...props} name={name} />
@@ -54,7 +71,10 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
 function useCodes({ schema, collection }: CollectionProps, name: string) {
   const { label } = useWords()
   const field = findField(collection, name)
-  return (field === undefined ? [] : (listOf(schema, field)?.items ?? [])).map((item) => ({ value: item.code, label: label(item.label) }))
+  return (field === undefined ? [] : (listOf(schema, field)?.items ?? [])).map((item) => ({
+    value: item.code,
+    label: label(item.label),
+  }))
 }
 
 function Row({ column, ...props }: Props & { column: PreviewColumn }) {
@@ -62,9 +82,17 @@ function Row({ column, ...props }: Props & { column: PreviewColumn }) {
   const { collection, preview, choices, choose } = props
   const { letter, heading, field } = column
   const codes = useCodes(props, field)
-  const mean = (word: string, code: string) => choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
+  const mean = (word: string, code: string) =>
+    choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
   return (
-    <tr data-skipped={field === '' || undefined} data-doubt={column.by === 'content' || column.unknown.some((word) => choices.words?.[field]?.[word] === undefined) || undefined}>
+    <tr
+      data-skipped={field === '' || undefined}
+      data-doubt={
+        column.by === 'content' ||
+        column.unknown.some((word) => choices.words?.[field]?.[word] === undefined) ||
+        undefined
+      }
+    >
       <th scope="row">
         <small>{letter}</small> {heading !== letter && heading}
       </th>
@@ -79,15 +107,27 @@ function Row({ column, ...props }: Props & { column: PreviewColumn }) {
         <NativeSelect
           size="xs"
           aria-label={t('sheets.fieldOf', { column: heading })}
-          data={[{ value: '', label: t('sheets.skip') }, ...collection.fields.map((known) => ({ value: known.name, label: label(known.label) }))]}
+          data={[
+            { value: '', label: t('sheets.skip') },
+            ...collection.fields.map((known) => ({ value: known.name, label: label(known.label) })),
+          ]}
           value={choices.columns?.[letter] ?? field}
           onChange={(e) => choose({ ...choices, columns: { ...choices.columns, [letter]: e.currentTarget.value } })}
         />
         {column.by === 'content' && <small>{t('sheets.guessed')}</small>}
-        {field !== '' && preview.columns.some((other) => other !== column && other.field === field) && <small>{t('sheets.joined')}</small>}
+        {field !== '' && preview.columns.some((other) => other !== column && other.field === field) && (
+          <small>{t('sheets.joined')}</small>
+        )}
         {column.bare === true && <AddAccents {...props} field={field} />}
         {column.unknown.map((word) => (
-          <NativeSelect key={word} size="xs" label={t('sheets.means', { word })} data={[{ value: word, label: '?' }, ...codes]} value={choices.words?.[field]?.[word] ?? word} onChange={(e) => mean(word, e.currentTarget.value)} />
+          <NativeSelect
+            key={word}
+            size="xs"
+            label={t('sheets.means', { word })}
+            data={[{ value: word, label: '?' }, ...codes]}
+            value={choices.words?.[field]?.[word] ?? word}
+            onChange={(e) => mean(word, e.currentTarget.value)}
+          />
         ))}
       </td>
     </tr>
@@ -99,7 +139,8 @@ function AddAccents({ field, choices, choose }: Props & { field: string }) {
   const { accents = [] } = choices
   const checked = accents.includes(field)
   if (!useSuggests('accents') && !checked) return null
-  const toggle = () => choose({ ...choices, accents: checked ? accents.filter((other) => other !== field) : [...accents, field] })
+  const toggle = () =>
+    choose({ ...choices, accents: checked ? accents.filter((other) => other !== field) : [...accents, field] })
   return <Checkbox size="xs" mt={6} label={t('ai.column')} checked={checked} onChange={toggle} />
 }
 

@@ -21,10 +21,13 @@ export function ListFiles({ collection, search, printed }: ListProps) {
   const { t, label, language } = useWords()
   const api = useApi()
   const readOnly = useReadOnly(collection)
-  const columns = printed ? (collection.printed?.columns.map(({ field }) => field) ?? collection.columns) : collection.columns
+  const columns = printed
+    ? (collection.printed?.columns.map(({ field }) => field) ?? collection.columns)
+    : collection.columns
   const offer = (name: string, fields: string[]): Offer => ({
     name,
-    make: (format, watch) => api.exportList(collection.id, { search, columns: fields, format, english: language === 'en' }, watch),
+    make: (format, watch) =>
+      api.exportList(collection.id, { search, columns: fields, format, english: language === 'en' }, watch),
   })
   return (
     <span className={`${css.buttons} ${css.atEnd}`}>
@@ -33,7 +36,10 @@ export function ListFiles({ collection, search, printed }: ListProps) {
           {t('sheets.import')}
         </Button>
       )}
-      <ExportMenu title={label(collection.label)} offers={[offer(t('sheets.shown'), columns), offer(t('sheets.all'), [])]} />
+      <ExportMenu
+        title={label(collection.label)}
+        offers={[offer(t('sheets.shown'), columns), offer(t('sheets.all'), [])]}
+      />
     </span>
   )
 }
@@ -61,11 +67,17 @@ function ExportMenu({ title, offers }: { title: string; offers: Offer[] }) {
   const work = useWork(async ({ offer, format }: { offer: Offer; format: Format }, watch) => {
     const { result, file, cut = false } = await offer.make(format, watch)
     saveFile(file, fileName(title, format))
-    notice(result.damaged > 0 ? t('sheets.damaged', { n: result.damaged }) : t(cut ? 'sheets.cut' : 'sheets.exported', { n: showCount(result.rows, language) }))
+    notice(
+      result.damaged > 0
+        ? t('sheets.damaged', { n: result.damaged })
+        : t(cut ? 'sheets.cut' : 'sheets.exported', { n: showCount(result.rows, language) }),
+    )
   })
   return (
     <span className={css.buttons}>
-      {work.isPending && work.progress.done < work.progress.total && <Meter progress={work.progress} stop={work.stop} />}
+      {work.isPending && work.progress.done < work.progress.total && (
+        <Meter progress={work.progress} stop={work.stop} />
+      )}
       <Menu position="bottom-end">
         <Menu.Target>
           <Button variant="default">{t('sheets.export')}</Button>

@@ -21,8 +21,18 @@ export function ExportDeleted({ schema, collection }: CollectionProps) {
     const { items, cut } = await gather<Rec, string>((cursor) => api.deleted(collection.id, cursor))
     const own = fields.map((field) => ({ heading: label(field.label), moment: field.type === 'datetime' }))
     return {
-      columns: [...own, { heading: t('deleted.at'), moment: true }, { heading: t('deleted.by') }, { heading: t('deleted.device') }],
-      rows: items.map(({ values, deleted }) => [...fields.map((field) => cell(field, values[field.name])), deleted?.at_ms ?? null, deleted?.officer ?? null, deleted?.device_name ?? null]),
+      columns: [
+        ...own,
+        { heading: t('deleted.at'), moment: true },
+        { heading: t('deleted.by') },
+        { heading: t('deleted.device') },
+      ],
+      rows: items.map(({ values, deleted }) => [
+        ...fields.map((field) => cell(field, values[field.name])),
+        deleted?.at_ms ?? null,
+        deleted?.officer ?? null,
+        deleted?.device_name ?? null,
+      ]),
       cut,
     }
   }

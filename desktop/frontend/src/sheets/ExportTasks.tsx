@@ -3,7 +3,16 @@ import { useWords } from '../i18n'
 import { ExportTable } from './Export'
 import type { Gathered } from './gather'
 
-const headings = ['sheets.code', 'today.table.who', 'sheets.phone', 'today.table.what', 'sheets.status', 'remind.who', 'today.table.due', 'sheets.remark'] as const
+const headings = [
+  'sheets.code',
+  'today.table.who',
+  'sheets.phone',
+  'today.table.what',
+  'sheets.status',
+  'remind.who',
+  'today.table.due',
+  'sheets.remark',
+] as const
 
 type Tasks = Gathered<Omit<Task, 'next'> & { remark?: string }>
 
@@ -14,7 +23,16 @@ export function ExportTasks({ title, read }: { title: string; read: () => Tasks 
     const { items, cut } = await read()
     return {
       columns: headings.map((key) => ({ heading: t(key), moment: key === 'today.table.due' })),
-      rows: items.map(({ code, who, phone, about, status, holder, department, due_ms, due, remark }) => [code, who, phone, about, status && label(status), holder ?? department ?? null, due_ms ?? null, remark ?? (due && label(due))]),
+      rows: items.map(({ code, who, phone, about, status, holder, department, due_ms, due, remark }) => [
+        code,
+        who,
+        phone,
+        about,
+        status && label(status),
+        holder ?? department ?? null,
+        due_ms ?? null,
+        remark ?? (due && label(due)),
+      ]),
       cut,
     }
   }

@@ -52,11 +52,23 @@ export function ImportPage({ schema, collection }: CollectionProps) {
       {preview === null && (look.isPending ? <Reading /> : <Start collection={collection} steps={steps} />)}
       {preview !== null && chosen !== undefined && (
         <div className={css.sides}>
-          <Columns schema={schema} collection={collection} preview={preview} choices={chosen.choices} choose={steps.choose} disabled={work.isPending} />
+          <Columns
+            schema={schema}
+            collection={collection}
+            preview={preview}
+            choices={chosen.choices}
+            choose={steps.choose}
+            disabled={work.isPending}
+          />
           <Outcome work={work} notes={preview.notes} />
         </div>
       )}
-      <Modal opened={guard.asking} onClose={guard.stay} title={t('sheets.leave')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+      <Modal
+        opened={guard.asking}
+        onClose={guard.stay}
+        title={t('sheets.leave')}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
         <p>{t('sheets.stoppedHint')}</p>
         <span className={css.buttons}>
           <Button data-autofocus onClick={guard.stay}>
@@ -75,7 +87,9 @@ function Start({ collection, steps }: { collection: Collection; steps: Import })
   const { t, label } = useWords()
   const api = useApi()
   const template = useWork(async (title: string, watch) => {
-    const columns = collection.fields.filter(({ name, required }) => required || collection.columns.includes(name)).map((field) => ({ heading: label(field.label) }))
+    const columns = collection.fields
+      .filter(({ name, required }) => required || collection.columns.includes(name))
+      .map((field) => ({ heading: label(field.label) }))
     saveFile((await api.exportTable({ title, format: 'xlsx', columns, rows: [] }, watch)).file, fileName(title, 'xlsx'))
   })
   return (
@@ -113,7 +127,12 @@ function Chooser({ steps: { pick, preview, work } }: { steps: Import }) {
     reset.current?.() // or the same file couldn't be chosen again
   }
   return (
-    <FileButton onChange={take} resetRef={reset} accept=".xlsx,.xlsm,.xls,.csv,.tsv,.txt" inputProps={{ 'aria-label': t('sheets.choose') }}>
+    <FileButton
+      onChange={take}
+      resetRef={reset}
+      accept=".xlsx,.xlsm,.xls,.csv,.tsv,.txt"
+      inputProps={{ 'aria-label': t('sheets.choose') }}
+    >
       {(props) => (
         <Button {...props} size="sm" variant={preview === null ? 'filled' : 'default'} disabled={work.isPending}>
           {t(preview === null ? 'sheets.choose' : 'sheets.another')}
@@ -137,7 +156,13 @@ function NextStep({ collection, steps: { work, look, resumes, run } }: { collect
   const [text, act] = next()
   const waits = work.isPending || look.isError
   return (
-    <Button size="sm" autoFocus aria-disabled={waits} data-disabled={waits} onClick={({ detail }) => !waits && detail < 2 && act()}>
+    <Button
+      size="sm"
+      autoFocus
+      aria-disabled={waits}
+      data-disabled={waits}
+      onClick={({ detail }) => !waits && detail < 2 && act()}
+    >
       {work.isPending ? t('sheets.reading') : text}
     </Button>
   )

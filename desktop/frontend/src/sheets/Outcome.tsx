@@ -24,7 +24,13 @@ export function Outcome({ work, notes }: { work: Import['work']; notes: Label[] 
   const waits = made === null && !work.isPending
   return (
     <section className={`${css.card} ${css.outcome}`}>
-      <h2 aria-live="polite">{made === null ? t('sheets.result') : dry ? t('sheets.tried', { n: showCount(made.result.rows, language) }) : t('sheets.done')}</h2>
+      <h2 aria-live="polite">
+        {made === null
+          ? t('sheets.result')
+          : dry
+            ? t('sheets.tried', { n: showCount(made.result.rows, language) })
+            : t('sheets.done')}
+      </h2>
       {work.isPending && <Meter progress={work.progress} stop={work.stop} />}
       {work.isError && <ProblemNote error={work.error} />}
       {waits && dry && !work.isError && <p>{t('sheets.tryHint')}</p>}
@@ -57,7 +63,11 @@ function Report({ result, file }: Made<ImportReport>) {
           ))}
       </ul>
       {result.changed > 0 && <p>{t('sheets.overwrites')}</p>}
-      {levels.flatMap((level) => result.groups.filter((group) => group.level === level).map((group) => <Findings key={group.kind + group.column} {...group} />))}
+      {levels.flatMap((level) =>
+        result.groups
+          .filter((group) => group.level === level)
+          .map((group) => <Findings key={group.kind + group.column} {...group} />),
+      )}
       {result.groups.length > 0 && (
         <Button variant="default" onClick={() => saveFile(file, fileName(t('sheets.result'), 'xlsx'))}>
           {t('sheets.report')}

@@ -2,4 +2,5 @@ import type { Format } from '../api/sheets'
 import { folded } from '../format/fold'
 
 /** A name that every file system takes. */
-export const fileName = (title: string, format: Format) => `${(folded(title).match(/[a-z0-9]+/g) ?? []).join('-')}.${format}`
+export const fileName = (title: string, format: Format) =>
+  `${(folded(title).match(/[a-z0-9]+/g) ?? []).join('-')}.${format}`

@@ -5,7 +5,9 @@ export const maxRows = 10_000
 export type Gathered<Item> = { items: Item[]; cut: boolean }
 
 /** Reads page after page, until one has no `next`. */
-export async function gather<Item, Place>(read: (from?: Place) => Promise<{ items: Item[]; next: Place | null }>): Promise<Gathered<Item>> {
+export async function gather<Item, Place>(
+  read: (from?: Place) => Promise<{ items: Item[]; next: Place | null }>,
+): Promise<Gathered<Item>> {
   let page = await read()
   const items = [...page.items]
   while (page.next !== null && items.length < maxRows) {

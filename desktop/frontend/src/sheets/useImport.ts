@@ -17,7 +17,11 @@ export function useImport(collection: string) {
   const api = useApi()
   const draft = `import-${collection}`
   const [preview, setPreview] = useState<Preview | null>(null)
-  const kept = useQuery({ queryKey: ['draft', draft], queryFn: async () => (await api.draft(draft)) as Unfinished | null, gcTime: 0 })
+  const kept = useQuery({
+    queryKey: ['draft', draft],
+    queryFn: async () => (await api.draft(draft)) as Unfinished | null,
+    gcTime: 0,
+  })
   const forget = useMutation({ mutationFn: () => api.dropDraft(draft), onSuccess: () => kept.refetch() })
   const stillThere = (file: File) =>
     file
@@ -27,7 +31,9 @@ export function useImport(collection: string) {
         () => file,
         () => Promise.reject(new Problem('invalid', 0, t('sheets.changedOnDisk'))),
       )
-  const look = useMutation({ mutationFn: async ({ file, choices }: Chosen) => api.lookAtFile(collection, await stillThere(file), choices) })
+  const look = useMutation({
+    mutationFn: async ({ file, choices }: Chosen) => api.lookAtFile(collection, await stillThere(file), choices),
+  })
   const work = useWork(async ({ file, choices, dry }: Chosen & { dry: boolean }, watch) => {
     if (!dry) await api.keepDraft(draft, { name: file.name, size: file.size, choices } satisfies Unfinished)
     const made = await api.importFile(collection, await stillThere(file), choices, dry, watch)

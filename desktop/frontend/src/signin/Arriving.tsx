@@ -11,7 +11,11 @@ const lookMs = 1000
 /** How far the records are; null: all are here. */
 export function useArriving(api: Api): Progress | null {
   const client = useQueryClient()
-  const arriving = useQuery({ queryKey: ['arriving'], queryFn: api.arriving, refetchInterval: ({ state }) => (state.data === null ? false : lookMs) }).data
+  const arriving = useQuery({
+    queryKey: ['arriving'],
+    queryFn: api.arriving,
+    refetchInterval: ({ state }) => (state.data === null ? false : lookMs),
+  }).data
   const have = arriving?.have
   useEffect(() => {
     void client.invalidateQueries({ queryKey: ['officers'] }) // they come with the records

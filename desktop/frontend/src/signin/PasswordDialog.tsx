@@ -17,7 +17,12 @@ type Props = { opened: boolean; passwordSet: boolean; onDone: () => void; onLate
 export function PasswordDialog({ opened, passwordSet, onDone, onLater }: Props) {
   const { t } = useWords()
   return (
-    <Modal opened={opened} onClose={onLater} title={passwordSet ? t('password.changeTitle') : t('password.offerTitle')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+    <Modal
+      opened={opened}
+      onClose={onLater}
+      title={passwordSet ? t('password.changeTitle') : t('password.offerTitle')}
+      closeButtonProps={{ 'aria-label': t('app.close') }}
+    >
       <PasswordForm passwordSet={passwordSet} onDone={onDone} onLater={onLater} />
     </Modal>
   )
@@ -48,7 +53,15 @@ function PasswordForm({ passwordSet, onDone, onLater }: Omit<Props, 'opened'>) {
     <form onSubmit={submit} className={dialog.fields}>
       {!passwordSet && <p>{t('password.offer')}</p>}
       {set.isError && <ProblemNote error={set.error} />}
-      {passwordSet && <PasswordInput label={t('password.current')} value={current} onChange={(e) => setCurrent(e.currentTarget.value)} autoComplete="current-password" data-autofocus />}
+      {passwordSet && (
+        <PasswordInput
+          label={t('password.current')}
+          value={current}
+          onChange={(e) => setCurrent(e.currentTarget.value)}
+          autoComplete="current-password"
+          data-autofocus
+        />
+      )}
       <PasswordInput
         label={t('password.next')}
         description={t('password.rule', { min: shortestPassword })}

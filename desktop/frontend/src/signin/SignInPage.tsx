@@ -33,7 +33,13 @@ export function SignInPage({ api, code, reason, officer, onEnter }: Props) {
     onSuccess: (signedIn) => onEnter({ signedIn }),
   })
   useOnce(code, byCode.mutate)
-  const whose = useQuery({ queryKey: ['whose'], queryFn: api.whose, networkMode: 'always', retry: false, staleTime: Infinity }).data
+  const whose = useQuery({
+    queryKey: ['whose'],
+    queryFn: api.whose,
+    networkMode: 'always',
+    retry: false,
+    staleTime: Infinity,
+  }).data
   const arriving = useArriving(api)
   useEffect(() => {
     document.title = `${t('signIn.title')} · Vùng Xa`
@@ -70,7 +76,12 @@ function useOnce(code: string | null, use: (code: string) => void) {
   }, [code, use])
 }
 
-function PasswordForm({ api, officer, onEnter, coming }: Pick<Props, 'api' | 'officer' | 'onEnter'> & { coming: boolean }) {
+function PasswordForm({
+  api,
+  officer,
+  onEnter,
+  coming,
+}: Pick<Props, 'api' | 'officer' | 'onEnter'> & { coming: boolean }) {
   const { t } = useWords()
   const officers = useQuery({ queryKey: ['officers'], queryFn: api.officers, networkMode: 'always', retry: false })
   const [picked, setPicked] = useState(officer)
@@ -103,7 +114,15 @@ function PasswordForm({ api, officer, onEnter, coming }: Pick<Props, 'api' | 'of
         autoFocus={officer === null}
         name="officer"
       />
-      <PasswordInput label={t('signIn.password')} value={password} onChange={(e) => setPassword(e.currentTarget.value)} error={tried && password === '' && t('form.required')} name="password" autoComplete="current-password" autoFocus={officer !== null} />
+      <PasswordInput
+        label={t('signIn.password')}
+        value={password}
+        onChange={(e) => setPassword(e.currentTarget.value)}
+        error={tried && password === '' && t('form.required')}
+        name="password"
+        autoComplete="current-password"
+        autoFocus={officer !== null}
+      />
       <Button type="submit" size="sm">
         {signIn.isPending ? t('signIn.working') : t('signIn.submit')}
       </Button>
@@ -127,7 +146,14 @@ function CodeForm({ send }: { send: (code: string) => void }) {
   }
   return (
     <form onSubmit={submit} className={css.codeForm}>
-      <TextInput label={t('signIn.codeLabel')} placeholder="XXXX-XXXX-XXXX" value={typed} onChange={(e) => setTyped(e.currentTarget.value)} name="code" autoComplete="one-time-code" />
+      <TextInput
+        label={t('signIn.codeLabel')}
+        placeholder="XXXX-XXXX-XXXX"
+        value={typed}
+        onChange={(e) => setTyped(e.currentTarget.value)}
+        name="code"
+        autoComplete="one-time-code"
+      />
       <Button type="submit" variant="default" size="sm">
         {t('signIn.useCode')}
       </Button>

@@ -13,7 +13,9 @@ export function SendReady({ tasks }: { tasks: Task[] }) {
   const [ids, setIds] = useState<string[] | null>(null)
   const close = () => setIds(null)
   const prepare = usePrepare(close)
-  const ready = tasks.filter(({ submission }) => submission?.sendable === true && submission.at_ms === undefined).map(({ id }) => id)
+  const ready = tasks
+    .filter(({ submission }) => submission?.sendable === true && submission.at_ms === undefined)
+    .map(({ id }) => id)
   return (
     <>
       {ready.length > 0 && (
@@ -21,7 +23,12 @@ export function SendReady({ tasks }: { tasks: Task[] }) {
           {t('submit.sendReady', { n: ready.length })}
         </Button>
       )}
-      <Modal opened={ids !== null} onClose={close} title={t('submit.sendReady', { n: ids?.length ?? 0 })} closeButtonProps={{ 'aria-label': t('app.close') }}>
+      <Modal
+        opened={ids !== null}
+        onClose={close}
+        title={t('submit.sendReady', { n: ids?.length ?? 0 })}
+        closeButtonProps={{ 'aria-label': t('app.close') }}
+      >
         <div className={dialog.words}>
           <p>{t('submit.sendReadyAsk')}</p>
         </div>

@@ -14,7 +14,15 @@ import css from './submit.module.css'
 
 const toHeading = () => document.querySelector<HTMLElement>('h1')?.focus()
 
-export function SubmissionCard({ dossier, submission, readOnly }: { dossier: Rec; submission: Submission; readOnly: boolean }) {
+export function SubmissionCard({
+  dossier,
+  submission,
+  readOnly,
+}: {
+  dossier: Rec
+  submission: Submission
+  readOnly: boolean
+}) {
   const { t, label } = useWords()
   const { may } = useRights()
   const [absent, setAbsent] = useState(false)
@@ -48,10 +56,18 @@ export function SubmissionCard({ dossier, submission, readOnly }: { dossier: Rec
         </p>
       )}
       {decides && <CodeBox record={dossier} system={t('submit.there')} hint={t('submit.thereHint')} done={toHeading} />}
-      {decides && submission.sendable && <Checkbox label={t('submit.absent')} checked={absent} onChange={(e) => setAbsent(e.currentTarget.checked)} />}
+      {decides && submission.sendable && (
+        <Checkbox label={t('submit.absent')} checked={absent} onChange={(e) => setAbsent(e.currentTarget.checked)} />
+      )}
       {prepare.isError && <ProblemNote error={prepare.error} />}
       {submission.sendable && (
-        <Button variant="default" size="compact-sm" disabled={decides && !absent} loading={prepare.isPending} onClick={() => prepare.mutate({ ids: [dossier.id], absent })}>
+        <Button
+          variant="default"
+          size="compact-sm"
+          disabled={decides && !absent}
+          loading={prepare.isPending}
+          onClick={() => prepare.mutate({ ids: [dossier.id], absent })}
+        >
           {t(at === undefined ? 'submit.send' : 'submit.again')}
         </Button>
       )}

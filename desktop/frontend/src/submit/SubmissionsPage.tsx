@@ -33,7 +33,9 @@ export function SubmissionsPage() {
       {data !== undefined && data.province === undefined && <Note tone="plain">{t('submit.atProvince')}</Note>}
       {data?.province !== undefined && <Settings adapters={data.adapters} overview={data.province} />}
       {data?.province !== undefined && <UnderWay overview={data.province} />}
-      {data?.adapters.map((adapter) => <Assumptions key={adapter.id} adapter={adapter} />)}
+      {data?.adapters.map((adapter) => (
+        <Assumptions key={adapter.id} adapter={adapter} />
+      ))}
     </Part>
   )
 }
@@ -44,7 +46,11 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
   const cache = useQueryClient()
   const { settings, contact_ms: contact } = overview
   const trouble = label(overview.trouble)
-  const [form, setForm] = useState({ password: '', ...settings, wait_s: String(settings.wait_s === 0 ? usualWaitS : settings.wait_s) })
+  const [form, setForm] = useState({
+    password: '',
+    ...settings,
+    wait_s: String(settings.wait_s === 0 ? usualWaitS : settings.wait_s),
+  })
   const save = useMutation({
     mutationFn: () => api.setSubmissions({ ...form, wait_s: Number(form.wait_s) }),
     onSuccess: () => cache.invalidateQueries({ queryKey }),
@@ -52,7 +58,8 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
   const field = (name: keyof typeof form) => ({
     label: t(`submit.form.${name}`),
     value: form[name],
-    onChange: (e: ChangeEvent<HTMLInputElement | HTMLSelectElement>) => setForm({ ...form, [name]: e.currentTarget.value }),
+    onChange: (e: ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
+      setForm({ ...form, [name]: e.currentTarget.value }),
   })
   return (
     <section className={offices.card}>
@@ -64,13 +71,24 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
           save.mutate()
         }}
       >
-        <NativeSelect {...field('adapter')} data={[{ value: '', label: t('submit.none') }, ...adapters.map(({ id, title }) => ({ value: id, label: `${label(title)} (${id})` }))]} />
+        <NativeSelect
+          {...field('adapter')}
+          data={[
+            { value: '', label: t('submit.none') },
+            ...adapters.map(({ id, title }) => ({ value: id, label: `${label(title)} (${id})` })),
+          ]}
+        />
         {form.adapter !== '' && (
           <div className={css.fields}>
             <TextInput {...field('sign_in')} className={css.wide} placeholder="https://" />
             <TextInput {...field('address')} className={css.wide} placeholder="https://" />
             <TextInput {...field('user')} autoComplete="off" />
-            <TextInput {...field('password')} type="password" autoComplete="new-password" placeholder={settings.user === '' ? '' : t('alarms.kept')} />
+            <TextInput
+              {...field('password')}
+              type="password"
+              autoComplete="new-password"
+              placeholder={settings.user === '' ? '' : t('alarms.kept')}
+            />
             <TextInput {...field('unit')} />
             <TextInput {...field('wait_s')} type="number" min={2} max={604_800} />
           </div>
@@ -81,7 +99,11 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
           <Button type="submit" loading={save.isPending}>
             {t('offices.save')}
           </Button>
-          <span role="status">{contact !== 0 && trouble === '' ? t('submit.answered', { at: showMoment(contact) }) : save.isSuccess && t('offices.saved')}</span>
+          <span role="status">
+            {contact !== 0 && trouble === ''
+              ? t('submit.answered', { at: showMoment(contact) })
+              : save.isSuccess && t('offices.saved')}
+          </span>
         </div>
         {trouble !== '' && (
           <Note tone="wait" title={t('submit.trouble', { at: showMoment(contact) })}>

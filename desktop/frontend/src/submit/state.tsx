@@ -7,7 +7,17 @@ import { Chip } from '../ui/Chip'
 
 export type State = Submission['state']
 
-const tones = { unsent: 'plain', prepared: 'plain', handed: 'plain', taken: 'plain', unknown: 'wait', undecided: 'bad', refused: 'bad', held: 'wait', confirmed: 'ok' } as const satisfies Record<State, string>
+const tones = {
+  unsent: 'plain',
+  prepared: 'plain',
+  handed: 'plain',
+  taken: 'plain',
+  unknown: 'wait',
+  undecided: 'bad',
+  refused: 'bad',
+  held: 'wait',
+  confirmed: 'ok',
+} as const satisfies Record<State, string>
 
 export const states = Object.keys(tones) as State[]
 
@@ -18,7 +28,10 @@ export function StateChip({ state }: { state: State }) {
 
 /** Whether typing it into the portal by hand could make it arrive twice. */
 export const underWay = (submission: Submission | undefined) =>
-  submission !== undefined && (submission.state === 'prepared' ? submission.on : ['handed', 'taken', 'unknown', 'undecided'].includes(submission.state))
+  submission !== undefined &&
+  (submission.state === 'prepared'
+    ? submission.on
+    : ['handed', 'taken', 'unknown', 'undecided'].includes(submission.state))
 
 export function usePrepare(done: () => void) {
   const api = useApi()

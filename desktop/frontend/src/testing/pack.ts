@@ -47,7 +47,12 @@ export const boats: Collection = {
     field('GhiChu', 'multiline'),
     field('TinhTrang', 'code', { list: 'TinhTrang' }),
   ],
-  sections: [{ label: both('Con thuyền', 'The boat'), fields: ['So', 'Ten', 'NgayDen', 'GioRoi', 'BenDau', 'Hang', 'SoNguoi', 'CoDen'] }],
+  sections: [
+    {
+      label: both('Con thuyền', 'The boat'),
+      fields: ['So', 'Ten', 'NgayDen', 'GioRoi', 'BenDau', 'Hang', 'SoNguoi', 'CoDen'],
+    },
+  ],
   statuses: { next: { den: ['do', 'roi'], do: ['roi'] } },
   person: null,
   copies: null,
@@ -69,7 +74,13 @@ export const schema: Schema = {
         { code: '02', label: both('Bến Hạ', 'Lower landing') },
       ],
     },
-    Hang: { label: both('Hàng', 'Cargo'), source: null, confidence: '?', open: true, items: [{ code: 'gao', label: both('Gạo', 'Rice') }] },
+    Hang: {
+      label: both('Hàng', 'Cargo'),
+      source: null,
+      confidence: '?',
+      open: true,
+      items: [{ code: 'gao', label: both('Gạo', 'Rice') }],
+    },
     TinhTrang: {
       label: both('Tình trạng', 'State'),
       source: null,
@@ -118,7 +129,12 @@ export const nodeState: NodeState = {
   now_ms: Date.UTC(2026, 10, 23, 3),
   peers: [],
   unsent: { count: 0, oldest_ms: null, carried: [] },
-  protection: { class: 'password', says: { vi: 'Mật khẩu mở kho.', en: 'A password opens the store.' }, damaged: false, rotating: false },
+  protection: {
+    class: 'password',
+    says: { vi: 'Mật khẩu mở kho.', en: 'A password opens the store.' },
+    damaged: false,
+    rotating: false,
+  },
   damage: { count: 0, read_only: false, since_ms: null },
   checking: { left: 0, total: 0 },
   views: [],

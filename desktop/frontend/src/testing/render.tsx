@@ -52,7 +52,15 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     uninvite: vi.fn(() => Promise.resolve(undefined)),
     officers: vi.fn(() => Promise.resolve([{ id: 'o1', name: 'Lò Thị Hòa' }])),
     signIn: vi.fn(refuse),
-    session: vi.fn(() => Promise.resolve<Session>({ officer: { id: 'o1', name: 'Lò Thị Hòa' }, password_set: true, by_code: false, roles: ['mot-cua'], rights: ['read', 'write', 'figures', 'manage'] })),
+    session: vi.fn(() =>
+      Promise.resolve<Session>({
+        officer: { id: 'o1', name: 'Lò Thị Hòa' },
+        password_set: true,
+        by_code: false,
+        roles: ['mot-cua'],
+        rights: ['read', 'write', 'figures', 'manage'],
+      }),
+    ),
     machines: vi.fn(() => Promise.resolve([])),
     giveDigit: vi.fn(refuse),
     visit: vi.fn(refuse),
@@ -87,7 +95,9 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     letters: vi.fn(refuse),
     certify: vi.fn(refuse),
     provinceMachines: vi.fn(() => Promise.resolve([])),
-    provinceMembers: vi.fn(() => Promise.resolve({ state: 'alone' as const, spare: 0, dir: '', centre: null, members: [] })),
+    provinceMembers: vi.fn(() =>
+      Promise.resolve({ state: 'alone' as const, spare: 0, dir: '', centre: null, members: [] }),
+    ),
     revoke: vi.fn(refuse),
     acts: vi.fn(() => Promise.resolve({ acts: [], total: 0 })),
     joining: vi.fn(refuse),
@@ -135,7 +145,9 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     detachFile: vi.fn(refuse),
     fileContent: vi.fn(refuse),
     history: vi.fn(() => Promise.resolve({ saves: [], total: 0, next: null, older: false, damaged: 0 })),
-    inboxCounts: vi.fn(() => Promise.resolve({ forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, conflicts: 0, counted_to: 1000 })),
+    inboxCounts: vi.fn(() =>
+      Promise.resolve({ forks: 0, refused: 0, edited: 0, late: 0, numbers: 0, conflicts: 0, counted_to: 1000 }),
+    ),
     inbox: vi.fn(() => Promise.resolve({ items: [], next: null })),
     dismiss: vi.fn(refuse),
     figureSet: vi.fn(refuse),
@@ -155,7 +167,9 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     today: vi.fn(() => Promise.resolve({ as_of_ms: nodeState.now_ms, heaps: [], tasks: [], total: 0 })),
     find: vi.fn(() => Promise.resolve({ groups: [], readings: [] })),
     links: vi.fn(refuse),
-    reminders: vi.fn(() => Promise.resolve({ as_of_ms: nodeState.now_ms, items: [], counts: {}, total: 0, partial: false })),
+    reminders: vi.fn(() =>
+      Promise.resolve({ as_of_ms: nodeState.now_ms, items: [], counts: {}, total: 0, partial: false }),
+    ),
     personOf: vi.fn(refuse),
     compareList: vi.fn(refuse),
     lookAtFile: vi.fn(refuse),
@@ -168,7 +182,10 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
   }
 }
 
-export async function draw(page: ReactNode, { api = fakeApi(), language = 'vi' }: { api?: Api; language?: Language } = {}) {
+export async function draw(
+  page: ReactNode,
+  { api = fakeApi(), language = 'vi' }: { api?: Api; language?: Language } = {},
+) {
   await startI18n(language)
   const client = createQueryClient()
   const wrapper = ({ children }: { children: ReactNode }) => (

@@ -15,7 +15,16 @@ class NoObserver {
   disconnect() {}
 }
 vi.stubGlobal('ResizeObserver', NoObserver)
-vi.stubGlobal('matchMedia', (media: string) => ({ media, matches: false, addEventListener() {}, removeEventListener() {} }))
-Object.defineProperty(Element.prototype, 'scrollIntoView', { value: () => Promise.resolve(), writable: true, configurable: true }) // as Chromium's
+vi.stubGlobal('matchMedia', (media: string) => ({
+  media,
+  matches: false,
+  addEventListener() {},
+  removeEventListener() {},
+}))
+Object.defineProperty(Element.prototype, 'scrollIntoView', {
+  value: () => Promise.resolve(),
+  writable: true,
+  configurable: true,
+}) // as Chromium's
 Element.prototype.scrollTo = () => undefined
 Object.defineProperty(document, 'fonts', { value: new EventTarget(), configurable: true })

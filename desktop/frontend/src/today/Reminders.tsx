@@ -22,7 +22,8 @@ const joined = (...parts: (string | undefined)[]) => parts.filter(Boolean).join(
 
 function useRegisterName(schema: Schema) {
   const { label } = useWords()
-  return ({ collection }: Reminder['record']) => schema.collections.filter(({ id }) => id === collection).map((c) => label(c.label))[0]
+  return ({ collection }: Reminder['record']) =>
+    schema.collections.filter(({ id }) => id === collection).map((c) => label(c.label))[0]
 }
 
 export function RemindersCard({ schema }: { schema: Schema }) {
@@ -34,7 +35,13 @@ export function RemindersCard({ schema }: { schema: Schema }) {
     <section className={css.card} aria-label={t('remind.title')}>
       <div className={css.cardHead}>
         <h2>{t('remind.title')}</h2>
-        <span>{joined(...reasons.map((reason) => (reason in data.counts ? `${data.counts[reason] ?? 0} ${t(`remind.${reason}`).toLowerCase()}` : '')))}</span>
+        <span>
+          {joined(
+            ...reasons.map((reason) =>
+              reason in data.counts ? `${data.counts[reason] ?? 0} ${t(`remind.${reason}`).toLowerCase()}` : '',
+            ),
+          )}
+        </span>
         <Link to={paths.reminders}>{t('remind.open')}</Link>
       </div>
       <table className={`${css.tasks} ${css.reminded}`}>
@@ -42,10 +49,16 @@ export function RemindersCard({ schema }: { schema: Schema }) {
           {data.items.map(({ record, reason }) => (
             <tr key={record.id}>
               <td className={css.reason}>
-                <Chip tone={reason === 'overdue' ? 'bad' : 'wait'}>{(reason === 'overdue' || reason === 'soon') && record.due !== null ? label(record.due) : t(`remind.${reason}`)}</Chip>
+                <Chip tone={reason === 'overdue' ? 'bad' : 'wait'}>
+                  {(reason === 'overdue' || reason === 'soon') && record.due !== null
+                    ? label(record.due)
+                    : t(`remind.${reason}`)}
+                </Chip>
               </td>
               <td>
-                <Link to={paths.record(record.collection, record.id)}>{joined(registerOf(record), record.who, record.about)}</Link>
+                <Link to={paths.record(record.collection, record.id)}>
+                  {joined(registerOf(record), record.who, record.about)}
+                </Link>
               </td>
               <td className={css.who}>
                 <small>{record.holder ?? record.department}</small>
@@ -72,7 +85,13 @@ export function RemindersPage({ schema }: { schema: Schema }) {
     <div className={css.page}>
       <div className={css.top}>
         <Heading document={t('remind.title')}>{t('remind.title')}</Heading>
-        <Switch name={t('whose.label')} options={[false, true]} chosen={everyone} words={(all) => t(all ? 'whose.all' : 'remind.me')} choose={setEveryone} />
+        <Switch
+          name={t('whose.label')}
+          options={[false, true]}
+          chosen={everyone}
+          words={(all) => t(all ? 'whose.all' : 'remind.me')}
+          choose={setEveryone}
+        />
         <Button onClick={() => window.print()} disabled={data === undefined}>
           {t('remind.print')}
         </Button>
@@ -92,38 +111,71 @@ export function RemindersPage({ schema }: { schema: Schema }) {
   )
 }
 
-const columns = [['register', '20%'], ['what', '36%'], ['who', '19%'], ['due', '13%'], ['reached', '12%']] as const
+const columns = [
+  ['register', '20%'],
+  ['what', '36%'],
+  ['who', '19%'],
+  ['due', '13%'],
+  ['reached', '12%'],
+] as const
 
 /** Paper gets passed around, so a `discreet` sheet has only the number of a restricted record. */
-function MorningSheet({ schema, data, whose, discreet = false }: { schema: Schema; data: Reminders; whose: string; discreet?: boolean }) {
+function MorningSheet({
+  schema,
+  data,
+  whose,
+  discreet = false,
+}: {
+  schema: Schema
+  data: Reminders
+  whose: string
+  discreet?: boolean
+}) {
   const { t } = useWords()
   const registerOf = useRegisterName(schema)
   const row = ({ record, due_ms, level }: Reminder) => (
     <tr key={record.id}>
       <td>{joined(registerOf(record), record.code)}</td>
-      <td>{discreet && record.secret === true ? t('links.secret') : <Link to={paths.record(record.collection, record.id)}>{joined(record.who, record.about)}</Link>}</td>
+      <td>
+        {discreet && record.secret === true ? (
+          t('links.secret')
+        ) : (
+          <Link to={paths.record(record.collection, record.id)}>{joined(record.who, record.about)}</Link>
+        )}
+      </td>
       <td>{joined(record.holder, record.department)}</td>
       <td>{due_ms !== null && showMoment(due_ms)}</td>
       <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>
   )
   return (
-    <Sheet title={`${t('remind.sheet')} ${showDay(data.as_of_ms)}`} below={joined(whose, t('remind.asOf', { at: showMoment(data.as_of_ms) }))}>
+    <Sheet
+      title={`${t('remind.sheet')} ${showDay(data.as_of_ms)}`}
+      below={joined(whose, t('remind.asOf', { at: showMoment(data.as_of_ms) }))}
+    >
       {data.total === 0 && <p>{t('remind.nothing')}</p>}
       {(data.partial || data.items.length < data.total) && <p>{t('remind.partial')}</p>}
-      {reasons.filter((reason) => reason in data.counts).map((reason) => (
-        <Fragment key={reason}>
-          <h3>
-            {t(`remind.${reason}`)} ({data.counts[reason]})
-          </h3>
-          <table data-reason={reason}>
-            <thead>
-              <tr>{columns.map(([name, width]) => <th key={name} style={{ width }}>{t(`remind.${name}`)}</th>)}</tr>
-            </thead>
-            <tbody>{data.items.filter((item) => item.reason === reason).map(row)}</tbody>
-          </table>
-        </Fragment>
-      ))}
+      {reasons
+        .filter((reason) => reason in data.counts)
+        .map((reason) => (
+          <Fragment key={reason}>
+            <h3>
+              {t(`remind.${reason}`)} ({data.counts[reason]})
+            </h3>
+            <table data-reason={reason}>
+              <thead>
+                <tr>
+                  {columns.map(([name, width]) => (
+                    <th key={name} style={{ width }}>
+                      {t(`remind.${name}`)}
+                    </th>
+                  ))}
+                </tr>
+              </thead>
+              <tbody>{data.items.filter((item) => item.reason === reason).map(row)}</tbody>
+            </table>
+          </Fragment>
+        ))}
     </Sheet>
   )
 }

@@ -56,7 +56,16 @@ export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne
           <tbody>
             {tasks.map((task) => {
               const collection = schema.collections.find(({ id }) => id === task.collection)
-              return collection === undefined ? null : <Row key={task.id} schema={schema} collection={collection} task={task} delay={delays?.find(({ id }) => id === task.id)} ofOne={ofOne} />
+              return collection === undefined ? null : (
+                <Row
+                  key={task.id}
+                  schema={schema}
+                  collection={collection}
+                  task={task}
+                  delay={delays?.find(({ id }) => id === task.id)}
+                  ofOne={ofOne}
+                />
+              )
             })}
           </tbody>
         </table>
@@ -82,15 +91,43 @@ function focusButton(step: number) {
   buttons[to]?.focus()
 }
 
-function Row({ schema, collection, task, delay, ofOne }: { schema: Schema; collection: Collection; task: Task; delay: Delay | undefined; ofOne: boolean }) {
+function Row({
+  schema,
+  collection,
+  task,
+  delay,
+  ofOne,
+}: {
+  schema: Schema
+  collection: Collection
+  task: Task
+  delay: Delay | undefined
+  ofOne: boolean
+}) {
   const { t, label } = useWords()
   // Its row goes: the hands stay on the keyboard, at the next one.
-  const { take, asking } = useTakeStep({ schema, collection, record: task, whose: task.who === '' ? task.code : task.who, onDone: () => focusBeside(task.id) })
+  const { take, asking } = useTakeStep({
+    schema,
+    collection,
+    record: task,
+    whose: task.who === '' ? task.code : task.who,
+    onDone: () => focusBeside(task.id),
+  })
   const { next } = task
   const act = () => (next === null ? navigate(paths.record(task.collection, task.id)) : take(next))
-  const [name, below] = ofOne ? [task.code, label(collection.label)] : [task.who !== '' ? task.who : collection.person === null ? label(collection.label) : t('today.nobody'), task.code]
-  const waits = [task.phone === '' ? '' : t('today.call', { phone: task.phone }), t('today.missing', { papers: task.missing.join(', ') })]
-  const state = task.missing.length > 0 ? waits.filter((part) => part !== '').join(' · ') : task.status === null ? '' : label(task.status)
+  const [name, below] = ofOne
+    ? [task.code, label(collection.label)]
+    : [task.who !== '' ? task.who : collection.person === null ? label(collection.label) : t('today.nobody'), task.code]
+  const waits = [
+    task.phone === '' ? '' : t('today.call', { phone: task.phone }),
+    t('today.missing', { papers: task.missing.join(', ') }),
+  ]
+  const state =
+    task.missing.length > 0
+      ? waits.filter((part) => part !== '').join(' · ')
+      : task.status === null
+        ? ''
+        : label(task.status)
   return (
     <tr data-task={task.id}>
       <td>
@@ -105,8 +142,20 @@ function Row({ schema, collection, task, delay, ofOne }: { schema: Schema; colle
         <small>{below}</small>
       </td>
       <td>
-        {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>} {task.about} {task.submission !== undefined && task.submission.state !== 'unsent' && <StateChip state={task.submission.state} />}
-        <small>{[state, task.holder ?? task.department, task.submission?.reason, ...(task.submission?.lacks ?? []).map(label)].filter(Boolean).join(' · ')}</small>
+        {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>} {task.about}{' '}
+        {task.submission !== undefined && task.submission.state !== 'unsent' && (
+          <StateChip state={task.submission.state} />
+        )}
+        <small>
+          {[
+            state,
+            task.holder ?? task.department,
+            task.submission?.reason,
+            ...(task.submission?.lacks ?? []).map(label),
+          ]
+            .filter(Boolean)
+            .join(' · ')}
+        </small>
         {delay !== undefined && <DelayWords delay={delay} />}
       </td>
       <td className={css.button}>

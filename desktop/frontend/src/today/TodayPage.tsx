@@ -41,13 +41,24 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
   const today = useToday(heap, sizes[more] ?? 200, whose, byRisk)
   const delays = useDelays(today.data?.tasks ?? [])
   const api = useApi()
-  const readAll = () => api.today(heap, maxRows, whose, undefined, byRisk).then(({ tasks, total }) => ({ items: tasks, cut: tasks.length < total }))
+  const readAll = () =>
+    api
+      .today(heap, maxRows, whose, undefined, byRisk)
+      .then(({ tasks, total }) => ({ items: tasks, cut: tasks.length < total }))
   const title = heap === null ? t(byRisk ? 'ai.late.title' : 'today.first') : t(`today.heap.${heap}`)
   const data = today.data
   const tools = (
     <>
       <WhoseSwitch whose={whose} choose={setWhose} />
-      {mayBeLate && (byRisk || delays?.silent === null) && <Switch name={t('ai.late.order')} options={[false, true]} chosen={byRisk} words={(risk) => t(risk ? 'ai.late.byRisk' : 'ai.late.byDue')} choose={setByRisk} />}
+      {mayBeLate && (byRisk || delays?.silent === null) && (
+        <Switch
+          name={t('ai.late.order')}
+          options={[false, true]}
+          chosen={byRisk}
+          words={(risk) => t(risk ? 'ai.late.byRisk' : 'ai.late.byDue')}
+          choose={setByRisk}
+        />
+      )}
     </>
   )
   const receiving = schema.collections.find(receives)
@@ -84,7 +95,19 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
               <SendReady tasks={data.tasks} />
             </PortalButtons>
           )}
-          <Tasks schema={schema} title={title} tools={tools} delays={delays?.chances.filter(({ level }) => byRisk || level !== 'low')} aside={data.tasks.length === 0 ? undefined : [...(byAge.includes(heap) || byRisk ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')} tasks={data.tasks} empty={<Nothing whole={heap === null} />}>
+          <Tasks
+            schema={schema}
+            title={title}
+            tools={tools}
+            delays={delays?.chances.filter(({ level }) => byRisk || level !== 'low')}
+            aside={
+              data.tasks.length === 0
+                ? undefined
+                : [...(byAge.includes(heap) || byRisk ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')
+            }
+            tasks={data.tasks}
+            empty={<Nothing whole={heap === null} />}
+          >
             {data.tasks.length < data.total && (
               <p className={css.more}>
                 {t('today.shown', { shown: data.tasks.length, total: data.total })}
@@ -109,7 +132,12 @@ function Heaps({ heaps, shown }: { heaps: Today['heaps']; shown: Heap | null }) 
     <ul className={css.heaps}>
       {heaps.map(({ id, count }) => (
         <li key={id}>
-          <Link to={id === shown ? paths.home : paths.heap(id)} data-heap={id} data-count={count} aria-current={id === shown || undefined}>
+          <Link
+            to={id === shown ? paths.home : paths.heap(id)}
+            data-heap={id}
+            data-count={count}
+            aria-current={id === shown || undefined}
+          >
             <b>{showCount(count, language)}</b>
             {t(`today.heap.${id}`)}
           </Link>

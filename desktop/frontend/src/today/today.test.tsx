@@ -23,7 +23,14 @@ const task = (id: string, more: Partial<Task> = {}): Task => ({
 })
 
 const answer = (heaps: Partial<Record<Heap, number>>, tasks: Task[]) =>
-  vi.fn(() => Promise.resolve({ as_of_ms: nodeState.now_ms, heaps: Object.entries(heaps).map(([id, count]) => ({ id: id as Heap, count })), tasks, total: tasks.length }))
+  vi.fn(() =>
+    Promise.resolve({
+      as_of_ms: nodeState.now_ms,
+      heaps: Object.entries(heaps).map(([id, count]) => ({ id: id as Heap, count })),
+      tasks,
+      total: tasks.length,
+    }),
+  )
 
 it('shows what to do first; figures open their lists, and arrows lead along the buttons', async () => {
   const waits = task('b', { missing: ['Giấy tàu'], due: null })
@@ -39,10 +46,23 @@ it('shows what to do first; figures open their lists, and arrows lead along the 
 
 it('finds by one bar: Enter takes the first, arrows any other', async () => {
   const find = vi.fn(() =>
-    Promise.resolve({ readings: [], groups: [
-      { kind: 'procedures' as const, collection: 'boats', total: 1, items: [{ collection: '', id: '1.1', title: 'Đăng ký thuyền', detail: '', due: null }] },
-      { kind: 'records' as const, collection: 'boats', total: 9, items: [{ collection: 'boats', id: 'r1', title: 'Sao Mai', detail: '', due: null }] },
-    ] }),
+    Promise.resolve({
+      readings: [],
+      groups: [
+        {
+          kind: 'procedures' as const,
+          collection: 'boats',
+          total: 1,
+          items: [{ collection: '', id: '1.1', title: 'Đăng ký thuyền', detail: '', due: null }],
+        },
+        {
+          kind: 'records' as const,
+          collection: 'boats',
+          total: 9,
+          items: [{ collection: 'boats', id: 'r1', title: 'Sao Mai', detail: '', due: null }],
+        },
+      ],
+    }),
   )
   await draw(<TodayPage schema={schema} heap={null} />, { api: fakeApi({ find }) })
   await userEvent.keyboard('/thuyen')

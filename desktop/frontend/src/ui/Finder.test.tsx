@@ -7,7 +7,19 @@ import { Finder } from './Finder'
 
 function Field({ find, onPick }: { find: (text: string) => Promise<string[]>; onPick: (item: string) => void }) {
   const [text, setText] = useState('')
-  return <Finder<string> label="Thủ tục" name="what" text={text} onText={setText} find={find} scope="test" keyOf={(item) => item} show={(item) => item} onPick={onPick} />
+  return (
+    <Finder<string>
+      label="Thủ tục"
+      name="what"
+      text={text}
+      onText={setText}
+      find={find}
+      scope="test"
+      keyOf={(item) => item}
+      show={(item) => item}
+      onPick={onPick}
+    />
+  )
 }
 
 it('takes the first of what the whole text finds, however fast it was typed', async () => {

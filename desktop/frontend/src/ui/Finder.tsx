@@ -31,13 +31,32 @@ type Props<T> = {
   eager?: boolean
 }
 
-export function Finder<T>({ label, name, text, onText, find, scope, keyOf, show, onPick, nothing, autoFocus = false, eager = false, ...shown }: Props<T>) {
+export function Finder<T>({
+  label,
+  name,
+  text,
+  onText,
+  find,
+  scope,
+  keyOf,
+  show,
+  onPick,
+  nothing,
+  autoFocus = false,
+  eager = false,
+  ...shown
+}: Props<T>) {
   const client = useQueryClient()
   const latest = useRef('')
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
   const settled = useSettled(text.trim())
   const asked = eager ? text.trim() : settled
-  const found = useQuery({ queryKey: ['find', scope, asked], queryFn: ({ signal }) => find(asked, signal), enabled: combobox.dropdownOpened && asked !== '', placeholderData: (last) => (eager ? last : undefined) })
+  const found = useQuery({
+    queryKey: ['find', scope, asked],
+    queryFn: ({ signal }) => find(asked, signal),
+    enabled: combobox.dropdownOpened && asked !== '',
+    placeholderData: (last) => (eager ? last : undefined),
+  })
   const items = asked === '' ? [] : (found.data ?? [])
   const take = (item: T | undefined) => {
     if (item === undefined) return
@@ -47,11 +66,24 @@ export function Finder<T>({ label, name, text, onText, find, scope, keyOf, show,
   /** Enter, but not Ctrl+Enter, which saves, takes the first where none is marked: of what this text finds, also where the list still shows an earlier one's. */
   const enter = (event: KeyboardEvent) => {
     const wanted = text.trim()
-    if (event.key !== 'Enter' || event.ctrlKey || event.metaKey || event.nativeEvent.isComposing || !combobox.dropdownOpened || wanted === '' || (asked === wanted && !found.isPlaceholderData && combobox.getSelectedOptionIndex() >= 0)) return
+    if (
+      event.key !== 'Enter' ||
+      event.ctrlKey ||
+      event.metaKey ||
+      event.nativeEvent.isComposing ||
+      !combobox.dropdownOpened ||
+      wanted === '' ||
+      (asked === wanted && !found.isPlaceholderData && combobox.getSelectedOptionIndex() >= 0)
+    )
+      return
     event.preventDefault()
     event.stopPropagation()
     latest.current = wanted
-    const first = client.query({ queryKey: ['find', scope, wanted], queryFn: ({ signal }) => find(wanted, signal), staleTime: freshMs })
+    const first = client.query({
+      queryKey: ['find', scope, wanted],
+      queryFn: ({ signal }) => find(wanted, signal),
+      staleTime: freshMs,
+    })
     first.then(
       ([item]) => {
         if (latest.current === wanted) take(item)
@@ -60,7 +92,11 @@ export function Finder<T>({ label, name, text, onText, find, scope, keyOf, show,
     )
   }
   return (
-    <Combobox store={combobox} transitionProps={{ duration: 0 }} onOptionSubmit={(key) => take(items.find((item) => keyOf(item) === key))}>
+    <Combobox
+      store={combobox}
+      transitionProps={{ duration: 0 }}
+      onOptionSubmit={(key) => take(items.find((item) => keyOf(item) === key))}
+    >
       <Combobox.Target>
         <InputBase
           label={label}
@@ -78,10 +114,17 @@ export function Finder<T>({ label, name, text, onText, find, scope, keyOf, show,
           onBlur={() => combobox.closeDropdown()}
         />
       </Combobox.Target>
-      <Combobox.Dropdown hidden={items.length === 0 && (nothing === undefined || asked === '' || found.data === undefined)}>
+      <Combobox.Dropdown
+        hidden={items.length === 0 && (nothing === undefined || asked === '' || found.data === undefined)}
+      >
         <Combobox.Options mah={400} style={{ overflowY: 'auto' }} aria-label={label}>
           {items.map((item, i) => (
-            <Combobox.Option key={keyOf(item)} value={keyOf(item)} className={css.option} data-first={i === 0 || undefined}>
+            <Combobox.Option
+              key={keyOf(item)}
+              value={keyOf(item)}
+              className={css.option}
+              data-first={i === 0 || undefined}
+            >
               {show(item, i)}
             </Combobox.Option>
           ))}

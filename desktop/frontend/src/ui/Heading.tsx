@@ -3,7 +3,15 @@
 import { useEffect, useRef, type ReactNode } from 'react'
 import { whenUncovered } from './focus'
 
-export function Heading({ children, document: title, focus = true }: { children: ReactNode; document: string; focus?: boolean }) {
+export function Heading({
+  children,
+  document: title,
+  focus = true,
+}: {
+  children: ReactNode
+  document: string
+  focus?: boolean
+}) {
   const ref = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
     if (focus) return whenUncovered(() => ref.current?.focus({ preventScroll: true }))

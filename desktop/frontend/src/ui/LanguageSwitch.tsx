@@ -9,7 +9,15 @@ export function LanguageSwitch() {
   return (
     <div className={css.switch} role="group" aria-label={t('app.language')}>
       {languages.map((code) => (
-        <button key={code} type="button" lang={code} aria-pressed={code === language} aria-label={names[code]} title={names[code]} onClick={() => void setLanguage(code)}>
+        <button
+          key={code}
+          type="button"
+          lang={code}
+          aria-pressed={code === language}
+          aria-label={names[code]}
+          title={names[code]}
+          onClick={() => void setLanguage(code)}
+        >
           {code.toUpperCase()}
         </button>
       ))}

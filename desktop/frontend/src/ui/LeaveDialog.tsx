@@ -16,7 +16,13 @@ export function LeaveDialog({ guard, onStay }: Props) {
     onStay()
   }
   return (
-    <Modal opened={guard.asking} onClose={stay} returnFocus={false} title={t('form.leaveTitle')} closeButtonProps={{ 'aria-label': t('app.close') }}>
+    <Modal
+      opened={guard.asking}
+      onClose={stay}
+      returnFocus={false}
+      title={t('form.leaveTitle')}
+      closeButtonProps={{ 'aria-label': t('app.close') }}
+    >
       <p>{t('form.leave')}</p>
       <div className={css.buttons}>
         <Button onClick={stay} data-autofocus>

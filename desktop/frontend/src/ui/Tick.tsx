@@ -13,7 +13,12 @@ export function useTicks(): readonly SearchedTick[] {
   return useApart() ? ['here', 'office'] : ['here', 'office', 'province']
 }
 
-const hints = { here: 'tick.hereHint', office: 'tick.officeHint', province: 'tick.provinceHint', covered: 'tick.coveredHint' } as const
+const hints = {
+  here: 'tick.hereHint',
+  office: 'tick.officeHint',
+  province: 'tick.provinceHint',
+  covered: 'tick.coveredHint',
+} as const
 const icons = { here: 'here', office: 'office', province: 'province', covered: 'locked' } as const
 
 /** Who has something on the way, and how much. */
@@ -35,7 +40,12 @@ export function TickMark({ tick, carried = [] }: { tick: Tick; carried?: readonl
   const hint = useTickHint()
   const names = carried.map(({ name }) => name).join(', ')
   return (
-    <span className={css.mark} data-tick={tick} data-carried={carried.length > 0} title={names === '' ? hint(tick) : t('tick.carriedBy', { who: names })}>
+    <span
+      className={css.mark}
+      data-tick={tick}
+      data-carried={carried.length > 0}
+      title={names === '' ? hint(tick) : t('tick.carriedBy', { who: names })}
+    >
       <Icon name={icons[tick]} />
       {t(`tick.${tick}`)}
       {names !== '' && ` · ${t('tick.carried')}`}
