@@ -15,7 +15,10 @@ WORKSHOP := deploy/workshop
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 # Without paths in what is compiled, a fresh clone finds it in Go's cache.
 export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
-BUILD := CGO_ENABLED=0 go build -trimpath -ldflags "-s -w -X main.version=$(VERSION)"
+# With one configuration, vet, staticcheck, the tests and the build share what Go has compiled.
+# Only the race detector and the desktop window need cgo, and they ask for it.
+export CGO_ENABLED := 0
+BUILD := go build -ldflags "-s -w -X main.version=$(VERSION)"
 
 .PHONY: help
 help: ## list the targets
@@ -94,25 +97,25 @@ PACKAGES := $$(go list ./... | grep -v /deploy/)
 unit: bin/testsum ## all Go tests
 	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3" || true # without it, the comparison with SQL is skipped
 	@bash -c ". $(WORKSHOP)/install.sh; tesseract --list-langs 2>&1 | grep -qx vie || packages tesseract-ocr tesseract-ocr-vie" || true # without it, reading scans is skipped
-	$(call step,unit,CGO_ENABLED=0 $(WORKSHOP)/in-memory.sh $(gotest) $(PACKAGES) | bin/testsum -o bin/test/unit)
+	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(PACKAGES) | bin/testsum -o bin/test/unit)
 
 race: bin/testsum ## those in which goroutines meet, with the race detector
-	$(call step,race,$(WORKSHOP)/in-memory.sh $(gotest) -race $$($(WORKSHOP)/race.sh) | bin/testsum -o bin/test/race)
+	$(call step,race,CGO_ENABLED=1 $(WORKSHOP)/in-memory.sh $(gotest) -race $$($(WORKSHOP)/race.sh) | bin/testsum -o bin/test/race)
 
 cross: ## build for every kind of machine, and weigh the binaries
 	$(call step,cross,$(WORKSHOP)/cross.sh $(MAIN))
 
 windows: ## everything that doesn't say linux builds for Windows
-	$(call step,windows,GOOS=windows GOARCH=amd64 CGO_ENABLED=0 go build -trimpath ./...)
+	$(call step,windows,GOOS=windows GOARCH=amd64 go build ./...)
 
 ui-install: ## install what the UI is built with, as its lock file says
 	$(call step,ui-install,$(MAKE) --no-print-directory $(UI)/node_modules/.stamp)
 
-ui-check: $(UI)/node_modules/.stamp ## type check and lint the UI, if anything of it has changed
+ui-check: $(UI)/node_modules/.stamp ## check the format and types of the UI and lint it, if anything of it has changed
 	$(call step,ui-check,$(MAKE) --no-print-directory $(UI)/node_modules/.checked)
 
-$(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard $(UI)/.oxlintrc.json $(UI)/e2e/* $(UI)/e2e/scenes/*)
-	@cd $(UI) && npm run --silent lint
+$(UI)/node_modules/.checked: $(UI)/node_modules/.stamp $(UI_SOURCES) $(wildcard $(UI)/.ox*rc.json $(UI)/e2e/* $(UI)/e2e/scenes/*)
+	@cd $(UI) && npm run --silent format:check && npm run --silent lint
 	@touch $@
 
 ui-test: $(UI)/node_modules/.stamp bin/testsum ## unit tests of the UI
@@ -135,7 +138,7 @@ fuzz: ## fuzz each decoder for FUZZTIME (30s), or those in the folder FUZZIN
 	@$(WORKSHOP)/fuzz.sh $(FUZZTIME) $(FUZZIN)
 
 races: ## all Go tests with the race detector, which takes half an hour
-	@$(WORKSHOP)/in-memory.sh go test -race -vet=off -count=1 -timeout 0 $(PACKAGES)
+	@CGO_ENABLED=1 $(WORKSHOP)/in-memory.sh go test -race -vet=off -count=1 -timeout 0 $(PACKAGES)
 
 bench: build ## measure this machine: the Go benchmarks, a save, a figure, a start
 	@go test -run '^$$' -bench . -benchmem $$(git grep -lE '^func Benchmark' -- '*_test.go' | xargs -n 1 dirname | sort -u | sed 's|^|./|')
@@ -239,8 +242,8 @@ update-cuts: ## cut the power under a machine that changes its program, CUTS tim
 
 OLDER ?= .
 updates: $(UI)/dist/index.html ## update real nodes from a build of the checkout OLDER to this one: by line, by stick, and as root at 40 kbit/s
-	@cd $(OLDER) && CGO_ENABLED=0 go build -ldflags "-s -w -X main.version=1.0.0" -o $(CURDIR)/bin/vungxa-1.0.0 $(MAIN)
-	@CGO_ENABLED=0 go build -ldflags "-s -w -X main.version=1.1.0" -o bin/vungxa-1.1.0 $(MAIN)
+	@cd $(OLDER) && go build -ldflags "-s -w -X main.version=1.0.0" -o $(CURDIR)/bin/vungxa-1.0.0 $(MAIN)
+	@go build -ldflags "-s -w -X main.version=1.1.0" -o bin/vungxa-1.1.0 $(MAIN)
 	@go test -count=1 -timeout 0 -run '^TestUpdates$$' -v ./node/systemtest -older $(CURDIR)/bin/vungxa-1.0.0 -newer $(CURDIR)/bin/vungxa-1.1.0
 
 machines: ## read a kept backup on other kinds of machine, under qemu (Debian: qemu-user)
