@@ -1,4 +1,4 @@
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { createApi } from './client'
 import { asProblem, errorsByField, Problem, problemFrom } from './problem'
 import { readSession, takeSignInCode, writeSession } from './session'
@@ -81,6 +81,54 @@ describe('the client', () => {
 
   it('takes an empty answer', async () => {
     await expect(apiOver(() => json(204, null)).api.signOut()).resolves.toBeUndefined()
+  })
+})
+
+describe('signing out', () => {
+  afterEach(() => vi.useRealTimers())
+
+  const line = (request: Request) =>
+    `${request.method} ${new URL(request.url).pathname} ${request.headers.get('X-Vungxa-Session')}`
+
+  it('waits for requests under way, also for the draft that a page sends as it disappears', async () => {
+    vi.useFakeTimers()
+    const answers: ((response: Response) => void)[] = []
+    const { api, requests } = apiOver(() => new Promise((resolve) => answers.push(resolve)))
+    const calls = [api.inboxCounts(), api.signOut(), api.keepDraft('reception', { name: 'dở dang' })]
+    expect(readSession()).toBeNull()
+    await vi.advanceTimersByTimeAsync(1_000)
+    expect(requests.map(line)).toEqual([
+      'GET /api/v0/inbox/counts tag.secret',
+      'PUT /api/v0/drafts/reception tag.secret',
+    ])
+    for (const answer of answers.splice(0)) answer(json(200, {}))
+    await vi.advanceTimersByTimeAsync(1)
+    expect(requests.map(line).slice(2)).toEqual(['DELETE /api/v0/session tag.secret'])
+    answers[0]?.(json(204, null))
+    await Promise.all(calls)
+  })
+
+  it('ends the old session, not a new one, when a slow request has taken too long', async () => {
+    vi.useFakeTimers()
+    let answer: (response: Response) => void = () => undefined
+    const { api, requests } = apiOver(({ method }) =>
+      method === 'DELETE' ? json(204, null) : new Promise((resolve) => (answer = resolve)),
+    )
+    const calls = [api.node(), api.signOut()]
+    writeSession({ secret: 'new.secret', officer: { id: 'o2', name: 'Páo' }, passwordSet: true, byCode: false })
+    await vi.advanceTimersByTimeAsync(11_000)
+    expect(requests.map(line).at(-1)).toBe('DELETE /api/v0/session tag.secret')
+    expect(readSession()?.secret).toBe('new.secret')
+    answer(json(200, {}))
+    await Promise.all(calls)
+  })
+
+  it('keeps the hidden pages of a locked screen from asking, and lets the sign-in page ask', async () => {
+    const { api, requests } = apiOver(() => json(200, []))
+    await api.signOut()
+    expect(await failure(api.schema())).toMatchObject({ code: 'unauthenticated' })
+    await api.officers()
+    expect(requests.map(line)).toEqual(['DELETE /api/v0/session tag.secret', 'GET /api/v0/officers null'])
   })
 })
 

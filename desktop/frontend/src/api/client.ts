@@ -1,8 +1,9 @@
 // The HTTP client: typed calls that return data or throw a Problem.
-import createClient, { type Middleware } from 'openapi-fetch'
+import createClient from 'openapi-fetch'
 import { asksApi } from './asks'
 import { centreCalls } from './centre'
 import { figureCalls } from './figures'
+import { closeSession, sendInSession, sessionHeader } from './inSession'
 import { asProblem, Problem, problemFrom } from './problem'
 import { programCalls } from './programs'
 import { reportCalls } from './reports'
@@ -89,20 +90,6 @@ export type ApiOptions = {
 
 export type Api = ReturnType<typeof createApi>
 
-export function sessionHeaders(language: string): Record<string, string> {
-  const secret = readSession()?.secret
-  return { 'Accept-Language': language, ...(secret === undefined ? {} : { 'X-Vungxa-Session': secret }) }
-}
-
-function withSession(language: () => string): Middleware {
-  return {
-    onRequest({ request }) {
-      for (const [name, value] of Object.entries(sessionHeaders(language()))) request.headers.set(name, value)
-      return request
-    },
-  }
-}
-
 type Answer = { data?: unknown; error?: unknown; response: Response }
 
 /** The paths are the contract's; `T` narrows what JSON Schema leaves open (see types.ts). */
@@ -119,9 +106,15 @@ async function settle<T>(call: Promise<Answer>, onSignedOut: () => void): Promis
 /** A question that was asked anew, or whose page is gone, is not waited for. */
 const until = (signal: AbortSignal | undefined) => (signal === undefined ? {} : { signal })
 
-export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOptions) {
-  const client = createClient<paths>({ baseUrl, ...(fetch === undefined ? {} : { fetch }) })
-  client.use(withSession(language))
+export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, onSignedOut }: ApiOptions) {
+  const send = (request: Request, secret?: string) => {
+    request.headers.set('Accept-Language', language())
+    if (secret !== undefined) request.headers.set(sessionHeader, secret)
+    return fetch(request)
+  }
+  // `anonymous` is for the routes that need no session.
+  const anonymous = createClient<paths>({ baseUrl, fetch: (request) => send(request) })
+  const client = createClient<paths>({ baseUrl, fetch: (request) => sendInSession((secret) => send(request, secret)) })
   // An answer to a request of an earlier session says nothing of the one that has begun since.
   const run = <T>(call: Promise<Answer>) => {
     const asked = readSession()?.secret
@@ -134,39 +127,43 @@ export function createApi({ baseUrl = '', fetch, language, onSignedOut }: ApiOpt
   const atSetup = (secret: string) => ({ headers: { 'X-Vungxa-Setup': secret } })
   return {
     /** Whether no office has been founded on this machine yet. */
-    setupNeeded: async () => (await knock<{ needed: boolean }>(client.GET('/api/v0/setup'))).needed,
+    setupNeeded: async () => (await knock<{ needed: boolean }>(anonymous.GET('/api/v0/setup'))).needed,
     communes: (secret: string, q: string, signal?: AbortSignal) =>
       knock<Place[]>(
-        client.GET('/api/v0/setup/communes', { params: { query: { q } }, ...atSetup(secret), ...until(signal) }),
+        anonymous.GET('/api/v0/setup/communes', { params: { query: { q } }, ...atSetup(secret), ...until(signal) }),
       ),
     /** Whose page this is: it may be seen from another machine. */
     whose: async () => {
       const { machine = '', office = '' } = await knock<{ machine?: string; office?: string }>(
-        client.GET('/api/v0/setup'),
+        anonymous.GET('/api/v0/setup'),
       )
       return [office, machine].filter((name) => name !== '').join(' · ')
     },
     /** How far the records have come of an office that this machine has joined; null: all are here. */
-    arriving: async () => (await knock<{ arriving?: Arriving }>(client.GET('/api/v0/setup'))).arriving ?? null,
+    arriving: async () => (await knock<{ arriving?: Arriving }>(anonymous.GET('/api/v0/setup'))).arriving ?? null,
     enterOffice: (secret: string, body: EnterOrder) =>
-      knock<Entering>(client.POST('/api/v0/setup/join', { body, ...atSetup(secret) })),
-    entering: (secret: string) => knock<Entering>(client.GET('/api/v0/setup/join', atSetup(secret))),
+      knock<Entering>(anonymous.POST('/api/v0/setup/join', { body, ...atSetup(secret) })),
+    entering: (secret: string) => knock<Entering>(anonymous.GET('/api/v0/setup/join', atSetup(secret))),
     sameWords: (secret: string, same: boolean) =>
-      knock<Entering>(client.PUT('/api/v0/setup/join/words', { body: { same }, ...atSetup(secret) })),
-    enterSticks: (secret: string) => knock<StickPlace[]>(client.GET('/api/v0/setup/sticks', atSetup(secret))),
+      knock<Entering>(anonymous.PUT('/api/v0/setup/join/words', { body: { same }, ...atSetup(secret) })),
+    enterSticks: (secret: string) => knock<StickPlace[]>(anonymous.GET('/api/v0/setup/sticks', atSetup(secret))),
     enterByStick: (secret: string, body: { path: string; machine: string }) =>
-      knock<Entering>(client.POST('/api/v0/setup/join/stick', { body, ...atSetup(secret) })),
+      knock<Entering>(anonymous.POST('/api/v0/setup/join/stick', { body, ...atSetup(secret) })),
     found: (secret: string, body: Founding) =>
-      knock<{ officer: string }>(client.POST('/api/v0/setup', { body, ...atSetup(secret) })),
+      knock<{ officer: string }>(anonymous.POST('/api/v0/setup', { body, ...atSetup(secret) })),
     provinces: (secret: string) =>
-      knock<{ code: string; name: string }[]>(client.GET('/api/v0/setup/provinces', atSetup(secret))),
+      knock<{ code: string; name: string }[]>(anonymous.GET('/api/v0/setup/provinces', atSetup(secret))),
     foundProvince: (secret: string, body: ProvinceFounding) =>
-      knock<{ officer: string }>(client.POST('/api/v0/setup/province', { body, ...atSetup(secret) })),
-    officers: () => knock<Officer[]>(client.GET('/api/v0/officers')),
+      knock<{ officer: string }>(anonymous.POST('/api/v0/setup/province', { body, ...atSetup(secret) })),
+    officers: () => knock<Officer[]>(anonymous.GET('/api/v0/officers')),
     signIn: (body: { code: string } | { officer: string; password: string }) =>
-      knock<SignedIn>(client.POST('/api/v0/session', { body })),
+      knock<SignedIn>(anonymous.POST('/api/v0/session', { body })),
     session: () => run<Session>(client.GET('/api/v0/session')),
-    signOut: () => knock<undefined>(client.DELETE('/api/v0/session')),
+    signOut: async () => {
+      const secret = await closeSession()
+      if (secret !== undefined)
+        await knock(anonymous.DELETE('/api/v0/session', { headers: { [sessionHeader]: secret } }))
+    },
     setPassword: (body: { password: string; current?: string }) =>
       knock<undefined>(client.PUT('/api/v0/session/password', { body })),
     officeOfficers: () => run<OfficeOfficer[]>(client.GET('/api/v0/office/officers')),

@@ -21,7 +21,6 @@ function wire() {
   let answer: () => Promise<Response> = () => Promise.reject(new TypeError('refused'))
   const stream: EventStream = {
     fetch: vi.fn(() => answer()),
-    headers: () => ({ 'X-Vungxa-Session': 's' }),
     onEvent: ({ name }) => log.push(name),
     onOpen: () => log.push('open'),
     onLost: () => log.push('lost'),

@@ -28,7 +28,6 @@ function parseBlock(block: string): LiveEvent | null {
 
 export type EventStream = {
   fetch: typeof fetch
-  headers: () => Record<string, string>
   onEvent: (event: LiveEvent) => void
   /** After every (re)connection: whatever happened in between must be read again. */
   onOpen: () => void
@@ -67,7 +66,7 @@ async function readOnce(stream: EventStream, signal: AbortSignal, opened: () => 
   signal.addEventListener('abort', stop)
   let timer = setTimeout(stop, silenceMs)
   try {
-    const response = await stream.fetch('/api/v0/events', { headers: stream.headers(), signal: watch.signal })
+    const response = await stream.fetch('/api/v0/events', { signal: watch.signal })
     if (response.status === 401) {
       stream.onUnauthenticated()
       return 'unauthenticated'

@@ -2,7 +2,7 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
 import type { Api } from '../api/client'
-import { readSession, setupSecret, takeSignInCode, writeSession, type StoredSession } from '../api/session'
+import { setupSecret, takeSignInCode, writeSession, type StoredSession } from '../api/session'
 import type { SignedIn } from '../api/types'
 import { SetupPage } from '../setup/SetupPage'
 import { PasswordDialog } from '../signin/PasswordDialog'
@@ -58,13 +58,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
   }
 
   // The pages go at once, whatever the node says; one that can't be told lets the session run out.
-  const end = useCallback(() => {
-    const mine = readSession()?.secret
-    const forget = () => {
-      if (readSession()?.secret === mine) writeSession(null)
-    }
-    api.signOut().then(forget, forget)
-  }, [api])
+  const end = useCallback(() => void api.signOut().catch(() => undefined), [api])
   const signOut = useCallback(() => {
     end()
     client.clear()

@@ -2,8 +2,8 @@
 import { useDocumentVisibility } from '@mantine/hooks'
 import { useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
-import { sessionHeaders } from '../api/client'
 import { follow } from '../api/events'
+import { sendInSession, sessionHeader } from '../api/inSession'
 import { inOneTab } from '../api/tabs'
 import { currentLanguage } from '../i18n'
 import { useSession } from './session'
@@ -38,8 +38,10 @@ export function useLiveUpdates(): boolean {
     const hold = (tell: (word: string) => void) =>
       follow(
         {
-          fetch: (...args) => fetch(...args),
-          headers: () => sessionHeaders(currentLanguage()),
+          fetch: (url, init) =>
+            sendInSession((current) =>
+              fetch(url, { ...init, headers: { 'Accept-Language': currentLanguage(), [sessionHeader]: current } }),
+            ),
           onEvent: ({ name }) => tell(name),
           onOpen: () => tell('open'),
           onLost: () => tell('lost'),
