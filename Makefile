@@ -287,6 +287,14 @@ image-test: $(UI)/dist/index.html ## install, update, roll back and cut off a bo
 windows-test: $(UI)/dist/index.html ## install, start and remove the Windows program, as far as Wine carries it
 	@deploy/packages/windows/test.sh
 
+.PHONY: compat compat-renew
+COMPAT := -run ^TestReleased ./node/internal/compat $(MAIN)
+compat: bin/testsum ## the Go names, commands, flags, routes, keys and pack fields of the latest release are kept
+	$(call step,compat,$(gotest) $(COMPAT) | bin/testsum -o bin/test/compat)
+
+compat-renew: ## at a release: store today's interfaces as those that `make compat` protects
+	@go test -count=1 $(COMPAT) -renew
+
 write-api: build ## write the API's description and the UI's types anew
 	@./bin/vungxa openapi >$(UI)/openapi.json
 	@cd $(UI) && npm run --silent gen:api
