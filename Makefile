@@ -298,3 +298,7 @@ compat-renew: ## at a release: store today's interfaces as those that `make comp
 write-api: build ## write the API's description and the UI's types anew
 	@./bin/vungxa openapi >$(UI)/openapi.json
 	@cd $(UI) && npm run --silent gen:api
+
+.PHONY: write-commands
+write-commands: ## rewrite docs/commands.md from the program's commands and flags
+	@go test -count=1 -vet=off -run '^TestCommandReferenceIsCurrent$$' $(MAIN) -write-commands

@@ -6,7 +6,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/../.."
 # The models are linked in, and have a budget of their own. The rest is over its budget
-# (BENCH.md says why): that is shown, and bytes_max keeps it from growing unnoticed.
+# (docs/benchmarks.md says why): that is shown, and bytes_max keeps it from growing unnoticed.
 models=$(stat -c %s node/infer/models/models.bin)
 budget=$((45000000 + models))
 bytes_max=$((56000000 + models))

@@ -201,6 +201,8 @@ const bodyTimeout = 30 * time.Second
 
 const prefix = "/api/v0"
 
+const description = "The HTTP interface of a node. Released routes and fields keep working; later versions may add more."
+
 type server struct {
 	Config
 	hosts   map[string]string // to the origin of pages there
@@ -264,7 +266,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	api := humago.New(mux, huma.Config{
 		OpenAPI: &huma.OpenAPI{
 			OpenAPI: "3.1.0",
-			Info:    &huma.Info{Title: "Vùng Xa node", Version: "0", Description: "The HTTP interface of a node. Version 0 makes no promise."},
+			Info:    &huma.Info{Title: "Vùng Xa node", Version: "0", Description: description},
 			Components: &huma.Components{Schemas: registry, SecuritySchemes: map[string]*huma.SecurityScheme{
 				"session": {Type: "apiKey", In: "header", Name: sessionHeader, Description: "The header half of a session; its cookie is needed too."},
 				"setup":   {Type: "apiKey", In: "header", Name: setupHeader, Description: "The secret of the link that the program prints while there is no office."},

@@ -46,8 +46,8 @@ type Config struct {
 	Peers     []Peer    `json:"peers"`
 	Officers  []Officer `json:"officers"` // become records of the commune; the first gets the printed link
 	Demo      bool      `json:"demo"`     // lines can be cut from the page
-	// RetentionDays is how long entries stay that every device has acknowledged;
-	// without it, engine.Retention.
+	// RetentionDays is how long entries below a checkpoint's floor stay; without it, engine.Retention.
+	// It has no effect today, because hubs sign checkpoints with an empty floor.
 	RetentionDays uint16 `json:"retention_days,omitempty"`
 	// CheckpointMinutes is how often a province's server signs what it holds at most; without
 	// it, once an hour.
