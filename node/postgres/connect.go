@@ -112,7 +112,10 @@ func (t *Target) failed(err error) error {
 	case said.Code == "42P01", said.Code == "42703", said.Code == "42804":
 		hint = node.Text{VI: " Nếu có người đã sửa các bảng, hãy chạy với --rebuild.", EN: "; if somebody has changed the tables, run with --rebuild"}
 	case said.Code == "2BP01":
-		hint = node.Text{VI: " Hãy xóa các view dựa trên nó, rồi tạo lại sau.", EN: "; drop the views that rest on it, and create them again afterwards"}
+		hint = node.Text{
+			VI: " Hãy xóa các view dựa trên nó, rồi tạo lại sau; chính sách nào dùng cột đó thì sửa bằng ALTER POLICY.",
+			EN: "; drop the views that rest on it, and create them again afterwards; alter a policy that uses the column",
+		}
 	case said.Code == "42501", said.Code == "3F000":
 		hint = node.Text{VI: " Tài khoản cần quyền USAGE và CREATE trên một schema có sẵn.", EN: "; the role needs USAGE and CREATE on a schema that exists"}
 	case slices.Contains([]string{"08", "25", "40", "53", "55", "57"}, class): // connection, standby, deadlock, room, locks, shutdown
@@ -120,6 +123,14 @@ func (t *Target) failed(err error) error {
 	}
 	return node.Errorf(code, "Cơ sở dữ liệu %s từ chối: %s."+hint.VI, "the database %s refuses: %s"+hint.EN, t, words)
 }
+
+// keepalivesSQL has the server end the session, and so free its lock, 50 seconds after the export's machine
+// has fallen silent; by default that takes two hours. The last setting covers an answer that is never
+// acknowledged, during which no probes are sent. What the connection string sets stays, and a setting that
+// the server doesn't have is left out.
+const keepalivesSQL = `SELECT set_config(name, wanted, false) FROM pg_catalog.pg_settings JOIN (VALUES
+	('tcp_keepalives_idle', '20'), ('tcp_keepalives_interval', '10'), ('tcp_keepalives_count', '3'),
+	('tcp_user_timeout', '50000')) AS w (name, wanted) USING (name) WHERE source <> 'client'`
 
 // enter refuses a role that can do more harm than its work needs, and a second export.
 func (db *database) enter(ctx context.Context) error {
@@ -130,6 +141,9 @@ func (db *database) enter(ctx context.Context) error {
 	if len(rows) > 0 {
 		return node.Errorf(node.Forbidden, "Tài khoản %s quản trị cả máy chủ. Hãy dùng tài khoản chỉ có quyền USAGE và CREATE trên schema %s.",
 			"the role %s administers the whole server; use one that has only USAGE and CREATE on the schema %s", db.config.User, db.schema)
+	}
+	if err := db.exec(ctx, keepalivesSQL); err != nil {
+		return err
 	}
 	rows, err = db.query(ctx, fmt.Sprintf("SELECT 1 WHERE pg_try_advisory_lock(%d)", 0x7678<<32|int64(crc32.ChecksumIEEE([]byte(db.schema)))))
 	if err != nil {

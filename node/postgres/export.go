@@ -14,7 +14,7 @@ import (
 type Export struct {
 	Target  *Target
 	Ask     func(context.Context, Order) (Page, error)
-	Rebuild bool // fill new tables and swap them; it is cleared when that is done
+	Rebuild bool // load all again, into new tables where that is safe; it is cleared when that is done
 	Follow  bool // go on until the context ends
 	// InStep is called when the database has first caught up, and after each later load.
 	InStep func(Done)
@@ -120,7 +120,7 @@ func (s *session) readState(ctx context.Context) error {
 		return node.Errorf(node.Damaged, "Bảng %s đã bị sửa. Hãy xuất vào một schema trống.", "the table %s was changed; export into an empty schema", table)
 	}
 	s.held.source, s.held.position = string(rows[0][0]), string(rows[0][1])
-	return nil
+	return s.requireAllRows(ctx, s.held.tables)
 }
 
 // commit ends a transaction with the position of its last page. Where locks of sessions don't

@@ -87,26 +87,88 @@ func (s *session) copy(ctx context.Context, t Table, rows []Row) error {
 }
 
 // settle puts the new tables' rows in their place. It drops only tables that an export has made.
-func (s *session) settle(ctx context.Context, tables []Table) (err error) {
+func (s *session) settle(ctx context.Context, tables []Table) error {
+	if err := s.requireAllRows(ctx, tables); err != nil {
+		return err
+	}
 	for _, t := range tables {
-		switch old, held := named(s.held.tables, t.Name); {
-		case !held:
-			err = s.exec(ctx, s.rename(t))
-		case s.Rebuild:
-			err = s.swap(ctx, t)
-		default:
-			err = s.exec(ctx, s.merge(old, t)...)
-		}
-		if err != nil {
+		if err := s.settleTable(ctx, t); err != nil {
 			return err
 		}
 	}
 	for _, old := range s.held.tables {
-		if _, marked := named(tables, old.Name); !marked && err == nil {
-			err = s.exec(ctx, "DROP TABLE IF EXISTS "+s.table(old.Name))
+		if _, marked := named(tables, old.Name); !marked {
+			if err := s.retire(ctx, old); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
+}
+
+func (s *session) settleTable(ctx context.Context, t Table) error {
+	old, held := named(s.held.tables, t.Name)
+	if held && !s.Rebuild {
+		return s.exec(ctx, s.merge(old, t)...)
+	}
+	e, err := s.inspect(ctx, t.Name)
+	switch {
+	case err != nil:
+		return err
+	case !held && e.restricted:
+		return s.revive(ctx, e, t)
+	case !held || !e.found:
+		return s.create(ctx, t)
+	case !e.restricted:
+		return s.swap(ctx, t)
+	}
+	// Columns that others have added stay, since a policy may rest on their values.
+	own := slices.DeleteFunc(e.columns, func(c Column) bool { return !old.has(c.Name) && !t.has(c.Name) })
+	return s.exec(ctx, s.merge(Table{t.Name, own}, t)...)
+}
+
+func (t Table) has(column string) bool {
+	return slices.ContainsFunc(t.Columns, func(c Column) bool { return c.Name == column })
+}
+
+// create gives a new table its name. Where other tables have row security it gets that too, without a
+// policy: default privileges would otherwise show all its rows to a reader who is limited elsewhere.
+func (db *database) create(ctx context.Context, t Table) error {
+	secured, err := db.usesRowSecurity(ctx)
+	if err != nil {
+		return err
+	}
+	statements := []string{db.rename(t)}
+	if secured {
+		statements = append(statements, "ALTER TABLE "+db.table(t.Name)+" ENABLE ROW LEVEL SECURITY")
+	}
+	return db.exec(ctx, statements...)
+}
+
+// retire removes a table that the pack no longer marks. A restricted one is only emptied, so that its
+// limits still hold if a later pack marks it again.
+func (db *database) retire(ctx context.Context, t Table) error {
+	e, err := db.inspect(ctx, t.Name)
+	switch {
+	case err != nil || !e.found:
+		return err
+	case e.restricted:
+		return db.exec(ctx, "TRUNCATE "+db.table(t.Name))
+	}
+	return db.exec(ctx, "DROP TABLE "+db.table(t.Name))
+}
+
+// revive fills a table that retire has emptied. One with rows is somebody else's.
+func (db *database) revive(ctx context.Context, e existing, t Table) error {
+	rows, err := db.query(ctx, "SELECT 1 FROM "+db.table(t.Name)+" LIMIT 1")
+	if err != nil {
+		return err
+	}
+	if len(rows) > 0 {
+		return node.Errorf(node.Conflict, "Bảng %s không do lệnh xuất tạo ra. Hãy đổi tên nó, hoặc chọn --schema khác.",
+			"the table %s wasn't made by an export; rename it, or choose another --schema", db.table(t.Name))
+	}
+	return db.exec(ctx, db.merge(Table{t.Name, e.columns}, t)...)
 }
 
 func named(tables []Table, name string) (Table, bool) {
@@ -121,25 +183,21 @@ func (db *database) rename(t Table) string {
 	return "ALTER TABLE " + db.table(fresh(t)) + " RENAME TO " + quoted(t.Name)
 }
 
-// swap replaces a table. Who could read the old one can read the new one.
+// swap replaces a table that isn't restricted. Who could read the old one can read the new one.
 func (db *database) swap(ctx context.Context, t Table) error {
-	readers, err := db.query(ctx, "SELECT grantee FROM information_schema.table_privileges WHERE table_schema = $1 AND table_name = $2 AND privilege_type = 'SELECT'", &db.schema, &t.Name)
+	readers, err := db.readers(ctx, t.Name)
 	if err != nil {
 		return err
 	}
-	statements := []string{"DROP TABLE IF EXISTS " + db.table(t.Name), db.rename(t)}
-	for _, row := range readers {
-		role := string(row[0])
-		if role != "PUBLIC" {
-			role = quoted(role)
-		}
+	statements := []string{"DROP TABLE " + db.table(t.Name), db.rename(t)}
+	for _, role := range readers {
 		statements = append(statements, "GRANT SELECT ON "+db.table(t.Name)+" TO "+role)
 	}
 	return db.exec(ctx, statements...)
 }
 
 // merge has a table follow the new one, so that what others have built on it stays: views,
-// indexes, rights, its distribution over machines.
+// indexes, rights, policies, its distribution over machines.
 func (db *database) merge(old, t Table) (statements []string) {
 	table, from := db.table(t.Name), db.table(fresh(t))
 	for _, c := range old.Columns {

@@ -22,7 +22,7 @@ type postgresCmd struct {
 	DSNFile string `required:"" name:"dsn-file" type:"existingfile" placeholder:"FILE" help:"A private file with the connection string, which has sslmode=verify-full." vi:"Tệp riêng chứa chuỗi kết nối, có sslmode=verify-full."`
 	Schema  string `default:"vungxa" help:"The database's schema for the tables." vi:"Schema chứa các bảng."`
 	Follow  bool   `help:"Go on until stopped, and wait while the node or the database is away." vi:"Chạy tới khi bị dừng; chờ khi nút hoặc cơ sở dữ liệu vắng."`
-	Rebuild bool   `help:"Fill new tables, then swap them for the old ones." vi:"Nạp các bảng mới, rồi đổi chỗ với bảng cũ."`
+	Rebuild bool   `help:"Fill new tables, then swap them for the old ones. A table with row security is refilled in place." vi:"Nạp các bảng mới, rồi đổi chỗ với bảng cũ. Bảng có bảo mật dòng được nạp lại tại chỗ."`
 	JSON    bool   `help:"Print a JSON object each time the database has caught up." vi:"In một đối tượng JSON mỗi khi cơ sở dữ liệu đã theo kịp."`
 	unlock
 }
