@@ -201,8 +201,8 @@ func (s *server) firstMonth(ctx context.Context, c *schema.Collection) (kpi.Mont
 
 // coverage lists the devices whose saves the figures may hold: every one that is
 // certified here, but for provinces. It is complete while all others are
-// connected to this very node: of one that isn't, nobody here knows what it has
-// saved since it was last heard from.
+// connected to this node or another member of its province: of one that isn't, nobody
+// here knows what it has saved since it was last heard from.
 func (s *server) coverage() (coverage, error) {
 	all, err := s.devices()
 	out := coverage{Complete: true}
@@ -229,6 +229,7 @@ func (s *server) devices() (all list[coveredDevice], err error) {
 				row.LastHeardMS, row.Connected = p.LastContactMS, p.Connected
 			}
 		}
+		row.Connected = row.Connected || d.AtOtherMember
 		for _, h := range held {
 			if h.Device.String() == d.Device {
 				row.hold(h)

@@ -60,6 +60,7 @@ type Protection struct {
 type Certified struct {
 	Device, Name, Role string
 	Lost               *Lost // nil: it wasn't cut off
+	AtOtherMember      bool  // it has a session with another member of this province
 }
 
 // Commune is the commune that a node belongs to.

@@ -63,12 +63,16 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	return all, err
 }
 
+// inTouch reports which machines have a session with this one, or with another member of its province.
 func (d *Daemon) inTouch() map[crdt.Device]bool {
 	connected := map[crdt.Device]bool{d.self.Claims.Device: true}
 	if d.replica != nil {
 		for _, p := range d.replica.Peers() {
 			connected[p.Device] = p.Connected
 		}
+	}
+	for _, device := range d.linesElsewhere() {
+		connected[device] = true
 	}
 	return connected
 }

@@ -44,7 +44,7 @@ type membership struct {
 	door      *members.Door
 	beats     chan passedBeat // to be passed on to the other members
 
-	listed, surveyed, regrouped, placed, released alarmClock
+	listed, surveyed, regrouped, placed, released, answered alarmClock
 }
 
 // alarmClock wakes one goroutine, now or when it next waits.
@@ -187,10 +187,11 @@ func (d *Daemon) otherMembers() (all []otherMember) {
 
 // What members ask of each other.
 const (
-	aboutReport = "report"
-	aboutSign   = "sign"
-	aboutBeat   = "beat"
-	aboutParts  = "parts"
+	aboutReport   = "report"
+	aboutSign     = "sign"
+	aboutBeat     = "beat"
+	aboutParts    = "parts"
+	aboutMachines = "machines"
 )
 
 func (d *Daemon) admits(caller, about string) bool {
@@ -213,6 +214,8 @@ func (d *Daemon) answerMember(ctx context.Context, about string, question []byte
 		return nil, d.takeBeat(question)
 	case about == aboutParts:
 		return d.missingParts(question)
+	case about == aboutMachines:
+		return d.health.Answer(question)
 	}
 	return nil, fmt.Errorf("this member's program (%s) doesn't know that question", d.opts.Program)
 }
@@ -249,6 +252,7 @@ func (d *Daemon) keepMembers(ctx context.Context) error {
 		group.Go(func() error { return d.keepDoor(ctx) })
 		group.Go(func() error { return d.passBeats(ctx) })
 		group.Go(func() error { return d.keepShelf(ctx) })
+		group.Go(func() error { return d.keepExchanging(ctx) })
 	}
 	return group.Wait()
 }

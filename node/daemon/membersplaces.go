@@ -250,6 +250,9 @@ func (d *Daemon) lines() []replica.State {
 			best = &s
 		}
 	}
+	if d.together() {
+		d.addContactsElsewhere(all)
+	}
 	return slices.DeleteFunc(all, func(s replica.State) bool { return d.isHub(s.Device) && (best == nil || s.Device != best.Device) })
 }
 

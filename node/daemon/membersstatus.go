@@ -66,6 +66,7 @@ func (d *Daemon) survey(ctx context.Context) map[string]*members.Report {
 		if was, is := d.members.reports[device] != nil, reports[device] != nil; was != is {
 			d.opts.Log.Warn("a member has begun or ceased to answer", "member", m.Name, "answers", is)
 			d.replica.Kick()
+			d.members.answered.wake()
 		}
 	}
 	d.members.reports = reports

@@ -36,7 +36,7 @@ func (d *Daemon) watchOffices(ctx context.Context) error {
 func (d *Daemon) facts() (f watch.Facts, err error) {
 	said := d.health.Machines()
 	f = watch.Facts{Now: d.opts.Now().In(d.Pack().Zone()), Hub: said[d.self.Claims.Device], DaysOff: map[string]bool{}}
-	f.MembersOut = d.membersOut()
+	f.MembersOut, f.Hub.Touched = d.membersOut(), d.health.ProvinceHours()
 	silent, err := d.centreSilent()
 	if f.CentreSilent = silent != nil; err != nil {
 		return f, err
@@ -60,13 +60,7 @@ func (d *Daemon) facts() (f watch.Facts, err error) {
 }
 
 func (d *Daemon) machinesByCommune(said map[crdt.Device]fleet.Machine) (map[string][]watch.Machine, error) {
-	connected, entries := map[crdt.Device]bool{}, map[crdt.Device]uint64{}
-	for _, p := range d.replica.Peers() {
-		connected[p.Device] = p.Connected
-	}
-	for _, device := range d.linesElsewhere() {
-		connected[device] = true
-	}
+	connected, entries := d.inTouch(), map[crdt.Device]uint64{}
 	devices, err := d.engine.Devices()
 	for _, of := range devices {
 		entries[of.Device] = of.Entries

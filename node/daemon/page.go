@@ -207,8 +207,10 @@ func (d *Daemon) Info() api.Info {
 // Certified lists the devices whose certificates are known here.
 func (d *Daemon) Certified() []api.Certified {
 	var out []api.Certified
+	elsewhere := d.linesElsewhere()
 	for _, c := range d.self.Directory.All() {
 		one := api.Certified{Device: c.Device.String(), Name: d.called(c), Role: roleNames[c.Role]}
+		one.AtOtherMember = slices.Contains(elsewhere, c.Device)
 		if at := d.cutAtMS(c); at != 0 {
 			one.Lost = &api.Lost{AtMS: at, Reason: d.whyCut(c.Device)}
 		}

@@ -237,7 +237,8 @@ func (d *Daemon) whoHeard(lost identity.Claims) (heard, waits []string, err erro
 		if err != nil {
 			return nil, nil, err
 		}
-		if last.Compare(since) >= 0 || cited[c.Device].Compare(since) >= 0 {
+		elsewhere := d.health.Checkpoint(c.Device, scope)
+		if last.Compare(since) >= 0 || elsewhere.Compare(since) >= 0 || cited[c.Device].Compare(since) >= 0 {
 			heard = append(heard, c.Name)
 		} else {
 			waits = append(waits, c.Name)

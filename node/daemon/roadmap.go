@@ -3,9 +3,6 @@ package daemon
 import (
 	"context"
 	"errors"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"sync"
 	"time"
 
@@ -48,13 +45,13 @@ func (d *Daemon) onRoad() *roadmap.Office {
 
 // provinceMap reads the province's own file each time, so that a change needs no restart.
 func (d *Daemon) provinceMap() (*roadmap.Map, error) {
-	own, err := os.ReadFile(filepath.Join(d.dir, roadmap.FileName))
-	if errors.Is(err, fs.ErrNotExist) {
-		return d.road.shipped()
-	} else if err != nil {
+	own, _, err := d.roadmapOverride()
+	if err != nil {
 		return nil, err
+	} else if !own.Present {
+		return d.road.shipped()
 	}
-	return roadmap.Read(own, d.pack)
+	return roadmap.Read(own.Content, d.pack)
 }
 
 func (d *Daemon) communesOnRoad() (all []roadmap.Commune, err error) {

@@ -120,7 +120,7 @@ type Placed struct {
 	Scope   crdt.Scope
 	MadeMS  int64
 	Values  map[string]any
-	Arrived bool // a machine of an office has signed for all that this device wrote in it
+	Arrived bool // a machine of an office has signed for all that this device, or its province, wrote in it
 }
 
 // EachPlaced calls f with every record of a collection: a province has those of all its communes.

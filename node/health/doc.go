@@ -5,5 +5,5 @@
 // The newest beat goes with the first word of a contact. The reader says what it holds, and
 // which gap it wants to have filled; that goes when nothing else is on its way. A machine tells
 // the province's hub of itself, and its colleagues only while it has no line to the hub: then
-// they carry it there.
+// they carry it there. The members of a province merge what each of them has heard (members.go).
 package health

@@ -1,6 +1,7 @@
 package health
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -40,6 +41,7 @@ type Keeper struct {
 	started  bool                                   // this start is counted in self
 	machines map[crdt.Device]*fleet.Machine         // others, and on a hub this one too
 	dirty    map[crdt.Device]bool                   // whose Machine isn't as it is stored
+	digests  map[crdt.Device]string                 // of what members share of each, until that changes
 	known    map[crdt.Device]map[crdt.Device]uint64 // by peer, the newest beats that it has of machines
 	hubs     int                                    // sessions with one
 	said     chan struct{}                          // closed when a hub knows the newest of this machine
@@ -72,7 +74,7 @@ func Open(cfg Config) (*Keeper, error) {
 	own, _ := cfg.Claims(cfg.Own)
 	k := &Keeper{
 		cfg: cfg, hub: own.Role == identity.RoleHub, began: cfg.Now(), machines: map[crdt.Device]*fleet.Machine{}, dirty: map[crdt.Device]bool{},
-		known: map[crdt.Device]map[crdt.Device]uint64{}, said: make(chan struct{}),
+		known: map[crdt.Device]map[crdt.Device]uint64{}, said: make(chan struct{}), digests: map[crdt.Device]string{},
 	}
 	err := cfg.Store.View(func(tx *store.Tx) error {
 		b, err := tx.Local(kindOwn, nameSelf)
@@ -248,7 +250,7 @@ func (k *Keeper) take(r *fleet.Run, direct bool) (fresh bool, err error) {
 		return false, nil
 	}
 	*m = next
-	k.dirty[r.Device] = true
+	k.changed(r.Device)
 	last := news[len(news)-1]
 	b, err := wire.Marshal(kept{GotMin: last.GotMin, Direct: last.Direct, AheadMin: last.AheadMin, Run: r.Bytes})
 	if err != nil {
@@ -264,6 +266,15 @@ func (k *Keeper) machine(d crdt.Device) *fleet.Machine {
 	return k.machines[d]
 }
 
+// changed notes that a machine's record has to be written, and compared with other members'. The caller holds mu.
+func (k *Keeper) changed(d crdt.Device) {
+	k.dirty[d] = true
+	delete(k.digests, d)
+}
+
+// oldestKept is the minute before which beats are forgotten.
+func (k *Keeper) oldestKept() uint64 { return minutes(k.cfg.Now().AddDate(0, 0, -fleet.KeepDays)) }
+
 // Touch notes that machines are in touch with the province.
 func (k *Keeper) Touch(devices ...crdt.Device) {
 	if !k.hub {
@@ -273,7 +284,7 @@ func (k *Keeper) Touch(devices ...crdt.Device) {
 	defer k.mu.Unlock()
 	for _, d := range devices {
 		if k.machine(d).Touch(k.cfg.Now()) {
-			k.dirty[d] = true
+			k.changed(d)
 		}
 	}
 }
@@ -292,7 +303,7 @@ func (k *Keeper) Flush() error {
 func (k *Keeper) Tend() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	old := minutes(k.cfg.Now().AddDate(0, 0, -fleet.KeepDays))
+	old := k.oldestKept()
 	var names [][2]string
 	err := k.cfg.Store.View(func(tx *store.Tx) error {
 		for d := range k.machines {
@@ -343,33 +354,22 @@ func (k *Keeper) Machines() map[crdt.Device]fleet.Machine {
 	return out
 }
 
-// Beats are those that are held of a machine, in order.
+// Beats are those that are held of a machine, in order. Of a beat that came twice it returns the first copy.
 func (k *Keeper) Beats(d crdt.Device) (all []fleet.Heard, err error) {
-	err = k.eachKept(d, func(at kept, r *fleet.Run) {
-		for i, beat := range r.Beats {
-			h := fleet.Heard{Beat: beat, Number: r.From + uint64(i), GotMin: at.GotMin}
-			if i == len(r.Beats)-1 {
-				h.Direct, h.AheadMin = at.Direct, at.AheadMin
+	runs, err := k.storedRuns(d)
+	oldest := k.oldestKept()
+	for _, r := range runs {
+		if k.hub && r.GotMin < oldest {
+			continue // members delete these at different hours
+		}
+		for i, beat := range r.run.Beats {
+			h := fleet.Heard{Beat: beat, Number: r.From + uint64(i), GotMin: r.GotMin}
+			if h.Number == r.To {
+				h.Direct, h.AheadMin = r.Direct, r.aheadMin
 			}
 			all = append(all, h)
 		}
-	})
-	return all, err
-}
-
-func (k *Keeper) eachKept(d crdt.Device, f func(kept, *fleet.Run)) error {
-	return k.cfg.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(kindBeats+d.String(), func(_ string, b []byte) error {
-			var at kept
-			if err := wire.Unmarshal(b, maxKept, &at); err != nil {
-				return err
-			}
-			read, err := fleet.Read(at.Run, d, k.cfg.Own)
-			if r, ok := read.(*fleet.Run); ok && err == nil {
-				f(at, r)
-				return nil
-			}
-			return errors.Join(fleet.ErrWord, err)
-		})
-	})
+	}
+	slices.SortFunc(all, func(a, b fleet.Heard) int { return cmp.Or(cmp.Compare(a.Number, b.Number), fleet.Earlier(b, a)) })
+	return slices.CompactFunc(all, func(a, b fleet.Heard) bool { return a.Number == b.Number }), err
 }

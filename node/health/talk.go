@@ -150,21 +150,16 @@ const mostLooked = fleet.KeepDays * 24
 // carried gives the first run of another machine that has something of a span; nil: none is
 // here. The caller holds mu.
 func (k *Keeper) carried(d crdt.Device, first, last uint64) (word []byte, err error) {
-	beats, err := k.runs(d)
+	runs, err := k.storedRuns(d)
 	if err != nil {
 		return nil, err
 	}
-	for _, r := range beats {
-		if r.From <= last && r.To() >= first {
-			return r.Bytes, nil
+	for _, r := range runs {
+		if r.From <= last && r.To >= first {
+			return r.run.Bytes, nil
 		}
 	}
 	return nil, nil
-}
-
-func (k *Keeper) runs(d crdt.Device) (all []*fleet.Run, err error) {
-	err = k.eachKept(d, func(_ kept, r *fleet.Run) { all = append(all, r) })
-	return all, err
 }
 
 // Heard implements replica.Talk.
@@ -208,6 +203,7 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 		}
 		if m := k.machine(w.Device); k.hub && w.To() > m.Last.Number {
 			m.Touch(k.cfg.Now()) // news of a machine is a contact, whoever brings it
+			k.changed(w.Device)
 		}
 		fresh, err := k.take(w, live && w.Device == by)
 		if answer = k.holds(w.Device); fresh && answer.First == 0 && w.Beats[len(w.Beats)-1].Bye == 0 {
@@ -222,7 +218,7 @@ func (k *Keeper) read(by crdt.Device, word []byte, live bool) (answer, gap fleet
 	case *fleet.Gone:
 		m := k.machine(by)
 		*m = m.Gone(*w)
-		k.dirty[by] = true
+		k.changed(by)
 		return k.holds(by), gap, nil
 	}
 	return answer, gap, nil

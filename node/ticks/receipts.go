@@ -52,6 +52,10 @@ func (t *Tracker) StoreReceipt(r *identity.Receipt) error {
 
 func (t *Tracker) keepReceipt(r *identity.Receipt) {
 	t.receipts[receiptName{r.Signer, r.Scope}] = r
+	if t.signers[r.Scope] == nil {
+		t.signers[r.Scope] = map[crdt.Device]bool{}
+	}
+	t.signers[r.Scope][r.Signer] = true
 	role, known := t.RoleOf(r.Signer)
 	if !known {
 		return

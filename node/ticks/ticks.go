@@ -34,6 +34,7 @@ type Tracker struct {
 
 	state     sync.Mutex // guards what follows
 	receipts  map[receiptName]*identity.Receipt
+	signers   map[crdt.Scope]map[crdt.Device]bool     // of receipts
 	covered   map[identity.Role]map[crdt.LogID]uint64 // by their receipts
 	couriers  map[string]courier                      // by name
 	heard     map[crdt.Device]int64                   // ms
@@ -45,6 +46,7 @@ func New(cfg Config) *Tracker {
 	return &Tracker{
 		Config: cfg, receipts: map[receiptName]*identity.Receipt{}, covered: map[identity.Role]map[crdt.LogID]uint64{},
 		couriers: map[string]courier{}, heard: map[crdt.Device]int64{}, unwritten: map[crdt.Device]bool{},
+		signers: map[crdt.Scope]map[crdt.Device]bool{},
 	}
 }
 
@@ -131,18 +133,42 @@ func (t *Tracker) AtProvince(log crdt.LogID) uint64 {
 	return t.received(identity.RoleHub, log)
 }
 
-// AtOffice says whether a machine of an office has signed for all that this device wrote in a record.
+// AtOffice reports whether a machine of an office has signed for all that this device wrote in a record.
+// At a province that is all that any of its members wrote.
 func (t *Tracker) AtOffice(r *crdt.Record) bool {
 	t.state.Lock()
 	defer t.state.Unlock()
 	all := true
 	r.EachCell(func(c crdt.Cell) {
 		for _, w := range c.Writes {
-			log, seq := w.Dot.Log, w.Dot.Seq
-			all = all && (log.Device != t.Device || max(t.received(identity.RoleBox, log), t.received(identity.RoleLaptop, log)) >= seq)
+			all = all && t.atOffice(w.Pos())
 		}
 	})
 	return all
+}
+
+// atOffice is true also for a write that isn't this side's to deliver. The caller holds t.state.
+func (t *Tracker) atOffice(p crdt.Pos) bool {
+	own := p.Log.Device == t.Device
+	if t.Role != identity.RoleHub {
+		return !own || max(t.received(identity.RoleBox, p.Log), t.received(identity.RoleLaptop, p.Log)) >= p.Seq
+	}
+	if role, known := t.RoleOf(p.Log.Device); !own && known && role != identity.RoleHub {
+		return true
+	}
+	// A revoked machine's receipt doesn't count: its office no longer has what it held, and members
+	// don't pass it to each other.
+	scope := p.Log.Scope
+	for signer := range t.signers[scope] {
+		role, known := t.RoleOf(signer)
+		_, revoked := t.Decided.Current()[scope].Cut(crdt.LogID{Device: signer, Scope: scope})
+		if r := t.receipts[receiptName{signer, scope}]; r != nil && known && role != identity.RoleHub && !revoked {
+			if head, _ := r.Head(p.Log); head.Seq >= p.Seq {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // Anywhere says whether any receipt held names an entry.

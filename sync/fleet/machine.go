@@ -4,6 +4,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/vungxa/vungxa/crdt"
 )
 
 // Machine is what is kept of a machine, beside its beats. It is written as JSON, so that a later
@@ -20,6 +22,9 @@ type Machine struct {
 
 	ByesMin   []uint64 `json:"byes_min,omitempty"`   // when it said its latest goodbyes
 	UpdatedMS int64    `json:"updated_ms,omitempty"` // when it first reported another version than before
+
+	// Checkpoints are the newest that it is known to hold. Members note them only after a revocation.
+	Checkpoints map[crdt.Scope]crdt.Cite `json:"checkpoints,omitempty"`
 }
 
 // A machine whose power went away so often within so many days needs a hand.

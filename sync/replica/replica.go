@@ -69,6 +69,7 @@ type Replica struct {
 	cfg    Config
 	own    crdt.Device
 	ownKey ed25519.PublicKey
+	hub    bool // this node is a member of a province
 
 	listing sync.Mutex  // guards peers and begin
 	peers   []*peer     // those of Config, then those that were met
@@ -99,7 +100,7 @@ func New(cfg Config) (*Replica, error) {
 	if err != nil {
 		return nil, fmt.Errorf("replica: own certificate: %w", err)
 	}
-	r.own, r.ownKey = own.Device, own.PeerKey
+	r.own, r.ownKey, r.hub = own.Device, own.PeerKey, own.Role == identity.RoleHub
 	for _, s := range cfg.Scopes {
 		if !own.Covers(s) {
 			return nil, fmt.Errorf("replica: scope %q: %w", s, identity.ErrScope)

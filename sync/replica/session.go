@@ -353,6 +353,13 @@ func (d *drive) store(a reconcile.Keep) {
 	d.stored(d.r.cfg.Log.StoreReceipt(a.Receipt), a.Receipt.Signer)
 }
 
+// betweenMembers reports whether both sides are members of a province. What one passes to the other may have
+// reached the province long ago, so it is no sign of life from its author.
+func (d *drive) betweenMembers() bool {
+	peer, _ := d.s.Peer()
+	return d.r.hub && peer.Role == identity.RoleHub
+}
+
 // stored answers that something of a device's was stored, or why it wasn't.
 func (d *drive) stored(err error, by crdt.Device) {
 	var refusal *reconcile.Refusal
@@ -364,7 +371,7 @@ func (d *drive) stored(err error, by crdt.Device) {
 	default:
 		d.dirty = true
 		d.s.Stored()
-		if by != d.p.Device { // it was heard from through the peer
+		if by != d.p.Device && !d.betweenMembers() { // it was heard from through the peer
 			d.r.cfg.Hear.Heard(by, d.r.nowMS())
 		}
 	}

@@ -1,0 +1,102 @@
+package fleet
+
+import (
+	"bytes"
+	"cmp"
+	"encoding/json"
+	"maps"
+	"math"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+)
+
+// Received is a run of heartbeats with when and how it reached the province.
+type Received struct {
+	Run    *Run
+	GotMin uint64
+	Direct bool
+}
+
+// Merge combines what two members of a province know of one machine. runs are the machine's heartbeats
+// that either of them holds, in order. Members that merge each other's results end with the same value.
+//
+// What follows from heartbeats depends on the order in which they came, so it can't be combined field by
+// field. The version with the longer history is taken whole, and then takes in the heartbeats that it lacks.
+func Merge(a, b Machine, runs []Received) Machine {
+	if compareHistory(a, b) < 0 {
+		a, b = b, a
+	}
+	for _, r := range runs {
+		a, _ = a.Take(r.Run, time.UnixMilli(msOf(r.GotMin)), r.Direct)
+	}
+	if b.Last.Number > a.Last.Number { // its run has expired
+		a.follow(b.Last)
+	}
+	for _, s := range b.Held {
+		a.Held, _ = a.Held.Add(s.First, s.Last)
+	}
+	return a.WithContacts(b)
+}
+
+// compareHistory is a total order, so that all members prefer the same version.
+func compareHistory(a, b Machine) int {
+	order := cmp.Or(
+		cmp.Compare(cmp.Or(b.FirstMS, math.MaxInt64), cmp.Or(a.FirstMS, math.MaxInt64)),
+		cmp.Compare(a.Held.count(), b.Held.count()),
+		Earlier(a.Last, b.Last),
+	)
+	if order != 0 {
+		return order
+	}
+	return bytes.Compare(a.history(), b.history())
+}
+
+// Earlier is positive if a heartbeat reached the province before another copy of it, and negative if after.
+// Within one minute, the copy that the machine itself brought counts as the first.
+func Earlier(a, b Heard) int {
+	switch {
+	case a.GotMin != b.GotMin || a.Direct == b.Direct:
+		return cmp.Compare(b.GotMin, a.GotMin)
+	case a.Direct:
+		return 1
+	}
+	return -1
+}
+
+// history encodes all but the contacts.
+func (m Machine) history() []byte {
+	m.Touched, m.TouchMS, m.FirstMS, m.Checkpoints = Hours{}, 0, 0, nil
+	b, _ := json.Marshal(m) // it is plain data
+	return b
+}
+
+func (s Spans) count() (n uint64) {
+	for _, x := range s {
+		n += x.Last - x.First + 1
+	}
+	return n
+}
+
+// WithContacts returns the machine with the contacts that another member has had with it added.
+func (m Machine) WithContacts(other Machine) Machine {
+	m.Touched, m.TouchMS = m.Touched.With(other.Touched), max(m.TouchMS, other.TouchMS)
+	if m.FirstMS == 0 || other.FirstMS != 0 && other.FirstMS < m.FirstMS {
+		m.FirstMS = other.FirstMS
+	}
+	for scope, at := range other.Checkpoints {
+		m.HoldsCheckpoint(scope, at)
+	}
+	return m
+}
+
+// HoldsCheckpoint notes that the machine holds a checkpoint, and reports whether that is news.
+func (m *Machine) HoldsCheckpoint(scope crdt.Scope, at crdt.Cite) bool {
+	if at.Compare(m.Checkpoints[scope]) <= 0 {
+		return false
+	}
+	next := map[crdt.Scope]crdt.Cite{} // copies of the machine share the old map
+	maps.Copy(next, m.Checkpoints)
+	next[scope], m.Checkpoints = at, next
+	return true
+}
