@@ -1,6 +1,6 @@
 # The phases by which a commune comes to work with the program, and how new things go out.
 # The thresholds are proposals and come from no decree. A province that wants others puts its
-# own roadmap.yaml into its server's directory.
+# own roadmap.yaml into its server's directory; the other members follow it.
 #
 # A commune is ready for a phase when it has what that phase needs and has proved the one before.
 # A check has at_least or at_most, and either
