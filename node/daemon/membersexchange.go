@@ -57,7 +57,9 @@ func (d *Daemon) pullMachines(ctx context.Context) {
 		if reports[m.Device.String()] == nil {
 			continue
 		}
-		err := d.health.Pull(func(request []byte) ([]byte, error) { return d.hub.Call(ctx, m.raft, aboutMachines, request) })
+		err := d.health.Pull(func(request []byte) ([]byte, error) {
+			return d.hub.Call(ctx, m.raft, aboutMachines, request)
+		})
 		if err != nil {
 			d.opts.Log.Debug("a member doesn't say what it knows of machines", "member", m.Name, "error", err)
 		}

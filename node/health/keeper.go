@@ -370,6 +370,8 @@ func (k *Keeper) Beats(d crdt.Device) (all []fleet.Heard, err error) {
 			all = append(all, h)
 		}
 	}
-	slices.SortFunc(all, func(a, b fleet.Heard) int { return cmp.Or(cmp.Compare(a.Number, b.Number), fleet.Earlier(b, a)) })
+	slices.SortFunc(all, func(a, b fleet.Heard) int {
+		return cmp.Or(cmp.Compare(a.Number, b.Number), fleet.Earlier(b, a))
+	})
 	return slices.CompactFunc(all, func(a, b fleet.Heard) bool { return a.Number == b.Number }), err
 }

@@ -59,7 +59,8 @@ func (db *database) inspect(ctx context.Context, name string) (e existing, err e
 // readers returns the roles that may read a whole table, quoted for GRANT.
 func (db *database) readers(ctx context.Context, name string) (roles []string, err error) {
 	rows, err := db.query(ctx, `SELECT DISTINCT CASE a.grantee WHEN 0 THEN 'PUBLIC' ELSE a.grantee::regrole::text END
-		FROM pg_catalog.pg_class c, aclexplode(c.relacl) a WHERE c.oid = to_regclass($1) AND a.privilege_type = 'SELECT'`,
+		FROM pg_catalog.pg_class c, aclexplode(c.relacl) a
+		WHERE c.oid = to_regclass($1) AND a.privilege_type = 'SELECT'`,
 		new(db.table(name)))
 	for _, row := range rows {
 		roles = append(roles, string(row[0]))
@@ -95,7 +96,8 @@ func (db *database) requireAllRows(ctx context.Context, tables []Table) error {
 		if len(rows) > 0 {
 			return node.Errorf(node.Forbidden,
 				"Chính sách bảo mật dòng của %[1]s che bớt dòng với chính tài khoản %[2]s, nên không xóa được "+
-					"các bản ghi đã bỏ. Hãy cho tài khoản này mọi dòng: CREATE POLICY export ON %[1]s TO %[2]s USING (true)",
+					"các bản ghi đã bỏ. Hãy cho tài khoản này mọi dòng: "+
+					"CREATE POLICY export ON %[1]s TO %[2]s USING (true)",
 				"row security on %[1]s hides rows from the role %[2]s itself, so it couldn't remove records that "+
 					"are gone; allow it every row: CREATE POLICY export ON %[1]s TO %[2]s USING (true)",
 				table, quoted(db.config.User))

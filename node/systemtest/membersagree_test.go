@@ -76,7 +76,8 @@ func (p *busyProvince) send(at *place) {
 	p.must(at.page.ask("POST", "reports/disaster", values{"began": time.Now().Add(-time.Hour)}, &made))
 	p.report = made.ID
 	p.must(at.page.ask("POST", "province/rules", values{
-		"kind": "copy_fees", "from": "2026-01-01", "basis": "QĐ 12", "values": values{"TrangDau": 2000, "TrangSau": 1000},
+		"kind": "copy_fees", "from": "2026-01-01", "basis": "QĐ 12",
+		"values": values{"TrangDau": 2000, "TrangSau": 1000},
 	}, nil))
 }
 
@@ -105,7 +106,8 @@ func (p *busyProvince) truthful(at *place) error {
 		Rules []struct{ Applied, Arrived []string }
 	}
 	office, err := p.offlineOffice(at)
-	err = errors.Join(err, at.page.ask("GET", directivesPath, nil, &directives), at.page.ask("GET", "rules", nil, &rules))
+	err = errors.Join(err, at.page.ask("GET", directivesPath, nil, &directives),
+		at.page.ask("GET", "rules", nil, &rules))
 	if err != nil || len(directives.Directives) != 1 || len(rules.Rules) != 1 {
 		return errors.Join(err, fmt.Errorf("directives %+v, rules %+v", directives, rules))
 	}
@@ -115,10 +117,10 @@ func (p *busyProvince) truthful(at *place) error {
 		}
 	}
 	if r := rules.Rules[0]; len(r.Applied) != 2 || len(r.Arrived) > 0 {
-		err = errors.Join(err, fmt.Errorf("the rule is followed by %d and has arrived at %d", len(r.Applied), len(r.Arrived)))
+		err = errors.Join(err, fmt.Errorf("the rule: %d follow it, %d have it", len(r.Applied), len(r.Arrived)))
 	}
 	if office.LastMS == 0 || office.LastMS > p.wentOfflineMS {
-		err = errors.Join(err, fmt.Errorf("the last contact is %d; the office left before %d", office.LastMS, p.wentOfflineMS))
+		err = errors.Join(err, fmt.Errorf("last contact %d, but it left before %d", office.LastMS, p.wentOfflineMS))
 	}
 	return err
 }
@@ -127,7 +129,8 @@ func (p *busyProvince) truthful(at *place) error {
 func (p *busyProvince) pages() []string {
 	return []string{
 		directivesPath, "rules", "province/asks", "province/asks/" + p.ask, "reports", "reports/" + p.report,
-		"province/roadmap", "province/offices", "province/offices/" + smallCommunes[0], "province/offices/" + p.offlineCode,
+		"province/roadmap", "province/offices",
+		"province/offices/" + smallCommunes[0], "province/offices/" + p.offlineCode,
 		"province/machines", "province/joined", "province/alarms", "kpis", "overview/sets/operations",
 		"overview/communes?figures=petitions.received", "overview/overdue", "figures/petitions.received", "submissions",
 	}
@@ -176,7 +179,8 @@ func (p *busyProvince) offerRelease(at *place) {
 	p.must(os.WriteFile(file, fmt.Appendf(nil, "#!/bin/sh\n[ $0 = %s ] && echo vungxa 9.0.0\n", file), 0o700))
 	told(p.T, passphrase+"\n", "update", "sign", "--key", key, "--password-stdin", "--version", "9.0.0", "--out", folder,
 		runtime.GOOS+"/"+runtime.GOARCH+"="+file)
-	told(p.T, passphrase+"\n", "update", "trust", strings.TrimSpace(made.out.String()), "--password-stdin", "--dir", at.dir)
+	told(p.T, passphrase+"\n", "update", "trust", strings.TrimSpace(made.out.String()),
+		"--password-stdin", "--dir", at.dir)
 	told(p.T, "", "update", "add", folder, "--dir", at.dir)
 	p.must(at.page.ask("POST", "province/roadmap", values{"do": "release", "version": "9.0.0"}, nil))
 	told(p.T, "", "update", "offer", "9.0.0", "--all", "--dir", at.dir)
