@@ -6,8 +6,9 @@
 // Prints a TAP line for each step, then "N passed, N failed"; a failed step leaves pictures of all pages,
 // and with PICTURES=DIR every step does.
 //
-// Each file in scenes/ exports more steps as `scenes`. They need nothing but the first
-// sign-in and leave all lines up, so SCENES=NAME plays scenes/NAME.mjs alone, and NAME,NAME several.
+// Each file in scenes/ exports more steps as `scenes`. They need nothing but the first sign-in and leave all links up.
+// They run at the same time as the steps of this file, on a demo of their own, because one demo with its browser
+// keeps only one core busy. SCENES=NAME runs scenes/NAME.mjs alone, and SCENES=NAME,NAME several.
 import { Buffer } from 'node:buffer'
 import { mkdir, readdir } from 'node:fs/promises'
 import { join } from 'node:path'
@@ -626,8 +627,6 @@ const story = [
     },
   ],
 
-  ...scenes,
-
   [
     'the laptop is lost: the province cuts it off with a reason, and the office hears of it',
     async ({ province, box, laptop }) => {
@@ -663,7 +662,8 @@ const story = [
     },
   ],
 ]
-const steps = only ? [story[0], ...scenes, story.at(-1)] : story
+const framedScenes = [story[0], ...scenes, story.at(-1)]
+const runs = only ? [framedScenes] : [story, framedScenes]
 
 /** Without accents, as people search. */
 const plain = (text) =>
@@ -703,39 +703,47 @@ async function takePictures(offices, number, folder) {
   }
 }
 
-/** Runs the steps in order; the first that fails ends the story. */
-async function play(offices) {
+const count = { passed: 0, failed: 0 }
+
+/** Runs the steps in order, numbered from `first`. A step that fails ends the run. */
+async function play(offices, steps, first) {
   for (const [i, [name, run]] of steps.entries()) {
+    const number = first + i
     const begin = performance.now()
     try {
       await run(offices)
-      console.log(`ok ${i + 1} - ${name} (${((performance.now() - begin) / 1000).toFixed(1)} s)`)
-      if (process.env.PICTURES) await takePictures(offices, i + 1, process.env.PICTURES)
+      console.log(`ok ${number} - ${name} (${((performance.now() - begin) / 1000).toFixed(1)} s)`)
+      if (process.env.PICTURES) await takePictures(offices, number, process.env.PICTURES)
+      count.passed++
     } catch (error) {
-      console.log(`not ok ${i + 1} - ${name}`)
+      console.log(`not ok ${number} - ${name}`)
       console.log(String(error.stack ?? error).replace(/^/gm, '# '))
-      await takePictures(offices, i + 1, failures)
-      return { passed: i, failed: 1 }
+      await takePictures(offices, number, failures)
+      count.failed++
+      return
     }
   }
-  return { passed: steps.length, failed: 0 }
 }
 
-async function main() {
-  console.log(`1..${steps.length}`)
+async function playOnNewDemo(steps, first) {
   const demo = await startDemo(binary)
   let browser
   try {
     browser = await launch()
     const offices = {}
     for (const role of ['box', 'laptop', 'province']) offices[role] = await as.openOffice(browser, demo.nodes[role])
-    return await play(offices)
+    await play(offices, steps, first)
   } finally {
     await browser?.close()
     await demo.stop()
   }
 }
 
-const { passed, failed } = await main()
-console.log(`${passed} passed, ${failed} failed`)
-process.exitCode = failed === 0 ? 0 : 1
+console.log(`1..${runs.flat().length}`)
+// Every run gets to stop its demo, even when another could not start.
+const results = await Promise.allSettled(
+  runs.map((steps, i) => playOnNewDemo(steps, runs.slice(0, i).flat().length + 1)),
+)
+for (const { status, reason } of results) if (status === 'rejected') throw reason
+console.log(`${count.passed} passed, ${count.failed} failed`)
+process.exitCode = count.failed === 0 ? 0 : 1
