@@ -63,12 +63,19 @@ clean: ## remove what was built, not var/ (that is data)
 
 # ---- tests: each step is a target of its own; quick ones first
 
-STEPS := format tidy ui-install ui-check vet staticcheck ui-test ui-build unit race cross windows api story
-.PHONY: test fresh $(STEPS)
+QUICK_STEPS := format tidy ui-install ui-check vet staticcheck ui-test ui-build unit api story
+SLOW_STEPS := compat system campaigns race cross windows
+.PHONY: test test-slow test-all fresh $(QUICK_STEPS) $(SLOW_STEPS)
 
-test: export WHOLE := 1
-test: tools fresh $(STEPS) ## run every check, and count
+test test-slow: export WHOLE := 1
+test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in under 10 minutes
 	@$(WORKSHOP)/step.sh --sum
+
+# Make runs `fresh` only once, so after `test` this summary covers the steps of both.
+test-slow: tools fresh $(SLOW_STEPS) ## run the slower checks: compatibility, processes, campaigns, races, cross builds
+	@$(WORKSHOP)/step.sh --sum
+
+test-all: test test-slow ## run both
 
 fresh:
 	@rm -rf bin/test
@@ -76,7 +83,7 @@ fresh:
 # step NAME,COMMAND: COMMAND has no single quotes.
 step = @$(WORKSHOP)/step.sh $(1) bash -euo pipefail -c '$(2)'
 # Compiler and tests spend much of their time collecting garbage unless they get room.
-gotest = env GOGC=400 GOMEMLIMIT=1500MiB go test -json -vet=off -count=1 -timeout 10m
+gotest = env GOGC=400 GOMEMLIMIT=1500MiB go test -json -vet=off -count=1 -timeout 20m
 
 bin/testsum: $(wildcard deploy/cmd/testsum/*.go)
 	@go build -o $@ ./deploy/cmd/testsum
@@ -94,12 +101,27 @@ staticcheck: ## staticcheck, in the version that go.mod pins
 	$(call step,staticcheck,go tool staticcheck ./...)
 
 PACKAGES := $$(go list ./... | grep -v /deploy/)
-unit: bin/testsum ## all Go tests
+# A campaign repeats many random histories, kills or damaged files.
+CAMPAIGNS := Test(Histories|AllHistoriesOfFour|Killed[A-Za-z]+|PowerCuts|FlippedBits|SpoiledFiles)
+SYSTEM := node/systemtest
+# Many tests wait for timers or sockets, so more packages than cores run at once.
+JOBS := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
+
+unit: bin/testsum ## the Go tests, except for those of `system` and `campaigns`
 	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3" || true # without it, the comparison with SQL is skipped
 	@bash -c ". $(WORKSHOP)/install.sh; tesseract --list-langs 2>&1 | grep -qx vie || packages tesseract-ocr tesseract-ocr-vie" || true # without it, reading scans is skipped
-	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(PACKAGES) | bin/testsum -o bin/test/unit)
+	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -skip "^$(CAMPAIGNS)$$" \
+	  $$(go list ./... | grep -v -e /deploy/ -e /$(SYSTEM)) | bin/testsum -o bin/test/unit)
 
-race: bin/testsum ## those in which goroutines meet, with the race detector
+system: bin/testsum ## the Go tests that run the program as processes, kill them, fill their disks and cut their power
+	$(call step,system,$(WORKSHOP)/in-memory.sh $(gotest) ./$(SYSTEM) | bin/testsum -o bin/test/system)
+
+campaigns: bin/testsum ## the campaigns of the other packages, in their short forms
+	$(call step,campaigns,$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -run "^$(CAMPAIGNS)$$" \
+	  $$(grep -rlE --include=*_test.go "^func $(CAMPAIGNS)\b" ./crdt ./firmware ./kpi ./node ./sync | \
+	     xargs dirname | sort -u | grep -v /$(SYSTEM)) | bin/testsum -o bin/test/campaigns)
+
+race: bin/testsum ## the Go tests in which goroutines meet, with the race detector
 	$(call step,race,CGO_ENABLED=1 $(WORKSHOP)/in-memory.sh $(gotest) -race $$($(WORKSHOP)/race.sh) | bin/testsum -o bin/test/race)
 
 cross: ## build for every kind of machine, and weigh the binaries
@@ -130,7 +152,12 @@ api: build ## the UI's types are those of the node's API
 story: build bin/testsum ## the whole loop in a real browser
 	$(call step,story,$(WORKSHOP)/story.sh)
 
-# ---- beyond `make test`
+# ---- beyond `make test-all`
+
+.PHONY: release-check
+CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members postgres image-test
+release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
+	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
 .PHONY: fuzz bench bench-sync bench-peers bench-peers-sync sim planted powercut kill9 bitflips crdt-million crdt-explore mutate cuts write-api machines installed desktop desktop-test packages packages-test windows-test
 FUZZTIME ?= 30s
