@@ -355,7 +355,7 @@ func TestKPIs(t *testing.T) {
 		if s["collection"] != "petitions" {
 			continue
 		}
-		if !strings.Contains(s["due_source"].(map[string]any)["vi"].(string), "chưa có bộ tính hạn") {
+		if !strings.Contains(s["due_source"].(map[string]any)["vi"].(string), "đã lưu") {
 			t.Errorf("due source %v", s["due_source"])
 		}
 		for _, f := range s["figures"].([]any) {

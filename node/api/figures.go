@@ -142,6 +142,7 @@ func (s *server) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, err
 			row.Why = append(row.Why, labelOf(flag.Message))
 		}
 	}
+	row.Why = append(row.Why, s.firstDeadline(c, v)...)
 	if fields := overview.Mend(hit); len(fields) > 0 && s.mayStep(ctx) {
 		mend := possibleMove{Label: label{"Sửa", "Mend"}, Offers: fields, Values: map[string]any{}}
 		for _, name := range fields {

@@ -127,6 +127,12 @@ func dueSource(c *schema.Collection) label {
 	if !ok {
 		return label{"không có trường nào ghi hạn; không tính quá hạn", "no field holds a due date; nothing is overdue"}
 	}
+	if first, ok := c.Field(c.FirstDueField()); ok {
+		return label{
+			"theo “" + due.Label.VI + "” đã lưu; nếu đã gia hạn thì theo “" + first.Label.VI + "”",
+			"by the stored “" + due.Label.EN + "”, or by “" + first.Label.EN + "” if it was extended",
+		}
+	}
 	return label{
 		"theo “" + due.Label.VI + "” đã lưu; chưa có bộ tính hạn",
 		"by the stored “" + due.Label.EN + "”; there is no calculator of due dates yet",

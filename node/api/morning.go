@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/overview"
@@ -38,8 +39,18 @@ func (s *server) leaderRow(c *schema.Collection, v *engine.View) leaderRow {
 	return row
 }
 
+// firstDeadline explains why a record that has been extended is in a list of late ones.
+func (s *server) firstDeadline(c *schema.Collection, v *engine.View) list[label] {
+	first := c.FirstDeadline(v.Values)
+	if first == nil || c.ExtendedAt(v.Values) == nil {
+		return nil
+	}
+	day := time.UnixMilli(*first).In(s.Pack().Zone()).Format("02/01/2006")
+	return list[label]{{"đã gia hạn, hạn ban đầu " + day, "extended, first due on " + day}}
+}
+
 func (s *server) longestOverdue(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
-	work := engine.Work{Heap: engine.HeapDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit}
+	work := engine.Work{Heap: engine.HeapFirstDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit}
 	for _, c := range s.Pack().Collections {
 		if c.KPI != nil && c.KPI.Due != "" {
 			work.Collections = append(work.Collections, c.ID)
@@ -50,6 +61,7 @@ func (s *server) longestOverdue(ctx context.Context, in *leaderInput) (*answered
 	for _, v := range page.Items {
 		c, _ := s.Pack().Collection(v.Collection)
 		row := s.leaderRow(c, v)
+		row.Why = s.firstDeadline(c, v)
 		if row.Task.Holder == "" && c.AssignedField != "" && !v.Damaged && s.mayStep(ctx) {
 			row.Steps = list[possibleMove]{{Label: label{"Giao người", "Assign"}, Asks: list[string]{c.AssignedField}, Values: map[string]any{}}}
 		}

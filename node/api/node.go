@@ -375,6 +375,7 @@ type field struct {
 	Confidence confidence      `json:"confidence"`
 	Hint       optional[label] `json:"hint"`
 	Form       string          `json:"form,omitempty" enum:"time,hours" doc:"time: an hour of the day, as 07:30; hours: a number of working hours."`
+	Deadline   bool            `json:"deadline,omitempty" doc:"It holds a deadline. One given as a day alone, or at 00:00 office time, ends with that day."`
 	Link       *fieldLink      `json:"link,omitempty" doc:"It holds the id of the record that this one came from."`
 	Max        int             `json:"max" doc:"Longest text in characters; 0 where it doesn't apply."`
 }
@@ -425,7 +426,9 @@ func collectionOf(c *schema.Collection) collection {
 	}
 	for _, f := range c.Fields {
 		if f.KeptBy == "" {
-			out.Fields = append(out.Fields, fieldOf(f))
+			described := fieldOf(f)
+			described.Deadline = c.IsDeadline(f.Name)
+			out.Fields = append(out.Fields, described)
 		}
 	}
 	for _, s := range c.Sections {

@@ -77,7 +77,7 @@ STT;Mã hồ sơ;Tên thủ tục;Người nộp;CCCD;Điện thoại;Ngày ti�
 		got = append(got, fmt.Sprintf("%v %v %v %v: %s", l["row"], l["by"], l["doubt"], l["who"], strings.Join(changes, " ")))
 	}
 	want := []string{
-		"3 code  Lò Thị Mai: SoDienThoai=0912000119/false NgayHenTra=2026-11-25T10:00:00Z/true NgayTra=2026-11-23T01:00:00Z/true TrangThaiHoSo=10/true",
+		"3 code  Lò Thị Mai: SoDienThoai=0912000119/false NgayHenTra=2026-11-25T16:59:59.999Z/true NgayTra=2026-11-23T01:00:00Z/true TrangThaiHoSo=10/true",
 		"8 code  Hoàng Thị Thử: TrangThaiHoSo=4/false",
 		"4 number  Vàng A Pao: MaTrenCong=H01.23-261123-0002/true",
 		"5 name day Giàng Thị Dợ: MaTrenCong=H01.23-261123-0003/false",

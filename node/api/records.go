@@ -252,7 +252,7 @@ func parseValues(c *schema.Collection, given map[string]any) (map[string]any, er
 			faults = append(faults, node.FieldError{Field: name, Message: node.Text{VI: "mẫu không có trường này", EN: "the pack has no such field"}})
 			continue
 		}
-		value, fault := f.Parse(v)
+		value, fault := c.Parse(f, v)
 		if fault != nil {
 			faults = append(faults, *fault)
 			continue

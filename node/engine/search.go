@@ -35,6 +35,7 @@ const (
 	HeapWaits    = search.HeapWaits
 	HeapOfficial = search.HeapOfficial
 	HeapAssigned = search.HeapAssigned
+	HeapFirstDue = search.HeapFirstDue
 )
 
 // Page is a part of an answer.

@@ -107,6 +107,9 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 	if c.field.Type == schema.Date {
 		return v.dayOf(wall, w.zone), finding
 	}
+	if w.zone == nil && w.clock == 0 && v.Collection.IsDeadline(c.field.Name) {
+		w.zone = v.Collection.Zone() // the office's midnight stands for a deadline's whole day
+	}
 	t, odd := moment(wall, cmp.Or(w.zone, v.zone))
 	if why, is := oddClocks[odd]; is {
 		finding = cmp.Or(finding, why.found())

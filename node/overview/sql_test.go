@@ -15,19 +15,26 @@ create table r as select c, v, flagged,
   coalesce(v->>'NgayTiepNhan', v->>'NgayGiao', v->>'NgayNhan', v->>'NgayDen', v->>'NgayChungThuc') as began,
   coalesce(v->>'NgayKetThucXuLy', v->>'NgayGiaiQuyet', v->>'NgayXong') as ended,
   coalesce(v->>'NgayHenTra', v->>'HanGiaiQuyet', v->>'Han') as due,
+  coalesce(v->>'HenTraLanDau', v->>'HanDau') as first, null as promised, null as extended,
+  v->>'NgayYeuCauBoSung' as paused, v->>'NgayDuGiayTo' as resumed,
   coalesce(v->>'TrangThaiHoSo', v->>'TrangThai') as status,
   coalesce(v->>'NgayYeuCauBoSung' > coalesce(v->>'NgayDuGiayTo', 0), 0) as waits, 0 as closed,
   coalesce(v->>'Thon', '-') as hamlet, coalesce(v->>'BoPhan', '-') as department,
   coalesce(v->>'MaTTHC', v->>'LinhVuc', v->>'DoKhan', v->>'GiayTo', iif(c = 'letters', v->>'Loai', null), '-') as kind,
   coalesce(v->>'GiaoCho', v->>'CanBoXuLy', v->>'NguoiLam', v->>'NguoiThu', '-') as officer
 from records;
+update r set due = due + 86399999 where (due + 7*3600000) % 86400000 = 0;
+update r set first = first + 86399999 where (first + 7*3600000) % 86400000 = 0;
+update r set extended = first where due isnull or due > first;
+update r set promised = coalesce(first, due);
+update r set promised = iif(waits, null, iif(first < resumed, resumed + first - paused, promised)) where paused <= promised;
 update r set due = null where waits;
 update r set closed = 1 where status in ('3','7','8','9','10','refused','forwarded','resolved','confirming','closed','published','done','passed','kept');
 `
 
 const sqlPeriod = `with p as materialized (select *,
   began between $from and $to as came, ended between $from and $to as went, coalesce(began, 0) <= $to as there,
-  began <= $to and (ended > $to or ended is null and not closed) as open, coalesce(v->>'HanDau', due) as promised from r)`
+  began <= $to and (ended > $to or ended is null and not closed) as open from r)`
 
 func sqlFigures() map[string]string {
 	n := func(of, where string) string {
@@ -40,7 +47,7 @@ func sqlFigures() map[string]string {
 		return "(100 * " + n(of, "("+whole+") and ("+part+")") + " / " + n(of, whole) + ")"
 	}
 	kept := func(of string) string {
-		return share(of, "open or went and promised notnull", "iif(open, coalesce(due >= $to, 1), ended <= promised)")
+		return share(of, "open or went and promised notnull", "iif(open, coalesce(promised >= $to, 1), ended <= promised)")
 	}
 	f := map[string]string{
 		"dossiers.online_share":       share("dossiers", "came", "v->>'KenhThucHien' = '2'"),
@@ -57,7 +64,7 @@ func sqlFigures() map[string]string {
 		"all.conflicting":             "0", // one writer makes none
 		"all.bad_phone":               n("all", "there and length(v->>'SoDienThoai') < 10"),
 		"dossiers.bad_number":         n("dossiers", "there and length(v->>'MaDoiTuong') != 12 and coalesce(v->>'LoaiDoiTuong', '0') = '0'"),
-		"all.stale":                   n("all", "open and coalesce(due + 30*86400000, began + 90*86400000) < $to"),
+		"all.stale":                   n("all", "open and coalesce(promised + 30*86400000, began + 90*86400000) < $to"),
 		"qd766.synced":                "0.06 * " + share("dossiers", "came", "v->>'MaTrenCong' notnull"),
 		"qd766.on_time":               "0.2 * " + kept("dossiers"),
 		"qd766.results":               "0.06 * " + share("dossiers", "went", "v->>'MaKetQua' notnull"),
@@ -65,8 +72,9 @@ func sqlFigures() map[string]string {
 		"qd766.petitions":             "coalesce(0.06 * " + kept("petitions") + ", 6)",
 	}
 	for _, of := range append([]string{"all"}, registers...) {
-		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "went"), n(of, "open"), n(of, "open and due < $to")
+		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "went"), n(of, "open"), n(of, "open and promised < $to")
 		f[of+".on_time"] = share(of, "went and promised notnull", "ended <= promised")
+		f[of+".extended"] = n(of, "went and extended notnull or open and extended < $to")
 		f[of+".days"] = "avg(iif(c = '" + of + "' and went and ended >= began, (ended - began) / 60000, null)) / 1440"
 	}
 	passing := func(failing, whole string) string {

@@ -7,7 +7,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/reception"
@@ -47,11 +46,7 @@ func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Compariso
 		return nil, err
 	}
 	out.Rows, out.Faults = report.Rows, report.Faults
-	calendar, err := d.Calendar()
-	if err != nil {
-		return nil, err
-	}
-	return out, (&comparing{d, c, calendar, out}).all(ctx, rows.rows)
+	return out, (&comparing{d, c, out}).all(ctx, rows.rows)
 }
 
 // read notes a word for a status, and gives what it means.
@@ -105,10 +100,9 @@ func (r *reader) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outcom
 
 // comparing is a list on its way to a comparison.
 type comparing struct {
-	desk     *reception.Desk
-	c        *schema.Collection
-	calendar *due.Calendar
-	out      *Comparison
+	desk *reception.Desk
+	c    *schema.Collection
+	out  *Comparison
 }
 
 func (p *comparing) all(ctx context.Context, rows []imports.Row) error {

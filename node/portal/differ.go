@@ -4,7 +4,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -32,13 +31,9 @@ func (p *comparing) passedOver(f *schema.Field, ours map[string]any) bool {
 }
 
 // moment is when something was of which a list may tell the day alone: then it is the earliest
-// moment of that day at which the dossier was here. What is due on a day has until the office
-// closes.
+// moment of that day at which the dossier was here. What is due on a day has all of that day.
 func (p *comparing) moment(f *schema.Field, ms int64, ours map[string]any) int64 {
 	if f.Name == p.c.KPI.Due && p.dayAlone(ms) {
-		if until, err := due.Compute(due.Term{Unit: due.SameDay}, p.at(ms), p.calendar); err == nil && p.day(until.At.UnixMilli()) == p.day(ms) {
-			return until.At.UnixMilli()
-		}
 		return p.at(ms).AddDate(0, 0, 1).UnixMilli() - 1
 	}
 	received, _, _ := p.c.Fact(ours)

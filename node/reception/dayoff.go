@@ -50,8 +50,8 @@ func (d *Desk) DayOff(ctx context.Context, off map[string]any) (all []Redated, e
 				if err != nil {
 					return nil, err
 				}
-				if was, _ := v.Values[c.KPI.Due].(int64); until > was && !v.Damaged {
-					all = append(all, Redated{v, was, until, d.redated(c, v.Values, off, until)})
+				if was := c.Moment(c.KPI.Due, v.Values); was != nil && until > *was && !v.Damaged {
+					all = append(all, Redated{v, *was, until, d.redated(c, v.Values, off, until)})
 				}
 			}
 			q.Cursor = page.Next
@@ -114,7 +114,7 @@ func byTerm(c *schema.Collection, values map[string]any, off time.Time, calendar
 }
 
 func (d *Desk) redated(c *schema.Collection, before, off map[string]any, until int64) map[string]any {
-	was, _ := before[c.KPI.Due].(int64)
+	was := *c.Moment(c.KPI.Due, before) // which DayOff has read
 	out := map[string]any{c.KPI.Due: until}
 	day, _ := time.Parse(time.DateOnly, text(off, "Ngay")) // which DayOff has read
 	d.explain(c, before, out, fmt.Sprintf("Cơ quan nghỉ %s (%s): trước %s, thay cho %s", day.Format("02/01/2006"), text(off, "Ten"), d.moment(until), d.moment(was)))

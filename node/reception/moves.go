@@ -204,17 +204,42 @@ func unlessSaid(out map[string]any, name string, value any) {
 	}
 }
 
-// resume lets the term run on that the record keeps.
+// resume lets the term run on that the record keeps. The wait moves the first deadline of an
+// extended record too, unless that had passed before.
 func (d *Desk) resume(c *schema.Collection, before, out map[string]any) error {
-	was, dated := before[c.KPI.Due].(int64)
+	was := c.Moment(c.KPI.Due, before)
 	came, known := out[c.KPI.Complete].(int64)
-	if !dated || !known || c.Clock == nil {
+	if was == nil || !known || c.Clock == nil {
 		return nil
 	}
-	if until, said := out[c.KPI.Due].(int64); said && until != was {
-		d.explain(c, before, out, "Cán bộ đặt ngày hẹn: trước "+d.moment(until))
+	if first := c.Moment(c.Clock.First, before); first != nil {
+		answer, err := d.afterWait(c, before, *first, came)
+		if err != nil {
+			return err
+		}
+		if moved := answer.At.UnixMilli(); moved != *first {
+			unlessSaid(out, c.Clock.First, moved)
+		}
+	}
+	if until := c.Moment(c.KPI.Due, out); until != nil && *until != *was {
+		d.explain(c, before, out, "Cán bộ đặt ngày hẹn: trước "+d.moment(*until))
 		return nil
 	}
+	answer, err := d.afterWait(c, before, *was, came)
+	if err != nil {
+		return err
+	}
+	out[c.KPI.Due] = answer.At.UnixMilli()
+	var steps []string
+	for _, s := range answer.Steps {
+		steps = append(steps, s.Says.VI)
+	}
+	d.explain(c, before, out, steps...)
+	return nil
+}
+
+// afterWait returns what becomes of a deadline of a waiting record when its papers come.
+func (d *Desk) afterWait(c *schema.Collection, before map[string]any, was, came int64) (due.Answer, error) {
 	paused := before[c.KPI.Waits].(int64) // or nobody would wait
 	began := paused
 	for _, name := range []string{c.KPI.Received, c.Clock.Elsewhere, c.KPI.Complete} {
@@ -228,25 +253,16 @@ func (d *Desk) resume(c *schema.Collection, before, out map[string]any) error {
 	}
 	calendar, err := d.Calendar()
 	if err != nil {
-		return err
+		return due.Answer{}, err
 	}
-	answer, err := due.Resume(term, time.UnixMilli(began), time.UnixMilli(was), time.UnixMilli(paused), time.UnixMilli(came), calendar)
-	if err != nil {
-		return err
-	}
-	out[c.KPI.Due] = answer.At.UnixMilli()
-	var steps []string
-	for _, s := range answer.Steps {
-		steps = append(steps, s.Says.VI)
-	}
-	d.explain(c, before, out, steps...)
-	return nil
+	at := time.UnixMilli
+	return due.Resume(term, at(began), at(was), at(paused), at(came), calendar)
 }
 
 // extend keeps the date that the citizen was promised first.
 func (d *Desk) extend(c *schema.Collection, before, out map[string]any) error {
-	was, _ := before[c.KPI.Due].(int64)
-	until, _ := out[c.KPI.Due].(int64)
+	was := *cmp.Or(c.Moment(c.KPI.Due, before), new(int64))
+	until := *cmp.Or(c.Moment(c.KPI.Due, out), new(int64))
 	if until <= was || until <= d.Now().UnixMilli() {
 		return &node.Error{Code: node.Invalid, Message: node.Text{VI: "Chưa gia hạn được: hãy xem lại ngày hẹn mới.", EN: "not extended: look at the new date"},
 			Fields: []node.FieldError{{Field: c.KPI.Due, Message: node.Text{VI: "phải sau ngày hẹn cũ và sau lúc này", EN: "must be after the old date, and after now"}}}}

@@ -74,6 +74,9 @@ func (d *Desk) Slip(c *schema.Collection, values map[string]any, form, officer s
 			s.Values[name] = v
 		case int64:
 			f, _ := c.Field(c.Slips[name])
+			if c.IsDeadline(f.Name) {
+				v = *c.Moment(f.Name, values) // without an hour, it ends with its day
+			}
 			s.Values[name] = d.figure(f, v)
 		case []string:
 			s.Lists[name] = v

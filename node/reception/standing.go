@@ -17,7 +17,8 @@ type Standing struct {
 // Standing says how a record stands now; nil where nothing is due.
 func (d *Desk) Standing(c *schema.Collection, values map[string]any) *Standing {
 	_, resolved, until := c.Fact(values)
-	if first := c.Moment(c.Working().First, values); first != nil && resolved != nil {
+	first := c.FirstDeadline(values)
+	if resolved != nil {
 		until = first // an extension doesn't make work punctual
 	}
 	switch {
@@ -40,15 +41,19 @@ func (d *Desk) Standing(c *schema.Collection, values map[string]any) *Standing {
 	}
 	now := d.Now().UnixMilli()
 	n := d.days(now, *until)
+	var missed node.Text
+	if first != nil && now > *first {
+		missed = node.Text{VI: ", đã trễ hạn ban đầu", EN: ", past its first deadline"}
+	}
 	switch late := now > *until; {
 	case late && n == 0:
 		return &Standing{node.Text{VI: "Quá hạn từ hôm nay", EN: "Overdue since today"}, true}
 	case late:
 		return &Standing{node.Text{VI: fmt.Sprintf("Quá hạn %d ngày", -n), EN: days(-n) + " overdue"}, true}
 	case n == 0:
-		return &Standing{Says: node.Text{VI: "Đến hạn hôm nay", EN: "Due today"}}
+		return &Standing{Says: node.Text{VI: "Đến hạn hôm nay" + missed.VI, EN: "Due today" + missed.EN}}
 	}
-	return &Standing{Says: node.Text{VI: fmt.Sprintf("Còn %d ngày", n), EN: days(n) + " left"}}
+	return &Standing{Says: node.Text{VI: fmt.Sprintf("Còn %d ngày%s", n, missed.VI), EN: days(n) + " left" + missed.EN}}
 }
 
 // Mark is Standing in two or three words, for a list. Urgent is what is due today.
@@ -89,6 +94,9 @@ func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
 		return &Mark{Says: node.Text{VI: fmt.Sprintf("Quá %d phút", late/time.Minute), EN: fmt.Sprintf("%d min late", late/time.Minute)}, Late: true}
 	case n == 0:
 		at := time.UnixMilli(*until).In(d.Pack().Zone()).Format("15:04")
+		if at == "23:59" {
+			return &Mark{Says: node.Text{VI: "Trong hôm nay", EN: "Today"}, Urgent: true}
+		}
 		return &Mark{Says: node.Text{VI: "Trước " + at, EN: "By " + at}, Urgent: true}
 	case n == 1:
 		return &Mark{Says: node.Text{VI: "Ngày mai", EN: "Tomorrow"}}

@@ -37,7 +37,8 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.before = v.Values
 	}
 	for _, step := range []func(context.Context) error{
-		s.refuseFixed, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.refuseAccused, s.locate, s.place, s.date, s.markOrigin, s.hide,
+		s.refuseFixed, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.refuseAccused, s.locate, s.place,
+		s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err
@@ -228,43 +229,6 @@ func (s *saving) place(context.Context) error {
 	}
 	staff, err := s.staff()
 	s.fill(s.w.Department, staff.departmentOf(text(s.said, s.c.AssignedField)))
-	return err
-}
-
-// date sets the deadline by the term, and keeps the first one when it is put off.
-func (s *saving) date(context.Context) error {
-	if !s.timed() {
-		return nil
-	}
-	due := s.c.KPI.Due
-	if s.changes(due) {
-		was, had := s.before[due].(int64)
-		if now, has := s.said[due].(int64); had && (!has || now > was) {
-			s.fill(s.w.First, was)
-		}
-		return nil
-	}
-	if s.c.Done(s.after()) || s.id != nil && !s.changes(s.w.Kind) && !s.changes(s.c.KPI.Received) {
-		return nil
-	}
-	terms, err := s.terms()
-	if err != nil {
-		return err
-	}
-	old, err := terms.deadline(s.c, s.before)
-	if err != nil || s.before[due] != old { // a person chose that date
-		return err
-	}
-	next, err := terms.deadline(s.c, s.after())
-	now, has := next.(int64)
-	if !has {
-		return err
-	}
-	s.said[due] = now
-	// Another kind doesn't undo a deadline that was missed; a corrected day of receipt does.
-	if was, had := old.(int64); had && was < min(now, s.Desk.Now().UnixMilli()) && !s.changes(s.c.KPI.Received) {
-		s.fill(s.w.First, was)
-	}
 	return err
 }
 

@@ -1,7 +1,6 @@
 package schema
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,7 +14,10 @@ type Column struct {
 }
 
 // figureColumns are the names of formulas that a database may have too, with _ before them.
-var figureColumns = map[string]Type{"_received": Datetime, "_resolved": Datetime, "_due": Datetime, "_first_due": Datetime, "_closed": Bool}
+var figureColumns = map[string]Type{
+	"_received": Datetime, "_resolved": Datetime, "_due": Datetime, "_first_due": Datetime, "_extended": Datetime,
+	"_closed": Bool,
+}
 
 // DatabaseColumns are those of Database.
 func (c *Collection) DatabaseColumns() (columns []Column) {
@@ -34,13 +36,15 @@ func (c *Collection) figureValue(name string, values map[string]any) any {
 		return c.Closed(values)
 	}
 	received, resolved, ms := c.Fact(values)
-	switch {
-	case name == "_received":
+	switch name {
+	case "_received":
 		ms = received
-	case name == "_resolved":
+	case "_resolved":
 		ms = resolved
-	case name == "_first_due" && !c.Waiting(values):
-		ms = cmp.Or(c.Moment(c.Working().First, values), ms)
+	case "_first_due":
+		ms = c.FirstDeadline(values)
+	case "_extended":
+		ms = c.ExtendedAt(values)
 	}
 	if ms == nil {
 		return nil

@@ -52,17 +52,20 @@ func (c *Collection) Awaits(values map[string]any) bool {
 	return c.Waiting(values) || slices.Contains(c.Pausing(), status)
 }
 
-// Moment is that of a datetime field, or the last of a date's day; nil where it is missing.
+// Moment is that of a datetime field, or the last of a day without an hour; nil where it is missing.
 func (c *Collection) Moment(field string, values map[string]any) *int64 {
 	_, last := c.span(field, values)
 	return last
 }
 
-// span gives the first and last millisecond of a date in office time, or twice
-// a datetime.
+// span gives the first and last millisecond of a date, or of a deadline without an hour, in
+// office time. Any other datetime it gives twice.
 func (c *Collection) span(field string, values map[string]any) (first, last *int64) {
 	switch v := values[field].(type) {
 	case int64:
+		if c.IsDeadline(field) && c.isMidnight(v) {
+			return &v, new(v + dayMS - 1)
+		}
 		return &v, &v
 	case string:
 		t, err := time.ParseInLocation(time.DateOnly, v, c.office)

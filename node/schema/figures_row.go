@@ -80,14 +80,15 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 	if holds := conditions[name]; holds != nil {
 		return formula.Name{Type: formula.Condition}, func(s Standing) formula.Value { return formula.Whether(holds(s)) }
 	}
-	if of.KPI != nil && (name == "due" || name == "first_due") {
-		first := map[string]string{"first_due": of.Working().First}[name]
-		return formula.Name{Type: formula.Moment}, func(s Standing) formula.Value {
-			if of.Waiting(s.Values) {
-				return formula.Value{}
-			}
-			return momentValue(cmp.Or(of.Moment(first, s.Values), of.Moment(of.KPI.Due, s.Values)))
-		}
+	moments := map[string]func(values map[string]any) *int64{
+		"due":       func(values map[string]any) *int64 { _, _, due := of.Fact(values); return due },
+		"first_due": of.FirstDeadline,
+	}
+	if _, taken := of.Field("extended"); !taken { // a pack may be older than this name
+		moments["extended"] = of.ExtendedAt
+	}
+	if read := moments[name]; read != nil && of.KPI != nil {
+		return formula.Name{Type: formula.Moment}, func(s Standing) formula.Value { return momentValue(read(s.Values)) }
 	}
 	f, ok := c.FieldFor(name)
 	if !ok {
@@ -96,6 +97,9 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 	n := formula.Name{Type: formulaTypes[f.Type]}
 	if f.codes != nil && !f.codes.Open {
 		n.Takes = f.codes.Has
+	}
+	if f.Type == Datetime && of.IsDeadline(f.Name) {
+		return n, func(s Standing) formula.Value { return momentValue(of.Moment(f.Name, s.Values)) }
 	}
 	if f.Type == Date {
 		return n, func(s Standing) formula.Value {

@@ -26,10 +26,20 @@ func DigestOf(p *schema.Pack, of any) (Digest, error) {
 	return Digest(sum[:]), err
 }
 
+// datesForm is like form, for only those parts that depend on how deadlines are read.
+const datesForm = 2
+
 // Dates is what of the pack says when a collection's records were received, are due and were
 // resolved.
 func Dates(c *schema.Collection) any {
-	return []any{c.KPI, Fields(c, c.KPI.Received, c.KPI.Resolved, c.KPI.Due)}
+	if c.KPI == nil {
+		return nil
+	}
+	names := []string{c.KPI.Received, c.KPI.Resolved, c.KPI.Due, c.KPI.Waits, c.KPI.Complete, c.FirstDueField()}
+	if f, ok := c.Kept(schema.KeeperExtensions); ok {
+		names = append(names, f.Name)
+	}
+	return []any{datesForm, c.KPI, Fields(c, names...)}
 }
 
 // Fields are those of the names that a collection has, as FieldForm gives them.

@@ -47,7 +47,7 @@ func (p *Past) Add(c *schema.Collection, values map[string]any) {
 	if deadline == nil || resolved == nil && c.Closed(values) {
 		return
 	}
-	deadline = cmp.Or(c.Moment(c.FirstDueField(), values), deadline)
+	deadline = c.FirstDeadline(values)
 	j, ok := p.job(c, values, *deadline)
 	if !ok {
 		return

@@ -176,7 +176,7 @@ collections:
         slip: stopped
 
     database: [MaHoSo, MaTTHC, MaLinhVuc, KenhThucHien, LoaiDoiTuong, MaDonViTiepNhan, TrangThaiHoSo, BoPhan, Thon, Phi,
-      NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed]
+      NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: MaHoSo, label: {vi: Mã hồ sơ, en: Dossier code}, type: text, max: 64, generated: number, sortable: true, search: true, policy: review,
          hint: {vi: "Số của xã, máy tự đặt; mã trên Cổng có ô riêng", en: "The office's own number, made by the machine; the official code has a field of its own"}}
@@ -215,7 +215,7 @@ collections:
       - {id: 25, name: MaTrenCong, label: {vi: Mã trên Cổng, en: Official code}, type: text, max: 64, filter: true, sortable: true, search: true, policy: review, from: both,
          hint: {vi: "Mã của Cổng dịch vụ công, khi đã có", en: "The code of the national portal, once it is known"}}
       - {id: 26, name: HenTraLanDau, label: {vi: Hẹn trả lần đầu, en: First due}, type: datetime, policy: min,
-         hint: {vi: "Ngày hẹn trước khi gia hạn", en: "The due date before it was extended"}}
+         hint: {vi: "Ngày hẹn trước khi gia hạn; đúng hạn hay không tính theo ngày này", en: "The due date before it was extended; on time is measured by it"}}
       - {id: 27, name: CachTinhHan, label: {vi: Vì sao là ngày này, en: Why this date}, type: list, max: 300, policy: lww}
       - {id: 28, name: GiayToDaNhan, label: {vi: Giấy tờ đã nhận, en: Papers received}, type: list, max: 300, policy: lww}
       - {id: 29, name: GiayToConThieu, label: {vi: Giấy tờ còn thiếu, en: Papers missing}, type: list, max: 300, policy: lww}
@@ -239,6 +239,7 @@ collections:
          hint: {vi: "Điều thủ tục cần hỏi và người dân trả lời", en: "What the procedure has to know, and what the citizen said"}}
       - {id: 60, name: PhieuDaIn, label: {vi: Phiếu đã in, en: Slips printed}, type: list, max: 8000, kept_by: slips}
       - {id: 61, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
       # A submission to the authority; DESIGN.md beside package node/submit explains them.
       - {id: 70, name: XinGuiLan, label: {vi: Xin gửi lần thứ, en: Handover asked for}, type: integer, sortable: true, policy: max, kept_by: submissions, from: both}
       - {id: 71, name: DaGuiLan, label: {vi: Đã gửi lần thứ, en: Handovers made}, type: integer, policy: max, kept_by: submissions, from: province}

@@ -136,7 +136,7 @@ collections:
     # Policies as for dossiers: review for who, the dates that bind, the status and
     # what the office answers in its own name; lww for the rest.
     database: [MaPhanAnh, Kenh, LinhVuc, TrangThai, BoPhan, Thon, CongKhai, HaiLong, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, HanDau, NgayGiaiQuyet,
-      _received, _resolved, _due, _first_due, _closed]
+      _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: MaPhanAnh, label: {vi: Mã phản ánh, en: Petition code}, type: text, max: 64, generated: temporary, sortable: true, search: true, policy: review,
          hint: {vi: "Mã tạm do máy này đặt", en: "A temporary code made by this machine"}}
@@ -180,6 +180,7 @@ collections:
       - {id: 51, name: GoiYBoPhan, label: {vi: Bộ phận máy đã gợi ý, en: Department that was suggested}, type: code, list: BoPhan, sortable: true, kept_by: suggestions}
       - {id: 52, name: GoiYKhan, label: {vi: Máy đã gợi ý là khẩn, en: Suggested as urgent}, type: bool, sortable: true, kept_by: suggestions}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
 
     sections:
       - label: {vi: Phản ánh, en: Petition}

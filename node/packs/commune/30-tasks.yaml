@@ -51,7 +51,7 @@ collections:
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, accepted, doing, paused], asks: [Han, LyDo], clock: extend}
       - {id: pause, label: {vi: Tạm dừng, en: Pause}, from: [accepted, doing], to: paused, asks: [LyDo]}
       - {id: pass, label: {vi: Chuyển nơi khác, en: Pass on}, from: [new, accepted, doing, paused], to: passed, asks: [LyDo], sets: [NgayXong], approves: true}
-    database: [So, TrangThai, BoPhan, Thon, NgayGiao, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed]
+    database: [So, TrangThai, BoPhan, Thon, NgayGiao, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Máy tự đặt: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
@@ -100,6 +100,7 @@ collections:
       - {id: 41, name: TuChiDaoTinh, label: {vi: Từ chỉ đạo của tỉnh, en: From the province's directive}, type: text, max: 64, filter: true,
          link: {to: province_directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
     sections:
       - label: {vi: Nhiệm vụ, en: Task}
         fields: [NoiDung, BoPhan, NguoiLam, Han, Thon, PhoiHop]

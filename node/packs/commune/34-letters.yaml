@@ -56,7 +56,7 @@ collections:
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, assigned, doing], asks: [Han, LyDo], clock: extend}
       - {id: pass, label: {vi: Chuyển cấp trên, en: Pass up}, from: [new, assigned, doing], to: passed, asks: [LyDo], sets: [NgayXong]}
       - {id: keep, label: {vi: Lưu đơn, en: Keep without action}, from: [new, assigned, doing], to: kept, asks: [LyDo], sets: [NgayXong]}
-    database: [So, Loai, TrangThai, BoPhan, Thon, NgayNhan, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed]
+    database: [So, Loai, TrangThai, BoPhan, Thon, NgayNhan, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Máy tự đặt: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
@@ -87,6 +87,7 @@ collections:
       - {id: 20, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
          hint: {vi: "Người này không được xem, dù giữ vai trò nào", en: "This officer never sees it, whatever their role"}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
     sections:
       - label: {vi: Đơn thư, en: Letter}
         fields: [NguoiGui, SoDienThoai, DiaChi, Thon, Loai, Han, NoiDung, HanChe, VeCanBo]

@@ -64,7 +64,7 @@ collections:
       - {id: assign, label: {vi: Chuyển xử lý, en: Pass on}, from: [new, assigned], to: assigned, offers: [BoPhan, NguoiLam, YKien], sets: [NgayChuyen]}
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, assigned], asks: [Han, LyDo], clock: extend}
       - {id: keep, label: {vi: Lưu để biết, en: File}, from: [new, assigned], to: kept, sets: [NgayXong]}
-    database: [So, Loai, DoKhan, TrangThai, BoPhan, NgayVanBan, NgayDen, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed]
+    database: [So, Loai, DoKhan, TrangThai, BoPhan, NgayVanBan, NgayDen, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: So, label: {vi: Số đến, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Máy tự đặt: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
@@ -91,6 +91,7 @@ collections:
          hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}
       - {id: 19, name: NgayChuyen, label: {vi: Ngày chuyển, en: Passed on}, type: datetime}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
     sections:
       - label: {vi: Văn bản, en: Document}
         fields: [SoVanBan, NgayVanBan, CoQuan, Loai, DoKhan, Han, TrichYeu]

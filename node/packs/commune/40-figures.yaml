@@ -23,8 +23,11 @@ figures:
   - id: overdue
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: đang quá hạn, en: overdue}
+    note:
+      vi: Chưa xong và đã qua hạn ban đầu, kể cả việc đã gia hạn. Thời gian chờ bổ sung không tính.
+      en: Open and past its first deadline, even if it was extended. A wait for papers doesn't count.
     where: has(received) && (has(resolved) || !closed)
-    after: due
+    after: first_due
     until: resolved
     better: low
     target: 0
@@ -32,14 +35,33 @@ figures:
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: tỷ lệ đúng hạn, en: on time}
     note:
-      vi: Trong số việc có hạn và đã xong trong kỳ. Hạn để tính (first_due) của hồ sơ là ngày hẹn trả hiện có; của các sổ khác là hạn ban đầu.
-      en: Of what had a deadline and was resolved in the period. The deadline that counts (first_due) is the current due date for dossiers, and the first one in other registers.
+      vi: Trong số việc có hạn và đã xong trong kỳ. Tính theo hạn ban đầu; gia hạn không làm việc trễ thành đúng hạn. Thời gian chờ bổ sung không tính.
+      en: Of what had a deadline and was resolved in the period. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it.
     value: share(in_time, in_time + late)
     rows: late
     unit: percent
     better: high
     target: 95
     bands: [75, 90]
+  - id: extended_resolved
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: xong sau khi gia hạn, en: resolved after an extension}
+    at: resolved
+    where: has(extended)
+  - id: extended_open
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: "đã gia hạn, chưa xong", en: extended and still open}
+    where: has(received) && (has(resolved) || !closed)
+    after: extended
+    until: resolved
+  - id: extended
+    of: [dossiers, petitions, tasks, letters, documents, all]
+    label: {vi: đã gia hạn, en: extended}
+    note:
+      vi: Việc đã gia hạn, trong số việc xong trong kỳ hoặc chưa xong lúc cuối kỳ.
+      en: Extended work, among what was resolved in the period or was open at its end.
+    value: extended_resolved + extended_open
+    better: low
   - {id: untimed, of: [dossiers, petitions], label: {vi: xong mà không tính được thời gian, en: resolved without a known duration}, at: resolved, where: "!(resolved >= received)"}
   - {id: minutes, of: [dossiers, petitions], label: {vi: tổng thời gian giải quyết, en: total time taken}, at: resolved, where: resolved >= received, sum: "minutes(received, resolved)", unit: minutes}
   - id: days
@@ -67,12 +89,12 @@ figure_sets:
     figures: [all.received, all.open, all.overdue, all.on_time]
     groups:
       - label: {vi: Hồ sơ, en: Dossiers}
-        figures: [dossiers.received, dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.days, dossiers.online_share, dossiers.supplement_share]
+        figures: [dossiers.received, dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share]
       - label: {vi: Phản ánh, en: Petitions}
-        figures: [petitions.received, petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.days, petitions.satisfaction]
-      - {label: {vi: Nhiệm vụ, en: Tasks}, figures: [tasks.received, tasks.open, tasks.overdue, tasks.on_time]}
-      - {label: {vi: Đơn thư, en: Letters}, figures: [letters.received, letters.open, letters.overdue, letters.on_time]}
-      - {label: {vi: Văn bản đến, en: Incoming documents}, figures: [documents.received, documents.open, documents.overdue, documents.on_time]}
+        figures: [petitions.received, petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.extended, petitions.days, petitions.satisfaction]
+      - {label: {vi: Nhiệm vụ, en: Tasks}, figures: [tasks.received, tasks.open, tasks.overdue, tasks.on_time, tasks.extended]}
+      - {label: {vi: Đơn thư, en: Letters}, figures: [letters.received, letters.open, letters.overdue, letters.on_time, letters.extended]}
+      - {label: {vi: Văn bản đến, en: Incoming documents}, figures: [documents.received, documents.open, documents.overdue, documents.on_time, documents.extended]}
       - {label: {vi: Chứng thực, en: Certified copies}, figures: [copies.received, copies.made, copies.fees]}
 
 code_lists:

@@ -31,11 +31,11 @@ figures:
   - id: stale
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: để lâu chưa cập nhật, en: left open for long}
-    note: {vi: "Còn mở 30 ngày sau hạn, hoặc 90 ngày sau khi nhận nếu không có hạn.", en: "Still open 30 days after its deadline, or 90 days after receipt if it has none."}
+    note: {vi: "Còn mở 30 ngày sau hạn ban đầu, hoặc 90 ngày sau khi nhận nếu không có hạn.", en: "Still open 30 days after its first deadline, or 90 days after receipt if it has none."}
     where: has(received) && (has(resolved) || !closed)
-    after: first(plus_days(due, 30), plus_days(received, 90))
+    after: first(plus_days(first_due, 30), plus_days(received, 90))
     until: resolved
-    mend: [status, resolved, due]
+    mend: [status, resolved]
 
   # Split by kind, these tell the next model which topics this one misses.
   - {id: topic_corrected, of: [petitions], label: {vi: xếp lĩnh vực khác gợi ý, en: topic other than suggested}, at: received, where: has(GoiYLinhVuc)}

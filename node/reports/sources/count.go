@@ -112,7 +112,8 @@ func (c *counter) isHamlet(t *tally) bool {
 func (c *counter) each(r *register, f func(*record)) error {
 	return c.records.EachRecord(r.ID, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
 		x := &record{id: id, madeMS: madeMS, values: values}
-		x.received, x.resolved, x.due = r.collection.Fact(values)
+		x.received, x.resolved, _ = r.collection.Fact(values)
+		x.due = r.collection.FirstDeadline(values) // as in the figures: an extension doesn't make it punctual
 		f(x)
 		return nil
 	})
@@ -187,11 +188,10 @@ func (c *counter) timing(s *Source, x *record) string {
 	status, _ := x.values[r.collection.StatusField].(string)
 	at, due := c.period.Until.UnixMilli()-1, x.due
 	if s.stage == done {
-		if at = *x.resolved; !r.ByDay { // as the figures do: an extension doesn't make it punctual
-			due = cmp.Or(r.collection.Moment(r.collection.FirstDueField(), x.values), due)
-		}
+		at = *x.resolved
 	}
-	if due == nil || s.stage == done && slices.Contains(r.Punctual, status) || s.stage == open && r.collection.Awaits(x.values) {
+	waitsUndated := r.collection.Awaits(x.values) && !r.collection.Waiting(x.values)
+	if due == nil || s.stage == done && slices.Contains(r.Punctual, status) || s.stage == open && waitsUndated {
 		return punctual
 	}
 	day := func(ms int64) int64 { return (ms/60_000 + int64(c.pack.OffsetMinutes)) / (24 * 60) }

@@ -2,6 +2,7 @@ package dvcqg
 
 import (
 	"regexp"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -31,6 +32,9 @@ func encode(d submit.Dossier) object {
 		if at, known := d.Time(name); known {
 			o[name] = at.In(vietnam).Format("20060102150405")
 		}
+	}
+	if day, hourless := strings.CutSuffix(o["NgayHenTra"].(string), "000000"); hourless {
+		o["NgayHenTra"] = day + "235959" // or the portal would count work done on that day as late
 	}
 	return o
 }

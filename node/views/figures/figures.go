@@ -263,9 +263,10 @@ func factOf(r *views.Record) *kpi.Fact {
 		return nil
 	}
 	c := r.Collection
-	received, resolved, due := c.Fact(r.Values)
+	received, resolved, _ := c.Fact(r.Values)
 	return &kpi.Fact{
-		Group: group(r.Scope, c.ID), Received: instant(received), Resolved: instant(resolved), Due: instant(due), Closed: c.Closed(r.Values),
+		Group: group(r.Scope, c.ID), Received: instant(received), Resolved: instant(resolved),
+		Due: instant(c.FirstDeadline(r.Values)), Closed: c.Closed(r.Values),
 	}
 }
 

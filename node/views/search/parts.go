@@ -97,13 +97,19 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 	add(nil, byte(Hidden))
 	add(nil, indexDeleted)
 	add([]any{c.AssignedField, c.Work, c.Secret}, indexTag)
-	add([]any{c.Checks, views.Fields(c, checked(c)...)}, indexFlag)
+	flags := []any{c.Checks, views.Fields(c, checked(c)...)}
+	if slices.ContainsFunc(checked(c), c.IsDeadline) {
+		flags = append(flags, views.Dates(c))
+	}
+	add(flags, indexFlag)
 	if c.KPI != nil {
 		add(views.Dates(c), indexOpen)
 		all := views.Fields(c, c.KPI.Received, c.KPI.Resolved, c.KPI.Due, c.KPI.Waits, c.KPI.Complete, c.StatusField, c.OfficialField, c.AssignedField)
-		for _, heap := range []Heap{HeapWaits, HeapOfficial, HeapAssigned} {
+		for _, heap := range []Heap{HeapWaits, HeapOfficial} {
 			add([]any{c.KPI, c.Pausing(), c.OfficialField, c.AssignedField, all}, byte(heap))
 		}
+		add([]any{views.Dates(c), c.AssignedField, all}, byte(HeapAssigned))
+		add([]any{views.Dates(c), all}, byte(HeapFirstDue))
 	}
 	return errs
 }

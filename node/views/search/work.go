@@ -22,6 +22,7 @@ const (
 	HeapWaits    Heap = 'w'       // open, and waiting for the citizen's papers: since when
 	HeapOfficial Heap = 'p'       // made here, and without the national portal's code: when it was received
 	HeapAssigned Heap = 'a'       // open, and somebody's: when it is due
+	HeapFirstDue Heap = 'l'       // open: the deadline by which it is late, whatever extension it got
 )
 
 // MaxCounted is how many records of a heap are counted in one collection.
@@ -130,6 +131,9 @@ func addWork(r *views.Record, open bool, add func(kind byte, parts ...[]byte)) {
 	}
 	if !open {
 		return
+	}
+	if first := c.FirstDeadline(r.Values); known(first) {
+		add(byte(HeapFirstDue), momentBytes(*first))
 	}
 	if c.Awaits(r.Values) {
 		add(byte(HeapWaits), moment(c.KPI.Waits))

@@ -3468,6 +3468,8 @@ export interface components {
         Field: {
             /** @enum {string|null} */
             confidence: "V" | "S" | "?" | null;
+            /** @description It holds a deadline. One given as a day alone, or at 00:00 office time, ends with that day. */
+            deadline?: boolean;
             filter: boolean;
             /**
              * @description time: an hour of the day, as 07:30; hours: a number of working hours.

@@ -1,10 +1,10 @@
 // A stored value as people read it. A missing value is shown as missing, never filled in.
 import { Tooltip } from '@mantine/core'
 import type { CodeList, Field, Schema, Value } from '../api/types'
-import { showDate, showDateTime } from '../format/time'
+import { showDate } from '../format/time'
 import { showCount } from '../format/number'
 import { pick, useWords, type Language, type Translate } from '../i18n'
-import { isTemporary, listOf } from '../schema/fields'
+import { isTemporary, listOf, showMomentOf } from '../schema/fields'
 import css from './fields.module.css'
 
 /** The label of a code; a code that the list doesn't know is shown as it is. */
@@ -27,7 +27,7 @@ export function valueText(
   if (typeof value === 'boolean') return value ? t('record.yes') : t('record.no')
   if (typeof value === 'number') return showCount(value, language)
   if (field.type === 'date') return showDate(value)
-  if (field.type === 'datetime') return showDateTime(value)
+  if (field.type === 'datetime') return showMomentOf(field, value)
   return codeText(list, value, language)
 }
 

@@ -68,6 +68,12 @@ export function showDateTime(iso: string): string {
   return Number.isNaN(ms) ? iso : showMoment(ms)
 }
 
+/** A deadline that is a day alone, or at 00:00, ends with that day. Takes and gives text in full: "23/11/2026". */
+export function toEndOfDay(deadline: string): string {
+  const day = deadline.replace(/ 00:00$/, '')
+  return parseDate(day) === null ? deadline : `${day} 23:59`
+}
+
 /** Milliseconds of a calendar day at 00:00 UTC, or null when there is no such day. */
 function realDay(year: number, month: number, day: number): number | null {
   const ms = Date.UTC(year, month - 1, day)

@@ -24,7 +24,7 @@ import { knownPerson, slipsOf, type Slip } from './person'
 import { printHtml } from './print'
 import { ProcedureFinder } from './ProcedureFinder'
 import css from './reception.module.css'
-import { emptyDraft, isTyped, momentOf, openQuestions, toValues, type Draft } from './state'
+import { deadlineOf, emptyDraft, isTyped, momentOf, openQuestions, toValues, type Draft } from './state'
 import { useKeptDraft } from './useKeptDraft'
 import { useSaveKeys } from './useSaveKeys'
 
@@ -300,7 +300,7 @@ function useSaveReception(collection: Collection, drop: () => void) {
           ? []
           : await Promise.all([
               api.procedure(draft.code),
-              momentOf(draft.due, now) === null
+              deadlineOf(draft.due, now) === null
                 ? api.due(askOf(draft, momentOf(draft.received, now) ?? now))
                 : undefined,
             ])

@@ -1,6 +1,6 @@
 // One reception as it is being typed. It is kept on this machine while it is typed, and becomes a record when it is saved.
 import type { Collection, DueAnswer, Procedure, Value, Values } from '../api/types'
-import { inFull, parseDate, parseDateTime } from '../format/time'
+import { inFull, parseDate, parseDateTime, toEndOfDay } from '../format/time'
 import { findField } from '../schema/fields'
 import { nobody, type PersonDraft } from './person'
 
@@ -43,6 +43,11 @@ export function isTyped(draft: Draft): boolean {
 export function momentOf(typed: string, nowMs: number): number | null {
   const iso = parseDateTime(inFull(typed, true, nowMs))
   return iso === null ? null : Date.parse(iso)
+}
+
+/** As momentOf, but a day alone is enough: it means the end of that day. */
+export function deadlineOf(typed: string, nowMs: number): number | null {
+  return momentOf(toEndOfDay(inFull(typed, true, nowMs)), nowMs)
 }
 
 const utc = (ms: number) => new Date(ms).toISOString().replace('.000Z', 'Z')
@@ -111,7 +116,7 @@ export function toValues(
   due: DueAnswer | undefined,
   nowMs: number,
 ): Values {
-  const own = momentOf(draft.due, nowMs)
+  const own = deadlineOf(draft.due, nowMs)
   const papers = papersOf(procedure, draft.variant)
   const shown = (procedure?.cases[draft.variant]?.papers ?? [])
     .filter(({ kind }) => kind === 'show')

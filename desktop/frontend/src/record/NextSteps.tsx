@@ -7,13 +7,12 @@ import { useAcceptRecord, useApi, useRecord } from '../api/queries'
 import type { Collection, Field, Move, Rec, Schema, Values } from '../api/types'
 import { useNotice } from '../app/notices'
 import { FieldInput } from '../fields/FieldInput'
-import { showDate, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { printHtml } from '../reception/print'
 import { fields as known, receives } from '../reception/state'
 import { completeDraft, typeIn, type Draft } from '../schema/draft'
-import { findField, fromTyped, listOf } from '../schema/fields'
+import { findField, fromTyped, listOf, toTyped } from '../schema/fields'
 import dialog from '../ui/dialog.module.css'
 import { ProblemNote } from '../ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
@@ -207,10 +206,7 @@ function PapersToBring({
 function NewDeadline({ record, field, ...rest }: ComponentProps<typeof FieldInput> & { record: Stepping }) {
   const { t } = useWords()
   const due = useRecord(record.collection, record.id).data?.values[field.name]
-  const hint =
-    typeof due === 'string'
-      ? t('links.currentDue', { at: field.type === 'date' ? showDate(due) : showMoment(Date.parse(due)) })
-      : ''
+  const hint = typeof due === 'string' ? t('links.currentDue', { at: toTyped(field, due) }) : ''
   return <FieldInput {...rest} field={{ ...field, hint: { vi: hint, en: hint } }} />
 }
 

@@ -1,6 +1,6 @@
 // A form's state: what was typed per field, against the record that it was opened on.
 import type { Collection, Rec, Schema, Values } from '../api/types'
-import { inFull, parseDate } from '../format/time'
+import { inFull, toEndOfDay } from '../format/time'
 import { findField, fromTyped, listOf, toTyped, type Complaint } from './fields'
 
 /** Field name to typed text. Lives in memory only: a draft is never put into browser storage. */
@@ -40,19 +40,12 @@ export function completeDraft(collection: Collection, draft: Draft, nowMs: numbe
   return {
     ...draft,
     ...Object.fromEntries(
-      dates.map(({ name, type }) => [
-        name,
-        withHour(collection, name, inFull(draft[name] ?? '', type === 'datetime', nowMs)),
-      ]),
+      dates.map(({ name, type, deadline }) => {
+        const typed = inFull(draft[name] ?? '', type === 'datetime', nowMs)
+        return [name, deadline === true && type === 'datetime' ? toEndOfDay(typed) : typed]
+      }),
     ),
   }
-}
-
-/** A task's deadline typed as a day alone means all of that day. */
-function withHour(collection: Collection, name: string, typed: string): string {
-  return collection.first_due !== undefined && name === collection.due && parseDate(typed) !== null
-    ? `${typed} 23:59`
-    : typed
 }
 
 /** Names of fields whose text is not what the form was opened with. */

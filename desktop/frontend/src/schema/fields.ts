@@ -1,7 +1,7 @@
 // How a pack's field looks as text that a person types or reads, and back.
 // Nothing here knows a collection by name: everything follows from /schema.
 import type { CodeList, Collection, Field, Rec, Schema, Value } from '../api/types'
-import { isNoDay, parseDate, parseDateTime, showDate, showDateTime } from '../format/time'
+import { isNoDay, parseDate, parseDateTime, showDate, showDateTime, toEndOfDay } from '../format/time'
 
 export function findField(collection: Collection, name: string): Field | undefined {
   return collection.fields.find((field) => field.name === name)
@@ -23,12 +23,17 @@ export function isClosed(list: CodeList | null): boolean {
   return list !== null && !list.open
 }
 
+/** A datetime field's value. A deadline without an hour is shown as the end of its day. */
+export function showMomentOf(field: Field, iso: string): string {
+  return field.deadline === true ? toEndOfDay(showDateTime(iso)) : showDateTime(iso)
+}
+
 /** The text that stands in the field's input for a stored value; "" for a missing one. */
 export function toTyped(field: Field, value: Value | undefined): string {
   if (value === null || value === undefined) return ''
   if (Array.isArray(value)) return value.join('\n')
   if (field.type === 'date') return showDate(String(value))
-  if (field.type === 'datetime') return showDateTime(String(value))
+  if (field.type === 'datetime') return showMomentOf(field, String(value))
   return String(value)
 }
 

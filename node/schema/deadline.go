@@ -1,0 +1,82 @@
+package schema
+
+import (
+	"cmp"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// KeeperExtensions keeps the datetime field that says when a deadline was first extended.
+const KeeperExtensions = "extensions"
+
+const dayMS = 24 * 60 * 60 * 1000
+
+// IsDeadline reports whether a field holds the current or the first deadline of a record.
+// A deadline at exactly 00:00 office time is a day without an hour, and ends with that day.
+func (c *Collection) IsDeadline(field string) bool {
+	return c.KPI != nil && field != "" && (field == c.KPI.Due || field == c.FirstDueField())
+}
+
+// Zone returns the office's time zone.
+func (c *Collection) Zone() *time.Location { return c.office }
+
+// isMidnight reports whether a day begins at this moment in the office.
+func (c *Collection) isMidnight(ms int64) bool {
+	_, offset := time.UnixMilli(ms).In(c.office).Zone()
+	return (ms+int64(offset)*1000)%dayMS == 0
+}
+
+// Parse is Field.Parse for a value that is to be saved. It also takes a deadline as a day alone,
+// such as "2026-11-23", and returns that day's last millisecond.
+func (c *Collection) Parse(f *Field, v any) (any, *node.FieldError) {
+	if text, ok := v.(string); ok && f.Type == Datetime && c.IsDeadline(f.Name) {
+		if day, err := time.ParseInLocation(time.DateOnly, text, c.office); err == nil {
+			v = day.UnixMilli() + dayMS - 1
+		}
+	}
+	return f.Parse(v)
+}
+
+// FirstDeadline returns the deadline by which a record is on time or late: the one that was
+// promised first, which a wait for papers moves and an extension doesn't. It is nil while the
+// office waits for papers, unless it had passed before they were asked for.
+func (c *Collection) FirstDeadline(values map[string]any) *int64 {
+	if c.KPI == nil {
+		return nil
+	}
+	first, paused := c.Moment(c.FirstDueField(), values), c.Moment(c.KPI.Waits, values)
+	deadline := cmp.Or(first, c.Moment(c.KPI.Due, values))
+	if deadline == nil || paused == nil || *paused > *deadline {
+		return deadline
+	}
+	if c.Waiting(values) {
+		return nil
+	}
+	// Earlier releases neither noted the time of an extension nor moved the first deadline
+	// after a wait. If it lies within the wait, the time that was left runs from the wait's end.
+	if came := *c.Moment(c.KPI.Complete, values); first != nil && *first < came && c.notedExtension(values) == nil {
+		return new(came + *first - *paused)
+	}
+	return deadline
+}
+
+// ExtendedAt returns when a record's deadline was first extended, or nil if it wasn't. Where
+// that moment wasn't noted, the first deadline stands in for it.
+func (c *Collection) ExtendedAt(values map[string]any) *int64 {
+	first := c.Moment(c.FirstDueField(), values)
+	if first == nil || c.KPI == nil {
+		return nil
+	}
+	if due := c.Moment(c.KPI.Due, values); due != nil && *due <= *first {
+		return nil
+	}
+	return cmp.Or(c.notedExtension(values), first)
+}
+
+func (c *Collection) notedExtension(values map[string]any) *int64 {
+	if f, ok := c.Kept(KeeperExtensions); ok {
+		return c.Moment(f.Name, values)
+	}
+	return nil
+}
