@@ -293,48 +293,71 @@ func (r *Replica) look(ctx context.Context) (snapshot, error) {
 	if r.seen.changed != nil && r.seen.changed == r.cfg.Log.Changed() {
 		return r.seen, nil
 	}
-	sign := true
-	for {
-		s := snapshot{view: reconcile.View{}, changed: r.cfg.Log.Changed()}
-		signed := false
-		for _, scope := range r.cfg.Scopes {
-			h, owed, err := r.holding(ctx, scope, sign)
-			if err != nil {
-				return snapshot{}, fmt.Errorf("scope %q: %w", scope, err)
-			}
-			s.view[scope] = h
-			signed = signed || owed
-		}
-		if !signed {
-			r.seen = s
-			return s, nil
-		}
-		sign = false // once: the store may prefer what it had
+	s, owed, err := r.readView()
+	if err == nil && len(owed) > 0 {
+		s, err = r.signOwed(ctx, s, owed)
 	}
+	if err != nil {
+		return snapshot{}, err
+	}
+	r.seen = s
+	return s, nil
 }
 
-// holding reads one scope. If asked to, it signs and stores what is owed for it;
-// then it is to be read again.
-func (r *Replica) holding(ctx context.Context, scope crdt.Scope, sign bool) (h reconcile.Holding, signed bool, err error) {
+// owing is the heads that this node has yet to sign a receipt for, by scope.
+type owing map[crdt.Scope][]identity.LogHead
+
+func (r *Replica) readView() (snapshot, owing, error) {
+	s, owed := snapshot{view: reconcile.View{}, changed: r.cfg.Log.Changed()}, owing{}
+	for _, scope := range r.cfg.Scopes {
+		h, err := r.holding(scope)
+		if err != nil {
+			return snapshot{}, nil, fmt.Errorf("scope %q: %w", scope, err)
+		}
+		s.view[scope] = h
+		if heads, owes := h.Owes(r.own); owes {
+			owed[scope] = heads
+		}
+	}
+	return s, owed, nil
+}
+
+// signOwed signs and stores receipts, and reads the view again. It signs only once, since the store may prefer
+// the receipt that it had. If further entries have come meanwhile, the view is out of date from the start, so
+// that their receipt doesn't wait for the next change.
+func (r *Replica) signOwed(ctx context.Context, before snapshot, owed owing) (snapshot, error) {
+	for _, scope := range r.cfg.Scopes {
+		if owed[scope] == nil {
+			continue
+		}
+		receipt, err := r.cfg.Sign(ctx, scope, owed[scope])
+		if err != nil {
+			return snapshot{}, fmt.Errorf("scope %q: sign a receipt: %w", scope, err)
+		}
+		if err := r.cfg.Log.StoreReceipt(receipt); err != nil {
+			return snapshot{}, fmt.Errorf("scope %q: %w", scope, err)
+		}
+	}
+	s, still, err := r.readView()
+	for scope, heads := range still {
+		if !slices.Equal(heads, owed[scope]) {
+			s.changed = before.changed
+		}
+	}
+	return s, err
+}
+
+// holding reads one scope.
+func (r *Replica) holding(scope crdt.Scope) (h reconcile.Holding, err error) {
 	if h.Heads, err = r.cfg.Log.Heads(scope); err != nil {
-		return h, false, err
+		return h, err
 	}
 	if h.Receipts, err = r.cfg.Log.Receipts(scope); err != nil {
-		return h, false, err
-	}
-	if err := r.decided(scope, &h); err != nil {
-		return h, false, err
+		return h, err
 	}
 	if r.cfg.Incarnation != nil {
 		h.Writes = r.cfg.Incarnation()
 	}
-	heads, owed := h.Owes(r.own)
-	if !owed || !sign {
-		return h, false, nil
-	}
-	receipt, err := r.cfg.Sign(ctx, scope, heads)
-	if err != nil {
-		return h, false, fmt.Errorf("sign a receipt: %w", err)
-	}
-	return h, true, r.cfg.Log.StoreReceipt(receipt)
+	err = r.decided(scope, &h)
+	return h, err
 }
