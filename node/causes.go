@@ -7,6 +7,8 @@ import (
 	"io/fs"
 	"os"
 	"syscall"
+
+	"github.com/vungxa/vungxa/internal/oserr"
 )
 
 // causes are what operating systems and Go say most, as people read it here. The
@@ -21,6 +23,7 @@ var causes = []struct {
 	{syscall.ENOSPC, "đĩa đã hết chỗ"},
 	{syscall.EROFS, "đĩa chỉ cho đọc"},
 	{syscall.EIO, "đĩa không đọc hoặc không ghi được"},
+	{syscall.EBUSY, "đang có chương trình khác dùng"},
 	{syscall.EISDIR, "là một thư mục"},
 	{syscall.ENOTDIR, "không phải thư mục"},
 	{syscall.ECONNREFUSED, "không ai nhận kết nối"},
@@ -44,7 +47,7 @@ func vietnamese(err error) string {
 		where, err = l.New+": ", l.Err
 	}
 	for _, c := range causes {
-		if errors.Is(err, c.is) {
+		if oserr.Is(err, c.is) {
 			return where + c.says
 		}
 	}

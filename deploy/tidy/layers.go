@@ -9,8 +9,8 @@ import (
 // layer orders the top folders: a package imports packages of its own folder
 // and of folders with a smaller number. Folders that share a number know
 // nothing of each other. deploy stands apart: nobody imports it and it imports
-// nobody.
-var layer = map[string]int{"crdt": 1, "kpi": 1, "sync": 2, "firmware": 2, "node": 3, "desktop": 4}
+// nobody. internal has what sync, firmware and node all need of the operating system.
+var layer = map[string]int{"internal": 1, "crdt": 1, "kpi": 1, "sync": 2, "firmware": 2, "node": 3, "desktop": 4}
 
 // Layers finds imports that point to the right, programs outside the places
 // for programs, and Go files in folders that the design does not know.

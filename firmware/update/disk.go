@@ -6,7 +6,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
+
+	"github.com/vungxa/vungxa/internal/osfile"
 )
 
 // disk is one directory. What is written to a file is durable after its Sync, and names are after
@@ -43,11 +44,11 @@ func (d directory) Create(name string) (file, error) {
 	case !errors.Is(err, fs.ErrExist):
 		return nil, err
 	}
-	return os.OpenFile(d.path(name), os.O_RDWR|os.O_CREATE, 0o700)
+	return osfile.OpenFile(d.path(name), os.O_RDWR|os.O_CREATE, 0o700)
 }
 
-func (d directory) Rename(from, to string) error { return os.Rename(d.path(from), d.path(to)) }
-func (d directory) Remove(name string) error     { return os.Remove(d.path(name)) }
+func (d directory) Rename(from, to string) error { return osfile.Rename(d.path(from), d.path(to)) }
+func (d directory) Remove(name string) error     { return osfile.Remove(d.path(name)) }
 
 func (d directory) Names() (names []string, err error) {
 	all, err := os.ReadDir(string(d))
@@ -57,16 +58,7 @@ func (d directory) Names() (names []string, err error) {
 	return names, unlessAbsent(err)
 }
 
-func (d directory) Sync() error {
-	if runtime.GOOS == "windows" {
-		return nil // it can't be asked to; NTFS journals names in order
-	}
-	f, err := os.Open(string(d))
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
-}
+func (d directory) Sync() error { return osfile.SyncDir(string(d)) }
 
 func unlessAbsent(err error) error {
 	if errors.Is(err, fs.ErrNotExist) {

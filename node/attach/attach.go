@@ -31,6 +31,7 @@ import (
 	"path/filepath"
 	"sync"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -193,7 +194,7 @@ func (s *Store) install(from string, n name) error {
 	if err := os.MkdirAll(filepath.Dir(to), 0o700); err != nil {
 		return fmt.Errorf("keep an attachment: %w", err)
 	}
-	if err := os.Rename(from, to); err != nil {
+	if err := osfile.Rename(from, to); err != nil {
 		return fmt.Errorf("keep an attachment: %w", err)
 	}
 	if err := errors.Join(durable.SyncDir(filepath.Dir(to)), durable.SyncDir(s.dir)); err != nil {

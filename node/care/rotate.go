@@ -10,6 +10,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/home"
@@ -252,7 +253,7 @@ func (n *Node) finishRotation() error {
 			return fmt.Errorf("change the data key: %w", err)
 		}
 		n.OnRotation("between " + name)
-		if err := os.Rename(made, place); err != nil {
+		if err := osfile.Rename(made, place); err != nil {
 			return fmt.Errorf("change the data key: %w", err)
 		}
 	}

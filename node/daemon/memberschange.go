@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/care"
@@ -275,7 +276,7 @@ func setAside(dir string) error {
 	if err := os.RemoveAll(gone); err != nil {
 		return err
 	}
-	if err := os.Rename(dir, gone); err != nil {
+	if err := osfile.Rename(dir, gone); err != nil {
 		return err
 	}
 	return errors.Join(durable.SyncDir(filepath.Dir(dir)), os.RemoveAll(gone))

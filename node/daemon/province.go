@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/places"
@@ -89,7 +90,7 @@ func (d *Daemon) listenJoin() (err error) {
 	}
 	at := d.self.Config.Join
 	d.desk.listener, err = net.Listen("tcp", at)
-	if errors.Is(err, syscall.EADDRINUSE) {
+	if oserr.Is(err, syscall.EADDRINUSE) {
 		return PortTaken(at, "node.json: join", err)
 	}
 	if err != nil {

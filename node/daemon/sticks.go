@@ -11,6 +11,7 @@ import (
 	"syscall"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -318,7 +319,7 @@ type stickTroubled struct {
 
 func isOf(errs ...error) func(error) bool {
 	return func(err error) bool {
-		return slices.ContainsFunc(errs, func(one error) bool { return errors.Is(err, one) })
+		return slices.ContainsFunc(errs, func(one error) bool { return oserr.Is(err, one) })
 	}
 }
 

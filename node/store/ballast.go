@@ -6,10 +6,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
-	"strings"
 	"syscall"
 
+	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -54,7 +54,7 @@ func (b ballast) held() int64 {
 
 // release gives the blocks back.
 func (b ballast) release() error {
-	if err := os.Remove(b.name); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if err := osfile.Remove(b.name); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return fmt.Errorf("release the ballast: %w", err)
 	}
 	return nil
@@ -87,14 +87,11 @@ func replaceFile(name string, b []byte) error {
 const replaceSlack = 64 << 10
 
 // DiskFull says whether an error means that the disk has no block left.
-func DiskFull(err error) bool {
-	const windowsDiskFull = syscall.Errno(112) // ERROR_DISK_FULL
-	return errors.Is(err, syscall.ENOSPC) || runtime.GOOS == "windows" && errors.Is(err, windowsDiskFull)
-}
+func DiskFull(err error) bool { return oserr.Is(err, syscall.ENOSPC) }
 
 // noBlock is DiskFull, also of what Badger says: it passes some causes on as words.
 func noBlock(err error) bool {
-	return DiskFull(err) || strings.Contains(err.Error(), syscall.ENOSPC.Error())
+	return DiskFull(err) || oserr.Mentions(err, syscall.ENOSPC)
 }
 
 // writeZeros writes zeros to a file of which no blocks can be had otherwise.

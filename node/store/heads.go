@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -224,7 +225,7 @@ func (h *headsFile) restart(f frame) (err error) {
 	if err := replaceFile(h.name, append(b, make([]byte, headsSpace)...)); err != nil {
 		return fmt.Errorf("write the heads anew: %w", err)
 	}
-	h.f, err = os.OpenFile(h.name, os.O_RDWR, 0)
+	h.f, err = osfile.OpenFile(h.name, os.O_RDWR, 0)
 	return err
 }
 

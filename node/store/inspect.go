@@ -12,6 +12,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -410,7 +411,7 @@ func (r Recovered) OwnAhead(device crdt.Device) bool {
 }
 
 // aside moves a damaged file to the directory of lost things.
-func (s *Store) aside(name string) error { return s.putAside(name, os.Rename) }
+func (s *Store) aside(name string) error { return s.putAside(name, osfile.Rename) }
 
 // copyAside keeps a copy there of a file that Badger still needs.
 func (s *Store) copyAside(name string) error {

@@ -193,7 +193,7 @@ func copyTree(from, to string) error {
 		if d.IsDir() {
 			return os.MkdirAll(filepath.Join(to, rel), 0o700)
 		}
-		if d.Name() == "LOCK" {
+		if isLock(d.Name()) {
 			return nil
 		}
 		b, err := os.ReadFile(p)
@@ -204,6 +204,9 @@ func copyTree(from, to string) error {
 		return errors.Join(os.WriteFile(name, bytes.TrimRight(b, "\x00"), 0o600), os.Truncate(name, int64(len(b))))
 	})
 }
+
+// isLock reports whether a file is Badger's lock or ours. Windows lets nobody read one that is held.
+func isLock(name string) bool { return name == "LOCK" || name == fileLock }
 
 // storeFiles are the files of a store, by what they are: those of a kind together.
 func storeFiles(t *testing.T, dir string) map[string][]string {

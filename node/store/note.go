@@ -8,6 +8,7 @@ import (
 	"os"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -113,7 +114,7 @@ func (s *Store) readOn(info os.FileInfo) (gone bool, err error) {
 		return gone, err
 	}
 	// What the heads file says of the MANIFEST must outlive a power cut.
-	if err := syncFile(manifestName(s.gen)); err != nil {
+	if err := osfile.SyncFile(manifestName(s.gen)); err != nil {
 		return false, err
 	}
 	sum := s.files.hasher()
@@ -165,14 +166,6 @@ func (s *Store) noteDamage() error {
 		return err
 	}
 	return s.heads.put(s.frame(false), nil)
-}
-
-func syncFile(name string) error {
-	f, err := os.OpenFile(name, os.O_RDWR, 0)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
 }
 
 // findWALs takes in the write-ahead logs that Badger has begun.

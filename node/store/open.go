@@ -19,6 +19,7 @@ import (
 	"github.com/gofrs/flock"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -249,6 +250,9 @@ func (s *Store) makeGeneration() error {
 	if err := s.makeBadgerKey(); err != nil {
 		return err
 	}
+	if err := s.syncBadgerKey(); err != nil {
+		return err
+	}
 	return writeCurrent(s.dir, filepath.Base(s.gen), s.opts)
 }
 
@@ -271,6 +275,15 @@ func (s *Store) makeBadgerKey() error {
 	}
 	_, err = registry.LatestDataKey()
 	return errors.Join(err, registry.Close())
+}
+
+// syncBadgerKey makes the key registry durable. On Windows Badger syncs no directory, and relies on
+// write-through for the file, which a disk may ignore.
+func (s *Store) syncBadgerKey() error {
+	if !s.opts.keeps(RuleEncryption) {
+		return nil
+	}
+	return errors.Join(osfile.SyncFile(filepath.Join(s.gen, badger.KeyRegistryFileName)), durable.SyncDir(s.gen))
 }
 
 func (s *Store) badgerKey() []byte {

@@ -6,6 +6,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -86,12 +87,12 @@ func switchStores(dir string) (was string, err error) {
 		if was = free(dir + wasSuffix); string(aside) == olderSuffix {
 			was = free(dir + olderSuffix)
 		}
-		if err := os.Rename(dir, was); err != nil {
+		if err := osfile.Rename(dir, was); err != nil {
 			return "", err
 		}
 	}
 	step("the old store is aside")
-	if err := os.Rename(dir+nextSuffix, dir); err != nil {
+	if err := osfile.Rename(dir+nextSuffix, dir); err != nil {
 		return "", err
 	}
 	if err := durable.SyncDir(filepath.Dir(dir)); err != nil {
@@ -102,7 +103,7 @@ func switchStores(dir string) (was string, err error) {
 }
 
 func unready(dir string) error {
-	if err := os.Remove(filepath.Join(dir, fileReady)); err != nil {
+	if err := osfile.Remove(filepath.Join(dir, fileReady)); err != nil {
 		return err
 	}
 	return durable.SyncDir(dir)

@@ -412,7 +412,7 @@ func TestNothingIsReadableOnTheDisk(t *testing.T) {
 func grep(t *testing.T, dir string, words ...string) (found []string) {
 	t.Helper()
 	err := filepath.WalkDir(dir, func(p string, d fs.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
+		if err != nil || d.IsDir() || isLock(d.Name()) {
 			return err
 		}
 		b, err := os.ReadFile(p)

@@ -16,6 +16,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/osfile"
 )
 
 // Stick is a directory with bundles in it, such as a USB stick's root. Only regular files
@@ -186,10 +187,10 @@ func (s *Stick) Write(name string, b []byte) (err error) {
 		err = f.Sync()
 	}
 	if err = errors.Join(err, f.Close()); err == nil {
-		err = s.root.Rename(beside, name)
+		err = osfile.Retry(func() error { return s.root.Rename(beside, name) })
 	}
 	if err == nil {
-		err = errors.Join(s.syncRenamed(name), s.sync())
+		err = errors.Join(osfile.Retry(func() error { return s.syncRenamed(name) }), s.sync())
 	}
 	if err != nil {
 		return errors.Join(s.trouble(err), ignoreGone(s.root.Remove(beside)))

@@ -3,24 +3,25 @@ package bundle
 import (
 	"errors"
 	"math"
+	"syscall"
 
 	"golang.org/x/sys/windows"
+
+	"github.com/vungxa/vungxa/internal/oserr"
+	"github.com/vungxa/vungxa/internal/osfile"
 )
 
 // noFollow: Windows' links are found by comparing what was there before opening.
 const noFollow = 0
 
-func isFull(err error) bool {
-	return errors.Is(err, windows.ERROR_DISK_FULL) || errors.Is(err, windows.ERROR_HANDLE_DISK_FULL)
-}
+func isFull(err error) bool { return oserr.Is(err, syscall.ENOSPC) }
 
 func isReadOnly(err error) bool {
 	return errors.Is(err, windows.ERROR_WRITE_PROTECT) || errors.Is(err, windows.ERROR_ACCESS_DENIED)
 }
 
-// sync has nothing to do: Windows flushes no directory, and writes through to what can
-// be pulled unless somebody has chosen otherwise for that drive.
-func (s *Stick) sync() error { return nil }
+// sync makes the names on the drive durable.
+func (s *Stick) sync() error { return osfile.SyncDir(s.root.Name()) }
 
 // Free is how many bytes may be written.
 func (s *Stick) Free() int64 {

@@ -1,16 +1,18 @@
 package hub
 
 import (
-	"os"
+	"errors"
 	"path/filepath"
 
 	"github.com/hashicorp/raft-wal/fs"
 	"github.com/hashicorp/raft-wal/metadb"
 	"github.com/hashicorp/raft-wal/types"
+
+	"github.com/vungxa/vungxa/internal/osfile"
 )
 
-// files is raft-wal's file system without its syncs of directories: Windows refuses them,
-// and keeps names by itself.
+// files is raft-wal's file system with our syncs of directories. Windows refuses raft-wal's own,
+// which use a handle without write access.
 type files struct{ *fs.FS }
 
 func newFiles() types.VFS { return files{fs.New()} }
@@ -21,16 +23,25 @@ func (f files) Create(dir, name string, size uint64) (types.WritableFile, error)
 	if err != nil {
 		return nil, err
 	}
+	if err := osfile.SyncDir(dir); err != nil {
+		return nil, errors.Join(err, made.Close())
+	}
 	return &made.(*fs.File).File, nil
 }
 
 // Delete implements types.VFS.
-func (files) Delete(dir, name string) error { return os.Remove(filepath.Join(dir, name)) }
+func (files) Delete(dir, name string) error {
+	if err := osfile.Remove(filepath.Join(dir, name)); err != nil {
+		return err
+	}
+	return osfile.SyncDir(dir)
+}
 
 // newMeta is the small database of raft-wal, which is made here: its making ends with a sync
 // of the directory, refused when all is there. Any other error comes again when it is loaded.
 func newMeta(dir string) *metadb.BoltMetaDB {
 	m := &metadb.BoltMetaDB{}
 	_, _ = m.Load(dir)
+	_ = osfile.SyncDir(dir) // Create syncs it again for the first segment, and reports a failure
 	return m
 }

@@ -9,6 +9,8 @@ import (
 
 	"github.com/hashicorp/raft-wal/segment"
 	"github.com/hashicorp/raft-wal/types"
+
+	"github.com/vungxa/vungxa/internal/osfile"
 )
 
 // patient makes the next file of raft's log as soon as the disk lets it. raft-wal asks
@@ -100,8 +102,8 @@ func (f filer) rewrite(info types.SegmentInfo, entries []types.LogEntry) error {
 	if err := errors.Join(w.Append(entries), w.Close()); err != nil {
 		return err
 	}
-	if err := os.Rename(filepath.Join(beside, name), filepath.Join(f.dir, name)); err != nil {
+	if err := osfile.Rename(filepath.Join(beside, name), filepath.Join(f.dir, name)); err != nil {
 		return err
 	}
-	return errors.Join(os.Remove(beside), syncDir(f.dir))
+	return errors.Join(os.Remove(beside), osfile.SyncDir(f.dir))
 }

@@ -35,6 +35,8 @@ import (
 	ma "github.com/multiformats/go-multiaddr"
 	manet "github.com/multiformats/go-multiaddr/net"
 	"github.com/multiformats/go-multistream"
+
+	"github.com/vungxa/vungxa/internal/oserr"
 )
 
 // Protocols spoken over streams.
@@ -152,8 +154,7 @@ func (h *Host) listen() error {
 	}
 	// Not Listen: that logs, and hides the cause.
 	err = h.parts.swarm.AddListenAddr(addr)
-	const windowsAddrInUse = syscall.Errno(10048)
-	if errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, windowsAddrInUse) {
+	if oserr.Is(err, syscall.EADDRINUSE) {
 		err = fmt.Errorf("%w: %w", ErrPortTaken, err)
 	}
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"os"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
@@ -97,7 +98,7 @@ func newTable(name string, write func(io.Writer, sheet.Format) error) error {
 	if err := errors.Join(write(file, format), file.Sync(), file.Close()); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}
-	return os.Rename(part, name)
+	return osfile.Rename(part, name)
 }
 
 // rowCounter tells every two seconds how far a long list is; a total of 0 isn't known yet.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/rand"
 	"encoding/json"
-	"errors"
 	"io"
 	"os"
 	"strings"
@@ -12,6 +11,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -44,7 +44,7 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		}
 	}
 	done, err := daemon.Restore(ctx, r.Dir, order, options(c, nil))
-	if node.CodeOf(err) == node.ReadOnly || errors.Is(err, syscall.ENOSPC) {
+	if node.CodeOf(err) == node.ReadOnly || oserr.Is(err, syscall.ENOSPC) {
 		err = noRoom(r.Dir, err)
 	}
 	if err != nil {

@@ -12,6 +12,7 @@ import (
 
 	"lukechampine.com/blake3"
 
+	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -167,7 +168,7 @@ func (w *writer) end() error {
 func explainWrite(err error) error {
 	var failed *fs.PathError
 	switch {
-	case errors.Is(err, syscall.ENOSPC):
+	case oserr.Is(err, syscall.ENOSPC):
 		return node.Errorf(node.Unavailable,
 			"Đĩa chứa bản sao lưu đã đầy: %w. Các bản sao lưu trước vẫn nguyên. Hãy dọn đĩa hoặc dùng đĩa lớn hơn rồi chạy lại: lệnh sẽ tiếp tục phần còn lại.",
 			"the disk of the backup is full: %w; the earlier backups are whole. Make room or use a larger disk and run it again: it continues where it stopped", err)

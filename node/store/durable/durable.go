@@ -11,9 +11,10 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 	"syscall"
+
+	"github.com/vungxa/vungxa/internal/osfile"
 )
 
 const beside = ".new-"
@@ -54,20 +55,11 @@ func Put(name string, b []byte) (err error) {
 	if err = errors.Join(err, f.Close()); err != nil {
 		return err
 	}
-	if err := os.Rename(f.Name(), name); err != nil {
+	if err := osfile.Rename(f.Name(), name); err != nil {
 		return err
 	}
-	return syncRenamed(name)
-}
-
-// syncRenamed is for USB sticks: on FAT, Linux gives a file's new name no content until the
-// file is synced again.
-func syncRenamed(name string) error {
-	f, err := os.OpenFile(name, os.O_WRONLY, 0)
-	if err != nil {
-		return err
-	}
-	return errors.Join(f.Sync(), f.Close())
+	// On FAT, Linux gives a file's new name no content until the file is synced again.
+	return osfile.SyncFile(name)
 }
 
 // MakeDir makes a directory, and those above it, where there are none, and its name
@@ -101,19 +93,10 @@ func Sweep(name string) error {
 	}
 	var errs []error
 	for _, l := range left {
-		errs = append(errs, os.Remove(l))
+		errs = append(errs, osfile.Remove(l))
 	}
 	return errors.Join(errs...)
 }
 
 // SyncDir makes what was created, renamed or removed in a directory durable.
-func SyncDir(dir string) error {
-	if runtime.GOOS == "windows" {
-		return nil // directories can't be synced there, and needn't be
-	}
-	d, err := os.Open(dir)
-	if err != nil {
-		return err
-	}
-	return errors.Join(d.Sync(), d.Close())
-}
+func SyncDir(dir string) error { return osfile.SyncDir(dir) }

@@ -14,6 +14,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -102,8 +103,7 @@ func listen(address string) (*net.UDPConn, error) {
 		return nil, fmt.Errorf("thin: address %q: %w", address, err)
 	}
 	socket, err := net.ListenUDP("udp", at)
-	const windowsAddrInUse = syscall.Errno(10048)
-	if errors.Is(err, syscall.EADDRINUSE) || errors.Is(err, windowsAddrInUse) {
+	if oserr.Is(err, syscall.EADDRINUSE) {
 		err = fmt.Errorf("%w: %w", ErrPortTaken, err)
 	}
 	if err != nil {
