@@ -1,23 +1,13 @@
 package daemon
 
 import (
-	"golang.org/x/sys/windows"
-
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/volumes"
 )
 
-// removable are the drives that Windows calls removable.
+// removable returns the drives that are plugged in from outside.
 func removable() (all []api.StickPlace) {
-	drives, err := windows.GetLogicalDrives()
-	if err != nil {
-		return nil // a path can still be typed
-	}
-	for i := range 26 {
-		root := string(rune('A'+i)) + `:\`
-		name, err := windows.UTF16PtrFromString(root)
-		if err != nil || drives&(1<<i) == 0 || windows.GetDriveType(name) != windows.DRIVE_REMOVABLE {
-			continue
-		}
+	for _, root := range volumes.External() {
 		if p, ok := stickPlace(root); ok {
 			p.Label = root
 			all = append(all, p)

@@ -1,0 +1,22 @@
+// Package volumes tells which physical disk a path lies on, and which drives are plugged in from
+// outside. A backup protects from a broken disk only if it is on another one, and two drive letters
+// or two file systems are often partitions of the same disk.
+package volumes
+
+import "slices"
+
+// volume is a file system and the disks under it.
+type volume struct {
+	id    string   // empty if the path could not be looked at
+	disks []string // empty if the system doesn't tell, as for a network drive
+}
+
+// SameDisk reports whether two existing paths lie on one file system or share a physical disk.
+func SameDisk(a, b string) bool { return volumeOf(a).sharesDisk(volumeOf(b)) }
+
+func (v volume) sharesDisk(other volume) bool {
+	if v.id != "" && v.id == other.id {
+		return true
+	}
+	return slices.ContainsFunc(v.disks, func(disk string) bool { return slices.Contains(other.disks, disk) })
+}
