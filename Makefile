@@ -18,7 +18,7 @@ export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
 # With one configuration, vet, staticcheck, the tests and the build share what Go has compiled.
 # Only the race detector and the desktop window need cgo, and they ask for it.
 export CGO_ENABLED := 0
-BUILD := go build -ldflags "-s -w -X main.version=$(VERSION)"
+BUILD := $(WORKSHOP)/go.sh build -ldflags "-s -w -X main.version=$(VERSION)"
 
 .PHONY: help
 help: ## list the targets
@@ -36,6 +36,11 @@ run: tools build ## build everything and start the demo: a province, an office's
 build: $(UI)/dist/index.html ## build the UI and the binary, bin/vungxa
 	@echo "Building bin/vungxa..."
 	@$(BUILD) -o bin/vungxa $(MAIN)
+
+.PHONY: build-windows
+build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, bin/vungxa.exe, as an update carries it
+	@echo "Building bin/vungxa.exe..."
+	@GOOS=windows GOARCH=amd64 $(BUILD) -o bin/vungxa.exe $(MAIN)
 
 # npm ci empties node_modules first, so the stamp inside says which lock file it holds.
 $(UI)/node_modules/.stamp: $(UI)/package-lock.json
@@ -128,7 +133,7 @@ cross: ## build for every kind of machine, and weigh the binaries
 	$(call step,cross,$(WORKSHOP)/cross.sh $(MAIN))
 
 windows: ## everything that doesn't say linux builds for Windows
-	$(call step,windows,GOOS=windows GOARCH=amd64 go build ./...)
+	$(call step,windows,GOOS=windows GOARCH=amd64 $(WORKSHOP)/go.sh build ./...)
 
 ui-install: ## install what the UI is built with, as its lock file says
 	$(call step,ui-install,$(MAKE) --no-print-directory $(UI)/node_modules/.stamp)
@@ -311,8 +316,12 @@ image: $(UI)/dist/index.html ## build the stick that installs a box, and its sys
 image-test: $(UI)/dist/index.html ## install, update, roll back and cut off a box under qemu
 	@firmware/disk/test.sh
 
-windows-test: $(UI)/dist/index.html ## install, start and remove the Windows program, as far as Wine carries it
+.PHONY: windows-powercut
+windows-test: $(UI)/dist/index.html windows-powercut ## also install, use and remove the Windows program; needs root
 	@deploy/packages/windows/test.sh
+
+windows-powercut: ## under Wine, trace the system calls of a save and cut the power N times (100) from SEED; needs root
+	@deploy/packages/windows/powercut.sh $(N) $(SEED)
 
 .PHONY: compat compat-renew
 COMPAT := -run ^TestReleased ./node/internal/compat $(MAIN)

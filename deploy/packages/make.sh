@@ -22,7 +22,7 @@ trap 'rm -rf "$stage"' EXIT
 
 # node OS ARCH FILE: the node, as every package carries it.
 node() {
-  CGO_ENABLED=0 GOOS=$1 GOARCH=$2 go build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$VERSION" -o "$3" ./node/cmd/vungxa
+  CGO_ENABLED=0 GOOS=$1 GOARCH=$2 deploy/workshop/go.sh build -trimpath -buildvcs=false -ldflags "-s -w -X main.version=$VERSION" -o "$3" ./node/cmd/vungxa
 }
 
 # licences OS ARCH PROGRAM...: the texts of everybody whose work the programs carry.
@@ -75,7 +75,7 @@ windows() {
   # The go tool links what lies beside the source. Nobody else shall find it there.
   trap 'rm -rf "$stage" '$resources EXIT
   x86_64-w64-mingw32-windres --preprocessor=gcc --preprocessor-arg=-E --preprocessor-arg=-xc -I desktop/window/icon -I $here/windows -O coff -i $here/windows/resources.rc -o $resources
-  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 go build -trimpath -buildvcs=false -tags desktop,production -ldflags "-s -w -H windowsgui" -o "$tree/VungXa.exe" ./desktop/window
+  CGO_ENABLED=0 GOOS=windows GOARCH=amd64 deploy/workshop/go.sh build -trimpath -buildvcs=false -tags desktop,production -ldflags "-s -w -H windowsgui" -o "$tree/VungXa.exe" ./desktop/window
   rm $resources
   node windows amd64 "$tree/vungxa-node.exe"
   licences windows amd64 ./node/cmd/vungxa ./desktop/window >"$tree/licences.txt"

@@ -175,6 +175,8 @@ type Config struct {
 	Sender   *submit.Sender
 	// Inviting lets further machines into the office.
 	Inviting Inviting
+	// Firewall is nil where nobody is offered to open ports.
+	Firewall Firewall
 	// Arriving says how much of the office's records a new machine has; nil: it has all.
 	Arriving func() *Arriving
 	Control  Control

@@ -54,6 +54,7 @@ type sameWordsInput struct {
 }
 
 func (s *server) registerMachines(api huma.API) {
+	s.registerFirewall(api)
 	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/invitation", "invite-machine",
 		"Invite another machine into the office, or see how that is doing. The first time the machine opens its port for others: ask again while the state is opening."),
 		func(ctx context.Context, _ *struct{}) (*invitationOutput, error) {

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // Info describes a node.
@@ -83,20 +84,21 @@ type Peer struct {
 }
 
 type nodeAnswer struct {
-	Name     string            `json:"name"`
-	Role     string            `json:"role" enum:"box,laptop,province"`
-	Device   string            `json:"device"`
-	Scope    string            `json:"scope"`
-	Commune  optional[Commune] `json:"commune"`
-	Province string            `json:"province" doc:"The name of the province whose server this is, or that the office has joined; empty: none."`
-	Demo     bool              `json:"demo"`
-	ReadOnly bool              `json:"read_only"`
-	Lost     bool              `json:"lost,omitempty" doc:"The province has cut this machine off: nothing that is saved here reaches another one."`
-	Visited  bool              `json:"visited" doc:"The page is seen from another machine."`
-	Pack     packRef           `json:"pack"`
-	NowMS    int64             `json:"now_ms"`
-	Peers    list[Peer]        `json:"peers"`
-	Unsent   unsent            `json:"unsent"`
+	Name      string            `json:"name"`
+	Role      string            `json:"role" enum:"box,laptop,province"`
+	Device    string            `json:"device"`
+	Scope     string            `json:"scope"`
+	Commune   optional[Commune] `json:"commune"`
+	Province  string            `json:"province" doc:"The name of the province whose server this is, or that the office has joined; empty: none."`
+	Demo      bool              `json:"demo"`
+	ReadOnly  bool              `json:"read_only"`
+	Lost      bool              `json:"lost,omitempty" doc:"The province has cut this machine off: nothing that is saved here reaches another one."`
+	Unflushed bool              `json:"unflushed,omitempty" doc:"This Windows program was built without the patch that writes saves to the disk: a power cut can destroy the store."`
+	Visited   bool              `json:"visited" doc:"The page is seen from another machine."`
+	Pack      packRef           `json:"pack"`
+	NowMS     int64             `json:"now_ms"`
+	Peers     list[Peer]        `json:"peers"`
+	Unsent    unsent            `json:"unsent"`
 
 	Protection protection `json:"protection"`
 	Damage     damage     `json:"damage"`
@@ -241,6 +243,7 @@ func (s *server) node(context.Context, *struct{}) (*nodeOutput, error) {
 		Damage:     damage(i.Damage),
 		Checking:   checking(i.Checking),
 		Views:      views,
+		Unflushed:  !store.Flushes(),
 	}}, nil
 }
 

@@ -119,6 +119,8 @@ var needs = map[string]schema.Right{
 	"POST /api/v0/office/invitation/stick":   schema.Manage,
 	"DELETE /api/v0/office/invitation":       schema.Manage,
 	"PUT /api/v0/office/invitation/words":    schema.Manage,
+	"GET /api/v0/office/firewall":            anyone,
+	"POST /api/v0/office/firewall":           schema.Manage,
 	"GET /api/v0/office/backup":              schema.Manage,
 	"POST /api/v0/office/backup":             schema.Manage,
 	"GET /api/v0/office/update":              schema.Manage,

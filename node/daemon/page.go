@@ -19,10 +19,12 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/firewall"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -59,7 +61,7 @@ func listenPage(address, said string) (net.Listener, error) {
 			"%[2]s must be a loopback address such as 127.0.0.1:8700, not %[1]q", address, said)
 	}
 	l, err := net.Listen("tcp", address)
-	if errors.Is(err, syscall.EADDRINUSE) {
+	if oserr.Is(err, syscall.EADDRINUSE) {
 		return nil, PortTaken(address, said, err)
 	}
 	if err != nil {
@@ -100,6 +102,8 @@ func (d *Daemon) apiConfig() api.Config {
 		cfg.Members = d
 		cfg.Watch, cfg.Alarms = d.watch, d.watch.Alarms
 		cfg.Communes = communes{d}
+	} else {
+		cfg.Firewall = firewall.New(d.dir, d.self.Config.Sync)
 	}
 	return cfg
 }

@@ -12,8 +12,6 @@ import (
 	"sync"
 	"testing"
 	"time"
-
-	"github.com/vungxa/vungxa/node/store"
 )
 
 var seed = flag.Uint64("seed", 1, "of what is left to chance: moments, targets, values")
@@ -22,15 +20,8 @@ var seed = flag.Uint64("seed", 1, "of what is left to chance: moments, targets, 
 // tries a suspect store, and takes the
 // program away that tests have built.
 func TestMain(m *testing.M) {
-	if code, asked := store.Probe(); asked {
+	if code, asked := playRole(); asked {
 		os.Exit(code)
-	}
-	if dir := os.Getenv("VUNGXA_WRITER"); dir != "" {
-		if err := saveForEver(dir, os.Stdout); err != nil {
-			fmt.Fprintln(os.Stderr, err)
-			os.Exit(1)
-		}
-		return
 	}
 	for _, name := range []string{"GOGC", "GOMEMLIMIT"} { // the program under test keeps its own limits
 		if err := os.Unsetenv(name); err != nil {

@@ -4,25 +4,15 @@ package systemtest
 
 import (
 	"bufio"
-	"context"
-	"crypto/ed25519"
-	"crypto/sha256"
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"math/rand/v2"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
-
-	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/packs"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 var powercuts = flag.Int("powercuts", 12, "how often the power is cut: a sixth of it that of a whole province, a sixth that of a laptop, the rest that of a store")
@@ -32,76 +22,6 @@ func cutsOfANode() int { return *powercuts / 6 }
 
 // cutsInARow is how often the power of one store is cut, before a new one is filled.
 const cutsInARow = 5
-
-const cutScope = crdt.Scope("c/01290")
-
-// office is a real engine on a store in dir. Its province is a key of the test's,
-// so that it can give itself receipts.
-type office struct {
-	*engine.Bare
-	province ed25519.PrivateKey
-}
-
-func openOffice(dir string) (*office, error) {
-	box, province := testKey("box"), testKey("province")
-	pack, err := packs.Commune()
-	if err != nil {
-		return nil, err
-	}
-	bare, err := engine.OpenBare(dir, box, engine.Config{
-		Pack: pack, Role: identity.RoleLaptop, Scopes: []crdt.Scope{cutScope},
-		Now: time.Now, Rand: rand.NewChaCha8(sha256.Sum256([]byte(dir))),
-		RoleOf: func(d crdt.Device) (identity.Role, bool) {
-			return identity.RoleHub, d == identity.DeviceOf(identity.Public(province))
-		},
-	})
-	return &office{bare, province}, err
-}
-
-func testKey(name string) ed25519.PrivateKey {
-	seed := sha256.Sum256([]byte(name))
-	return ed25519.NewKeyFromSeed(seed[:])
-}
-
-// receive gives the office a province's receipt for all that it holds.
-func (o *office) receive() error {
-	heads, err := o.Heads(cutScope)
-	if err != nil {
-		return err
-	}
-	r := &identity.Receipt{Signer: identity.DeviceOf(identity.Public(o.province)), Scope: cutScope}
-	for log, head := range heads {
-		r.Heads = append(r.Heads, identity.LogHead{Log: log, Head: head})
-	}
-	if err := r.Sign(func(m []byte) []byte { return ed25519.Sign(o.province, m) }); err != nil {
-		return err
-	}
-	return o.StoreReceipt(r)
-}
-
-// saveForEver saves, and says what was acknowledged: "saved ID" when a save
-// has returned, "tick ID" when its tick would be shown.
-func saveForEver(dir string, out io.Writer) error {
-	o, err := openOffice(dir)
-	if err != nil {
-		return err
-	}
-	for i := 0; ; i++ {
-		ids, err := o.Save(context.Background(), engine.Save{Officer: "thử", Class: crdt.ClassRecords, Changes: []engine.Change{{
-			Collection: "dossiers", Values: map[string]any{"MaTTHC": "2.000815", "ChuHoSo": fmt.Sprintf("Người Mẫu %d", i), "TrangThaiHoSo": "2"},
-		}}})
-		if err != nil {
-			return err
-		}
-		fmt.Fprintln(out, "saved", ids[0])
-		if i%10 == 9 {
-			if err := o.receive(); err != nil {
-				return err
-			}
-			fmt.Fprintln(out, "tick", ids[0])
-		}
-	}
-}
 
 // TestPowerCut stops a writer at a random moment, takes the disk as it is then
 // (what the kernel still held in memory is gone), and looks for everything that
@@ -134,42 +54,32 @@ func cutInARow(t *testing.T, moments []int) {
 	t.Logf("%d cuts, %d acknowledgements, all there", len(moments), len(acknowledged))
 }
 
-// allThere fails unless a store at rest has everything that was said of it.
+// allThere fails unless a store at rest has everything that was acknowledged. The program that
+// wrote the store also recovers it.
 func allThere(t *testing.T, dir string, acknowledged []string) {
 	t.Helper()
-	o, err := openOffice(dir)
-	if err != nil {
-		t.Fatalf("after the cut: %v", err)
+	checker := storeProgram(asChecker, dir)
+	checker.Stdin = strings.NewReader(strings.Join(acknowledged, "\n"))
+	if out, err := checker.CombinedOutput(); err != nil {
+		t.Fatalf("after the cut: %s(%v)", out, err)
 	}
-	defer func() {
-		if err := o.Close(); err != nil {
-			t.Error(err)
-		}
-	}()
-	if d := o.Store.Damage(); len(d) > 0 {
-		t.Errorf("after the cut the store takes itself for damaged: %+v", d)
+}
+
+// storeProgram returns the command that plays a role on the store in dir: this test binary, or its
+// Windows build under Wine.
+func storeProgram(role, dir string) *exec.Cmd {
+	cmd := exec.Command(os.Args[0])
+	if *windowsBuild != "" {
+		cmd, dir = exec.Command("wine", *windowsBuild), "Z:"+dir
 	}
-	for _, line := range acknowledged {
-		kind, name, _ := strings.Cut(line, " ")
-		id, err := crdt.ParseRecordID(name)
-		if err != nil {
-			t.Fatalf("the writer said %q: %v", line, err)
-		}
-		v, err := o.Get(context.Background(), "dossiers", id)
-		if err != nil {
-			t.Fatalf("%q was acknowledged and is gone: %v", line, err)
-		}
-		if kind == "tick" && v.Tick != engine.Province {
-			t.Fatalf("%q was shown and is gone: the tick is %v", line, v.Tick)
-		}
-	}
+	cmd.Env = append(os.Environ(), role+"="+dir)
+	return cmd
 }
 
 // writeAndCut runs a writer until it has acknowledged so much, and cuts its power.
 func (d *disk) writeAndCut(dir string, after int) []string {
 	d.Helper()
-	p := &process{Cmd: exec.Command(os.Args[0]), ended: make(chan struct{})}
-	p.Env = append(os.Environ(), "VUNGXA_WRITER="+dir)
+	p := &process{Cmd: storeProgram(asWriter, dir), ended: make(chan struct{})}
 	p.Stderr = os.Stderr
 	out, err := p.StdoutPipe()
 	if err != nil {

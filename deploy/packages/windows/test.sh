@@ -1,16 +1,22 @@
 #!/usr/bin/env bash
 # Goes through the life of the Windows program as far as Wine carries it: installs it, starts it
-# without WebView2, founds an office, starts it twice, removes it, and finds the data still there.
-# Wine 8 lacks the one function that Go takes its chance from, so a stand-in is built for it.
+# without WebView2, founds an office, starts it twice, opens the firewall, removes it, and finds the
+# data still there. It needs root, for a network of its own.
 set -euo pipefail
 cd "$(dirname "$0")/../../.."
-. deploy/workshop/install.sh
-installed Xvfb:xvfb xdotool wmctrl openbox curl wine x86_64-w64-mingw32-gcc:gcc-mingw-w64-x86-64-win32
-[ -e /usr/lib/wine/wine64 ] || packages wine64
+. deploy/packages/windows/wine.sh
+installed Xvfb:xvfb xdotool wmctrl openbox curl ip:iproute2
 
-dir=$(mktemp -d)
-OUT=$dir/built deploy/packages/make.sh windows
-export LC_ALL=C.UTF-8 HOME=$dir WINEPREFIX=$dir/prefix WINEDEBUG=-all PATH=$dir/bin:$PATH:/usr/lib/wine
+if [ $# = 0 ]; then
+  dir=$(mktemp -d)
+  trap 'rm -rf "$dir"' EXIT
+  OUT=$dir/built deploy/packages/make.sh windows
+  unshare --net deploy/packages/windows/test.sh "$dir"
+  exit
+fi
+dir=$1
+ip link set lo up
+export HOME=$dir PATH=$dir/bin:$PATH
 mkdir "$dir/bin"
 printf '#!/bin/sh\necho "$1" >>%s/opened\n' "$dir" >"$dir/bin/xdg-open" # the browser
 chmod +x "$dir/bin/xdg-open"
@@ -19,10 +25,11 @@ mkfifo "$dir/display"
 exec 3<>"$dir/display"
 Xvfb -displayfd 3 -screen 0 1280x800x24 2>/dev/null &
 screen=$!
-trap 'wineserver -k || true; kill $screen; wait; rm -rf "$dir"' EXIT
+trap 'stop_wine; kill $screen; wait' EXIT
 read -r display <&3
 export DISPLAY=:$display
 openbox 2>/dev/null &
+start_wine "$dir"
 
 local_data=$WINEPREFIX/drive_c/users/$(id -un)/AppData/Local
 program=$local_data/Programs/VungXa
@@ -33,13 +40,6 @@ until_true() {
 opened() { [ "$(wc -l <"$dir/opened")" = "$1" ]; }
 answers() { curl -fsS "$(tail -n 1 "$dir/opened" | sed 's/#.*//')" | grep -q '<script'; }
 close_box() { wmctrl -c 'Vùng Xa' 2>/dev/null; }
-
-wineboot --init 2>/dev/null
-x86_64-w64-mingw32-gcc -shared -O1 -o "$WINEPREFIX/drive_c/windows/system32/bcryptprimitives.dll" -xc - -ladvapi32 <<'C'
-#include <windows.h>
-BOOLEAN NTAPI SystemFunction036(PVOID, ULONG);
-__declspec(dllexport) BOOL WINAPI ProcessPrng(BYTE *data, SIZE_T size) { return SystemFunction036(data, (ULONG)size); }
-C
 
 timeout 120 wine "$dir"/built/*-setup.exe /S
 until_true test -e "$program/uninstall.exe"
@@ -65,6 +65,64 @@ until_true opened 3
 until_true close_box
 wait $first
 echo "ok: it starts on its data, and a second start opens the page once more"
+
+office=$local_data/VungXa/office
+vungxa() { timeout 300 wine "$program/vungxa-node.exe" --lang en "$@"; }
+# says WORDS COMMAND...: the command prints these words, whether it succeeds or not.
+says() {
+  local said
+  said=$("${@:2}" 2>&1) || true
+  [[ $said == *"$1"* ]] || { echo "expected \"$1\" from ${*:2}, got: $said" >&2; return 1; }
+}
+vungxa version >"$dir/version" 2>&1
+[ "$(wc -l <"$dir/version")" = 1 ] || { cat "$dir/version" >&2; exit 1; }
+echo "ok: the packaged node has the patch, and doesn't warn"
+
+says "own disk" vungxa backup --dir "$office" --to 'C:\backups'
+echo "ok: a backup is written, and said to be on the node's own disk"
+
+vungxa run --dir "$office" --listen 127.0.0.1:8700 --json >"$dir/running" &
+until_true grep -q '#code=' "$dir/running"
+says "is taken" vungxa run --dir 'C:\another' --listen 127.0.0.1:8700
+echo "ok: a taken port gets advice"
+
+api() {
+  curl -fsS -b "$dir/cookies" -c "$dir/cookies" -H "X-Vungxa-Session: ${secret:-}" -H 'Content-Type: application/json' \
+    -X "$1" "http://127.0.0.1:8700/api/v0/$2" "${@:3}"
+}
+code=$(sed 's/.*#code=\([^"]*\).*/\1/' "$dir/running")
+secret=$(api POST session -d "{\"code\": \"$code\"}" | sed 's/.*"secret":"\([^"]*\).*/\1/')
+invited() { says '"state":"waiting"' api POST office/invitation 2>/dev/null; }
+firewall_is() { says "\"state\":\"$1\"" api GET office/firewall 2>/dev/null; }
+rules='HKLM\SYSTEM\CurrentControlSet\Services\SharedAccess\Parameters\FirewallPolicy\FirewallRules'
+add_rule() { wine reg add "$rules" /f /v "$1" /d "v2.30|Active=TRUE|Dir=In|$2|" >/dev/null; }
+
+# Wine has no firewall and its netsh does nothing. So this one notes its arguments, and the test
+# writes the rules that Windows would.
+x86_64-w64-mingw32-gcc -O1 -o "$WINEPREFIX/drive_c/windows/system32/netsh.exe" -xc - <<'C'
+#include <stdio.h>
+int main(int argc, char **argv) {
+  FILE *log = fopen("C:\\netsh.log", "a");
+  for (int i = 1; i < argc; i++) fprintf(log, "%s%c", argv[i], i + 1 < argc ? ' ' : '\n');
+  return fclose(log);
+}
+C
+until_true firewall_is clear
+until_true invited
+until_true firewall_is closed
+installed_as=$(winepath -w "$program/vungxa-node.exe")
+add_rule block "Action=Block|App=$installed_as"
+until_true firewall_is blocked
+api POST office/firewall >/dev/null
+until_true firewall_is failed
+says "localport=8791 remoteip=localsubnet" cat "$WINEPREFIX/drive_c/netsh.log"
+says "delete rule name=all dir=in program=$installed_as" cat "$WINEPREFIX/drive_c/netsh.log"
+wine reg delete "$rules" /f /v block >/dev/null
+add_rule tcp 'Action=Allow|Protocol=6|LPort=8790|LPort=8791'
+add_rule udp 'Action=Allow|Protocol=17|LPort=5353'
+until_true firewall_is clear
+echo "ok: the firewall's rules are read, and the elevated step calls netsh"
+stop_wine # and with it the node
 
 timeout 120 wine "$program/uninstall.exe" /S
 until_true test ! -e "$program/VungXa.exe"

@@ -42,6 +42,7 @@ type cli struct {
 	Export   exportsCmd  `cmd:"" help:"Write a list as an Excel or CSV file, or keep a database in step." vi:"Xuất một danh sách ra tệp Excel hoặc CSV, hoặc giữ một cơ sở dữ liệu luôn khớp."`
 	Token    tokenCmd    `cmd:"" help:"Tokens by which other programs use the HTTP interface." vi:"Mã truy cập để chương trình khác dùng giao diện HTTP."`
 	Invite   inviteCmd   `cmd:"" help:"Invite another machine into the office of a running node." vi:"Mời một máy nữa vào văn phòng của nút đang chạy."`
+	Firewall firewallCmd `cmd:"" help:"On Windows, as an administrator: let the office's other machines call this one." vi:"Trên Windows, với quyền quản trị: cho các máy khác của văn phòng gọi vào máy này."`
 	Keys     keysCmd     `cmd:"" help:"What opens a node's store: passwords, key files, the environment." vi:"Các cách mở kho của nút: mật khẩu, tệp khóa, môi trường."`
 	Backup   backupCmd   `cmd:"" help:"Copy a node to a directory of backups, encrypted; later backups write what has changed." vi:"Sao lưu nút vào một thư mục, có mã hóa; lần sau chỉ ghi phần thay đổi."`
 	Restore  restoreCmd  `cmd:"" help:"Rebuild a node from a backup, in an empty directory." vi:"Dựng lại nút từ bản sao lưu, trong một thư mục trống."`
@@ -107,6 +108,10 @@ func run() int {
 	if err != nil {
 		fmt.Fprintln(os.Stderr, "vungxa:", misused(c, err))
 		return exitUsage
+	}
+	if !store.Flushes() {
+		c.warn("Bản chương trình này không ghi dữ liệu xuống đĩa ngay: mất điện có thể làm hỏng kho. Hãy dùng bản cài đặt chính thức.",
+			"This build doesn't write saves to the disk: a power cut can destroy the store. Use a released Windows package.")
 	}
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()

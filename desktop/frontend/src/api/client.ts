@@ -78,6 +78,7 @@ import type {
   Whose,
 } from './types'
 import { submissionCalls } from './submissions'
+import { firewallCalls } from './firewall'
 import { watchCalls } from './watch'
 
 export type ApiOptions = {
@@ -194,6 +195,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     joinedCommunes: () => run<{ code: string; name: string }[]>(client.GET('/api/v0/province/joined')),
     ...asksApi(client, run),
     ...watchCalls(client, run),
+    ...firewallCalls(client, run),
     ...submissionCalls(client, run),
     ...roadmapCalls(client, run),
     offices: () => run<ProvinceOffices>(client.GET('/api/v0/province/offices')),

@@ -887,6 +887,27 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/firewall": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether Windows Firewall lets the office's other machines call this one. */
+        get: operations["firewall"];
+        put?: never;
+        /**
+         * Have Windows ask for an administrator, and open the ports for the local subnet.
+         * @description Needs the right manage.
+         */
+        post: operations["open-firewall"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/invitation": {
         parameters: {
             query?: never;
@@ -3577,6 +3598,15 @@ export interface components {
             suggested?: components["schemas"]["Sureness"];
             title: string;
         };
+        FirewallStatus: {
+            /** @description Those that the office's other machines call, as tcp/8790. */
+            ports: string[];
+            /**
+             * @description clear: nothing to do, as always outside Windows; closed: no rule opens the ports for good; blocked: a rule blocks the program; asking: Windows is asking for an administrator; declined, failed: how that ended.
+             * @enum {string}
+             */
+            state: "clear" | "closed" | "blocked" | "asking" | "declined" | "failed";
+        };
         Flag: {
             check: string;
             fields: string[];
@@ -4217,6 +4247,8 @@ export interface components {
             /** @enum {string} */
             role: "box" | "laptop" | "province";
             scope: string;
+            /** @description This Windows program was built without the patch that writes saves to the disk: a power cut can destroy the store. */
+            unflushed?: boolean;
             unsent: components["schemas"]["Unsent"];
             /** @description What is computed from the records, and how far it is. */
             views: components["schemas"]["View"][];
@@ -8163,6 +8195,64 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Promise"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    firewall: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FirewallStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "open-firewall": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FirewallStatus"];
                 };
             };
             /** @description A problem */

@@ -23,6 +23,11 @@ export function Alerts({ live }: { live: boolean }) {
           </Note>
         </div>
       )}
+      {node?.unflushed === true && (
+        <Note tone="bad" title={t('unflushed.title')}>
+          {t('unflushed.advice')}
+        </Note>
+      )}
       {node?.visited === true && (
         <Note tone="plain">
           <p>

@@ -25,6 +25,17 @@ export const addMachineVi = {
     stickWorking: 'Đang ghi hồ sơ lên USB… Đừng rút ra.',
     joinedStick: '{{name}} đã vào văn phòng. Hồ sơ đã ở trên USB: mang về máy mới và cắm vào.',
   },
+  firewall: {
+    closed:
+      'Tường lửa của Windows có thể chặn các máy khác của văn phòng, ngay bây giờ hoặc sau lần cập nhật tới. Chỉ cần mở một lần, và chỉ cho mạng nội bộ. Windows sẽ hỏi quyền quản trị máy tính.',
+    blocked:
+      'Tường lửa của Windows có quy tắc chặn Vùng Xa, nên các máy khác có thể không gọi được máy này. Hãy mở cho mạng nội bộ. Windows sẽ hỏi quyền quản trị máy tính.',
+    asking: 'Hãy trả lời câu hỏi của Windows. Nếu không thấy, bấm biểu tượng đang nhấp nháy trên thanh tác vụ.',
+    declined: 'Tường lửa chưa được mở. Hãy nhờ người có mật khẩu quản trị máy tính này bấm lại.',
+    failed:
+      'Chưa mở được tường lửa. Hãy nhờ người quản trị mạng bỏ chặn Vùng Xa và mở cho mạng nội bộ các cổng {{ports}}.',
+    open: 'Mở tường lửa',
+  },
   enter: {
     choose: 'Thêm máy này vào văn phòng đã có',
     found: 'Lập văn phòng mới',
@@ -79,6 +90,17 @@ export const addMachineEn: typeof addMachineVi = {
     stickWorking: 'Writing the records on the stick… Don’t pull it out.',
     joinedStick:
       '{{name}} has joined the office. The records are on the stick: take it back to the new machine and plug it in.',
+  },
+  firewall: {
+    closed:
+      'Windows Firewall may block the office’s other machines, now or after the next update. It needs opening once, and only to the local network. Windows will ask for an administrator.',
+    blocked:
+      'A rule of Windows Firewall blocks Vùng Xa, so other machines may not reach this one. Open it to the local network. Windows will ask for an administrator.',
+    asking: 'Answer the question that Windows asks. If you don’t see it, click the flashing icon in the taskbar.',
+    declined: 'The firewall was not opened. Ask someone with this computer’s administrator password to try again.',
+    failed:
+      'The firewall could not be opened. Ask the network’s administrator to unblock Vùng Xa and open {{ports}} to the local network.',
+    open: 'Open the firewall',
   },
   enter: {
     choose: 'Add this machine to an office',

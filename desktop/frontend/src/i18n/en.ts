@@ -80,6 +80,11 @@ export const en: typeof vi = {
     oldest: 'The oldest: {{age}}.',
     more: 'Show the lines of this machine',
   },
+  unflushed: {
+    title: 'Do not use this build for real records',
+    advice:
+      'It does not write to the disk at once, so a power cut can destroy saved records. Have a release installed.',
+  },
   damage: {
     title: 'The store is damaged in {{count}} places',
     known: 'Everything else is right. Tell the administrator: vungxa verify shows where the damage is.',

@@ -78,6 +78,10 @@ export const vi = {
     oldest: 'Lâu nhất: {{age}}.',
     more: 'Xem các đường truyền của máy này',
   },
+  unflushed: {
+    title: 'Đừng dùng bản chương trình này cho hồ sơ thật',
+    advice: 'Nó không ghi xuống đĩa ngay, nên mất điện có thể làm mất hồ sơ đã lưu. Hãy nhờ cài bản chính thức.',
+  },
   damage: {
     title: 'Kho dữ liệu có {{count}} chỗ hỏng',
     known: 'Những chỗ khác vẫn đúng. Báo người quản trị: lệnh vungxa verify cho biết hỏng ở đâu.',

@@ -12,6 +12,7 @@ import { FourWords } from '../ui/FourWords'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
+import { FirewallNote } from './FirewallNote'
 import css from './settings.module.css'
 
 const lookMs = 1000
@@ -100,6 +101,7 @@ function Inviting({ onDone }: { onDone: () => void }) {
         ) : (
           <Code invitation={now} />
         ))}
+      {now.state === 'waiting' && !stick && <FirewallNote />}
       {now.state === 'waiting' && (
         <button type="button" className={signIn.other} onClick={() => setStick(!stick)}>
           {t(stick ? 'addMachine.byLine' : 'addMachine.byStick')}

@@ -10,6 +10,7 @@ import node from '../node/node.module.css'
 import { roleText } from '../node/role'
 import { ProblemNote } from '../ui/ProblemNote'
 import { AddMachine } from './AddMachine'
+import { FirewallNote } from './FirewallNote'
 import { OpenPage } from './OpenPage'
 import { Part } from './Part'
 import css from './settings.module.css'
@@ -21,6 +22,7 @@ export function MachinesPage() {
   return (
     <Part title={t('settings.machines')} hint={t('settings.machinesHint')} action={<AddMachine />}>
       {machines.isError && <ProblemNote error={machines.error} />}
+      <FirewallNote />
       <table className={node.table}>
         <tbody>
           {machines.data?.map((machine) => (

@@ -48,6 +48,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     inviteMachine: vi.fn(refuse),
     inviteByStick: vi.fn(refuse),
     invitation: vi.fn(refuse),
+    firewall: vi.fn(() => Promise.resolve({ state: 'clear' as const, ports: [] })),
+    openFirewall: vi.fn(refuse),
     agreeWords: vi.fn(refuse),
     uninvite: vi.fn(() => Promise.resolve(undefined)),
     officers: vi.fn(() => Promise.resolve([{ id: 'o1', name: 'Lò Thị Hòa' }])),

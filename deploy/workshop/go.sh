@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# Runs the go tool at the top of the repository. When it builds for Windows, it does so with the
+# patch without which no save reaches the disk (deploy/patches/README.md):
+#
+#   GOOS=windows deploy/workshop/go.sh build -o bin/vungxa.exe ./node/cmd/vungxa
+#   deploy/workshop/go.sh test ./node/store ./node/engine        (in Git Bash on Windows)
+set -euo pipefail
+cd "$(dirname "$0")/../.."
+[ "$(go env GOOS)" = windows ] || exec go "$@"
+
+module=github.com/dgraph-io/ristretto/v2
+patch=deploy/patches/ristretto-msync.patch
+# The directory is named after what it is made from, so it is never stale. Its path is relative
+# because the program records it, and the same commit must give the same bytes.
+patched=bin/patched/$(cat go.mod go.sum $patch | sha256sum | cut -c 1-12)
+if [ ! -e "$patched/go.mod" ]; then
+  rm -rf "$patched"
+  mkdir -p "$patched"
+  go mod download $module
+  cp -R "$(go list -m -f '{{.Dir}}' $module | tr '\\' /)" "$patched/ristretto"
+  chmod -R u+w "$patched"
+  patch --quiet --fuzz=0 --no-backup-if-mismatch -p1 -d "$patched/ristretto" <$patch
+  cp go.sum "$patched/go.sum"
+  go mod edit -replace "$module=./$patched/ristretto" -print >"$patched/go.mod.new"
+  mv "$patched/go.mod.new" "$patched/go.mod"
+fi
+exec go "$1" -modfile="$patched/go.mod" "${@:2}"

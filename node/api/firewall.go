@@ -1,0 +1,55 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/firewall"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Firewall is the machine's firewall, as far as it concerns the office's other machines.
+type Firewall interface {
+	// Status returns one of the states that GET /office/firewall describes.
+	Status() string
+	// Ports returns the ports that must be open, as "tcp/8790".
+	Ports() []string
+	// Ask has the system ask for an administrator and open the ports. It does not wait.
+	Ask()
+}
+
+type firewallStatus struct {
+	State string       `json:"state" enum:"clear,closed,blocked,asking,declined,failed" doc:"clear: nothing to do, as always outside Windows; closed: no rule opens the ports for good; blocked: a rule blocks the program; asking: Windows is asking for an administrator; declined, failed: how that ended."`
+	Ports list[string] `json:"ports" doc:"Those that the office's other machines call, as tcp/8790."`
+}
+
+type firewallOutput struct{ Body firewallStatus }
+
+func (s *server) registerFirewall(api huma.API) {
+	add(s, api, s.signedIn(anyone, http.MethodGet, "/office/firewall", "firewall",
+		"Whether Windows Firewall lets the office's other machines call this one."), s.firewall)
+	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/firewall", "open-firewall",
+		"Have Windows ask for an administrator, and open the ports for the local subnet."), s.openFirewall)
+}
+
+func (s *server) firewall(context.Context, *struct{}) (*firewallOutput, error) {
+	if s.Firewall == nil {
+		return &firewallOutput{firewallStatus{State: firewall.Clear}}, nil
+	}
+	return &firewallOutput{firewallStatus{s.Firewall.Status(), s.Firewall.Ports()}}, nil
+}
+
+func (s *server) openFirewall(ctx context.Context, _ *struct{}) (*firewallOutput, error) {
+	if s.Visit == nil {
+		return nil, node.Errorf(node.Forbidden,
+			"Windows hỏi trên màn hình của chính máy đó. Hãy đến máy đó và bấm nút này.",
+			"Windows asks on that machine's own screen; press this button there")
+	}
+	if s.Firewall != nil {
+		s.Firewall.Ask()
+	}
+	return s.firewall(ctx, nil)
+}
