@@ -26,7 +26,7 @@ func TestKilledInACompaction(t *testing.T) {
 	var killed []string
 	all, err := box.Compact(context.Background(), Retention, func(context.Context) {
 		dir := t.TempDir()
-		if err := os.CopyFS(dir, os.DirFS(box.dir)); err != nil {
+		if err := os.CopyFS(dir, openStoreFS(box.dir)); err != nil {
 			t.Fatal(err)
 		}
 		killed = append(killed, dir)

@@ -106,7 +106,7 @@ func joined(all []*wire.Segment, log crdt.LogID) (whole *wire.Segment) {
 func copyWithoutLogs(t *testing.T, p *peer) string {
 	t.Helper()
 	to := t.TempDir()
-	if err := os.CopyFS(to, os.DirFS(p.dir)); err != nil {
+	if err := os.CopyFS(to, openStoreFS(p.dir)); err != nil {
 		t.Fatal(err)
 	}
 	gone, err := filepath.Glob(filepath.Join(to, "g1", "*.mem"))
