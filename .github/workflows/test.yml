@@ -49,4 +49,4 @@ jobs:
       - uses: actions/setup-go@v6
         with:
           go-version-file: go.mod
-      - run: go test -count=1 -timeout 30m ./node/store ./node/engine
+      - run: deploy/workshop/go.sh test -count=1 -timeout 30m ./node/store ./node/engine ./internal/...
