@@ -22,6 +22,9 @@ func OpenFigures(dir string, opts Options) (*Daemon, error) {
 
 // Figures answers `vungxa kpi`, once the records have been counted.
 func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) error) ([]overview.Answer, error) {
+	if err := d.engine.AwaitIndex(ctx); err != nil { // a figure's records are found by the index
+		return nil, err
+	}
 	d.engine.Figures().Wait()
 	machines, err := d.Writers()
 	if err != nil {

@@ -9,6 +9,9 @@ import (
 
 // ExportList tells a list as the pieces of a file.
 func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any) error) (exports.Written, error) {
+	if err := d.engine.AwaitIndex(ctx); err != nil {
+		return exports.Written{}, err
+	}
 	list, err := o.List(d.Pack(), d.opts.Now())
 	if err != nil {
 		return exports.Written{}, err
