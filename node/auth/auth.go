@@ -129,6 +129,11 @@ func New(storage Storage, now func() time.Time, rand io.Reader) (*Auth, error) {
 func (a *Auth) Officers() []Officer {
 	a.mu.Lock()
 	defer a.mu.Unlock()
+	return a.officers()
+}
+
+// officers is Officers for a caller that holds a.mu.
+func (a *Auth) officers() []Officer {
 	list := make([]Officer, len(a.accounts))
 	for i, c := range a.accounts {
 		list[i] = c.officer()
@@ -139,6 +144,14 @@ func (a *Auth) Officers() []Officer {
 // Follow makes list who may sign in here, with their names and roles. Who isn't in it
 // any more loses the password, and what they are signed in with.
 func (a *Auth) Follow(list []Officer) error {
+	return a.follow(func() []Officer { return list })
+}
+
+// follow is Follow for a list that is made while a.mu is held.
+func (a *Auth) follow(officers func() []Officer) error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	list := officers()
 	next := make([]account, 0, len(list))
 	for _, o := range list {
 		c := account{ID: o.ID, Name: norm.NFC.String(o.Name), Roles: o.Roles}
@@ -151,8 +164,6 @@ func (a *Auth) Follow(list []Officer) error {
 		return node.Errorf(node.TooLarge, "Một văn phòng có tối đa %d cán bộ.", "an office has at most %d officers", MaxOfficers)
 	}
 	slices.SortFunc(next, func(a, b account) int { return strings.Compare(a.ID, b.ID) })
-	a.mu.Lock()
-	defer a.mu.Unlock()
 	for i, c := range next {
 		if at, ok := a.find(c.ID); ok {
 			next[i].Hash, next[i].SeenMS = a.accounts[at].Hash, a.accounts[at].SeenMS

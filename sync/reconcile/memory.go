@@ -58,6 +58,9 @@ type Held struct {
 	UpTo   uint64 // what the peer takes of it
 	Own    uint64 // how far this node held it when it was refused
 	Of     Hash   // what was refused (basis)
+
+	// Deprecated: it is neither set nor read. Of covers the certificate of the log's device.
+	Certificate Hash
 }
 
 // Doubt is an item that was sent and not acknowledged: a segment up to a row, a
