@@ -39,6 +39,7 @@ func ProvinceKeyPage(dir, stick, passphrase string, rand io.Reader) ([]byte, err
 }
 
 // EnterProvinceKey puts a province's key back from what was printed, under a new passphrase.
+// It replaces the copy in the directory, whose passphrase may be forgotten.
 func EnterProvinceKey(dir, typed, passphrase string, rand io.Reader) error {
 	_, public, err := provinceOf(dir)
 	if err != nil {
@@ -51,5 +52,5 @@ func EnterProvinceKey(dir, typed, passphrase string, rand io.Reader) error {
 	if !bytes.Equal(identity.Public(key), public) {
 		return node.Errorf(node.Invalid, "Đó là khóa của một tỉnh khác.", "that is another province's key")
 	}
-	return province.PutKey(dir, key, passphrase, rand)
+	return province.ReplaceKey(dir, key, passphrase, rand)
 }

@@ -69,6 +69,26 @@ func PutKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reade
 	return durable.WriteFile(filepath.Join(folder, fileKey), b)
 }
 
+// ReplaceKey seals a province's key by a new passphrase, in place of the one that a directory may have. The old one
+// is removed only when the new one is whole. After a crash between the two, the caller runs it again.
+func ReplaceKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reader) (err error) {
+	scratch, folder := filepath.Join(dir, KeyFolder+".next"), filepath.Join(dir, KeyFolder)
+	if err := os.RemoveAll(scratch); err != nil {
+		return fmt.Errorf("make room for the province's key: %w", err)
+	}
+	defer func() { err = errors.Join(err, os.RemoveAll(scratch)) }()
+	if err := PutKey(scratch, key, passphrase, rand); err != nil {
+		return err
+	}
+	if err := os.RemoveAll(folder); err != nil {
+		return fmt.Errorf("remove the province's key under its old passphrase: %w", err)
+	}
+	if err := os.Rename(filepath.Join(scratch, KeyFolder), folder); err != nil {
+		return fmt.Errorf("put the province's key in place: %w; enter it again", err)
+	}
+	return durable.SyncDir(dir)
+}
+
 // OpenKey opens the key of a province in the first of some directories that has it: the
 // hub's own, then sticks.
 func OpenKey(dirs []string, public ed25519.PublicKey, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {
@@ -92,7 +112,11 @@ func OpenKey(dirs []string, public ed25519.PublicKey, passphrase string, rand io
 func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {
 	ring, err := keyring.Open(folder, rand, keyring.TypedPassword(passphrase))
 	if node.CodeOf(err) == node.Unauthenticated {
-		return nil, node.Errorf(node.Forbidden, "Câu mật khẩu của khóa tỉnh không đúng. Hãy gõ lại.", "the passphrase of the province's key is wrong; type it again")
+		return nil, node.Errorf(node.Forbidden,
+			"Câu mật khẩu của khóa tỉnh không đúng. Hãy gõ lại. "+
+				"Nếu đã quên, hãy đặt câu mới bằng tờ giấy trong két: vungxa province key enter.",
+			"the passphrase of the province's key is wrong; type it again. "+
+				"If it is forgotten, set a new one with the paper from the safe: vungxa province key enter")
 	}
 	if err != nil {
 		return nil, err

@@ -310,5 +310,7 @@ func (k provinceKeyEnter) Run(c *console) error {
 		return err
 	}
 	c.say("Khóa của tỉnh đã ở lại trong %s, niêm phong bằng câu mật khẩu mới.", "The province's key is back in %s, sealed by the new passphrase.", k.Dir)
+	c.say("Các bản khác của khóa (trên USB, ở máy chủ khác, trong bản sao lưu cũ) vẫn dùng câu mật khẩu cũ.",
+		"Other copies of the key (on USB drives, at other members, in earlier backups) keep their old passphrase.")
 	return nil
 }
