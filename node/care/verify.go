@@ -198,6 +198,11 @@ func VerifyBackups(ctx context.Context, set *backup.Set, tell func(Finding) erro
 		v.Findings++
 		err = errors.Join(err, tell(b.finding()))
 	}
+	if err != nil {
+		return v, err
+	}
+	incomplete, err := verifyAllFiles(ctx, set, wrong, tell)
+	v.Findings += incomplete
 	return v, err
 }
 

@@ -86,23 +86,26 @@ type Sink struct {
 
 // Restore gives a backup of a node to a sink.
 func (s *Set) Restore(ctx context.Context, m *Manifest, to Sink) error {
-	return s.Items(ctx, m, func(key, value []byte) error {
-		switch {
-		case len(key) > 0 && key[0] == itemStore:
-			if to.Item == nil {
-				return nil
-			}
-			return to.Item(key[1:], value)
-		case len(key) > 9 && key[0] == itemFile && key[len(key)-9] == 0:
-			if to.File == nil {
-				return nil
-			}
-			name, at := key[1:len(key)-9], binary.BigEndian.Uint64(key[len(key)-8:])
-			return to.File(string(name), at, value)
+	return s.Items(ctx, m, to.take)
+}
+
+// take passes one item of a backup to the function for its kind.
+func (to Sink) take(key, value []byte) error {
+	switch {
+	case len(key) > 0 && key[0] == itemStore:
+		if to.Item == nil {
+			return nil
 		}
-		return node.Errorf(node.Invalid, "Bản sao lưu chứa loại dữ liệu mà chương trình này không biết. Hãy dùng phiên bản mới hơn.",
-			"the backup holds a kind of item that this program doesn't know; use a newer version of it")
-	})
+		return to.Item(key[1:], value)
+	case len(key) > 9 && key[0] == itemFile && key[len(key)-9] == 0:
+		if to.File == nil {
+			return nil
+		}
+		name, at := key[1:len(key)-9], binary.BigEndian.Uint64(key[len(key)-8:])
+		return to.File(string(name), at, value)
+	}
+	return node.Errorf(node.Invalid, "Bản sao lưu chứa loại dữ liệu mà chương trình này không biết. Hãy dùng phiên bản mới hơn.",
+		"the backup holds a kind of item that this program doesn't know; use a newer version of it")
 }
 
 // Same says whether items are exactly those of a backup: what a restored store must

@@ -1,0 +1,75 @@
+package care
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"path"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/store/backup"
+)
+
+// afterAttachments sorts after the name of every attachment in a backup, and before those of the node's own files.
+const afterAttachments = backupAttach + "\xff"
+
+// verifyFiles returns a finding if a backup whose parts are sound lacks what makes a node of its data.
+// Every node has at least one file in certificates/: that of its office, its province or a peer.
+func verifyFiles(ctx context.Context, set *backup.Set, number uint64) (*Finding, error) {
+	m, err := set.Manifest(number)
+	if err != nil {
+		return nil, err
+	}
+	files := nodeFiles{}
+	if err := set.FilesFrom(ctx, m, afterAttachments, files.piece); err != nil {
+		return nil, err
+	}
+	finding := &Finding{Part: "backup", Kind: "incomplete", Place: fmt.Sprintf("%06d", number), Do: node.Text{
+		VI: "Hãy chạy lại `vungxa backup` bằng chương trình này. Nếu phải khôi phục từ bản đó, " +
+			"sau đó hãy chép thư mục certificates của nút cũ vào nút mới.",
+		EN: "Run `vungxa backup` again with this program. If you have to restore that backup, " +
+			"copy the old node's certificates directory into the new node afterwards.",
+	}}
+	isCertificate := func(name string) bool { return path.Dir(name) == home.DirCertificates }
+	if !slices.ContainsFunc(slices.Collect(maps.Keys(files)), isCertificate) {
+		finding.What = node.Text{
+			VI: "Bản sao lưu thiếu các chứng thư của nút (thư mục certificates).",
+			EN: "The backup lacks the node's certificates (the directory certificates).",
+		}
+		return finding, nil
+	}
+	if _, _, _, err := files.vouchedFor(m, ""); err != nil {
+		finding.What = node.Reason(err)
+		finding.Do = node.Text{
+			VI: "Bản này không khôi phục được; hãy chạy lại `vungxa backup`.",
+			EN: "This backup can't be restored; run `vungxa backup` again.",
+		}
+		return finding, nil
+	}
+	return nil, nil
+}
+
+// verifyAllFiles reports the findings of verifyFiles for the backups that have none yet, and returns their number.
+func verifyAllFiles(ctx context.Context, set *backup.Set, broken []brokenBackup, tell func(Finding) error) (int, error) {
+	numbers, err := set.Manifests()
+	if err != nil {
+		return 0, err
+	}
+	found := 0
+	for _, number := range numbers {
+		if slices.ContainsFunc(broken, func(b brokenBackup) bool { return b.first.Number == number }) {
+			continue
+		}
+		finding, err := verifyFiles(ctx, set, number)
+		if err == nil && finding != nil {
+			found++
+			err = tell(*finding)
+		}
+		if err != nil {
+			return found, err
+		}
+	}
+	return found, nil
+}

@@ -1,0 +1,58 @@
+package backup
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"sort"
+)
+
+// FilesFrom gives f the pieces of the files in a node's backup whose names don't sort before from. It finds them by
+// bisection, so it reads few parts however many attachments and records the backup holds.
+func (s *Set) FilesFrom(ctx context.Context, m *Manifest, from string, f func(name string, offset uint64, piece []byte) error) error {
+	start := string(append([]byte{itemFile}, from...))
+	parts := slices.Collect(m.rows())
+	var err error
+	after := sort.Search(len(parts), func(i int) bool {
+		key, readErr := s.firstKey(parts[i])
+		if readErr != nil {
+			err = partError(i+1, m, readErr)
+		}
+		return string(key) > start
+	})
+	if err != nil {
+		return err
+	}
+	errEnd := errors.New("past the files")
+	r := reader{f: func(key, value []byte) error {
+		switch {
+		case string(key) < start:
+			return nil
+		case key[0] != itemFile:
+			return errEnd
+		}
+		return Sink{File: f}.take(key, value)
+	}}
+	for i := max(0, after-1); i < len(parts) && ctx.Err() == nil; i++ {
+		plain, err := s.readPart(parts[i])
+		if err == nil {
+			err = r.part(plain)
+		}
+		if errors.Is(err, errEnd) {
+			return nil
+		}
+		if err != nil {
+			return partError(i+1, m, err)
+		}
+	}
+	return ctx.Err()
+}
+
+func (s *Set) firstKey(p part) ([]byte, error) {
+	plain, err := s.readPart(p)
+	if err != nil {
+		return nil, err
+	}
+	key, _, _, err := nextItem(plain)
+	return key, err
+}
