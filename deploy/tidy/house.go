@@ -14,6 +14,11 @@ var initFiles = Excuses{}
 // sleepingTests may wait for a length of real time.
 var sleepingTests = Excuses{}
 
+// globbingFiles may pass filepath.Glob a pattern that is put together.
+var globbingFiles = Excuses{
+	"firmware/cmd/boxinit/devices.go": "its patterns hold only the box's fixed paths, the kernel's names and our own",
+}
+
 // builtFiles may be in the repository although they are built, or heavy.
 var builtFiles = Excuses{
 	"node/infer/models/models.bin": "`go install` can't train it, and its corpus doesn't ship; `make models` keeps it under 15 MB",
@@ -41,6 +46,7 @@ func Rules(std []string) []Rule {
 		{"switched-off scripts", Scripts},
 		{"cut error chains", Wraps},
 		{"exits", Exits},
+		{"paths as patterns", func(t *Tree) []Finding { return globbingFiles.apply(Globs(t)) }},
 		{"unfinished work", Unfinished},
 		{"desktop tag", DesktopTag},
 		{"windows", Windows},

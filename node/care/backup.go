@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/listing"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -93,7 +94,7 @@ func (n *Node) files() (files []backup.File, err error) {
 		}
 		files = append(files, backup.Bytes(strings.TrimSuffix(file, ".sealed"), der))
 	}
-	names, err := filepath.Glob(filepath.Join(n.Dir, home.DirCertificates, home.AllCertificates))
+	names, err := listing.Match(filepath.Join(n.Dir, home.DirCertificates), home.AllCertificates)
 	if err != nil {
 		return nil, err
 	}

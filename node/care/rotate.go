@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/listing"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -206,7 +207,7 @@ func wholeStore(s *store.Store) error {
 // nothingAside refuses while stores that were put aside lie there (store.was-N): the
 // new key wouldn't open them, and whoever has the old one would still read them.
 func (n *Node) nothingAside() error {
-	aside, err := filepath.Glob(filepath.Join(n.Dir, home.DirStore+".was-*"))
+	aside, err := listing.Match(n.Dir, home.DirStore+".was-*")
 	if err != nil || len(aside) == 0 {
 		return err
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/listing"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -407,7 +408,7 @@ func (d *Daemon) enter(a *province.Answer) error {
 // keepCertificates puts certificates beside node.json as well, so that the node knows its
 // province without its store.
 func (d *Daemon) keepCertificates(certs [][]byte) error {
-	names, err := filepath.Glob(filepath.Join(d.dir, home.DirCertificates, home.AllCertificates))
+	names, err := listing.Match(filepath.Join(d.dir, home.DirCertificates), home.AllCertificates)
 	if err != nil {
 		return err
 	}

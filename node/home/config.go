@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/listing"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -154,12 +155,14 @@ func IsThere(dir, name string) bool {
 
 // nodesIn are the nodes' directories that lie in one.
 func nodesIn(dir string) (nodes []string) {
-	names, err := filepath.Glob(filepath.Join(dir, "*", FileConfig))
+	names, err := listing.Match(dir, "*")
 	if err != nil {
-		return nil // the name is a bad pattern: nothing is told
+		return nil // the list is only a hint in another error
 	}
 	for _, name := range names {
-		nodes = append(nodes, filepath.Dir(name))
+		if IsNode(name) {
+			nodes = append(nodes, name)
+		}
 	}
 	return nodes
 }
@@ -218,7 +221,7 @@ func CertificateFile(i int) string {
 // Introduce makes further machines known, by their certificates, to a node that isn't
 // running.
 func Introduce(dir string, certs ...[]byte) error {
-	known, err := filepath.Glob(filepath.Join(dir, DirCertificates, AllCertificates))
+	known, err := listing.Match(filepath.Join(dir, DirCertificates), AllCertificates)
 	for i, cert := range certs {
 		if err == nil {
 			err = durable.WriteFile(filepath.Join(dir, CertificateFile(len(known)+i)), cert)

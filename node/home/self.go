@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/listing"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -69,7 +70,7 @@ func ReadPublic(dir string) (*Self, error) {
 // of an authority lies before what it has signed. One of them that can't be read or
 // believed is noted; without its own the node is nobody.
 func (s *Self) readCertificates(dir string) (err error) {
-	names, err := filepath.Glob(filepath.Join(dir, DirCertificates, AllCertificates))
+	names, err := listing.Match(filepath.Join(dir, DirCertificates), AllCertificates)
 	if err != nil {
 		return err
 	}

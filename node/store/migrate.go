@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/listing"
 )
 
 // A store of an older format is converted when it is opened, one format after the other:
@@ -64,7 +65,7 @@ func migrateOne(dir string, from uint32, opts Options) error {
 
 // removeOlder takes away what a newer store holds as well.
 func removeOlder(dir string) error {
-	older, err := filepath.Glob(filepath.Clean(dir) + olderSuffix + "*")
+	older, err := listing.WithPrefix(filepath.Clean(dir) + olderSuffix)
 	for _, name := range older {
 		err = errors.Join(err, os.RemoveAll(name))
 	}

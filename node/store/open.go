@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/listing"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -216,7 +217,7 @@ func (s *Store) ours() bool {
 
 // restoreCurrent names the only generation there is.
 func (s *Store) restoreCurrent() error {
-	gens, err := filepath.Glob(s.path("g*"))
+	gens, err := listing.Match(s.dir, "g*")
 	if err != nil {
 		return err
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/dgraph-io/badger/v4"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/listing"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
@@ -210,10 +211,13 @@ func (s *Store) closeBadger() error {
 // what interrupted work has left.
 func Aside(dir string) (names []string, err error) {
 	dir = filepath.Clean(dir)
-	for _, suffix := range []string{wasSuffix + "*", olderSuffix + "*", scratchSuffix, nextSuffix} {
-		found, err := filepath.Glob(dir + suffix)
+	for _, suffix := range []string{wasSuffix, olderSuffix, scratchSuffix, nextSuffix} {
+		found, err := listing.WithPrefix(dir + suffix)
 		if err != nil {
 			return nil, err
+		}
+		if numbered := suffix == wasSuffix || suffix == olderSuffix; !numbered {
+			found = slices.DeleteFunc(found, func(name string) bool { return name != dir+suffix })
 		}
 		names = append(names, found...)
 	}

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"io/fs"
 	"maps"
 	"math/rand/v2"
 	"os"
@@ -203,11 +204,11 @@ func sortedNames(files map[string][]byte) []string { return slices.Sorted(maps.K
 // held is what is on a stick, by name, but for what is empty.
 func (w *World) held(s *stick) map[string][]byte {
 	files := map[string][]byte{}
-	names, err := filepath.Glob(filepath.Join(s.dir, "*.VXB"))
-	for _, path := range names {
-		b, err2 := os.ReadFile(path)
+	names, err := fs.Glob(os.DirFS(s.dir), "*.VXB")
+	for _, name := range names {
+		b, err2 := os.ReadFile(filepath.Join(s.dir, name))
 		if err = cmp.Or(err, err2); len(b) > 0 {
-			files[filepath.Base(path)] = b
+			files[name] = b
 		}
 	}
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -90,7 +91,7 @@ func run(dir string, flags []string, list bool, only []int) error {
 // plant writes the files of a package with every fault in them, and gives the
 // overlay that puts them in the place of the real ones.
 func plant(dir, work string) ([]fault, map[string]string, error) {
-	files, err := filepath.Glob(filepath.Join(dir, "*.go"))
+	files, err := fs.Glob(os.DirFS(dir), "*.go")
 	if err != nil {
 		return nil, nil, err
 	}
@@ -98,6 +99,7 @@ func plant(dir, work string) ([]fault, map[string]string, error) {
 	overlay := map[string]string{}
 	name := ""
 	for _, file := range files {
+		file = filepath.Join(dir, file)
 		if strings.HasSuffix(file, "_test.go") {
 			continue
 		}

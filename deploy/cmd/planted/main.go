@@ -23,6 +23,7 @@ import (
 	"encoding/json"
 	"flag"
 	"fmt"
+	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -67,12 +68,12 @@ func (f finder) test(overlay string) (out []byte, failed string, err error) {
 		args = append(args, "-overlay", overlay)
 	}
 	args = append(append(args, "./"+f.dir), f.args...)
-	files, err := filepath.Glob(filepath.Join(f.dir, "*_test.go"))
+	files, err := fs.Glob(os.DirFS(f.dir), "*_test.go")
 	if err != nil {
 		return nil, "", err
 	}
 	for _, file := range files {
-		b, err := os.ReadFile(file)
+		b, err := os.ReadFile(filepath.Join(f.dir, file))
 		if err != nil {
 			return nil, "", err
 		}

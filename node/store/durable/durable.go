@@ -15,6 +15,7 @@ import (
 	"syscall"
 
 	"github.com/vungxa/vungxa/internal/osfile"
+	"github.com/vungxa/vungxa/node/internal/listing"
 )
 
 const beside = ".new-"
@@ -87,7 +88,7 @@ func Unfinished(name string) bool { return strings.Contains(filepath.Base(name),
 
 // Sweep removes what crashes left beside a file. Nobody may be writing it.
 func Sweep(name string) error {
-	left, err := filepath.Glob(name + beside + "*")
+	left, err := listing.WithPrefix(name + beside)
 	if err != nil {
 		return err
 	}
