@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 
+	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -83,7 +84,7 @@ func ReplaceKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.R
 	if err := os.RemoveAll(folder); err != nil {
 		return fmt.Errorf("remove the province's key under its old passphrase: %w", err)
 	}
-	if err := os.Rename(filepath.Join(scratch, KeyFolder), folder); err != nil {
+	if err := osfile.Rename(filepath.Join(scratch, KeyFolder), folder); err != nil {
 		return fmt.Errorf("put the province's key in place: %w; enter it again", err)
 	}
 	return durable.SyncDir(dir)
