@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"math"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -36,6 +37,7 @@ type filling struct {
 	typed, values form.Values
 	inputs        []*form.Input
 	cells         map[form.Ref]*ReportInput
+	shares        map[form.Ref]sources.Share // the cells that follow from other cells
 }
 
 type counted struct {
@@ -82,13 +84,31 @@ func (d *Desk) fill(ctx context.Context, r *report) (w *filling, err error) {
 		w.cells[in.Ref] = w.cell(in, sent[in.Ref], last[in.Ref])
 		w.values[in.Ref] = w.cells[in.Ref].Value
 	}
+	w.fillShares(sent)
 	return w, nil
+}
+
+// fillShares works percentages out from the report's own numbers, whoever gave those.
+func (w *filling) fillShares(sent form.Values) {
+	w.shares = map[form.Ref]sources.Share{}
+	own := slices.DeleteFunc(slices.Clone(w.inputs), func(in *form.Input) bool { return !in.Concerns(w.office) })
+	for _, in := range own {
+		if share, ok := w.plan.Share(in, own, w.values); ok {
+			w.shares[in.Ref] = share
+			w.cells[in.Ref] = w.cell(in, sent[in.Ref], "")
+			w.values[in.Ref] = w.cells[in.Ref].Value
+		}
+	}
 }
 
 func (w *filling) cell(in *form.Input, sent, last string) *ReportInput {
 	c := newInput(in, in.Preset)
 	c.Last, c.Counted = last, w.found[in.Ref].Value
-	if c.Counted != "" {
+	if share, ok := w.shares[in.Ref]; ok {
+		if c.Counted = share.Value; c.Counted != "" {
+			c.Counts = new(ReportText(share.Says))
+		}
+	} else if c.Counted != "" {
 		c.Counts = new(ReportText(w.plan.Describe(w.plan.Of(in.Ref))))
 	}
 	switch typed, is := w.typed[in.Ref]; {
@@ -193,16 +213,30 @@ type Row struct {
 	ID         crdt.RecordID
 }
 
+func rowsOf(found sources.Found) (rows []Row) {
+	for _, id := range found.Records {
+		rows = append(rows, Row{found.Collection, id})
+	}
+	for _, id := range found.BookRecords {
+		rows = append(rows, Row{found.Book, id})
+	}
+	return rows
+}
+
 // Rows are the records that a cell counts today, whoever may see them.
 func (d *Desk) Rows(ctx context.Context, id string, cell form.Ref) (rows []Row, err error) {
 	err = d.edit(ctx, id, func(w *filling) error {
+		if share, ok := w.shares[cell]; ok && share.Cells != nil {
+			for _, part := range share.Cells {
+				rows = append(rows, rowsOf(w.found[part])...)
+			}
+			return nil
+		}
 		found, ok := w.found[cell]
 		if !ok {
 			return node.Errorf(node.NotFound, "Ô này không lấy từ sổ.", "this cell doesn't come from a register")
 		}
-		for _, record := range found.Records {
-			rows = append(rows, Row{found.Collection, record})
-		}
+		rows = rowsOf(found)
 		figure := w.plan.Of(cell).Figure
 		if figure == nil {
 			return nil

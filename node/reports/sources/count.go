@@ -27,6 +27,10 @@ type Found struct {
 	Value      string
 	Collection string
 	Records    []crdt.RecordID
+
+	// Book is a second collection that the cell counts, as that of certified copies; mostly empty.
+	Book        string
+	BookRecords []crdt.RecordID
 }
 
 type record struct {
@@ -34,6 +38,7 @@ type record struct {
 	madeMS                  int64
 	values                  map[string]any
 	received, resolved, due *int64
+	sector                  string // while it is counted as an entry in a sector's book
 }
 
 // tally is a cell while its register is read.
@@ -41,7 +46,7 @@ type tally struct {
 	*Source
 	ref     form.Ref
 	hamlet  string // plain; empty: all
-	records []crdt.RecordID
+	records map[*register][]crdt.RecordID
 	total   int64
 	gaps    bool // a record lacks the number to add
 }
@@ -54,6 +59,8 @@ type counter struct {
 	described  map[string][2]string // the sector and name of procedures
 	matches    map[[2]string]bool
 	found      map[form.Ref]Found
+	used       map[*register]bool // those that have any record
+	since      map[crdt.RecordID]int64
 }
 
 // Count fills the cells that registers know, reading each register once. A list that has rows
@@ -63,7 +70,11 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 	if err != nil {
 		return nil, err
 	}
-	c := &counter{p, records, period, all, map[string][2]string{}, map[[2]string]bool{}, map[form.Ref]Found{}}
+	c := &counter{
+		Plan: p, records: records, period: period, procedures: all,
+		described: map[string][2]string{}, matches: map[[2]string]bool{}, found: map[form.Ref]Found{},
+		used: map[*register]bool{}, since: map[crdt.RecordID]int64{},
+	}
 	v := form.Values{}
 	for _, t := range p.form.Tables {
 		if err := c.list(t, typed); err != nil {
@@ -76,7 +87,7 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 	maps.Copy(v, typed)
 	tallies, inputs := map[*register][]*tally{}, p.form.InputsOf(office, v)
 	for _, in := range inputs {
-		t := &tally{Source: p.Of(in.Ref), ref: in.Ref}
+		t := &tally{Source: p.Of(in.Ref), ref: in.Ref, records: map[*register][]crdt.RecordID{}}
 		if t.Source == nil || t.register == nil || t.shows != "" || !in.Concerns(office) {
 			continue
 		}
@@ -86,10 +97,18 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 			}
 		}
 		tallies[t.register] = append(tallies[t.register], t)
+		if b := t.book.register; b != nil {
+			tallies[b] = append(tallies[b], t)
+		}
 	}
 	for r, cells := range tallies {
 		if err := c.count(r, cells); err != nil {
 			return nil, err
+		}
+	}
+	for _, cells := range tallies {
+		for _, t := range cells {
+			c.finish(t)
 		}
 	}
 	return c.found, nil
@@ -119,29 +138,41 @@ func (c *counter) each(r *register, f func(*record)) error {
 	})
 }
 
+// count adds a register's records to the cells that count it, as their register or their book.
 func (c *counter) count(r *register, cells []*tally) error {
-	used, since := false, map[crdt.RecordID]int64{}
-	err := c.each(r, func(x *record) {
-		used = true
+	return c.each(r, func(x *record) {
+		c.used[r] = true
 		for _, t := range cells {
+			if x.sector = ""; r != t.register {
+				x.sector = t.book.sector
+			}
 			if !c.counts(t.Source, x) || t.hamlet != "" && t.hamlet != form.Plain(c.text(r, cmp.Or(r.collection.Working().Hamlet, hamletName), x.values)) {
 				continue
 			}
-			since[x.id] = *cmp.Or(x.received, &x.madeMS)
+			c.since[x.id] = *cmp.Or(x.received, &x.madeMS)
 			n, has := x.values[t.sum].(int64)
 			if t.sum == "" {
 				n, has = 1, true
 			}
-			t.records, t.total, t.gaps = append(t.records, x.id), t.total+n, t.gaps || !has
+			t.records[r], t.total, t.gaps = append(t.records[r], x.id), t.total+n, t.gaps || !has
 		}
 	})
-	for _, t := range cells {
-		if used && (r.ID != hamlets || !t.gaps && t.records != nil) {
-			slices.SortStableFunc(t.records, func(a, b crdt.RecordID) int { return cmp.Compare(since[a], since[b]) })
-			c.found[t.ref] = Found{fmt.Sprint(t.total), r.ID, t.records}
-		}
+}
+
+// finish fills a cell, if the office keeps what it counts.
+func (c *counter) finish(t *tally) {
+	kept := c.used[t.register] || c.used[t.book.register] && t.namesSector(t.book.sector)
+	if !kept || t.register.ID == hamlets && (t.gaps || len(t.records) == 0) {
+		return
 	}
-	return err
+	for _, ids := range t.records {
+		slices.SortStableFunc(ids, func(a, b crdt.RecordID) int { return cmp.Compare(c.since[a], c.since[b]) })
+	}
+	found := Found{Value: fmt.Sprint(t.total), Collection: t.register.ID, Records: t.records[t.register]}
+	if t.book.register != nil {
+		found.Book, found.BookRecords = t.book.ID, t.records[t.book.register]
+	}
+	c.found[t.ref] = found
 }
 
 func (c *counter) counts(s *Source, x *record) bool {
@@ -212,6 +243,9 @@ func (c *counter) has(r *register, cond condition, x *record) bool {
 		}
 		return slices.Contains(cond.codes, value) || x.values[r.collection.StatusField] == cond.orStatus
 	}
+	if x.sector != "" {
+		return cond.field == sector && slices.Contains(cond.codes, x.sector)
+	}
 	code, _ := x.values["MaTTHC"].(string)
 	words, known := c.described[code]
 	if !known {
@@ -264,7 +298,7 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 		for _, in := range columns {
 			r, text := t.At(i, in.Col), c.text(s.register, c.Of(in.Ref).shows, x.values)
 			if text != "" && (!begun || typed[r] == text) {
-				c.found[r] = Found{text, s.register.ID, []crdt.RecordID{x.id}}
+				c.found[r] = Found{Value: text, Collection: s.register.ID, Records: []crdt.RecordID{x.id}}
 			}
 		}
 	}

@@ -20,6 +20,7 @@ type Source struct {
 	timing   []string
 	where    []condition
 	sum      string // the field that is added up; empty: records are counted
+	book     book   // counted together with the register, if any
 	shows    string // in a list: the field that the column shows
 
 	year, within, rest, named bool
@@ -40,6 +41,7 @@ type Plan struct {
 	registers []*register
 	figures   map[string]*schema.Figure // by their gist
 	sources   map[form.Ref]*Source
+	shares    []share
 }
 
 // Of is a cell's source; nil if a person fills it in.
@@ -50,11 +52,12 @@ func (p *Plan) Of(r form.Ref) *Source {
 
 // Understand finds the sources of a template's cells.
 func Understand(f *form.Form, pack *schema.Pack) (*Plan, error) {
-	registers, err := loadRegisters(pack)
+	registers, shares, err := loadWords(pack)
 	if err != nil {
 		return nil, err
 	}
 	p := &Plan{form: f, pack: pack, registers: registers, sources: map[form.Ref]*Source{}, figures: map[string]*schema.Figure{}}
+	p.shares = shares
 	for _, figure := range pack.Figures {
 		if figure.Unit != "points" { // a score is named like the count behind it
 			p.figures[gist(figure.Label.VI)] = figure
@@ -84,6 +87,7 @@ func Understand(f *form.Form, pack *schema.Pack) (*Plan, error) {
 			delete(p.sources, r)
 		}
 	}
+	p.addBooks()
 	return p, nil
 }
 
@@ -194,18 +198,18 @@ func (r *register) read(in *form.Input, t *form.Table, implied bool) *Source {
 		return nil
 	}
 	s, labels := &Source{register: r}, in.Labels
-	bySector := r.Sectors != nil && strings.Contains(t.RowsAre, "linh vuc")
+	sectors := r.Sectors != nil && bySector(t)
 	if in.Commune != "" {
 		labels = nil
-	} else if bySector && len(labels) > 0 && len(r.sectorsIn(labels[0])) > 0 {
+	} else if sectors && len(labels) > 0 && len(r.sectorsIn(labels[0])) > 0 {
 		s.where, labels = []condition{{field: sector, codes: r.sectorsIn(labels[0])}}, labels[1:]
 	}
-	if only := r.sectorsIn(t.Caption); len(only) > 0 && !bySector {
+	if only := r.sectorsIn(t.Caption); len(only) > 0 && !sectors {
 		s.where = append(s.where, condition{field: sector, codes: only})
 	}
 	if phrases, whole := r.split(in.Section); whole {
 		s.add(phrases)
-	} else if !bySector && !(implied && listsTopics(in.Section, r)) {
+	} else if !sectors && !(implied && listsTopics(in.Section, r)) {
 		return nil
 	}
 	for _, heading := range slices.Concat(labels, in.Heads, []string{in.Unit}) {
@@ -218,6 +222,8 @@ func (r *register) read(in *form.Input, t *form.Table, implied bool) *Source {
 	}
 	return s.complete()
 }
+
+func bySector(t *form.Table) bool { return strings.Contains(t.RowsAre, "linh vuc") }
 
 // add narrows a source by one heading. Codes within a heading are alternatives.
 func (s *Source) add(phrases []phrase) bool {

@@ -70,18 +70,20 @@ type register struct {
 	Sectors   []string            `yaml:"sectors"`
 	Elsewhere []string            `yaml:"elsewhere"`
 	Columns   map[string][]string `yaml:"columns"`
+	Books     map[string]string   `yaml:"books"` // by sector, a register that holds more of its work
 
 	collection *schema.Collection
 	known      map[string]phrase
 }
 
-func loadRegisters(pack *schema.Pack) (all []*register, err error) {
+func loadWords(pack *schema.Pack) (all []*register, shares []share, err error) {
 	var file struct {
 		Common    []phrase    `yaml:"common"`
+		Shares    []share     `yaml:"shares"`
 		Registers []*register `yaml:"registers"`
 	}
 	if _, err := yamlfile.Read("words.yaml", wordsFile, &file); err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, r := range file.Registers {
 		if r.collection, _ = pack.Collection(r.ID); r.collection == nil {
@@ -95,7 +97,7 @@ func loadRegisters(pack *schema.Pack) (all []*register, err error) {
 		}
 		all = append(all, r)
 	}
-	return all, nil
+	return all, file.Shares, nil
 }
 
 func (r *register) codePhrases(pack *schema.Pack) (all []phrase) {

@@ -20,6 +20,12 @@ common:
   - {say: [quá hạn, đã quá hạn, trễ hạn, quá thời hạn], timing: [late]}
   - {say: [khác, còn lại], rest: true}
 
+# A share is worked out from the report's own cells where it has them, so that the two agree.
+# `part` and `whole` are codes of `field`, or timings where there is no field.
+shares:
+  - {figure: online_share, stage: received, field: KenhThucHien, part: ["2"], whole: ["1", "2"]}
+  - {figure: on_time, stage: done, part: [early, punctual], whole: [early, punctual, late]}
+
 registers:
   - id: dossiers
     titles: [thủ tục hành chính, TTHC, một cửa]
@@ -40,6 +46,7 @@ registers:
     # A row under "Lĩnh vực" counts the procedures whose sector has the same of these words.
     sectors: [hộ tịch, chứng thực, đất đai, bảo trợ, người có công, hộ kinh doanh, hợp tác, xây dựng, quy hoạch, nhà ở, giáo dục, cư trú, con nuôi, môi trường, thủy lợi,
               thủy sản, lâm nghiệp, nông nghiệp, chăn nuôi, trồng trọt, thú y, giảm nghèo, trẻ em, y tế, văn hóa, tôn giáo, hòa giải, đường bộ, quân sự, thi đua, căn cước]
+    books: {chứng thực: copies} # a row of this sector also counts that register, one request a record
     elsewhere: [căn cước] # the police keep these dossiers
 
   - id: petitions
