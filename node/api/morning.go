@@ -50,7 +50,15 @@ func (s *server) firstDeadline(c *schema.Collection, v *engine.View) list[label]
 }
 
 func (s *server) longestOverdue(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
-	work := engine.Work{Heap: engine.HeapFirstDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit}
+	return s.leaderWork(ctx, engine.Work{Heap: engine.HeapFirstDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit})
+}
+
+func (s *server) urgent(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
+	return s.leaderWork(ctx, engine.Work{Heap: engine.HeapUrgent, From: math.MinInt64, To: math.MaxInt64, Limit: in.Limit})
+}
+
+// leaderWork lists a part of a heap over all registers, and offers to assign what nobody holds.
+func (s *server) leaderWork(ctx context.Context, work engine.Work) (*answered[leaderRows], error) {
 	for _, c := range s.Pack().Collections {
 		if c.KPI != nil && c.KPI.Due != "" {
 			work.Collections = append(work.Collections, c.ID)

@@ -297,6 +297,7 @@ type collection struct {
 	Assigned string           `json:"assigned,omitempty" doc:"The field with who holds a record."`
 	Due      string           `json:"due,omitempty" doc:"The field with its deadline."`
 	FirstDue string           `json:"first_due,omitempty" doc:"The field in which the node keeps the first deadline; no form changes it."`
+	Urgent   string           `json:"urgent,omitempty" doc:"The field that marks a record as urgent."`
 	Printed  *printedRegister `json:"printed,omitempty" doc:"The register on paper."`
 
 	Place    string               `json:"place,omitempty" enum:"settings" doc:"settings: it is found there and not in the menu, and needs the right manage to write. Absent: in the menu."`
@@ -422,7 +423,7 @@ func collectionOf(c *schema.Collection) collection {
 		ID: c.ID, Label: labelOf(c.Label), Title: c.TitleField, Code: orNull(c.CodeField), Status: orNull(c.StatusField),
 		Columns: c.Columns, Sort: sort(c.Sort), Source: orNull(c.Source), Confidence: confidence(c.Confidence),
 		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults,
-		Assigned: c.AssignedField, FirstDue: c.Working().First, Printed: printedRegisterOf(c),
+		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent, Printed: printedRegisterOf(c),
 	}
 	if c.KPI != nil {
 		out.Due = c.KPI.Due

@@ -102,7 +102,8 @@ var needs = map[string]schema.Right{
 
 	"GET /api/v0/kpis": schema.Figures, "GET /api/v0/overview/sets/{id}": schema.Figures, "GET /api/v0/overview/communes": schema.Figures, "GET /api/v0/figures/{id}": schema.Figures,
 	"GET /api/v0/figures/{id}/rows": schema.Read, "GET /api/v0/overview/overdue": schema.Read, "GET /api/v0/overview/approvals": schema.Read,
-	"GET /api/v0/directives": schema.Read, "GET /api/v0/directives/{id}": schema.Read,
+	"GET /api/v0/overview/urgent": schema.Read,
+	"GET /api/v0/directives":      schema.Read, "GET /api/v0/directives/{id}": schema.Read,
 	"POST /api/v0/directives": schema.Write, "POST /api/v0/directives/preview": schema.Write, "PATCH /api/v0/directives/{id}": schema.Write,
 
 	"GET /api/v0/office/officers":            schema.Manage,

@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
-	"github.com/vungxa/vungxa/node/suggest"
 )
 
 // What an officer has to do, on one page.
@@ -156,7 +155,7 @@ func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 	t := task{Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: said(c.CodeField), About: beginning(s.about(v))}
 	t.Holder, t.Department, t.Secret = s.nameIn(c, c.AssignedField, v.Values), s.nameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
 	_, _, t.DueMS = c.Fact(v.Values)
-	t.Urgent = v.Values[suggest.Urgent] == true
+	t.Urgent = c.IsUrgent(v.Values)
 	if c.Person != nil {
 		t.Who, t.Phone = said(c.Person.Name), said(c.Person.Phone)
 	}

@@ -36,6 +36,7 @@ const (
 	HeapOfficial = search.HeapOfficial
 	HeapAssigned = search.HeapAssigned
 	HeapFirstDue = search.HeapFirstDue
+	HeapUrgent   = search.HeapUrgent
 )
 
 // Page is a part of an answer.

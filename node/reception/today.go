@@ -93,6 +93,7 @@ func (d *Desk) work(ctx context.Context, who Officer, f figure, limit int) (engi
 	now := d.Now().In(d.Pack().Zone())
 	midnight := time.Date(now.Year(), now.Month(), now.Day()+1, 0, 0, 0, 0, now.Location())
 	w := engine.Work{Heap: f.heap, Whose: slices.Compact([]string{who.ID, who.Name}), Tags: who.Tags, Limit: limit}
+	w.UrgentFirst = limit > 0
 	w.From, w.To = f.when(now.UnixMilli(), midnight.UnixMilli())
 	for _, c := range d.Pack().Collections {
 		if c.KPI != nil && c.Place == "" {

@@ -1,7 +1,9 @@
 package registers
 
 import (
+	"cmp"
 	"context"
+	"maps"
 
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -34,32 +36,98 @@ func (s *saving) missedPromise() bool {
 
 // date sets the deadline by the term, unless a person has chosen it.
 func (s *saving) date(context.Context) error {
-	if !s.timed() || s.changes(s.c.KPI.Due) {
+	fields, after := s.c.KPI, s.after()
+	if !s.timed() || s.changes(fields.Due) || s.c.Done(after) {
 		return nil
 	}
-	due := s.c.KPI.Due
-	if s.c.Done(s.after()) || s.id != nil && !s.changes(s.w.Kind) && !s.changes(s.c.KPI.Received) {
+	termChanges := s.id == nil || s.changes(s.w.Kind) || s.changes(fields.Received)
+	if !termChanges && !s.c.IsUrgent(s.before) && !s.c.IsUrgent(after) {
 		return nil
 	}
 	terms, err := s.terms()
 	if err != nil {
 		return err
 	}
-	old, err := terms.deadline(s.c, s.before)
-	if err != nil || s.before[due] != old { // a person chose that date
+	var next any
+	switch {
+	case s.id != nil && s.c.IsUrgent(after):
+		next, err = s.urgentDeadline(terms)
+	case s.c.IsUrgent(s.before):
+		next, err = s.deadlineAfterUrgency(terms)
+	default:
+		next, err = s.deadlineByTerm(terms)
+	}
+	at, has := next.(int64)
+	if err != nil || !has || next == s.before[fields.Due] {
 		return err
+	}
+	s.said[fields.Due] = at
+	// Another term doesn't undo a deadline that was missed; a corrected day of receipt does.
+	was := s.c.Moment(fields.Due, s.before)
+	if was != nil && *was < min(at, s.Desk.Now().UnixMilli()) && !s.changes(fields.Received) {
+		s.fill(s.w.First, s.before[fields.Due])
+	}
+	return nil
+}
+
+// deadlineByTerm returns the deadline that the saved record has by its term, or nil if the one
+// that it has now doesn't follow from its term.
+func (s *saving) deadlineByTerm(terms terms) (any, error) {
+	old, err := terms.deadline(s.c, s.before)
+	if err != nil || s.before[s.c.KPI.Due] != old {
+		return nil, err
+	}
+	return terms.deadline(s.c, s.after())
+}
+
+// urgentDeadline returns the new deadline of an urgent record, or nil if it keeps its own. The
+// short term runs from the receipt. If that has passed when the record is found to be urgent,
+// it runs from now, so that nobody becomes late in hindsight.
+func (s *saving) urgentDeadline(terms terms) (any, error) {
+	wasUrgent, was := s.c.IsUrgent(s.before), s.c.Moment(s.c.KPI.Due, s.before)
+	if wasUrgent && s.changes(s.c.KPI.Received) {
+		return s.deadlineByTerm(terms)
+	}
+	// An import, or an earlier release, may have left an urgent record with its usual deadline.
+	usual, err := terms.deadline(s.c, withValue(s.before, s.w.Urgent, nil))
+	if err != nil || wasUrgent && (s.before[s.c.KPI.Due] != usual || s.before[s.w.First] != nil) {
+		return nil, err
 	}
 	next, err := terms.deadline(s.c, s.after())
-	now, has := next.(int64)
-	if !has {
-		return err
+	at, has := next.(int64)
+	if now := s.Desk.Now().UnixMilli(); has && at < now {
+		at, err = s.urgentTermFromNow(terms)
 	}
-	s.said[due] = now
-	// Another kind doesn't undo a deadline that was missed; a corrected day of receipt does.
-	if was, had := old.(int64); had && was < min(now, s.Desk.Now().UnixMilli()) && !s.changes(s.c.KPI.Received) {
-		s.fill(s.w.First, was)
+	if !has || was != nil && *was <= at {
+		return nil, err
 	}
-	return err
+	return at, err
+}
+
+// deadlineAfterUrgency returns the usual deadline of a record that is no longer urgent, or nil
+// if a person has given it more time than the short term would.
+func (s *saving) deadlineAfterUrgency(terms terms) (any, error) {
+	was := s.c.Moment(s.c.KPI.Due, s.before)
+	if was == nil || s.before[s.w.First] != nil {
+		return nil, nil
+	}
+	latest, err := s.urgentTermFromNow(terms)
+	if err != nil || *was > latest {
+		return nil, err
+	}
+	return terms.deadline(s.c, s.after())
+}
+
+func (s *saving) urgentTermFromNow(terms terms) (int64, error) {
+	now, values := s.Desk.Now().UnixMilli(), withValue(s.after(), s.w.Urgent, true)
+	received, _, _ := s.c.Fact(values)
+	return terms.after(now, terms.of(s.c, values, *cmp.Or(received, &now)).finish)
+}
+
+func withValue(values map[string]any, name string, value any) map[string]any {
+	values = maps.Clone(values)
+	values[name] = value
+	return values
 }
 
 // noteExtension notes when a record is first extended, so that no earlier period counts it.

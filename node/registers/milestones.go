@@ -1,6 +1,7 @@
 package registers
 
 import (
+	"cmp"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -25,11 +26,19 @@ func Milestones(desk *reception.Desk, c *schema.Collection, kind string) (all []
 	now := desk.Now().UnixMilli()
 	of := t.of(c, map[string]any{c.Work.Kind: kind}, now)
 	settings, _ := t.pack.Collection(termsCollection)
-	for _, row := range []struct {
+	type row struct {
 		field       string
 		hours       int
 		fromReceipt bool
-	}{{"GioNhan", of.accept, true}, {"GioXong", of.finish, true}, {"SapDenHan", of.soon, false}, {"BaoTruong", of.head, false}, {"BaoChuTich", of.chairman, false}} {
+	}
+	rows := []row{
+		{"GioNhan", of.accept, true}, {"GioXong", of.finish, true},
+		{"SapDenHan", of.soon, false}, {"BaoTruong", of.head, false}, {"BaoChuTich", of.chairman, false},
+	}
+	if c.Work.Urgent != "" && of.urgent > 0 {
+		rows = append(rows, row{"GioKhan", min(cmp.Or(of.finish, of.urgent), of.urgent), true})
+	}
+	for _, row := range rows {
 		f, _ := settings.Field(row.field)
 		m := Milestone{Label: f.Label, Term: due.Term{Amount: row.hours, Unit: due.Hours}}
 		if row.fromReceipt && row.hours > 0 {

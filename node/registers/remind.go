@@ -79,9 +79,18 @@ func (o *Office) Reminders(ctx context.Context, everyone bool) (all []Reminder, 
 		}
 	}
 	slices.SortStableFunc(all, func(a, b Reminder) int {
-		return cmp.Or(cmp.Compare(slices.Index(byUrgency, a.Reason), slices.Index(byUrgency, b.Reason)), cmp.Compare(a.SinceMS, b.SinceMS))
+		return cmp.Or(cmp.Compare(o.rank(a), o.rank(b)), cmp.Compare(a.SinceMS, b.SinceMS))
 	})
 	return all, partial, nil
+}
+
+// rank orders reminders by their reasons, those of urgent records before all others.
+func (o *Office) rank(r Reminder) int {
+	rank := slices.Index(byUrgency, r.Reason)
+	if o.collection(r.View).IsUrgent(r.View.Values) {
+		rank -= len(byUrgency)
+	}
+	return rank
 }
 
 // reminders returns every reason for which an open record needs attention, the gravest first.
@@ -117,7 +126,7 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 	}
 	if slices.Contains(c.Work.Approval, status) {
 		all = append(all, Reminder{v, Approval, *cmp.Or(due, received), Holder})
-	} else if due != nil && now <= *due && after(now, term.soon) >= *due {
+	} else if due != nil && now <= *due && (after(now, term.soon) >= *due || c.IsUrgent(v.Values)) {
 		all = append(all, Reminder{v, Soon, *due, Holder})
 	} else if due == nil && c.Clock == nil {
 		all = append(all, Reminder{v, Undated, *received, Holder})

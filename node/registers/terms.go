@@ -15,7 +15,8 @@ import (
 const termsCollection = "terms"
 
 // term is how many working hours a record has. Zero hours to accept or finish mean no term.
-type term struct{ accept, finish, soon, head, chairman int }
+// urgent is the most that an urgent record has to finish.
+type term struct{ accept, finish, urgent, soon, head, chairman int }
 
 // terms are all that the pack, the province and the office say, the most specific last.
 type terms struct {
@@ -53,6 +54,7 @@ func specificity(w rules.Word) int {
 func (t terms) of(c *schema.Collection, values map[string]any, received int64) (out term) {
 	day := time.UnixMilli(received).In(t.calendar.Zone).Format(time.DateOnly)
 	hours := map[string]*int{"GioNhan": &out.accept, "GioXong": &out.finish, "SapDenHan": &out.soon, "BaoTruong": &out.head, "BaoChuTich": &out.chairman}
+	hours["GioKhan"] = &out.urgent
 	kind := text(values, c.Work.Kind)
 	for _, row := range t.rows {
 		register, only := text(row.Values, "So"), text(row.Values, "LinhVuc")
@@ -64,6 +66,9 @@ func (t terms) of(c *schema.Collection, values map[string]any, received int64) (
 				*into = int(n)
 			}
 		}
+	}
+	if c.IsUrgent(values) && out.urgent > 0 {
+		out.accept, out.finish = min(out.accept, out.urgent), min(cmp.Or(out.finish, out.urgent), out.urgent)
 	}
 	return out
 }

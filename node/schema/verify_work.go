@@ -38,6 +38,7 @@ func (v *verifier) work(key string, c *Collection, fields map[string]*Field) {
 	}
 	v.optional(fields, w.With, key+".with", List)
 	v.optional(fields, w.First, key+".first", Datetime)
+	v.optional(fields, w.Urgent, key+".urgent", Bool)
 	v.statuses(key+".approval", c, fields, w.Approval)
 	v.want(w.First == "" || c.KPI != nil, key+".first", "a first deadline needs the key kpi")
 	if c.KPI != nil {

@@ -17,6 +17,10 @@ type WorkFields struct {
 	With       string   `yaml:"with"`     // a list of further officers whom it concerns
 	First      string   `yaml:"first"`    // the first deadline, once it has been put off
 	Approval   []string `yaml:"approval"` // statuses in which it waits for approval
+
+	// Urgent is a bool: such a record has a short term and stands first. It is left out of JSON,
+	// from which the index of tags takes its digest.
+	Urgent string `yaml:"urgent" json:"-"`
 }
 
 // Link makes a text field hold the id of the record that this one came from, its origin.
@@ -71,6 +75,11 @@ func (c *Collection) FirstDueField() string {
 		return c.Clock.First
 	}
 	return c.Working().First
+}
+
+// IsUrgent reports whether a record is marked as urgent.
+func (c *Collection) IsUrgent(values map[string]any) bool {
+	return c.Work != nil && values[c.Work.Urgent] == true
 }
 
 // Done reports whether a record is finished, by its date or by its status.

@@ -77,7 +77,7 @@ collections:
     kpi: {received: NgayTiepNhan, resolved: NgayGiaiQuyet, due: HanGiaiQuyet, closed: [refused, forwarded, resolved, confirming, closed, published]}
     starts: received
     person: {name: NguoiGui, phone: SoDienThoai, address: DiaChi}
-    work: {department: BoPhan, hamlet: Thon, kind: LinhVuc, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
+    work: {department: BoPhan, hamlet: Thon, kind: LinhVuc, by: NguoiVaoSo, with: PhoiHop, first: HanDau, urgent: Khan}
     secret: {flag: HanChe, about: VeCanBo, when: [{field: LinhVuc, in: [conduct]}], roles: [lanh-dao, tinh-giam-sat]}
     # Our own proposal, and no decree's: published petitions, without any name or free text.
     centre: [MaPhanAnh, LinhVuc, NgayTiepNhan, NgayGiaiQuyet, HaiLong]
@@ -174,7 +174,8 @@ collections:
          hint: {vi: Chỉ lãnh đạo và những người được ghi tên xử lý mới thấy, en: Only leaders and those named to work on it see it}}
       - {id: 26, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
          hint: {vi: "Người này không được xem, dù giữ vai trò nào", en: "This officer never sees it, whatever their role"}}
-      - {id: 27, name: Khan, label: {vi: Khẩn, en: Urgent}, type: bool, filter: true}
+      - {id: 27, name: Khan, label: {vi: Khẩn, en: Urgent}, type: bool, filter: true,
+         hint: {vi: "Việc khẩn có thời hạn ngắn riêng và đứng đầu danh sách", en: "Urgent work has a short term of its own and stands first"}}
       # What the program's model had said, where officers chose otherwise. Figures count them.
       - {id: 50, name: GoiYLinhVuc, label: {vi: Lĩnh vực máy đã gợi ý, en: Category that was suggested}, type: code, list: LinhVucPhanAnh, sortable: true, kept_by: suggestions}
       - {id: 51, name: GoiYBoPhan, label: {vi: Bộ phận máy đã gợi ý, en: Department that was suggested}, type: code, list: BoPhan, sortable: true, kept_by: suggestions}

@@ -10,7 +10,7 @@ collections:
     label: {vi: Thời hạn và nhắc việc, en: Terms and reminders}
     place: settings
     title: CanCu
-    columns: [TuNgay, So, LinhVuc, GioNhan, GioXong, SapDenHan, BaoTruong, BaoChuTich]
+    columns: [TuNgay, So, LinhVuc, GioNhan, GioXong, GioKhan, SapDenHan, BaoTruong, BaoChuTich]
     sort: {field: TuNgay, desc: true}
     source: Số giờ làm việc theo đặc tả công bố của một phần mềm điều hành cấp xã (2026); chưa có văn bản gốc
     confidence: S
@@ -18,7 +18,7 @@ collections:
       - {SapDenHan: 24, BaoTruong: 24, BaoChuTich: 48}
       - {So: documents, GioNhan: 8, GioXong: 40}
       - {So: tasks, GioNhan: 8, GioXong: 40, SapDenHan: 72}
-      - {So: petitions, GioNhan: 8, GioXong: 56}
+      - {So: petitions, GioNhan: 8, GioXong: 56, GioKhan: 8} # no source has a term for urgent ones; 8 is our proposal
       - {So: petitions, LinhVuc: security, GioNhan: 2, GioXong: 16, SapDenHan: 4, BaoTruong: 8, BaoChuTich: 16}
       - {So: petitions, LinhVuc: electricity, GioNhan: 2, GioXong: 24, SapDenHan: 6, BaoTruong: 12, BaoChuTich: 24}
       - {So: petitions, LinhVuc: food, GioNhan: 2, GioXong: 24, SapDenHan: 6, BaoTruong: 12, BaoChuTich: 24}
@@ -40,6 +40,8 @@ collections:
          hint: {vi: "Lĩnh vực phản ánh, loại đơn hoặc độ khẩn; để trống: tất cả", en: "A category of petitions, a kind of letter or an urgency; empty: all"}}
       - {id: 4, name: GioNhan, label: {vi: Nhận trong, en: Accept within}, type: integer, form: hours}
       - {id: 5, name: GioXong, label: {vi: Xong trong, en: Finish within}, type: integer, form: hours}
+      - {id: 10, name: GioKhan, label: {vi: Việc khẩn xong trong, en: Finish urgent work within}, type: integer, form: hours,
+         hint: {vi: "Cho phản ánh khẩn; 8 giờ là đề xuất của chương trình, chưa có văn bản gốc", en: "For urgent petitions; 8 hours is the program's proposal, not a legal term"}}
       - {id: 6, name: SapDenHan, label: {vi: Nhắc khi còn, en: Remind with}, type: integer, form: hours}
       - {id: 7, name: BaoTruong, label: {vi: Báo trưởng bộ phận sau, en: Tell the head after}, type: integer, form: hours}
       - {id: 8, name: BaoChuTich, label: {vi: Báo chủ tịch sau, en: Tell the chairman after}, type: integer, form: hours}
@@ -49,4 +51,4 @@ collections:
       - label: {vi: Áp dụng cho, en: Applies to}
         fields: [TuNgay, So, LinhVuc, CanCu]
       - label: {vi: Số giờ làm việc (ô trống giữ như cũ), en: Working hours (an empty one stays as it was)}
-        fields: [GioNhan, GioXong, SapDenHan, BaoTruong, BaoChuTich]
+        fields: [GioNhan, GioXong, GioKhan, SapDenHan, BaoTruong, BaoChuTich]

@@ -110,6 +110,9 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 		}
 		add([]any{views.Dates(c), c.AssignedField, all}, byte(HeapAssigned))
 		add([]any{views.Dates(c), all}, byte(HeapFirstDue))
+		if urgent := c.Working().Urgent; urgent != "" {
+			add([]any{views.Dates(c), all, views.Fields(c, urgent)}, byte(HeapUrgent))
+		}
 	}
 	return errs
 }

@@ -23,6 +23,7 @@ const (
 	HeapOfficial Heap = 'p'       // made here, and without the national portal's code: when it was received
 	HeapAssigned Heap = 'a'       // open, and somebody's: when it is due
 	HeapFirstDue Heap = 'l'       // open: the deadline by which it is late, whatever extension it got
+	HeapUrgent   Heap = 'u'       // open, and marked as urgent: when it is due
 )
 
 // MaxCounted is how many records of a heap are counted in one collection.
@@ -37,6 +38,7 @@ type Work struct {
 	Tags        []schema.Tag   // as in Query
 	Viewer      *schema.Viewer // likewise
 	Limit       int
+	UrgentFirst bool // open records that are marked as urgent come before all others
 }
 
 // Work is the records of some collections that are asked for, the earliest moment first, and
@@ -56,18 +58,24 @@ func (x *Index) Work(tx *store.Tx, w Work) (out Found, err error) {
 		if err != nil {
 			return out, err
 		}
+		urgent, err := s.urgent(w)
+		if err != nil {
+			return out, err
+		}
 		for _, part := range s.parts(w) {
 			if err := s.current(part.prefix); err != nil {
 				return out, err
 			}
-			first, n, err := s.first(part, w.Limit, wanted)
+			first, n, err := s.first(part, w.Limit, wanted, urgent)
 			if err != nil {
 				return out, err
 			}
 			found, out.Total = append(found, first...), out.Total+n
 		}
 	}
-	slices.SortFunc(found, func(a, b heapRow) int { return cmp.Or(bytes.Compare(a.moment, b.moment), compareIDs(a.ID, b.ID)) })
+	slices.SortFunc(found, func(a, b heapRow) int {
+		return cmp.Or(cmp.Compare(b.rank, a.rank), bytes.Compare(a.moment, b.moment), compareIDs(a.ID, b.ID))
+	})
 	for _, r := range found[:min(w.Limit, len(found))] {
 		out.Hits = append(out.Hits, r.Hit)
 	}
@@ -76,12 +84,32 @@ func (x *Index) Work(tx *store.Tx, w Work) (out Found, err error) {
 
 // heapRow is a row of a heap.
 type heapRow struct {
+	rank   int // 1 if it is urgent
 	moment []byte
 	Hit
 }
 
+// urgent returns the rank of the collection's urgent records, if they are to come first.
+func (s *search) urgent(w Work) (map[crdt.RecordID]int, error) {
+	if !w.UrgentFirst || s.c.Working().Urgent == "" {
+		return nil, nil
+	}
+	ranks, prefix := map[crdt.RecordID]int{}, s.band(byte(HeapUrgent), nil).prefix
+	if err := s.current(prefix); err != nil {
+		return nil, err
+	}
+	return ranks, s.tx.ScanRows(store.Scan{Prefix: prefix}, func(row []byte) (bool, error) {
+		id, err := store.IDOf(row)
+		ranks[id] = 1
+		return len(ranks) < MaxCounted, err
+	})
+}
+
 // parts are the index rows that hold what is asked for.
 func (s *search) parts(w Work) (all []band) {
+	if w.Heap == HeapUrgent && s.c.Working().Urgent == "" {
+		return nil
+	}
 	keys := [][]byte{nil}
 	if w.Heap == HeapAssigned {
 		keys = nil
@@ -99,8 +127,8 @@ func (s *search) parts(w Work) (all []band) {
 	return all
 }
 
-// first is a band's first rows, and how many there are.
-func (s *search) first(of band, limit int, wanted func(crdt.RecordID) bool) (rows []heapRow, total int, err error) {
+// first is a band's first rows and its urgent ones, and how many there are.
+func (s *search) first(of band, limit int, wanted func(crdt.RecordID) bool, urgent map[crdt.RecordID]int) (rows []heapRow, total int, err error) {
 	err = s.tx.ScanRows(store.Scan{Prefix: of.prefix, From: of.from}, func(row []byte) (bool, error) {
 		if bytes.Compare(row, of.to) >= 0 {
 			return false, nil
@@ -109,10 +137,10 @@ func (s *search) first(of band, limit int, wanted func(crdt.RecordID) bool) (row
 		if err != nil || !wanted(id) {
 			return err == nil, err
 		}
-		if total++; len(rows) >= limit {
+		if total++; total > limit && urgent[id] == 0 {
 			return total < MaxCounted, nil
 		}
-		rows = append(rows, heapRow{bytes.Clone(row[len(of.prefix) : len(row)-len(id)]), Hit{s.c.ID, id}})
+		rows = append(rows, heapRow{urgent[id], bytes.Clone(row[len(of.prefix) : len(row)-len(id)]), Hit{s.c.ID, id}})
 		return true, nil
 	})
 	return rows, total, err
@@ -134,6 +162,9 @@ func addWork(r *views.Record, open bool, add func(kind byte, parts ...[]byte)) {
 	}
 	if first := c.FirstDeadline(r.Values); known(first) {
 		add(byte(HeapFirstDue), momentBytes(*first))
+	}
+	if c.IsUrgent(r.Values) {
+		add(byte(HeapUrgent), moment(c.KPI.Due))
 	}
 	if c.Awaits(r.Values) {
 		add(byte(HeapWaits), moment(c.KPI.Waits))

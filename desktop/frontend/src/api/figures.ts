@@ -37,7 +37,7 @@ export const figureCalls = (client: Client<paths>, run: Run) => ({
     run<CommuneFigures[]>(
       client.GET('/api/v0/overview/communes', { params: { query: { figures: [figures.join(',')], period } } }),
     ),
-  leaderRows: (of: 'overdue' | 'approvals', limit: number) =>
+  leaderRows: (of: 'overdue' | 'urgent' | 'approvals', limit: number) =>
     run<LeaderRows>(client.GET(`/api/v0/overview/${of}`, { params: { query: { limit } } })),
   directives: (limit: number) =>
     run<Schemas['DirectiveList']>(client.GET('/api/v0/directives', { params: { query: { limit } } })),

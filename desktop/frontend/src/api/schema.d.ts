@@ -1317,6 +1317,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/overview/urgent": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What is open and marked as urgent, the earliest due first.
+         * @description Needs the right read.
+         */
+        get: operations["urgent"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/people": {
         parameters: {
             query?: never;
@@ -3049,6 +3069,8 @@ export interface components {
             statuses: components["schemas"]["Statuses"] | null;
             /** @description The field that names a record. */
             title: string;
+            /** @description The field that marks a record as urgent. */
+            urgent?: string;
         };
         Commune: {
             code: string;
@@ -9097,6 +9119,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["OverviewBoard"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    urgent: {
+        parameters: {
+            query?: {
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LeaderRows"];
                 };
             };
             /** @description A problem */

@@ -12,6 +12,7 @@ import { useAtProvince, useFigures, useLeaderRows } from './queries'
 import { ReachLine } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
+import { Urgent } from './Urgent'
 
 export function MorningPage() {
   const { t, language } = useWords()
@@ -28,6 +29,7 @@ export function MorningPage() {
     })
   return (
     <Sheet title={day ?? t('figures.morning')}>
+      <Urgent />
       <Awaited query={board} />
       {data && (
         <>

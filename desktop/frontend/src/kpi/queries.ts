@@ -18,7 +18,7 @@ export function useFigures<T>(key: unknown[], read: (api: Api) => Promise<T>, en
   })
 }
 
-export const useLeaderRows = (of: 'overdue' | 'approvals', limit: number, enabled = true) =>
+export const useLeaderRows = (of: 'overdue' | 'urgent' | 'approvals', limit: number, enabled = true) =>
   useFigures([of, limit], (api) => api.leaderRows(of, limit), enabled)
 
 export const useDirectives = (limit: number, enabled = true) =>

@@ -8,6 +8,7 @@ import { useShortcuts } from '../app/shortcuts'
 import { showCount } from '../format/number'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { Urgent } from '../kpi/Urgent'
 import type { CollectionProps } from '../record/RecordPage'
 import { fromTyped, linksTo, listOf, toTyped } from '../schema/fields'
 import { firstState, isNarrowed, pageSize, toSearch, type ListState } from '../schema/search'
@@ -80,6 +81,9 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <FilterBar schema={schema} collection={collection} state={state} set={set} reset={reset} toRows={() => move(1)} />
       {page.isError && <ProblemNote error={page.error} />}
       <div ref={table} className={css.scroll}>
+        {collection.urgent !== undefined && view === 'list' && !isNarrowed(state) && state.cursors.length === 0 && (
+          <Urgent collection={collection.id} />
+        )}
         {page.data === undefined && !page.isError && <Reading />}
         {page.data !== undefined && view === 'board' && (
           <Board

@@ -56,6 +56,7 @@ export function RemindersCard({ schema }: { schema: Schema }) {
                 </Chip>
               </td>
               <td>
+                {record.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>}{' '}
                 <Link to={paths.record(record.collection, record.id)}>
                   {joined(registerOf(record), record.who, record.about)}
                 </Link>
@@ -148,6 +149,16 @@ function MorningSheet({
       <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>
   )
+  const urgent = data.items.filter(({ record }) => record.urgent === true)
+  const groups = [
+    { reason: 'urgent', title: t('figures.urgent'), count: urgent.length, items: urgent },
+    ...reasons.map((reason) => ({
+      reason,
+      title: t(`remind.${reason}`),
+      count: (data.counts[reason] ?? 0) - urgent.filter((item) => item.reason === reason).length,
+      items: data.items.filter((item) => item.reason === reason && item.record.urgent !== true),
+    })),
+  ]
   return (
     <Sheet
       title={`${t('remind.sheet')} ${showDay(data.as_of_ms)}`}
@@ -155,12 +166,12 @@ function MorningSheet({
     >
       {data.total === 0 && <p>{t('remind.nothing')}</p>}
       {(data.partial || data.items.length < data.total) && <p>{t('remind.partial')}</p>}
-      {reasons
-        .filter((reason) => reason in data.counts)
-        .map((reason) => (
+      {groups
+        .filter(({ count }) => count > 0)
+        .map(({ reason, title, count, items }) => (
           <Fragment key={reason}>
             <h3>
-              {t(`remind.${reason}`)} ({data.counts[reason]})
+              {title} ({count})
             </h3>
             <table data-reason={reason}>
               <thead>
@@ -172,7 +183,7 @@ function MorningSheet({
                   ))}
                 </tr>
               </thead>
-              <tbody>{data.items.filter((item) => item.reason === reason).map(row)}</tbody>
+              <tbody>{items.map(row)}</tbody>
             </table>
           </Fragment>
         ))}
