@@ -51,7 +51,7 @@ func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error)
 	}
 	people := crowd{words: words}
 	d.persons(all, people.add)
-	out.People = people.people[:min(limit, len(people.people))]
+	out.People = people.first(limit)
 	var err error
 	out.Procedures, err = d.Procedures(words, limit)
 	if len(out.Records) > 0 {

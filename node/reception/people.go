@@ -27,13 +27,24 @@ const searched = engine.MaxPage
 func (d *Desk) People(ctx context.Context, words string, limit int) ([]Person, error) {
 	all := crowd{words: words}
 	err := d.eachPerson(ctx, words, all.add)
-	return all.people[:min(limit, len(all.people))], err
+	return all.first(limit), err
 }
 
 // crowd is people whom some words mean, each once.
 type crowd struct {
 	words  string
 	people []Person
+}
+
+// first returns up to limit people.
+func (w *crowd) first(limit int) []Person {
+	people := w.people[:min(limit, len(w.people))]
+	for i := range people {
+		for _, other := range w.people {
+			people[i].doubtYear(other)
+		}
+	}
+	return people
 }
 
 func (w *crowd) add(p Person) {
@@ -55,8 +66,8 @@ func (w *crowd) add(p Person) {
 	w.people = append(w.people[:i+1], slices.DeleteFunc(rest, p.same)...)
 }
 
-// Records are those of one person, newest first: by their number, or by name and telephone
-// where no number is known.
+// Records are those of one person, newest first: by their number and name, or by name and telephone
+// where no number is known. A number without a name gives all records that have it.
 func (d *Desk) Records(ctx context.Context, of Person) (views []*engine.View, err error) {
 	for _, words := range slices.Compact([]string{of.Number, of.Name}) { // an older record may lack the number
 		err := d.eachPerson(ctx, words, func(p Person) {
@@ -90,6 +101,10 @@ func (d *Desk) PersonOf(ctx context.Context, v *engine.View) (p Person, views []
 		c, _ := d.Pack().Collection(other.Collection)
 		p.fill(personOf(c, other))
 	}
+	if err != nil || isDay(p.Born) {
+		return p, views, err
+	}
+	err = d.eachPerson(ctx, p.Number, p.doubtYear)
 	return p, views, err
 }
 
@@ -161,14 +176,14 @@ func birthYear(number string) string {
 	return century + n[4:6]
 }
 
-// same says whether two records mean one person: one number, or where one of them lacks
-// it, one name with one telephone; with neither, one name at one address. A name alone is
-// nobody's who has a number or a telephone: many people have it.
+// same reports whether two records mean one person: one name with one number, or where one of them lacks the
+// number, with one telephone; with neither, at one address. A name alone is not enough, because many people have it.
+// Nor is a number alone, because it may have been mistyped or copied from the wrong card.
 func (p Person) same(o Person) bool {
 	if p.Number != "" && o.Number != "" {
-		return fold(p.Number) == fold(o.Number)
+		return p.sharesNumber(o) && !p.namesDiffer(o)
 	}
-	if fold(p.Name) != fold(o.Name) {
+	if fold(p.Name) != fold(o.Name) || p.birthdaysDiffer(o) {
 		return false
 	}
 	if p.Phone != "" && o.Phone != "" {
@@ -178,6 +193,26 @@ func (p Person) same(o Person) bool {
 		return p.Number+o.Number+p.Phone+o.Phone == ""
 	}
 	return fold(p.Address) == fold(o.Address)
+}
+
+func (p Person) sharesNumber(o Person) bool {
+	return p.Number != "" && fold(p.Number) == fold(o.Number)
+}
+
+// namesDiffer ignores accents, letter case and spaces. An unknown name differs from none.
+func (p Person) namesDiffer(o Person) bool {
+	return p.Name != "" && o.Name != "" && fold(p.Name) != fold(o.Name)
+}
+
+func (p Person) birthdaysDiffer(o Person) bool {
+	return isDay(p.Born) && isDay(o.Born) && p.Born != o.Born
+}
+
+// doubtYear drops a year of birth that was only read from a number which another person has too.
+func (p *Person) doubtYear(o Person) {
+	if p.sharesNumber(o) && p.namesDiffer(o) && p.Born == birthYear(p.Number) {
+		p.Born = ""
+	}
 }
 
 // fill takes what an older record knows and the newer one doesn't.

@@ -64,10 +64,13 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 }
 
 // asksAgain says whether two forms name one person, so surely that an officer may be
-// stopped for it: one number, or one name with the same day of birth or telephone.
+// stopped for it: one name with the same number, day of birth or telephone.
 func (p Person) asksAgain(o Person) bool {
 	if p.Number != "" && o.Number != "" {
-		return fold(p.Number) == fold(o.Number)
+		return p.same(o)
+	}
+	if p.birthdaysDiffer(o) {
+		return false
 	}
 	return fold(p.Name) == fold(o.Name) && (isDay(p.Born) && p.Born == o.Born || p.Phone != "" && fold(p.Phone) == fold(o.Phone))
 }
