@@ -52,6 +52,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/idempotency"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reception"
@@ -213,6 +214,7 @@ type server struct {
 	sight   guarded      // Config.Engine is this too
 	uploads atomic.Int32 // files that are being read
 	delays  suggest.Delays
+	answers idempotency.Cache
 }
 
 // New makes the handler of everything that the node serves over HTTP.
@@ -356,15 +358,19 @@ func add[I, O any](s *server, api huma.API, op huma.Operation, f func(context.Co
 		op.MaxBodyBytes = maxBody
 	}
 	op.BodyReadTimeout = bodyTimeout
+	acceptIdempotencyKey(&op)
 	huma.Register(api, op, func(ctx context.Context, in *I) (*O, error) {
 		err := bodyRead(ctx)
 		if err != nil {
 			return nil, err // the connection is gone
 		}
-		out, err := f(ctx, in)
-		if err == nil {
-			err = s.note(ctx, op.OperationID, in, out)
-		}
+		out, err := once(ctx, s, op.OperationID, in, func(ctx context.Context) (*O, error) {
+			out, err := f(ctx, in)
+			if err == nil {
+				err = s.note(ctx, op.OperationID, in, out)
+			}
+			return out, err
+		})
 		if err != nil {
 			return nil, s.refuse(op.OperationID, err)
 		}

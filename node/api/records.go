@@ -266,7 +266,15 @@ func parseValues(c *schema.Collection, given map[string]any) (map[string]any, er
 }
 
 func (s *server) create(ctx context.Context, in *createInput) (*recordOutput, error) {
-	return s.save(ctx, in.C, engine.Change{}, in.Body.Values)
+	request, err := requestOf(ctx, createRecord+" "+in.C, in.Body)
+	if err != nil {
+		return nil, err
+	}
+	out, err := s.save(context.WithValue(ctx, createRequest{}, request), in.C, engine.Change{}, in.Body.Values)
+	if err != nil && request != nil {
+		return s.firstRecord(ctx, in.C, *request, err)
+	}
+	return out, err
 }
 
 func (s *server) change(ctx context.Context, in *changeInput) (*recordOutput, error) {
@@ -315,7 +323,9 @@ func (s *server) store(ctx context.Context, c *schema.Collection, change engine.
 		return nil, at("values.", err)
 	}
 	// Complete has checked that the officer sees the record. What follows may reach others.
-	ids, err := s.sight.Engine.Save(ctx, engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: changes})
+	save := engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: changes}
+	save.Request, _ = ctx.Value(createRequest{}).(*engine.Request)
+	ids, err := s.sight.Engine.Save(ctx, save)
 	if err != nil {
 		return nil, at("values.", err)
 	}

@@ -27,6 +27,9 @@ type Save struct {
 	Keeper  string     // which part of the program saves, for a collection that only it writes
 	Scope   crdt.Scope // where a province saves for a commune (Compose); empty: what this device writes
 	Changes []Change
+	// Request, unless nil, is stored with the record of the first change. Engine.Save refuses another save with its
+	// key as node.Conflict, before any number is given; Engine.CreatedBy then returns the record.
+	Request *Request
 }
 
 // Change creates a record, or writes fields of one.
@@ -71,9 +74,15 @@ func (e *Engine) saveEntry(ctx context.Context, s Save) (ids []crdt.RecordID, en
 	if err := ctx.Err(); err != nil {
 		return nil, nil, err
 	}
+	if err := e.refuseRepeat(s.Request); err != nil {
+		return nil, nil, err
+	}
 	err = e.compose(s.Officer, s.Class, func(w *writer) (err error) {
 		ids, err = w.changes(s.Changes)
 		entry = w.entry
+		if s.Request != nil && len(ids) > 0 {
+			w.created = &createdBy{*s.Request, ids[0]}
+		}
 		return err
 	})
 	return ids, entry, err
@@ -115,6 +124,7 @@ type writer struct {
 	log     *store.Log
 	entry   *crdt.Entry
 	numbers []givenNumber
+	created *createdBy // nil unless the save has an idempotency key
 }
 
 func (b *batch) begin(officer string, log crdt.LogID) (*writer, error) {
@@ -166,6 +176,7 @@ func (e *Engine) compose(officer string, class crdt.Class, build func(*writer) e
 func (e *Engine) composeLong(officer string, class crdt.Class, build func(*writer) error) error {
 	var s *ledger.Staged
 	var numbers []givenNumber
+	var created *createdBy
 	err := e.update(func(b *batch) error {
 		w, err := b.begin(officer, e.ownLog(class))
 		if err != nil {
@@ -174,7 +185,7 @@ func (e *Engine) composeLong(officer string, class crdt.Class, build func(*write
 		if err := build(w); err != nil {
 			return err
 		}
-		numbers = w.numbers
+		numbers, created = w.numbers, w.created
 		raw, err := w.encode()
 		if err != nil {
 			return err
@@ -191,7 +202,10 @@ func (e *Engine) composeLong(officer string, class crdt.Class, build func(*write
 	if err := e.keepNumbers(numbers); err != nil {
 		return err
 	}
-	return e.applyStaged(&taking{Staged: s})
+	if err := e.applyStaged(&taking{Staged: s}); err != nil || created == nil {
+		return err
+	}
+	return e.cfg.Store.Update(created.put)
 }
 
 // recordsFit refuses a save after which a record would be larger than any value
@@ -225,6 +239,11 @@ func (w *writer) finish() error {
 	}
 	if err := w.apply(w.entry, raw); err != nil {
 		return err
+	}
+	if w.created != nil {
+		if err := w.created.put(w.tx); err != nil {
+			return err
+		}
 	}
 	return w.engine.ledger.SealIfLong(w.tx, w.log)
 }

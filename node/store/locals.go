@@ -98,6 +98,7 @@ var localKinds = map[string]LocalKind{
 	"token":      {false, Dropped, NoValues}, // an older copy might be from before it was revoked
 	"release":    {false, Kept, NoValues},    // backups have none of its files
 	"journal":    {true, Dropped, NoValues},
+	"request":    {true, Dropped, NoValues}, // a repair may lose the record that the key created
 }
 
 // LocalKindOf looks a kind up. Items of a kind that isn't listed are backed up and kept,

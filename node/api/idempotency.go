@@ -1,0 +1,120 @@
+package api
+
+import (
+	"context"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+	"github.com/danielgtaylor/huma/v2/adapters/humago"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/idempotency"
+)
+
+const (
+	idempotencyHeader = "Idempotency-Key"
+	maxIdempotencyKey = 128
+	createRecord      = "create"
+)
+
+// creates are the operations that make something new at each call, and therefore take an idempotency key.
+var creates = []string{
+	createRecord, "add-officer", "make-token", "ask-help", "reply-to-province",
+	"ask-offices", "send-rule", "issue-directive", "request-report", "begin-disaster", "announce-outage",
+}
+
+// Keys of values in a request's context.
+type (
+	idempotencyKey struct{} // the header
+	createRequest  struct{} // the *engine.Request of a record that is being created
+)
+
+// acceptIdempotencyKey documents the header for an operation that creates, and passes it on in the context.
+func acceptIdempotencyKey(op *huma.Operation) {
+	if !slices.Contains(creates, op.OperationID) {
+		return
+	}
+	op.Parameters = append(op.Parameters, &huma.Param{
+		Name: idempotencyHeader, In: "header",
+		Schema: &huma.Schema{Type: huma.TypeString, MaxLength: new(maxIdempotencyKey)},
+		Description: "A random text. A request that is repeated with it creates nothing and returns what the " +
+			"first one created. The same key with another body is a conflict.",
+	})
+	op.Middlewares = append(op.Middlewares, func(ctx huma.Context, next func(huma.Context)) {
+		key := ctx.Header(idempotencyHeader)
+		if len(key) > maxIdempotencyKey {
+			r, w := humago.Unwrap(ctx)
+			writeProblem(w, r, node.Errorf(node.Invalid, "%s dài tối đa %d ký tự.", "%s has at most %d characters",
+				idempotencyHeader, maxIdempotencyKey))
+			return
+		}
+		next(huma.WithValue(ctx, idempotencyKey{}, key))
+	})
+}
+
+// requestOf identifies a request that has an idempotency key, and returns nil for any other.
+func requestOf(ctx context.Context, operation string, in any) (*idempotency.Request, error) {
+	key, _ := ctx.Value(idempotencyKey{}).(string)
+	if key == "" {
+		return nil, nil
+	}
+	r, err := idempotency.NewRequest(sessionOf(ctx).Officer.ID, operation, key, in)
+	return &r, err
+}
+
+// once runs a handler, or returns its earlier answer if the request is a repeat. Records need no cache, because
+// the engine stores their keys.
+func once[O any](ctx context.Context, s *server, operation string, in any, f func(context.Context) (*O, error)) (*O, error) {
+	if operation == createRecord {
+		return f(ctx)
+	}
+	request, err := requestOf(ctx, operation, in)
+	if err != nil {
+		return nil, err
+	}
+	if request == nil {
+		return f(ctx)
+	}
+	answer, err := s.answers.Do(ctx, *request, s.Now(), func() (any, error) {
+		// A lost connection must not stop the work halfway, or the repeat would do the first half again.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), writeTimeout)
+		defer cancel()
+		return f(ctx)
+	})
+	out, _ := answer.(*O)
+	return out, err
+}
+
+// requestLog is the part of *engine.Engine that finds the record of an idempotency key.
+type requestLog interface {
+	CreatedBy(engine.Request) (id *crdt.RecordID, same bool, err error)
+}
+
+// firstRecord answers a create that was refused. If its key has created a record, then that is the answer, whatever
+// the refusal was: a repeat also fails the checks for duplicates, before it reaches the engine.
+func (s *server) firstRecord(ctx context.Context, collection string, r engine.Request, refusal error) (*recordOutput, error) {
+	c, known := s.Pack().Collection(collection)
+	log, ok := s.sight.Engine.(requestLog)
+	if !known || !ok {
+		return nil, refusal
+	}
+	id, same, err := log.CreatedBy(r)
+	switch {
+	case err != nil:
+		return nil, err
+	case id == nil:
+		return nil, refusal
+	case same:
+		return s.read(ctx, c, *id)
+	}
+	first, err := s.Engine.Get(ctx, c.ID, *id)
+	if err != nil || first.Values[c.CodeField] == nil { // it has no number that the officer may be told
+		return nil, idempotency.ErrKeyUsed
+	}
+	return nil, node.Errorf(node.Conflict,
+		"Mẫu này đã được lưu thành %s, với nội dung lúc đó. Hãy mở bản đó để sửa; nếu đây là việc khác, hãy lưu lần nữa.",
+		"this form was already saved as %s, with the content it had then; open that record to correct it, "+
+			"or save again (with a new Idempotency-Key) if this is another matter", first.Values[c.CodeField])
+}
