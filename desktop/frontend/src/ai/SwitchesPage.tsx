@@ -1,6 +1,7 @@
 // The settings' switch for each kind of suggestion. They hold for the whole office.
 import { Checkbox } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useSendOnce } from '../api/idempotency'
 import { useApi } from '../api/queries'
 import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
@@ -12,12 +13,13 @@ import { fields, switchesRegister, useSwitches } from './switches'
 export function SwitchesPage() {
   const { t, label } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const client = useQueryClient()
   const { register, record, error, known, isOn } = useSwitches()
   const turn = useMutation({
     mutationFn: (values: Record<string, boolean>) =>
       record === undefined
-        ? api.create(switchesRegister, values)
+        ? once(values, (key) => api.create(switchesRegister, values, key))
         : api.change(switchesRegister, record.id, { version: record.version, values }),
     onSettled: () => client.invalidateQueries(),
   })

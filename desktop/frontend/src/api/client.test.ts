@@ -49,7 +49,7 @@ describe('the client', () => {
       detail: 'Chưa lưu được.',
       errors: [{ location: 'values.Ten', message: 'quá dài' }],
     }
-    const problem = await failure(apiOver(() => json(422, body)).api.create('boats', {}))
+    const problem = await failure(apiOver(() => json(422, body)).api.create('boats', {}, 'key'))
     expect(problem).toMatchObject({ code: 'invalid', status: 422, detail: 'Chưa lưu được.' })
     expect(errorsByField(problem).fields).toEqual({ Ten: 'quá dài' })
   })

@@ -3,6 +3,7 @@ import createClient from 'openapi-fetch'
 import { asksApi } from './asks'
 import { centreCalls } from './centre'
 import { figureCalls } from './figures'
+import { keyed } from './idempotency'
 import { closeSession, sendInSession, sessionHeader } from './inSession'
 import { asProblem, Problem, problemFrom } from './problem'
 import { programCalls } from './programs'
@@ -168,8 +169,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     setPassword: (body: { password: string; current?: string }) =>
       knock<undefined>(client.PUT('/api/v0/session/password', { body })),
     officeOfficers: () => run<OfficeOfficer[]>(client.GET('/api/v0/office/officers')),
-    addOfficer: (body: OfficerFields) =>
-      run<SignInCode & { officer: OfficeOfficer }>(client.POST('/api/v0/office/officers', { body })),
+    addOfficer: (body: OfficerFields, key: string) =>
+      run<SignInCode & { officer: OfficeOfficer }>(client.POST('/api/v0/office/officers', { body, ...keyed(key) })),
     changeOfficer: (id: string, body: OfficerFields & { left?: string }) =>
       run<OfficeOfficer>(client.PUT('/api/v0/office/officers/{id}', { params: { path: { id } }, body })),
     officerCode: (id: string, device: string) =>
@@ -231,8 +232,10 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
       run<Page>(client.POST('/api/v0/collections/{c}/search', { params: { path: { c } }, body, ...until(signal) })),
     record: (c: string, id: string) =>
       run<Rec>(client.GET('/api/v0/collections/{c}/records/{id}', { params: { path: { c, id } } })),
-    create: (c: string, values: Values) =>
-      run<Rec>(client.POST('/api/v0/collections/{c}/records', { params: { path: { c } }, body: { values } })),
+    create: (c: string, values: Values, key: string) =>
+      run<Rec>(
+        client.POST('/api/v0/collections/{c}/records', { params: { path: { c } }, body: { values }, ...keyed(key) }),
+      ),
     change: (c: string, id: string, body: { version: Rec['version']; values: Values; again?: boolean }) =>
       run<Rec>(client.PATCH('/api/v0/collections/{c}/records/{id}', { params: { path: { c, id } }, body })),
     nextCopy: (c: string) => run<NextCopy>(client.GET('/api/v0/collections/{c}/next', { params: { path: { c } } })),

@@ -1,5 +1,6 @@
 // Figures, the records behind them, and directives.
 import type { Client } from 'openapi-fetch'
+import { keyed } from './idempotency'
 import type { components, paths } from './schema'
 import type { Move, Task } from './types'
 
@@ -44,7 +45,8 @@ export const figureCalls = (client: Client<paths>, run: Run) => ({
   directive: (id: string) => run<Directive>(client.GET('/api/v0/directives/{id}', { params: { path: { id } } })),
   previewDirective: (body: DirectiveDraft) =>
     run<Schemas['DirectivesPreview']>(client.POST('/api/v0/directives/preview', { body })),
-  issueDirective: (body: DirectiveDraft) => run<Directive>(client.POST('/api/v0/directives', { body })),
+  issueDirective: (body: DirectiveDraft, key: string) =>
+    run<Directive>(client.POST('/api/v0/directives', { body, ...keyed(key) })),
   stepDirective: (id: string, step: DirectiveStep) =>
     run<Directive>(client.PATCH('/api/v0/directives/{id}', { params: { path: { id } }, body: { step } })),
 })

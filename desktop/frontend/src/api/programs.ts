@@ -1,5 +1,6 @@
 // Tokens for other programs, and the description of what they can ask.
 import type { Client } from 'openapi-fetch'
+import { keyed } from './idempotency'
 import type { components, paths } from './schema'
 
 export type Token = components['schemas']['Token']
@@ -36,7 +37,8 @@ type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Respon
 
 export const programCalls = (client: Client<paths>, run: Run) => ({
   tokens: () => run<components['schemas']['Tokens']>(client.GET('/api/v0/office/tokens')),
-  makeToken: (body: TokenScope) => run<{ secret: string }>(client.POST('/api/v0/office/tokens', { body })),
+  makeToken: (body: TokenScope, key: string) =>
+    run<{ secret: string }>(client.POST('/api/v0/office/tokens', { body, ...keyed(key) })),
   revokeToken: (name: string) =>
     run<undefined>(client.DELETE('/api/v0/office/tokens/{name}', { params: { path: { name } } })),
   // The description doesn't list itself, so it borrows the type of a path without parameters.

@@ -1,5 +1,6 @@
 // Calls for the reports that a province asks for and its offices fill in.
 import type { Client } from 'openapi-fetch'
+import { keyed } from './idempotency'
 import type { components, paths } from './schema'
 
 type Schemas = components['schemas']
@@ -8,6 +9,7 @@ export type ReportPage = Schemas['ReportPage']
 export type ReportBlock = Schemas['ReportBlock']
 export type ReportCell = Schemas['ReportCell']
 export type ReportCommune = Schemas['ReportCommune']
+export type ReportOrder = Schemas['ReportOrder']
 export type ReportChange = Schemas['FillReportInputBody']
 
 /** One commune's answer instead of the total; an earlier answer instead of the latest. */
@@ -36,9 +38,11 @@ export function reportCalls(client: Client<paths>, run: Run) {
       run<ReportPage>(client.PUT('/api/v0/reports/{id}/closed', { ...at(id), body: { closed } })),
     previewReport: (body: Schemas['ReportTemplate']) =>
       run<ReportPage>(client.POST('/api/v0/reports/preview', { body })),
-    requestReport: (body: Schemas['ReportOrder']) =>
-      run<Schemas['ReportBegun']>(client.POST('/api/v0/reports', { body })),
-    beginDisaster: (began: string, communes: string[]) =>
-      run<Schemas['ReportBegun']>(client.POST('/api/v0/reports/disaster', { body: { began, communes } })),
+    requestReport: (body: ReportOrder, key: string) =>
+      run<Schemas['ReportBegun']>(client.POST('/api/v0/reports', { body, ...keyed(key) })),
+    beginDisaster: (began: string, communes: string[], key: string) =>
+      run<Schemas['ReportBegun']>(
+        client.POST('/api/v0/reports/disaster', { body: { began, communes }, ...keyed(key) }),
+      ),
   }
 }

@@ -1,5 +1,6 @@
 // What a province's administrator enters about offices, and where alarms go.
 import type { Client } from 'openapi-fetch'
+import { keyed } from './idempotency'
 import type { components, paths } from './schema'
 
 type Schemas = components['schemas']
@@ -12,7 +13,8 @@ export type Alarms = Schemas['Alarms']
 type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
 
 export const watchCalls = (client: Client<paths>, run: Run) => ({
-  announce: (body: Notice) => run<undefined>(client.POST('/api/v0/province/notices', { body })),
+  announce: (body: Notice, key: string) =>
+    run<undefined>(client.POST('/api/v0/province/notices', { body, ...keyed(key) })),
   withdrawNotice: (id: string) =>
     run<undefined>(client.DELETE('/api/v0/province/notices/{id}', { params: { path: { id } } })),
   setSite: (commune: string, body: Site) =>

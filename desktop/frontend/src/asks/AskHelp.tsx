@@ -37,7 +37,7 @@ export function AskHelp() {
           button={t('asks.help.send')}
           text={text}
           onText={setText}
-          send={() => api.askHelp(text, whereabouts())}
+          send={(key) => api.askHelp(text, whereabouts(), key)}
         />
         <div aria-live="polite">
           {helps.map((help) => (

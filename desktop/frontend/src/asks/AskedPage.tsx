@@ -77,8 +77,8 @@ function Reply({ ask }: { ask: Ask }) {
     )
   const typed = text.trim() !== ''
   const onlyRead = ask.kind === 'message' && ask.open && !typed
-  const send = async () => {
-    await api.replyToProvince(ask.id, text)
+  const send = async (key: string) => {
+    await api.replyToProvince(ask.id, text, key)
     setAdding(false)
     notice(t('asks.queued'))
   }

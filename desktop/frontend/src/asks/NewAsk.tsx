@@ -34,8 +34,8 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
   const shownDue = typedDue ?? showDate(officeDay(now + usualMs))
   const due = parseDate(inFull(shownDue, false, now))
   const byMachine = kind === 'backup' || kind === 'log'
-  const send = async () => {
-    await api.askOffices({ kind, text, due: due ?? '', communes: to })
+  const send = async (key: string) => {
+    await api.askOffices({ kind, text, due: due ?? '', communes: to }, key)
     setOpened(false)
     notice(t('asks.queued'))
   }

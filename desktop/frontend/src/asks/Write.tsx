@@ -2,6 +2,7 @@
 import { Button, Textarea } from '@mantine/core'
 import { getHotkeyHandler } from '@mantine/hooks'
 import type { ReactNode } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import { useWords } from '../i18n'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './asks.module.css'
@@ -15,13 +16,17 @@ type Props = {
   onText: (text: string) => void
   /** Whether it can be sent; by default, once something is typed. */
   ready?: boolean
-  send: () => Promise<unknown>
+  send: (idempotencyKey: string) => Promise<unknown>
   children?: ReactNode
 }
 
 export function Write({ label, hint, button, text, onText, ready = text.trim() !== '', send, children }: Props) {
   const { t } = useWords()
-  const sending = useSend(send, () => onText(''))
+  const once = useSendOnce()
+  const sending = useSend(
+    () => once(text, send),
+    () => onText(''),
+  )
   const submit = () => {
     if (ready && !sending.isPending) sending.mutate()
   }

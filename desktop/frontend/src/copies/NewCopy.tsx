@@ -2,6 +2,7 @@
 // the next row begins at once, while the node still writes, with the same person.
 import { Button, TextInput } from '@mantine/core'
 import { useRef, useState, type KeyboardEvent, type SyntheticEvent } from 'react'
+import { newKey } from '../api/idempotency'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { NextCopy, Rec, Values } from '../api/types'
 import { useLeaveGuard } from '../app/router'
@@ -34,6 +35,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
   const { money } = useMoney()
   const { officer } = useSession().session
   const [draft, setDraft] = useState(empty)
+  const [rowKey, setRowKey] = useState(newKey)
   const [marked, setMarked] = useState(0)
   const [lacks, setLacks] = useState<Part | null>(null)
   const form = useRef<HTMLFormElement>(null)
@@ -73,14 +75,18 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
     event.preventDefault()
     const missing = order.find(isMissing)
     if (missing !== undefined) return miss(missing)
-    save({
-      [fields.name]: draft.name.trim(),
-      [fields.paper]: exact?.code ?? draft.paper.trim(),
-      [fields.pages]: Number(draft.pages),
-      [fields.copies]: Number(draft.copies),
-      [fields.fee]: fee,
-      [fields.officer]: officer.name,
-    })
+    save(
+      {
+        [fields.name]: draft.name.trim(),
+        [fields.paper]: exact?.code ?? draft.paper.trim(),
+        [fields.pages]: Number(draft.pages),
+        [fields.copies]: Number(draft.copies),
+        [fields.fee]: fee,
+        [fields.officer]: officer.name,
+      },
+      rowKey,
+    )
+    setRowKey(newKey())
     setDraft({ ...empty, name: draft.name })
     goTo('name')
   }
@@ -193,28 +199,28 @@ function Written({ code, fields, rows, last }: WrittenProps) {
   )
 }
 
-type Failed = { key: number; values: Values; error: unknown }
+/** `key` is the row's idempotency key, which it keeps when it is saved again. */
+type Failed = { key: string; values: Values; error: unknown }
 
 /** Saves one row beside the other. What fails stays, to be saved again. */
 function useSaving(collection: string, onSaved: (record: Rec) => void) {
   const api = useApi()
   const accept = useAcceptRecord()
-  const keys = useRef(0)
   const [failed, setFailed] = useState<Failed[]>([])
-  const drop = (key: number) => setFailed((all) => all.filter((one) => one.key !== key))
-  const save = (values: Values) => {
-    api.create(collection, values).then(
+  const drop = (key: string) => setFailed((all) => all.filter((one) => one.key !== key))
+  const save = (values: Values, key: string) => {
+    api.create(collection, values, key).then(
       (record) => {
         accept(record)
         onSaved(record)
       },
-      (error: unknown) => setFailed((all) => [...all, { key: ++keys.current, values, error }]),
+      (error: unknown) => setFailed((all) => [...all.filter((one) => one.key !== key), { key, values, error }]),
     )
   }
-  const again = (key: number) => {
+  const again = (key: string) => {
     const one = failed.find((known) => known.key === key)
     drop(key)
-    if (one !== undefined) save(one.values)
+    if (one !== undefined) save(one.values, key)
   }
   return { save, failed, again, drop }
 }

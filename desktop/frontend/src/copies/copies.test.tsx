@@ -112,24 +112,32 @@ it('takes copies down in a row with four keys beyond the data, and begins the ne
   })
   await userEvent.type(await screen.findByLabelText('Người yêu cầu'), 'Lục Thị Sen{Enter}')
   await userEvent.keyboard('can cuoc{Enter}2{Enter}3{Enter}')
-  expect(create).toHaveBeenCalledWith('copies', {
-    Ai: 'Lục Thị Sen',
-    Giay: 'Căn cước công dân',
-    Trang: 2,
-    Ban: 3,
-    Phi: 12_000,
-    Thu: 'Lò Thị Hòa',
-  })
+  expect(create).toHaveBeenCalledWith(
+    'copies',
+    {
+      Ai: 'Lục Thị Sen',
+      Giay: 'Căn cước công dân',
+      Trang: 2,
+      Ban: 3,
+      Phi: 12_000,
+      Thu: 'Lò Thị Hòa',
+    },
+    expect.any(String),
+  )
   expect(await screen.findByText('Đã ghi số 3.118.')).toBeDefined()
   await userEvent.keyboard('{Enter}Đơn riêng{Enter}{Enter}{Enter}')
-  expect(create).toHaveBeenLastCalledWith('copies', {
-    Ai: 'Lục Thị Sen',
-    Giay: 'Đơn riêng',
-    Trang: 1,
-    Ban: 1,
-    Phi: 2000,
-    Thu: 'Lò Thị Hòa',
-  })
+  expect(create).toHaveBeenLastCalledWith(
+    'copies',
+    {
+      Ai: 'Lục Thị Sen',
+      Giay: 'Đơn riêng',
+      Trang: 1,
+      Ban: 1,
+      Phi: 2000,
+      Thu: 'Lò Thị Hòa',
+    },
+    expect.any(String),
+  )
   expect(await screen.findByText(/Lục Thị Sen: 2 giấy tờ, 14.000 đ/)).toBeDefined()
   expect(await screen.findByText(/2 lượt · 4 bản · 14.000 đ/)).toBeDefined()
 })

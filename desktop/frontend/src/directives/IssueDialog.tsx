@@ -3,6 +3,7 @@ import { Autocomplete, Button, Modal, MultiSelect, NativeSelect, Textarea, TextI
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { dimensions, type Card, type DirectiveDraft, type Question } from '../api/figures'
+import { useSendOnce } from '../api/idempotency'
 import { useApi, useRights, useSchema } from '../api/queries'
 import { navigate, paths } from '../app/router'
 import { DateInput } from '../fields/DateInput'
@@ -90,6 +91,7 @@ function IssueDialog({
 }) {
   const { t, label, amount } = useFigureWords()
   const api = useApi()
+  const once = useSendOnce()
   const client = useQueryClient()
   const province = useAtProvince()
   const lists = useSchema().data?.code_lists
@@ -104,7 +106,7 @@ function IssueDialog({
   }
   const preview = useFigures(['preview', asked], () => api.previewDirective(asked), asked.aims.length > 0).data
   const issue = useMutation({
-    mutationFn: () => api.issueDirective(draft),
+    mutationFn: () => once(draft, (key) => api.issueDirective(draft, key)),
     onSuccess: ({ collection, id }) => {
       void client.invalidateQueries({ queryKey: ['kpis'] })
       navigate(paths.record(collection, id))

@@ -18,6 +18,8 @@ export const receptionVi = {
   address: 'Nơi ở',
   born: 'Ngày sinh',
   another: 'Người khác',
+  sharedNumber: 'Số {{number}} cũng được ghi cho người có tên khác:',
+  sharedNumberHint: 'Hãy so lại họ tên và số với thẻ căn cước. Khi tên còn khác nhau, máy coi đây là hai người.',
   similar: 'Người này vừa nộp việc này:',
   asks: 'Cần hỏi thêm',
   notAsked: 'Chưa hỏi',
@@ -79,6 +81,7 @@ export const receptionVi = {
     noDay: 'Ngày sinh phải đủ ngày, tháng, năm; gõ như vậy thì không lưu được.',
     future: 'Giờ nhận ở trong tương lai.',
     old: 'Giờ nhận đã hơn 60 ngày trước.',
+    otherName: 'Số căn cước này đã được ghi cho một người có tên khác.',
   },
 }
 
@@ -101,6 +104,9 @@ export const receptionEn = {
   address: 'Address',
   born: 'Date of birth',
   another: 'Somebody else',
+  sharedNumber: 'The number {{number}} is also recorded under another name:',
+  sharedNumberHint:
+    'Compare the name and the number with the identity card. While the names differ, they count as two people.',
   similar: 'This person has asked for the same lately:',
   asks: 'To be asked',
   notAsked: 'Not asked yet',
@@ -162,5 +168,6 @@ export const receptionEn = {
     noDay: 'A date of birth needs day, month and year; as it stands it isn’t saved.',
     future: 'The hour of receipt lies in the future.',
     old: 'The hour of receipt is more than 60 days ago.',
+    otherName: 'This identity number is already recorded under another name.',
   },
 }

@@ -100,7 +100,9 @@ describe('the inbox', () => {
     await draw(<NewPage schema={schema} collection={boats} />, { api })
     expect(screen.getByLabelText('Ten (vi)', { selector: 'input' })).toHaveProperty('value', 'Sao Hôm')
     await userEvent.keyboard('{Control>}{Enter}{/Control}')
-    await waitFor(() => expect(create).toHaveBeenCalledWith('boats', { Ten: 'Sao Hôm', NgayDen: '2026-11-03' }))
+    await waitFor(() =>
+      expect(create).toHaveBeenCalledWith('boats', { Ten: 'Sao Hôm', NgayDen: '2026-11-03' }, expect.any(String)),
+    )
     await waitFor(() => expect(dismiss).toHaveBeenCalledWith('late.1'))
   })
 

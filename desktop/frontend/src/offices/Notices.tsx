@@ -1,6 +1,7 @@
 // Works and storms that the administrator knows of. While one lasts, its offices raise no alarm.
 import { Button, Modal, MultiSelect, NativeSelect, TextInput } from '@mantine/core'
 import { useState, type SyntheticEvent } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import { useApi } from '../api/queries'
 import type { Office, ProvinceOffices } from '../api/types'
 import type { Notice } from '../api/watch'
@@ -92,8 +93,9 @@ function NoticeForm({
 }) {
   const { t } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const [tried, setTried] = useState(false)
-  const save = useChange(api.announce)
+  const save = useChange((body: Notice) => once(body, (key) => api.announce(body, key)))
   const withdraw = useChange(api.withdrawNotice)
   const done = { onSuccess: () => setDraft(null) }
   const set = (part: Partial<Draft>) => setDraft({ ...draft, ...part })

@@ -13,6 +13,7 @@ import css from '../today/today.module.css'
 import { Heading } from '../ui/Heading'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { SharedNumber } from './SharedNumber'
 
 /** The address names one of the person's records, and so nothing of theirs. */
 export function PersonPage({ schema, collection, id }: { schema: Schema; collection: string; id: string }) {
@@ -46,6 +47,7 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
           </Button>
         )}
       </div>
+      <SharedNumber name={data.name} number={data.number} />
       <Tasks
         ofOne
         schema={schema}

@@ -2,6 +2,7 @@
 import { ActionIcon, Button, Select, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { Collection, Schema } from '../api/types'
 import { useNotice } from '../app/notices'
@@ -39,13 +40,15 @@ export function OrderPage({ schema }: { schema: Schema }) {
 function Lines({ collection, order, proposed }: { collection: Collection; order: Order; proposed: Order }) {
   const { t, label } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const accept = useAcceptRecord()
   const notice = useNotice()
   const [{ system, lines }, set] = useState(order)
   const dirty = JSON.stringify({ system, lines }) !== JSON.stringify(order)
   const guard = useLeaveGuard(dirty)
   const save = useMutation({
-    mutationFn: () => api.create(orderRegister, { HeThong: system, ThuTu: lines.map(writeLine) }),
+    mutationFn: () =>
+      once([system, lines], (key) => api.create(orderRegister, { HeThong: system, ThuTu: lines.map(writeLine) }, key)),
     onSuccess: (record) => {
       accept(record)
       notice(t('officers.saved'))

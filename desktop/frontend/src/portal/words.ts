@@ -1,5 +1,6 @@
 // What the official system's words for a status mean here: the office's own come before the pack's.
 import { useMutation } from '@tanstack/react-query'
+import { useSendOnce } from '../api/idempotency'
 import { useAcceptRecord, useApi, useSearchPage } from '../api/queries'
 import type { Rec, Schema } from '../api/types'
 import { folded } from '../format/fold'
@@ -26,11 +27,12 @@ export function useStatusWords(schema: Schema): { words: Word[]; error: unknown 
 /** Says what a word means from here on. */
 export function useMeanWord(done: () => void) {
   const api = useApi()
+  const once = useSendOnce()
   const accept = useAcceptRecord()
   return useMutation({
     mutationFn: ({ text, status, own }: Word) =>
       own === undefined
-        ? api.create(wordsRegister, { Chu: text, TrangThai: status })
+        ? once([text, status], (key) => api.create(wordsRegister, { Chu: text, TrangThai: status }, key))
         : api.change(wordsRegister, own.id, { version: own.version, values: { TrangThai: status } }),
     onSuccess: (record) => {
       accept(record)

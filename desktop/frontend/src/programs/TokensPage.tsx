@@ -2,6 +2,7 @@
 import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import type { Token, TokenScope } from '../api/programs'
 import { useApi, useNode } from '../api/queries'
 import { showMoment } from '../format/time'
@@ -119,13 +120,15 @@ function useChange<T>(change: () => Promise<T>) {
 function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void }) {
   const { t } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const choices =
     useNode().data?.read_only === true ? (['read', 'figures'] as const) : (['read', 'write', 'figures'] as const)
   const [name, setName] = useState('')
   const [rights, setRights] = useState<TokenScope['rights']>(['read'])
   const [collections, setCollections] = useState<string[]>([])
   const reads = rights.some((right) => right !== 'figures')
-  const make = useChange(() => api.makeToken({ name: name.trim(), rights, collections: reads ? collections : [] }))
+  const scope = { name: name.trim(), rights, collections: reads ? collections : [] }
+  const make = useChange(() => once(scope, (key) => api.makeToken(scope, key)))
   if (make.isSuccess)
     return (
       <div className={dialog.fields}>

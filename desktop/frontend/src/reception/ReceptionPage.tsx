@@ -1,9 +1,10 @@
 // A reception at the counter: what for, who, which papers, until when. Everything that the
 // office knows stands there already; Ctrl+Enter saves it and prints the slip.
 import { Button } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
-import { useEffect, useRef, useState } from 'react'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useCallback, useEffect, useRef, useState } from 'react'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
+import { isKeyUsed, newKey } from '../api/idempotency'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { Collection, DueAnswer, Values } from '../api/types'
 import { useNotice } from '../app/notices'
@@ -11,6 +12,7 @@ import { Link, navigate, paths } from '../app/router'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
+import { holdersOf, otherThan, SharedNumber } from '../people/SharedNumber'
 import { Heading } from '../ui/Heading'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -71,9 +73,13 @@ type Props = PageProps & {
   drop: () => void
 }
 
-function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }: Props) {
+function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWhole }: Props) {
   const { t } = useWords()
   const api = useApi()
+  const client = useQueryClient()
+  const [firstKey] = useState(newKey)
+  const key = draft.key || firstKey
+  const set = useCallback((change: Partial<Draft>) => keep({ key, sentMs: null, ...change }), [keep, key])
   const now = useNow()
   const procedure = useQuery({
     queryKey: ['procedure', draft.code],
@@ -90,8 +96,8 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
     print: true,
   })
   const [lacking, setLacking] = useState(false)
-  const submit = (print: boolean) => {
-    if (saving.isPending || now === null) return
+  const checkAndSave = async (print: boolean) => {
+    if (now === null) return
     if (draft.what === '' || draft.person.name.trim() === '') {
       setLacking(true)
       return form.current
@@ -99,6 +105,9 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
         ?.focus()
     }
     const odd = slipsOf(draft.person, draft.received === '' ? null : momentOf(draft.received, now), now)
+    // Asked for here, since who types fast saves before the page has the answer. Without one, the save goes ahead.
+    const holders = await client.query(holdersOf(api, draft.person.number)).catch(() => [])
+    if (otherThan(draft.person.name, holders).length > 0) odd.push('otherName')
     const open = openQuestions(procedure, draft.said)
     const unseen = open.find((name) => !asked.questions.includes(name))
     if (unseen !== undefined || odd.some((slip) => !asked.slips.includes(slip))) {
@@ -107,7 +116,17 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
         ? undefined
         : form.current?.querySelector<HTMLElement>(`[name="${questionInput(unseen)}"]`)?.focus()
     }
-    saving.mutate({ draft, now, print })
+    const sentMs = draft.sentMs ?? now
+    keep({ key, sentMs })
+    await saving.mutateAsync({ draft: { ...draft, key }, now: sentMs, print }).catch((error: unknown) => {
+      if (isKeyUsed(error)) set({ key: newKey() }) // she is told so, and may save this as another dossier
+    })
+  }
+  const busy = useRef(false) // `saving.isPending` comes too late for the second of two quick clicks
+  const submit = (print: boolean) => {
+    if (busy.current || saving.isSuccess) return
+    busy.current = true
+    void checkAndSave(print).finally(() => (busy.current = false))
   }
   useSaveKeys(() => submit(true))
   const toStart = () =>
@@ -138,7 +157,7 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
               type="button"
               className={css.why}
               onClick={() => {
-                set(emptyDraft)
+                set({ ...emptyDraft, key: newKey() })
                 toStart()
               }}
             >
@@ -192,6 +211,7 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
             set={(person) => set({ person })}
             wrong={lacking && draft.person.name.trim() === ''}
           />
+          <SharedNumber name={draft.person.name} number={draft.person.number} />
           <Similar collection={collection} draft={draft} />
           {procedure !== undefined && procedure.asks.length > 0 && (
             <AsksCard
@@ -209,10 +229,16 @@ function Reception({ collection, begunWith, draft, set, kept, drop, openWhole }:
           {draft.what !== '' && <DueCard procedure={procedure} draft={draft} set={set} due={due} />}
           <Card title={t('reception.slip')} aside={t('reception.slipHint')}>
             <div className={css.buttons}>
-              <Button type="submit" size="sm" aria-keyshortcuts="Control+Enter">
+              {/* The second half of a double click must not answer the warning that the first half raised. */}
+              <Button
+                type="submit"
+                size="sm"
+                aria-keyshortcuts="Control+Enter"
+                onClick={(event) => event.detail > 1 && event.preventDefault()}
+              >
                 {saving.isPending ? t('record.saving') : t('reception.saveAndPrint')}
               </Button>
-              <Button variant="default" size="sm" onClick={() => submit(false)}>
+              <Button variant="default" size="sm" onClick={({ detail }) => detail < 2 && submit(false)}>
                 {t('reception.saveOnly')}
               </Button>
             </div>
@@ -304,7 +330,7 @@ function useSaveReception(collection: Collection, drop: () => void) {
                 ? api.due(askOf(draft, momentOf(draft.received, now) ?? now))
                 : undefined,
             ])
-      const saved = await api.create(collection.id, toValues(collection, draft, procedure, due, now))
+      const saved = await api.create(collection.id, toValues(collection, draft, procedure, due, now), draft.key)
       // It is saved: a printer that fails takes nothing back.
       const slip = print ? await api.printSlip(collection.id, saved.id, 'receipt').catch(() => null) : null
       return { saved, print, slip }

@@ -25,7 +25,7 @@ export function knownPerson({ name, number, phone, address, born }: PersonDraft)
 
 const digits = (text: string) => text.replace(/[\s.()-]/g, '')
 
-export type Slip = 'number' | 'phone' | 'born' | 'noDay' | 'future' | 'old'
+export type Slip = 'number' | 'phone' | 'born' | 'noDay' | 'future' | 'old' | 'otherName'
 
 /** Whether a day was typed that is still to come: nobody is born on one. */
 export function isToCome(typed: string, nowMs: number | null): boolean {

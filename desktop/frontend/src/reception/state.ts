@@ -20,6 +20,10 @@ export type Draft = {
   /** As typed; empty: now, and as computed. */
   received: string
   due: string
+  /** The idempotency key. It is kept with the draft, so a draft that comes back after it was saved makes no dossier. */
+  key: string
+  /** When it was first sent as it stands; null after any typing. A repeat must carry the same hour of receipt. */
+  sentMs: number | null
 }
 
 export const emptyDraft: Draft = {
@@ -33,6 +37,8 @@ export const emptyDraft: Draft = {
   term: null,
   received: '',
   due: '',
+  key: '',
+  sentMs: null,
 }
 
 /** Whether anything was typed that would be missed. */

@@ -2,6 +2,7 @@
 import { Button, Modal } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type SyntheticEvent } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import { asProblem } from '../api/problem'
 import { useAcceptRecord, useApi, useLinks, useReadOnly } from '../api/queries'
 import type { Schema, Values } from '../api/types'
@@ -73,22 +74,26 @@ function DeriveForm({
 }: FormProps) {
   const { t, label } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const accept = useAcceptRecord()
   const notice = useNotice()
   const now = useNow()
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const draft = { ...proposed, ...typed }
   const fields = link.asks.flatMap((asked) => findField(collection, asked) ?? [])
-  const create = async (values: Values) => accept(await api.create(collection.id, { ...values, [name]: origin }))
+  const create = async (values: Values, key: string) =>
+    accept(await api.create(collection.id, { ...values, [name]: origin }, key))
+  const createAll = async (values: Values, key: string) => {
+    if (!link.counts) return create(values, key)
+    const lines = splitLines(draft[collection.title] ?? '')
+    for (const [i, line] of lines.entries()) {
+      // Counted from the end, a line keeps its key when the saved lines above it have left the form.
+      await create({ ...values, [collection.title]: line.replace(bullet, '') }, `${key}-${lines.length - i}`)
+      setTyped({ ...typed, [collection.title]: lines.slice(i + 1).join('\n') })
+    }
+  }
   const save = useMutation({
-    mutationFn: async (values: Values) => {
-      if (!link.counts) return create(values)
-      const lines = splitLines(draft[collection.title] ?? '')
-      for (const [i, line] of lines.entries()) {
-        await create({ ...values, [collection.title]: line.replace(bullet, '') })
-        setTyped({ ...typed, [collection.title]: lines.slice(i + 1).join('\n') }) // a second try saves nothing twice
-      }
-    },
+    mutationFn: (values: Values) => once(values, (key) => createAll(values, key)),
     onSuccess: () => {
       setTyped({})
       close()

@@ -35,7 +35,7 @@ describe('a form of a collection that no code knows', () => {
     expect(create).not.toHaveBeenCalled()
     await user.keyboard('{Control>}{Enter}{/Control}')
     await waitFor(() => expect(onSaved).toHaveBeenCalled())
-    expect(create).toHaveBeenCalledWith('boats', { Ten: 'Sao Mai' })
+    expect(create).toHaveBeenCalledWith('boats', { Ten: 'Sao Mai' }, expect.any(String))
   })
 
   it('sends nothing while a field is wrong, says so beside it, and puts the focus on the list of what is wrong', async () => {
@@ -59,7 +59,7 @@ describe('a form of a collection that no code knows', () => {
     await user.type(input('Ten'), 'A')
     await user.type(input('Hang'), 'muối')
     await user.keyboard('{Control>}{Enter}{/Control}')
-    await waitFor(() => expect(create).toHaveBeenCalledWith('boats', { Ten: 'A', Hang: 'muối' }))
+    await waitFor(() => expect(create).toHaveBeenCalledWith('boats', { Ten: 'A', Hang: 'muối' }, expect.any(String)))
   })
 })
 

@@ -15,6 +15,7 @@ import { useLeaveGuard } from '../app/router'
 import { isEscapeTaken, isKeyTaken } from '../app/shortcuts'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
+import { SharedNumber } from '../people/SharedNumber'
 import { fields, receives } from '../reception/state'
 import { layout, listOf, splitLines } from '../schema/fields'
 import { whenUncovered } from '../ui/focus'
@@ -64,6 +65,13 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
         {form.nothingChanged && <Note tone="plain" title={t('record.nothingChanged')} alert />}
         {openedOn === null && collection.person !== null && !receives(collection) && (
           <SimilarNote collection={collection} person={collection.person} typed={form.typed} />
+        )}
+        {collection.person !== null && (
+          <SharedNumber
+            name={form.typed(collection.person.name)}
+            number={form.typed(collection.person.number)}
+            except={openedOn?.id}
+          />
         )}
         {openedOn === null && collection.person !== null && <PersonFromPaper person={collection.person} form={form} />}
         <Sections schema={schema} collection={collection} record={openedOn} form={form} />

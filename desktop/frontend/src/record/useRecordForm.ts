@@ -1,6 +1,7 @@
 // The life of one form: opened on a version, typed into, read, sent, and kept as typed when that fails.
 import { useMutation } from '@tanstack/react-query'
 import { useCallback, useMemo, useState } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import { asProblem, type Problem } from '../api/problem'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { Collection, Rec, Schema, Values } from '../api/types'
@@ -35,6 +36,7 @@ export function useRecordForm(
 ): FormState {
   const { t } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const accept = useAcceptRecord()
   const now = useNow()
   const [opened] = useState(() => ({ record, draft: openDraft(collection, record) }))
@@ -47,7 +49,7 @@ export function useRecordForm(
   const save = useMutation({
     mutationFn: (values: Values) =>
       opened.record === null
-        ? api.create(collection.id, values)
+        ? once(values, (key) => api.create(collection.id, values, key))
         : api.change(collection.id, opened.record.id, {
             version: opened.record.version,
             values,

@@ -2,6 +2,7 @@
 import { Button, Modal } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type SyntheticEvent } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import { useApi, useRights } from '../api/queries'
 import { useSeat } from '../app/menu'
 import { Link, navigate, paths } from '../app/router'
@@ -71,11 +72,12 @@ function List() {
 function BeginDisaster({ now, province }: { now: number; province: boolean }) {
   const { t } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const [typed, setTyped] = useState(showMoment(now))
   const [communes, setCommunes] = useState<string[]>([])
   const began = parseDateTime(inFull(typed, true, now))
   const begin = useMutation({
-    mutationFn: (at: string) => api.beginDisaster(at, communes),
+    mutationFn: (at: string) => once([at, communes], (key) => api.beginDisaster(at, communes, key)),
     onSuccess: ({ id }) => navigate(paths.report(id)),
   })
   const submit = (event: SyntheticEvent) => {

@@ -2,8 +2,9 @@
 import { Button, Checkbox, FileButton, NativeSelect, Select, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useRef, useState, type DragEvent, type SyntheticEvent } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import { useApi, useSchema } from '../api/queries'
-import type { ReportCell, ReportPage } from '../api/reports'
+import type { ReportCell, ReportPage, ReportOrder } from '../api/reports'
 import { navigate, paths } from '../app/router'
 import { DateInput } from '../fields/DateInput'
 import { inFull, parseDate, parseDateTime, showDate, showDay, showMoment } from '../format/time'
@@ -136,6 +137,7 @@ const dayMs = 86_400_000
 function Order({ template: { file, workbook, marks, page }, now }: { template: Template; now: number }) {
   const { t } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const { report } = page
   const named = (day: string) => (day !== '' ? showDate(day) : report.disaster ? showDay(now) : '')
   const [title, setTitle] = useState((report.title || file.name.replace(/\.\w+$/, '')).slice(0, 300))
@@ -147,7 +149,10 @@ function Order({ template: { file, workbook, marks, page }, now }: { template: T
   const [disaster, setDisaster] = useState(report.disaster)
   const [communes, setCommunes] = useState<string[]>([])
   const [tried, setTried] = useState(false)
-  const send = useMutation({ mutationFn: api.requestReport, onSuccess: ({ id }) => navigate(paths.report(id)) })
+  const send = useMutation({
+    mutationFn: (order: ReportOrder) => once(order, (key) => api.requestReport(order, key)),
+    onSuccess: ({ id }) => navigate(paths.report(id)),
+  })
   const from = parseDate(inFull(typed.from, false, now))
   const to = parseDate(inFull(typed.to, false, now))
   const due = parseDateTime(inFull(typed.due, true, now)) ?? parseDateTime(`${inFull(typed.due, false, now)} 23:59`)

@@ -2,6 +2,7 @@
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Rule, RuleDraft, RuleExample, RuleKind } from '../api/asks'
+import { useSendOnce } from '../api/idempotency'
 import { asProblem } from '../api/problem'
 import { useApi } from '../api/queries'
 import type { Collection, Field, Schema, Values } from '../api/types'
@@ -65,6 +66,7 @@ export function useRuleForm(props: RuleFormProps) {
   const { schema, kind, old, slips, now, close } = props
   const { t } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const notice = useNotice()
   const fields = fieldsOf(props, t)
   const collection = { ...props.collection, fields: [...fields.rule, ...fields.example] }
@@ -100,7 +102,7 @@ export function useRuleForm(props: RuleFormProps) {
     onError: (error) => setErrors(placeErrors(collection, asProblem(error)).fields),
   })
   const send = useSend(
-    async (sent: RuleDraft) => ({ ...sent, ...(await api.sendRule(sent)) }),
+    async (sent: RuleDraft) => ({ ...sent, ...(await once(sent, (key) => api.sendRule(sent, key))) }),
     ({ waves }) => {
       notice(t(waves === true ? 'roadmap.ruleSent' : 'asks.queued'))
       close()

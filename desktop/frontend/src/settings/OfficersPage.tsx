@@ -2,6 +2,7 @@
 import { Button, Checkbox, Modal, MultiSelect, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState, type SyntheticEvent } from 'react'
+import { useSendOnce } from '../api/idempotency'
 import { useApi, useNode } from '../api/queries'
 import type { OfficeOfficer, OfficerFields, Schema, SignInCode } from '../api/types'
 import { useNotice } from '../app/notices'
@@ -145,6 +146,7 @@ type FormProps = {
 function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   const { t, label, language } = useWords()
   const api = useApi()
+  const once = useSendOnce()
   const client = useQueryClient()
   const [name, setName] = useState(officer?.name ?? '')
   const [roles, setRoles] = useState(officer?.roles ?? [])
@@ -153,7 +155,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   const [tried, setTried] = useState(false)
   const change = useSaveOfficer(onDone)
   const add = useMutation({
-    mutationFn: (body: OfficerFields) => api.addOfficer(body),
+    mutationFn: (body: OfficerFields) => once(body, (key) => api.addOfficer(body, key)),
     onSuccess: ({ officer: added, ...code }) => {
       void client.invalidateQueries({ queryKey: ['office'] })
       onAdded(added, code)

@@ -58,7 +58,10 @@ it('adds an officer and shows the code to be read to them', async () => {
   await userEvent.click(within(dialog).getByRole('checkbox', { name: 'Một cửa' }))
   await userEvent.click(within(dialog).getByRole('button', { name: 'Thêm cán bộ' }))
   expect(await screen.findByText('AAAA-BBBB-CCCC')).toBeDefined()
-  expect(addOfficer).toHaveBeenCalledWith({ name: 'Vàng A Páo', roles: ['mot-cua'], fields: [], stand_in: '' })
+  expect(addOfficer).toHaveBeenCalledWith(
+    { name: 'Vàng A Páo', roles: ['mot-cua'], fields: [], stand_in: '' },
+    expect.any(String),
+  )
 })
 
 it('lets who leaves keep their name, from today on', async () => {
