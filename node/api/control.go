@@ -23,6 +23,8 @@ const MaxRows = crdt.MaxRecords
 type ImportBody struct {
 	Rows   []ImportRow `json:"rows" maxItems:"32" nullable:"false"`
 	DryRun bool        `json:"dry_run,omitempty" doc:"Only say what would happen."`
+
+	Overwrite bool `json:"overwrite,omitempty" doc:"Also apply rows that would be held back."`
 }
 
 // ImportRow is a row of the file, with its values as in a record.
@@ -32,6 +34,7 @@ type ImportRow struct {
 	Values map[string]any `json:"values"`
 
 	Defaults map[string]any `json:"defaults,omitempty" doc:"Fill what the values lack, in a new record only."`
+	Mark     string         `json:"mark,omitempty" maxLength:"32767" doc:"The hidden cell of an exported row."`
 }
 
 // ImportOutcomes says what became of each row, in the order of the request.
@@ -46,6 +49,10 @@ type ImportOutcome struct {
 	Result  string       `json:"result" enum:"created,changed,unchanged,refused"`
 	Flags   list[string] `json:"flags" doc:"Checks that mark the record."`
 	Refusal *label       `json:"refusal,omitempty" doc:"Why the row was refused; without values."`
+
+	Concerns []engine.Concern `json:"concerns,omitempty" nullable:"false" doc:"How the row might undo newer work."`
+	Held     bool             `json:"held,omitempty" doc:"The row has a mark, and was refused because of its concerns."`
+	Deleted  bool             `json:"deleted,omitempty" doc:"The row is as it was exported, and its record stays deleted."`
 }
 
 type importInput struct {
@@ -109,7 +116,8 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 			out.Body.Outcomes[i] = ImportOutcome{Number: row.Number, Result: "refused", Refusal: reasonOf(err)}
 			continue
 		}
-		rows, places = append(rows, engine.Row{Key: row.Key, Values: values, Defaults: defaults}), append(places, i)
+		rows = append(rows, engine.Row{Key: row.Key, Values: values, Defaults: defaults, Mark: row.Mark, Overwrite: in.Body.Overwrite})
+		places = append(places, i)
 	}
 	outcomes, err := s.Engine.Upsert(ctx, s.Control.Officer, c.ID, rows, in.Body.DryRun)
 	if err != nil {
@@ -123,7 +131,11 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 
 func outcomeOf(number int, o engine.Outcome) ImportOutcome {
 	out := ImportOutcome{Number: number, Record: o.Record.String(), Result: "unchanged"}
+	out.Concerns, out.Held, out.Deleted = o.Concerns, o.Held, o.Deleted
 	switch {
+	case o.Held:
+		out.Result = "refused"
+		out.Refusal = &label{"Dòng này có thể ghi đè việc mới hơn.", "the row might undo newer work"}
 	case o.Err != nil:
 		out.Result, out.Refusal = "refused", reasonOf(o.Err)
 	case o.Created:

@@ -38,10 +38,12 @@ func (s *server) registerImportFile(api huma.API) {
 }
 
 type uploadInput struct {
-	C       string `path:"c" maxLength:"48"`
-	Choices string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word), accents (fields)."`
-	Dry     bool   `query:"dry" doc:"Only say what would happen."`
-	request *http.Request
+	C         string `path:"c" maxLength:"48"`
+	Choices   string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word), accents (fields)."`
+	Dry       bool   `query:"dry" doc:"Only say what would happen."`
+	Cautious  bool   `query:"cautious" doc:"Also hold back rows without an export's mark that might undo newer work, as the page does."`
+	Overwrite bool   `query:"overwrite" doc:"Also apply rows that would be held back."`
+	request   *http.Request
 }
 
 // Resolve implements huma.Resolver: the content is never held whole.
@@ -160,12 +162,13 @@ type importReport struct {
 	Unchanged int               `json:"unchanged"`
 	Rejected  int               `json:"rejected"`
 	Repeated  int               `json:"repeated" doc:"Rows equal to an earlier one."`
+	Held      int               `json:"held" doc:"Rows that were not applied, because they might undo newer work."`
 	Groups    list[importGroup] `json:"groups" doc:"Every kind of finding, by column."`
 	Notes     list[label]       `json:"notes"`
 }
 
 type importGroup struct {
-	Level  string              `json:"level" enum:"left-out,doubtful,flagged,noted"`
+	Level  string              `json:"level" enum:"left-out,doubtful,flagged,noted,held"`
 	Kind   string              `json:"kind"`
 	Column string              `json:"column"`
 	Count  int                 `json:"count"`
@@ -176,6 +179,8 @@ type importFinding struct {
 	Row    int         `json:"row"`
 	Value  importValue `json:"value"`
 	Reason label       `json:"reason"`
+	Record string      `json:"record,omitempty" doc:"The number of a row that might undo newer work."`
+	Stored *string     `json:"stored,omitempty" doc:"What its record has in place of the value."`
 }
 
 func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamResponse, error) {
@@ -186,6 +191,7 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 	context.AfterFunc(ctx, done)
 	inEnglish := tongueOf(in.request.Header.Get("Accept-Language")) == english
 	sink := imports.EngineSink{Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: job.Allow(s.viewer(ctx))}
+	sink.Cautious, sink.Overwrite = in.Cautious, in.Overwrite
 	return s.streamed(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
 		pieces := exports.Pieces(tell)
 		file, err := imports.NewReportFile(pieces, sheet.XLSX, inEnglish)
@@ -204,12 +210,23 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 
 func importReportOf(r *imports.Report) importReport {
 	out := importReport{Rows: r.Rows, Created: r.Created, Changed: r.Changed, Unchanged: r.Unchanged, Rejected: r.Rejected, Repeated: r.Repeated, Notes: importNotes(r.Notes)}
+	out.Held = r.Held
 	for _, g := range r.Groups {
 		group := importGroup{Level: string(g.First[0].Level), Kind: g.First[0].Kind, Column: g.First[0].Column, Count: g.Count}
 		for _, e := range g.First {
-			group.First = append(group.First, importFinding{e.Row, importValueOf(e.Value.Reveal(), e.Became.Reveal()), labelOf(e.Reason)})
+			group.First = append(group.First, importFindingOf(e))
 		}
 		out.Groups = append(out.Groups, group)
+	}
+	return out
+}
+
+func importFindingOf(e imports.RowError) importFinding {
+	out := importFinding{
+		Row: e.Row, Value: importValueOf(e.Value.Reveal(), e.Became.Reveal()), Reason: labelOf(e.Reason), Record: e.Record.Reveal(),
+	}
+	if e.Compared {
+		out.Stored = new(fmt.Sprintf("%.200s", e.Stored.Reveal()))
 	}
 	return out
 }

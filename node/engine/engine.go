@@ -98,6 +98,8 @@ type Engine struct {
 	composed map[crdt.LogID]crdt.Head // what Compose made last, which comes back by raft; guarded by write
 	filling  int                      // bytes of entries that fill a transaction, by the last one; 0: none was; guarded by write
 
+	deletedKeys map[string]*deletedKeys // by collection, for imports; guarded by write
+
 	state       sync.Mutex // guards what follows
 	incarnation crdt.Incarnation
 	changed     chan struct{}
@@ -113,6 +115,7 @@ type Engine struct {
 // Open makes an engine of a store, and begins to compute the KPIs behind it.
 func Open(cfg Config) (*Engine, error) {
 	e := &Engine{cfg: cfg, changed: make(chan struct{}), revisions: map[string]uint64{}}
+	e.deletedKeys = map[string]*deletedKeys{}
 	e.connect()
 	e.rebuild.ctx, e.rebuild.cancel = context.WithCancel(context.Background())
 	e.owe(allJobs)

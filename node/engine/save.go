@@ -125,6 +125,8 @@ type writer struct {
 	entry   *crdt.Entry
 	numbers []givenNumber
 	created *createdBy // nil unless the save has an idempotency key
+
+	deletedKeys *deletedKeys // nil until an imported row would create a record
 }
 
 func (b *batch) begin(officer string, log crdt.LogID) (*writer, error) {

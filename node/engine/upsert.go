@@ -28,6 +28,12 @@ type Row struct {
 
 	Defaults map[string]any                           // fill what Values lack, in a new record only
 	Allow    func(stored, after map[string]any) error // may refuse the change of an existing record
+
+	// Mark is the hidden cell of an exported row. With it only the cells that were changed since are applied, and the
+	// row is held back if the record has changed in one of them too.
+	Mark      string
+	Cautious  bool // hold the row back for any concern
+	Overwrite bool // hold it back for none
 }
 
 // Outcome is what became of a row, or would.
@@ -37,6 +43,10 @@ type Outcome struct {
 	Changed bool
 	Flags   []schema.Flag
 	Err     error // why the row was refused; the others go in
+
+	Concerns []Concern // how the row might undo newer work, whether it was applied or not
+	Held     bool      // nothing was written, because of Concerns
+	Deleted  bool      // the row is as it was exported, and its record has been deleted since
 }
 
 // errDry ends a transaction that was only tried.
@@ -88,6 +98,13 @@ func (e *Engine) Upsert(ctx context.Context, officer, collection string, rows []
 }
 
 func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
+	from, err := w.exportOf(c, row)
+	if err != nil {
+		return Outcome{}, err
+	}
+	if from.mark != nil {
+		return w.upsertEdits(c, row, from)
+	}
 	said, err := digest(row.Values)
 	if err != nil {
 		return Outcome{}, err
@@ -104,35 +121,43 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 		return Outcome{}, err
 	}
 	o := Outcome{Record: t.record.Ref.ID()}
-	if slices.ContainsFunc(w.entry.Ops, func(op crdt.Op) bool { return op.Record == t.record.Ref }) {
-		o.Err = node.Errorf(node.Invalid, "Mã của dòng này đã có ở một dòng trước.", "an earlier row has the same key")
-		return o, nil
-	}
-	if !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()) {
+	switch is := t.before.Existence; {
+	case w.hasWritten(t):
+		o.Err = repeatedKey()
+	case !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()):
 		o.Err = closed()
-		return o, nil
+	case is == crdt.Deleted || is == crdt.EditedAfter:
+		o.Err = deletedHere()
 	}
-	if is := t.before.Existence; is == crdt.Deleted || is == crdt.EditedAfter {
-		o.Err = node.Errorf(node.Conflict, "Hồ sơ này đã bị xoá ở đây; hãy khôi phục trước nếu cần nhập lại.",
-			"the record was deleted here; restore it first if it is to be imported again")
+	if o.Err != nil {
 		return o, nil
 	}
 	if creating && len(row.Defaults) > 0 {
 		change.Values = withDefaults(change.Values, row.Defaults)
 	}
-	merged := maps.Clone(t.before.Values)
-	if merged == nil {
-		merged = map[string]any{}
+	if o.Concerns, err = w.concerns(c, row, from, t, change.Values); err != nil {
+		return Outcome{}, err
 	}
+	return w.applyRow(c, row, t, change, said, o)
+}
+
+// applyRow writes a row's change, unless the source has said the same before or the row is refused or held back. It
+// completes the outcome, which comes with the record and the concerns.
+func (w *writer) applyRow(c *schema.Collection, row Row, t *touched, change Change, said []byte, o Outcome) (Outcome, error) {
+	creating, merged := !t.before.Shown(), map[string]any{}
+	maps.Copy(merged, t.before.Values)
 	maps.Copy(merged, change.Values)
 	if last := w.visible(t, sourceField); len(last) > 0 && slices.Equal(last[0].Value, said) {
-		o.Flags = t.before.Flags
-		return o, nil
+		return Outcome{Record: o.Record, Flags: t.before.Flags}, nil
 	}
 	if !creating && row.Allow != nil {
-		if o.Err = row.Allow(t.before.Values, merged); o.Err != nil {
-			return o, nil
+		if err := row.Allow(t.before.Values, merged); err != nil {
+			return Outcome{Record: o.Record, Err: err}, nil // without concerns: she may not be allowed to see their values
 		}
+	}
+	if !row.Overwrite && slices.ContainsFunc(o.Concerns, func(c Concern) bool { return c.Holds(row.Cautious) }) {
+		o.Held = true
+		return o, nil
 	}
 	before := len(w.entry.Ops)
 	if _, err := w.change(change); err != nil {
@@ -140,13 +165,25 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 			return o, err
 		}
 		w.entry.Ops = w.entry.Ops[:before]
-		o.Err = err
-		return o, nil
+		return Outcome{Record: o.Record, Err: err}, nil
 	}
 	o.Created, o.Changed = creating, !creating && len(w.entry.Ops) > before
 	o.Flags = c.Flags(merged)
 	w.assign(t, sourceField, said, nil)
 	return o, nil
+}
+
+func (w *writer) hasWritten(t *touched) bool {
+	return slices.ContainsFunc(w.entry.Ops, func(op crdt.Op) bool { return op.Record == t.record.Ref })
+}
+
+func repeatedKey() error {
+	return node.Errorf(node.Invalid, "Mã của dòng này đã có ở một dòng trước.", "an earlier row has the same key")
+}
+
+func deletedHere() error {
+	return node.Errorf(node.Conflict, "Hồ sơ này đã bị xoá ở đây; hãy khôi phục trước nếu cần nhập lại.",
+		"the record was deleted here; restore it first if it is to be imported again")
 }
 
 // meant is what a row writes, and where: into the record of its key, or if there is none

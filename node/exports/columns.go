@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -33,6 +34,19 @@ func (l List) columns() (columns []sheet.Column, values []func(*engine.View) any
 		values = append(values, func(record *engine.View) any { return record.ID.String() })
 	}
 	return columns, values, err
+}
+
+// marks returns the function that makes a record's mark, given the cells of its row.
+func (l List) marks() (func(record *engine.View, cells []any) (string, error), error) {
+	fields, err := l.fields()
+	return func(record *engine.View, cells []any) (string, error) {
+		mark := rowmark.New(l.Collection, record.Values)
+		for i, f := range fields {
+			label, _ := cells[i].(string)
+			mark.Add(f, record.Values[f.Name], label)
+		}
+		return mark.Seal(record.ID, record.Origin, record.Version)
+	}, err
 }
 
 func (l List) fields() (fields []*schema.Field, err error) {

@@ -1,5 +1,6 @@
 // Package exports writes a list of records as a workbook or as CSV, in a form that package
-// imports reads back unchanged. Records are fetched a page at a time and never kept.
+// imports reads back unchanged. Records are fetched a page at a time and never kept. A workbook has a
+// hidden column of marks (package rowmark), by which an import tells the cells that were changed.
 package exports
 
 import (
@@ -8,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -41,12 +43,19 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 	if err != nil {
 		return n, err
 	}
+	var marks func(*engine.View, []any) (string, error)
+	if l.Format == sheet.XLSX {
+		if marks, err = l.marks(); err != nil {
+			return n, err
+		}
+		columns = append(columns, sheet.Column{Heading: rowmark.Heading, Width: 32, Hidden: true})
+	}
 	out, err := sheet.NewWriter(w, l.Format, l.say(l.Collection.Label), columns)
 	if err != nil {
 		return n, err
 	}
-	row := make([]any, len(values))
-	err = l.eachPage(ctx, from, func(page engine.Page) error {
+	row := make([]any, len(columns))
+	err = l.eachPage(ctx, from, func(page engine.Page) (err error) {
 		for _, record := range page.Items {
 			if record.Damaged {
 				n.Damaged++
@@ -58,6 +67,11 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 			}
 			for i, value := range values {
 				row[i] = value(record)
+			}
+			if marks != nil {
+				if row[len(values)], err = marks(record, row); err != nil {
+					return err
+				}
 			}
 			if err := out.Write(row...); err != nil {
 				return err

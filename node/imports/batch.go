@@ -32,8 +32,8 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 		b = batch{}
 	}
 	seen := map[digest]firstRow{}
-	sum, err := v.each(ctx, func(row sheet.Row, isFrame bool) error {
-		j := v.judge(row, isFrame, seen)
+	sum, err := v.each(ctx, func(row sheet.Row, mark string, isFrame bool) error {
+		j := v.judge(row, mark, isFrame, seen)
 		size := v.size(j.Row)
 		if len(b.taken) == MaxBatchRows || len(b.all) == maxBatchSpan || b.size+size > MaxBatchSize {
 			send()
@@ -53,11 +53,11 @@ func (v *converter) produce(ctx context.Context, batches chan<- batch, surveyed 
 	return ctx.Err()
 }
 
-func (v *converter) judge(row sheet.Row, isFrame bool, seen map[digest]firstRow) judged {
+func (v *converter) judge(row sheet.Row, mark string, isFrame bool, seen map[digest]firstRow) judged {
 	if isFrame {
 		return passOver(row)
 	}
-	j := v.convert(row)
+	j := v.convert(row, mark)
 	if j.fate == taken {
 		v.once(&j, seen)
 	}
@@ -66,7 +66,7 @@ func (v *converter) judge(row sheet.Row, isFrame bool, seen map[digest]firstRow)
 
 // saver hands batches to the sink and keeps the report.
 type saver struct {
-	Job
+	*converter
 	sink     Sink
 	report   *Report
 	progress Progress
@@ -108,7 +108,12 @@ func (s *saver) save(ctx context.Context, b batch) error {
 			if outcomes[0].State == Refused {
 				j.fate = rejected
 			}
-			if outcomes[0].State == Changed && s.Mapping == nil { // no prefix keeps two lists' numbers apart
+			concerns := s.concerned(j.Row, outcomes[0])
+			if outcomes[0].State == Held { // what is said of values that were taken does not apply
+				j.findings = nil
+			}
+			j.findings = append(j.findings, concerns...)
+			if outcomes[0].State == Changed && s.Mapping == nil && len(concerns) == 0 { // no prefix keeps two lists' numbers apart
 				j.note(changesRecord.found(), "", j.Key)
 			}
 			j.findings, outcomes = append(j.findings, s.report.outcome(outcomes[0])...), outcomes[1:]

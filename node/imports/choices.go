@@ -108,8 +108,8 @@ func (j Job) Look() (*Preview, error) {
 	for _, s := range v.book.Sheets {
 		p.Sheets = append(p.Sheets, s.Name)
 	}
-	for _, column := range v.proposed {
-		if column.Heading != RecordColumn && (column.Heading != column.Letter || len(column.Samples) > 0) {
+	for i, column := range v.proposed {
+		if i != v.table.marks && column.Heading != RecordColumn && (column.Heading != column.Letter || len(column.Samples) > 0) {
 			column.Bare = v.lacksAccents(column)
 			column.Unknown, column.Samples = v.unknownWords(column), examples(column.Samples)
 			p.Columns = append(p.Columns, column)
@@ -168,7 +168,7 @@ func (v *converter) notes() (notes []node.Text) {
 		notes = append(notes, sentence("tệp lưu bằng bảng mã Tây Âu, vốn không có ă, ơ, ư và nhiều dấu; hãy so họ tên với bản gốc",
 			"the file was saved in a Western encoding, which lacks ă, ơ, ư and many tones; compare the names with the original"))
 	}
-	if v.keyColumn() == "" {
+	if v.keyColumn() == "" && v.table.marks < 0 {
 		notes = append(notes, sentence("không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành bản ghi mới khi nhập lại",
 			"no column has a code or number, so a row that is edited after this import will become a new record in the next"))
 	}

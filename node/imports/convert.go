@@ -64,8 +64,8 @@ func passOver(row sheet.Row) judged {
 }
 
 // convert makes a record's values of a row, or says why it can't.
-func (v *converter) convert(row sheet.Row) judged {
-	j := judged{Row: Row{Number: row.Number, Values: make(map[string]any, len(v.cells)+len(v.constants)+1)}}
+func (v *converter) convert(row sheet.Row, mark string) judged {
+	j := judged{Row: Row{Number: row.Number, Mark: mark, Values: make(map[string]any, len(v.cells)+len(v.constants)+1)}}
 	if v.isAside(row) {
 		return passOver(row)
 	}

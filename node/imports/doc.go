@@ -10,6 +10,9 @@
 // A row with a value that can't be read is left out, a doubtful one is taken, and both are
 // reported by row and column. Memory grows only by some 50 bytes a row, to find repeated keys.
 //
+// Of a row that was exported as a workbook, only the cells that have changed since are applied
+// (package rowmark). A row that might undo newer work is held back or named in the report.
+//
 // The values in a [Report] are for the person who imports. They are of a type that hides
 // itself from logs, JSON and %v.
 package imports
@@ -19,6 +22,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -42,6 +46,7 @@ type Row struct {
 	Values map[string]any
 	// Defaults fill what Values lack, in a new record only.
 	Defaults map[string]any
+	Mark     string // the hidden cell of an exported row; else empty
 }
 
 // State is what became of a row.
@@ -53,6 +58,7 @@ const (
 	Changed
 	Unchanged
 	Refused // by the record that is there already: Outcome.Reason
+	Held    // because it might undo newer work: Outcome.Concerns
 )
 
 // Outcome is the answer to one row. Flags are those of the record as it is, or
@@ -61,6 +67,9 @@ type Outcome struct {
 	State  State
 	Flags  []schema.Flag
 	Reason node.Text // of a refusal; without values
+
+	Concerns []engine.Concern // how the row might undo newer work, whether it was applied or not
+	Deleted  bool             // the row is as it was exported, and its record has been deleted since
 }
 
 // Sink takes batches. Upsert writes all rows or none, is durable when it

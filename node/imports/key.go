@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -21,6 +22,10 @@ func (v *converter) identify(row sheet.Row, j *judged) (whole bool) {
 	j.Defaults = v.defaults(j.Values)
 	if i, ok := v.table.columns[RecordColumn]; ok && isRecordID(row.At(i).Text) {
 		j.Key = row.At(i).Text
+		return false
+	}
+	if j.Mark != "" && v.onlyMarksName() {
+		j.Key = rowmark.Key(j.Mark)
 		return false
 	}
 	for _, f := range v.numbers {

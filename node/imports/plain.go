@@ -32,7 +32,7 @@ func Plain(content []byte, m *Mapping) (*Table, error) {
 	defer v.book.Close()
 	names := m.wanted()
 	t := &Table{v.table.columns, [][]string{names}, []int{1}}
-	_, err := v.each(context.Background(), func(row sheet.Row, isFrame bool) error {
+	_, err := v.each(context.Background(), func(row sheet.Row, _ string, isFrame bool) error {
 		if isFrame || len(row.Filled()) < 2 {
 			return nil
 		}

@@ -12,6 +12,7 @@ import (
 
 var levelNames = map[Level]node.Text{
 	LeftOut:  {VI: "Không đọc được", EN: "Could not be read"},
+	HeldBack: {VI: "Giữ lại, chưa ghi", EN: "Held back"},
 	Doubtful: {VI: "Đã nhận nhưng còn ngờ", EN: "Taken, but doubtful"},
 	Flagged:  {VI: "Có đánh dấu", EN: "Flagged"},
 	Noted:    {VI: "Không phải lỗi", EN: "No fault"},
@@ -44,10 +45,14 @@ func (r *Report) Print(w io.Writer, english bool) error {
 		lines = append(lines, l.say("  mới %d, thay đổi %d, không đổi %d", "  new %d, changed %d, unchanged %d", r.Created, r.Changed, r.Unchanged))
 	}
 	lines = append(lines, l.say("  không đọc được %d, có đánh dấu %d", "  could not be read %d, flagged %d", r.Rejected, r.FlaggedRows))
+	if r.Held > 0 {
+		lines = append(lines, l.say("  giữ lại %d; thêm --overwrite để vẫn ghi", "  held back %d; --overwrite applies them anyway", r.Held))
+	}
 	for _, g := range r.at(Flagged) {
 		lines = append(lines, l.say("  %d × %s (dòng %s)", "  %d × %s (row %s)", g.Count, l.of(g.First[0].Reason), g.rows()))
 	}
-	lines = slices.Concat(lines, r.section(l, LeftOut, r.Faults), r.section(l, Doubtful, r.Remarks), r.section(l, Noted, nil))
+	lines = slices.Concat(lines, r.section(l, LeftOut, r.Faults), r.section(l, HeldBack, r.Holds),
+		r.section(l, Doubtful, r.Remarks), r.section(l, Noted, nil))
 	for _, note := range r.Notes {
 		lines = append(lines, l.say("Chú ý: %s", "Note: %s", l.of(note)))
 	}
@@ -93,10 +98,15 @@ func (g *Group) rows() string {
 
 func (e RowError) line(l language) string {
 	at := l.say("  dòng %d", "  row %d", e.Row)
+	if e.Record.text != "" {
+		at += " (" + e.Record.Show() + ")"
+	}
 	if e.Column != "" {
 		at += l.say(", cột %s", ", column %s", e.Column)
 	}
-	if e.Value.text != "" {
+	if e.Compared {
+		at += l.say(", trong tệp %s, ở đây %s", ", in the file %s, here %s", e.Value.Show(), e.Stored.Show())
+	} else if e.Value.text != "" {
 		at += ", " + e.Value.Show()
 	}
 	if e.Became.text != "" {
@@ -119,6 +129,7 @@ func NewReportFile(w io.Writer, format sheet.Format, english bool) (*ReportFile,
 		{Heading: l.say("Dòng", "Row"), Look: sheet.AsNumber, Width: 9}, {Heading: l.say("Cột", "Column"), Width: 20},
 		{Heading: l.say("Trong tệp", "In the file"), Width: 30}, {Heading: l.say("Đọc thành", "Read as"), Width: 30},
 		{Heading: l.say("Kết quả", "Outcome"), Width: 24}, {Heading: l.say("Vì sao", "Why"), Width: 80},
+		{Heading: l.say("Bản ghi", "Record"), Width: 22}, {Heading: l.say("Trong bản ghi", "In the record"), Width: 30},
 	})
 	return &ReportFile{rows: rows, language: l}, err
 }
@@ -132,7 +143,8 @@ func (f *ReportFile) Add(e RowError) error {
 	if e.Row > 0 {
 		row = int64(e.Row)
 	}
-	return f.rows.Write(row, e.Column, fmt.Sprintf("%.500s", e.Value.text), fmt.Sprintf("%.500s", e.Became.text), f.of(levelNames[e.Level]), f.of(e.Reason))
+	return f.rows.Write(row, e.Column, fmt.Sprintf("%.500s", e.Value.text), fmt.Sprintf("%.500s", e.Became.text), f.of(levelNames[e.Level]), f.of(e.Reason),
+		e.Record.text, fmt.Sprintf("%.500s", e.Stored.text))
 }
 
 // Close completes the file.

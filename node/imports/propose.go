@@ -142,7 +142,7 @@ func (v *converter) guess(field string, fits func(Proposal) bool) {
 		if p.Field == field {
 			return
 		}
-		if p.Field == "" && !p.serial && p.Heading != RecordColumn && fits(p) {
+		if p.Field == "" && !p.serial && i != v.table.marks && p.Heading != RecordColumn && fits(p) {
 			found = append(found, &v.proposed[i])
 		}
 	}

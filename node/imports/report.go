@@ -24,6 +24,7 @@ type Report struct {
 	Unchanged int
 	Rejected  int // rows that could not be read
 	Repeated  int // rows equal to an earlier one
+	Held      int // rows that were not applied, because they might undo newer work
 
 	Flagged     map[string]int   // records flagged, by check
 	FlaggedRows int              // records with any flag
@@ -32,6 +33,7 @@ type Report struct {
 	Groups  []*Group   // every kind of finding, by column, in the order in which they were met
 	Faults  []RowError // why rows were rejected: the first MaxListed
 	Remarks []RowError // doubtful values that were taken: the first MaxListed
+	Holds   []RowError // why rows were held back: the first MaxListed
 	// Doubtful counts all values that Remarks lists the first of.
 	Doubtful int
 	// Unended says that the file's last row has no line end: if the file was cut
@@ -48,6 +50,7 @@ type Level string
 // The levels.
 const (
 	LeftOut  Level = "left-out"
+	HeldBack Level = "held"     // not applied, unless a person asks for it
 	Doubtful Level = "doubtful" // taken; a person should look
 	Flagged  Level = "flagged"  // taken, and marked by a check of the collection
 	Noted    Level = "noted"    // no fault: a total that was passed over, a converted font
@@ -62,6 +65,11 @@ type RowError struct {
 	Level  Level
 	Kind   string // the same for findings with the same cause
 	Reason node.Text
+
+	// Of a row that might undo newer work:
+	Record   Private // its number, if it has one
+	Stored   Private // what the record has in place of Value
+	Compared bool    // Value and Stored are set, and either may be empty
 }
 
 // Group is the findings of one kind in one column.
@@ -98,7 +106,8 @@ func (Private) MarshalText() ([]byte, error) { return []byte(hidden), nil }
 func (r *Report) LogValue() slog.Value {
 	return slog.GroupValue(
 		slog.Int("rows", r.Rows), slog.Int("created", r.Created), slog.Int("changed", r.Changed),
-		slog.Int("unchanged", r.Unchanged), slog.Int("rejected", r.Rejected), slog.Int("flagged", r.FlaggedRows))
+		slog.Int("unchanged", r.Unchanged), slog.Int("rejected", r.Rejected), slog.Int("flagged", r.FlaggedRows),
+		slog.Int("held", r.Held))
 }
 
 func newReport(c *schema.Collection) *Report {
@@ -116,6 +125,8 @@ func (r *Report) add(e RowError) {
 	switch e.Level {
 	case LeftOut:
 		r.Faults = appendUpTo(MaxListed, r.Faults, e)
+	case HeldBack:
+		r.Holds = appendUpTo(MaxListed, r.Holds, e)
 	case Doubtful:
 		r.Doubtful++
 		r.Remarks = appendUpTo(MaxListed, r.Remarks, e)
@@ -141,6 +152,8 @@ func (r *Report) outcome(o Outcome) (found []RowError) {
 		r.Changed++
 	case Unchanged:
 		r.Unchanged++
+	case Held:
+		r.Held++
 	case Refused:
 		r.Rejected++
 		return []RowError{refusal(o.Reason)}

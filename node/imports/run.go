@@ -74,7 +74,7 @@ func (j Job) Run(ctx context.Context, sink Sink) (*Report, error) {
 		return nil, nothingWentIn(cmp.Or(v.table.lostHeadings(), refuse("không nhận ra cột nào trong %s; hãy chọn trường cho từng cột (trên trang, hoặc --column)",
 			"none of the columns %s is recognised; choose their fields (on the page, or with --column)", quoted(v.table.headings))))
 	}
-	s := &saver{Job: j, sink: sink, report: newReport(j.Collection)}
+	s := &saver{converter: v, sink: sink, report: newReport(j.Collection)}
 	s.report.Notes = v.notes()
 	total, sum, err := v.survey(ctx, s.report)
 	if err != nil {

@@ -15,6 +15,8 @@ type EngineSink struct {
 	Officer, Collection string
 	Dry                 bool
 	Allow               func(stored, after map[string]any) error // nil: any record may be changed
+	Cautious            bool                                     // also hold back rows without a mark that might undo newer work
+	Overwrite           bool                                     // hold no row back
 }
 
 // Upsert stores a batch as one bulk save.
@@ -22,13 +24,17 @@ func (s EngineSink) Upsert(ctx context.Context, rows []Row) ([]Outcome, error) {
 	in := make([]engine.Row, len(rows))
 	for i, row := range rows {
 		in[i] = engine.Row{Key: row.Key, Values: row.Values, Defaults: row.Defaults, Allow: s.Allow}
+		in[i].Mark, in[i].Cautious, in[i].Overwrite = row.Mark, s.Cautious, s.Overwrite
 	}
 	outcomes, err := s.Engine.Upsert(ctx, s.Officer, s.Collection, in, s.Dry)
 	out := make([]Outcome, len(outcomes))
 	for i, o := range outcomes {
-		switch out[i].Flags = o.Flags; {
+		out[i] = Outcome{Flags: o.Flags, Concerns: o.Concerns, Deleted: o.Deleted}
+		switch {
 		case o.Err != nil:
 			out[i].State, out[i].Reason = Refused, node.Reason(o.Err)
+		case o.Held:
+			out[i].State = Held
 		case o.Created:
 			out[i].State = Created
 		case o.Changed:

@@ -9,15 +9,18 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-// each calls f with every row below the header, and returns a checksum of them.
-func (v *converter) each(ctx context.Context, f func(row sheet.Row, isFrame bool) error) (uint64, error) {
+// each calls f with every row below the header and its mark, and returns a checksum of the rows.
+func (v *converter) each(ctx context.Context, f func(row sheet.Row, mark string, isFrame bool) error) (uint64, error) {
 	frame, sum := framing{table: v.table}, fnv.New64a()
 	for row, err := range v.table.sheet.Rows() {
 		if err == nil {
 			err = ctx.Err()
 		}
 		if err == nil && row.Number > v.table.header.Number {
-			err = f(row, frame.isFrame(row))
+			// A row whose visible cells were all cleared is blank.
+			if mark := v.table.takeMark(row); v.table.marks < 0 || len(row.Filled()) > 0 {
+				err = f(row, mark, frame.isFrame(row))
+			}
 		}
 		if err != nil {
 			return 0, err
@@ -34,7 +37,7 @@ const progressEvery = 1000
 
 // survey is the first reading. It returns the number of rows and their checksum.
 func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum uint64, err error) {
-	sum, err = v.each(ctx, func(row sheet.Row, isFrame bool) error {
+	sum, err = v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {
 		if rows++; rows%progressEvery == 0 {
 			v.tell(Progress{Done: rows})
 		}

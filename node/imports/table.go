@@ -21,6 +21,7 @@ type table struct {
 	twice    string         // a wanted column that two headings name equally well
 	sample   []sheet.Row    // the first rows below the header
 	widths   []int          // how many values a row of delimited text may have; nil for other files
+	marks    int            // the hidden column of an export; -1: none
 	others   []string       // sheets that seem to hold such lists too
 }
 
@@ -132,6 +133,7 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices) (*table, error) {
 	case book.Delimiter != 0:
 		best.widths = []int{len(best.headings), commonWidth(best.sample, len(best.header.Filled()))}
 	}
+	best.hideMarks()
 	best.others = slices.DeleteFunc(names, func(name string) bool { return name == best.sheet.Name || 2*known[name] <= len(best.columns) })
 	return best, nil
 }

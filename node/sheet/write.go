@@ -44,6 +44,7 @@ type Column struct {
 	Heading string
 	Look    Look
 	Width   float64 // in characters
+	Hidden  bool    // in a workbook; CSV can't hide a column
 }
 
 // Writer writes a table row by row. A value is nil, a string, an int64, a float64, or a time.Time in the

@@ -83,9 +83,13 @@ func (w *workbookWriter) layOut(name string) (*zip.Reader, error) {
 	last := "A"
 	for i, c := range w.columns {
 		last = Letter(i)
-		id := style(excelize.Style{CustomNumFmt: new(numberFormats[c.Look]), Alignment: &excelize.Alignment{Vertical: "top", WrapText: true}})
+		alignment := &excelize.Alignment{Vertical: "top", WrapText: !c.Hidden} // hidden text must not make rows taller
+		id := style(excelize.Style{CustomNumFmt: new(numberFormats[c.Look]), Alignment: alignment})
 		w.letters, w.styles = append(w.letters, last), append(w.styles, id)
 		errs = append(errs, f.SetColWidth(name, last, last, cmp.Or(c.Width, 16)), f.SetColStyle(name, last, id))
+		if c.Hidden {
+			errs = append(errs, f.SetColVisible(name, last, false))
+		}
 	}
 	bold := style(excelize.Style{
 		Font: &excelize.Font{Bold: true}, Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{"E7ECEA"}},

@@ -14,7 +14,8 @@ type View struct {
 	ID          crdt.RecordID
 	Collection  string
 	Scope       crdt.Scope
-	Version     string // what a reader of this view has seen; Change.Seen takes it
+	Origin      crdt.LogID // in which it was created
+	Version     string     // what a reader of this view has seen; Change.Seen takes it
 	Values      map[string]any
 	Cells       map[string]CellView // fields of kind assign; only in Get
 	Flags       []schema.Flag

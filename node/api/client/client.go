@@ -33,6 +33,7 @@ type Config struct {
 	Collection *schema.Collection
 	Dry        bool // the node only says what it would do
 	English    bool // the language of what the node refuses with
+	Overwrite  bool // the node holds no row back
 }
 
 // Sink is an imports.Sink that a running node serves.
@@ -94,7 +95,7 @@ func (s *Sink) Upsert(ctx context.Context, rows []imports.Row) ([]imports.Outcom
 }
 
 func (s *Sink) body(rows []imports.Row) api.ImportBody {
-	b := api.ImportBody{Rows: make([]api.ImportRow, len(rows)), DryRun: s.Dry}
+	b := api.ImportBody{Rows: make([]api.ImportRow, len(rows)), DryRun: s.Dry, Overwrite: s.Overwrite}
 	for i, row := range rows {
 		values := make(map[string]any, len(row.Values))
 		for name, v := range row.Values {
@@ -103,7 +104,7 @@ func (s *Sink) body(rows []imports.Row) api.ImportBody {
 			}
 			values[name] = v
 		}
-		b.Rows[i] = api.ImportRow{Number: row.Number, Key: row.Key, Values: values, Defaults: row.Defaults}
+		b.Rows[i] = api.ImportRow{Number: row.Number, Key: row.Key, Values: values, Defaults: row.Defaults, Mark: row.Mark}
 	}
 	return b
 }
@@ -137,6 +138,10 @@ func (s *Sink) outcomes(answer []byte) ([]imports.Outcome, error) {
 	}
 	out := make([]imports.Outcome, len(told.Outcomes))
 	for i, o := range told.Outcomes {
+		if o.Held {
+			out[i] = imports.Outcome{State: imports.Held, Concerns: o.Concerns}
+			continue
+		}
 		if o.Refusal != nil {
 			out[i] = imports.Outcome{State: imports.Refused, Reason: node.Text(*o.Refusal)}
 			continue
@@ -145,7 +150,7 @@ func (s *Sink) outcomes(answer []byte) ([]imports.Outcome, error) {
 		if !known {
 			return nil, fmt.Errorf("row %d: the node answers %q; it is of another version", o.Number, o.Result)
 		}
-		out[i] = imports.Outcome{State: state, Flags: s.flags(o.Flags)}
+		out[i] = imports.Outcome{State: state, Flags: s.flags(o.Flags), Concerns: o.Concerns, Deleted: o.Deleted}
 	}
 	return out, nil
 }

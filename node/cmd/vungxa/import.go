@@ -29,6 +29,7 @@ type importCmd struct {
 	Dates      string            `placeholder:"dmy|mdy" help:"Whether day or month comes first; by default each column decides." vi:"Ngày hay tháng viết trước; không có thì xét theo từng cột."`
 	Report     string            `type:"path" placeholder:"FILE" help:"Write every finding to a new .xlsx or .csv file. It has values, and is not encrypted." vi:"Ghi mọi lỗi và lưu ý ra một tệp .xlsx hoặc .csv mới. Tệp có dữ liệu và không được mã hóa."`
 	DryRun     bool              `help:"Say what would happen, and change nothing." vi:"Chỉ nói sẽ làm gì, không ghi gì."`
+	Overwrite  bool              `help:"Also apply rows of an export whose records have changed in the same cells since." vi:"Vẫn ghi cả những dòng của tệp đã xuất mà bản ghi cũng đã được sửa ở cùng ô."`
 	Packs      []string          `type:"existingdir" help:"Directories of further collections (YAML), beside the program's own." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
 	unlock
 	File string `arg:"" type:"path" help:"The file: .xlsx, CSV or Unicode text." vi:"Tệp .xlsx, CSV hoặc Unicode Text."`
@@ -55,7 +56,7 @@ func (r importCmd) Run(ctx context.Context, c *console) (err error) {
 		}
 		err = errors.Join(err, report.Print(c.out, c.english))
 	}
-	if err = errors.Join(err, done()); err == nil && report.Rejected > 0 {
+	if err = errors.Join(err, done()); err == nil && report.Rejected+report.Held > 0 {
 		err = errRowsLeft
 	}
 	return err
@@ -137,7 +138,9 @@ func (r importCmd) sink(ctx context.Context, c *console, job *imports.Job) (sink
 		if err := r.aim(job, office.Pack()); err != nil {
 			return nil, nil, errors.Join(err, office.Close())
 		}
-		return imports.EngineSink{Engine: office.Engine(), Officer: importer(), Collection: r.Collection, Dry: r.DryRun}, office.Close, nil
+		return imports.EngineSink{
+			Engine: office.Engine(), Officer: importer(), Collection: r.Collection, Dry: r.DryRun, Overwrite: r.Overwrite,
+		}, office.Close, nil
 	}
 	control, cerr := daemon.ReadControl(r.Dir)
 	if node.CodeOf(err) != node.Unavailable || cerr != nil || control == nil {
@@ -158,7 +161,9 @@ func (r importCmd) runningSink(ctx context.Context, opts daemon.Options, job *im
 	if err := door.Do(ctx, "code-lists", struct{}{}, nil, &job.CodeLists); err != nil && node.CodeOf(err) != node.NotFound { // as of an older node
 		return nil, nil, err
 	}
-	running, err := client.New(client.Config{Page: door.Page, Secret: door.Secret, Collection: job.Collection, Dry: r.DryRun, English: door.English})
+	running, err := client.New(client.Config{
+		Page: door.Page, Secret: door.Secret, Collection: job.Collection, Dry: r.DryRun, Overwrite: r.Overwrite, English: door.English,
+	})
 	return running, func() error { running.Close(); return nil }, err
 }
 

@@ -3116,6 +3116,15 @@ export interface components {
             total: number;
             words: components["schemas"]["StatusWord"][];
         };
+        Concern: {
+            /** @description Absent if it is about the whole row. */
+            field?: string;
+            /** @description What the row has. */
+            given?: string;
+            risk: string;
+            /** @description What the record has. */
+            stored?: string;
+        };
         CopiesFields: {
             at: string;
             copies: string;
@@ -3713,6 +3722,8 @@ export interface components {
         ImportBody: {
             /** @description Only say what would happen. */
             dry_run?: boolean;
+            /** @description Also apply rows that would be held back. */
+            overwrite?: boolean;
             rows: components["schemas"]["ImportRow"][];
         };
         ImportColumn: {
@@ -3730,8 +3741,12 @@ export interface components {
         };
         ImportFinding: {
             reason: components["schemas"]["Label"];
+            /** @description The number of a row that might undo newer work. */
+            record?: string;
             /** Format: int64 */
             row: number;
+            /** @description What its record has in place of the value. */
+            stored?: string;
             value: components["schemas"]["ImportValue"];
         };
         ImportGroup: {
@@ -3741,11 +3756,17 @@ export interface components {
             first: components["schemas"]["ImportFinding"][];
             kind: string;
             /** @enum {string} */
-            level: "left-out" | "doubtful" | "flagged" | "noted";
+            level: "left-out" | "doubtful" | "flagged" | "noted" | "held";
         };
         ImportOutcome: {
+            /** @description How the row might undo newer work. */
+            concerns?: components["schemas"]["Concern"][];
+            /** @description The row is as it was exported, and its record stays deleted. */
+            deleted?: boolean;
             /** @description Checks that mark the record. */
             flags: string[];
+            /** @description The row has a mark, and was refused because of its concerns. */
+            held?: boolean;
             /** Format: int64 */
             number: number;
             /** @description The record's id; empty if the row could not be read. */
@@ -3780,6 +3801,11 @@ export interface components {
             created: number;
             /** @description Every kind of finding, by column. */
             groups: components["schemas"]["ImportGroup"][];
+            /**
+             * Format: int64
+             * @description Rows that were not applied, because they might undo newer work.
+             */
+            held: number;
             notes: components["schemas"]["Label"][];
             /** Format: int64 */
             rejected: number;
@@ -3800,6 +3826,8 @@ export interface components {
             };
             /** @description The source's own key of the record; never a personal identifier. */
             key: string;
+            /** @description The hidden cell of an exported row. */
+            mark?: string;
             /**
              * Format: int64
              * @description Which row of the file it is.
@@ -6470,7 +6498,10 @@ export interface operations {
     "reply-to-province": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path: {
                 id: string;
             };
@@ -6618,6 +6649,10 @@ export interface operations {
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;
+                /** @description Also hold back rows without an export's mark that might undo newer work, as the page does. */
+                cautious?: boolean;
+                /** @description Also apply rows that would be held back. */
+                overwrite?: boolean;
             };
             header?: never;
             path: {
@@ -6663,6 +6698,10 @@ export interface operations {
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;
+                /** @description Also hold back rows without an export's mark that might undo newer work, as the page does. */
+                cautious?: boolean;
+                /** @description Also apply rows that would be held back. */
+                overwrite?: boolean;
             };
             header?: never;
             path: {
@@ -6765,7 +6804,10 @@ export interface operations {
     create: {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path: {
                 c: string;
             };
@@ -7354,7 +7396,10 @@ export interface operations {
     "issue-directive": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -7797,7 +7842,10 @@ export interface operations {
     "ask-help": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -8564,7 +8612,10 @@ export interface operations {
     "add-officer": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -8853,7 +8904,10 @@ export interface operations {
     "make-token": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -9513,7 +9567,10 @@ export interface operations {
     "ask-offices": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -10009,7 +10066,10 @@ export interface operations {
     "announce-outage": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -10222,7 +10282,10 @@ export interface operations {
     "send-rule": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -10480,7 +10543,10 @@ export interface operations {
     "request-report": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };
@@ -10513,7 +10579,10 @@ export interface operations {
     "begin-disaster": {
         parameters: {
             query?: never;
-            header?: never;
+            header?: {
+                /** @description A random text. A request that is repeated with it creates nothing and returns what the first one created. The same key with another body is a conflict. */
+                "Idempotency-Key"?: string;
+            };
             path?: never;
             cookie?: never;
         };

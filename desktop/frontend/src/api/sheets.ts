@@ -23,6 +23,9 @@ export type Choices = {
   words?: Record<string, Record<string, string>>
 }
 
+/** `overwrite` also applies the rows that would be held back. */
+export type ImportMode = { dry: boolean; overwrite?: boolean }
+
 /** The total is 0 while it isn't known. */
 export type Progress = { done: number; total: number }
 export type Watch = { signal: AbortSignal; onProgress: (progress: Progress) => void }
@@ -54,20 +57,20 @@ export async function readLines<Result>(
 }
 
 export function sheetCalls(client: Client<paths>, run: Run) {
-  const upload = (c: string, file: File, choices: Choices, dry: boolean) => ({
-    params: { path: { c }, query: { choices: JSON.stringify(choices), dry } },
+  const upload = (c: string, file: File, choices: Choices, mode: ImportMode) => ({
+    params: { path: { c }, query: { choices: JSON.stringify(choices), cautious: true, ...mode } },
     body: file as unknown as string, // binary in the contract
     bodySerializer: (body: unknown) => body,
     headers: { 'Content-Type': 'application/octet-stream' },
   })
   return {
     lookAtFile: (c: string, file: File, choices: Choices) =>
-      run<Preview>(client.POST('/api/v0/collections/{c}/import/look', upload(c, file, choices, true))),
-    importFile: async (c: string, file: File, choices: Choices, dry: boolean, { signal, onProgress }: Watch) =>
+      run<Preview>(client.POST('/api/v0/collections/{c}/import/look', upload(c, file, choices, { dry: true }))),
+    importFile: async (c: string, file: File, choices: Choices, mode: ImportMode, { signal, onProgress }: Watch) =>
       readLines<ImportReport>(
         await run(
           client.POST('/api/v0/collections/{c}/import', {
-            ...upload(c, file, choices, dry),
+            ...upload(c, file, choices, mode),
             parseAs: 'stream',
             signal,
           }),

@@ -60,7 +60,7 @@ export function ImportPage({ schema, collection }: CollectionProps) {
             choose={steps.choose}
             disabled={work.isPending}
           />
-          <Outcome work={work} notes={preview.notes} />
+          <Outcome work={work} overwrite={steps.overwrite} notes={preview.notes} />
         </div>
       )}
       <Modal

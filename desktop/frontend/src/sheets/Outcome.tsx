@@ -12,12 +12,12 @@ import { Meter } from './Meter'
 import css from './sheets.module.css'
 import type { Import } from './useImport'
 
-const counts = ['created', 'changed', 'unchanged', 'repeated', 'rejected'] as const
-const levels = ['left-out', 'doubtful', 'flagged', 'noted'] as const
+const counts = ['created', 'changed', 'unchanged', 'repeated', 'held', 'rejected'] as const
+const levels = ['held', 'left-out', 'doubtful', 'flagged', 'noted'] as const
 
 const sentence = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
-export function Outcome({ work, notes }: { work: Import['work']; notes: Label[] }) {
+export function Outcome({ work, overwrite, notes }: Pick<Import, 'work' | 'overwrite'> & { notes: Label[] }) {
   const { t, label, language } = useWords()
   const made = work.data ?? null
   const dry = work.variables?.dry ?? true
@@ -44,12 +44,12 @@ export function Outcome({ work, notes }: { work: Import['work']; notes: Label[] 
           {sentence(label(note))}
         </Note>
       ))}
-      {made !== null && <Report {...made} />}
+      {made !== null && <Report {...made} dry={dry} overwrite={overwrite} />}
     </section>
   )
 }
 
-function Report({ result, file }: Made<ImportReport>) {
+function Report({ result, file, dry, overwrite }: Made<ImportReport> & Pick<Import, 'overwrite'> & { dry: boolean }) {
   const { t, language } = useWords()
   return (
     <>
@@ -58,11 +58,19 @@ function Report({ result, file }: Made<ImportReport>) {
           .filter((count) => count === 'created' || result[count] > 0)
           .map((count) => (
             <li key={count} data-count={count}>
-              <b>{showCount(result[count], language)}</b> {t(`sheets.${count}`)}
+              <b>{showCount(result[count], language)}</b> {t(count === 'held' ? 'sheets.heldRows' : `sheets.${count}`)}
             </li>
           ))}
       </ul>
       {result.changed > 0 && <p>{t('sheets.overwrites')}</p>}
+      {result.held > 0 && (
+        <Note tone="wait" title={t('sheets.heldTitle')}>
+          <p>{t('sheets.heldHint')}</p>
+          <Button variant="default" size="compact-sm" mt="xs" onClick={({ detail }) => detail < 2 && overwrite()}>
+            {t(dry ? 'sheets.overwriteAll' : 'sheets.overwrite', { n: showCount(result.held, language) })}
+          </Button>
+        </Note>
+      )}
       {levels.flatMap((level) =>
         result.groups
           .filter((group) => group.level === level)
@@ -84,14 +92,27 @@ function Findings({ level, column, count, first }: ImportReport['groups'][number
       <summary>
         <b>{t(`sheets.${level}`)}</b> {column !== '' && `· ${column} `}({showCount(count, language)})
       </summary>
-      {first.map(({ row, value, reason }, i) => (
+      {first.map(({ row, record, value, stored, reason }, i) => (
         <div key={i}>
           {reason.vi !== first[i - 1]?.reason.vi && <p>{sentence(label(reason))}</p>}
-          <small>{t('sheets.row', { row })}</small> <Converted {...value} />
+          <small>{[t('sheets.row', { row }), record].filter(Boolean).join(' · ')}</small>{' '}
+          {stored === undefined ? <Converted {...value} /> : <BothValues given={value.text} stored={stored} />}
         </div>
       ))}
       {count > first.length && <small>{t('sheets.more', { n: showCount(count - first.length, language) })}</small>}
     </details>
+  )
+}
+
+function BothValues({ given, stored }: { given: string; stored: string }) {
+  const { t } = useWords()
+  return (
+    <dl className={css.both}>
+      <dt>{t('sheets.inFile')}</dt>
+      <dd>{given || t('sheets.empty')}</dd>
+      <dt>{t('sheets.inRecord')}</dt>
+      <dd>{stored || t('sheets.empty')}</dd>
+    </dl>
   )
 }
 

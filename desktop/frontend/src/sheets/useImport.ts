@@ -3,7 +3,7 @@ import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { Problem } from '../api/problem'
 import { useApi } from '../api/queries'
-import type { Choices, Preview } from '../api/sheets'
+import type { Choices, ImportMode, Preview } from '../api/sheets'
 import { useWords } from '../i18n'
 import { useWork } from './useWork'
 
@@ -34,9 +34,9 @@ export function useImport(collection: string) {
   const look = useMutation({
     mutationFn: async ({ file, choices }: Chosen) => api.lookAtFile(collection, await stillThere(file), choices),
   })
-  const work = useWork(async ({ file, choices, dry }: Chosen & { dry: boolean }, watch) => {
+  const work = useWork(async ({ file, choices, dry, overwrite = false }: Chosen & ImportMode, watch) => {
     if (!dry) await api.keepDraft(draft, { name: file.name, size: file.size, choices } satisfies Unfinished)
-    const made = await api.importFile(collection, await stillThere(file), choices, dry, watch)
+    const made = await api.importFile(collection, await stillThere(file), choices, { dry, overwrite }, watch)
     if (!dry) forget.mutate()
     return made
   })
@@ -64,6 +64,7 @@ export function useImport(collection: string) {
     },
     choose: (choices: Choices) => chosen !== undefined && show({ ...chosen, choices }),
     run: (dry: boolean) => chosen !== undefined && work.mutate({ ...chosen, dry }),
+    overwrite: () => chosen !== undefined && work.mutate({ ...chosen, dry: false, overwrite: true }),
   }
 }
 

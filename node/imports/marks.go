@@ -1,0 +1,125 @@
+package imports
+
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/rowmark"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// findMarks returns the hidden column of an exported workbook, or -1. Its heading may have been lost or garbled.
+func (t *table) findMarks() int {
+	for i, heading := range t.headings {
+		if heading == rowmark.Heading || mostly(t.values(i), rowmark.Looks) {
+			return i
+		}
+	}
+	return -1
+}
+
+// takeMark removes a row's mark from its cells, so that it is never read as data.
+func (t *table) takeMark(row sheet.Row) (mark string) {
+	if t.marks >= 0 && t.marks < len(row.Cells) {
+		mark, row.Cells[t.marks] = row.Cells[t.marks].Text, sheet.Cell{}
+	}
+	if _, ok := rowmark.RecordOf(mark); !ok || len(mark) > rowmark.MaxLength {
+		return ""
+	}
+	return mark
+}
+
+// onlyMarksName reports whether the column of numbers or ids was deleted from an export.
+func (v *converter) onlyMarksName() bool {
+	_, hasIDs := v.table.columns[RecordColumn]
+	return v.table.marks >= 0 && !hasIDs && v.cellOf(v.Collection.CodeField) == nil
+}
+
+// risks are the sentences for the ways in which a row might undo newer work. Their level depends on the outcome.
+var risks = map[rowmark.Risk]cause{
+	rowmark.BothChanged: {
+		vi: "ô này đã sửa trong tệp, nhưng bản ghi cũng đã được sửa ở đó sau lần xuất",
+		en: "this cell was changed in the file, but the record has changed there too since the export",
+	},
+	rowmark.WrongMark: {
+		vi: "cột ẩn của dòng này bị hỏng hoặc thuộc dòng khác (có lẽ do sắp xếp thiếu cột), nên không biết ô nào đã sửa",
+		en: "the row's hidden cell is damaged or belongs to another row (perhaps the list was sorted without it), " +
+			"so it is unknown which cells were changed",
+	},
+	rowmark.Erases: {
+		vi: "ô trống trong tệp xóa giá trị đang có; có thể tệp đã cũ",
+		en: "the empty cell erases a value of the record; the file may be out of date",
+	},
+	rowmark.StatusBack: {
+		vi: "dòng này đưa trạng thái lùi lại; có thể tệp đã cũ",
+		en: "the row takes the status back; the file may be out of date",
+	},
+	rowmark.Revives: {
+		vi: "bản ghi mang mã này đã bị xóa, và dòng này lập lại nó; có thể tệp đã cũ",
+		en: "the record with this number was deleted, and the row creates it again; the file may be out of date",
+	},
+	rowmark.NotHere: {
+		vi: "dòng này xuất từ một bản ghi mà máy này chưa có; nếu tệp do máy khác của xã xuất, nên đồng bộ trước để khỏi trùng",
+		en: "the row was exported from a record that this machine lacks; if the file is from another machine of this " +
+			"office, syncing first avoids a duplicate",
+	},
+}
+
+var staysDeleted = cause{Noted, "stays-deleted", "bản ghi này đã bị xóa sau lần xuất, và không được lập lại",
+	"the record was deleted after the export, and stays deleted"}
+
+// concerned turns the concerns about a row into findings.
+func (v *converter) concerned(row Row, o Outcome) (found []RowError) {
+	if o.Deleted {
+		e := staysDeleted.found()
+		e.Value = Private{shownKey(row)}
+		return []RowError{*e}
+	}
+	for _, concern := range o.Concerns {
+		found = append(found, v.findingOf(row, concern, o.State == Held))
+	}
+	return found
+}
+
+func (v *converter) findingOf(row Row, concern engine.Concern, held bool) RowError {
+	e := risks[concern.Risk].found()
+	e.Level, e.Kind, e.Record = Doubtful, string(concern.Risk), Private{shownKey(row)}
+	if held {
+		e.Level = HeldBack
+	}
+	if f, known := v.Collection.Field(concern.Field); known {
+		e.Column, e.Compared = v.columnOf(concern.Field), true
+		e.Value, e.Stored = Private{v.labelOf(f, concern.Given)}, Private{v.labelOf(f, concern.Stored)}
+	}
+	return *e
+}
+
+// labelOf returns the label of a code in the office's lists, or else the text itself.
+func (v *converter) labelOf(f *schema.Field, text string) string {
+	if list := v.CodeLists[f.List]; list != nil {
+		if item, ok := list.Item(text); ok {
+			return item.Label.VI
+		}
+	}
+	return text
+}
+
+// shownKey is a row's number, or empty if its key is none that a person knows.
+func shownKey(row Row) string {
+	for _, value := range row.Values {
+		if text, ok := value.(string); ok && text == row.Key {
+			return text
+		}
+	}
+	return ""
+}
+
+// hideMarks keeps the column of marks out of what is proposed for the first rows.
+func (t *table) hideMarks() {
+	t.marks = t.findMarks()
+	t.sample = slices.DeleteFunc(t.sample, func(row sheet.Row) bool {
+		t.takeMark(row)
+		return len(row.Filled()) == 0
+	})
+}
