@@ -63,7 +63,7 @@ export function AsksCard({ procedure, said, set, asked, print, goOn }: Props) {
       {open.length > 0 && (
         <p className={css.later} role="status">
           {t('reception.laterHint')}
-          <button type="button" className={css.why} onClick={goOn}>
+          <button type="button" className={css.why} onClick={({ detail }) => detail < 2 && goOn()}>
             {t(print ? 'reception.later' : 'reception.laterSaveOnly')}
           </button>
         </p>

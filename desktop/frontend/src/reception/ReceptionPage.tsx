@@ -166,7 +166,11 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
           )}
         </p>
       </div>
-      {saving.isError && <ProblemNote error={saving.error} title={t('problem.notSaved')} />}
+      {saving.isError && (
+        <div ref={bringIntoView}>
+          <ProblemNote error={saving.error} title={t('problem.notSaved')} />
+        </div>
+      )}
       {asked.slips.length > 0 && (
         <Note tone="wait" title={t('reception.look')} alert>
           <ul className={css.odd}>
@@ -254,6 +258,11 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
       </form>
     </div>
   )
+}
+
+/** The buttons that save are far below the message, which may say that the dossier exists already. */
+function bringIntoView(message: HTMLElement | null) {
+  message?.scrollIntoView({ block: 'center' })
 }
 
 /** What another procedure asks anew. */
