@@ -116,7 +116,9 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 			out.Body.Outcomes[i] = ImportOutcome{Number: row.Number, Result: "refused", Refusal: reasonOf(err)}
 			continue
 		}
-		rows = append(rows, engine.Row{Key: row.Key, Values: values, Defaults: defaults, Mark: row.Mark, Overwrite: in.Body.Overwrite})
+		rows = append(rows, engine.Row{
+			Key: row.Key, Values: values, Defaults: defaults, Mark: row.Mark, Overwrite: in.Body.Overwrite,
+		})
 		places = append(places, i)
 	}
 	outcomes, err := s.Engine.Upsert(ctx, s.Control.Officer, c.ID, rows, in.Body.DryRun)

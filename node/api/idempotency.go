@@ -66,7 +66,9 @@ func requestOf(ctx context.Context, operation string, in any) (*idempotency.Requ
 
 // once runs a handler, or returns its earlier answer if the request is a repeat. Records need no cache, because
 // the engine stores their keys.
-func once[O any](ctx context.Context, s *server, operation string, in any, f func(context.Context) (*O, error)) (*O, error) {
+func once[O any](
+	ctx context.Context, s *server, operation string, in any, f func(context.Context) (*O, error),
+) (*O, error) {
 	if operation == createRecord {
 		return f(ctx)
 	}
@@ -94,7 +96,9 @@ type requestLog interface {
 
 // firstRecord answers a create that was refused. If its key has created a record, then that is the answer, whatever
 // the refusal was: a repeat also fails the checks for duplicates, before it reaches the engine.
-func (s *server) firstRecord(ctx context.Context, collection string, r engine.Request, refusal error) (*recordOutput, error) {
+func (s *server) firstRecord(
+	ctx context.Context, collection string, r engine.Request, refusal error,
+) (*recordOutput, error) {
 	c, known := s.Pack().Collection(collection)
 	log, ok := s.sight.Engine.(requestLog)
 	if !known || !ok {
@@ -114,7 +118,8 @@ func (s *server) firstRecord(ctx context.Context, collection string, r engine.Re
 		return nil, idempotency.ErrKeyUsed
 	}
 	return nil, node.Errorf(node.Conflict,
-		"Mẫu này đã được lưu thành %s, với nội dung lúc đó. Hãy mở bản đó để sửa; nếu đây là việc khác, hãy lưu lần nữa.",
+		"Mẫu này đã được lưu thành %s, với nội dung lúc đó. Hãy mở bản đó để sửa; "+
+			"nếu đây là việc khác, hãy lưu lần nữa.",
 		"this form was already saved as %s, with the content it had then; open that record to correct it, "+
 			"or save again (with a new Idempotency-Key) if this is another matter", first.Values[c.CodeField])
 }

@@ -64,7 +64,8 @@ func TestKeyWithOtherContentIsAConflictThatNamesTheFirstRecord(t *testing.T) {
 	if !bytes.Contains(refused.raw, []byte(first.Values["MaHoSo"].(string))) {
 		t.Errorf("the refusal lacks the number: %s", refused.raw)
 	}
-	b.keyed(strings.Repeat("k", maxIdempotencyKey+1)).ask("POST", dossierRecords, birthOf("Lê Thử")).problem(node.Invalid)
+	tooLong := strings.Repeat("k", maxIdempotencyKey+1)
+	b.keyed(tooLong).ask("POST", dossierRecords, birthOf("Lê Thử")).problem(node.Invalid)
 }
 
 func TestCreatesWithoutAKeyOrFromAnotherOfficerStayApart(t *testing.T) {
@@ -81,8 +82,9 @@ func TestCreatesWithoutAKeyOrFromAnotherOfficerStayApart(t *testing.T) {
 func TestRepeatedRequestForATokenOrOfficerGetsTheFirstAnswer(t *testing.T) {
 	b := newOffice(t).signIn("lan").keyed("form")
 	for path, body := range map[string]fieldValues{
-		"/api/v0/office/officers": {"name": "Vàng A Páo", "roles": []string{"mot-cua"}, "fields": []string{}, "stand_in": ""},
-		"/api/v0/office/tokens":   {"name": "kho", "rights": []string{"read"}, "collections": []string{"dossiers"}},
+		"/api/v0/office/officers": {"name": "Vàng A Páo", "roles": []string{"mot-cua"},
+			"fields": []string{}, "stand_in": ""},
+		"/api/v0/office/tokens": {"name": "kho", "rights": []string{"read"}, "collections": []string{"dossiers"}},
 	} {
 		first, again := b.ask("POST", path, body), b.ask("POST", path, body)
 		if !bytes.Equal(first.raw, again.raw) || bytes.Contains(first.raw, []byte(`"detail"`)) {

@@ -223,7 +223,8 @@ func importReportOf(r *imports.Report) importReport {
 
 func importFindingOf(e imports.RowError) importFinding {
 	out := importFinding{
-		Row: e.Row, Value: importValueOf(e.Value.Reveal(), e.Became.Reveal()), Reason: labelOf(e.Reason), Record: e.Record.Reveal(),
+		Row: e.Row, Value: importValueOf(e.Value.Reveal(), e.Became.Reveal()), Reason: labelOf(e.Reason),
+		Record: e.Record.Reveal(),
 	}
 	if e.Compared {
 		out.Stored = new(fmt.Sprintf("%.200s", e.Stored.Reveal()))

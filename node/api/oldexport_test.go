@@ -42,7 +42,8 @@ func exportAndGoOn(t *testing.T, columns ...string) *oldExport {
 	}
 	x.handed, x.deleted, x.waiting = receive("Lê Một", nil), receive("Lê Hai", nil), receive("Lê Ba", "0912000773")
 	byNumber := fieldValues{"sort": fieldValues{"field": "MaHoSo", "desc": false}}
-	x.xlsx, x.csv = x.exported("dossiers", "xlsx", byNumber, columns...), x.exported("dossiers", "csv", byNumber, columns...)
+	x.xlsx = x.exported("dossiers", "xlsx", byNumber, columns...)
+	x.csv = x.exported("dossiers", "csv", byNumber, columns...)
 	x.edit(x.handed, fieldValues{"SoDienThoai": "0912000771"}).is(200)
 	version := func(e entered) fieldValues { return fieldValues{"version": x.fresh(e).Version} }
 	handOver := version(x.handed)
@@ -171,7 +172,8 @@ func TestCellChangedOnBothSidesHoldsItsRowBack(t *testing.T) {
 	x.take(file, anyway, "0 new, 1 changed, 0 held, 0 rejected")
 	x.has(x.handed, "SoDienThoai", "0999999999")
 	x.has(x.handed, "TrangThaiHoSo", "10")
-	x.take(x.open().set(2, "Địa chỉ", "Thôn Hai").saved(), anyway, "0 new, 0 changed, 0 held, 1 rejected") // it is deleted
+	editsDeleted := x.open().set(2, "Địa chỉ", "Thôn Hai").saved()
+	x.take(editsDeleted, anyway, "0 new, 0 changed, 0 held, 1 rejected")
 }
 
 func TestCopiedAndAddedRowsBecomeNewRecords(t *testing.T) {
@@ -215,7 +217,8 @@ func TestRowsWithoutMarksAreHeldOnThePageAndNamedElsewhere(t *testing.T) {
 			x := exportAndGoOn(t, "MaHoSo", "MaTTHC", "ChuHoSo", "SoDienThoai", "TrangThaiHoSo")
 			risks := func(level string) []string {
 				return []string{
-					level + " erases 2:  / 0912000771", level + " status-back 2: Đang xử lý / Đã trả kết quả", level + " revives 3",
+					level + " erases 2:  / 0912000771", level + " status-back 2: Đang xử lý / Đã trả kết quả",
+					level + " revives 3",
 				}
 			}
 			x.reports(x.take(file(x), onPage, "0 new, 0 changed, 2 held, 0 rejected"), risks("held")...)
@@ -239,7 +242,8 @@ func TestMarksAreHiddenAndProposedForNoField(t *testing.T) {
 	x.o.must(err)
 	defer f.Close()
 	visible, err := f.GetColVisible(f.GetSheetName(0), "C")
-	if got := x.open()[0]; visible || err != nil || !slices.Equal(got, []string{"Chủ hồ sơ", imports.RecordColumn, rowmark.Heading}) {
+	want := []string{"Chủ hồ sơ", imports.RecordColumn, rowmark.Heading}
+	if got := x.open()[0]; visible || err != nil || !slices.Equal(got, want) {
 		t.Errorf("headings %q, the last visible: %v, %v", got, visible, err)
 	}
 	var preview importPreview

@@ -48,5 +48,6 @@ type createdBy struct {
 }
 
 func (c *createdBy) put(tx *store.Tx) error {
-	return tx.PutLocal(localRequest, hex.EncodeToString(c.request.Key[:]), slices.Concat(c.record[:], c.request.Content[:]))
+	name := hex.EncodeToString(c.request.Key[:])
+	return tx.PutLocal(localRequest, name, slices.Concat(c.record[:], c.request.Content[:]))
 }

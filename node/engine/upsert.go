@@ -143,7 +143,9 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 
 // applyRow writes a row's change, unless the source has said the same before or the row is refused or held back. It
 // completes the outcome, which comes with the record and the concerns.
-func (w *writer) applyRow(c *schema.Collection, row Row, t *touched, change Change, said []byte, o Outcome) (Outcome, error) {
+func (w *writer) applyRow(
+	c *schema.Collection, row Row, t *touched, change Change, said []byte, o Outcome,
+) (Outcome, error) {
 	creating, merged := !t.before.Shown(), map[string]any{}
 	maps.Copy(merged, t.before.Values)
 	maps.Copy(merged, change.Values)
@@ -152,7 +154,7 @@ func (w *writer) applyRow(c *schema.Collection, row Row, t *touched, change Chan
 	}
 	if !creating && row.Allow != nil {
 		if err := row.Allow(t.before.Values, merged); err != nil {
-			return Outcome{Record: o.Record, Err: err}, nil // without concerns: she may not be allowed to see their values
+			return Outcome{Record: o.Record, Err: err}, nil // without concerns, whose values may be secret
 		}
 	}
 	if !row.Overwrite && slices.ContainsFunc(o.Concerns, func(c Concern) bool { return c.Holds(row.Cautious) }) {

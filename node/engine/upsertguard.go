@@ -84,7 +84,9 @@ func (w *writer) comparison(c *schema.Collection, stored, given map[string]any) 
 }
 
 // concerns lists what a row without a usable mark might undo.
-func (w *writer) concerns(c *schema.Collection, row Row, from export, t *touched, given map[string]any) ([]Concern, error) {
+func (w *writer) concerns(
+	c *schema.Collection, row Row, from export, t *touched, given map[string]any,
+) ([]Concern, error) {
 	wrongMark := from.record != nil
 	if t.before.Shown() && wrongMark {
 		return rowmark.Differences(w.comparison(c, t.before.Values, given)), nil

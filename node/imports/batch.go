@@ -111,9 +111,12 @@ func (s *saver) save(ctx context.Context, b batch) error {
 			concerns := s.concerned(j.Row, outcomes[0])
 			if outcomes[0].State == Held { // what is said of values that were taken does not apply
 				j.findings = nil
+			} else if len(outcomes[0].Concerns) > 0 {
+				s.report.Risky = append(s.report.Risky, j.Number)
 			}
 			j.findings = append(j.findings, concerns...)
-			if outcomes[0].State == Changed && s.Mapping == nil && len(concerns) == 0 { // no prefix keeps two lists' numbers apart
+			// Without a mapping, no prefix keeps two lists' numbers apart.
+			if outcomes[0].State == Changed && s.Mapping == nil && len(concerns) == 0 {
 				j.note(changesRecord.found(), "", j.Key)
 			}
 			j.findings, outcomes = append(j.findings, s.report.outcome(outcomes[0])...), outcomes[1:]

@@ -109,7 +109,8 @@ func (j Job) Look() (*Preview, error) {
 		p.Sheets = append(p.Sheets, s.Name)
 	}
 	for i, column := range v.proposed {
-		if i != v.table.marks && column.Heading != RecordColumn && (column.Heading != column.Letter || len(column.Samples) > 0) {
+		ours := i == v.table.marks || column.Heading == RecordColumn
+		if !ours && (column.Heading != column.Letter || len(column.Samples) > 0) {
 			column.Bare = v.lacksAccents(column)
 			column.Unknown, column.Samples = v.unknownWords(column), examples(column.Samples)
 			p.Columns = append(p.Columns, column)

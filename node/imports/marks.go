@@ -43,7 +43,8 @@ var risks = map[rowmark.Risk]cause{
 		en: "this cell was changed in the file, but the record has changed there too since the export",
 	},
 	rowmark.WrongMark: {
-		vi: "cột ẩn của dòng này bị hỏng hoặc thuộc dòng khác (có lẽ do sắp xếp thiếu cột), nên không biết ô nào đã sửa",
+		vi: "cột ẩn của dòng này bị hỏng hoặc thuộc dòng khác (có lẽ do sắp xếp thiếu cột), " +
+			"nên không biết ô nào đã sửa",
 		en: "the row's hidden cell is damaged or belongs to another row (perhaps the list was sorted without it), " +
 			"so it is unknown which cells were changed",
 	},
@@ -60,7 +61,8 @@ var risks = map[rowmark.Risk]cause{
 		en: "the record with this number was deleted, and the row creates it again; the file may be out of date",
 	},
 	rowmark.NotHere: {
-		vi: "dòng này xuất từ một bản ghi mà máy này chưa có; nếu tệp do máy khác của xã xuất, nên đồng bộ trước để khỏi trùng",
+		vi: "dòng này xuất từ một bản ghi mà máy này chưa có; nếu tệp do máy khác của xã xuất, " +
+			"nên đồng bộ trước để khỏi trùng",
 		en: "the row was exported from a record that this machine lacks; if the file is from another machine of this " +
 			"office, syncing first avoids a duplicate",
 	},

@@ -46,13 +46,18 @@ func (r *Report) Print(w io.Writer, english bool) error {
 	}
 	lines = append(lines, l.say("  không đọc được %d, có đánh dấu %d", "  could not be read %d, flagged %d", r.Rejected, r.FlaggedRows))
 	if r.Held > 0 {
-		lines = append(lines, l.say("  giữ lại %d; thêm --overwrite để vẫn ghi", "  held back %d; --overwrite applies them anyway", r.Held))
+		lines = append(lines, l.say("  giữ lại %d; thêm --overwrite để vẫn ghi",
+			"  held back %d; --overwrite applies them anyway", r.Held))
 	}
 	for _, g := range r.at(Flagged) {
 		lines = append(lines, l.say("  %d × %s (dòng %s)", "  %d × %s (row %s)", g.Count, l.of(g.First[0].Reason), g.rows()))
 	}
 	lines = slices.Concat(lines, r.section(l, LeftOut, r.Faults), r.section(l, HeldBack, r.Holds),
 		r.section(l, Doubtful, r.Remarks), r.section(l, Noted, nil))
+	if len(r.Risky) > 0 && r.Doubtful >= MaxListed { // not all were listed, and importing again would not find them
+		lines = append(lines, l.say("Các dòng có thể ghi đè việc mới hơn: %s", "Rows that may undo newer work: %s",
+			spans(r.Risky)))
+	}
 	for _, note := range r.Notes {
 		lines = append(lines, l.say("Chú ý: %s", "Note: %s", l.of(note)))
 	}
@@ -83,6 +88,23 @@ func (r *Report) section(l language, level Level, listed []RowError) (lines []st
 		}
 	}
 	return lines
+}
+
+// spans writes ascending numbers as "2-5, 9".
+func spans(numbers []int) string {
+	var all []string
+	for first := 0; first < len(numbers); {
+		last := first
+		for last+1 < len(numbers) && numbers[last+1] == numbers[last]+1 {
+			last++
+		}
+		span := fmt.Sprint(numbers[first])
+		if last > first {
+			span += fmt.Sprint("-", numbers[last])
+		}
+		all, first = append(all, span), last+1
+	}
+	return strings.Join(all, ", ")
 }
 
 func (g *Group) rows() string {
@@ -143,8 +165,8 @@ func (f *ReportFile) Add(e RowError) error {
 	if e.Row > 0 {
 		row = int64(e.Row)
 	}
-	return f.rows.Write(row, e.Column, fmt.Sprintf("%.500s", e.Value.text), fmt.Sprintf("%.500s", e.Became.text), f.of(levelNames[e.Level]), f.of(e.Reason),
-		e.Record.text, fmt.Sprintf("%.500s", e.Stored.text))
+	return f.rows.Write(row, e.Column, fmt.Sprintf("%.500s", e.Value.text), fmt.Sprintf("%.500s", e.Became.text),
+		f.of(levelNames[e.Level]), f.of(e.Reason), e.Record.text, fmt.Sprintf("%.500s", e.Stored.text))
 }
 
 // Close completes the file.

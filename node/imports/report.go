@@ -34,6 +34,7 @@ type Report struct {
 	Faults  []RowError // why rows were rejected: the first MaxListed
 	Remarks []RowError // doubtful values that were taken: the first MaxListed
 	Holds   []RowError // why rows were held back: the first MaxListed
+	Risky   []int      // all rows that were applied although they might undo newer work
 	// Doubtful counts all values that Remarks lists the first of.
 	Doubtful int
 	// Unended says that the file's last row has no line end: if the file was cut

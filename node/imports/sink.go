@@ -15,8 +15,9 @@ type EngineSink struct {
 	Officer, Collection string
 	Dry                 bool
 	Allow               func(stored, after map[string]any) error // nil: any record may be changed
-	Cautious            bool                                     // also hold back rows without a mark that might undo newer work
-	Overwrite           bool                                     // hold no row back
+
+	Cautious  bool // also hold back rows without a mark that might undo newer work
+	Overwrite bool // hold no row back
 }
 
 // Upsert stores a batch as one bulk save.

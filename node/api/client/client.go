@@ -104,7 +104,9 @@ func (s *Sink) body(rows []imports.Row) api.ImportBody {
 			}
 			values[name] = v
 		}
-		b.Rows[i] = api.ImportRow{Number: row.Number, Key: row.Key, Values: values, Defaults: row.Defaults, Mark: row.Mark}
+		b.Rows[i] = api.ImportRow{
+			Number: row.Number, Key: row.Key, Values: values, Defaults: row.Defaults, Mark: row.Mark,
+		}
 	}
 	return b
 }

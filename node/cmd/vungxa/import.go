@@ -139,7 +139,8 @@ func (r importCmd) sink(ctx context.Context, c *console, job *imports.Job) (sink
 			return nil, nil, errors.Join(err, office.Close())
 		}
 		return imports.EngineSink{
-			Engine: office.Engine(), Officer: importer(), Collection: r.Collection, Dry: r.DryRun, Overwrite: r.Overwrite,
+			Engine: office.Engine(), Officer: importer(), Collection: r.Collection, Dry: r.DryRun,
+			Overwrite: r.Overwrite,
 		}, office.Close, nil
 	}
 	control, cerr := daemon.ReadControl(r.Dir)
@@ -162,7 +163,8 @@ func (r importCmd) runningSink(ctx context.Context, opts daemon.Options, job *im
 		return nil, nil, err
 	}
 	running, err := client.New(client.Config{
-		Page: door.Page, Secret: door.Secret, Collection: job.Collection, Dry: r.DryRun, Overwrite: r.Overwrite, English: door.English,
+		Page: door.Page, Secret: door.Secret, Collection: job.Collection,
+		Dry: r.DryRun, Overwrite: r.Overwrite, English: door.English,
 	})
 	return running, func() error { running.Close(); return nil }, err
 }

@@ -179,7 +179,8 @@ func (row Comparison) differing() (fields []*schema.Field) {
 }
 
 func (row Comparison) concern(risk Risk, f *schema.Field) Concern {
-	return Concern{Risk: risk, Field: f.Name, Stored: row.show(f, row.Stored[f.Name]), Given: row.show(f, row.Given[f.Name])}
+	stored, given := row.show(f, row.Stored[f.Name]), row.show(f, row.Given[f.Name])
+	return Concern{Risk: risk, Field: f.Name, Stored: stored, Given: given}
 }
 
 // show writes a value as the Vietnamese page does, but leaves a code to whoever has the office's own lists.
