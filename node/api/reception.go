@@ -285,6 +285,9 @@ type recordsOutput struct{ Body list[recordAnswer] }
 
 func (s *server) person(ctx context.Context, in *personInput) (*recordsOutput, error) {
 	views, err := s.desk().Records(ctx, reception.Person{Name: in.Name, Number: in.Number, Phone: in.Phone, Address: in.Address})
+	if err == nil && len(views) == 0 { // the name only chooses among the people who have the number
+		views, err = s.desk().Records(ctx, reception.Person{Number: in.Number})
+	}
 	out := &recordsOutput{}
 	for _, v := range views {
 		c, _ := s.Pack().Collection(v.Collection)
