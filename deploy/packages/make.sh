@@ -35,12 +35,23 @@ licences() {
   cat desktop/frontend/node_modules/@fontsource/be-vietnam-pro/LICENSE
 }
 
+# require_licences FOLDER FILE: fails unless the file names every module that the programs in the folder record.
+require_licences() {
+  local module modules
+  modules=$(go version -m "$1" | awk '$1 == "dep" { print $2 }' | sort -u)
+  for module in $modules; do
+    grep -qF " $module " "$2" || { echo "the package lacks the licence of $module" >&2; return 1; }
+  done
+}
+
 # deb KIND ARCH FOLDER PROGRAM...: packs a folder, with what KIND/ says of the package.
 deb() {
   local kind=$1 arch=$2 tree=$3 name kib
   name=$(sed -n 's/^Package: //p' $here/"$kind"/control)
   install -D -m 644 $here/copyright "$tree/usr/share/doc/$name/copyright"
-  licences linux "$arch" "${@:4}" | gzip -9n >"$tree/usr/share/doc/$name/licences.txt.gz"
+  licences linux "$arch" "${@:4}" >"$stage/licences.txt"
+  require_licences "$tree" "$stage/licences.txt"
+  gzip -9n <"$stage/licences.txt" >"$tree/usr/share/doc/$name/licences.txt.gz"
   kib=$(find "$tree" -type f -printf '%s\n' | awk '{ kib += int(($1 + 1023) / 1024) } END { print kib }')
   mkdir "$tree/DEBIAN"
   sed -e "s/\$VERSION/$VERSION/; s/\$ARCH/$arch/; s/\$KIB/$kib/" $here/"$kind"/control >"$tree/DEBIAN/control"
@@ -65,7 +76,8 @@ window() {
   install -D -m 644 $here/window/vungxa.desktop "$share/applications/vungxa.desktop"
   install -D -m 644 desktop/frontend/public/mark.svg "$share/icons/hicolor/scalable/apps/vungxa.svg"
   install -D -m 644 desktop/window/icon/icon.png "$share/icons/hicolor/128x128/apps/vungxa.png"
-  deb window amd64 "$tree" ./node/cmd/vungxa ./desktop/window
+  # Without cgo, the go tool would leave out the modules that only the window's GTK code imports.
+  CGO_ENABLED=1 deb window amd64 "$tree" ./node/cmd/vungxa ./desktop/window
 }
 
 windows() {
@@ -79,6 +91,7 @@ windows() {
   rm $resources
   node windows amd64 "$tree/vungxa-node.exe"
   licences windows amd64 ./node/cmd/vungxa ./desktop/window >"$tree/licences.txt"
+  require_licences "$tree" "$tree/licences.txt"
   cp LICENSE "$tree/LICENSE.txt"
   find "$tree" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
   rm -f "$OUT/VungXa-$VERSION.zip"

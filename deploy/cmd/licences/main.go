@@ -1,7 +1,7 @@
 // Command licences prints the licence texts of all Go code that ends up in some programs:
 // most ask that their text goes wherever a program does.
 //
-// It asks the go tool, so GOOS, GOARCH and -tags in GOFLAGS count as in the build. A
+// It asks the go tool, so GOOS, GOARCH, CGO_ENABLED and -tags in GOFLAGS count as in the build. A
 // module without a licence text is an error: nobody may pass it on.
 package main
 
