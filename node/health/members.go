@@ -67,6 +67,9 @@ const (
 	// maxAhead is how far in the future a contact may lie. A member whose clock is wrong by more would
 	// push the true contacts of all others out of the days that are kept.
 	maxAhead = time.Hour
+	// maxFailures ends a round. One damaged record must not hold up the other machines, but a member
+	// that has gone away would fail for each of them.
+	maxFailures = 8
 )
 
 // Pull takes in what another member knows of machines. ask sends a request to that member's [Keeper.Answer].
@@ -80,7 +83,11 @@ func (k *Keeper) Pull(ask func(request []byte) ([]byte, error)) error {
 	for _, s := range own {
 		digests[s.Device] = s.Digest
 	}
+	var failures []error
 	for _, s := range got.Summaries {
+		if len(failures) == maxFailures {
+			break
+		}
 		device, err := crdt.ParseDevice(s.Device)
 		if err != nil {
 			return err
@@ -90,12 +97,13 @@ func (k *Keeper) Pull(ask func(request []byte) ([]byte, error)) error {
 		}
 		if s.Digest != digests[s.Device] {
 			if err := k.pullMachine(ask, device); err != nil {
-				return fmt.Errorf("machine %v: %w", device, err)
+				failures = append(failures, fmt.Errorf("machine %v: %w", device, err))
+				continue
 			}
 		}
 		k.touchLast(device, s.TouchMS)
 	}
-	return nil
+	return errors.Join(failures...)
 }
 
 func call(ask func([]byte) ([]byte, error), request pullRequest) (got pullResponse, err error) {

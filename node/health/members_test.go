@@ -1,6 +1,7 @@
 package health_test
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"testing"
@@ -136,5 +137,26 @@ func TestPullIgnoresContactsInTheFuture(t *testing.T) {
 	want := knows(t, right, boxID)
 	if err := right.Pull(wrong.Answer); err != nil || knows(t, right, boxID) != want {
 		t.Errorf("after a pull from a member with a wrong clock: %s, %v", knows(t, right, boxID), err)
+	}
+}
+
+func TestPullContinuesAfterOneMachineFails(t *testing.T) {
+	v := newValley(t)
+	_, one := v.open(1, identity.RoleBox)
+	_, two := v.open(2, identity.RoleBox)
+	first, _ := v.open(8, identity.RoleHub)
+	first.Touch(one)
+	first.Touch(two)
+	added, _ := v.open(9, identity.RoleHub)
+	damaged, failed := errors.New("damaged"), false
+	err := added.Pull(func(request []byte) ([]byte, error) {
+		if !failed && bytes.Contains(request, []byte(`"device"`)) {
+			failed = true
+			return nil, damaged
+		}
+		return first.Answer(request)
+	})
+	if got := added.LastContacts(); !errors.Is(err, damaged) || len(got) != 1 {
+		t.Errorf("the new member knows the contacts %v, with the error %v; want one, and the failure", got, err)
 	}
 }
