@@ -112,10 +112,10 @@ SYSTEM := node/systemtest
 # Many tests wait for timers or sockets, so more packages than cores run at once.
 JOBS := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 
-unit: bin/testsum ## the Go tests, except for those of `system` and `campaigns`
+unit: bin/testsum ## the Go tests, except for `system`, `campaigns` and the Go names of `compat`
 	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3" || true # without it, the comparison with SQL is skipped
 	@bash -c ". $(WORKSHOP)/install.sh; tesseract --list-langs 2>&1 | grep -qx vie || packages tesseract-ocr tesseract-ocr-vie" || true # without it, reading scans is skipped
-	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -skip "^$(CAMPAIGNS)$$" \
+	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -skip "^($(CAMPAIGNS)|TestReleasedGoNames)$$" \
 	  $$(go list ./... | grep -v -e /deploy/ -e /$(SYSTEM)) | bin/testsum -o bin/test/unit)
 
 system: bin/testsum ## the Go tests that run the program as processes, kill them, fill their disks and cut their power

@@ -9,7 +9,7 @@ trap 'exec 3>&-; wait; chmod -R u+w "$dir"; rm -rf "$dir"' EXIT
 
 # The module comes from git alone; what it needs comes from where it always does.
 export GIT_CONFIG_COUNT=1 GIT_CONFIG_KEY_0=url.file://$PWD.insteadOf GIT_CONFIG_VALUE_0=https://$module
-(cd "$dir" && GOPRIVATE=$module GOBIN=$dir GOFLAGS= go install "$module/node/cmd/vungxa@$(git -C "$OLDPWD" rev-parse HEAD)")
+(cd "$dir" && GOPRIVATE=$module GOBIN=$dir GOFLAGS=-trimpath go install "$module/node/cmd/vungxa@$(git -C "$OLDPWD" rev-parse HEAD)")
 "$dir/vungxa" version
 
 mkfifo "$dir/in"
