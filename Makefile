@@ -335,6 +335,9 @@ write-api: build ## write the API's description and the UI's types anew
 	@./bin/vungxa openapi >$(UI)/openapi.json
 	@cd $(UI) && npm run --silent gen:api
 
-.PHONY: write-commands
+.PHONY: screenshots write-commands
+screenshots: build ## take the manual's screenshots on the demo, into docs/images
+	@$(WORKSHOP)/screenshots.sh bin/vungxa docs/images
+
 write-commands: ## rewrite docs/commands.md from the program's commands and flags
 	@go test -count=1 -vet=off -run '^TestCommandReferenceIsCurrent$$' $(MAIN) -write-commands
