@@ -5,10 +5,10 @@
 # written that isn't for arm64 too, and of 32 bits it builds only the store.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# The models are linked in, and have a budget of their own. The rest is over its budget
-# (docs/benchmarks.md says why): that is shown, and bytes_max keeps it from growing unnoticed.
+# The program with its page and models is over its budget (docs/benchmarks.md says why). That is shown, and
+# bytes_max keeps the code from growing unnoticed.
 models=$(stat -c %s node/infer/models/models.bin)
-budget=$((45000000 + models))
+budget=60000000
 bytes_max=$((56000000 + models))
 mkdir -p bin/cross
 heavy=0

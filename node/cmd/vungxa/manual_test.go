@@ -20,6 +20,7 @@ var (
 	quotedCommand = regexp.MustCompile("`(?:bin/)?vungxa ([^`]+)`")
 	shellWord     = regexp.MustCompile(`'[^']*'|\S+`)
 	italics       = regexp.MustCompile(`(?:^|[\s(])\*([^*\s][^*]*)\*`)
+	makeTarget    = regexp.MustCompile("(?m)(?:`|^[$] )make ([a-z0-9-]+)")
 )
 
 func manualPages(t *testing.T) map[string]string {
@@ -140,6 +141,17 @@ func TestManualLabelsAreOnThePage(t *testing.T) {
 				if !strings.Contains(source.String(), label) {
 					t.Errorf("%s: the page has no label %q", file, label)
 				}
+			}
+		}
+	}
+}
+
+func TestManualNamesOnlyExistingMakeTargets(t *testing.T) {
+	makefile := textsOf(t, "Makefile")["../../../Makefile"]
+	for file, page := range manualPages(t) {
+		for _, found := range makeTarget.FindAllStringSubmatch(page, -1) {
+			if !strings.Contains(makefile, "\n"+found[1]+":") {
+				t.Errorf("%s: the Makefile has no target %s", file, found[1])
 			}
 		}
 	}
