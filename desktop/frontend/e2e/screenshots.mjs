@@ -28,11 +28,12 @@ async function shoot(office, name) {
 /** Without a password, every page would show a reminder to set one. */
 async function setPassword({ page }) {
   await page.getByRole('button', { name: 'Đặt mật khẩu' }).click()
-  const inputs = page.getByRole('dialog').locator('input[type="password"]')
-  await inputs.first().fill(password)
-  await inputs.last().fill(password)
-  await page.keyboard.press('Enter')
-  await page.getByText('Đã đặt mật khẩu.').waitFor()
+  const dialog = page.getByRole('dialog')
+  await dialog.locator('input:focus').waitFor() // the dialog moves the focus a moment after it opens
+  await dialog.getByLabel('Mật khẩu mới', { exact: true }).fill(password)
+  await dialog.getByLabel('Nhập lại mật khẩu mới').fill(password)
+  await dialog.getByRole('button', { name: 'Đặt mật khẩu' }).click()
+  await dialog.waitFor({ state: 'detached' })
   await page.reload()
 }
 
