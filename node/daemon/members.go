@@ -253,6 +253,7 @@ func (d *Daemon) keepMembers(ctx context.Context) error {
 		group.Go(func() error { return d.passBeats(ctx) })
 		group.Go(func() error { return d.keepShelf(ctx) })
 		group.Go(func() error { return d.keepExchanging(ctx) })
+		group.Go(func() error { return d.keepSigningForLeader(ctx) })
 	}
 	return group.Wait()
 }

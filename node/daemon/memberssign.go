@@ -188,3 +188,39 @@ func (d *Daemon) signedByFormer(scope crdt.Scope) bool {
 	newest, err := d.engine.Newest(scope)
 	return err == nil && g.Epoch > 1 && newest.Signed != g.Epoch
 }
+
+// stalledSigning is how long a follower watches the leader make no progress before it signs itself.
+const stalledSigning = 2 * surveyed
+
+// keepSigningForLeader covers a change of leader just after a change of members. A new member is sent only
+// checkpoints that the present group has signed, and can't sign the next one without them. If it leads before
+// that has happened in every scope, a follower that holds them has to do it.
+func (d *Daemon) keepSigningForLeader(ctx context.Context) error {
+	var before []crdt.Scope
+	for pauseFor(ctx, stalledSigning, nil) {
+		waiting := d.awaitingNewGroup()
+		if !d.Leads() && d.members.door.Open() && slices.Equal(waiting, before) {
+			for _, scope := range waiting {
+				if err := d.decideIn(ctx, scope, nil); err != nil {
+					d.opts.Log.Debug("a checkpoint can't be made in the leader's place", "scope", scope, "error", err)
+					break
+				}
+			}
+		}
+		before = waiting
+	}
+	return nil
+}
+
+// awaitingNewGroup returns the scopes whose newest checkpoint is held here and is signed by a former group.
+func (d *Daemon) awaitingNewGroup() (scopes []crdt.Scope) {
+	for _, scope := range d.self.Config.Scopes {
+		if _, signs := d.decides(scope); !signs || !d.signedByFormer(scope) {
+			continue
+		}
+		if last, err := d.lastDecided(scope); err == nil && last != nil {
+			scopes = append(scopes, scope)
+		}
+	}
+	return scopes
+}
