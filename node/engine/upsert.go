@@ -16,7 +16,8 @@ import (
 
 // fieldSource is a field that no pack can name: the digest of what the source
 // last said of the record. A row that says the same again changes nothing, even
-// where officers have edited the record since.
+// where officers have edited the record since. The digest of the last edited row
+// of an export may follow, so that such an edit doesn't make the source's row new.
 const fieldSource uint32 = 1 << 31
 
 var sourceField = &schema.Field{ID: fieldSource}
@@ -105,7 +106,7 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 	if from.mark != nil {
 		return w.upsertEdits(c, row, from)
 	}
-	said, err := digest(row.Values)
+	said, err := digest(row.Values, false)
 	if err != nil {
 		return Outcome{}, err
 	}
@@ -144,13 +145,14 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 // applyRow writes a row's change, unless the source has said the same before or the row is refused or held back. It
 // completes the outcome, which comes with the record and the concerns.
 func (w *writer) applyRow(
-	c *schema.Collection, row Row, t *touched, change Change, said []byte, o Outcome,
+	c *schema.Collection, row Row, t *touched, change Change, said rowDigest, o Outcome,
 ) (Outcome, error) {
 	creating, merged := !t.before.Shown(), map[string]any{}
 	maps.Copy(merged, t.before.Values)
 	maps.Copy(merged, change.Values)
-	if last := w.visible(t, sourceField); len(last) > 0 && slices.Equal(last[0].Value, said) {
-		return Outcome{Record: o.Record, Flags: t.before.Flags}, nil
+	source, repeated, err := said.after(w.visible(t, sourceField))
+	if err != nil || repeated {
+		return Outcome{Record: o.Record, Flags: t.before.Flags}, err
 	}
 	if !creating && row.Allow != nil {
 		if err := row.Allow(t.before.Values, merged); err != nil {
@@ -171,7 +173,7 @@ func (w *writer) applyRow(
 	}
 	o.Created, o.Changed = creating, !creating && len(w.entry.Ops) > before
 	o.Flags = c.Flags(merged)
-	w.assign(t, sourceField, said, nil)
+	w.assign(t, sourceField, source, nil)
 	return o, nil
 }
 
@@ -229,12 +231,32 @@ func (w *writer) meant(c *schema.Collection, row Row) (Change, error) {
 	return change, nil
 }
 
-// digest is what a row says, in 16 bytes, as a CBOR byte string.
-func digest(values map[string]any) ([]byte, error) {
+// rowDigest is what a row says.
+type rowDigest struct {
+	sum      [16]byte
+	exported bool // the row has a mark
+}
+
+func digest(values map[string]any, exported bool) (rowDigest, error) {
 	b, err := wire.Marshal(values)
-	if err != nil {
-		return nil, err
-	}
 	sum := sha256.Sum256(b)
-	return wire.Marshal(sum[:16])
+	return rowDigest{[16]byte(sum[:]), exported}, err
+}
+
+// after returns the value of fieldSource once the row is applied, given the field's present values. It also reports
+// whether the last row of its kind said the same.
+func (d rowDigest) after(last []crdt.Write) (value []byte, repeated bool, err error) {
+	var stored []byte
+	if len(last) > 0 && wire.Unmarshal(last[0].Value, len(last[0].Value), &stored) != nil {
+		stored = nil // an unreadable digest equals no row
+	}
+	var both [2 * len(d.sum)]byte
+	copy(both[:], stored)
+	ofSource, ofExport := both[:len(d.sum)], both[len(d.sum):]
+	if !d.exported {
+		value, err = wire.Marshal(d.sum[:])
+		return value, slices.Equal(ofSource, d.sum[:]), err
+	}
+	value, err = wire.Marshal(slices.Concat(ofSource, d.sum[:]))
+	return value, slices.Equal(ofExport, d.sum[:]), err
 }

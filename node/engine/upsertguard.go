@@ -66,7 +66,7 @@ func (w *writer) upsertEdits(c *schema.Collection, row Row, from export) (Outcom
 	edits, concerns := from.mark.Edits(w.comparison(c, t.before.Values, row.Values))
 	marked := map[string]any{rowmark.Heading: row.Mark} // the same edit in a later export is no repeat
 	maps.Copy(marked, row.Values)
-	said, err := digest(marked)
+	said, err := digest(marked, true)
 	if err != nil || len(edits) == 0 {
 		o.Flags = t.before.Flags
 		return o, err
@@ -76,6 +76,10 @@ func (w *writer) upsertEdits(c *schema.Collection, row Row, from export) (Outcom
 		return o, nil
 	}
 	o.Concerns = concerns
+	if c.Clock != nil { // an officer can't change the deadlines of other registers by a file
+		c.KeepFirstDeadline(t.before.Values, edits, w.engine.nowMS())
+		c.NoteExtension(t.before.Values, edits, w.engine.nowMS())
+	}
 	return w.applyRow(c, row, t, Change{Collection: c.ID, Record: new(o.Record), Values: edits}, said, o)
 }
 

@@ -80,3 +80,50 @@ func (c *Collection) notedExtension(values map[string]any) *int64 {
 	}
 	return nil
 }
+
+// KeepFirstDeadline adds the first deadline to a change that puts a record's deadline off or takes it away. In a
+// collection with a clock it does so only for a promise that was missed.
+func (c *Collection) KeepFirstDeadline(before, change map[string]any, nowMS int64) {
+	first := c.FirstDueField()
+	if c.KPI == nil || first == "" || !changes(before, change, c.KPI.Due) {
+		return
+	}
+	if value, given := change[first]; value != nil || !given && before[first] != nil {
+		return
+	}
+	was, next := c.Moment(c.KPI.Due, before), c.Moment(c.KPI.Due, change)
+	if was != nil && (next == nil || *next > *was) && (c.Clock == nil || c.missedPromise(before, change, nowMS)) {
+		change[first] = before[c.KPI.Due]
+	}
+}
+
+// missedPromise reports whether a dossier whose date is changed is open and late. A later date is then an extension,
+// with or without an apology. It is a correction if the old date was impossible, or if the change also corrects what
+// the date follows from.
+func (c *Collection) missedPromise(before, change map[string]any, nowMS int64) bool {
+	if c.Done(before) || c.Awaits(before) && !c.Waiting(before) {
+		return false
+	}
+	for _, name := range []string{c.KPI.Received, c.Clock.Procedure, c.Clock.Elsewhere} {
+		if changes(before, change, name) {
+			return false
+		}
+	}
+	received, _, _ := c.Fact(before)
+	promised := c.FirstDeadline(before)
+	return received != nil && promised != nil && *received <= *promised && *promised < nowMS
+}
+
+// NoteExtension adds the time to a change that extends a record for the first time.
+func (c *Collection) NoteExtension(before, change map[string]any, nowMS int64) {
+	first := c.FirstDueField()
+	if f, ok := c.Kept(KeeperExtensions); ok && before[first] == nil && change[first] != nil {
+		change[f.Name] = nowMS
+	}
+}
+
+// changes reports whether a change gives a field, which is no list, another value.
+func changes(before, change map[string]any, field string) bool {
+	value, given := change[field]
+	return given && value != before[field]
+}

@@ -101,7 +101,12 @@ func FromSerial(days float64) time.Time {
 	return time.UnixMilli(int64(math.Round((days - serialOf1970) * dayMS))).UTC()
 }
 
+// toSerial drops the fraction of a minute's last second. A spreadsheet would round it up, and so show the end of a
+// day as the next day.
 func toSerial(t time.Time) float64 {
+	if t.Second() == 59 {
+		t = t.Truncate(time.Second)
+	}
 	_, offset := t.Zone()
 	return float64(t.UnixMilli()+int64(offset)*1000)/dayMS + serialOf1970
 }

@@ -35,7 +35,7 @@ figures:
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: tỷ lệ đúng hạn, en: on time}
     note:
-      vi: Trong số việc có hạn và đã xong trong kỳ. Tính theo hạn ban đầu; gia hạn không làm việc trễ thành đúng hạn. Thời gian chờ bổ sung không tính.
+      vi: Trong số việc có hạn và đã xong trong kỳ. Tính theo hạn ban đầu; việc đã trễ thì gia hạn rồi vẫn là trễ. Thời gian chờ bổ sung không tính.
       en: Of what had a deadline and was resolved in the period. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it.
     value: share(in_time, in_time + late)
     rows: late

@@ -52,7 +52,7 @@ export const sheetsVi = {
     'Với tệp Excel xuất từ đây, máy chỉ ghi những ô đã sửa. Với tệp khác, giá trị trong tệp thay giá trị ở đây. Lịch sử giữ giá trị cũ.',
   held: 'Giữ lại',
   heldRows: 'giữ lại, chưa ghi',
-  heldTitle: 'Có dòng có thể làm mất việc mới hơn',
+  heldTitle: 'Một số dòng có thể ghi đè lên thay đổi mới hơn',
   heldHint: 'Hãy xem từng dòng bên dưới. Nếu tệp đúng hơn ở tất cả các dòng đó, bạn vẫn có thể ghi theo tệp.',
   overwrite: 'Vẫn ghi {{n}} dòng giữ lại',
   overwriteAll: 'Nhập tất cả, kể cả {{n}} dòng giữ lại',
