@@ -6,6 +6,7 @@ import (
 	"bufio"
 	"cmp"
 	"encoding/json"
+	"flag"
 	"fmt"
 	"io"
 	"net"
@@ -126,19 +127,22 @@ func start(t *testing.T, drive string, sticks ...string) *machine {
 	return startAt(t, time.Now(), drive, sticks...)
 }
 
+var accelerator = flag.String("accel", "tcg", "qemu's accelerator: kvm, or tcg to emulate the processor")
+
 func startAt(t *testing.T, clock time.Time, drive string, sticks ...string) *machine {
 	t.Helper()
 	socket := filepath.Join(must(os.MkdirTemp("", "qemu")), "control")
 	defer os.RemoveAll(filepath.Dir(socket))
 	l := must(net.ListenUnix("unix", &net.UnixAddr{Name: socket}))
 	defer l.Close()
-	args := strings.Fields(`-machine q35 -accel kvm -accel tcg -smp 1 -m 768 -nodefaults -no-reboot -display none -vga std -serial stdio
+	args := strings.Fields(`-machine q35 -smp 1 -m 768 -nodefaults -no-reboot -display none -vga std -serial stdio
 		-global ICH9-LPC.noreboot=on -device i6300esb -device qemu-xhci -device usb-kbd -device virtio-rng-pci -device virtio-net-pci,netdev=n,romfile=`)
 	network := "user,id=n,restrict=on,hostfwd=tcp:127.0.0.1:8790-:8790,hostfwd=tcp:127.0.0.1:8791-:8791"
 	const forward = ",guestfwd=tcp:%s:%d-cmd:%s nc %s %[2]d"
 	for i := range 2 {
 		network += fmt.Sprintf(forward, provinceAddress, 8740+i, at("busybox"), "127.0.0.1") + fmt.Sprintf(forward, pcAddress, 8790+i, at("busybox"), "127.0.0.2")
 	}
+	args = append(args, "-accel", *accelerator)
 	args = append(args, "-qmp", "unix:"+socket, "-netdev", network, "-rtc", "base="+clock.UTC().Format("2006-01-02T15:04:05"),
 		"-drive", "if=pflash,format=raw,readonly=on,file="+ovmf+"CODE_4M.fd", "-drive", "if=pflash,format=raw,snapshot=on,file="+ovmf+"VARS_4M.fd",
 		"-drive", "if=none,id=inside,format=raw,file="+drive, "-device", "ide-hd,drive=inside,bootindex=9")

@@ -14,7 +14,21 @@ missing() {
 installed qemu-system-x86_64:qemu-system-x86 unshare:util-linux debugfs:e2fsprogs || missing "qemu is missing"
 [ -e /usr/share/OVMF/OVMF_CODE_4M.fd ] || packages ovmf || missing "the UEFI firmware for qemu is missing"
 unshare -rn true || missing "this user can't have a network namespace (unshare -rn)"
-[ -w /dev/kvm ] || echo "*** No /dev/kvm: the processor is emulated, and each of 15 starts takes a minute or more."
+
+# Some virtual machines offer a /dev/kvm that can't run the firmware. Qemu then prints an error and waits for ever.
+kvm_works() {
+  [ -w /dev/kvm ] || return 1
+  local said status=0
+  said=$(timeout 10 qemu-system-x86_64 -machine q35 -accel kvm -nodefaults -display none \
+    -drive if=pflash,format=raw,readonly=on,file=/usr/share/OVMF/OVMF_CODE_4M.fd \
+    -drive if=pflash,format=raw,snapshot=on,file=/usr/share/OVMF/OVMF_VARS_4M.fd 2>&1) || status=$?
+  [ $status = 124 ] && [[ $said != *KVM* ]]
+}
+accelerator=kvm
+if ! kvm_works; then
+  accelerator=tcg
+  echo "*** KVM is missing or doesn't work: the processor is emulated, and each of 15 starts takes a minute or more."
+fi
 
 if [ -z "${STEPS:-}" ]; then
   rm -rf "$out" && mkdir -p "$out"
@@ -51,7 +65,8 @@ GO
   cp bin/image/debian/bin/busybox "$out/"
 fi
 go test -vet=off -c -o "$out/test" ./firmware/disk
-unshare -rn sh -c '"$0/busybox" ip link set lo up && exec "$0/test" -test.v -test.run "Qemu/$1" -qemu "$0"' "$out" "${STEPS:-}"
+unshare -rn sh -c '"$0/busybox" ip link set lo up && exec "$0/test" -test.v -test.run "Qemu/$1" -qemu "$0" -accel "$2"' \
+  "$out" "${STEPS:-}" "$accelerator"
 cat <<'SAYS'
 
 *** NOT TRIED: any real board, disk, network card or watchdog; Secure Boot; a disk that loses what it has acknowledged.
