@@ -19,7 +19,7 @@ start_wine "$dir"
 
 calls=TestWindowsFlushesBeforeItAcknowledges
 "$dir/tests" -test.v -test.run "^($calls|TestPowerCut)\$" -windows "$dir/patched.exe" -powercuts "$1" -seed "$2" |
-  tee "$dir/said" | grep -vE '^ *(=== |--- PASS: .*/)'
+  tee "$dir/said" | grep --line-buffered -vE '^ *(=== |--- PASS: .*/)'
 if grep -q -- '--- SKIP' "$dir/said"; then exit 1; fi
 echo "ok: with the patch, all that was acknowledged is on the disk"
 
