@@ -44,7 +44,7 @@ func (s *server) firewall(context.Context, *struct{}) (*firewallOutput, error) {
 
 func (s *server) openFirewall(ctx context.Context, _ *struct{}) (*firewallOutput, error) {
 	if s.Visit == nil {
-		return nil, node.Errorf(node.Forbidden,
+		return nil, node.Errorf(node.Conflict,
 			"Windows hỏi trên màn hình của chính máy đó. Hãy đến máy đó và bấm nút này.",
 			"Windows asks on that machine's own screen; press this button there")
 	}

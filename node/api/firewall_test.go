@@ -24,7 +24,7 @@ func TestOnlyTheMachineItselfAsksToOpenItsFirewall(t *testing.T) {
 	const path = "/api/v0/office/firewall"
 	wall := &closedFirewall{}
 	visitor := newOffice(t, func(c *Config) { c.Firewall = wall }).signIn("lan")
-	visitor.ask("POST", path, nil).problem(node.Forbidden)
+	visitor.ask("POST", path, nil).problem(node.Conflict)
 	if state := visitor.ask("GET", path, nil).is(200).json["state"]; state != "closed" {
 		t.Errorf("after a visitor asked: %v", state)
 	}
