@@ -30,6 +30,7 @@ read -r display <&3
 export DISPLAY=:$display
 openbox 2>/dev/null &
 start_wine "$dir"
+WINEDLLOVERRIDES+=";netsh.exe=n" # the substitute below, not Wine's own
 
 local_data=$WINEPREFIX/drive_c/users/$(id -un)/AppData/Local
 program=$local_data/Programs/VungXa
