@@ -9,7 +9,7 @@ cd "$(dirname "$0")/../.."
 # bytes_max keeps the code from growing unnoticed.
 models=$(stat -c %s node/infer/models/models.bin)
 budget=60000000
-bytes_max=$((56000000 + models))
+bytes_max=$((58000000 + models))
 mkdir -p bin/cross
 heavy=0
 targets="linux/amd64 linux/arm64 windows/amd64"

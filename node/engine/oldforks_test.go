@@ -15,7 +15,9 @@ import (
 // They are opened, one history stands, and when they have met everybody has all that was saved.
 func TestAStoreWithForksIsConverted(t *testing.T) {
 	dir := t.TempDir()
-	if out, err := exec.Command("tar", "-xzf", "testdata/forked.tar.gz", "-C", dir).CombinedOutput(); err != nil {
+	// Git's tar on Windows would read backslashes as escapes.
+	untar := exec.Command("tar", "-xzf", "testdata/forked.tar.gz", "-C", filepath.ToSlash(dir))
+	if out, err := untar.CombinedOutput(); err != nil {
 		t.Fatal(string(out), err)
 	}
 	others := map[crdt.Device]identity.Role{}

@@ -12,6 +12,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"slices"
 	"strings"
 	"testing"
@@ -363,6 +364,9 @@ func strikeTable(t *testing.T, dir string) *model {
 // Damage in the value log, in which nothing is, does nothing.
 func TestTheValueLogIsThrownAway(t *testing.T) {
 	for _, without := range []Rules{0, RuleValueLog} {
+		if without != 0 && runtime.GOOS == "windows" {
+			continue // Badger leaves its tables open when it fails to open, and Windows then can't remove them
+		}
 		dir := t.TempDir()
 		m := fillStore(t, dir)
 		logs, err := filepath.Glob(filepath.Join(dir, firstGen, "*.vlog"))
