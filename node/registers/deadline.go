@@ -42,6 +42,9 @@ func (s *saving) date(context.Context) error {
 		return err
 	}
 	s.said[fields.Due] = at
+	if first := s.c.Moment(s.w.First, s.before); first != nil && at < *first && s.c.IsUrgent(after) {
+		s.said[s.w.First] = at // urgent work is judged by its short term, even if it was extended before
+	}
 	// Another term doesn't undo a deadline that was missed; a corrected day of receipt does.
 	was := s.c.Moment(fields.Due, s.before)
 	if was != nil && *was < min(at, s.Desk.Now().UnixMilli()) && !s.changes(fields.Received) {
