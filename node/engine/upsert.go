@@ -136,6 +136,7 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 	if creating && len(row.Defaults) > 0 {
 		change.Values = withDefaults(change.Values, row.Defaults)
 	}
+	change.Values = withoutBlankFirstDeadline(c, t.before.Values, change.Values)
 	if o.Concerns, err = w.concerns(c, row, from, t, change.Values); err != nil {
 		return Outcome{}, err
 	}
@@ -162,6 +163,9 @@ func (w *writer) applyRow(
 	if !row.Overwrite && slices.ContainsFunc(o.Concerns, func(c Concern) bool { return c.Holds(row.Cautious) }) {
 		o.Held = true
 		return o, nil
+	}
+	if !creating {
+		change.Values = w.withFirstDeadline(c, t.before.Values, change.Values)
 	}
 	before := len(w.entry.Ops)
 	if _, err := w.change(change); err != nil {

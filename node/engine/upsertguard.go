@@ -76,10 +76,6 @@ func (w *writer) upsertEdits(c *schema.Collection, row Row, from export) (Outcom
 		return o, nil
 	}
 	o.Concerns = concerns
-	if c.Clock != nil { // an officer can't change the deadlines of other registers by a file
-		c.KeepFirstDeadline(t.before.Values, edits, w.engine.nowMS())
-		c.NoteExtension(t.before.Values, edits, w.engine.nowMS())
-	}
 	return w.applyRow(c, row, t, Change{Collection: c.ID, Record: new(o.Record), Values: edits}, said, o)
 }
 

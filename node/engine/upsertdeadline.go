@@ -1,0 +1,38 @@
+package engine
+
+import (
+	"maps"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// withFirstDeadline treats a later deadline in a row as the form does. A row that only supplies the first deadline
+// tells of an earlier extension, whose time is unknown.
+func (w *writer) withFirstDeadline(c *schema.Collection, stored, given map[string]any) map[string]any {
+	if c.KPI == nil {
+		return given
+	}
+	if due, ok := given[c.KPI.Due]; !ok || due == stored[c.KPI.Due] {
+		return given
+	}
+	values := maps.Clone(given)
+	c.KeepFirstDeadline(stored, values, w.engine.nowMS())
+	c.NoteExtension(stored, values, w.engine.nowMS())
+	return values
+}
+
+// withoutBlankFirstDeadline keeps the empty cell of a row without a mark from erasing the first deadline, unless the
+// row also takes the extension back.
+func withoutBlankFirstDeadline(c *schema.Collection, stored, given map[string]any) map[string]any {
+	name := c.FirstDueField()
+	if value, ok := given[name]; !ok || value != nil || c.KPI == nil {
+		return given
+	}
+	first, due := c.Moment(name, stored), c.Moment(c.KPI.Due, given)
+	if first == nil || due != nil && *due <= *first {
+		return given
+	}
+	values := maps.Clone(given)
+	delete(values, name)
+	return values
+}
