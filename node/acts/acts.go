@@ -46,6 +46,7 @@ const (
 	Update         = "update"
 	Token          = "token"
 	TokenRevoked   = "token-revoked"
+	Failed         = "failed" // a command that was logged when it began
 )
 
 // Act is something that an administrator has done.

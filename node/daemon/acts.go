@@ -41,6 +41,38 @@ func (d *Daemon) NoteJob(ctx context.Context, job string) error {
 	if !noted {
 		return nil
 	}
+	return d.noteCommand(ctx, kind, job)
+}
+
+// RunJob runs a job of the command line and records it in the audit log. The job is recorded before it begins, so
+// that nothing is done unrecorded. If it fails, a second entry says so.
+func (d *Daemon) RunJob(ctx context.Context, job string, order any, run func() error) error {
+	if _, logged := jobActs[job]; !logged || onlyAsks(job, order) {
+		return run()
+	}
+	if err := d.NoteJob(ctx, job); err != nil {
+		return err
+	}
+	err := run()
+	if err != nil {
+		if unlogged := d.noteCommand(context.WithoutCancel(ctx), acts.Failed, job); unlogged != nil {
+			d.opts.Log.Warn("the audit log lacks a command's failure", "job", job, "error", unlogged)
+		}
+	}
+	return err
+}
+
+// onlyAsks reports whether a job is a `vungxa join` that only asks for the state. The order is a JoinOrder or its JSON.
+func onlyAsks(job string, order any) bool {
+	if job != "join" {
+		return false
+	}
+	var o JoinOrder
+	b, err := json.Marshal(order)
+	return err == nil && json.Unmarshal(b, &o) == nil && o.Code == "" && o.Stick == "" && o.Into == ""
+}
+
+func (d *Daemon) noteCommand(ctx context.Context, kind, job string) error {
 	a := acts.Act{Kind: kind, By: d.atConsole(), About: "vungxa " + strings.ReplaceAll(job, "-", " ")}
 	err := error(nil)
 	if d.engine != nil {
@@ -65,7 +97,11 @@ func (d *Daemon) keepAct(now time.Time, a acts.Act) error {
 	if err != nil {
 		return err
 	}
-	return d.store.Update(func(tx *store.Tx) error { return tx.PutLocal(atRest, fmt.Sprintf("%020d", now.UnixNano()), b) })
+	name := fmt.Sprintf("%020d", now.UnixNano())
+	if a.Kind == acts.Failed {
+		name += " failed" // a coarse clock may not have moved since the command was recorded
+	}
+	return d.store.Update(func(tx *store.Tx) error { return tx.PutLocal(atRest, name, b) })
 }
 
 // noteKept writes down what was done while the node was at rest.
@@ -95,10 +131,12 @@ func (d *Daemon) noted(jobs map[string]api.Job) map[string]api.Job {
 	for name := range jobActs {
 		do := jobs[name]
 		jobs[name] = func(ctx context.Context, order json.RawMessage, tell func(any) error) (any, error) {
-			if err := d.NoteJob(ctx, name); err != nil {
-				return nil, err
-			}
-			return do(ctx, order, tell)
+			var result any
+			err := d.RunJob(ctx, name, order, func() (err error) {
+				result, err = do(ctx, order, tell)
+				return err
+			})
+			return result, err
 		}
 	}
 	return jobs

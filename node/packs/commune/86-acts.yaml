@@ -23,6 +23,7 @@ code_lists:
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}
       - {code: restore, label: {vi: "Khôi phục, hoặc chép kho sang chỗ khác", en: "Restored the store, or copied it elsewhere"}}
       - {code: keys, label: {vi: Đổi cách mở kho, en: Changed what opens the store}}
+      - {code: failed, label: {vi: Lệnh không thành công, en: The command failed}}
 
 collections:
   - id: acts
