@@ -15,7 +15,7 @@ type benchCmd struct {
 	AI    benchAI    `cmd:"" name:"ai" help:"Suggestions: accuracy on what training never saw, memory, time on one core." vi:"Gợi ý: độ đúng trên dữ liệu chưa từng học, bộ nhớ, thời gian trên một lõi."`
 	Start benchStart `cmd:"" help:"From the start of the program to the first page of a list." vi:"Từ lúc khởi động đến trang đầu của danh sách."`
 	Store benchStore `cmd:"" help:"A whole node with a million records: memory, disk, rates." vi:"Cả một nút với một triệu hồ sơ: bộ nhớ, đĩa, tốc độ."`
-	Sync  benchSync  `cmd:"" help:"What meeting costs over lines of several kinds: bytes, round trips, time. Needs root." vi:"Chi phí đồng bộ qua các loại đường truyền: byte, số lượt, thời gian. Cần quyền root."`
+	Sync  benchSync  `cmd:"" help:"Measure the bytes, round trips and time of a sync over several kinds of connection. Needs root." vi:"Chi phí đồng bộ qua các loại đường truyền: byte, số lượt, thời gian. Cần quyền root."`
 }
 
 // benchOutput is how every benchmark tells its figures.
@@ -82,8 +82,8 @@ type benchSync struct {
 	Records int      `default:"10000" help:"Records of the first exchange." vi:"Số hồ sơ của lần đồng bộ đầu."`
 	Over    []string `placeholder:"NAME,..." help:"Only these carriers: bundle, libp2p, thin." vi:"Chỉ các cách truyền này: bundle, libp2p, thin."`
 	Lines   []string `placeholder:"NAME,..." help:"Only these lines: ruler, lan, 64kbit_300ms_5pct, 64kbit_1500ms_10pct, umts_drive." vi:"Chỉ các đường truyền này: ruler, lan, 64kbit_300ms_5pct, 64kbit_1500ms_10pct, umts_drive."`
-	Up      string   `type:"existingfile" help:"Trace of the drive's line up: milliseconds (mahimahi), or seconds and Mbit/s." vi:"Vết đo đường lên của chuyến xe: mili giây (mahimahi), hoặc giây và Mbit/s."`
-	Down    string   `type:"existingfile" help:"The same for the line down." vi:"Như vậy, đường xuống."`
+	Up      string   `type:"existingfile" help:"For umts_drive, a mobile uplink recorded in a moving vehicle: in milliseconds (mahimahi), or in seconds and Mbit/s." vi:"Vết đo đường lên của chuyến xe: mili giây (mahimahi), hoặc giây và Mbit/s."`
+	Down    string   `type:"existingfile" help:"The same for the downlink." vi:"Như vậy, đường xuống."`
 	Seed    uint64   `default:"1" help:"Random seed of losses and records." vi:"Mầm ngẫu nhiên của mất gói và hồ sơ."`
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -140,5 +141,5 @@ func (p provinceSend) print(c *console, list centre.List, code string) {
 		c.say("Không có bản ghi nào đang chờ.", "No record waits.")
 		return
 	}
-	c.say("\nGửi %d bản ghi trên (còn %d nữa): vungxa province send --list %s --dir %s", "\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More, code, p.Dir)
+	c.say("\nGửi %d bản ghi trên (còn %d nữa): vungxa province send --list %s --dir %s", "\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More, code, shell.Quote(p.Dir))
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -80,7 +81,7 @@ func (i inviteCmd) door(c *console) (client.Door, error) {
 	running, err := daemon.Running(i.Dir)
 	if err == nil && running == nil {
 		err = node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s",
-			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", i.Dir)
+			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(i.Dir))
 	}
 	if err != nil {
 		return client.Door{}, err

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/province"
 )
 
@@ -34,7 +35,7 @@ func (a atMember) door(c *console) (client.Door, error) {
 	}
 	if running == nil {
 		return client.Door{}, node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.",
-			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", a.Dir)
+			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(a.Dir))
 	}
 	return client.Door{Page: running.URL, Secret: running.Secret, English: c.english}, nil
 }
@@ -162,7 +163,7 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 		})
 	}
 	c.say("Máy này đang được thêm vào %s. Khi chạy, nó tự lấy dữ liệu rồi phục vụ các xã.", "This machine is being added to %s. When it runs it fills itself, and then serves offices.", config.Province.Name)
-	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", m.Dir)
+	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", shell.Quote(m.Dir))
 	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(daemon.Ports(config), ", "))
 	if province.HasKey(m.Dir) {
 		c.say("Khóa của tỉnh, niêm phong bằng câu mật khẩu, nay cũng nằm ở đây.", "The province's key, sealed by its passphrase, lies here too now.")

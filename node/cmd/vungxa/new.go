@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -57,9 +58,9 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 		return json.NewEncoder(c.out).Encode(map[string]string{"dir": n.Dir, "commune": commune.Code, "officer": founded.Officer})
 	}
 	c.say("Đã lập văn phòng %s (%s) trong %s.", "Founded the office of %s (%s) in %s.", founded.Office.Commune.Name, commune.Province.Name, n.Dir)
-	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", n.Dir)
+	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", shell.Quote(n.Dir))
 	c.say("Tên đăng nhập:      %s", "Sign in as:          %s", founded.Officer)
-	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA", "Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", n.Dir)
+	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA", "Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", shell.Quote(n.Dir))
 	return nil
 }
 
@@ -130,6 +131,6 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "commune": answer.Office.Commune, "entries": answer.Entries})
 	}
 	c.say("Máy này đã vào văn phòng %s.", "This machine has joined the office of %s.", answer.Office.Name)
-	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s", "Run it to get the records:   vungxa run --dir %s", n.Dir)
+	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s", "Run it to get the records:   vungxa run --dir %s", shell.Quote(n.Dir))
 	return nil
 }

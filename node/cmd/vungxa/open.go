@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 )
 
 type openCmd struct {
@@ -24,7 +25,7 @@ func (o openCmd) Run(ctx context.Context, c *console) error {
 	}
 	if running == nil {
 		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.",
-			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", o.Dir)
+			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(o.Dir))
 	}
 	var visited api.Visited
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/schema"
@@ -85,11 +86,11 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "province": p.Code, "officer": officer, "ports": ports})
 	}
 	c.say("Đã lập máy chủ của %s trong %s.", "Founded the server of %s in %s.", p.Name, n.Dir)
-	c.say("Chạy nó:                  vungxa run --dir %s", "Run it:                    vungxa run --dir %s", n.Dir)
+	c.say("Chạy nó:                  vungxa run --dir %s", "Run it:                    vungxa run --dir %s", shell.Quote(n.Dir))
 	c.say("Tên đăng nhập:            %s", "Sign in as:                %s", officer)
 	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", strings.Join(ports, ", "))
-	c.say("In khóa để cất trong két: vungxa province key print --dir %s --to TỆP.html", "Print the key for the safe: vungxa province key print --dir %s --to FILE.html", n.Dir)
-	c.say("Mời các xã:               vungxa province invite --dir %s --all --to THƯ.html", "Invite the communes:       vungxa province invite --dir %s --all --to LETTERS.html", n.Dir)
+	c.say("In khóa để cất trong két: vungxa province key print --dir %s --to TỆP.html", "Print the key for the safe: vungxa province key print --dir %s --to FILE.html", shell.Quote(n.Dir))
+	c.say("Mời các xã:               vungxa province invite --dir %s --all --to THƯ.html", "Invite the communes:       vungxa province invite --dir %s --all --to LETTERS.html", shell.Quote(n.Dir))
 	return nil
 }
 
@@ -134,7 +135,7 @@ func askProvince[R any](ctx context.Context, c *console, a atProvince, job strin
 }
 
 type provinceInvite struct {
-	Communes []string `arg:"" optional:"" help:"Communes, or provinces at the centre: codes, or names that only one of them has." vi:"Các xã, hoặc các tỉnh nếu ở trung ương: mã, hoặc tên chỉ một nơi có."`
+	Communes []string `arg:"" optional:"" help:"Communes to invite, each by its code or by a name that no other has." vi:"Các xã cần mời: mã, hoặc tên chỉ một nơi có."`
 	All      bool     `help:"All communes that have neither joined nor an invitation that still holds." vi:"Mọi xã chưa vào và không còn thư mời nào dùng được."`
 	To       string   `required:"" type:"path" placeholder:"FILE.html" help:"Where the letters go, one sheet each: open the file in a browser and print it, or save it as PDF." vi:"Nơi ghi thư, mỗi xã một trang: mở bằng trình duyệt rồi in hoặc lưu thành PDF."`
 	Days     int      `default:"30" help:"How many days the codes last." vi:"Mã dùng được bao nhiêu ngày."`

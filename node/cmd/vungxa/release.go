@@ -19,6 +19,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -62,7 +63,7 @@ type updateSign struct {
 	Out     string   `required:"" type:"path" placeholder:"FOLDER" help:"A new folder for the release." vi:"Một thư mục mới cho bản phát hành."`
 	From    []string `type:"existingdir" placeholder:"FOLDER" help:"Earlier releases, from each of which there is to be a delta." vi:"Các bản phát hành trước; mỗi bản có một tệp chênh lệch."`
 	Minimum string   `placeholder:"VERSION" help:"The oldest version that may change to this one." vi:"Phiên bản cũ nhất được chuyển thẳng lên bản này."`
-	Reads   []uint32 `placeholder:"FORMAT" help:"The formats of a store on which the programs run without converting it; without it, that of this program." vi:"Các định dạng kho mà chương trình chạy được không cần chuyển đổi; không có thì định dạng của chương trình này."`
+	Reads   []uint32 `placeholder:"FORMAT" help:"The storage formats that the release can open without converting them. The default is this program's format." vi:"Các định dạng kho mà chương trình chạy được không cần chuyển đổi; không có thì định dạng của chương trình này."`
 	Notes   string   `help:"What is new, in a sentence or two for the offices." vi:"Có gì mới, một hai câu cho các xã."`
 	releaseKey
 }
@@ -97,7 +98,7 @@ func (s updateSign) Run(ctx context.Context, c *console) error {
 	if err := os.WriteFile(filepath.Join(s.Out, update.ManifestFile), signed, 0o644); err != nil {
 		return err
 	}
-	c.say("Đã ký bản %s. Ở máy chủ tỉnh: vungxa update add %s --dir THƯ_MỤC", "Signed %s. At a province's server: vungxa update add %s --dir DIRECTORY", s.Version, s.Out)
+	c.say("Đã ký bản %s. Ở máy chủ tỉnh: vungxa update add %s --dir THƯ_MỤC", "Signed %s. At a province's server: vungxa update add %s --dir DIRECTORY", s.Version, shell.Quote(s.Out))
 	return nil
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -24,7 +25,7 @@ type restoreCmd struct {
 	Number      uint64 `help:"Which backup; by default the newest." vi:"Bản số mấy; không nói thì bản mới nhất."`
 	Identity    string `type:"existingfile" placeholder:"FILE" help:"The recovery key: a file with a line AGE-SECRET-KEY-1..." vi:"Khóa khôi phục: tệp có dòng AGE-SECRET-KEY-1..."`
 	Keys        string `type:"existingdir" placeholder:"DIR" help:"Instead of a recovery key: a directory with a kept copy of the old node's key file." vi:"Thay cho khóa khôi phục: thư mục có bản cất giữ của tệp khóa (keys) của nút cũ."`
-	Authority   string `placeholder:"HEX" help:"The authority's public key that the node must be under; compare it where you can." vi:"Khóa công khai của cơ quan cấp chứng thư cho nút; hãy đối chiếu nếu có thể."`
+	Authority   string `placeholder:"HEX" help:"Restore only if the node's certificate was issued under this public key (authority in the old node.json)." vi:"Khóa công khai của cơ quan cấp chứng thư cho nút; hãy đối chiếu nếu có thể."`
 	NewPassword bool   `help:"Let a new password open the new store; without it, the key lies beside the disk." vi:"Đặt mật khẩu mới để mở kho mới; không có thì khóa nằm cạnh đĩa."`
 	JSON        bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
@@ -57,12 +58,30 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		"Restored %q to %s from backup %d, of %s: %d pieces of data, %s.",
 		done.Name, done.Dir, done.Number, c.when(done.MadeMS), done.Items, c.bytes(done.Bytes))
 	c.say("Khóa cơ quan cấp: %s", "Authority: %s", done.Authority)
-	c.say("Máy này là chính thiết bị cũ với nhật ký mới. Đừng chạy bản cũ nữa; nếu máy cũ có thể đang ở tay người khác, hãy báo tỉnh. Tỉnh cắt máy đó, cả bản này, và gửi mã mới: khi mọi việc ở đây đã tới tỉnh, hãy lập văn phòng trong thư mục khác (vungxa new) rồi vào tỉnh bằng mã ấy.",
-		"This is the old device with new logs. Don't run the old machine any more; if it may be in other hands, tell the province. It cuts that machine off, this copy too, and sends a new code: once all saves here have reached it, found the office in another directory (vungxa new) and join by that code.")
+	adviseAfterRestore(c, done.Dir)
 	if !r.NewPassword {
-		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s", "%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()), done.Dir)
+		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s", "%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()), shell.Quote(done.Dir))
 	}
 	return nil
+}
+
+// adviseAfterRestore says what is left to do, which differs between a server and an office.
+func adviseAfterRestore(c *console, dir string) {
+	c.say("Máy này thay cho máy cũ. Đừng bao giờ chạy lại máy cũ.",
+		"This machine replaces the old one. Never start the old machine again.")
+	c.say("Chạy nó: vungxa run --dir %s", "Run it: vungxa run --dir %s", shell.Quote(dir))
+	c.say("Từ nay hãy sao lưu vào một thư mục mới, với khóa khôi phục mới.",
+		"From now on, back up into a new directory, with a new recovery key.")
+	if serverIn(dir) != "" {
+		c.say("Máy chủ này phải dùng địa chỉ cũ. Hãy làm lại các lần cắt máy và các thư mời có sau bản sao lưu.",
+			"This server needs the old address. Repeat the revocations and invitations that you made after the backup.")
+		return
+	}
+	c.say("Nếu máy cũ bị mất cắp, hãy chờ máy này gửi hết dữ liệu lên tỉnh, rồi đề nghị tỉnh cắt máy cũ và gửi mã mới. "+
+		"Máy này cũng sẽ bị cắt, nên sau đó hãy lập lại văn phòng trong thư mục khác (vungxa new) và vào tỉnh bằng mã mới.",
+		"If the old machine was stolen, let this one send its saves, and then ask the province to revoke the old one "+
+			"and to send a new code. That revokes this copy too, so found the office again in another directory "+
+			"(vungxa new) and join with the new code.")
 }
 
 // noRoom is a disk that doesn't hold what is to be restored.

@@ -8,12 +8,13 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/places"
 )
 
 type revokeCmd struct {
 	Machine string `arg:"" help:"The lost machine: its name, its name and office as \"NAME, OFFICE\", or its number." vi:"Máy bị mất: tên máy, tên máy và văn phòng dạng \"MÁY, VĂN PHÒNG\", hoặc mã máy."`
-	Reason  string `required:"" help:"Why; it stands in the log of administration." vi:"Lý do; được ghi vào nhật ký quản trị."`
+	Reason  string `required:"" help:"The reason, which is recorded in the audit log." vi:"Lý do; được ghi vào nhật ký quản trị."`
 	Dir     string `required:"" type:"path" help:"The directory of the province's server, which has to run." vi:"Thư mục của máy chủ tỉnh; nút phải đang chạy."`
 	JSON    bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 }
@@ -26,7 +27,7 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 	}
 	if running == nil {
 		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy nên không báo được cho ai. Hãy khởi động nó trước: vungxa run --dir %[1]s.",
-			"the node in %[1]s is not running, so it can tell nobody; start it first: vungxa run --dir %[1]s", r.Dir)
+			"the node in %[1]s is not running, so it can tell nobody; start it first: vungxa run --dir %[1]s", shell.Quote(r.Dir))
 	}
 	var done api.Revoked
 	c.raised = serverIn(r.Dir) == places.Country.Code

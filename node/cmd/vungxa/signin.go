@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 )
 
 type signInCmd struct {
@@ -25,7 +26,7 @@ func (s signInCmd) Run(ctx context.Context, c *console) error {
 	}
 	if running == nil {
 		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó: vungxa run --dir %[1]s; nó in một liên kết đăng nhập mới.",
-			"the node in %[1]s is not running; start it: vungxa run --dir %[1]s; it prints a new sign-in link", s.Dir)
+			"the node in %[1]s is not running; start it: vungxa run --dir %[1]s; it prints a new sign-in link", shell.Quote(s.Dir))
 	}
 	var link daemon.SignInLink
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}

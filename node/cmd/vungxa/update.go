@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -37,7 +38,7 @@ func (a atRunning) order(ctx context.Context, c *console, o daemon.UpdateOrder, 
 		return err
 	}
 	if running == nil {
-		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.", "the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", a.Dir)
+		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.", "the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(a.Dir))
 	}
 	var answer daemon.UpdateAnswer
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}

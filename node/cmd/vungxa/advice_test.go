@@ -1,0 +1,89 @@
+package main
+
+import (
+	"log/slog"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/shell"
+)
+
+// typist runs commands in this process, on a stopped node whose path needs quotes.
+type typist struct {
+	*console
+	t   *testing.T
+	dir string
+}
+
+func newTypist(t *testing.T) typist {
+	c := &console{out: &strings.Builder{}, log: slog.New(slog.DiscardHandler), english: true}
+	return typist{c, t, filepath.Join(t.TempDir(), "Dữ liệu [xã]")}
+}
+
+// types makes text the standard input.
+func (p typist) types(text string) {
+	name := filepath.Join(p.t.TempDir(), "input")
+	if err := os.WriteFile(name, []byte(text), 0o600); err != nil {
+		p.t.Fatal(err)
+	}
+	f, err := os.Open(name)
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	before := os.Stdin
+	os.Stdin = f
+	p.t.Cleanup(func() { os.Stdin = before; f.Close() })
+}
+
+// output returns what has been printed since the last call, after a command that has to succeed.
+func (p typist) output(err error) string {
+	p.t.Helper()
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	printed := p.out.(*strings.Builder)
+	defer printed.Reset()
+	return printed.String()
+}
+
+func (p typist) foundProvince() string {
+	p.types("a long password 1\na long passphrase 2\n")
+	server := serverNew{Dir: p.dir, Admin: "Trần Văn Thử", PasswordStdin: true}
+	return p.output(provinceNew{Province: "Tuyên Quang", serverNew: server}.Run(p.t.Context(), p.console))
+}
+
+func TestAuditLogShowsFailuresAndNoQuestions(t *testing.T) {
+	p := newTypist(t)
+	p.foundProvince()
+	certify := provinceCertify{atProvince: atProvince{Dir: p.dir}}
+	certify.PasswordStdin = true
+	p.types("a wrong passphrase\n")
+	if certify.Run(t.Context(), p.console) == nil {
+		t.Fatal("a wrong passphrase was accepted")
+	}
+	p.types("a long passphrase 2\n")
+	p.output(certify.Run(t.Context(), p.console))
+	if (joinCmd{Dir: p.dir}).Run(t.Context(), p.console) == nil {
+		t.Fatal("join didn't ask for a code")
+	}
+	log := p.output(auditCmd{Dir: p.dir}.Run(t.Context(), p.console))
+	if strings.Count(log, "The command failed · vungxa province certify") != 1 || strings.Contains(log, "vungxa join") {
+		t.Errorf("want one failure and no join:\n%s", log)
+	}
+}
+
+func TestRestoredProvinceGetsItsOwnAdviceWithQuotedPaths(t *testing.T) {
+	p := newTypist(t)
+	if said := p.foundProvince(); strings.Count(said, "--dir "+shell.Quote(p.dir)) != 3 {
+		t.Errorf("province new doesn't quote the path:\n%s", said)
+	}
+	to, key, dir := filepath.Join(t.TempDir(), "backups"), filepath.Join(t.TempDir(), "key"), p.dir+" 2"
+	p.output(backupCmd{Dir: p.dir, To: to, NewRecovery: key}.Run(t.Context(), p.console))
+	said := p.output(restoreCmd{From: to, Identity: key, Dir: dir}.Run(t.Context(), p.console))
+	if !strings.Contains(said, "Repeat the revocations") || strings.Contains(said, "ask the province") ||
+		strings.Count(said, "--dir "+shell.Quote(dir)) != 2 {
+		t.Errorf("restore said:\n%s", said)
+	}
+}

@@ -1,0 +1,27 @@
+// Package shell writes the arguments of commands that the program prints for people to paste.
+package shell
+
+import (
+	"regexp"
+	"runtime"
+	"strings"
+)
+
+var plain = regexp.MustCompile(`^[\pL\pM\pN_./:+-]+$`)
+
+// Quote returns a path as one argument for this system's shell. A path that needs no quotes gets none.
+func Quote(path string) string { return quote(path, runtime.GOOS == "windows") }
+
+func quote(path string, windows bool) string {
+	switch {
+	case plain.MatchString(path), windows && plain.MatchString(strings.ReplaceAll(path, `\`, "/")):
+		return path
+	case windows:
+		// A Windows path can't contain a double quote, but a final backslash would escape the closing one.
+		if strings.HasSuffix(path, `\`) {
+			path += `\`
+		}
+		return `"` + path + `"`
+	}
+	return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
+}
