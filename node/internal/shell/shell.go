@@ -1,4 +1,8 @@
 // Package shell writes the arguments of commands that the program prints for people to paste.
+//
+// A path of letters, digits and harmless punctuation stays as it is. Any other path gets single quotes, as POSIX
+// shells read them: /mnt/Dữ liệu becomes '/mnt/Dữ liệu'. On Windows it gets double quotes, which both cmd.exe and
+// PowerShell accept, although they still expand variables inside them.
 package shell
 
 import (
