@@ -311,9 +311,13 @@ func visitBox(t *testing.T) (p *page) {
 	var url []byte
 	eventually(t, "the box's page", func() bool {
 		url, _ = exec.Command(at("vungxa"), "open", "Hộp văn phòng", "--dir", at("laptop"), "--json").Output() // the line may be down still
-		return len(url) > 0
+		if len(url) == 0 {
+			return false
+		}
+		p = openPage(t, field(t, string(url), "url"))
+		answer, err := p.http.Get(p.url + "api/v0/officers") // the page's address outlives a broken connection
+		return err == nil && answer.Body.Close() == nil && answer.StatusCode == http.StatusOK
 	})
-	p = openPage(t, field(t, string(url), "url"))
 	p.signIn(map[string]any{"officer": handle, "password": password})
 	return p
 }
