@@ -22,6 +22,10 @@ if (!binary) {
   console.error('VUNGXA must name the vungxa binary, for example VUNGXA=bin/vungxa')
   process.exit(2)
 }
+// Under the memory limit of a small box, a node spends almost half of its time collecting garbage.
+process.env.GOGC ??= '400'
+process.env.GOMEMLIMIT ??= '1GiB'
+
 const failures = join(import.meta.dirname, 'failures')
 
 const password = 'một câu dễ nhớ 2026'
@@ -43,7 +47,17 @@ const story = [
   [
     'sign in on the box, the laptop and the province by one-time links',
     async ({ box, laptop, province }) => {
-      for (const office of [box, laptop, province]) await as.signInByLink(office)
+      // The demo starts with thousands of records to sync. Later steps have shorter waits, which this would use up.
+      for (const office of [box, laptop]) {
+        await as.signInByLink(office)
+        await as.until(
+          `the first sync of the ${office.node.role}`,
+          () => as.unsent(office),
+          (n) => n === 0,
+          600_000,
+        )
+      }
+      await as.signInByLink(province)
     },
   ],
 
