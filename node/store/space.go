@@ -326,6 +326,9 @@ func (s *Store) restartWALs() error {
 // save then finds its place even if somebody else fills the disk in the same
 // moment. Where there are none left, the next look at the disk finds that.
 func (s *Store) backWALs() error {
+	if !sparseFiles {
+		return nil // and on Windows, opening a log would fail while Badger removes it
+	}
 	for _, w := range s.wals {
 		if w.backed {
 			continue

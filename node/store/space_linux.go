@@ -15,6 +15,9 @@ func preallocate(f *os.File, size int64) error {
 	return err
 }
 
+// sparseFiles is true where a file that was only given its length has no blocks yet.
+const sparseFiles = true
+
 // back gives a file that has its length the blocks behind it; what is in it stays.
 // File systems that can't leave it sparse.
 func back(f *os.File, size int64) error {

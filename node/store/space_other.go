@@ -7,5 +7,7 @@ import "os"
 // preallocate gives a file its length with real blocks behind it.
 func preallocate(f *os.File, size int64) error { return writeZeros(f, size) }
 
+const sparseFiles = false
+
 // back does nothing: where a file isn't sparse, its blocks are there already.
 func back(*os.File, int64) error { return nil }
