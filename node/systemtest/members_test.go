@@ -214,7 +214,7 @@ func (c *cluster) saveAndLook(o *place, waiting []string) []string {
 
 func (p *place) received(id string) error {
 	r, err := p.page.get("petitions", id)
-	if err == nil && r.Tick != "province" {
+	if err == nil && rank[r.Tick] < rank["province"] {
 		s, _ := p.page.status()
 		err = fmt.Errorf("its tick is %q; the lines: %+v", r.Tick, s.Peers)
 	}

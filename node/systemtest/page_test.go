@@ -151,7 +151,7 @@ type load struct {
 }
 
 // rank orders ticks.
-var rank = map[string]int{"here": 0, "office": 1, "province": 2}
+var rank = map[string]int{"here": 0, "office": 1, "province": 2, "covered": 3}
 
 func (p *page) create(collection string, v values) (r record, err error) {
 	err = p.ask("POST", "collections/"+collection+"/records", values{"values": v}, &r)
