@@ -53,6 +53,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/idempotency"
+	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reception"
@@ -185,6 +186,8 @@ type Config struct {
 	Now      func() time.Time
 	Log      *slog.Logger
 	Visit    func(ctx context.Context, to string) (Visited, error) // nil: this page is seen from another machine
+	// Routes are served beside those that this package declares.
+	Routes []route.Route
 	// Done ends the event streams when it is closed, so that a shutdown need not
 	// wait for them.
 	Done <-chan struct{}
@@ -247,8 +250,11 @@ func New(cfg Config) http.Handler {
 }
 
 // Spec is the OpenAPI 3.1 document, indented, the same at every call.
-func Spec() ([]byte, error) {
-	s := &server{}
+func Spec() ([]byte, error) { return SpecWith(nil) }
+
+// SpecWith is like [Spec], and also describes the routes that features declare themselves.
+func SpecWith(routes []route.Route) ([]byte, error) {
+	s := &server{Config: Config{Routes: routes}}
 	return s.spec(s.register(http.NewServeMux()))
 }
 
@@ -333,6 +339,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerVisits(api)
 	s.registerEvents(api)
 	s.registerControl(api)
+	s.registerParts(api)
 	s.registerSpec(api)
 	// Huma adds its own form of errors to the document; ours is Problem.
 	delete(registry.Map(), "ErrorModel")
@@ -349,6 +356,13 @@ func schemaName(t reflect.Type, hint string) string {
 // add registers an operation: with the problem as its other answer, limits, and
 // errors of package node turned into problems.
 func add[I, O any](s *server, api huma.API, op huma.Operation, f func(context.Context, *I) (*O, error)) {
+	huma.Register(api, withDefaults(api, op), func(ctx context.Context, in *I) (*O, error) {
+		return serve(ctx, s, op.OperationID, in, func(ctx context.Context) (*O, error) { return f(ctx, in) })
+	})
+}
+
+// withDefaults gives an operation the limits and the error response that all operations share.
+func withDefaults(api huma.API, op huma.Operation) huma.Operation {
 	problem := api.OpenAPI().Components.Schemas.Schema(problemType, true, "")
 	op.Responses = map[string]*huma.Response{"default": {
 		Description: "A problem",
@@ -359,23 +373,27 @@ func add[I, O any](s *server, api huma.API, op huma.Operation, f func(context.Co
 	}
 	op.BodyReadTimeout = bodyTimeout
 	acceptIdempotencyKey(&op)
-	huma.Register(api, op, func(ctx context.Context, in *I) (*O, error) {
-		err := bodyRead(ctx)
-		if err != nil {
-			return nil, err // the connection is gone
+	return op
+}
+
+// serve runs a handler once for each idempotency key, records it in the audit log, and turns its error into a problem.
+func serve[O any](
+	ctx context.Context, s *server, operation string, in any, handle func(context.Context) (*O, error),
+) (*O, error) {
+	if err := bodyRead(ctx); err != nil {
+		return nil, err // the connection is gone
+	}
+	out, err := once(ctx, s, operation, in, func(ctx context.Context) (*O, error) {
+		out, err := handle(ctx)
+		if err == nil {
+			err = s.note(ctx, operation, in, out)
 		}
-		out, err := once(ctx, s, op.OperationID, in, func(ctx context.Context) (*O, error) {
-			out, err := f(ctx, in)
-			if err == nil {
-				err = s.note(ctx, op.OperationID, in, out)
-			}
-			return out, err
-		})
-		if err != nil {
-			return nil, s.refuse(op.OperationID, err)
-		}
-		return out, nil
+		return out, err
 	})
+	if err != nil {
+		return nil, s.refuse(operation, err)
+	}
+	return out, nil
 }
 
 // signedIn is an operation that needs a session of an officer with a right; anyone is

@@ -129,7 +129,10 @@ func (d *Daemon) noteKept() error {
 // noted are jobs that write down what they do.
 func (d *Daemon) noted(jobs map[string]api.Job) map[string]api.Job {
 	for name := range jobActs {
-		do := jobs[name]
+		do, known := jobs[name]
+		if !known {
+			continue
+		}
 		jobs[name] = func(ctx context.Context, order json.RawMessage, tell func(any) error) (any, error) {
 			var result any
 			err := d.RunJob(ctx, name, order, func() (err error) {

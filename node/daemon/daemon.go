@@ -23,6 +23,8 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
@@ -93,7 +95,7 @@ type Daemon struct {
 	health    *health.Keeper
 	watch     *watch.Watch
 	desk      *provinceDesk  // nil but on a province's hub
-	sender    *submit.Sender // likewise
+	sender    *submit.Sender // nil but at a province
 	joins     joining
 	envoy     envoy
 	deciding  deciding
@@ -107,6 +109,9 @@ type Daemon struct {
 	visits    visits
 
 	unwelcome *unwelcome
+
+	parts  []part.Part // empty on a node that is opened for a command
+	runner loop.Runner
 
 	invited  invitedMachines
 	stick    string        // has the records of the office that this machine has just joined; "": none has
@@ -154,18 +159,19 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.openAttachments,
 		d.openEngine,
 		d.openNumbers,
+		d.makeParts,
 		d.listenSync,
 		d.listenThin,
 		d.openHub,
 		d.openReplica,
 		d.openSticks,
 		d.openDesk,
-		d.openSender,
 		d.openEnvoy,
 		d.listenJoin,
 		d.openAuth,
 		func() error { return d.orLater(d.noteChanges) },
 		d.readArriving,
+		d.openParts,
 		d.listenHTTP,
 		d.openVisits,
 		d.writeControl,

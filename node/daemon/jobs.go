@@ -2,17 +2,16 @@ package daemon
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/internal/part"
 )
 
 // jobs are what the command line may have the running node do.
 func (d *Daemon) jobs() map[string]api.Job {
-	return d.noted(map[string]api.Job{
+	jobs := map[string]api.Job{
 		"backup": job(func(ctx context.Context, o BackupOrder, _ func(any) error) (BackupReport, error) {
 			return d.Backup(ctx, o)
 		}),
@@ -64,19 +63,18 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"verify": job(func(ctx context.Context, _ struct{}, tell func(any) error) (Verified, error) {
 			return d.Verify(ctx, func(f Finding) error { return tell(f) })
 		}),
-	})
+	}
+	for _, p := range d.parts {
+		for _, j := range p.Jobs {
+			jobs[j.Name] = j.Run
+		}
+	}
+	return d.noted(jobs)
 }
 
 // job is a job whose order is an O.
 func job[O, R any](do func(context.Context, O, func(any) error) (R, error)) api.Job {
-	return func(ctx context.Context, order json.RawMessage, tell func(any) error) (any, error) {
-		var o O
-		if err := json.Unmarshal(order, &o); err != nil {
-			return nil, node.Errorf(node.Invalid, "Lệnh gửi tới không đọc được: %w. Có lẽ hai phiên bản chương trình khác nhau.",
-				"the request can't be read: %w; perhaps the two programs have different versions", err)
-		}
-		return do(ctx, o, tell)
-	}
+	return part.NewStreamingJob("", do).Run
 }
 
 // Running finds the node that runs in a directory; nil if none does. If another command

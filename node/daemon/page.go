@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/firewall"
+	"github.com/vungxa/vungxa/node/internal/submissions"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -88,7 +89,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	cfg.Writers = d.Writers
-	cfg.Adapters, cfg.Sender = adapters(), d.sender
+	cfg.Adapters = submissions.Adapters()
 	cfg.Releases, cfg.Updating = d.releases(), d.updating.machine
 	if d.hasEnvoy() {
 		cfg.Upwards = d
@@ -104,6 +105,12 @@ func (d *Daemon) apiConfig() api.Config {
 		cfg.Communes = communes{d}
 	} else {
 		cfg.Firewall = firewall.New(d.dir, d.self.Config.Sync)
+	}
+	for _, p := range d.parts {
+		cfg.Routes = append(cfg.Routes, p.Routes...)
+		if p.API != nil {
+			p.API(&cfg)
+		}
 	}
 	return cfg
 }
@@ -242,6 +249,7 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	if d.hub != nil {
 		group.Go(func() error { return d.watchHub(ctx) })
 	}
+	group.Go(func() error { return d.runner.Run(ctx, d.loops()...) })
 	group.Go(func() error { return d.serveLines(ctx) })
 	group.Go(func() error { return d.keepDeciding(ctx) })
 	group.Go(func() error { return d.keepMembers(ctx) })
@@ -257,7 +265,6 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.watchOffices(ctx) })
 	group.Go(func() error { return d.WhileLeading(ctx, d.followRoad) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
-	group.Go(func() error { return d.submitDossiers(ctx) })
 	group.Go(func() error { return d.keepJoining(ctx) })
 	group.Go(func() error { return d.runEnvoy(ctx) })
 	d.front.begin()

@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -101,8 +100,14 @@ type hubItems struct{ d *Daemon }
 
 func (h hubItems) Item(kind, name string) ([]byte, error) { return h.d.engine.Local(kind, name) }
 
-func (hubItems) Knows(kind string) bool {
-	return slices.Contains(membersKinds, kind) || slices.Contains(sharedKinds, kind)
+func (h hubItems) Knows(kind string) bool { return slices.Contains(h.kinds(), kind) }
+
+func (h hubItems) kinds() []string {
+	kinds := slices.Concat(membersKinds, sharedKinds)
+	for _, item := range h.d.sharedItems() {
+		kinds = append(kinds, item.Kind)
+	}
+	return kinds
 }
 
 // PutItem does what an item means, and then keeps it: after a crash in between, both are repeated.
@@ -116,6 +121,11 @@ func (h hubItems) PutItem(i hub.Item) error {
 
 func (h hubItems) put(i hub.Item) (err error) {
 	d := h.d
+	for _, item := range d.sharedItems() {
+		if item.Kind == i.Kind && item.Apply != nil {
+			return item.Apply(i, func() error { return d.engine.StoreLocal(i.Kind, i.Name, i.Value) })
+		}
+	}
 	switch i.Kind {
 	case kindCertificate, engine.KindGroup:
 		return h.certificate(i.Value)
@@ -128,10 +138,6 @@ func (h hubItems) put(i hub.Item) (err error) {
 	case tokens.Kind:
 		if !d.together() && !tokens.Revoked(i.Value) { // replayed after a repair: it may have been revoked since, which raft never saw
 			return nil
-		}
-	case submit.Kind:
-		if d.members.running.Load() && d.sender != nil {
-			defer d.sender.Reconfigured()
 		}
 	case kindMembers:
 		var r members.Roster
@@ -174,7 +180,7 @@ func (h hubItems) Items(yield func(hub.Item) error) error {
 			all = append(all, hub.Item{Kind: kindCertificate, Name: nameOf(cert), Value: cert})
 		}
 	}
-	for _, kind := range slices.Concat(membersKinds, sharedKinds) {
+	for _, kind := range h.kinds() {
 		err := h.d.store.View(func(tx *store.Tx) error {
 			return tx.Locals(kind, func(name string, value []byte) error {
 				all = append(all, hub.Item{Kind: kind, Name: name, Value: bytes.Clone(value)})

@@ -1,7 +1,6 @@
 package daemon
 
 import (
-	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/tokens"
 )
 
@@ -9,7 +8,6 @@ import (
 // of another kind, so a later program may write a new kind only once all members run it.
 var sharedKinds = []string{
 	kindInvitation,
-	submit.Kind,
 	tokens.Kind,
 	kindRelease,
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/deploy/roadmap"
 	"github.com/vungxa/vungxa/desktop/frontend"
 	"github.com/vungxa/vungxa/firmware/update"
-	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -161,7 +160,7 @@ type openapiCmd struct{}
 
 // Run prints the OpenAPI document.
 func (openapiCmd) Run(c *console) error {
-	b, err := api.Spec()
+	b, err := daemon.Spec()
 	if err != nil {
 		return err
 	}

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/tools/go/packages"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/compat/outline"
 	"github.com/vungxa/vungxa/node/packs"
 )
@@ -35,7 +35,7 @@ func TestReleasedGoNames(t *testing.T) {
 }
 
 func TestReleasedRoutes(t *testing.T) {
-	document, err := api.Spec()
+	document, err := daemon.Spec()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,26 @@
+package api
+
+import (
+	"context"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/internal/route"
+)
+
+// registerParts registers the routes that features declare themselves, behind the same checks as all others.
+func (s *server) registerParts(api huma.API) {
+	for _, r := range s.Routes {
+		op := withDefaults(api, s.signedIn(r.Right, r.Method, r.Path, r.ID, r.Summary))
+		r.Register(api, op, func(ctx context.Context, in any, handle route.Handler) (any, error) {
+			out, err := serve(ctx, s, r.ID, in, func(ctx context.Context) (*any, error) {
+				out, err := handle(ctx, route.Caller{Officer: sessionOf(ctx).Officer, Records: s.sight})
+				return &out, err
+			})
+			if err != nil {
+				return nil, err
+			}
+			return *out, nil
+		})
+	}
+}

@@ -1,0 +1,55 @@
+package daemon
+
+import (
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// Spec returns the OpenAPI document of all routes that any kind of node serves.
+func Spec() ([]byte, error) { return api.SpecWith(describedRoutes()) }
+
+// makeParts constructs the parts of this kind of node.
+func (d *Daemon) makeParts() error {
+	d.runner = loop.Runner{Log: d.opts.Log, Now: d.opts.Now, Records: d.engine, WhileLeading: d.WhileLeading}
+	switch {
+	case d.self.Claims.Role != identity.RoleHub:
+		d.parts = d.officeParts()
+	case d.self.Config.Province == nil:
+		d.parts = d.plainHubParts()
+	case d.isCentre():
+		d.parts = d.centreParts()
+	default:
+		d.parts = d.provinceParts()
+	}
+	return nil
+}
+
+func (d *Daemon) openParts() error {
+	for _, p := range d.parts {
+		if p.Open != nil {
+			if err := p.Open(); err != nil {
+				return err
+			}
+		}
+		if p.Close != nil {
+			d.onClose(p.Close)
+		}
+	}
+	return nil
+}
+
+func (d *Daemon) loops() (all []loop.Loop) {
+	for _, p := range d.parts {
+		all = append(all, p.Loops...)
+	}
+	return all
+}
+
+func (d *Daemon) sharedItems() (all []part.Item) {
+	for _, p := range d.parts {
+		all = append(all, p.Items...)
+	}
+	return all
+}

@@ -1,0 +1,52 @@
+package daemon
+
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/node/internal/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/route"
+)
+
+// This file lists what each kind of node consists of. Parts are constructed and opened in the order of their list,
+// and closed in reverse. A part that needs many dependencies gets them in a file wire_NAME.go.
+
+// officeParts are those of a commune's box or laptop.
+func (d *Daemon) officeParts() []part.Part {
+	return []part.Part{
+		d.loopStatusPart(),
+	}
+}
+
+// provinceParts are those of each server of a province.
+func (d *Daemon) provinceParts() []part.Part {
+	return []part.Part{
+		d.submissionsPart(),
+		d.loopStatusPart(),
+	}
+}
+
+// centreParts are those of each server of the centre.
+func (d *Daemon) centreParts() []part.Part {
+	return []part.Part{
+		d.loopStatusPart(),
+	}
+}
+
+// plainHubParts are those of a hub whose node.json names no province. It only stores and orders what it is sent.
+func (d *Daemon) plainHubParts() []part.Part {
+	return []part.Part{
+		d.loopStatusPart(),
+	}
+}
+
+// describedRoutes are the routes that parts declare, on any kind of node, for the OpenAPI document.
+func describedRoutes() []route.Route {
+	return slices.Concat(
+		loopstatus.Routes(nil),
+	)
+}
+
+func (d *Daemon) loopStatusPart() part.Part {
+	return (&loopstatus.Service{Statuses: d.runner.Statuses}).Part()
+}
