@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
@@ -101,7 +102,8 @@ type Daemon struct {
 	deciding  deciding
 	members   membership
 	errands   errands
-	updating  updating
+	transfer  *updater.Transfer
+	updater   *updater.Province // nil in an office
 	road      road
 	composing sync.Mutex // held while saves for communes are on their way through raft
 	front     *front
@@ -264,7 +266,8 @@ func (d *Daemon) openStoreAlone() (err error) {
 		return err
 	}
 	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{
-		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy, Room: d.opts.Room, Unconverted: d.onTrial(),
+		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy, Room: d.opts.Room,
+		Unconverted: updater.OnTrial(ShelfOf(d.dir, d.opts)),
 	})
 	if err != nil {
 		return err
@@ -289,7 +292,7 @@ func (d *Daemon) openEngine() (err error) {
 			"the data in %s can't be read; perhaps another version of the program wrote them: use that version, or another --dir: %w", d.dir, err)
 	}
 	d.onClose(d.engine.Close)
-	d.openUpdates()
+	d.transfer = d.newReleaseTransfer()
 	d.self.Directory.ObeyCuts(d.wasCut)
 	d.self.Directory.ObeyNames(d.wasNamed)
 	d.numbers = &reception.Numbers{Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil}

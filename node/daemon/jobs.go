@@ -39,7 +39,6 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {
 			return d.Revoke(ctx, d.atConsole(), o)
 		}),
-		"update": job(d.updateJob),
 		"signin": job(d.newSignIn),
 		"invite": job(d.followInvitation),
 		"invite-words": job(func(_ context.Context, o WordsOrder, _ func(any) error) (struct{}, error) {

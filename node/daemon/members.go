@@ -19,7 +19,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/members"
-	"github.com/vungxa/vungxa/node/updates"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
@@ -36,15 +35,12 @@ type membership struct {
 	told    map[crdt.Device]int   // how often an office was told of this roster
 	own     map[crdt.LogID]uint64 // how far this member's logs are known to be committed
 
-	shelving sync.Mutex // held while releases are copied to the shelf
-	parts    updates.Kept
-
 	running   atomic.Bool // the node is open, and answers calls
 	alarmsSet atomic.Bool // by another member, since they were read
 	door      *members.Door
 	beats     chan passedBeat // to be passed on to the other members
 
-	listed, surveyed, regrouped, placed, released, answered alarmClock
+	listed, surveyed, regrouped, placed, answered alarmClock
 }
 
 // alarmClock wakes one goroutine, now or when it next waits.
@@ -213,7 +209,7 @@ func (d *Daemon) answerMember(ctx context.Context, about string, question []byte
 	case about == aboutBeat:
 		return nil, d.takeBeat(question)
 	case about == aboutParts:
-		return d.missingParts(question)
+		return d.updater.CountMissing(question)
 	case about == aboutMachines:
 		return d.health.Answer(question)
 	}
@@ -251,7 +247,6 @@ func (d *Daemon) keepMembers(ctx context.Context) error {
 		group.Go(func() error { return d.keepSurveying(ctx) })
 		group.Go(func() error { return d.keepDoor(ctx) })
 		group.Go(func() error { return d.passBeats(ctx) })
-		group.Go(func() error { return d.keepShelf(ctx) })
 		group.Go(func() error { return d.keepExchanging(ctx) })
 		group.Go(func() error { return d.keepSigningForLeader(ctx) })
 	}
@@ -328,7 +323,7 @@ func (d *Daemon) keepRoster(ctx context.Context, r members.Roster, g home.Group)
 	case !pauseFor(ctx, time.Second, nil): // who has asked for the change hears of it first
 		return nil
 	case !alone:
-		if err := d.noteReleases(); err != nil {
+		if err := d.updater.SeedItems(); err != nil {
 			return err
 		}
 	}

@@ -257,7 +257,7 @@ func (d *Daemon) mayRecover(ctx context.Context, now api.ProvinceMembers) error 
 func standAlone(dir string, opts Options, r members.Roster, epoch uint64) error {
 	d := unopened(dir, opts)
 	raft := filepath.Join(dir, home.DirRaft)
-	_, err := d.open(d.lock, d.openKeys, d.readSelf, d.loadPack, d.openStore, d.openAttachments, d.openEngine,
+	_, err := d.open(d.lock, d.openKeys, d.readSelf, d.loadPack, d.openStore, d.openAttachments, d.openEngine, d.makeParts,
 		func() error { return hub.Drain(d.hubConfig()) },
 		func() error { return d.engine.ApplySegments(0, nil) },
 		func() error { return setAside(raft) },

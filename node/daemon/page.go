@@ -90,7 +90,6 @@ func (d *Daemon) apiConfig() api.Config {
 	}
 	cfg.Writers = d.Writers
 	cfg.Adapters = submissions.Adapters()
-	cfg.Releases, cfg.Updating = d.releases(), d.updating.machine
 	if d.hasEnvoy() {
 		cfg.Upwards = d
 	}
@@ -258,7 +257,6 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.followOfficers(ctx) })
 	group.Go(func() error { return d.followProvince(ctx) })
 	group.Go(func() error { return d.followArriving(ctx) })
-	group.Go(func() error { return d.followUpdates(ctx) })
 	group.Go(func() error { return d.leaveStuck(ctx) })
 	group.Go(func() error { return d.care(ctx) })
 	group.Go(func() error { return d.sayHow(ctx) })

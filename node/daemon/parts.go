@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/internal/updater"
 )
 
 // This file lists what each kind of node consists of. Parts are constructed and opened in the order of their list,
@@ -14,6 +15,7 @@ import (
 // officeParts are those of a commune's box or laptop.
 func (d *Daemon) officeParts() []part.Part {
 	return []part.Part{
+		d.officeUpdatesPart(),
 		d.loopStatusPart(),
 	}
 }
@@ -22,6 +24,7 @@ func (d *Daemon) officeParts() []part.Part {
 func (d *Daemon) provinceParts() []part.Part {
 	return []part.Part{
 		d.submissionsPart(),
+		d.provinceUpdatesPart(),
 		d.loopStatusPart(),
 	}
 }
@@ -29,6 +32,7 @@ func (d *Daemon) provinceParts() []part.Part {
 // centreParts are those of each server of the centre.
 func (d *Daemon) centreParts() []part.Part {
 	return []part.Part{
+		d.provinceUpdatesPart(),
 		d.loopStatusPart(),
 	}
 }
@@ -36,6 +40,7 @@ func (d *Daemon) centreParts() []part.Part {
 // plainHubParts are those of a hub whose node.json names no province. It only stores and orders what it is sent.
 func (d *Daemon) plainHubParts() []part.Part {
 	return []part.Part{
+		updater.Unavailable(),
 		d.loopStatusPart(),
 	}
 }

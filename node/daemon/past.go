@@ -96,7 +96,7 @@ func (p *Past) Roadmap() *roadmap.Province { return p.d.Roadmap() }
 
 // Trust has the province believe the releases that a key signs.
 func (p *Past) Trust(key ed25519.PublicKey) error {
-	return p.d.releases().Trust(p.key, []ed25519.PublicKey{key})
+	return p.d.updater.Releases.Trust(p.key, []ed25519.PublicKey{key})
 }
 
 // Engine has the province's records, among them what its Device has written for offices.

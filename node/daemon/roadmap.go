@@ -23,7 +23,7 @@ func (d *Daemon) openRoad() {
 	if d.desk != nil && d.opts.Roadmap != nil {
 		d.road.province = &roadmap.Province{
 			Engine: d.engine, Scope: d.self.Config.Scopes[0], Pack: d.pack, Map: d.provinceMap, Communes: d.communesOnRoad,
-			Beats: d.health.Beats, SaveIn: d.SaveIn, Rules: d.ruleBook(), Releases: d.releases(), Now: d.opts.Now, Rand: d.opts.Rand,
+			Beats: d.health.Beats, SaveIn: d.SaveIn, Rules: d.ruleBook(), Releases: d.updater.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
 		}
 	}
 }

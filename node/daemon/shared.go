@@ -133,8 +133,6 @@ func (h hubItems) put(i hub.Item) (err error) {
 		err = d.obeyDecided(i.Value)
 	case kindWatch:
 		defer d.members.alarmsSet.Store(true)
-	case kindRelease:
-		defer d.members.released.wake()
 	case tokens.Kind:
 		if !d.together() && !tokens.Revoked(i.Value) { // replayed after a repair: it may have been revoked since, which raft never saw
 			return nil

@@ -9,5 +9,4 @@ import (
 var sharedKinds = []string{
 	kindInvitation,
 	tokens.Kind,
-	kindRelease,
 }

@@ -58,7 +58,7 @@ func (c couriers) Carry(to []crdt.Device, w *replica.Written) error {
 // and page.
 func OpenSticks(dir string, opts Options) (*Daemon, error) {
 	d := &Daemon{dir: dir, opts: opts, closing: make(chan struct{})}
-	return d.open(d.lock, d.openKeys, d.readSelf, d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, d.openHub, d.openReplica, d.openSticks)
+	return d.open(d.lock, d.openKeys, d.readSelf, d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, d.makeParts, d.openHub, d.openReplica, d.openSticks)
 }
 
 // StickOrder says what the command line wants done with a stick.

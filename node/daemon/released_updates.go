@@ -1,0 +1,25 @@
+package daemon
+
+import (
+	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node/internal/updater"
+)
+
+type (
+	// UpdateOrder is what `vungxa update` asks of a running node.
+	UpdateOrder updater.Request
+	// UpdateAnswer is the state of updates afterwards, at a province or in an office.
+	UpdateAnswer updater.Response
+)
+
+// ShelfOf returns the place where the node in a directory keeps programs.
+func ShelfOf(dir string, opts Options) *update.Shelf { return updater.OpenShelf(dir, opts.Now) }
+
+// StoreFormat returns the format of the store in a node's directory, even one that this program can't read.
+func StoreFormat(dir string) uint32 { return updater.StoreFormat(dir) }
+
+// FailTrial handles the error that kept a node from opening. If this program is on trial, it ends the trial and
+// returns [update.ErrAgain].
+func FailTrial(dir string, opts Options, why error) error {
+	return updater.FailTrial(ShelfOf(dir, opts), opts.Slots, dir, opts.Program, why)
+}

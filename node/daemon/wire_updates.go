@@ -1,0 +1,76 @@
+package daemon
+
+import (
+	"context"
+	"crypto/ed25519"
+	"iter"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/updater"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/updates"
+)
+
+func (d *Daemon) newReleaseTransfer() *updater.Transfer {
+	return updater.NewTransfer(updater.TransferConfig{
+		Self: d.self, Records: d.engine, Shelf: ShelfOf(d.dir, d.opts), AmongMembers: d.amongMembers, Log: d.opts.Log,
+	})
+}
+
+func (d *Daemon) updatesConsole() updater.Console {
+	return updater.Console{Name: d.atConsole(), Audit: func(ctx context.Context, event acts.Act) error {
+		return unlessReadOnly(d.acts().Note(ctx, event))
+	}}
+}
+
+func (d *Daemon) officeUpdatesPart() part.Part {
+	if _, ok := d.pack.Collection(updates.Offers); !ok { // This organisation never joins a province.
+		return updater.Unavailable()
+	}
+	_, notProvince := d.Province()
+	return updater.NewOffice(updater.OfficeConfig{
+		Transfer: d.transfer, Dir: d.dir, Version: d.opts.Program, Console: d.updatesConsole(), Save: d.engine.Save,
+		Syncer:   func() updater.Syncer { return d.replica },
+		Calendar: (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar,
+		Unlock: func() error {
+			_, err := keyring.Open(d.dir, d.opts.Rand, d.opts.Secrets...)
+			return err
+		},
+		PageURL: d.URL, Restart: d.opts.Again, Slots: d.opts.Slots, NotProvince: notProvince,
+		Now: d.opts.Now, Log: d.opts.Log,
+	}).Part()
+}
+
+func (d *Daemon) provinceUpdatesPart() part.Part {
+	cfg := updater.ProvinceConfig{
+		Transfer: d.transfer, Console: d.updatesConsole(), Store: d.store, StoreItem: d.engine.StoreLocal,
+		SaveIn: d.SaveIn, Joined: communes{d}.Joined, Now: d.opts.Now,
+		OpenKey: func(folder, passphrase string) (ed25519.PrivateKey, error) {
+			return province.OpenKey(d.keyPlaces(folder), d.self.Authority, passphrase, d.opts.Rand)
+		},
+	}
+	_, cfg.Communes, _ = places.Members(d.self.Config.Province.Code)
+	if d.together() {
+		cfg.Cluster = &updater.Cluster{
+			Ready: func(ctx context.Context) error { return unreached(d.hub.Ready(ctx)) },
+			Share: d.Share, Serves: d.serves, AskOthers: d.askForMissingParts,
+			Announce: func(hash [32]byte) { d.replica.Came(hash) },
+		}
+	}
+	d.updater = updater.NewProvince(cfg)
+	return d.updater.Part()
+}
+
+func (d *Daemon) askForMissingParts(ctx context.Context, question []byte) iter.Seq[[]byte] {
+	return func(yield func([]byte) bool) {
+		for _, m := range d.otherMembers() {
+			if answer, err := d.hub.Call(ctx, m.raft, aboutParts, question); err == nil && !yield(answer) {
+				return
+			}
+		}
+	}
+}
