@@ -5,6 +5,8 @@ import {
   officeMonth,
   parseDate,
   parseDateTime,
+  readDay,
+  readMoment,
   showDate,
   showDateTime,
   showMoment,
@@ -81,4 +83,18 @@ it('tells ages in the largest whole unit', () => {
   expect(age(now - 59 * 60_000, now)).toEqual({ unit: 'minutes', count: 59 })
   expect(age(now - 47 * 3_600_000, now)).toEqual({ unit: 'hours', count: 47 })
   expect(age(now - 49 * 3_600_000, now)).toEqual({ unit: 'days', count: 2 })
+})
+
+describe('a date field', () => {
+  const now = Date.UTC(2026, 11, 23, 2, 30) // 9:30 at the office
+  it.each([
+    ['24/12 8h', '2026-12-24', '2026-12-24T01:00:00Z', '2026-12-24T01:00:00Z'],
+    ['24/12/2026', '2026-12-24', '2026-12-23T17:00:00Z', '2026-12-24T16:59:00Z'],
+    ['hôm nay', '2026-12-23', '2026-12-23T02:30:00Z', '2026-12-23T16:59:00Z'],
+    ['31/02/2026', null, null, null],
+    ['24/12/2026 25:00', null, null, null],
+    ['', null, null, null],
+  ])('reads "%s" as a day, a moment and a deadline', (typed, ...read) =>
+    expect([readDay(typed, now), readMoment(typed, 'moment', now), readMoment(typed, 'deadline', now)]).toEqual(read),
+  )
 })

@@ -150,6 +150,33 @@ export function inFull(typed: string, moment: boolean, nowMs: number): string {
   return hour === undefined ? showDate(iso) : `${showDate(iso)} ${hour.padStart(2, '0')}:${minute}`
 }
 
+/**
+ * What a date field keeps of a day that is typed with or without an hour. A `day` drops the hour. A `deadline` without
+ * an hour ends with its day. A `moment` without an hour is now if the day is today, and else the start of that day.
+ */
+export type DateKind = 'day' | 'moment' | 'deadline'
+
+/** Typed text as it will be saved, in full. Text that is no date stays as it is. */
+export function completeDate(typed: string, kind: DateKind, nowMs: number): string {
+  const full = inFull(typed, true, nowMs)
+  const day = full.slice(0, 10)
+  if (parseDate(full) === null && parseDateTime(full) === null) return typed
+  if (kind === 'day') return parseDate(day) === null ? typed : day
+  if (kind === 'deadline') return toEndOfDay(full)
+  return full === showDay(nowMs) ? showMoment(nowMs) : full
+}
+
+/** Reads a date field as a day, "2026-11-23". Null when it holds no date. */
+export function readDay(typed: string, nowMs: number): string | null {
+  return parseDate(completeDate(typed, 'day', nowMs))
+}
+
+/** Reads a date field as UTC text. Null when it holds no date. */
+export function readMoment(typed: string, kind: 'moment' | 'deadline', nowMs: number): string | null {
+  const full = completeDate(typed, kind, nowMs)
+  return parseDateTime(full) ?? parseDateTime(`${full} 00:00`)
+}
+
 /** How long ago, in its largest whole unit. A moment ahead of the node's clock counts as now. */
 export function age(fromMs: number, nowMs: number): { unit: 'now' | 'minutes' | 'hours' | 'days'; count: number } {
   const minutes = Math.floor((nowMs - fromMs) / 60_000)

@@ -295,7 +295,18 @@ export const en: typeof vi = {
     secondary: 'from a secondary source',
     named: 'Source: {{source}}',
   },
+  table: {
+    empty: 'Nothing here yet.',
+    more: 'Show {{n}} more rows',
+    sort: 'Sort by this column',
+    actions: 'Actions',
+    print: 'Print',
+    printOrExport: 'Print, Excel',
+    printedAt: 'Printed at {{at}}',
+  },
   form: {
+    save: 'Save',
+    cancel: 'Cancel',
     checkFields: 'Not saved. These fields need another look:',
     required: 'Fill in this field.',
     badDate: 'Write dd/mm/yyyy, for example 23/11/2026.',

@@ -289,7 +289,18 @@ export const vi = {
     secondary: 'theo nguồn thứ cấp',
     named: 'Nguồn: {{source}}',
   },
+  table: {
+    empty: 'Chưa có mục nào.',
+    more: 'Hiện thêm {{n}} dòng',
+    sort: 'Bấm để sắp xếp theo cột này',
+    actions: 'Thao tác',
+    print: 'In',
+    printOrExport: 'In, Excel',
+    printedAt: 'In lúc {{at}}',
+  },
   form: {
+    save: 'Lưu',
+    cancel: 'Hủy',
     checkFields: 'Chưa lưu. Có trường cần xem lại:',
     required: 'Cần điền trường này.',
     badDate: 'Viết dạng nn/tt/nnnn, ví dụ 23/11/2026.',

@@ -1,0 +1,32 @@
+// A dialog whose children stand one below the other. It is open while it is drawn, unless `opened` says otherwise.
+import { Modal, type ModalProps } from '@mantine/core'
+import { useEffect, useState } from 'react'
+import { useWords } from '../i18n'
+import css from './form.module.css'
+
+export type DialogProps = Omit<ModalProps, 'opened'> & { opened?: boolean }
+
+export function Dialog({ opened = true, ...props }: DialogProps) {
+  return opened && <OpenDialog {...props} />
+}
+
+function OpenDialog({ children, ...props }: Omit<ModalProps, 'opened'>) {
+  const { t } = useWords()
+  useReturnFocus()
+  return (
+    <Modal opened returnFocus={false} closeButtonProps={{ 'aria-label': t('app.close') }} {...props}>
+      <div className={css.stack}>{children}</div>
+    </Modal>
+  )
+}
+
+/** Mantine returns the focus only when a dialog stays drawn while it closes. */
+function useReturnFocus() {
+  const [opener] = useState(() => document.activeElement)
+  useEffect(
+    () => () => {
+      if (opener instanceof HTMLElement && document.activeElement === document.body) opener.focus()
+    },
+    [opener],
+  )
+}

@@ -1,0 +1,78 @@
+// The one menu by which a list goes to the printer or into a file.
+import { Button, Menu } from '@mantine/core'
+import type { ReactNode } from 'react'
+import type { Format, Made, Watch, Written } from '../api/sheets'
+import { useNotice } from '../app/notices'
+import { showCount } from '../format/number'
+import { useWords } from '../i18n'
+import { fileName } from '../sheets/fileName'
+import { Meter } from '../sheets/Meter'
+import { useWork } from '../sheets/useWork'
+import { Dialog } from './Dialog'
+import { Icon } from './icons'
+import { ProblemNote } from './ProblemNote'
+import { saveFile } from './saveFile'
+
+/** One thing that can be exported. `cut` reports that the file lacks the end of a list that was too long. */
+export type Offer = { name: string; make: (format: Format, watch: Watch) => Promise<Made<Written> & { cut?: boolean }> }
+
+type Props = {
+  title: string
+  offers: Offer[]
+  onPrint?: (() => void) | undefined
+  /** Further items of the menu. */
+  children?: ReactNode
+}
+
+const formats: Format[] = ['xlsx', 'csv']
+
+export function ExportMenu({ title, offers, onPrint, children }: Props) {
+  const { t, language } = useWords()
+  const notice = useNotice()
+  const work = useWork(async ({ offer, format }: { offer: Offer; format: Format }, watch) => {
+    const { result, file, cut = false } = await offer.make(format, watch)
+    saveFile(file, fileName(title, format))
+    notice(
+      result.damaged > 0
+        ? t('sheets.damaged', { n: result.damaged })
+        : t(cut ? 'sheets.cut' : 'sheets.exported', { n: showCount(result.rows, language) }),
+    )
+  })
+  return (
+    <>
+      {work.isPending && work.progress.done < work.progress.total && (
+        <Meter progress={work.progress} stop={work.stop} />
+      )}
+      <Menu position="bottom-end">
+        <Menu.Target>
+          <Button variant="default" rightSection={<Icon name="down" size={12} />}>
+            {t(onPrint === undefined ? 'sheets.export' : 'table.printOrExport')}
+          </Button>
+        </Menu.Target>
+        <Menu.Dropdown>
+          {onPrint !== undefined && <Menu.Item onClick={onPrint}>{t('table.print')}</Menu.Item>}
+          {offers.map((offer) => (
+            <div key={offer.name} role="group" aria-label={offer.name}>
+              <Menu.Label c="var(--ink-soft)">{offer.name}</Menu.Label>
+              {formats.map((format) => (
+                <Menu.Item key={format} disabled={work.isPending} onClick={() => work.mutate({ offer, format })}>
+                  {t(`sheets.${format}`)}
+                </Menu.Item>
+              ))}
+            </div>
+          ))}
+          {children}
+        </Menu.Dropdown>
+      </Menu>
+      {work.isError && (
+        <Dialog title={title} onClose={work.reset}>
+          <ProblemNote error={work.error} title={t('sheets.notExported')}>
+            <Button mt="sm" data-autofocus onClick={() => work.mutate(work.variables)}>
+              {t('app.retry')}
+            </Button>
+          </ProblemNote>
+        </Dialog>
+      )}
+    </>
+  )
+}
