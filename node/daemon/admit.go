@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -158,7 +159,8 @@ func (d *Daemon) admit(ctx context.Context, officer string, claims identity.Clai
 		return nil, errWasCut
 	}
 	office := Office{Key: d.self.Keys.Office, Commune: *d.self.Config.Commune}
-	cert, err := office.certify(claims, claims.Name, identity.RoleLaptop, d.opts.Rand)
+	claims.Role = identity.RoleLaptop
+	cert, err := office.Issue(claims, d.opts.Rand)
 	if err != nil {
 		return nil, err
 	}
@@ -175,7 +177,7 @@ func (d *Daemon) admit(ctx context.Context, officer string, claims identity.Clai
 	if err := d.giveFreeDigit(ctx, officer, claims.Device); err != nil {
 		return nil, err
 	}
-	a := &join.MachineAnswer{Office: d.officeFor(), Certificate: cert, Others: [][]byte{d.self.Certificate}, Port: uint64(portOf(d.host.Addr()))}
+	a := &join.MachineAnswer{Office: d.officeFor(), Certificate: cert, Others: [][]byte{d.self.Certificate}, Port: uint64(ports.Of(d.host.Addr()))}
 	a.Entries, err = d.held()
 	return a, err
 }

@@ -3,10 +3,7 @@ package daemon
 import (
 	"cmp"
 	"context"
-	"crypto/ed25519"
 	"errors"
-	"fmt"
-	"io"
 	"maps"
 	"slices"
 	"sync"
@@ -25,18 +22,6 @@ const decideEvery = time.Hour
 
 // deciding is held while a checkpoint is made: each names the one before it.
 type deciding struct{ sync.Mutex }
-
-// groupOf certifies a province's machine as the only one that signs its checkpoints.
-func groupOf(key ed25519.PrivateKey, c *Config, k Keys, rand io.Reader) ([]byte, error) {
-	g := identity.Group{
-		Issuer: c.Province.Name, Name: c.Province.Name, Epoch: 1, Scopes: slices.Sorted(slices.Values(c.Scopes)),
-		Members: []ed25519.PublicKey{identity.Public(k.Seal)},
-	}
-	if _, err := io.ReadFull(rand, g.ID[:]); err != nil {
-		return nil, fmt.Errorf("name a certificate: %w", err)
-	}
-	return identity.IssueGroup(key, g)
-}
 
 // decides says whether this machine signs checkpoints of a scope, and for which group.
 func (d *Daemon) decides(scope crdt.Scope) (g identity.Group, ok bool) {

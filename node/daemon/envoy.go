@@ -2,16 +2,15 @@ package daemon
 
 import (
 	"context"
-	"errors"
 	"path/filepath"
 	"sync"
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -90,7 +89,7 @@ func (d *Daemon) theEnvoy(found bool) (*Daemon, error) {
 	opts := d.opts
 	opts.Secrets, opts.Log = []keyring.Secret{secret}, d.opts.Log.With("of", "envoy")
 	if !here {
-		if err := foundEnvoy(dir, *d.self.Config.Province, secret, opts); err != nil {
+		if err := founding.Uplink(dir, *d.self.Config.Province, secret, opts.Rand); err != nil {
 			return nil, err
 		}
 	}
@@ -126,22 +125,6 @@ func (d *Daemon) envoySecret() (keyring.Secret, error) {
 		return keyring.Secret{}, err
 	}
 	return keyring.KeySecret(keyring.KeyFile, text)
-}
-
-func foundEnvoy(dir string, province Commune, secret keyring.Secret, opts Options) (err error) {
-	unlock, err := Lock(dir)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, unlock()) }()
-	if err := home.Begin(dir, home.FileFounding); err != nil {
-		return err
-	}
-	c := &Config{Scopes: []crdt.Scope{ScopeOf(province.Code)}, Commune: &province, HTTP: alone, Sync: alone}
-	if _, err := found(context.Background(), dir, c, Founding{Machine: firstHub}, secret, opts); err != nil {
-		return errors.Join(err, home.ClearAway(dir, ""))
-	}
-	return home.Finish(dir)
 }
 
 // runEnvoy keeps the envoy in touch with the centre, from when there is one until ctx ends.

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -45,7 +46,7 @@ func (d *Daemon) Invite(ctx context.Context, officer string) (api.Invitation, er
 	if err := d.mayInvite(); err != nil {
 		return api.Invitation{}, err
 	}
-	if isAlone(d.self.Config.Sync) {
+	if d.self.Config.Sync == ports.LocalOnly {
 		return api.Invitation{State: "opening"}, d.openToOffice(ctx)
 	}
 	d.invited.mu.Lock()
@@ -81,7 +82,7 @@ func (d *Daemon) mayInvite() error {
 // openToOffice has the node opened anew, at a port where the office's other machines call it from
 // then on.
 func (d *Daemon) openToOffice(ctx context.Context) error {
-	address, err := officeAddress(d.opts.Network)
+	address, err := ports.OfficeAddress(d.opts.Network)
 	if err != nil {
 		return err
 	}
@@ -111,7 +112,7 @@ func (d *Daemon) begin(officer string) (*invitation, error) {
 	}
 	ctx, end := context.WithTimeout(context.Background(), invitationLife)
 	i := &invitation{d: d, officer: officer, code: code, end: end, ended: make(chan struct{}), told: make(chan struct{})}
-	i.shown = api.Invitation{State: "waiting", Code: text, Addresses: addressesOf(l.Addr()), UntilMS: d.opts.Now().Add(invitationLife).UnixMilli()}
+	i.shown = api.Invitation{State: "waiting", Code: text, Addresses: ports.Advertised(l.Addr()), UntilMS: d.opts.Now().Add(invitationLife).UnixMilli()}
 	go i.run(ctx, l)
 	return i, nil
 }

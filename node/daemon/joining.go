@@ -6,8 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"net"
-	"os"
-	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
@@ -17,8 +15,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/internal/listing"
+	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -281,12 +278,12 @@ func (d *Daemon) request(c join.Code) ([]byte, error) {
 			certs = append(certs, cert)
 		}
 	}
-	return o.ask(c, d.opts, certs)
+	return officeRequest(o, c, d.opts, certs)
 }
 
 // ask writes an office's request for machines that it has certified, the one that asks first.
-func (o Office) ask(c join.Code, opts Options, machines [][]byte) ([]byte, error) {
-	own, err := o.certifyItself(opts.Rand)
+func officeRequest(o Office, c join.Code, opts Options, machines [][]byte) ([]byte, error) {
+	own, err := o.SelfSign(opts.Rand)
 	if err != nil {
 		return nil, err
 	}
@@ -399,28 +396,10 @@ func (d *Daemon) enter(a *province.Answer) error {
 			return err
 		}
 	}
-	if err := d.keepCertificates(certs); err != nil {
+	if err := founding.AddCertificates(d.dir, certs); err != nil {
 		return err
 	}
 	return d.addPeers(a.Peers)
-}
-
-// keepCertificates puts certificates beside node.json as well, so that the node knows its
-// province without its store.
-func (d *Daemon) keepCertificates(certs [][]byte) error {
-	names, err := listing.Match(filepath.Join(d.dir, home.DirCertificates), home.AllCertificates)
-	if err != nil {
-		return err
-	}
-	var known []string
-	for _, name := range names {
-		b, err := os.ReadFile(name)
-		if err != nil {
-			return err
-		}
-		known = append(known, string(b))
-	}
-	return Introduce(d.dir, slices.DeleteFunc(certs, func(cert []byte) bool { return slices.Contains(known, string(cert)) })...)
 }
 
 // addPeers writes the province's machines into node.json, and calls them at once. The thin

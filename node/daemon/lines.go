@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"net"
 	"path/filepath"
 	"time"
 
@@ -44,19 +43,6 @@ func (d *Daemon) listenSync() (err error) {
 	d.onClose(d.host.Close)
 	d.onClose(d.endInvitation)
 	return nil
-}
-
-// PortTaken is the sentence about a port that another program uses. where says what sets
-// the port, for example "--listen" or "node.json: http".
-func PortTaken(address, where string, err error) error {
-	_, port, splitErr := net.SplitHostPort(address)
-	if splitErr != nil {
-		port = address
-	}
-	return &node.Error{Code: node.Unavailable, Err: err, Message: node.Text{
-		VI: fmt.Sprintf("Cổng %s đang có chương trình khác dùng. Hãy dừng chương trình đó, hoặc chọn cổng khác (%s).", port, where),
-		EN: fmt.Sprintf("port %s is taken by another program; stop that, or choose another port (%s)", port, where),
-	}}
 }
 
 // openHub opens raft where the node is a member of a hub.

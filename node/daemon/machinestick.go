@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -27,7 +28,7 @@ func (d *Daemon) InviteByStick(ctx context.Context, officer string, o api.StickI
 	if err := d.mayInvite(); err != nil {
 		return out, err
 	}
-	if isAlone(d.self.Config.Sync) {
+	if d.self.Config.Sync == ports.LocalOnly {
 		return api.Invitation{State: "opening"}, d.openToOffice(ctx)
 	}
 	paths := []string{o.Path}

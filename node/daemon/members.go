@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -310,7 +311,7 @@ func (d *Daemon) keepRoster(ctx context.Context, r members.Roster, g home.Group)
 			certs = append(certs, m.Certificate)
 		}
 	}
-	if err := d.keepCertificates(certs); err != nil {
+	if err := founding.AddCertificates(d.dir, certs); err != nil {
 		return err
 	}
 	g.HubEpoch = d.hub.Epoch()

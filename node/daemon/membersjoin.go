@@ -18,6 +18,8 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/founding"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -209,21 +211,12 @@ type MemberJoining struct {
 func JoinMembers(ctx context.Context, dir string, j MemberJoining, opts Options) (err error) {
 	j.Machine = strings.TrimSpace(norm.NFC.String(j.Machine))
 	own := &Config{}
-	if err := errors.Join(checkMachine(j.Machine), listenFor(own, j.Listen)); err != nil {
+	own.Sync, own.Join, err = ports.ProvinceAddresses(j.Listen)
+	if err := errors.Join(founding.CheckMachineName(j.Machine), err); err != nil {
 		return err
 	}
-	unlock, err := Lock(dir)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, unlock()) }()
-	if err := home.Begin(dir, home.FileFounding); err != nil {
-		return err
-	}
-	if err := joinMembers(ctx, dir, j, own, opts); err != nil {
-		return errors.Join(err, home.ClearAway(dir, ""))
-	}
-	return home.Finish(dir)
+	own.Thin = own.Sync
+	return founding.Create(dir, func() error { return joinMembers(ctx, dir, j, own, opts) })
 }
 
 func joinMembers(ctx context.Context, dir string, j MemberJoining, own *Config, opts Options) (err error) {
@@ -231,14 +224,14 @@ func joinMembers(ctx context.Context, dir string, j MemberJoining, own *Config, 
 	if err != nil {
 		return err
 	}
-	if own.HTTP, err = freeAddress(); err != nil {
+	if own.HTTP, err = ports.PageAddress(""); err != nil {
 		return err
 	}
 	ring, err := keyring.Create(dir, keyring.BesideSecret(), "", opts.Rand)
 	if err != nil {
 		return err
 	}
-	r := memberRequest{Address: net.JoinHostPort(cmp.Or(j.Address, ownAddress(own.Sync)), fmt.Sprint(portOf(own.Sync)))}
+	r := memberRequest{Address: net.JoinHostPort(cmp.Or(j.Address, ownAddress(own.Sync)), fmt.Sprint(ports.Of(own.Sync)))}
 	if r.Machine, err = join.NewMachineRequest(keys, j.Machine); err != nil {
 		return err
 	}

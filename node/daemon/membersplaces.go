@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -186,7 +187,7 @@ func (d *Daemon) callMembers(places []members.Place) error {
 	if slices.Equal(before, c.Peers) {
 		return nil
 	}
-	if err := d.keepCertificates(certs); err != nil {
+	if err := founding.AddCertificates(d.dir, certs); err != nil {
 		return err
 	}
 	if err := c.Write(d.dir); err != nil {

@@ -2,6 +2,7 @@ package daemon
 
 import (
 	"context"
+	"encoding/hex"
 	"errors"
 	"net"
 	"strconv"
@@ -10,6 +11,8 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/founding"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -68,10 +71,10 @@ func (n *Newcomer) Join(ctx context.Context, o EnterOrder, same func(context.Con
 	if err != nil || len(o.Code) > maxCodeTyped {
 		return nil, errCodeMistyped
 	}
-	if err := errors.Join(MayFound(n.Dir), checkMachine(o.Machine)); err != nil {
+	if err := errors.Join(MayFound(n.Dir), founding.CheckMachineName(o.Machine)); err != nil {
 		return nil, err
 	}
-	address := withPort(o.Address)
+	address := ports.WithDefault(o.Address, ports.OfficeJoin)
 	if o.Address == "" {
 		finding, stop := context.WithTimeout(ctx, looking)
 		address, err = join.Find(finding, code.ID, n.opts.Rand, n.opts.Log)
@@ -209,16 +212,16 @@ func (n *Newcomer) enrol(office *join.Office, a *join.MachineAnswer, host string
 		peer.Address = net.JoinHostPort(host, strconv.FormatUint(a.Port, 10))
 	}
 	c := &Config{
-		Scopes: own.Scopes[:1:1], Commune: &Commune{Code: office.Commune, Name: office.Name}, HTTP: n.HTTP, Authority: authorityText(office.Authority), Peers: []Peer{peer},
+		Scopes: own.Scopes[:1:1], Commune: &Commune{Code: office.Commune, Name: office.Name}, HTTP: n.HTTP, Authority: hex.EncodeToString(office.Authority), Peers: []Peer{peer},
 	}
 	if c.Scopes[0] != crdt.Scope("c/"+office.Commune) {
 		return errors.New("the office's answer is for another commune")
 	}
-	if c.Sync, err = officeAddress(n.opts.Network); err != nil {
+	if c.Sync, err = ports.OfficeAddress(n.opts.Network); err != nil {
 		return err
 	}
 	if c.HTTP == "" {
-		if c.HTTP, err = freeAddress(); err != nil {
+		if c.HTTP, err = ports.PageAddress(""); err != nil {
 			return err
 		}
 	}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -101,7 +102,7 @@ func (n *Newcomer) ByStick(_ context.Context, path, machine string) (code string
 		if err != nil || joined {
 			return "", joined, err
 		}
-	} else if err := errors.Join(checkMachine(machine), MayFound(n.Dir)); err != nil {
+	} else if err := errors.Join(founding.CheckMachineName(machine), MayFound(n.Dir)); err != nil {
 		return "", false, err
 	} else if err := n.remember(machine); err != nil {
 		return "", false, err

@@ -13,18 +13,17 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/firewall"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/submissions"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -40,7 +39,7 @@ func (d *Daemon) listenHTTP() (err error) {
 		address, said = d.opts.Listen, "--listen"
 	}
 	if d.front == nil {
-		l, err := listenPage(address, said)
+		l, err := ports.ListenPage(address, said)
 		if err != nil {
 			return err
 		}
@@ -53,22 +52,6 @@ func (d *Daemon) listenHTTP() (err error) {
 	}
 	d.page = api.New(d.apiConfig())
 	return nil
-}
-
-// listenPage listens where only this machine reaches the page; said names who asked for that.
-func listenPage(address, said string) (net.Listener, error) {
-	if host, _, err := net.SplitHostPort(address); err != nil || !net.ParseIP(host).IsLoopback() {
-		return nil, node.Errorf(node.Invalid, "%[2]s phải là địa chỉ loopback như 127.0.0.1:8700, không phải %[1]q.",
-			"%[2]s must be a loopback address such as 127.0.0.1:8700, not %[1]q", address, said)
-	}
-	l, err := net.Listen("tcp", address)
-	if oserr.Is(err, syscall.EADDRINUSE) {
-		return nil, PortTaken(address, said, err)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("listen for the page on %s: %w", address, err)
-	}
-	return l, nil
 }
 
 func ignoreClosed(err error) error {

@@ -61,7 +61,7 @@ func (p *Past) Join(by string, o Office, machines [][]byte) error {
 	if err != nil {
 		return err
 	}
-	request, err := o.ask(code, p.d.opts, machines)
+	request, err := officeRequest(o, code, p.d.opts, machines)
 	if err != nil {
 		return err
 	}

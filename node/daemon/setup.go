@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/ports"
 )
 
 // Setup serves the page on which an office can be founded. Nothing is written before
@@ -31,9 +32,9 @@ func NewSetup(dir string, opts Options) (*Setup, error) {
 	if err != nil {
 		return nil, err
 	}
-	listen := firstFree
+	listen := ports.ListenFreePage
 	if opts.Listen != "" {
-		listen = func() (net.Listener, error) { return listenPage(opts.Listen, "--listen") }
+		listen = func() (net.Listener, error) { return ports.ListenPage(opts.Listen, "--listen") }
 	}
 	l, err := listen()
 	if err != nil {

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 	pages "github.com/vungxa/vungxa/sync/visit"
@@ -167,7 +168,7 @@ func visitError(to string, found []pages.Found, err error) error {
 
 // showHere serves the page of another node at an address of this machine alone.
 func (d *Daemon) showHere(device string) (*http.Server, error) {
-	l, err := net.Listen("tcp", alone)
+	l, err := net.Listen("tcp", ports.LocalOnly)
 	if err != nil {
 		return nil, fmt.Errorf("listen for another node's page: %w", err)
 	}

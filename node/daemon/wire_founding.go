@@ -1,0 +1,38 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/founding"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+func foundingConfig(dir string, opts Options) founding.Config {
+	initStore := func(ctx context.Context, self *home.Self, ring *keyring.Ring, password string) error {
+		d := unopened(dir, opts)
+		d.self, d.ring = self, ring
+		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, d.openAuth)
+		if err != nil {
+			return err
+		}
+		founded := acts.Act{Kind: acts.Found, By: self.Config.Officers[0].Name, About: self.Claims.Issuer}
+		return errors.Join(d.setFirstPassword(ctx, password), d.acts().Note(ctx, founded), d.Close())
+	}
+	return founding.Config{Dir: dir, Rand: opts.Rand, InitStore: initStore}
+}
+
+// setFirstPassword signs the first officer in, as the console's link would, and sets her password.
+func (d *Daemon) setFirstPassword(ctx context.Context, password string) error {
+	code, err := d.auth.NewCode(d.self.Config.Officers[0].ID)
+	if err != nil {
+		return err
+	}
+	session, _, err := d.auth.SignInByCode("founding", code)
+	if err != nil {
+		return err
+	}
+	return d.auth.SetPassword(ctx, session, password, "")
+}
