@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
-	"github.com/vungxa/vungxa/sync/replica"
 )
 
 // errands is what a machine does for its province without a person.
@@ -104,13 +103,6 @@ func (d *Daemon) runErrands(ctx context.Context) bool {
 	}
 	e.settled, e.revision = err == nil && !waits, revision
 	return err == nil
-}
-
-// Write implements bundle.Exchange. Errands run first, so that the stick that brought them
-// takes the replies back.
-func (c couriers) Write(ctx context.Context, o replica.Order) (*replica.Written, error) {
-	c.d.runErrands(ctx)
-	return c.Replica.Write(ctx, o)
 }
 
 // askedMachine implements asks.Machine.

@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/updater"
+	"github.com/vungxa/vungxa/node/internal/usbdrive"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
@@ -36,7 +37,6 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/submit"
 	"github.com/vungxa/vungxa/node/watch"
-	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
@@ -89,7 +89,7 @@ type Daemon struct {
 	thin      *thin.Host // nil without
 	hub       *hub.Hub   // nil but on a hub
 	replica   *replica.Replica
-	sticks    *bundle.Bundles
+	usb       *usbdrive.Service
 	auth      *auth.Auth
 	office    *officers.Office
 	numbers   *reception.Numbers
@@ -166,7 +166,6 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.listenThin,
 		d.openHub,
 		d.openReplica,
-		d.openSticks,
 		d.openDesk,
 		d.openEnvoy,
 		d.listenJoin,

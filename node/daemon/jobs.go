@@ -47,15 +47,6 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"visit": job(func(ctx context.Context, o VisitOrder, _ func(any) error) (api.Visited, error) {
 			return d.Visit(ctx, o.To)
 		}),
-		"bundle-export": job(func(ctx context.Context, o StickOrder, _ func(any) error) (api.StickSwapped, error) {
-			return d.ExportStick(ctx, o)
-		}),
-		"bundle-import": job(func(ctx context.Context, o StickOrder, _ func(any) error) (api.StickSwapped, error) {
-			return d.ImportStick(ctx, o)
-		}),
-		"bundle-inspect": job(func(ctx context.Context, o StickOrder, _ func(any) error) (api.StickContents, error) {
-			return d.InspectStick(ctx, o.Path)
-		}),
 		"audit": job(func(ctx context.Context, _ struct{}, tell func(any) error) (Audited, error) {
 			return d.Audit(ctx, func(n Noted) error { return tell(n) })
 		}),

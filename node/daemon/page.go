@@ -64,7 +64,7 @@ func ignoreClosed(err error) error {
 func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
 		Hosts: hosts(d.front.listener),
-		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Auth: d.auth, Office: d.office, Numbers: d.numbers, Node: d, Sticks: d, Care: d, Joining: d.joiner(), Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
+		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Auth: d.auth, Office: d.office, Numbers: d.numbers, Node: d, Care: d, Joining: d.joiner(), Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Visit:   d.Visit, Proxy: d.self.Config.Proxy,
 		Asking: d.asking(), Asked: d.asked(), Rules: d.ruleBook(),

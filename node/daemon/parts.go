@@ -16,6 +16,7 @@ import (
 func (d *Daemon) officeParts() []part.Part {
 	return []part.Part{
 		d.officeUpdatesPart(),
+		d.usbDrivePart(),
 		d.loopStatusPart(),
 	}
 }
@@ -25,6 +26,7 @@ func (d *Daemon) provinceParts() []part.Part {
 	return []part.Part{
 		d.submissionsPart(),
 		d.provinceUpdatesPart(),
+		d.usbDrivePart(),
 		d.loopStatusPart(),
 	}
 }
@@ -33,6 +35,7 @@ func (d *Daemon) provinceParts() []part.Part {
 func (d *Daemon) centreParts() []part.Part {
 	return []part.Part{
 		d.provinceUpdatesPart(),
+		d.usbDrivePart(),
 		d.loopStatusPart(),
 	}
 }
@@ -41,6 +44,7 @@ func (d *Daemon) centreParts() []part.Part {
 func (d *Daemon) plainHubParts() []part.Part {
 	return []part.Part{
 		updater.Unavailable(),
+		d.usbDrivePart(),
 		d.loopStatusPart(),
 	}
 }

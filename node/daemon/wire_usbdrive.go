@@ -1,0 +1,43 @@
+package daemon
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/usbdrive"
+	"github.com/vungxa/vungxa/sync/bundle"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// OpenSticks opens a node that isn't running as far as USB drives need it, without connections and page.
+func OpenSticks(dir string, opts Options) (*Daemon, error) {
+	d := unopened(dir, opts)
+	return d.open(d.lock, d.openKeys, d.readSelf, d.limitMemory, d.loadPack, d.openStore, d.openAttachments,
+		d.openEngine, d.makeParts, d.openHub, d.openReplica, func() error { return d.usb.Open() })
+}
+
+func (d *Daemon) usbDrivePart() part.Part {
+	d.usb = usbdrive.New(usbdrive.Config{
+		Dir: d.dir, Self: d.self, Syncer: func() usbdrive.Syncer { return d.replica }, Deliveries: d.engine,
+		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.inGroup,
+		Excluded:     func(c identity.Claims) bool { return d.cutAtMS(c) != 0 || d.standsBy(c.Device) },
+		BeforeExport: func(ctx context.Context) { d.runErrands(ctx) },
+		Ready: func(ctx context.Context) error {
+			if d.hub == nil {
+				return nil
+			}
+			return d.hub.Ready(ctx) // A hub that was just opened has to elect itself first.
+		},
+		JoinRequests: func(path string) []string {
+			if d.desk == nil {
+				return nil
+			}
+			return d.desk.asksOn(path)
+		},
+	})
+	return d.usb.Part()
+}
+
+var removable, stickTrouble, inside = usbdrive.Mounted, usbdrive.Explain, usbdrive.Inside
+
+func (d *Daemon) openStick(path string) (*bundle.Stick, error) { return usbdrive.Open(d.dir, path) }

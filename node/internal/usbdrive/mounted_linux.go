@@ -1,0 +1,48 @@
+package usbdrive
+
+import (
+	"os"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/api"
+)
+
+// Mounted returns the drives that are plugged in.
+func Mounted() (drives []api.StickPlace) {
+	table, err := os.ReadFile("/proc/self/mounts")
+	if err != nil {
+		return nil // The user can still type a path.
+	}
+	for _, path := range removableMounts(string(table)) {
+		if drive, ok := describe(path); ok {
+			drives = append(drives, drive)
+		}
+	}
+	return drives
+}
+
+// removableMounts returns those mount points of the kernel's table where a removable drive is expected.
+func removableMounts(table string) (paths []string) {
+	unescape := strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
+	for line := range strings.Lines(table) {
+		fields := strings.Fields(line)
+		if len(fields) < 2 {
+			continue
+		}
+		if path := unescape.Replace(fields[1]); isRemovableMount(path) {
+			paths = append(paths, path)
+		}
+	}
+	return paths
+}
+
+// isRemovableMount reports whether a path is where desktops and people mount what is plugged in: /media/USER/NAME,
+// /media/NAME, /run/media/USER/NAME, /mnt or /mnt/NAME.
+func isRemovableMount(path string) bool {
+	for parent, depth := range map[string]int{"/media/": 2, "/run/media/": 2, "/mnt/": 1} {
+		if rest, ok := strings.CutPrefix(path, parent); ok && strings.Count(rest, "/") < depth {
+			return true
+		}
+	}
+	return path == "/mnt"
+}

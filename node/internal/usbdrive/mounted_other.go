@@ -1,0 +1,23 @@
+//go:build !linux && !windows
+
+package usbdrive
+
+import (
+	"path/filepath"
+
+	"github.com/vungxa/vungxa/node/api"
+)
+
+// Mounted returns the volumes of macOS. On other systems the user types a path.
+func Mounted() (drives []api.StickPlace) {
+	names, err := filepath.Glob("/Volumes/*")
+	if err != nil {
+		return nil
+	}
+	for _, name := range names {
+		if drive, ok := describe(name); ok {
+			drives = append(drives, drive)
+		}
+	}
+	return drives
+}
