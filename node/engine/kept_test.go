@@ -16,8 +16,12 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// rebuilt is the KPI view as it is when it is made of the records alone.
-func (p *peer) rebuilt() kpi.State {
+// monthsCompared is how many months the tests compare, up to and including next month.
+const monthsCompared = 60
+
+// rebuilt returns the monthly figures as the independent kpi.Engine computes them from the records alone. It also
+// checks that a view which is made anew agrees with that.
+func (p *peer) rebuilt() []kpi.Figures {
 	p.t.Helper()
 	of := p.source()
 	of.Read = p.readNow
@@ -27,16 +31,42 @@ func (p *peer) rebuilt() kpi.State {
 	}
 	view.Renew()
 	view.Wait()
-	return view.Kept()
+	//lint:ignore SA1019 It is the reference that the table is compared with.
+	reference, err := kpi.Resume(kpi.Calendar{OffsetMinutes: of.Pack.OffsetMinutes}, view.Kept())
+	if err != nil {
+		p.t.Fatal(err)
+	}
+	return p.eachSet(view, func(set figures.Set) kpi.Figures {
+		want := reference.Answer(string(of.Scopes[0])+" "+set.Collection, set.Figures.Month)
+		if !reflect.DeepEqual(set.Figures, want) {
+			p.t.Errorf("a new view has %+v, and the reference %+v", set.Figures, want)
+		}
+		return want
+	})
 }
 
-// kept is the KPI view as it was kept up by what changed.
-func (p *peer) kept() kpi.State {
+// kept returns the monthly figures of the view that has followed the changes.
+func (p *peer) kept() []kpi.Figures {
 	p.t.Helper()
 	if answer, err := p.KPIs(0); err != nil || !answer.Ready {
 		p.t.Fatalf("not ready: %v", err)
 	}
-	return p.figures.Kept()
+	return p.eachSet(p.figures, func(set figures.Set) kpi.Figures { return set.Figures })
+}
+
+func (p *peer) eachSet(view *figures.Figures, figuresOf func(figures.Set) kpi.Figures) (all []kpi.Figures) {
+	p.t.Helper()
+	next := kpi.MonthOf(p.now.Year(), p.now.Month()) + 1
+	for month := next - monthsCompared + 1; month <= next; month++ {
+		answer, err := view.Answer(month)
+		if err != nil || len(answer.Sets) == 0 {
+			p.t.Fatalf("no figures for %v: %v", month, err)
+		}
+		for _, set := range answer.Sets {
+			all = append(all, figuresOf(set))
+		}
+	}
+	return all
 }
 
 // Whatever officers do, however often the node ends and begins again, the view that

@@ -1,10 +1,10 @@
-// Package figures is the view that counts: the figures that the pack defines (values.go), the
-// records behind them (rows.go), and the fixed monthly KPIs of the route /kpis.
+// Package figures is the view that counts records. One [tally.Table] holds the sums behind the figures that a pack
+// defines (values.go) and behind the fixed monthly figures of the route /kpis (monthly.go). The file rows.go finds the
+// records behind a figure.
 //
-// They are computed from the records behind the first answers, and from then on by what
-// changes: changes add up (package kpi), so those that come while the records are read are
-// taken in at once. At a clean end they are kept, with the position of the store that they
-// were computed at, and taken up again if the store still stands there (kept.go).
+// The table is filled from the records in the background, and from then on follows each change. Changes add up in any
+// order, so those that arrive during the reading are applied at once. At a clean shutdown the table is stored with the
+// store's position, and the next start resumes it if the store still stands there (kept.go).
 package figures
 
 import (
@@ -12,7 +12,6 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -20,11 +19,11 @@ import (
 
 // Figures is a views.View.
 type Figures struct {
-	of    views.Source
-	index Index
+	of      views.Source
+	index   Index
+	monthly map[string]*tally.Register // by collection
 
 	mu       sync.Mutex // guards what follows
-	kpi      *kpi.Engine
 	table    *tally.Table
 	measures map[string]*tally.Measure // by their figures' ids; only for sums
 	ready    bool
@@ -49,12 +48,12 @@ var errStopped = errors.New("the figures are closing")
 
 // Open takes up the figures that were kept, or begins to compute them.
 func Open(of views.Source) (*Figures, error) {
-	f := &Figures{of: of, quit: make(chan struct{})}
+	f := &Figures{of: of, monthly: monthlyRegisters(of.Pack), quit: make(chan struct{})}
 	err := f.resume()
 	if err != nil {
 		return nil, err
 	}
-	if f.kpi == nil {
+	if f.table == nil {
 		f.Renew()
 		return f, nil
 	}
@@ -66,20 +65,18 @@ func Open(of views.Source) (*Figures, error) {
 // Renew begins to read the records. No transaction comes between the state that is read and
 // the changes that follow, as the caller lets nobody write.
 func (f *Figures) Renew() {
-	fresh := kpi.New(f.calendar())
-	fresh.Advance(kpi.At(f.of.NowMS()))
+	fresh := f.newTable()
 	done := make(chan struct{})
 	f.mu.Lock()
 	before := f.done
-	f.table = f.newTable()
-	f.kpi, f.ready, f.done, f.read, f.unread, f.err = fresh, false, done, 0, 0, nil
+	f.table, f.ready, f.done, f.read, f.unread, f.err = fresh, false, done, 0, 0, nil
 	f.mu.Unlock()
 	began := make(chan struct{})
 	go func() {
 		defer close(done)
 		err := f.of.Store.View(func(tx *store.Tx) error {
 			close(began)
-			return f.load(tx, fresh)
+			return f.eachCounted(tx, func(r *views.Record) error { return f.take(fresh, r) }, f.skip)
 		})
 		f.finish(fresh, err)
 		f.of.Tell()
@@ -108,11 +105,8 @@ func (f *Figures) Close() error {
 	return f.keep()
 }
 
-func (f *Figures) calendar() kpi.Calendar {
-	return kpi.Calendar{OffsetMinutes: f.of.Pack.OffsetMinutes}
-}
-
-func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
+// eachCounted calls take for each record that a figure may count, and damaged for each one that can't be read.
+func (f *Figures) eachCounted(tx *store.Tx, take func(*views.Record) error, damaged func([]byte, error)) error {
 	for _, c := range f.of.Pack.Collections {
 		if c.KPI == nil && f.of.Pack.Counted[c.ID] == nil && c.ID != Sums {
 			continue
@@ -127,8 +121,8 @@ func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
 			if err != nil {
 				return err
 			}
-			return f.take(into, &read)
-		}, f.skip)
+			return take(&read)
+		}, damaged)
 		if err != nil {
 			return err
 		}
@@ -136,19 +130,17 @@ func (f *Figures) load(tx *store.Tx, into *kpi.Engine) error {
 	return nil
 }
 
-func (f *Figures) take(into *kpi.Engine, r *views.Record) error {
-	fact, row := factOf(r), f.rowOf(r)
+func (f *Figures) take(into *tally.Table, r *views.Record) error {
+	row, monthlyRow := f.rowOf(r), f.monthlyRowOf(r)
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.kpi != into {
+	if f.table != into {
 		return errStopped // another start has begun since
 	}
 	f.read++
 	f.table.Apply(nil, row)
+	f.table.Apply(nil, monthlyRow)
 	f.addSums(r, +1)
-	if fact != nil {
-		into.Apply(nil, fact)
-	}
 	return nil
 }
 
@@ -158,10 +150,10 @@ func (f *Figures) skip([]byte, error) {
 	f.unread++
 }
 
-func (f *Figures) finish(of *kpi.Engine, err error) {
+func (f *Figures) finish(of *tally.Table, err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.kpi == of {
+	if f.table == of {
 		f.ready, f.err = err == nil, err
 	}
 }
@@ -178,11 +170,9 @@ func (f *Figures) Publish(changes []views.Change, position uint64) {
 	}
 	for _, c := range changes {
 		f.table.Apply(f.rowOf(c.Before), f.rowOf(c.After))
+		f.table.Apply(f.monthlyRowOf(c.Before), f.monthlyRowOf(c.After))
 		f.addSums(c.Before, -1)
 		f.addSums(c.After, +1)
-		if before, after := factOf(c.Before), factOf(c.After); before != nil || after != nil {
-			f.kpi.Apply(before, after)
-		}
 	}
 	f.position = position
 }
@@ -194,85 +184,9 @@ func (f *Figures) State(*store.Tx) (views.State, error) {
 	return views.State{Name: "kpi", Ready: f.ready, Done: f.read, Unread: f.unread, Position: f.position, Err: f.err}, nil
 }
 
-// Answer is the figures of one month.
-type Answer struct {
-	Ready  bool   // false: the records are still being read, and nothing is known yet
-	Read   uint64 // how many have been, then
-	Unread uint64 // records that are damaged, and in none of the figures
-	// Position is that of the store up to which changes are in the figures.
-	Position uint64
-	Month    kpi.Month
-	AsOfMS   int64
-	Sets     []Set
-}
-
-// Set is the figures of one collection.
-type Set struct {
-	Collection string
-	Figures    kpi.Figures
-}
-
-// Ahead says whether the clock was set back, so that the figures must be computed anew.
+// Ahead reports whether the clock was set back, so that the figures must be computed again.
 func (f *Figures) Ahead() bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	at, known := f.kpi.Now().MS()
-	return f.ready && known && max(at, f.table.Clock().NowMS) > f.of.NowMS()+leap
-}
-
-// Answer answers for a month; the zero month is the current one.
-func (f *Figures) Answer(month kpi.Month) (Answer, error) {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	now := kpi.At(f.of.NowMS())
-	if month == 0 {
-		month, _ = f.calendar().Month(now)
-	}
-	answer := Answer{Ready: f.ready, Read: f.read, Unread: f.unread, Position: f.position, Month: month}
-	if !f.ready {
-		answer.AsOfMS, _ = now.MS()
-		return answer, f.err
-	}
-	f.kpi.Advance(now)
-	answer.AsOfMS, _ = f.kpi.Now().MS()
-	for _, c := range f.of.Pack.Collections {
-		if c.KPI == nil {
-			continue
-		}
-		var parts []kpi.Figures
-		for _, scope := range f.of.Scopes {
-			parts = append(parts, f.kpi.Answer(group(scope, c.ID), month))
-		}
-		sum, err := kpi.Merge(month, parts...)
-		if err != nil {
-			return answer, err
-		}
-		answer.Sets = append(answer.Sets, Set{c.ID, sum})
-	}
-	return answer, nil
-}
-
-// group is the KPI group of a collection: what the province adds up by commune.
-func group(scope crdt.Scope, collection string) string {
-	return string(scope) + " " + collection
-}
-
-// factOf is what a record says to the KPIs; nil where it isn't shown.
-func factOf(r *views.Record) *kpi.Fact {
-	if !r.Shown() || r.Collection.KPI == nil {
-		return nil
-	}
-	c := r.Collection
-	received, resolved, _ := c.Fact(r.Values)
-	return &kpi.Fact{
-		Group: group(r.Scope, c.ID), Received: instant(received), Resolved: instant(resolved),
-		Due: instant(c.FirstDeadline(r.Values)), Closed: c.Closed(r.Values),
-	}
-}
-
-func instant(ms *int64) kpi.Instant {
-	if ms == nil {
-		return kpi.Instant{}
-	}
-	return kpi.At(*ms)
+	return f.ready && f.table.Clock().NowMS > f.of.NowMS()+leap
 }

@@ -4,10 +4,11 @@ import (
 	"bytes"
 	"crypto/sha256"
 	"fmt"
+	"maps"
+	"slices"
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/kpi"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
@@ -23,6 +24,9 @@ const (
 	keptMax   = 64 << 20
 )
 
+// keptLayout is part of the digest. A release that stores another layout therefore counts the records again.
+const keptLayout = "one table"
+
 // keptView is the head. It is written last, so that it never names pieces that
 // aren't there.
 type keptView struct {
@@ -37,6 +41,7 @@ type keptView struct {
 // digest is what of the pack the figures are made of.
 func (f *Figures) digest() ([]byte, error) {
 	h := sha256.New()
+	h.Write([]byte(keptLayout))
 	for _, c := range f.of.Pack.Collections {
 		if c.KPI == nil {
 			continue
@@ -70,14 +75,7 @@ func (f *Figures) counting() []any {
 	return all
 }
 
-// state is what the pieces hold together.
-type state struct {
-	_     struct{} `cbor:",toarray"`
-	KPI   kpi.State
-	Table []byte
-}
-
-// resume notes the store's position and takes up what was kept. It leaves f.kpi nil if that
+// resume notes the store's position and takes up what was kept. It leaves f.table nil if that
 // was computed at another position, by another pack or version, or under a clock ahead of today's.
 func (f *Figures) resume() error {
 	return f.of.Store.View(func(tx *store.Tx) (err error) {
@@ -95,19 +93,18 @@ func (f *Figures) resume() error {
 	})
 }
 
-func (f *Figures) takeUp(kept *state) {
-	var registers []*tally.Register
+func (f *Figures) takeUp(kept []byte) {
+	registers := slices.Collect(maps.Values(f.monthly))
 	for _, c := range f.of.Pack.Counted {
 		registers = append(registers, &c.Register)
 	}
 	table := f.newTable()
-	monthly, err := kpi.Resume(f.calendar(), kept.KPI)
-	if err == nil && table.Resume(kept.Table, registers) == nil && max(kept.KPI.NowMS, table.Clock().NowMS) <= f.of.NowMS()+leap {
-		f.kpi, f.table = monthly, table
+	if table.Resume(kept, registers) == nil && table.Clock().NowMS <= f.of.NowMS()+leap {
+		f.table = table
 	}
 }
 
-func (f *Figures) keptState(tx *store.Tx, at uint64) (*state, error) {
+func (f *Figures) keptState(tx *store.Tx, at uint64) ([]byte, error) {
 	b, err := tx.Local(keptKind, keptHead)
 	if err != nil || b == nil {
 		return nil, err
@@ -133,21 +130,10 @@ func (f *Figures) keptState(tx *store.Tx, at uint64) (*state, error) {
 	if sha256.Sum256(all) != head.Digest {
 		return nil, nil // from two different ends: a crash cut the second off
 	}
-	kept := &state{}
-	if err := wire.Unmarshal(all, keptMax, kept); err != nil {
-		return nil, node.Errorf(node.Damaged, "Số liệu đã lưu không đọc được: %w", "the figures that were kept can't be read: %w", err)
-	}
-	return kept, nil
+	return all, nil
 }
 
 func pieceName(i uint32) string { return keptHead + "/" + strconv.FormatUint(uint64(i), 10) }
-
-// Kept is what is kept of the figures over an end.
-func (f *Figures) Kept() kpi.State {
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	return f.kpi.State()
-}
 
 // keep writes the view down, if it is whole. Nothing changes records any more.
 func (f *Figures) keep() error {
@@ -159,10 +145,10 @@ func (f *Figures) keep() error {
 		return err
 	}
 	f.mu.Lock()
-	all, err := wire.Marshal(state{KPI: f.kpi.State(), Table: f.table.State()})
+	all := f.table.State()
 	f.mu.Unlock()
-	if err != nil || len(all) > keptMax {
-		return err
+	if len(all) > keptMax {
+		return nil
 	}
 	head := keptView{Of: of, Size: uint64(len(all)), Digest: sha256.Sum256(all)}
 	for rest := all; len(rest) > 0; head.Pieces++ {

@@ -1,0 +1,31 @@
+package figures
+
+import (
+	"github.com/vungxa/vungxa/kpi"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views"
+)
+
+// Kept reads all records into a [kpi.Engine], with one group "SCOPE COLLECTION" for each pair, and returns its state.
+// It returns the zero State if the store can't be read.
+//
+// Deprecated: The view no longer keeps a kpi.Engine. Use [Figures.Answer], which reads no records.
+func (f *Figures) Kept() kpi.State {
+	f.mu.Lock()
+	nowMS := max(f.table.Clock().NowMS, f.of.NowMS())
+	f.mu.Unlock()
+	monthly := kpi.New(f.calendar())
+	monthly.Advance(kpi.At(nowMS))
+	count := func(r *views.Record) error {
+		if fact := factOf(r); fact != nil {
+			fact.Group = string(r.Scope) + " " + r.Collection.ID
+			monthly.Apply(nil, fact)
+		}
+		return nil
+	}
+	err := f.of.Store.View(func(tx *store.Tx) error { return f.eachCounted(tx, count, func([]byte, error) {}) })
+	if err != nil {
+		return kpi.State{}
+	}
+	return monthly.State()
+}
