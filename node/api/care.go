@@ -47,7 +47,7 @@ type BackupNote struct {
 }
 
 // Noted is a note for Backups, empty if it is nil.
-func Noted(n *BackupNote) optional[BackupNote] { return optional[BackupNote]{n} }
+func Noted(n *BackupNote) optional[BackupNote] { return optional[BackupNote]{Value: n} }
 
 type backupsOutput struct{ Body Backups }
 

@@ -44,7 +44,7 @@ type Lost struct {
 
 // CutOff says that the machine was cut off.
 func (m *ProvinceMachine) CutOff(atMS int64, by, reason string, heard, waits []string) {
-	m.Cut = optional[cut]{&cut{atMS, by, reason, heard, waits}}
+	m.Cut = optional[cut]{Value: &cut{atMS, by, reason, heard, waits}}
 }
 
 // RevokeOrder says which machine is lost.

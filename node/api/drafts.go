@@ -46,8 +46,8 @@ func (s *server) draft(ctx context.Context, in *draftInput) (*draftOutput, error
 	kept, at, err := s.Engine.Draft(sessionOf(ctx).Officer.ID, in.Key)
 	out := &draftOutput{draftAnswer{AtMS: at}}
 	if err == nil && kept != nil {
-		out.Body.Form.value = new(map[string]any)
-		err = json.Unmarshal(kept, out.Body.Form.value)
+		out.Body.Form.Value = new(map[string]any)
+		err = json.Unmarshal(kept, out.Body.Form.Value)
 	}
 	if err != nil {
 		return nil, fmt.Errorf("read a draft: %w", err)

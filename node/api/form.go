@@ -2,39 +2,18 @@ package api
 
 import (
 	"encoding/json"
-	"reflect"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/jsontype"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// list is an array that is never null, in the answer and in the document.
-type list[T any] []T
-
-func (l list[T]) MarshalJSON() ([]byte, error) {
-	if l == nil {
-		return []byte("[]"), nil
-	}
-	return json.Marshal([]T(l))
-}
-
-// Schema implements huma.SchemaProvider.
-func (list[T]) Schema(r huma.Registry) *huma.Schema {
-	return &huma.Schema{Type: huma.TypeArray, Items: r.Schema(reflect.TypeFor[T](), true, "")}
-}
-
-// optional is an object or null, as huma doesn't document a pointer to a struct like
-// that.
-type optional[T any] struct{ value *T }
-
-func (o optional[T]) MarshalJSON() ([]byte, error) { return json.Marshal(o.value) }
-
-// Schema implements huma.SchemaProvider.
-func (optional[T]) Schema(r huma.Registry) *huma.Schema {
-	return &huma.Schema{AnyOf: []*huma.Schema{r.Schema(reflect.TypeFor[T](), true, ""), {Type: "null"}}}
-}
+type (
+	list[T any]     = jsontype.List[T]
+	optional[T any] = jsontype.Optional[T]
+)
 
 // confidence is "V", "S", "?" or null.
 type confidence schema.Confidence
@@ -61,3 +40,6 @@ func orNull(s string) *string {
 	}
 	return &s
 }
+
+// Text returns the label for a reader other than the page.
+func (l label) Text() node.Text { return node.Text(l) }

@@ -236,7 +236,7 @@ func (s *server) node(context.Context, *struct{}) (*nodeOutput, error) {
 	}
 	i, p := s.Node.Info(), s.Pack()
 	return &nodeOutput{nodeAnswer{
-		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{i.Commune}, Province: i.Province,
+		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{Value: i.Commune}, Province: i.Province,
 		Demo: s.Lines != nil, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: s.Visit == nil, Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
 		NowMS: s.Now().UnixMilli(), Peers: i.Peers, Unsent: waiting,
 		Protection: protectionOf(i.Protection),
@@ -439,15 +439,15 @@ func collectionOf(c *schema.Collection) collection {
 		out.Sections = append(out.Sections, section{labelOf(s.Label), s.Fields})
 	}
 	if c.StatusField != "" {
-		out.Statuses.value = &statuses{c.Next}
+		out.Statuses.Value = &statuses{c.Next}
 	}
 	if c.Person != nil {
 		who := personFields(*c.Person)
-		out.Person.value = &who
+		out.Person.Value = &who
 	}
 	if c.Copies != nil {
 		copies := copiesFields(*c.Copies)
-		out.Copies.value = &copies
+		out.Copies.Value = &copies
 	}
 	for _, m := range c.Moves {
 		out.Moves = append(out.Moves, moveOf(m))
@@ -470,7 +470,7 @@ func fieldOf(f *schema.Field) field {
 	}
 	if f.Hint != (node.Text{}) {
 		hint := labelOf(f.Hint)
-		out.Hint.value = &hint
+		out.Hint.Value = &hint
 	}
 	return out
 }

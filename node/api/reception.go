@@ -138,7 +138,7 @@ func (s *server) procedure(_ context.Context, in *procedureInput) (*procedureOut
 			return nil, err
 		}
 		words := labelOf(usual.Text())
-		out.Term.value = &words
+		out.Term.Value = &words
 		for _, o := range p.Term.If {
 			out.OtherTerms = append(out.OtherTerms, otherTerm{o.When, labelOf(due.Term{Amount: o.Amount, Unit: o.Unit}.Text())})
 		}
@@ -153,7 +153,7 @@ func (s *server) procedure(_ context.Context, in *procedureInput) (*procedureOut
 		out.Asks = append(out.Asks, question(a))
 	}
 	if p.Replaced != nil {
-		out.ReplacedBy.value = &replacementOf{p.Replaced.Code, p.Replaced.From}
+		out.ReplacedBy.Value = &replacementOf{p.Replaced.Code, p.Replaced.From}
 	}
 	for _, code := range p.SeenWith {
 		other, err := s.desk().Procedure(code)
@@ -210,7 +210,7 @@ func (s *server) due(_ context.Context, in *dueInput) (*dueOutput, error) {
 	}
 	if d.Term != nil {
 		ms, words := d.At.UnixMilli(), labelOf(d.Term.Text())
-		out.DueMS, out.Term.value = &ms, &words
+		out.DueMS, out.Term.Value = &ms, &words
 	}
 	if c, ok := s.Pack().Collection("dossiers"); ok {
 		for name, value := range d.Values(c) {

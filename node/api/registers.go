@@ -142,7 +142,7 @@ func (s *server) links(ctx context.Context, in *recordInput) (*linksOutput, erro
 	for _, o := range origins {
 		origin := linkOrigin{Label: labelOf(o.Field.Label)}
 		if from, _ := s.Pack().Collection(o.Field.Link.To); o.View != nil {
-			origin.Record.value = new(s.taskWords(from, o.View))
+			origin.Record.Value = new(s.taskWords(from, o.View))
 		}
 		out.Origins = append(out.Origins, origin)
 	}

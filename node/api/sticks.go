@@ -2,7 +2,6 @@ package api
 
 import (
 	"context"
-	"encoding/json"
 	"net/http"
 	"time"
 
@@ -114,7 +113,7 @@ func Trouble(err error) optional[label] {
 		return optional[label]{}
 	}
 	l := labelOf(node.Reason(err))
-	return optional[label]{&l}
+	return optional[label]{Value: &l}
 }
 
 type stickPlacesOutput struct{ Body StickPlaces }
@@ -182,17 +181,3 @@ func bodyRead(ctx context.Context) error {
 	}
 	return nil
 }
-
-// UnmarshalJSON is for the command line, which reads what a job answers.
-func (o *optional[T]) UnmarshalJSON(b []byte) error { return json.Unmarshal(b, &o.value) }
-
-// Get gives the value; false where there is none.
-func (o optional[T]) Get() (v T, ok bool) {
-	if o.value == nil {
-		return v, false
-	}
-	return *o.value, true
-}
-
-// Text is a label for who isn't a page.
-func (l label) Text() node.Text { return node.Text(l) }

@@ -68,7 +68,7 @@ func (s *server) suggestSorting(ctx context.Context, in *sortingInput) (*answere
 	}
 	out := sortingAnswer{People: got.People, Fields: list[suggestedField]{{c.Working().Kind, got.Topic.Value, *surenessOf(&got.Topic)}}}
 	if got.Elsewhere() {
-		out.Elsewhere.value = surenessOf(&got.Unit)
+		out.Elsewhere.Value = surenessOf(&got.Unit)
 	} else {
 		out.Fields = append(out.Fields, suggestedField{c.Working().Department, got.Unit.Value, *surenessOf(&got.Unit)})
 	}
@@ -134,7 +134,7 @@ func (s *server) suggestDelays(ctx context.Context, in *delaysInput) (*answered[
 	}
 	var out delaysAnswer
 	if model.Silent != nil {
-		out.Silent.value = new(labelOf(*model.Silent))
+		out.Silent.Value = new(labelOf(*model.Silent))
 		return answerWith(out, nil)
 	}
 	for _, name := range in.Body.Records {

@@ -101,9 +101,9 @@ func (s *server) today(ctx context.Context, in *todayInput) (*todayOutput, error
 			if t.Submission, err = s.submissionOf(ctx, v); err != nil {
 				return nil, err
 			}
-			t.Next.value = nil // a submission is looked at on its dossier's page
+			t.Next.Value = nil // a submission is looked at on its dossier's page
 			if s.mayStep(ctx) && (t.Submission == nil || t.Submission.State == string(submit.Unsent)) {
-				t.Next.value = s.official(v.Collection)
+				t.Next.Value = s.official(v.Collection)
 			}
 		}
 		out.Tasks = append(out.Tasks, t)
@@ -140,7 +140,7 @@ func (s *server) taskOf(ctx context.Context, v *engine.View) (task, error) {
 	steps, err := s.stepsOf(ctx, c, v)
 	if next := s.desk().Likeliest(v, steps); next != nil {
 		move := moveTo(c, *next)
-		t.Next.value = &move
+		t.Next.Value = &move
 	}
 	return t, err
 }
@@ -162,14 +162,14 @@ func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 	if f, ok := c.Field(c.StatusField); ok {
 		if item, ok := s.Pack().CodeLists[f.List].Item(said(f.Name)); ok {
 			words := labelOf(item.Label)
-			t.Status.value = &words
+			t.Status.Value = &words
 		}
 	}
 	if c.Waiting(v.Values) {
 		t.Missing, _ = v.Values[c.Slips["missing"]].([]string)
 	}
 	if m := s.desk().Mark(c, v.Values); m != nil {
-		t.Due.value = &mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}
+		t.Due.Value = &mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}
 	}
 	return t
 }

@@ -27,40 +27,6 @@ type Watch interface {
 	CloseMetrics() error
 }
 
-// Site is where an office lies and what it depends on.
-type Site struct {
-	Region int    `json:"region" minimum:"0" maximum:"3" doc:"Region I to III of disadvantaged areas, as of today; 0: none."`
-	Feeder string `json:"feeder" maxLength:"60" doc:"The power line that it shares with others."`
-	Line   string `json:"line" maxLength:"60" doc:"The cable or mast that it shares with others."`
-}
-
-// SitesImported counts the rows of a table of communes.
-type SitesImported struct {
-	Taken     int `json:"taken"`
-	Elsewhere int `json:"elsewhere" doc:"Rows of other provinces, which were passed over."`
-}
-
-// Notice is an outage that the administrator knows of.
-type Notice struct {
-	ID       string   `json:"id,omitempty" maxLength:"16" doc:"Left out of a new one."`
-	Kind     string   `json:"kind" enum:"power,line,storm,works"`
-	Text     string   `json:"text" maxLength:"200"`
-	FromMS   int64    `json:"from_ms" minimum:"0"`
-	UntilMS  int64    `json:"until_ms" minimum:"0"`
-	Communes []string `json:"communes" nullable:"false" maxItems:"256"`
-}
-
-// Silence is one reason and the offices that it explains.
-type Silence struct {
-	Cause    string       `json:"cause" enum:"notice,province,power,line,together,bye"`
-	Name     string       `json:"name" doc:"Of the feeder or line, or the notice's id."`
-	Sure     string       `json:"sure" enum:"sure,likely,possible"`
-	Over     bool         `json:"over" doc:"The cause seems to have ended, but these offices haven't been due since."`
-	FirstMS  int64        `json:"first_ms" doc:"The earliest of their last contacts."`
-	LastMS   int64        `json:"last_ms" doc:"The latest."`
-	Communes list[string] `json:"communes"`
-}
-
 type noticeInput struct{ Body Notice }
 
 type withdrawNoticeInput struct {

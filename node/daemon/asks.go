@@ -111,7 +111,7 @@ type askedMachine struct{ d *Daemon }
 // State leaves out what can't be read: a damaged machine needs help most.
 func (m askedMachine) State() asks.MachineState {
 	d := m.d
-	b, errBeat := d.measure()
+	b, errBeat := d.heartbeats.Measure()
 	last, errBackup := m.lastBackup()
 	log, errLog := d.errands.journal.Lines(d.engine)
 	return asks.MachineState{

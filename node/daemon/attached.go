@@ -1,7 +1,6 @@
 package daemon
 
 import (
-	"context"
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/node/attach"
@@ -36,20 +35,4 @@ func (d *Daemon) forget(erased []attach.Hash) error {
 		d.opts.Log.Warn("an order to erase was obeyed: a copy put aside, which may have held what it names, was removed", "path", name)
 	}
 	return err
-}
-
-// collect takes away attachments that nothing points to any more, and tries again what
-// is left of orders to erase.
-func (d *Daemon) collect(ctx context.Context) {
-	if err := d.engine.Obey(); err != nil {
-		d.opts.Log.Error("an order to erase isn't wholly carried out", "error", err)
-	}
-	done, err := d.engine.CollectAttachments(ctx, d.attached)
-	switch {
-	case ctx.Err() != nil:
-	case err != nil:
-		d.opts.Log.Error("attachments can't be collected", "error", err)
-	case done.Removed > 0:
-		d.opts.Log.Info("attachments that nothing points to were removed", "kept", done.Kept, "removed", done.Removed, "bytes", done.Bytes)
-	}
 }

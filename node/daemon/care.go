@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"filippo.io/age"
 
@@ -38,6 +39,28 @@ func (d *Daemon) noteBackup(r BackupReport) error {
 		return err
 	}
 	return unlessReadOnly(d.store.Update(func(tx *store.Tx) error { return tx.PutLocal(localBackup, "last", b) }))
+}
+
+// lastBackupTime returns when the newest backup was made, or false if none is known.
+func (d *Daemon) lastBackupTime() (time.Time, bool) {
+	var last api.BackupNote
+	note, err := d.engine.Local(localBackup, "last")
+	if err != nil || json.Unmarshal(note, &last) != nil {
+		return time.Time{}, false
+	}
+	return time.UnixMilli(last.MadeMS), true
+}
+
+// damage returns what the page says of the store's damage.
+func (d *Daemon) damage() (out api.Damage) {
+	for _, item := range d.store.Damage() {
+		out.Count++
+		out.ReadOnly = out.ReadOnly || item.Kind == store.DamagedRange
+		if ms := item.Since.UnixMilli(); !item.Since.IsZero() && (out.SinceMS == nil || ms < *out.SinceMS) {
+			out.SinceMS = &ms
+		}
+	}
+	return out
 }
 
 // Backups implements api.Care.

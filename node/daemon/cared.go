@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/maintenance"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -59,8 +60,8 @@ func (d *Daemon) Backup(ctx context.Context, o BackupOrder) (BackupReport, error
 
 // Restore is [care.Restore], within an office's memory: even a hub may be restored on a small machine.
 func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Restored, error) {
-	limitMemory()
-	return care.Restore(ctx, dir, o, opts.forCare(busy))
+	maintenance.LimitMemory()
+	return care.Restore(ctx, dir, o, opts.forCare(maintenance.OverMemoryLimit))
 }
 
 // Rotate opens a stopped node for [care.Node.Rotate].

@@ -23,11 +23,16 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/carrier"
+	"github.com/vungxa/vungxa/node/internal/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/maintenance"
+	"github.com/vungxa/vungxa/node/internal/monitoring"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/remotepage"
+	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/usbdrive"
-	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -36,7 +41,6 @@ import (
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/submit"
-	"github.com/vungxa/vungxa/node/watch"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
@@ -90,11 +94,8 @@ type Daemon struct {
 	hub       *hub.Hub   // nil but on a hub
 	replica   *replica.Replica
 	usb       *usbdrive.Service
-	auth      *auth.Auth
-	office    *officers.Office
 	numbers   *reception.Numbers
 	health    *health.Keeper
-	watch     *watch.Watch
 	desk      *provinceDesk  // nil but on a province's hub
 	sender    *submit.Sender // nil but at a province
 	joins     joining
@@ -108,11 +109,14 @@ type Daemon struct {
 	composing sync.Mutex // held while saves for communes are on their way through raft
 	front     *front
 	page      http.Handler
-	visits    visits
 
-	unwelcome *unwelcome
+	refusals    *carrier.Refusals
+	heartbeats  *heartbeat.Sender
+	monitoring  *monitoring.Service
+	signIn      *signin.Service
+	remotePages *remotepage.Service
 
-	parts  []part.Part // empty on a node that is opened for a command
+	parts  []part.Part // on a node that is opened for a command, they are missing or never opened
 	runner loop.Runner
 
 	invited  invitedMachines
@@ -161,6 +165,7 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.openAttachments,
 		d.openEngine,
 		d.openNumbers,
+		d.openHealth,
 		d.makeParts,
 		d.listenSync,
 		d.listenThin,
@@ -169,12 +174,10 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.openDesk,
 		d.openEnvoy,
 		d.listenJoin,
-		d.openAuth,
 		func() error { return d.orLater(d.noteChanges) },
 		d.readArriving,
 		d.openParts,
 		d.listenHTTP,
-		d.openVisits,
 		d.writeControl,
 	)
 }
@@ -232,6 +235,20 @@ func (d *Daemon) lookAtSelf() (err error) {
 	return err
 }
 
+// limitsMemory reports whether this node shares a cheap machine with other programs, as an office's node does.
+func (d *Daemon) limitsMemory() bool {
+	return d.self.Claims.Role != identity.RoleHub && !d.envoy.itself
+}
+
+func (d *Daemon) memoryBusy() bool { return d.limitsMemory() && maintenance.OverMemoryLimit() }
+
+func (d *Daemon) limitMemory() error {
+	if d.limitsMemory() {
+		maintenance.LimitMemory()
+	}
+	return nil
+}
+
 func (d *Daemon) loadPack() (err error) {
 	if d.self != nil && d.self.Config.Commune != nil {
 		d.pack, err = packs.Of(d.self.Config.Commune.Code, d.opts.Packs...)
@@ -265,7 +282,8 @@ func (d *Daemon) openStoreAlone() (err error) {
 		return err
 	}
 	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{
-		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy, Room: d.opts.Room,
+		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy,
+		Room:        d.opts.Room,
 		Unconverted: updater.OnTrial(ShelfOf(d.dir, d.opts)),
 	})
 	if err != nil {

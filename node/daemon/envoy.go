@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/founding"
+	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -95,7 +96,7 @@ func (d *Daemon) theEnvoy(found bool) (*Daemon, error) {
 	}
 	n := unopened(dir, opts)
 	n.envoy.itself = true
-	if _, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine, n.listenSync, n.openReplica, n.openDesk); err != nil {
+	if _, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine, n.openHealth, n.listenSync, n.openReplica, n.openDesk); err != nil {
 		return nil, d.envoyAnew(err)
 	}
 	p := d.self.Config.Province
@@ -138,8 +139,12 @@ func (d *Daemon) runEnvoy(ctx context.Context) error {
 	case <-d.envoy.opened:
 	}
 	n := d.envoy.node
+	maintain := func(ctx context.Context) error {
+		runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now}
+		return runner.Run(ctx, append(n.newMaintenance().Part().Loops, n.stuckLogsPart().Loops...)...)
+	}
 	group, ctx := errgroup.WithContext(ctx)
-	for _, run := range []func(context.Context) error{n.serveLines, n.keepJoining, n.tend, n.care, n.leaveStuck, d.keepSending} {
+	for _, run := range []func(context.Context) error{n.serveLines, n.keepJoining, maintain, d.keepSending} {
 		group.Go(func() error { return run(ctx) })
 	}
 	if err := group.Wait(); err != nil {

@@ -16,11 +16,6 @@ import (
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// WorthLeaving says which logs a new name may help.
-func WorthLeaving(own crdt.Device, held map[crdt.LogID]reconcile.Held, taken map[crdt.LogID]bool) []crdt.LogID {
-	return worthLeaving(own, held, taken)
-}
-
 // Misseal has what f seals sealed as by another device, as failing memory would. The node
 // doesn't run yet.
 func (d *Daemon) Misseal(f func()) {
@@ -40,10 +35,12 @@ func (d *Daemon) BackupFolder(stick string) string { return d.backupFolder(stick
 func (d *Daemon) DeviceKeys() Keys { return d.self.Keys }
 
 // Compact is what is done behind each reading of the store, too.
-func (d *Daemon) Compact(ctx context.Context) { d.compact(ctx) }
+func (d *Daemon) Compact(ctx context.Context) error { return d.newMaintenance().Compact(ctx) }
 
 // Collect is what is done behind each reading of the store.
-func (d *Daemon) Collect(ctx context.Context) { d.collect(ctx) }
+func (d *Daemon) Collect(ctx context.Context) error {
+	return d.newMaintenance().CollectAttachments(ctx)
+}
 
 // StoreOf is the node's store.
 func (d *Daemon) StoreOf() *store.Store { return d.store }
@@ -97,7 +94,7 @@ func (d *Daemon) ThinAddr() string { return d.thin.Addr() }
 func (d *Daemon) ClaimsOf() identity.Claims { return d.self.Claims }
 
 // Neighbours is of how many machines the node takes sign-in codes.
-func (d *Daemon) Neighbours() int { return len(d.pairs()) }
+func (d *Daemon) Neighbours() int { return len(d.signIn.Pairs()) }
 
 // Letter is what stands on a commune's letter of invitation.
 func (d *Daemon) Letter(commune string) string {

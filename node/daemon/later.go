@@ -5,10 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"sync"
 
-	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/internal/readonly"
 )
 
 // orLater writes something that a start writes and nobody needs to look at records. On
@@ -38,63 +36,9 @@ func (d *Daemon) writeLater() {
 	}
 }
 
-// readOnly says whether all that keeps something from being written is that the store,
-// or its disk, takes nothing now.
-func readOnly(err error) bool {
-	if store.DiskFull(err) {
-		return true
-	}
-	for told := (*node.Error)(nil); errors.As(err, &told); err = told.Err {
-		if told.Code == node.ReadOnly {
-			return true
-		}
-	}
-	return false
-}
+func readOnly(err error) bool { return readonly.Is(err) }
 
-// signIns stores what package auth keeps, in the engine's local items. What comes from
-// node.json at a start needn't be stored at once, since the next start would read the
-// same.
-type signIns struct {
-	d *Daemon
-
-	mu       sync.Mutex // guards what follows
-	starting bool
-	unstored []byte // nil: all is stored
-}
-
-// LoadOfficers implements auth.Storage.
-func (o *signIns) LoadOfficers() ([]byte, error) { return o.d.engine.Local("officers", "all") }
-
-// StoreOfficers implements auth.Storage.
-func (o *signIns) StoreOfficers(b []byte) error {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	err := o.d.engine.StoreLocal("officers", "all", b)
-	if o.starting && readOnly(err) {
-		o.unstored = b
-		return nil
-	}
-	if err == nil {
-		o.unstored = nil
-	}
-	return err
-}
-
-// store stores what a start could not.
-func (o *signIns) store() error {
-	o.mu.Lock()
-	defer o.mu.Unlock()
-	o.starting = false
-	if o.unstored == nil {
-		return nil
-	}
-	err := o.d.engine.StoreLocal("officers", "all", o.unstored)
-	if err == nil {
-		o.unstored = nil
-	}
-	return err
-}
+func unlessReadOnly(err error) error { return readonly.Ignore(err) }
 
 // removed is os.Remove of a file that may never have been written.
 func removed(name string) error {

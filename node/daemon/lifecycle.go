@@ -28,14 +28,21 @@ func (d *Daemon) makeParts() error {
 
 func (d *Daemon) openParts() error {
 	for _, p := range d.parts {
-		if p.Open != nil {
-			if err := p.Open(); err != nil {
-				return err
-			}
+		if err := d.openPart(p); err != nil {
+			return err
 		}
-		if p.Close != nil {
-			d.onClose(p.Close)
+	}
+	return nil
+}
+
+func (d *Daemon) openPart(p part.Part) error {
+	if p.Open != nil {
+		if err := p.Open(); err != nil {
+			return err
 		}
+	}
+	if p.Close != nil {
+		d.onClose(p.Close)
 	}
 	return nil
 }

@@ -36,10 +36,9 @@ type membership struct {
 	told    map[crdt.Device]int   // how often an office was told of this roster
 	own     map[crdt.LogID]uint64 // how far this member's logs are known to be committed
 
-	running   atomic.Bool // the node is open, and answers calls
-	alarmsSet atomic.Bool // by another member, since they were read
-	door      *members.Door
-	beats     chan passedBeat // to be passed on to the other members
+	running atomic.Bool // the node is open, and answers calls
+	door    *members.Door
+	beats   chan passedBeat // to be passed on to the other members
 
 	listed, surveyed, regrouped, placed, answered alarmClock
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/monitoring"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -15,7 +16,7 @@ import (
 // Raft gives all members the same records. What one of them learns outside raft, they exchange here, so that
 // their pages agree: contacts with offices, heartbeats, who knows of a revocation, and roadmap.yaml.
 
-// nameRoadmap is the shared copy of roadmap.yaml. It is an item of kindWatch, since a member that runs an
+// nameRoadmap is the shared copy of roadmap.yaml. It is an item of monitoring.KindWatch, since a member that runs an
 // earlier program would stop at a new kind.
 const nameRoadmap = "roadmap"
 
@@ -110,7 +111,7 @@ func (d *Daemon) addContactsElsewhere(lines []replica.State) {
 }
 
 func (d *Daemon) roadmapOverride() (o roadmap.Override, changed bool, err error) {
-	shared, err := d.engine.Local(kindWatch, nameRoadmap)
+	shared, err := d.engine.Local(monitoring.KindWatch, nameRoadmap)
 	if err != nil {
 		return o, false, err
 	}
@@ -125,7 +126,7 @@ func (d *Daemon) shareRoadmap(ctx context.Context) error {
 	}
 	b, err := json.Marshal(o)
 	if err == nil {
-		err = d.Share(ctx, kindWatch, nameRoadmap, b)
+		err = d.Share(ctx, monitoring.KindWatch, nameRoadmap, b)
 	}
 	if err != nil {
 		return fmt.Errorf("share %s: %w", roadmap.FileName, err)

@@ -64,10 +64,10 @@ func ignoreClosed(err error) error {
 func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
 		Hosts: hosts(d.front.listener),
-		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Auth: d.auth, Office: d.office, Numbers: d.numbers, Node: d, Care: d, Joining: d.joiner(), Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
+		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Numbers: d.numbers, Node: d, Care: d, Joining: d.joiner(), Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
-		Visit:   d.Visit, Proxy: d.self.Config.Proxy,
-		Asking: d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
+		Proxy:   d.self.Config.Proxy,
+		Asking:  d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
 		Roadmap: d.Roadmap(), OnRoad: d.onRoad(),
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
@@ -81,9 +81,8 @@ func (d *Daemon) apiConfig() api.Config {
 		cfg.Lines = d
 	}
 	if d.desk != nil {
-		cfg.Province, cfg.Cutting, cfg.Offices = d.desk, d, d
+		cfg.Province, cfg.Cutting = d.desk, d
 		cfg.Members = d
-		cfg.Watch, cfg.Alarms = d.watch, d.watch.Alarms
 		cfg.Communes = communes{d}
 	} else {
 		cfg.Firewall = firewall.New(d.dir, d.self.Config.Sync)
@@ -174,7 +173,7 @@ func (d *Daemon) Info() api.Info {
 		peer := api.Peer{
 			Device: s.Device.String(), Name: d.called(other), Role: roleNames[other.Role],
 			Connected: s.Connected, Cut: s.Cut, LastContactMS: s.LastContactMS,
-			Lost: d.cutAtMS(other) != 0, Refuses: !s.Connected && d.unwelcome.by(s.PeerKey),
+			Lost: d.cutAtMS(other) != 0, Refuses: !s.Connected && d.refusals.RefusedBy(s.PeerKey),
 		}
 		if !s.Connected && s.Why.VI != "" {
 			peer.WhyNot = &s.Why.VI
@@ -217,7 +216,7 @@ const shutdown = 5 * time.Second
 
 // run is Run until the node is to be opened anew.
 func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err error) {
-	ctx, stop := d.untilSaidBye(ctx)
+	ctx, stop := d.heartbeats.UntilGoodbye(ctx)
 	defer stop()
 	group, ctx := errgroup.WithContext(ctx)
 	group.Go(func() error {
@@ -235,15 +234,8 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.serveLines(ctx) })
 	group.Go(func() error { return d.keepDeciding(ctx) })
 	group.Go(func() error { return d.keepMembers(ctx) })
-	group.Go(func() error { return d.findOffice(ctx) })
-	group.Go(func() error { return d.tend(ctx) })
-	group.Go(func() error { return d.followOfficers(ctx) })
 	group.Go(func() error { return d.followProvince(ctx) })
 	group.Go(func() error { return d.followArriving(ctx) })
-	group.Go(func() error { return d.leaveStuck(ctx) })
-	group.Go(func() error { return d.care(ctx) })
-	group.Go(func() error { return d.sayHow(ctx) })
-	group.Go(func() error { return d.watchOffices(ctx) })
 	group.Go(func() error { return d.WhileLeading(ctx, d.followRoad) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
 	group.Go(func() error { return d.keepJoining(ctx) })
@@ -258,22 +250,23 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 			return nil
 		}
 	})
-	group.Go(func() error { return d.visits.serve() })
 	group.Go(func() error {
 		<-ctx.Done()
 		d.stopping.Do(func() { close(d.closing) }) // ends the event streams
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdown)
 		defer cancel()
 		d.front.hide(ctx)
-		return d.endPage(ctx, d.visits.http)
+		return nil
 	})
 	err = group.Wait()
 	return change, err
 }
 
-// endPage lets requests end until ctx does, and hangs up on the others: a browser opens
-// connections ahead of what it will ask, and that is no failure of the node.
-func (d *Daemon) endPage(ctx context.Context, s *http.Server) error {
+// shutDownServer gives requests some time to finish, and then closes the remaining connections. A browser opens
+// connections before it needs them, so that is no failure.
+func (d *Daemon) shutDownServer(s *http.Server) error {
+	ctx, cancel := context.WithTimeout(context.Background(), shutdown)
+	defer cancel()
 	err := s.Shutdown(ctx)
 	if !errors.Is(err, context.DeadlineExceeded) {
 		return err

@@ -17,6 +17,13 @@ func (d *Daemon) officeParts() []part.Part {
 	return []part.Part{
 		d.officeUpdatesPart(),
 		d.usbDrivePart(),
+		d.signInPart(),
+		d.numberingPart(),
+		d.heartbeats.OfficePart(),
+		d.newMaintenance().Part(),
+		d.stuckLogsPart(),
+		d.discoveryPart(),
+		d.remotePagePart(),
 		d.loopStatusPart(),
 	}
 }
@@ -24,6 +31,13 @@ func (d *Daemon) officeParts() []part.Part {
 // provinceParts are those of each server of a province.
 func (d *Daemon) provinceParts() []part.Part {
 	return []part.Part{
+		d.signInPart(),
+		d.serverHeartbeatsPart(),
+		d.monitoring.Part(),
+		d.newMaintenance().Part(),
+		d.stuckLogsPart(),
+		d.discoveryPart(),
+		d.remotePagePart(),
 		d.submissionsPart(),
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
@@ -36,6 +50,13 @@ func (d *Daemon) centreParts() []part.Part {
 	return []part.Part{
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
+		d.signInPart(),
+		d.serverHeartbeatsPart(),
+		d.monitoring.Part(),
+		d.newMaintenance().Part(),
+		d.stuckLogsPart(),
+		d.discoveryPart(),
+		d.remotePagePart(),
 		d.loopStatusPart(),
 	}
 }
@@ -45,6 +66,12 @@ func (d *Daemon) plainHubParts() []part.Part {
 	return []part.Part{
 		updater.Unavailable(),
 		d.usbDrivePart(),
+		d.signInPart(),
+		d.serverHeartbeatsPart(),
+		d.newMaintenance().Part(),
+		d.stuckLogsPart(),
+		d.discoveryPart(),
+		d.remotePagePart(),
 		d.loopStatusPart(),
 	}
 }

@@ -89,7 +89,7 @@ func (p *Past) Say(by crdt.Device, word []byte) error {
 }
 
 // Watch is where the administrator enters what is known of offices.
-func (p *Past) Watch() api.Watch { return p.d.watch }
+func (p *Past) Watch() api.Watch { return p.d.monitoring.Watch }
 
 // Roadmap is the province's. Its rounds are the caller's to make.
 func (p *Past) Roadmap() *roadmap.Province { return p.d.Roadmap() }

@@ -74,11 +74,11 @@ func (d *Daemon) anew(change func(dir string) error) (next *Daemon, err error) {
 
 func (d *Daemon) successor() (*Daemon, error) {
 	next := unopened(d.dir, d.opts)
-	next.front, next.before, next.reopen = d.front, d.auth, d.reopen
+	next.front, next.before, next.reopen = d.front, d.signIn.Auth, d.reopen
 	next.staying = true // also where it doesn't open
 	if _, err := next.openAll(); err != nil {
-		if next.auth != nil {
-			d.auth = next.auth // who is signed in has gone there already
+		if next.signIn != nil && next.signIn.Auth != nil {
+			d.signIn.Auth = next.signIn.Auth // who is signed in has gone there already
 		}
 		return nil, err
 	}

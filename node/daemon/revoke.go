@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -149,7 +150,7 @@ func (d *Daemon) mayRevoke() error {
 func (d *Daemon) lost(text string) (found identity.Claims, err error) {
 	var all []identity.Claims
 	for _, c := range d.self.Directory.All() {
-		if (c.Role != identity.RoleHub || d.former(c.Device)) && (c.Device.String() == strings.TrimSpace(text) || named(text, c)) {
+		if (c.Role != identity.RoleHub || d.former(c.Device)) && (c.Device.String() == strings.TrimSpace(text) || remotepage.IsNamed(text, c)) {
 			all = append(all, c)
 		}
 	}

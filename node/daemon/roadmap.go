@@ -55,8 +55,8 @@ func (d *Daemon) provinceMap() (*roadmap.Map, error) {
 }
 
 func (d *Daemon) communesOnRoad() (all []roadmap.Commune, err error) {
-	facts, errFacts := d.facts()
-	watched, errWatched := d.watch.Offices()
+	facts, errFacts := d.monitoring.Facts()
+	watched, errWatched := d.monitoring.Offices()
 	offices := watched.Offices // those that have joined, in the same order
 	for _, of := range facts.Communes {
 		c := roadmap.Commune{Code: of.Code, Name: of.Name, Machines: map[crdt.Device]fleet.Machine{}}

@@ -19,15 +19,13 @@ import (
 )
 
 // membersKinds are the kinds of local items that are shared for the members' own sake, before sharedKinds.
-var membersKinds = []string{kindCertificate, engine.KindGroup, kindMembers, kindDecided, kindWatch, kindExpected}
+var membersKinds = []string{kindCertificate, engine.KindGroup, kindMembers, kindDecided}
 
 const (
 	kindCertificate = "certificate"
 	kindMembers     = "members"
 	nameRoster      = "roster"
 	kindDecided     = "decided" // by scope: its newest checkpoint
-	kindWatch       = "watch"   // these two are package watch's
-	kindExpected    = "expected"
 )
 
 // together says whether this machine is one of several members.
@@ -131,8 +129,6 @@ func (h hubItems) put(i hub.Item) (err error) {
 		return h.certificate(i.Value)
 	case kindDecided:
 		err = d.obeyDecided(i.Value)
-	case kindWatch:
-		defer d.members.alarmsSet.Store(true)
 	case tokens.Kind:
 		if !d.together() && !tokens.Revoked(i.Value) { // replayed after a repair: it may have been revoked since, which raft never saw
 			return nil

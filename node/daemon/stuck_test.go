@@ -11,7 +11,6 @@ import (
 	"log/slog"
 	"net/http"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -20,7 +19,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
-	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
 // The province refuses what the box has sealed wrongly, once: the inbox says so with the
@@ -89,40 +87,6 @@ func TestTheProvinceRefusesOne(t *testing.T) {
 	v, err := province.Engine().Get(t.Context(), "petitions", bad)
 	if err != nil || v.Values["NoiDung"] != "Đã sửa" {
 		t.Errorf("the province has %+v, %v", v, err)
-	}
-}
-
-// A peer that refuses whatever this device writes, by its own fault maybe, is given two
-// new names and no more; one that has taken something of a log is given another one each
-// time, and what no name helps is left alone.
-func TestANameThatDoesntHelp(t *testing.T) {
-	own, other := crdt.Device{1}, crdt.Device{2}
-	name := func(d crdt.Device, i byte) crdt.LogID {
-		return crdt.LogID{Device: d, Incarnation: crdt.Incarnation{i}, Scope: demo.Scope(), Class: crdt.ClassRecords}
-	}
-	seal, cut := reconcile.Held{Code: reconcile.Seal}, reconcile.Held{Code: reconcile.Ended}
-	for what, c := range map[string]struct {
-		held  map[crdt.LogID]reconcile.Held
-		taken []crdt.LogID
-		want  []crdt.LogID
-	}{
-		"a first entry":               {map[crdt.LogID]reconcile.Held{name(own, 1): seal}, nil, []crdt.LogID{name(own, 1)}},
-		"an entry later":              {map[crdt.LogID]reconcile.Held{name(own, 1): seal, name(own, 2): seal, name(own, 3): seal}, []crdt.LogID{name(own, 3)}, []crdt.LogID{name(own, 3)}},
-		"all of one, after part":      {map[crdt.LogID]reconcile.Held{name(own, 1): seal, name(own, 2): seal}, []crdt.LogID{name(own, 1)}, []crdt.LogID{name(own, 1), name(own, 2)}},
-		"everything":                  {map[crdt.LogID]reconcile.Held{name(own, 1): seal, name(own, 2): seal}, nil, nil},
-		"another device's":            {map[crdt.LogID]reconcile.Held{name(other, 1): seal}, nil, nil},
-		"a device that was revoked":   {map[crdt.LogID]reconcile.Held{name(own, 1): cut}, nil, nil},
-		"another device's beside one": {map[crdt.LogID]reconcile.Held{name(own, 1): seal, name(other, 1): seal}, nil, []crdt.LogID{name(own, 1)}},
-	} {
-		taken := map[crdt.LogID]bool{}
-		for _, log := range c.taken {
-			taken[log] = true
-		}
-		got := daemon.WorthLeaving(own, c.held, taken)
-		slices.SortFunc(got, crdt.LogID.Compare)
-		if !slices.Equal(got, c.want) {
-			t.Errorf("%s: %v; want %v", what, got, c.want)
-		}
 	}
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -54,7 +55,7 @@ func (d *Daemon) keepSending(ctx context.Context) error {
 		}
 		now := d.opts.Now()
 		debt, last = max(0, debt-now.Sub(last).Abs()), now
-		rest(ctx, min(sendEvery, max(sendSoon, debt-sendBurst*sendEvery)))
+		loop.Sleep(ctx, min(sendEvery, max(sendSoon, debt-sendBurst*sendEvery)))
 	}
 	return nil
 }
@@ -189,7 +190,7 @@ func (d *Daemon) envoyRefused(n *Daemon) error {
 		return d.envoyAnew(errEnvoyCut)
 	}
 	lines := n.replica.Peers()
-	if slices.ContainsFunc(lines, func(s replica.State) bool { return n.unwelcome.by(s.PeerKey) }) && !slices.ContainsFunc(lines, isConnected) {
+	if slices.ContainsFunc(lines, func(s replica.State) bool { return n.refusals.RefusedBy(s.PeerKey) }) && !slices.ContainsFunc(lines, isConnected) {
 		return d.envoyAnew(node.Errorf(node.Forbidden, "trung ương từ chối máy này, có thể đã cắt nó", "the centre refuses this machine, and may have cut it off"))
 	}
 	return nil

@@ -14,7 +14,7 @@ func foundingConfig(dir string, opts Options) founding.Config {
 	initStore := func(ctx context.Context, self *home.Self, ring *keyring.Ring, password string) error {
 		d := unopened(dir, opts)
 		d.self, d.ring = self, ring
-		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, d.openAuth)
+		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, func() error { return d.openPart(d.signInPart()) })
 		if err != nil {
 			return err
 		}
@@ -26,13 +26,13 @@ func foundingConfig(dir string, opts Options) founding.Config {
 
 // setFirstPassword signs the first officer in, as the console's link would, and sets her password.
 func (d *Daemon) setFirstPassword(ctx context.Context, password string) error {
-	code, err := d.auth.NewCode(d.self.Config.Officers[0].ID)
+	code, err := d.signIn.Auth.NewCode(d.self.Config.Officers[0].ID)
 	if err != nil {
 		return err
 	}
-	session, _, err := d.auth.SignInByCode("founding", code)
+	session, _, err := d.signIn.Auth.SignInByCode("founding", code)
 	if err != nil {
 		return err
 	}
-	return d.auth.SetPassword(ctx, session, password, "")
+	return d.signIn.Auth.SetPassword(ctx, session, password, "")
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/alarms"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -66,12 +66,12 @@ func (s *survey) alarms() (all []alarms.Alarm) {
 
 // alarming returns the silences that are worth an alarm. One whose cause is over isn't: an office
 // that is only due next week would keep the alarm open, and so hide the next outage.
-func (s *survey) alarming() []api.Silence {
+func (s *survey) alarming() []officestatus.Silence {
 	gone := map[string]bool{}
 	for _, o := range s.offices {
 		gone[o.Code] = o.is(fleet.Explained) && !o.over && o.trulyGone(s.Now)
 	}
-	return slices.DeleteFunc(s.silences(), func(g api.Silence) bool {
+	return slices.DeleteFunc(s.silences(), func(g officestatus.Silence) bool {
 		_, unannounced := sentences["outage-"+g.Cause]
 		return !unannounced || !slices.ContainsFunc(g.Communes, func(code string) bool { return gone[code] })
 	})

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -44,7 +44,7 @@ func mixedProvince(t testing.TB, n int, draw *rand.Rand) *province {
 // One in ten has a generator or a second line.
 func (p *province) strike(cause fleet.Cause, draw *rand.Rand) (hit []int) {
 	at := draw.IntN(len(p.habits))
-	storm := api.Notice{Kind: "storm", FromMS: p.Now.UnixMilli(), UntilMS: p.Now.UnixMilli() + 14*dayMS}
+	storm := officestatus.Notice{Kind: "storm", FromMS: p.Now.UnixMilli(), UntilMS: p.Now.UnixMilli() + 14*dayMS}
 	for i := range p.habits {
 		shares := map[fleet.Cause]bool{fleet.CausePower: feederOf(i) == feederOf(at), fleet.CauseLine: lineOf(i) == lineOf(at), fleet.CauseNotice: i/5 == at/5}
 		if !p.down[i] && (i == at || shares[cause] && draw.IntN(10) > 0) {

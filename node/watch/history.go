@@ -6,12 +6,12 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
 // Office implements api.Offices. It surveys all, since an office's reason depends on the others.
-func (w *Watch) Office(commune string) (out api.OfficeHistory, err error) {
+func (w *Watch) Office(commune string) (out officestatus.OfficeHistory, err error) {
 	s, err := w.survey()
 	if err != nil {
 		return out, err
@@ -39,9 +39,9 @@ const mostPoints = 180
 
 var keyNames = map[fleet.Keys]string{fleet.KeysNone: "none", fleet.KeysEnvironment: "environment", fleet.KeysFile: "key-file", fleet.KeysPassword: "password"}
 
-func (s *survey) history(m Machine, beats []fleet.Heard) api.OfficeMachine {
+func (s *survey) history(m Machine, beats []fleet.Heard) officestatus.OfficeMachine {
 	last := m.Last
-	out := api.OfficeMachine{
+	out := officestatus.OfficeMachine{
 		Device: m.Device.String(), Name: m.Name, Role: m.Role, Connected: m.Connected, Cut: m.CutMS != 0, Lost: s.Lost[m.Device.String()] != 0,
 		LastMS: orNil(m.TouchMS), SaidMS: orNil(minMS(last.GotMin)), Bye: m.FarewellMS() > 0, Unsent: m.unsent(), Full: int(last.Full), FreeMiB: int(last.FreeMiB),
 		BackupMS: m.backupMS(), Cuts: int(last.Cuts), Keys: cmp.Or(keyNames[last.Keys], "unknown"), Version: last.Version,
@@ -50,11 +50,11 @@ func (s *survey) history(m Machine, beats []fleet.Heard) api.OfficeMachine {
 		beats[i] = b.Dated()
 	}
 	for _, part := range fleet.Timeline(beats, uint64(m.lastMS(s.Now)/minMS(1)), uint64(s.Now.Unix()/60)) {
-		out.Stretches = append(out.Stretches, api.OfficeStretch{Kind: string(part.Kind), FromMS: minMS(part.FromMin), UntilMS: minMS(part.UntilMin)})
+		out.Stretches = append(out.Stretches, officestatus.OfficeStretch{Kind: string(part.Kind), FromMS: minMS(part.FromMin), UntilMS: minMS(part.UntilMin)})
 	}
 	slices.SortFunc(beats, func(a, b fleet.Heard) int { return cmp.Compare(a.Number, b.Number) })
 	for some := range slices.Chunk(beats, len(beats)/mostPoints+1) {
-		p := api.OfficePoint{AtMS: minMS(some[len(some)-1].AtMin)}
+		p := officestatus.OfficePoint{AtMS: minMS(some[len(some)-1].AtMin)}
 		for _, b := range some {
 			p.Unsent, p.Full = max(p.Unsent, int(b.Unsent)), max(p.Full, int(b.Full))
 		}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -20,18 +20,18 @@ const (
 var urgency = append([]fleet.Trouble{needLost, needVersion, needSilent, needMissing}, fleet.Order...)
 
 func (s *survey) findNeeds() {
-	alike, supplied := map[fleet.Reason]int{}, map[api.Site][]*office{}
+	alike, supplied := map[fleet.Reason]int{}, map[officestatus.Site][]*office{}
 	for _, o := range s.offices {
 		alike[o.reason]++
-		if by := o.supply(); by != (api.Site{}) {
+		if by := o.supply(); by != (officestatus.Site{}) {
 			supplied[by] = append(supplied[by], o)
 		}
 	}
 	for _, o := range s.offices {
 		if o.reason.Cause == fleet.CauseVersion {
-			o.Needs = append(o.Needs, api.OfficeNeed{Kind: needVersion, SinceMS: o.since().UnixMilli(), Value: alike[o.reason], Version: o.reason.Name})
+			o.Needs = append(o.Needs, officestatus.OfficeNeed{Kind: needVersion, SinceMS: o.since().UnixMilli(), Value: alike[o.reason], Version: o.reason.Name})
 		} else if o.is(fleet.Silent) {
-			o.Needs = append(o.Needs, api.OfficeNeed{Kind: needSilent, SinceMS: o.SinceMS, Value: heardAfter(supplied[o.supply()], o.since().AddDate(0, 0, 1))})
+			o.Needs = append(o.Needs, officestatus.OfficeNeed{Kind: needSilent, SinceMS: o.SinceMS, Value: heardAfter(supplied[o.supply()], o.since().AddDate(0, 0, 1))})
 		}
 		for _, m := range o.alive {
 			for _, need := range append(s.whereabouts(o, m), m.troubles(s.Now)...) {
@@ -39,18 +39,18 @@ func (s *survey) findNeeds() {
 				o.Needs = append(o.Needs, need)
 			}
 		}
-		slices.SortStableFunc(o.Needs, func(a, b api.OfficeNeed) int {
+		slices.SortStableFunc(o.Needs, func(a, b officestatus.OfficeNeed) int {
 			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
 		})
 	}
 }
 
 // supply is what makes others the office's neighbours: its feeder, else its line.
-func (o *office) supply() api.Site {
+func (o *office) supply() officestatus.Site {
 	if o.Site.Feeder != "" {
-		return api.Site{Feeder: o.Site.Feeder}
+		return officestatus.Site{Feeder: o.Site.Feeder}
 	}
-	return api.Site{Line: o.Site.Line}
+	return officestatus.Site{Line: o.Site.Line}
 }
 
 func heardAfter(all []*office, t time.Time) (n int) {
@@ -63,10 +63,10 @@ func heardAfter(all []*office, t time.Time) (n int) {
 }
 
 // whereabouts finds a machine that was reported lost, or a box whose silence a laptop would hide.
-func (s *survey) whereabouts(o *office, m *Machine) []api.OfficeNeed {
+func (s *survey) whereabouts(o *office, m *Machine) []officestatus.OfficeNeed {
 	last := m.lastMS(s.Now)
 	if at := s.Lost[m.Device.String()]; at != 0 {
-		return []api.OfficeNeed{{Kind: needLost, SinceMS: at, LastMS: last}}
+		return []officestatus.OfficeNeed{{Kind: needLost, SinceMS: at, LastMS: last}}
 	}
 	if m.Role != "box" || last == 0 || o.since().UnixMilli()-last < dayMS {
 		return nil
@@ -83,12 +83,12 @@ func (s *survey) whereabouts(o *office, m *Machine) []api.OfficeNeed {
 	if standing.State != fleet.Silent || without < 3 || o.since().Before(standing.Since) {
 		return nil
 	}
-	return []api.OfficeNeed{{Kind: needMissing, SinceMS: standing.Since.UnixMilli(), LastMS: last}}
+	return []officestatus.OfficeNeed{{Kind: needMissing, SinceMS: standing.Since.UnixMilli(), LastMS: last}}
 }
 
-func (m *Machine) troubles(now time.Time) (all []api.OfficeNeed) {
+func (m *Machine) troubles(now time.Time) (all []officestatus.OfficeNeed) {
 	for kind, since := range m.Needs(now) {
-		need := api.OfficeNeed{Kind: string(kind), SinceMS: since}
+		need := officestatus.OfficeNeed{Kind: string(kind), SinceMS: since}
 		switch kind {
 		case fleet.TroubleDisk:
 			need.Value = int(m.Last.Full)

@@ -6,16 +6,16 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
 // notes is what the administrator has entered, apart from contracts.
 type notes struct {
-	Sites   map[string]site  `json:"sites"` // by commune
-	Lost    map[string]int64 `json:"lost"`  // when it was reported, by device
-	Notices []api.Notice     `json:"notices"`
-	LastID  int              `json:"last_id"`
+	Sites   map[string]site       `json:"sites"` // by commune
+	Lost    map[string]int64      `json:"lost"`  // when it was reported, by device
+	Notices []officestatus.Notice `json:"notices"`
+	LastID  int                   `json:"last_id"`
 }
 
 // Limits of notices.
@@ -31,7 +31,7 @@ func (w *Watch) read() (Facts, notes, error) {
 	if err == nil {
 		err = w.load(kindWatch, nameNotes, &n)
 	}
-	n.Notices = slices.DeleteFunc(n.Notices, func(old api.Notice) bool { return f.Now.UnixMilli()-old.UntilMS > noticeStays*dayMS })
+	n.Notices = slices.DeleteFunc(n.Notices, func(old officestatus.Notice) bool { return f.Now.UnixMilli()-old.UntilMS > noticeStays*dayMS })
 	return f, n, err
 }
 
@@ -60,13 +60,13 @@ func (f Facts) has(codes ...string) error {
 }
 
 func (n notes) notice(id string) int {
-	return slices.IndexFunc(n.Notices, func(one api.Notice) bool { return one.ID == id })
+	return slices.IndexFunc(n.Notices, func(one officestatus.Notice) bool { return one.ID == id })
 }
 
 var errNoNotice = node.Errorf(node.NotFound, "Thông báo này không còn nữa.", "this notice no longer exists")
 
 // Announce implements api.Watch.
-func (w *Watch) Announce(notice api.Notice) error {
+func (w *Watch) Announce(notice officestatus.Notice) error {
 	return w.edit(func(f Facts, n *notes) error {
 		switch at := n.notice(notice.ID); {
 		case len(notice.Communes) == 0:
@@ -129,14 +129,14 @@ func (w *Watch) ReportLost(device string, lost bool) error {
 
 // expected is what people have said of an office's contacts.
 type expected struct {
-	api.Expected
+	officestatus.Expected
 	Set  bool   `json:"set"` // days, hours and silence too
 	By   string `json:"by"`
 	AtMS int64  `json:"at_ms"`
 }
 
 // Expect implements api.Offices.
-func (w *Watch) Expect(by, commune string, e api.Expected) error {
+func (w *Watch) Expect(by, commune string, e officestatus.Expected) error {
 	if !e.Usual && !e.Contract().Good() {
 		return node.Errorf(node.Invalid, "Giờ bắt đầu phải trước giờ kết thúc.", "the first hour has to be before the last")
 	}

@@ -5,18 +5,18 @@ import (
 
 	"golang.org/x/mod/semver"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
 // office is what the page shows of one, with what that rests on.
 type office struct {
-	api.Office
+	officestatus.Office
 	all      []Machine
 	alive    []*Machine // not cut off
 	known    fleet.Known
 	contract fleet.Contract
-	proposed *api.Expected
+	proposed *officestatus.Expected
 	reason   fleet.Reason
 	over     bool // the reason is only remembered
 }
@@ -33,7 +33,7 @@ func (o *office) since() time.Time {
 
 func (s *survey) office(c Commune, said expected) *office {
 	o := &office{
-		Office: api.Office{Code: c.Code, Name: c.Name, Set: said.Set, Site: s.Sites[c.Code].on(s.Now)}, all: c.Machines,
+		Office: officestatus.Office{Code: c.Code, Name: c.Name, Set: said.Set, Site: s.Sites[c.Code].on(s.Now)}, all: c.Machines,
 		known: fleet.Known{Joined: time.UnixMilli(c.JoinedMS), Set: said.Set, DaysOff: s.DaysOff, Ran: s.Hub.Touched},
 	}
 	var last, cut int64
@@ -68,8 +68,8 @@ func (o *office) agree(said expected, now time.Time) {
 	o.Expected.Phone, o.Expected.Note = said.Phone, said.Note
 }
 
-func expectedAs(c fleet.Contract) api.Expected {
-	return api.Expected{Days: int(c.Days), From: c.From, To: c.To, SilentHours: c.SilentHours}
+func expectedAs(c fleet.Contract) officestatus.Expected {
+	return officestatus.Expected{Days: int(c.Days), From: c.From, To: c.To, SilentHours: c.SilentHours}
 }
 
 // add adds up what the office's machines said.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/alarms"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -103,7 +103,7 @@ func (p *province) fail(offices ...int) {
 	}
 }
 
-func (p *province) share(s api.Site, offices ...int) {
+func (p *province) share(s officestatus.Site, offices ...int) {
 	for _, i := range offices {
 		p.must(p.SetSite(code(i), s))
 	}
@@ -125,7 +125,7 @@ func (p *province) listen() {
 	p.must(p.Alarms.Set(alarms.Channels{Webhook: hook.URL}))
 }
 
-func (p *province) page() api.ProvinceOffices {
+func (p *province) page() officestatus.ProvinceOffices {
 	page, err := p.Offices()
 	p.must(err)
 	return page

@@ -5,11 +5,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// site is api.Site with the region's history: regions are decreed for a period.
+// site is officestatus.Site with the region's history: regions are decreed for a period.
 type site struct {
 	Regions []period `json:"regions,omitempty"` // in the order of From
 	Feeder  string   `json:"feeder,omitempty"`
@@ -23,8 +23,8 @@ type period struct {
 	Until  string `json:"until,omitempty"`
 }
 
-func (s site) on(now time.Time) api.Site {
-	out, day := api.Site{Feeder: s.Feeder, Line: s.Line}, now.Format(time.DateOnly)
+func (s site) on(now time.Time) officestatus.Site {
+	out, day := officestatus.Site{Feeder: s.Feeder, Line: s.Line}, now.Format(time.DateOnly)
 	for _, p := range s.Regions {
 		if p.From <= day && (p.Until == "" || day <= p.Until) {
 			out.Region = p.Region
@@ -65,7 +65,7 @@ func (s spellings) of(name string) string {
 }
 
 // SetSite implements api.Watch. A new region holds from today.
-func (w *Watch) SetSite(commune string, to api.Site) error {
+func (w *Watch) SetSite(commune string, to officestatus.Site) error {
 	return w.edit(func(f Facts, n *notes) error {
 		s, names := n.Sites[commune], n.spellings(commune)
 		s.Feeder, s.Line = names.of(to.Feeder), names.of(to.Line)

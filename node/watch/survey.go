@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -100,7 +100,7 @@ func (s *survey) nextExcuses() map[string]excuse {
 }
 
 // silences groups the explained offices by their reason.
-func (s *survey) silences() (all []api.Silence) {
+func (s *survey) silences() (all []officestatus.Silence) {
 	index := map[fleet.Reason]int{}
 	for _, o := range s.offices {
 		if !o.is(fleet.Explained) {
@@ -109,23 +109,23 @@ func (s *survey) silences() (all []api.Silence) {
 		key, ms := fleet.Reason{Cause: o.reason.Cause, Name: o.reason.Name}, o.since().UnixMilli()
 		if _, there := index[key]; !there {
 			index[key] = len(all)
-			all = append(all, api.Silence{Cause: string(key.Cause), Name: key.Name, Sure: string(o.reason.Sure), Over: true, FirstMS: ms})
+			all = append(all, officestatus.Silence{Cause: string(key.Cause), Name: key.Name, Sure: string(o.reason.Sure), Over: true, FirstMS: ms})
 		}
 		g := &all[index[key]]
 		g.Communes, g.Over = append(g.Communes, o.Code), g.Over && o.over
 		g.FirstMS, g.LastMS = min(g.FirstMS, ms), max(g.LastMS, ms)
 	}
-	slices.SortStableFunc(all, func(a, b api.Silence) int { return cmp.Compare(len(b.Communes), len(a.Communes)) })
+	slices.SortStableFunc(all, func(a, b officestatus.Silence) int { return cmp.Compare(len(b.Communes), len(a.Communes)) })
 	return all
 }
 
 // Offices implements api.Offices.
-func (w *Watch) Offices() (api.ProvinceOffices, error) {
+func (w *Watch) Offices() (officestatus.ProvinceOffices, error) {
 	s, err := w.survey()
 	if err != nil {
-		return api.ProvinceOffices{}, err
+		return officestatus.ProvinceOffices{}, err
 	}
-	out := api.ProvinceOffices{NowMS: s.Now.UnixMilli(), Unsent: s.unsent(), Silences: s.silences(), Notices: s.Notices}
+	out := officestatus.ProvinceOffices{NowMS: s.Now.UnixMilli(), Unsent: s.unsent(), Silences: s.silences(), Notices: s.Notices}
 	for _, o := range s.offices {
 		out.Offices = append(out.Offices, o.Office)
 	}

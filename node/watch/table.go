@@ -8,7 +8,7 @@ import (
 	"unicode/utf8"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -39,7 +39,7 @@ var errNoTable = node.Errorf(node.Invalid,
 
 // table is an import under way.
 type table struct {
-	api.SitesImported
+	officestatus.SitesImported
 	columns map[string]int    // nil until the headings are found
 	codes   map[string]string // by code and plain name; empty where two communes share a name
 	now     time.Time
@@ -50,10 +50,10 @@ type table struct {
 
 // ImportSites implements api.Watch. An empty cell changes nothing. Nor does today's region without
 // dates, so the table that the page offers can come back without erasing the periods.
-func (w *Watch) ImportSites(file []byte) (api.SitesImported, error) {
+func (w *Watch) ImportSites(file []byte) (officestatus.SitesImported, error) {
 	book, err := sheet.Open(sheet.Bytes(file), sheet.Hint{})
 	if err != nil {
-		return api.SitesImported{}, err
+		return officestatus.SitesImported{}, err
 	}
 	defer book.Close()
 	t := table{country: map[string]bool{}}

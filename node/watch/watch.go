@@ -16,6 +16,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -93,21 +94,18 @@ func New(cfg Config) *Watch {
 // every is the time between rounds. The first waits too, so offices can reconnect after a start.
 const every = 5 * time.Minute
 
-// Run makes rounds until ctx ends.
-func (w *Watch) Run(ctx context.Context) {
-	tick := time.NewTicker(every)
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return
-		case <-tick.C:
-		case <-w.Alarms.Changed():
-		}
-		if err := w.round(ctx); err != nil {
-			w.cfg.Log.Error("checking the offices for alarms failed; the next round tries again", "error", err)
-		}
+// Loop returns the background loop that makes the rounds. Only a cluster's leader runs it, so that an alarm is sent once.
+func (w *Watch) Loop() loop.Loop {
+	return loop.Loop{
+		Name: "monitoring.alarms", Run: w.round, LeaderOnly: true,
+		Delay: every, Every: every, Wake: w.Alarms.Changed(), Backoff: loop.Backoff{Min: every},
 	}
+}
+
+// Run makes rounds until ctx ends, for a program that has no runner of its own.
+func (w *Watch) Run(ctx context.Context) {
+	runner := loop.Runner{Log: w.cfg.Log, Now: w.cfg.Now}
+	_ = runner.Run(ctx, w.Loop()) // A round's error is never fatal.
 }
 
 // round remembers who is excused, and sends what is new.

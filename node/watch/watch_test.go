@@ -8,7 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -18,8 +18,8 @@ var scenes = []struct {
 	play         func(*province)
 }{
 	{"a valley without power", "outage-power", func(p *province) {
-		p.share(api.Site{Feeder: "Lộ 371"}, 0, 1, 2)
-		p.share(api.Site{Feeder: "lo  371"}, 4, 5)
+		p.share(officestatus.Site{Feeder: "Lộ 371"}, 0, 1, 2)
+		p.share(officestatus.Site{Feeder: "lo  371"}, 4, 5)
 		p.fail(0, 1, 2, 4, 5)
 		p.pass(3)
 		p.shows("power of 3, likely")
@@ -33,7 +33,7 @@ var scenes = []struct {
 		p.shows()
 	}},
 	{"a second outage before the Friday office is back", "outage-power outage-power", func(p *province) {
-		p.share(api.Site{Feeder: "Lộ 371"}, 0, 1, 2, 6)
+		p.share(officestatus.Site{Feeder: "Lộ 371"}, 0, 1, 2, 6)
 		for _, days := range []int{5, 1} {
 			p.fail(0, 1, 2, 6)
 			p.pass(days * 24)
@@ -42,7 +42,7 @@ var scenes = []struct {
 		}
 	}},
 	{"one stays away after the line is back", "outage-line silent", func(p *province) {
-		p.share(api.Site{Line: "Cáp 1"}, 0, 1)
+		p.share(officestatus.Site{Line: "Cáp 1"}, 0, 1)
 		p.fail(0, 1)
 		p.pass(60)
 		p.shows("line of 2, possible")
@@ -51,7 +51,7 @@ var scenes = []struct {
 		p.shows("1 silent")
 	}},
 	{"two neighbours open late", "", func(p *province) {
-		p.share(api.Site{Feeder: "Lộ 371"}, 4, 5)
+		p.share(officestatus.Site{Feeder: "Lộ 371"}, 4, 5)
 		p.fail(4, 5)
 		p.pass(10)
 		p.shows("power of 2, possible")
@@ -80,7 +80,7 @@ var scenes = []struct {
 	{"a storm hides no older silence", "silent", func(p *province) {
 		p.fail(0)
 		p.pass(72)
-		p.must(p.Announce(api.Notice{Kind: "storm", FromMS: p.Now.UnixMilli(), UntilMS: p.Now.UnixMilli() + 5*dayMS, Communes: []string{code(0), code(1), code(2)}}))
+		p.must(p.Announce(officestatus.Notice{Kind: "storm", FromMS: p.Now.UnixMilli(), UntilMS: p.Now.UnixMilli() + 5*dayMS, Communes: []string{code(0), code(1), code(2)}}))
 		p.fail(1)
 		p.pass(72)
 		p.shows("notice of 1, sure", "0 silent")
@@ -193,7 +193,7 @@ func TestATableOfRegions(t *testing.T) {
 	p := newProvince(t, always, always)
 	const head = "DANH SÁCH;;;;;\nMã xã;Xã;Khu vực;Từ ngày;Đến ngày;Đường điện\n"
 	done, err := p.ImportSites([]byte(head + "90000;;III;4/6/2021;31/12/2026;Lộ 371\n90000;;KV II;1/1/2027;;\n;mau 1;1;;;lộ 371\n4;;I;;;\n"))
-	if err != nil || done != (api.SitesImported{Taken: 3, Elsewhere: 1}) {
+	if err != nil || done != (officestatus.SitesImported{Taken: 3, Elsewhere: 1}) {
 		t.Fatal(done, err)
 	}
 	for _, bad := range []string{"90001;;IV;;;", "77777;;I;;;", "90001;;I;31/2/2026;;", "90001;;;;;" + strings.Repeat("x", 61)} {
@@ -201,7 +201,7 @@ func TestATableOfRegions(t *testing.T) {
 			t.Errorf("%s: %v", bad, err)
 		}
 	}
-	if all := p.page().Offices; all[0].Site.Region != 3 || all[1].Site != (api.Site{Region: 1, Feeder: "Lộ 371"}) {
+	if all := p.page().Offices; all[0].Site.Region != 3 || all[1].Site != (officestatus.Site{Region: 1, Feeder: "Lộ 371"}) {
 		t.Errorf("%+v, %+v", all[0].Site, all[1].Site)
 	}
 	_, err = p.ImportSites([]byte(head + "90000;;III;;;Lộ 372\n"))

@@ -9,7 +9,6 @@ import (
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"

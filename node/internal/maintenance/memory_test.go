@@ -1,4 +1,4 @@
-package daemon
+package maintenance
 
 import (
 	"runtime"
@@ -11,7 +11,7 @@ func TestWritersWaitAboveTheLimitInForce(t *testing.T) {
 	held := make([]byte, 2*memoryLimit)
 	for limit, want := range map[int64]bool{memoryLimit: true, 10 * memoryLimit: false} {
 		debug.SetMemoryLimit(limit)
-		if busy() != want {
+		if OverMemoryLimit() != want {
 			t.Errorf("with a limit of %d MiB and %d MiB held, writers wait: %v; want %v", limit>>20, len(held)>>20, !want, want)
 		}
 	}

@@ -1,4 +1,4 @@
-package daemon
+package carrier
 
 import (
 	"bytes"
@@ -46,10 +46,7 @@ func TestOneCarrierFails(t *testing.T) {
 		broken := errors.New("the network is down")
 		fast, slow := &caller{script: []error{broken, broken, broken, nil, broken, nil}}, &caller{script: []error{nil, nil}}
 		var log bytes.Buffer
-		c := &carriers{
-			fast: fast, thin: slow, now: time.Now, log: slog.New(slog.NewTextHandler(&log, nil)),
-			in: make(chan replica.Conn), pumps: make(chan struct{}, 1),
-		}
+		c := NewFallback(fast, slow, nil, time.Now, slog.New(slog.NewTextHandler(&log, nil)))
 		ctx, cancel := context.WithCancel(t.Context())
 		began := time.Now()
 		for range 2 {

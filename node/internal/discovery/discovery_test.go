@@ -1,8 +1,8 @@
-package daemon
+package discovery
 
 import "testing"
 
-func TestAnnounced(t *testing.T) {
+func TestOnlyAReachableAddressIsAnnounced(t *testing.T) {
 	for _, c := range []struct {
 		address   string
 		off, want bool
@@ -15,7 +15,7 @@ func TestAnnounced(t *testing.T) {
 		{"[::1]:8703", false, false},
 		{"", false, false}, // it doesn't listen
 	} {
-		if got := announced(c.address, c.off); got != c.want {
+		if _, got := AnnouncedPort(c.address, c.off); got != c.want {
 			t.Errorf("%q, off %v: announced %v; want %v", c.address, c.off, got, c.want)
 		}
 	}

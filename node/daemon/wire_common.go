@@ -1,0 +1,104 @@
+package daemon
+
+import (
+	"context"
+	"crypto/ed25519"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/discovery"
+	"github.com/vungxa/vungxa/node/internal/heartbeat"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/maintenance"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/remotepage"
+	"github.com/vungxa/vungxa/node/internal/signin"
+	"github.com/vungxa/vungxa/node/internal/stucklogs"
+	"github.com/vungxa/vungxa/sync/link"
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+// This file wires the parts that every kind of node has.
+
+// peerStates is for parts, which are constructed before the replica exists.
+func (d *Daemon) peerStates() []replica.State { return d.replica.Peers() }
+
+func (d *Daemon) newMaintenance() *maintenance.Service {
+	return maintenance.New(maintenance.Config{
+		Dir: d.dir, Store: d.store, Engine: d.engine, Attachments: d.attached,
+		RetentionDays: int(d.self.Config.RetentionDays), ReturnMemory: d.limitsMemory(), Writable: d.writeLater,
+		Now: d.opts.Now, Log: d.opts.Log,
+	})
+}
+
+// openHealth reads the stored heartbeats of this machine and of others.
+func (d *Daemon) openHealth() (err error) {
+	d.health, err = health.Open(health.Config{
+		Own: d.self.Claims.Device, Store: d.store, Sign: d.sign, Claims: d.self.Directory.ByDevice,
+		Boot: heartbeat.BootID(), Now: d.opts.Now, Log: d.opts.Log,
+	})
+	if err != nil {
+		return err
+	}
+	d.heartbeats = heartbeat.New(heartbeat.Config{
+		Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Engine: d.engine, Store: d.store,
+		Keeper: d.health, LastBackup: d.lastBackupTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
+		Now: d.opts.Now, Log: d.opts.Log,
+	})
+	d.monitoring = d.newMonitoring()
+	return nil
+}
+
+func (d *Daemon) serverHeartbeatsPart() part.Part {
+	return d.heartbeats.ServerPart(func() (connected []crdt.Device) {
+		for device, isConnected := range d.inTouch() {
+			if isConnected {
+				connected = append(connected, device)
+			}
+		}
+		return connected
+	})
+}
+
+func (d *Daemon) signInPart() part.Part {
+	d.signIn = signin.New(signin.Config{
+		Self: d.self, Engine: d.engine, Pack: d.Pack, Previous: d.before, OrLater: d.orLater, PageURL: d.URL,
+		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
+	})
+	return d.signIn.Part()
+}
+
+// numberingPart lets an office's machine number dossiers as soon as the records give it a digit for that.
+func (d *Daemon) numberingPart() part.Part {
+	return part.Part{Name: "numbering", Loops: []loop.Loop{{
+		Name: "numbers.follow", Every: time.Hour, Changed: []func() <-chan struct{}{d.engine.Changed},
+		Backoff: loop.Backoff{Max: 5 * time.Second},
+		Run:     func(context.Context) error { return d.takeDigit() },
+	}}}
+}
+
+func (d *Daemon) remotePagePart() part.Part {
+	d.remotePages = remotepage.New(remotepage.Config{
+		Device: d.self.Claims.Device, Certificate: d.self.Certificate, Directory: d.self.Directory,
+		Host: func() *link.Host { return d.host }, Peers: d.peerStates, DeviceName: d.DeviceName,
+		API: d.apiConfig, Shutdown: d.shutDownServer, Log: d.opts.Log,
+	})
+	return d.remotePages.Part()
+}
+
+func (d *Daemon) discoveryPart() part.Part {
+	return discovery.Part(discovery.Config{
+		Key: d.self.Claims.PeerKey, Off: d.self.Config.MDNSOff, Known: d.neighbours,
+		Address: func() string { return d.host.Addr() },
+		Found:   func(key ed25519.PublicKey, address string) error { return d.replica.Nearby(key, address) },
+		Rand:    d.opts.Rand, Log: d.opts.Log,
+	})
+}
+
+func (d *Daemon) stuckLogsPart() part.Part {
+	return stucklogs.Part(stucklogs.Config{
+		Device: d.self.Claims.Device, Scopes: d.self.Config.Scopes, Directory: d.self.Directory, Engine: d.engine,
+		Peers: d.peerStates, PeersChanged: d.Changed, Now: d.opts.Now, Log: d.opts.Log,
+	})
+}

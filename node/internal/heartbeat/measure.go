@@ -1,0 +1,86 @@
+package heartbeat
+
+import (
+	"os"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// maxConflicts is how many conflicts are counted at most.
+const maxConflicts = 1000
+
+var keyProtection = map[keyring.Class]fleet.Keys{
+	keyring.ClassNone:        fleet.KeysNone,
+	keyring.ClassEnvironment: fleet.KeysEnvironment,
+	keyring.ClassKeyFile:     fleet.KeysFile,
+	keyring.ClassPassword:    fleet.KeysPassword,
+}
+
+// BootID tells one start of the machine from another. It is empty on systems other than Linux.
+func BootID() string {
+	b, _ := os.ReadFile("/proc/sys/kernel/random/boot_id")
+	return strings.TrimSpace(string(b))
+}
+
+// Measure returns the machine's state. With an error, it returns what was measured until then.
+func (s *Sender) Measure() (fleet.Beat, error) {
+	beat, now := fleet.Beat{Version: s.cfg.Version}, s.cfg.Now()
+	room, err := s.cfg.Store.Room()
+	if err != nil {
+		return beat, err
+	}
+	beat.FreeMiB, beat.Full = room.Free>>20, percentFull(room)
+	if made, ok := s.cfg.LastBackup(); ok {
+		beat.BackupDay = uint64(max(0, now.Sub(made).Hours()/24)) + 1
+	}
+	if protection, err := keyring.Read(s.cfg.Dir); err == nil {
+		beat.Keys = keyProtection[protection.Class]
+	}
+	waiting, err := s.cfg.Engine.Waiting(maxConflicts)
+	if err != nil {
+		return beat, err
+	}
+	beat.Conflicts = uint64(waiting.Conflicts)
+	err = s.measureSaves(&beat, now)
+	return beat, err
+}
+
+// measureSaves counts this machine's saves, and those of them that haven't reached the province.
+func (s *Sender) measureSaves(beat *fleet.Beat, now time.Time) error {
+	unsent, oldestMS, err := s.cfg.Engine.Unsent()
+	if err != nil {
+		return err
+	}
+	beat.Unsent = uint64(unsent)
+	if oldestMS != nil {
+		beat.OldestMin = uint64(max(0, now.Sub(time.UnixMilli(*oldestMS)).Minutes()))
+	}
+	for _, peer := range s.cfg.Peers() {
+		beat.Refused += uint64(len(peer.Held))
+	}
+	// The province can bound its figures if each unsent save changes a single record. While a log is refused, the two
+	// sides may not count the same saves, so nothing is promised.
+	if beat.Unsent > 0 && beat.Refused == 0 {
+		if single, err := s.cfg.Engine.UnsentAreSingle(); err == nil && single {
+			beat.Single = 1
+		}
+	}
+	devices, err := s.cfg.Engine.Devices()
+	for _, device := range devices {
+		if device.Device == s.cfg.Device {
+			beat.Saves = device.Entries
+		}
+	}
+	return err
+}
+
+func percentFull(room store.Room) uint64 {
+	if room.Total == 0 {
+		return 0
+	}
+	return 100 - min(100, room.Free*100/room.Total)
+}

@@ -1,0 +1,47 @@
+// Package jsontype has the generic types that make the API's JSON agree with its OpenAPI document.
+package jsontype
+
+import (
+	"encoding/json"
+	"reflect"
+
+	"github.com/danielgtaylor/huma/v2"
+)
+
+// List is an array that is never null, neither in an answer nor in the document.
+type List[T any] []T
+
+// MarshalJSON implements json.Marshaler.
+func (l List[T]) MarshalJSON() ([]byte, error) {
+	if l == nil {
+		return []byte("[]"), nil
+	}
+	return json.Marshal([]T(l))
+}
+
+// Schema implements huma.SchemaProvider.
+func (List[T]) Schema(r huma.Registry) *huma.Schema {
+	return &huma.Schema{Type: huma.TypeArray, Items: r.Schema(reflect.TypeFor[T](), true, "")}
+}
+
+// Optional is an object or null. Huma doesn't document a pointer to a struct as that.
+type Optional[T any] struct{ Value *T }
+
+// Get returns the value, or false if there is none.
+func (o Optional[T]) Get() (v T, ok bool) {
+	if o.Value == nil {
+		return v, false
+	}
+	return *o.Value, true
+}
+
+// MarshalJSON implements json.Marshaler.
+func (o Optional[T]) MarshalJSON() ([]byte, error) { return json.Marshal(o.Value) }
+
+// UnmarshalJSON implements json.Unmarshaler.
+func (o *Optional[T]) UnmarshalJSON(b []byte) error { return json.Unmarshal(b, &o.Value) }
+
+// Schema implements huma.SchemaProvider.
+func (Optional[T]) Schema(r huma.Registry) *huma.Schema {
+	return &huma.Schema{AnyOf: []*huma.Schema{r.Schema(reflect.TypeFor[T](), true, ""), {Type: "null"}}}
+}

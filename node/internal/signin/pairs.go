@@ -1,0 +1,64 @@
+package signin
+
+import (
+	"crypto/ecdh"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+var errNoMachine = node.Errorf(node.NotFound, "Văn phòng không có máy này.", "the office has no such machine")
+
+// isColleague reports whether a certificate is that of another machine of this office that isn't revoked. Whoever
+// finds a lost machine must not be able to make codes with it.
+func (s *Service) isColleague(c identity.Claims) bool {
+	own := s.cfg.Self.Claims
+	if c.Role == identity.RoleHub || own.Role == identity.RoleHub || c.Device == own.Device {
+		return false
+	}
+	scope := s.cfg.Self.Config.Scopes[0]
+	_, revoked := s.cfg.Engine.Authority(scope).Cut(crdt.LogID{Device: c.Device, Scope: scope})
+	return !revoked && c.Covers(scope)
+}
+
+// pairTo returns the key with which this machine makes codes for another one.
+func (s *Service) pairTo(device string) (auth.Pair, error) {
+	self := s.cfg.Self
+	id, err := crdt.ParseDevice(device)
+	if err != nil {
+		return auth.Pair{}, errNoMachine
+	}
+	claims, ok := self.Directory.ByDevice(id)
+	if !ok || !s.isColleague(claims) {
+		return auth.Pair{}, errNoMachine
+	}
+	if claims.NoiseKey == nil || self.Keys.Noise == nil {
+		return auth.Pair{}, node.Errorf(node.Unavailable,
+			"Một trong hai máy có chứng thư cũ, chưa có khóa cho việc này. Hãy lấy mã ngay tại máy kia.",
+			"one of the two machines has an old certificate, without a key for this; get a code at that machine itself")
+	}
+	shared, err := self.Keys.Noise.ECDH(claims.NoiseKey)
+	return auth.Pair{From: self.Claims.Device, To: id, Shared: shared}, err
+}
+
+// Pairs returns the keys with which other machines make codes for this one. A machine that hasn't heard of this one's
+// newest key still uses the previous key.
+func (s *Service) Pairs() (all []auth.Pair) {
+	self := s.cfg.Self
+	for _, c := range self.Directory.All() {
+		if !s.isColleague(c) || c.NoiseKey == nil {
+			continue
+		}
+		for _, own := range []*ecdh.PrivateKey{self.Keys.Noise, self.Keys.NoiseBefore} {
+			if own == nil {
+				continue
+			}
+			if shared, err := own.ECDH(c.NoiseKey); err == nil { // A key of low order makes no codes.
+				all = append(all, auth.Pair{From: c.Device, To: self.Claims.Device, Shared: shared})
+			}
+		}
+	}
+	return all
+}

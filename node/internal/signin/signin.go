@@ -1,0 +1,166 @@
+// Package signin is the part that keeps a machine's sign-in list in step with the office's records, and hands out
+// one-time sign-in codes at the console.
+//
+// Package auth checks passwords and codes, and package officers keeps the staff. A code for another machine of the
+// office is made with a key that the two machines share, so it works without a connection between them.
+package signin
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/readonly"
+	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// Config is what the part works with.
+type Config struct {
+	Self   *home.Self
+	Engine *engine.Engine
+	Pack   func() *schema.Pack
+	// Previous has the sessions of the node that was closed to make way for this one. It is usually nil.
+	Previous *auth.Auth
+	// OrLater makes a write now, or once a full disk has room again.
+	OrLater func(write func() error) error
+	// PageURL returns the address of this node's page.
+	PageURL func() string
+	// ConsoleUser is who asks for codes at the command line, as entries name them.
+	ConsoleUser string
+	Now         func() time.Time
+	Rand        io.Reader
+}
+
+// Service holds a machine's sessions and officers. Its exported fields are set when its part is opened.
+type Service struct {
+	Auth   *auth.Auth
+	Office *officers.Office
+	cfg    Config
+}
+
+// New returns a Service that does nothing until its part is opened.
+func New(cfg Config) *Service { return &Service{cfg: cfg} }
+
+// Part returns what signing in adds to a node.
+func (s *Service) Part() part.Part {
+	return part.Part{
+		Name: "sign-in", Open: s.open, Close: s.close,
+		API: func(cfg *api.Config) { cfg.Auth, cfg.Office = s.Auth, s.Office },
+		// The hourly pass is for officers whose last day has passed. The backoff is short because a disabled officer
+		// must not stay signed in.
+		Loops: []loop.Loop{{
+			Name: "officers.follow", Every: time.Hour, Changed: []func() <-chan struct{}{s.cfg.Engine.Changed},
+			Backoff: loop.Backoff{Max: 5 * time.Second},
+			Run:     func(context.Context) error { return s.Office.Follow() },
+		}},
+		Jobs: []part.Job{part.NewJob("signin", func(ctx context.Context, r Request) (Link, error) {
+			if r.Elsewhere {
+				return s.codesForOtherMachines(ctx, r.Officer)
+			}
+			return s.NewLink(ctx, r.Officer)
+		})},
+	}
+}
+
+func (s *Service) open() (err error) {
+	stored := &storage{engine: s.cfg.Engine, starting: true}
+	if s.Auth, err = auth.New(stored, s.cfg.Now, s.cfg.Rand); err != nil {
+		return err
+	}
+	s.Auth.Neighbours = s.Pairs
+	if s.cfg.Previous != nil {
+		s.Auth.Succeed(s.cfg.Previous)
+	}
+	if err := s.loadOfficers(stored); err != nil {
+		return errors.Join(err, s.close())
+	}
+	return nil
+}
+
+// loadOfficers makes records of the officers that node.json names, and then admits those that the records name.
+func (s *Service) loadOfficers(stored *storage) error {
+	s.Office = &officers.Office{
+		Engine: s.cfg.Engine, Pack: s.cfg.Pack, Auth: s.Auth, Now: s.cfg.Now,
+		Province: s.cfg.Self.Claims.Role == identity.RoleHub, Pair: s.pairTo,
+	}
+	for _, o := range s.cfg.Self.Config.Officers {
+		if err := auth.CheckOfficer(o.ID, o.Name); err != nil {
+			return fmt.Errorf("node.json: officers: %w", err)
+		}
+		s.Office.Named = append(s.Office.Named, auth.Officer{ID: o.ID, Name: o.Name})
+	}
+	if err := s.cfg.OrLater(func() error { return s.Office.Take(context.Background()) }); err != nil {
+		return err
+	}
+	if err := s.Office.Follow(); err != nil {
+		return err
+	}
+	return s.cfg.OrLater(stored.finishStart)
+}
+
+func (s *Service) close() error { return readonly.Ignore(s.Auth.Close()) }
+
+// Request says for which officer a link is wanted. An empty name means an administrator.
+type Request struct {
+	Officer   string `json:"officer"`
+	Elsewhere bool   `json:"elsewhere,omitempty"` // asks for codes for the office's other machines instead
+}
+
+// Link signs an officer in once, without a password.
+type Link struct {
+	URL     string `json:"sign_in"`
+	Officer string `json:"officer"` // her name
+
+	Codes []MachineCode `json:"codes,omitempty"` // instead of the URL, for other machines
+}
+
+// MachineCode signs an officer in once, at another machine of the office.
+type MachineCode struct {
+	Machine string `json:"machine"`
+	Code    string `json:"code"`
+}
+
+// NewLink returns a one-time link to this machine's page. Only the machine's console may get one.
+func (s *Service) NewLink(ctx context.Context, officer string) (Link, error) {
+	who, err := s.Office.Console(ctx, officer)
+	if err != nil {
+		return Link{}, err
+	}
+	code, err := s.Auth.NewCode(who.ID)
+	return Link{URL: s.cfg.PageURL() + "#code=" + code, Officer: who.Name}, err
+}
+
+// codesForOtherMachines serves a machine without a browser, where nobody can sign in to get such codes.
+func (s *Service) codesForOtherMachines(ctx context.Context, officer string) (Link, error) {
+	who, err := s.Office.Console(ctx, officer)
+	if err != nil {
+		return Link{}, err
+	}
+	link := Link{Officer: who.Name}
+	for _, c := range s.cfg.Self.Directory.All() {
+		if !s.isColleague(c) || c.NoiseKey == nil {
+			continue
+		}
+		code, err := s.Office.NewCode(ctx, s.cfg.ConsoleUser, who.ID, c.Device.String())
+		if err != nil {
+			return Link{}, err
+		}
+		link.Codes = append(link.Codes, MachineCode{Machine: c.Name, Code: code.Code})
+	}
+	if link.Codes == nil {
+		return link, node.Errorf(node.NotFound, "Văn phòng chưa có máy nào khác. Hãy thêm máy trước.",
+			"the office has no other machine yet; add one first")
+	}
+	return link, nil
+}
