@@ -1,5 +1,7 @@
-// The left edge of every page: whose office this is, where one can go, how the line is, and who works here.
+// The left edge of every page: whose office this is, where one can go, how the connection is, and who works here.
+// On a narrow screen it folds into a bar at the bottom, with the first three entries and a button for the rest.
 import { Menu } from '@mantine/core'
+import { useState } from 'react'
 import { useNode, useRights, useSchema } from '../api/queries'
 import { AskHelp } from '../asks/AskHelp'
 import { useInOffice } from '../asks/queries'
@@ -18,15 +20,24 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
   const node = useNode().data
   const { menu, inSettings } = useMenu(route)
   const schema = useSchema().data
-  const settled = useRights().known && node !== undefined && schema !== undefined
+  const [unfolded, setUnfolded] = useState(false)
+  const { may, known } = useRights()
+  const settled = known && node !== undefined && schema !== undefined
   const whose = node?.commune?.name ?? (node?.role === 'province' && node.province !== '' ? node.province : undefined)
   useShortcuts(Object.fromEntries(menu.map(({ to }, i) => [String(i + 1), () => navigate(to)])))
   return (
-    <nav className={css.nav} aria-label={t('app.menu')} aria-busy={!settled}>
+    <nav
+      className={css.nav}
+      aria-label={t('app.menu')}
+      aria-busy={!settled}
+      data-unfolded={unfolded}
+      onClick={({ target }) => (target as Element).closest('a') !== null && setUnfolded(false)}
+      onKeyDown={({ key }) => key === 'Escape' && setUnfolded(false)}
+    >
       <div className={css.who} data-role={node?.role}>
         <b>{whose ?? node?.name ?? 'Vùng Xa'}</b>
         {whose !== undefined && node?.name}
-        {node?.read_only === true && ` · ${t('app.readOnly')}`}
+        {node?.read_only === true && !may('manage') && ` · ${t('app.readOnly')}`}
       </div>
       <ul className={css.entries}>
         {menu.map((entry, i) => (
@@ -44,6 +55,9 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
         </div>
       )}
       <Officer onHelp={onHelp} inSettings={inSettings} />
+      <button type="button" className={css.fold} aria-expanded={unfolded} onClick={() => setUnfolded(!unfolded)}>
+        {t(unfolded ? 'app.close' : 'app.unfold')}
+      </button>
     </nav>
   )
 }
@@ -69,7 +83,11 @@ function Officer({ onHelp, inSettings }: { onHelp: () => void; inSettings: boole
           </button>
         </Menu.Target>
         <Menu.Dropdown>
-          {may('manage') && <Menu.Item onClick={() => navigate(paths.settings)}>{t('other.settings')}</Menu.Item>}
+          {may('manage') && (
+            <Menu.Item component={Link} to={paths.settings}>
+              {t('other.settings')}
+            </Menu.Item>
+          )}
           <Menu.Item onClick={askPassword}>
             {session.passwordSet ? t('header.changePassword') : t('header.setPassword')}
           </Menu.Item>

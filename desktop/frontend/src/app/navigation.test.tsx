@@ -1,34 +1,45 @@
-import { act, render, renderHook, screen } from '@testing-library/react'
+import { act, render, renderHook, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { describe, expect, it, vi } from 'vitest'
 import { gather } from './live'
-import { Link, navigate, parsePath, paths, useLeaveGuard, useRoute } from './router'
+import { Link, navigate, paths, useLeaveGuard } from './router'
+import { useMatchedRoute } from './routes'
 import { shortcutFor, useShortcuts } from './shortcuts'
+
+function routeAt(address: string) {
+  act(() => navigate(address))
+  return renderHook(useMatchedRoute).result.current.route
+}
 
 describe('addresses', () => {
   it('are read back as they are written, whatever a collection or record is called', () => {
-    const id = 'a/b ?#'
-    expect(parsePath(paths.list('hồ sơ'))).toEqual({ page: 'list', collection: 'hồ sơ' })
-    expect(parsePath(paths.new('new'))).toEqual({ page: 'new', collection: 'new' })
-    expect(parsePath(paths.record('x', id))).toEqual({ page: 'record', collection: 'x', id, editing: false })
-    expect(parsePath(paths.edit('x', id))).toEqual({ page: 'record', collection: 'x', id, editing: true })
-    expect(parsePath('/')).toEqual({ page: 'home' })
-    expect(parsePath(paths.kpi)).toEqual({ page: 'kpi' })
-    expect(parsePath(paths.inbox)).toEqual({ page: 'inbox' })
+    const id = 'a/b ?#%20'
+    expect(routeAt(paths.list('hồ sơ'))).toEqual({ page: 'list', collection: 'hồ sơ' })
+    expect(routeAt(paths.new('new'))).toEqual({ page: 'new', collection: 'new' })
+    expect(routeAt(paths.record('x', id))).toEqual({ page: 'record', collection: 'x', id })
+    expect(routeAt(paths.edit('x', id))).toEqual({ page: 'record', collection: 'x', id })
+    expect(routeAt('/')).toEqual({ page: 'home' })
+    expect(routeAt(paths.heap('overdue'))).toEqual({ page: 'home', heap: 'overdue' })
+    expect(routeAt(paths.kpi)).toEqual({ page: 'kpi' })
+    expect(routeAt(paths.inbox)).toEqual({ page: 'inbox' })
+  })
+
+  it.each(Object.entries(paths))('of %s lead to a page', (_, path) => {
+    const address = typeof path === 'string' ? path : path('mine', 'b', 'c')
+    expect(routeAt(address).page).not.toBe('unknown')
   })
 
   it.each(['/x', '/c', '/c/x/y', '/c/x/r', '/c/x/r/1/no', '/c/x/r/1/edit/more', '/kpi/x'])('%s is no page', (path) =>
-    expect(parsePath(path)).toEqual({ page: 'unknown' }),
+    expect(routeAt(path)).toEqual({ page: 'unknown' }),
   )
 
-  it('survive a broken escape', () =>
-    expect(parsePath('/c/%E0%A4%A')).toEqual({ page: 'list', collection: '%E0%A4%A' }))
+  it('survive a broken escape', () => expect(routeAt('/c/%E0%A4%A')).toEqual({ page: 'list', collection: '%E0%A4%A' }))
 })
 
 describe('leaving a page with unsaved typing', () => {
   it('asks first, stays, and goes when told', async () => {
     navigate('/c/x/new')
-    const { result } = renderHook(() => ({ route: useRoute(), guard: useLeaveGuard(true) }))
+    const { result } = renderHook(() => ({ route: useMatchedRoute().route, guard: useLeaveGuard(true) }))
     render(<Link to="/kpi">kpi</Link>)
     await userEvent.click(screen.getByText('kpi'))
     expect(result.current.guard.asking).toBe(true)
@@ -39,6 +50,22 @@ describe('leaving a page with unsaved typing', () => {
     act(() => result.current.guard.leave())
     expect(location.pathname).toBe('/kpi')
     expect(result.current.route).toEqual({ page: 'kpi' })
+  })
+
+  it('asks before the back button leaves, and keeps the page meanwhile', async () => {
+    navigate('/kpi?period=2026')
+    navigate('/c/x/new?procedure=1')
+    const pages = new Set<string>()
+    const { result } = renderHook(() => {
+      pages.add(useMatchedRoute().route.page)
+      return useLeaveGuard(true)
+    })
+    history.back()
+    await waitFor(() => expect(result.current.asking).toBe(true))
+    expect(location.pathname + location.search).toBe('/c/x/new?procedure=1')
+    expect([...pages]).toEqual(['new'])
+    act(() => result.current.leave())
+    expect(location.pathname + location.search).toBe('/kpi?period=2026')
   })
 
   it('asks when the tab is closed, and only then', () => {

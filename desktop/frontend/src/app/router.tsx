@@ -1,54 +1,19 @@
-// Addresses of the page. A few lines of history API are all that its pages need;
-// what a person searches for never gets into an address.
-import {
-  useCallback,
-  useEffect,
-  useMemo,
-  useState,
-  useSyncExternalStore,
-  type AnchorHTMLAttributes,
-  type MouseEvent,
-} from 'react'
+// Links and navigation, by wouter, and the question before unsaved typing is left. The pages are in routes.tsx.
+// What a person searches for never gets into an address.
+import { createContext, useCallback, useContext, useEffect, useState, type AnchorHTMLAttributes } from 'react'
+import { Link as RouterLink } from 'wouter'
+import { navigate as go } from 'wouter/use-browser-location'
 import type { Heap } from '../api/types'
+import type { PageName } from './routes'
 
-/** The lists behind the figures of the first page. */
-const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official', 'mine']
+/** The open page, with the parameters of its address. */
+export type Route = { page: PageName; collection?: string; id?: string; part?: string }
 
-const singles = [
-  'papers',
-  'reminders',
-  'kpi',
-  'morning',
-  'approvals',
-  'directives',
-  'inbox',
-  'stick',
-  'demo',
-  'machine',
-  'other',
-  'communes',
-  'asks',
-  'roadmap',
-  'rules',
-] as const
-type Single = (typeof singles)[number]
+export const RouteContext = createContext<Route>({ page: 'home' })
 
-export type Route =
-  | { page: 'list'; collection: string }
-  | { page: 'new'; collection: string }
-  | { page: 'import'; collection: string }
-  | { page: 'record'; collection: string; id: string; editing: boolean }
-  | { page: Single }
-  | { page: 'figure'; id: string }
-  | { page: 'home'; heap?: Heap }
-  | { page: 'person'; collection: string; id: string }
-  | { page: 'portal'; of?: { collection: string; id: string } }
-  | { page: 'portalList' }
-  | { page: 'reports'; id: string | undefined }
-  | { page: 'settings'; part: string | undefined }
-  | { page: 'office'; commune: string }
-  | { page: 'unknown' }
+export const useRoute = () => useContext(RouteContext)
 
+/** The addresses that links lead to. */
 export const paths = {
   home: '/',
   today: '/today',
@@ -94,98 +59,41 @@ export const paths = {
   edit: (collection: string, id: string) => `${paths.record(collection, id)}/edit`,
 }
 
-export function parsePath(address: string): Route {
-  const pathname = address.replace(/\?.*/, '')
-  const [first, collection, action, id, mode, ...rest] = pathname.split('/').filter(Boolean).map(decode)
-  if (first === undefined) return { page: 'home' }
-  if (first === 'today' && action === undefined) {
-    const heap = heaps.find((known) => known === collection)
-    return heap === undefined ? { page: collection === undefined ? 'home' : 'unknown' } : { page: 'home', heap }
-  }
-  if (first === 'figures' && collection !== undefined && action === undefined) return { page: 'figure', id: collection }
-  if (first === 'people' && collection !== undefined && action !== undefined && id === undefined)
-    return { page: 'person', collection, id: action }
-  if (first === 'portal' && id === undefined) {
-    if (collection === undefined) return { page: 'portal' }
-    if (action !== undefined) return { page: 'portal', of: { collection, id: action } }
-    return { page: collection === 'list' ? 'portalList' : 'unknown' }
-  }
-  if (first === 'offices' && collection !== undefined && action === undefined)
-    return { page: 'office', commune: collection }
-  const single = collection === undefined ? singles.find((page) => page === first) : undefined
-  if (single !== undefined) return { page: single }
-  if (first === 'reports' && action === undefined) return { page: 'reports', id: collection }
-  if (first === 'settings' && action === undefined) return { page: 'settings', part: collection }
-  if (first !== 'c' || collection === undefined || rest.length > 0) return { page: 'unknown' }
-  if (action === undefined) return { page: 'list', collection }
-  if (action === 'new' && id === undefined) return { page: 'new', collection }
-  if (action === 'import' && id === undefined) return { page: 'import', collection }
-  if (action !== 'r' || id === undefined || (mode !== undefined && mode !== 'edit')) return { page: 'unknown' }
-  return { page: 'record', collection, id, editing: mode === 'edit' }
+/** A form with unsaved typing: where it is, and how it asks. `ask` calls `leave` if the person agrees. */
+type Guard = { address: string; ask: (leave: () => void) => void }
+
+const guards = new Set<Guard>()
+
+/** The guard that has to be asked before going to an address. */
+const guardBefore = (to: string) => (to === location.pathname ? undefined : [...guards].at(-1))
+
+export function navigate(to: string, { replace = false, unguarded = false } = {}): void {
+  const guard = unguarded ? undefined : guardBefore(to)
+  if (guard === undefined) go(to, { replace })
+  else guard.ask(() => go(to, { replace }))
 }
 
-function decode(part: string): string {
-  try {
-    return decodeURIComponent(part)
-  } catch {
-    return part
-  }
-}
-
-/** Asked before the page is left; calls `leave` if and when the person agrees. */
-type Guard = (leave: () => void) => void
-
-let guard: Guard | null = null
-let shownPath = location.pathname
-const listeners = new Set<() => void>()
-
-function show(path: string) {
-  shownPath = path.replace(/\?.*$/, '')
-  listeners.forEach((listener) => listener())
-}
-
-export function navigate(path: string, { replace = false, unguarded = false } = {}): void {
-  const leave = () => {
-    if (replace) history.replaceState(null, '', path)
-    else history.pushState(null, '', path)
-    show(path)
-  }
-  if (guard === null || unguarded || path === shownPath) leave()
-  else guard(leave)
-}
-
+// The browser has already gone back when it tells us. This listener is older than the router's, so it can restore the
+// address before any page has changed.
 window.addEventListener('popstate', () => {
-  const wanted = location.pathname
-  if (guard === null || wanted === shownPath) return show(wanted)
-  // The browser has already gone back: stand where we were until the person agrees.
-  history.pushState(null, '', shownPath)
-  guard(() => {
-    history.replaceState(null, '', wanted)
-    show(wanted)
-  })
+  const guard = [...guards].at(-1)
+  const wanted = location.pathname + location.search
+  if (guard === undefined || guard.address === wanted) return
+  go(guard.address)
+  guard.ask(() => go(wanted, { replace: true }))
 })
-
-function subscribe(listener: () => void) {
-  listeners.add(listener)
-  return () => listeners.delete(listener)
-}
-
-export function useRoute(): Route {
-  const path = useSyncExternalStore(subscribe, () => shownPath)
-  return useMemo(() => parsePath(path), [path])
-}
 
 /** While `dirty`, leaving by link, back button or closing asks first. */
 export function useLeaveGuard(dirty: boolean) {
   const [pending, setPending] = useState<(() => void) | null>(null)
   useEffect(() => {
     if (!dirty) return
-    const ask: Guard = (leave) => setPending(() => leave)
+    const guard: Guard = { address: location.pathname + location.search, ask: (leave) => setPending(() => leave) }
     const warn = (event: BeforeUnloadEvent) => event.preventDefault()
-    guard = ask
+    guards.add(guard)
     window.addEventListener('beforeunload', warn)
     return () => {
-      if (guard === ask) guard = null
+      guards.delete(guard)
       window.removeEventListener('beforeunload', warn)
     }
   }, [dirty])
@@ -197,14 +105,14 @@ export function useLeaveGuard(dirty: boolean) {
   return { asking: pending !== null, stay, leave }
 }
 
-type LinkProps = AnchorHTMLAttributes<HTMLAnchorElement> & { to: string }
+type LinkProps = Omit<AnchorHTMLAttributes<HTMLAnchorElement>, 'href'> & { to: string }
 
-export function Link({ to, onClick, ...props }: LinkProps) {
-  const follow = (event: MouseEvent<HTMLAnchorElement>) => {
+export function Link({ to, onClick, className = '', ...props }: LinkProps) {
+  const follow: LinkProps['onClick'] = (event) => {
     onClick?.(event)
-    if (event.defaultPrevented || event.button !== 0 || event.metaKey || event.ctrlKey || event.shiftKey) return
+    if (event.defaultPrevented || guardBefore(to) === undefined) return
     event.preventDefault()
     navigate(to)
   }
-  return <a href={to} onClick={follow} {...props} />
+  return <RouterLink {...props} to={to} className={className} onClick={follow} />
 }

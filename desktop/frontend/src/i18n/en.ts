@@ -37,6 +37,7 @@ export const en: typeof vi = {
     name: 'Vùng Xa',
     skip: 'Skip to the main content',
     menu: 'Sections',
+    unfold: 'More',
     kpi: 'Overview',
     other: 'Other registers',
     help: 'Help and shortcuts',

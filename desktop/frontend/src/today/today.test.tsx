@@ -2,7 +2,7 @@ import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Heap, Task } from '../api/types'
-import { parsePath, paths } from '../app/router'
+import { paths } from '../app/router'
 import { draw, fakeApi } from '../testing/render'
 import { nodeState, schema } from '../testing/pack'
 import { TodayPage } from './TodayPage'
@@ -38,7 +38,6 @@ it('shows what to do first; figures open their lists, and arrows lead along the 
   await draw(<TodayPage schema={schema} heap={null} />, { api })
   const overdue = await screen.findByRole('link', { name: '2 Quá hạn' })
   expect(overdue.getAttribute('href')).toBe(paths.heap('overdue'))
-  expect(parsePath(paths.heap('overdue'))).toEqual({ page: 'home', heap: 'overdue' })
   expect(screen.getByText('gọi 0000 123 456 · thiếu Giấy tàu')).toBeDefined()
   await userEvent.keyboard('{ArrowDown}{ArrowDown}')
   expect(document.activeElement?.closest('tr')?.dataset.task).toBe('b')

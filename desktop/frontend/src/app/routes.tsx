@@ -1,0 +1,192 @@
+// Every page and its address. To add a page, add a row to `routes`; the first row that matches is taken.
+import type { ReactNode } from 'react'
+import { matchRoute, useRouter, type StringRouteParams } from 'wouter'
+import { usePathname } from 'wouter/use-browser-location'
+import { useNode, useSchema } from '../api/queries'
+import type { Heap, Schema } from '../api/types'
+import { AsksPage } from '../asks/AsksPage'
+import { useAtCentre } from '../centre/level'
+import { CopiesPage } from '../copies/CopiesPage'
+import { DirectivePage } from '../directives/DirectivePage'
+import { DirectivesPage } from '../directives/DirectivesPage'
+import { useWords } from '../i18n'
+import { InboxPage } from '../inbox/InboxPage'
+import { ApprovalsPage } from '../kpi/Approvals'
+import { FigurePage } from '../kpi/FigurePage'
+import { KpiPage } from '../kpi/KpiPage'
+import { MorningPage, ToMorning } from '../kpi/MorningPage'
+import { ListPage } from '../list/ListPage'
+import { DemoPage } from '../node/DemoPage'
+import { MachinePage } from '../node/MachinePage'
+import { StickPage } from '../node/StickPage'
+import { OfficePage } from '../offices/OfficePage'
+import { OfficesPage } from '../offices/OfficesPage'
+import { PapersPage } from '../papers/PapersPage'
+import { PersonPage } from '../people/PersonPage'
+import { CopyPage } from '../portal/CopyPage'
+import { OfficialListPage } from '../portal/OfficialListPage'
+import { CommunesPage } from '../province/CommunesPage'
+import { NewPage, RecordPage } from '../record/RecordPage'
+import { ReportsPage } from '../reports/ReportsPage'
+import { OfficeRoadmap } from '../roadmap/OfficeRoadmap'
+import { RoadmapPage } from '../roadmap/RoadmapPage'
+import { RulesPage } from '../rules/RulesPage'
+import { SettingsPage } from '../settings/SettingsPage'
+import { ImportPage } from '../sheets/ImportPage'
+import { RemindersPage } from '../today/Reminders'
+import { TodayPage } from '../today/TodayPage'
+import { Loaded, Page } from '../ui/Page'
+import { Reading } from '../ui/Reading'
+import { useHasOffices, useHasToday, useSeat } from './menu'
+import { OtherPage } from './OtherPage'
+import { paths, type Route } from './router'
+
+const routes = [
+  route('home', '/', () => <Home />),
+  route('home', '/today/:heap?', ({ heap }) => <Home heap={heap} />),
+  route('morning', '/morning', () => <MorningPage />),
+  route('approvals', '/approvals', () => <ApprovalsPage />),
+  route('reminders', '/reminders', () => withSchema((schema) => <RemindersPage schema={schema} />)),
+  route('inbox', '/inbox', () => withSchema((schema) => <InboxPage schema={schema} />)),
+  route('other', '/other', () => <OtherPage route={{ page: 'other' }} />),
+
+  route('list', '/c/:collection', ({ collection }) => <Register name={collection} show="list" />),
+  route('new', '/c/:collection/new', ({ collection }) => <Register name={collection} show="new" />),
+  route('import', '/c/:collection/import', ({ collection }) => <Register name={collection} show="import" />),
+  route('record', '/c/:collection/r/:id', ({ collection, id }) => <Register name={collection} show="view" id={id} />),
+  route('record', '/c/:collection/r/:id/edit', ({ collection, id }) => (
+    <Register name={collection} show="edit" id={id} />
+  )),
+  route('person', '/people/:collection/:id', ({ collection, id }) =>
+    withSchema((schema) => <PersonPage key={id} schema={schema} collection={collection} id={id} />),
+  ),
+
+  route('portal', '/portal', () => withSchema((schema) => <CopyPage schema={schema} first={undefined} />)),
+  route('portalList', '/portal/list', () => withSchema((schema) => <OfficialListPage schema={schema} />)),
+  route('portal', '/portal/:register/:id', ({ register, id }) =>
+    withSchema((schema) => <CopyPage key={id} schema={schema} first={{ collection: register, id }} />),
+  ),
+
+  route('kpi', '/kpi', () => <KpiPage />),
+  route('figure', '/figures/:id', ({ id }) => <FigurePage key={id} id={id} />),
+  route('directives', '/directives', () => <DirectivesPage />),
+  route('reports', '/reports/:id?', ({ id }) => <ReportsPage key={id} id={id} />),
+
+  route('communes', '/communes', () => <CommunesPage />),
+  route('office', '/offices/:commune', ({ commune }) => <OfficePage key={commune} commune={commune} />),
+  route('asks', '/asks', () => <AsksPage />),
+  route('rules', '/rules', () => withSchema((schema) => <RulesPage schema={schema} />)),
+  route('roadmap', '/roadmap', () => <Roadmap />),
+
+  route('settings', '/settings/:part?', ({ part }) =>
+    withSchema((schema) => <SettingsPage schema={schema} part={part} />),
+  ),
+  route('machine', '/machine', () => <MachinePage />),
+  route('stick', '/stick', () => <StickPage />),
+  route('papers', '/papers', () => <PapersPage />),
+  route('demo', '/demo', () => <Demo />),
+]
+
+/** The names by which the menu and the frame know which page is open. */
+export type PageName = (typeof routes)[number]['page'] | 'unknown'
+
+type Params = Record<string, string | undefined>
+
+function route<Name extends string, Path extends string>(
+  page: Name,
+  path: Path,
+  draw: (params: StringRouteParams<Path>) => ReactNode,
+): { page: Name; path: string; draw: (params: Params) => ReactNode } {
+  return { page, path, draw: (params) => draw(params as StringRouteParams<Path>) }
+}
+
+/** The route of the current address, and its page. */
+export function useMatchedRoute(): { route: Route; page: ReactNode } {
+  const { parser } = useRouter()
+  const pathname = usePathname()
+  for (const { page, path, draw } of routes) {
+    const [matches, escaped] = matchRoute<Params>(parser, path, pathname)
+    if (!matches) continue
+    const params = decodeParams(escaped)
+    return { route: { ...params, page }, page: draw(params) }
+  }
+  return { route: { page: 'unknown' }, page: <NotFound /> }
+}
+
+/** The named parameters that are given. One with a broken escape stays as it is. */
+function decodeParams(escaped: Params): Params {
+  const params: Params = {}
+  for (const [name, text] of Object.entries(escaped)) {
+    if (text === undefined || /^\d/.test(name)) continue
+    try {
+      params[name] = decodeURIComponent(text)
+    } catch {
+      params[name] = text
+    }
+  }
+  return params
+}
+
+function withSchema(draw: (schema: Schema) => ReactNode): ReactNode {
+  return <WithSchema draw={draw} />
+}
+
+function WithSchema({ draw }: { draw: (schema: Schema) => ReactNode }) {
+  return <Loaded query={useSchema()}>{draw}</Loaded>
+}
+
+/** The lists behind the figures of an officer's first page. */
+const heaps: readonly Heap[] = ['today', 'overdue', 'papers', 'ready', 'official', 'mine']
+
+/** The first page depends on the kind of node and on who has signed in. */
+function Home({ heap }: { heap?: string | undefined }) {
+  const atRoot = usePathname() === paths.home
+  const seat = useSeat()
+  const atCentre = useAtCentre()
+  const hasOffices = useHasOffices()
+  const hasToday = useHasToday()
+  const known = heaps.find((name) => name === heap) ?? null
+  if (heap !== undefined && known === null) return <NotFound />
+  if (seat === 'leader' && atRoot) return <ToMorning />
+  if (atCentre) return <KpiPage />
+  if (hasOffices) return <OfficesPage />
+  if (hasToday === null) return <Reading />
+  return withSchema((schema) => {
+    if (hasToday) return <TodayPage key={known} schema={schema} heap={known} />
+    const [first] = schema.collections
+    return first === undefined ? <KpiPage /> : <Register name={first.id} show="list" />
+  })
+}
+
+type RegisterProps = { name: string; show: 'list' | 'new' | 'import' | 'view' | 'edit'; id?: string }
+
+/** The pages of any register. A node that only reads shows the list instead of a form. */
+function Register({ name, show, id }: RegisterProps) {
+  const writes = useNode().data?.read_only === false
+  return withSchema((schema) => {
+    const collection = schema.collections.find((known) => known.id === name)
+    if (collection === undefined) return <NotFound />
+    const pack = { schema, collection }
+    if (collection.kept_by === 'directives')
+      return id === undefined ? <DirectivesPage /> : <DirectivePage key={id} {...pack} id={id} />
+    if (id !== undefined) return <RecordPage key={id} {...pack} id={id} editing={show === 'edit'} />
+    if (show === 'new' && writes) return <NewPage key={name} {...pack} />
+    if (show === 'import' && writes) return <ImportPage key={name} {...pack} />
+    if (show === 'list' && collection.copies !== null)
+      return <CopiesPage key={name} {...pack} fields={collection.copies} />
+    return <ListPage key={name} {...pack} />
+  })
+}
+
+function Roadmap() {
+  return <Loaded query={useNode()}>{({ role }) => (role === 'province' ? <RoadmapPage /> : <OfficeRoadmap />)}</Loaded>
+}
+
+function Demo() {
+  return <Loaded query={useNode()}>{({ demo }) => (demo ? <DemoPage /> : <NotFound />)}</Loaded>
+}
+
+function NotFound() {
+  const { t } = useWords()
+  return <Page title={t('app.notFound')} lead={t('app.notFoundHint')} />
+}
