@@ -98,7 +98,7 @@ type Daemon struct {
 	health    *health.Keeper
 	desk      *provinceDesk  // nil but on a province's hub
 	sender    *submit.Sender // nil but at a province
-	joins     joining
+	enrolment enrolment
 	envoy     envoy
 	deciding  deciding
 	members   membership

@@ -141,10 +141,11 @@ func (d *Daemon) runEnvoy(ctx context.Context) error {
 	n := d.envoy.node
 	maintain := func(ctx context.Context) error {
 		runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now}
-		return runner.Run(ctx, append(n.newMaintenance().Part().Loops, n.stuckLogsPart().Loops...)...)
+		loops := append(n.newMaintenance().Part().Loops, n.stuckLogsPart().Loops...)
+		return runner.Run(ctx, append(loops, n.provinceJoiner().Loop())...)
 	}
 	group, ctx := errgroup.WithContext(ctx)
-	for _, run := range []func(context.Context) error{n.serveLines, n.keepJoining, maintain, d.keepSending} {
+	for _, run := range []func(context.Context) error{n.serveLines, maintain, d.keepSending} {
 		group.Go(func() error { return run(ctx) })
 	}
 	if err := group.Wait(); err != nil {

@@ -26,7 +26,7 @@ func (d *Daemon) noteEnvoy(ctx context.Context, n *Daemon) error {
 	if err != nil || len(noted) > 0 || n.provinceName() == "" {
 		return err
 	}
-	if waiting, err := n.askedFor(); err != nil || waiting != nil { // the centre has yet to take its new code
+	if waiting, err := n.provinceJoiner().Waiting(); err != nil || waiting { // the centre has yet to take its new code
 		return err
 	}
 	if err := d.acts().Note(ctx, acts.Act{Kind: acts.Join, About: places.Country.Name, Device: d.device()}); err != nil {

@@ -8,7 +8,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/asks"
-	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -120,19 +119,7 @@ func (d *Daemon) Checkpoints(scope crdt.Scope, after crdt.Hash) ([]byte, error) 
 }
 
 // AskProvince is what an office that waits for its province does every few minutes.
-func (d *Daemon) AskProvince(ctx context.Context) error { return d.askProvince(ctx) }
-
-// Offered reads which province has answered, by an answer that key signs for this office.
-func (d *Daemon) Offered(key ed25519.PrivateKey, name string) (string, error) {
-	cert, err := identity.IssueAuthority(key, identity.Authority{
-		Issuer: name, Name: d.self.Config.Commune.Name, Key: identity.Public(d.self.Keys.Office),
-		Scopes: []crdt.Scope{crdt.Scope("c/" + d.self.Config.Commune.Code)}, Role: identity.AuthorityOffice, ID: [16]byte{1},
-	})
-	if err != nil {
-		return "", err
-	}
-	return d.offered(&province.Answer{Province: name, Root: identity.Public(key), Certificates: [][]byte{cert}})
-}
+func (d *Daemon) AskProvince(ctx context.Context) error { return d.provinceJoiner().Retry(ctx) }
 
 // Decided says what a hub still lacks of checkpoints that its present group has signed.
 func (d *Daemon) Decided() error {

@@ -27,7 +27,6 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"centre-list":      job(func(context.Context, struct{}, func(any) error) (centre.List, error) { return d.ForCentre() }),
 		"centre-send":      job(d.SendFromConsole),
 		"kpi":              job(d.Figures),
-		"join":             job(d.joinJob),
 
 		"province-members": job(func(ctx context.Context, _ struct{}, _ func(any) error) (api.ProvinceMembers, error) {
 			return d.Members(ctx)

@@ -1,7 +1,6 @@
 package daemon_test
 
 import (
-	"crypto/ed25519"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -108,26 +107,5 @@ func TestRefusedWhileNobodyLooks(t *testing.T) {
 	}
 	if s, err := office.Join(t.Context(), "http://"+newer); err != nil || s.SinceMS == nil {
 		t.Errorf("with the newer letter: %+v, %v", s, err)
-	}
-}
-
-// A forged letter leads to somebody else's server: the office refuses another province than
-// its own, whatever that says.
-func TestRefusesAnotherProvince(t *testing.T) {
-	dir := filepath.Join(t.TempDir(), "office")
-	if _, err := daemon.Found(t.Context(), dir, founding(), foundingOptions()); err != nil {
-		t.Fatal(err)
-	}
-	office, err := daemon.OpenDesk(dir, foundingOptions())
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer office.Close()
-	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
-	if name, err := office.Offered(key, "Tỉnh Cao Bằng"); err != nil || name != "Tỉnh Cao Bằng" {
-		t.Errorf("its own: %q, %v", name, err)
-	}
-	if _, err := office.Offered(key, "Tỉnh Lào Cai"); node.CodeOf(err) != node.Forbidden {
-		t.Errorf("another: %v", err)
 	}
 }

@@ -140,3 +140,5 @@ func (d *Daemon) answerMachine(ctx context.Context, officer, code, path, name st
 	}
 	return api.Invitation{State: "joined", Machine: claims.Name, Device: claims.Device.String()}, s.Remove(name)
 }
+
+func answerName(request string) string { return strings.TrimSuffix(request, ".ASK") + ".ANS" }

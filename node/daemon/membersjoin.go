@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/internal/ports"
+	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -250,13 +251,13 @@ func joinMembers(ctx context.Context, dir string, j MemberJoining, own *Config, 
 }
 
 func askToBeMember(ctx context.Context, typed string, r memberRequest) (*memberAnswer, error) {
-	address, code, err := splitCode(typed)
+	address, code, err := provincejoin.ParseLetter(typed)
 	if err != nil {
 		return nil, err
 	}
 	b, err := json.Marshal(r)
 	if err == nil {
-		b, err = exchange(ctx, address, code, b)
+		b, err = provincejoin.Exchange(ctx, address, code, b)
 	}
 	a := &memberAnswer{}
 	if err == nil {

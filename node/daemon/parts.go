@@ -17,6 +17,7 @@ func (d *Daemon) officeParts() []part.Part {
 	return []part.Part{
 		d.officeUpdatesPart(),
 		d.usbDrivePart(),
+		d.provinceJoiner().Part(),
 		d.signInPart(),
 		d.numberingPart(),
 		d.heartbeats.OfficePart(),
@@ -41,6 +42,7 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.submissionsPart(),
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
+		d.centreJoinPart(),
 		d.loopStatusPart(),
 	}
 }
@@ -50,6 +52,7 @@ func (d *Daemon) centreParts() []part.Part {
 	return []part.Part{
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
+		d.provinceJoiner().Part(),
 		d.signInPart(),
 		d.serverHeartbeatsPart(),
 		d.monitoring.Part(),
@@ -66,6 +69,7 @@ func (d *Daemon) plainHubParts() []part.Part {
 	return []part.Part{
 		updater.Unavailable(),
 		d.usbDrivePart(),
+		d.provinceJoiner().Part(),
 		d.signInPart(),
 		d.serverHeartbeatsPart(),
 		d.newMaintenance().Part(),

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/sync/join"
@@ -61,7 +62,7 @@ func (p *Past) Join(by string, o Office, machines [][]byte) error {
 	if err != nil {
 		return err
 	}
-	request, err := officeRequest(o, code, p.d.opts, machines)
+	request, err := provincejoin.EncodeRequest(o, code, machines, p.d.opts.Now(), p.d.opts.Rand)
 	if err != nil {
 		return err
 	}

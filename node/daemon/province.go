@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store"
@@ -38,7 +39,6 @@ const (
 // openDesk prepares it, where the node is a province's.
 func (d *Daemon) openDesk() error {
 	c := d.self.Config
-	d.joins.wake = make(chan struct{}, 1)
 	if c.Province == nil {
 		return nil
 	}
@@ -233,7 +233,7 @@ func (p *provinceDesk) Communes() (out api.ProvinceCommunes, err error) {
 		out.OpenMS = &ms
 	}
 	for _, stick := range removable() {
-		out.Requests += len(requestsOn(stick.Path))
+		out.Requests += len(provincejoin.RequestsOn(stick.Path))
 	}
 	for _, s := range all {
 		c := api.ProvinceCommune{Code: s.Code, Name: s.Name, State: string(s.State), JoinedMS: since(s.JoinedMS)}
@@ -337,7 +337,7 @@ func (p *provinceDesk) Certify(o api.CertifyOrder) (out api.Certifying, err erro
 	if o.Stick != "" {
 		sticks = append(sticks, api.StickPlace{Path: o.Stick})
 	}
-	if err := p.answerSticks(sticks, &out); err != nil {
+	if err := provincejoin.AnswerRequests(p.d.dir, p.Desk, sticks, &out); err != nil {
 		return out, err
 	}
 	if o.Passphrase == "" {
@@ -351,5 +351,5 @@ func (p *provinceDesk) Certify(o api.CertifyOrder) (out api.Certifying, err erro
 		return out, err
 	}
 	out.Problems = nil // told again, if they are still there
-	return out, p.answerSticks(sticks, &out)
+	return out, provincejoin.AnswerRequests(p.d.dir, p.Desk, sticks, &out)
 }

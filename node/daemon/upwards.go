@@ -13,6 +13,8 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -74,12 +76,12 @@ func (d *Daemon) sendUp(ctx context.Context) error {
 // upwards implements api.Joining and api.Upwards at a province, by its envoy.
 type upwards struct{ d *Daemon }
 
-// joiner is who joins for this node.
-func (d *Daemon) joiner() api.Joining {
-	if d.hasEnvoy() {
-		return upwards{d}
+// centreJoinPart lets a province join the centre, by the routes and the command with which an office joins a province.
+func (d *Daemon) centreJoinPart() part.Part {
+	u := upwards{d}
+	return part.Part{
+		Name: "centrejoin", API: func(cfg *api.Config) { cfg.Joining = u }, Jobs: []part.Job{part.NewJob("join", u.order)},
 	}
-	return d
 }
 
 var errByLine = node.Errorf(node.Conflict, "Tỉnh vào trung ương bằng đường truyền, không bằng USB.", "a province joins the centre over a line, not by stick")
@@ -89,7 +91,7 @@ func (u upwards) order(ctx context.Context, o JoinOrder) (out api.JoiningState, 
 	if o.Stick != "" {
 		return out, errByLine
 	}
-	if _, _, err := splitCode(o.Code); err != nil && o.Code != "" {
+	if _, _, err := provincejoin.ParseLetter(o.Code); err != nil && o.Code != "" {
 		return out, err // before anything is founded
 	}
 	n, err := u.d.theEnvoy(o.Code != "")

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/usbdrive"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -32,7 +33,7 @@ func (d *Daemon) usbDrivePart() part.Part {
 			if d.desk == nil {
 				return nil
 			}
-			return d.desk.asksOn(path)
+			return provincejoin.CommunesOn(path, d.desk.Desk)
 		},
 	})
 	return d.usb.Part()
