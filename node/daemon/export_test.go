@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -93,7 +94,9 @@ func (d *Daemon) ThinAddr() string { return d.thin.Addr() }
 func (d *Daemon) ClaimsOf() identity.Claims { return d.self.Claims }
 
 // Neighbours is of how many machines the node takes sign-in codes.
-func (d *Daemon) Neighbours() int { return len(d.signIn.Pairs()) }
+func (d *Daemon) Neighbours() int {
+	return len(signin.New(signin.Config{Self: d.self, Engine: d.engine}).Pairs())
+}
 
 // Letter is what stands on a commune's letter of invitation.
 func (d *Daemon) Letter(commune string) string {

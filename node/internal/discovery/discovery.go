@@ -1,4 +1,7 @@
 // Package discovery is the part that finds an office's other machines on the local network, by mDNS.
+//
+// A box or laptop may get another address each morning, so machines that are already certified look for each other by
+// their keys. Package mdns has the protocol; this package decides whether to run it, and hands on what it finds.
 package discovery
 
 import (

@@ -1,4 +1,7 @@
 // Package jsontype has the generic types that make the API's JSON agree with its OpenAPI document.
+//
+// Go encodes a nil slice as null, and huma describes a pointer to a struct as never null. The page's types are
+// generated from the document, so an answer uses [List] and [Optional] instead.
 package jsontype
 
 import (
