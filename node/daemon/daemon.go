@@ -12,7 +12,6 @@ import (
 	"net/http"
 	"path/filepath"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -119,9 +118,6 @@ type Daemon struct {
 	parts  []part.Part // on a node that is opened for a command, they are missing or never opened
 	runner loop.Runner
 
-	invited  invitedMachines
-	stick    string        // has the records of the office that this machine has just joined; "": none has
-	toCome   atomic.Uint64 // entries that an office had when this machine joined it; 0: they are here
 	control  Control
 	before   *auth.Auth // of the node that was closed for this one; nil: there was none
 	reopen   chan func(dir string) error
@@ -175,7 +171,6 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.openEnvoy,
 		d.listenJoin,
 		func() error { return d.orLater(d.noteChanges) },
-		d.readArriving,
 		d.openParts,
 		d.listenHTTP,
 		d.writeControl,

@@ -38,10 +38,6 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {
 			return d.Revoke(ctx, d.atConsole(), o)
 		}),
-		"invite": job(d.followInvitation),
-		"invite-words": job(func(_ context.Context, o WordsOrder, _ func(any) error) (struct{}, error) {
-			return struct{}{}, d.AgreeWords(o.Same)
-		}),
 		"audit": job(func(ctx context.Context, _ struct{}, tell func(any) error) (Audited, error) {
 			return d.Audit(ctx, func(n Noted) error { return tell(n) })
 		}),

@@ -41,7 +41,6 @@ func (d *Daemon) listenSync() (err error) {
 		return fmt.Errorf("listen for other nodes on %s: %w", address, err)
 	}
 	d.onClose(d.host.Close)
-	d.onClose(d.endInvitation)
 	return nil
 }
 

@@ -3,15 +3,8 @@ package daemon
 import (
 	"crypto/ed25519"
 
-	"github.com/vungxa/vungxa/node/internal/discovery"
 	"github.com/vungxa/vungxa/sync/replica"
 )
-
-// findsOffice reports whether this node looks for others on the local network.
-func (d *Daemon) findsOffice() bool {
-	_, announced := discovery.AnnouncedPort(d.host.Addr(), d.self.Config.MDNSOff)
-	return announced
-}
 
 // neighbours are the peer keys of the devices that may be met without having been named.
 func (d *Daemon) neighbours() (keys []ed25519.PublicKey) {

@@ -64,7 +64,7 @@ func ignoreClosed(err error) error {
 func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
 		Hosts: hosts(d.front.listener),
-		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Numbers: d.numbers, Node: d, Care: d, Inviting: d, Acts: d.acts(), Arriving: d.Arriving,
+		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Numbers: d.numbers, Node: d, Care: d, Acts: d.acts(),
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Proxy:   d.self.Config.Proxy,
 		Asking:  d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
@@ -235,7 +235,6 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.keepDeciding(ctx) })
 	group.Go(func() error { return d.keepMembers(ctx) })
 	group.Go(func() error { return d.followProvince(ctx) })
-	group.Go(func() error { return d.followArriving(ctx) })
 	group.Go(func() error { return d.WhileLeading(ctx, d.followRoad) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
 	group.Go(func() error { return d.runEnvoy(ctx) })

@@ -18,6 +18,8 @@ func (d *Daemon) officeParts() []part.Part {
 		d.officeUpdatesPart(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),
+		d.inviter().Part(),
+		d.firstSyncPart(),
 		d.signInPart(),
 		d.numberingPart(),
 		d.heartbeats.OfficePart(),
@@ -43,6 +45,7 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
 		d.centreJoinPart(),
+		d.inviter().Part(),
 		d.loopStatusPart(),
 	}
 }
@@ -53,6 +56,7 @@ func (d *Daemon) centreParts() []part.Part {
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),
+		d.inviter().Part(),
 		d.signInPart(),
 		d.serverHeartbeatsPart(),
 		d.monitoring.Part(),
@@ -70,6 +74,7 @@ func (d *Daemon) plainHubParts() []part.Part {
 		updater.Unavailable(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),
+		d.inviter().Part(),
 		d.signInPart(),
 		d.serverHeartbeatsPart(),
 		d.newMaintenance().Part(),

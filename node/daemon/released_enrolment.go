@@ -4,6 +4,8 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officejoin"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
 )
 
@@ -38,3 +40,43 @@ func (d *Daemon) EnterProvince(name string) (api.JoiningState, error) {
 
 // StopJoining implements api.Joining.
 func (d *Daemon) StopJoining() error { return d.provinceJoiner().StopJoining() }
+
+// The types with which a machine joins an office.
+type (
+	Newcomer   = officejoin.Newcomer
+	EnterOrder = officejoin.Request
+	Met        = officejoin.Comparison
+	WordsOrder = officejoin.WordsRequest
+)
+
+// JoinPort is the usual port of a machine that invites another one.
+const JoinPort = ports.OfficeJoin
+
+// NewNewcomer prepares a machine to join an office. http is the address of its page; empty chooses a free port.
+func NewNewcomer(dir, http string, opts Options) (*Newcomer, error) {
+	return officejoin.NewNewcomer(officejoin.NewcomerConfig{
+		Dir: dir, HTTP: http, Network: opts.Network, Now: opts.Now, Rand: opts.Rand, Log: opts.Log,
+	})
+}
+
+// Invite implements api.Inviting.
+func (d *Daemon) Invite(ctx context.Context, officer string) (api.Invitation, error) {
+	return d.inviter().Invite(ctx, officer)
+}
+
+// InviteByStick implements api.Inviting.
+func (d *Daemon) InviteByStick(ctx context.Context, officer string, o api.StickInvite) (api.Invitation, error) {
+	return d.inviter().InviteByStick(ctx, officer, o)
+}
+
+// Invited implements api.Inviting.
+func (d *Daemon) Invited() api.Invitation { return d.inviter().Invited() }
+
+// AgreeWords implements api.Inviting.
+func (d *Daemon) AgreeWords(same bool) error { return d.inviter().AgreeWords(same) }
+
+// Uninvite implements api.Inviting.
+func (d *Daemon) Uninvite() { d.inviter().Uninvite() }
+
+// Arriving returns how many of its office's entries a new machine has received, or nil if it has all.
+func (d *Daemon) Arriving() *api.Arriving { return d.enrolment.firstSync.Progress() }

@@ -19,11 +19,10 @@ type (
 	Machine          = founding.Machine
 )
 
-// The usual ports.
+// The ports of a province's server, which its firewall has to let in.
 const (
 	PortSync = ports.ProvinceSync // TCP and UDP: offices sync with their province
 	PortJoin = ports.ProvinceJoin // TCP: offices join their province
-	JoinPort = ports.OfficeJoin   // TCP: an invited machine joins its office
 )
 
 // PortTaken explains that another program uses an address. where names the flag or key that chooses the address.

@@ -58,9 +58,6 @@ func (d *Daemon) whyCut(device crdt.Device) string {
 
 var whyLost = node.Text{VI: "Tỉnh đã cắt máy này, nên không máy nào nhận nó nữa.", EN: "The province has cut this machine off, so nobody takes anything from it."}
 
-var errWasCut = node.Errorf(node.Forbidden, "Máy này đã bị cắt vì được báo mất, nên không vào lại được. Hãy xóa thư mục dữ liệu của nó rồi thêm nó như một máy mới.",
-	"this machine was cut off as lost, and can't come back; remove its directory, and add it as a new one")
-
 // lastWord is how long a device that was cut off just now keeps its line, so that it hears why.
 const lastWord = time.Second
 

@@ -69,7 +69,7 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 	s.front.hide(ending)
 	d, err := newAt(s.dir, s.opts, s.front)
 	if err == nil {
-		d.stick = s.entering.stick
+		d.enrolment.firstSync.Drive = s.entering.stick
 	}
 	return d, err
 }

@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/officejoin"
 )
 
 // entering is how a machine joins an office on the page of its setup.
@@ -109,8 +109,8 @@ func (s *Setup) Entering() api.Entering {
 	if s.entering.shown.State != "" {
 		return s.entering.shown
 	}
-	if home.IsThere(s.dir, fileNewcomer) && s.makeNewcomer() == nil && s.entering.newcomer.sent != nil { // before this start
-		return api.Entering{State: "stick", Code: s.entering.newcomer.sent.Code}
+	if s.makeNewcomer() == nil && officejoin.DriveCode(s.entering.newcomer) != "" { // before this start
+		return api.Entering{State: "stick", Code: officejoin.DriveCode(s.entering.newcomer)}
 	}
 	return api.Entering{State: "none"}
 }
@@ -121,7 +121,7 @@ func (s *Setup) SameWords(same bool) error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	if j.person == nil {
-		return errNoWords
+		return officejoin.ErrNoWords
 	}
 	j.person <- same
 	j.person, j.shown.State = nil, "waiting"

@@ -1,17 +1,25 @@
 package daemon
 
 import (
+	"context"
 	"sync"
 
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/officejoin"
+	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
+	"github.com/vungxa/vungxa/node/internal/usbdrive"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
-// enrolment holds the services by which offices and machines join. Each is constructed at its first use, because a
-// node that is opened for a command may have no list of parts.
+// enrolment holds the services by which offices and machines join. The joiner and the inviter are constructed at their
+// first use, because a node that is opened for a command may have no list of parts.
 type enrolment struct {
-	joinerOnce sync.Once
-	joiner     *provincejoin.Joiner
+	joinerOnce  sync.Once
+	joiner      *provincejoin.Joiner
+	inviterOnce sync.Once
+	inviter     *officejoin.Inviter
+	firstSync   officejoin.FirstSync
 }
 
 func (d *Daemon) provinceJoiner() *provincejoin.Joiner {
@@ -37,3 +45,25 @@ func (d *Daemon) connect(peer replica.Peer) error {
 }
 
 func (d *Daemon) provinceName() string { return provincejoin.ProvinceName(d.self) }
+
+func (d *Daemon) inviter() *officejoin.Inviter {
+	e := &d.enrolment
+	e.inviterOnce.Do(func() {
+		e.inviter = officejoin.NewInviter(officejoin.InviterConfig{
+			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note, Revoked: d.wasCut,
+			Network: d.opts.Network, SyncAddress: func() string { return d.host.Addr() }, Reopen: d.Reopen,
+			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
+				return d.usb.Export(ctx, r)
+			},
+			ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+		})
+	})
+	return e.inviter
+}
+
+func (d *Daemon) firstSyncPart() part.Part {
+	s := &d.enrolment.firstSync
+	s.Dir, s.Records, s.Log = d.dir, d.engine, d.opts.Log
+	s.Import = func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) { return d.usb.Import(ctx, r) }
+	return s.Part()
+}

@@ -6,7 +6,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/internal/usbdrive"
-	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -39,6 +38,4 @@ func (d *Daemon) usbDrivePart() part.Part {
 	return d.usb.Part()
 }
 
-var removable, stickTrouble, inside = usbdrive.Mounted, usbdrive.Explain, usbdrive.Inside
-
-func (d *Daemon) openStick(path string) (*bundle.Stick, error) { return usbdrive.Open(d.dir, path) }
+var removable = usbdrive.Mounted

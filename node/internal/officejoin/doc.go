@@ -1,0 +1,14 @@
+// Package officejoin adds a machine to an existing office. It has both sides: the [Inviter] runs on the machine that
+// holds the office's key, and the [Newcomer] on the new machine, which has no node yet.
+//
+// Over the network, the inviter shows a short code that is valid for ten minutes, and a person types it on the
+// newcomer. Both machines then show four words that are derived from the encrypted channel. If the people at both
+// machines say that the words match, nobody is in between, and the inviter certifies the newcomer's keys.
+//
+// Without a network, the newcomer writes its request to a USB drive and shows a longer code. That code authenticates
+// the request and the answer, and is never on the drive. The inviter writes the office's records beside its answer.
+//
+// Once the new node runs, [FirstSync] reports how much of the office's records it has received.
+//
+// Package sync/join has the channel and the messages.
+package officejoin
