@@ -80,3 +80,20 @@ func (d *Daemon) Uninvite() { d.inviter().Uninvite() }
 
 // Arriving returns how many of its office's entries a new machine has received, or nil if it has all.
 func (d *Daemon) Arriving() *api.Arriving { return d.enrolment.firstSync.Progress() }
+
+// Enter implements api.Newcomer.
+func (s *Setup) Enter(o api.EnterOrder) error { return s.wizard.Enter(o) }
+
+// Entering implements api.Newcomer.
+func (s *Setup) Entering() api.Entering { return s.wizard.Entering() }
+
+// SameWords implements api.Newcomer.
+func (s *Setup) SameWords(same bool) error { return s.wizard.SameWords(same) }
+
+// Sticks implements api.Newcomer.
+func (s *Setup) Sticks() []api.StickPlace { return s.wizard.Sticks() }
+
+// EnterByStick implements api.Newcomer.
+func (s *Setup) EnterByStick(ctx context.Context, o api.EnterByStick) (api.Entering, error) {
+	return s.wizard.EnterByStick(ctx, o)
+}
