@@ -14,7 +14,8 @@ func foundingConfig(dir string, opts Options) founding.Config {
 	initStore := func(ctx context.Context, self *home.Self, ring *keyring.Ring, password string) error {
 		d := unopened(dir, opts)
 		d.self, d.ring = self, ring
-		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, func() error { return d.openPart(d.signInPart()) })
+		openSignIn := func() error { return d.openPart(d.signInPart()) }
+		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, openSignIn)
 		if err != nil {
 			return err
 		}

@@ -198,7 +198,8 @@ func (i *invitation) welcome(
 		case i.answer != nil:
 			welcome.Refused = join.RefusedUsed
 		case s.State == stateWaiting || s.State == stateWords && i.caller == caller.Device:
-			s.State, s.Machine, s.Words, s.Agreed, s.Problem = stateWords, caller.Name, words[:], false, api.Trouble(nil)
+			s.State, s.Machine, s.Words = stateWords, caller.Name, words[:]
+			s.Agreed, s.Problem = false, api.Trouble(nil)
 			i.verdict, i.caller = verdict, caller.Device
 		default:
 			welcome.Refused = join.RefusedBusy
