@@ -3,39 +3,17 @@ package api
 import (
 	"context"
 	"errors"
-	"maps"
 	"net/http"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/submit"
 )
 
 // What is typed a second time, into the official system, and what comes back from there.
-
-// checkOfficial holds an official code in a save to its form, and to the other records.
-func (s *server) checkOfficial(ctx context.Context, c *schema.Collection, change *engine.Change) error {
-	if c.OfficialField == "" || change.Values[c.OfficialField] == nil || change.Anew {
-		return nil
-	}
-	var before *engine.View
-	if change.Record != nil {
-		v, err := s.Engine.Get(ctx, c.ID, *change.Record)
-		if err != nil && node.CodeOf(err) != node.NotFound { // as the save will say
-			return err
-		}
-		before = v
-	}
-	if before != nil && submit.StateOf(before.Values) == submit.Undecided && change.Values[c.OfficialField] == submit.Code(before) {
-		return nil // she has found it under the code that it was sent with
-	}
-	return s.desk().Official(ctx, c, before, change.Values)
-}
 
 func (s *server) registerPortal(api huma.API) {
 	op := s.signedIn(schema.Write, http.MethodPost, "/portal/list", "compare-list", "What a list that the official system exported says beside the dossiers here. Nothing is changed.")
@@ -190,31 +168,21 @@ func (s *server) takeFromList(ctx context.Context, in *takeInput) (*takenOutput,
 	return out, nil
 }
 
-// takeRow saves what an officer took over of a row. The moments that a change of status sets by
-// itself are those of somebody who does it now: a list's are in the list, or unknown.
+// takeRow saves what an officer has taken over from a row.
 func (s *server) takeRow(ctx context.Context, r takenRecord) error {
 	c, err := s.collection(r.Collection)
 	if err != nil {
 		return err
 	}
-	given := maps.Clone(r.Values)
-	if to, ok := given[c.StatusField].(string); ok {
-		id, err := recordID(r.ID)
-		if err != nil {
-			return err
-		}
-		before, err := s.Engine.Get(ctx, c.ID, id)
-		if err != nil {
-			return err
-		}
-		for _, m := range c.Moves {
-			for _, name := range m.Sets {
-				if _, said := given[name]; m.To == to && !said && before.Values[name] == nil {
-					given[name] = nil
-				}
-			}
-		}
+	id, err := recordID(r.ID)
+	if err != nil {
+		return err
 	}
+	before, err := s.Engine.Get(ctx, c.ID, id)
+	if err != nil {
+		return err
+	}
+	given := portal.ValuesToSave(c, before.Values, r.Values)
 	_, err = s.change(ctx, &changeInput{C: r.Collection, ID: r.ID, Body: changeBody{Version: r.Version, Values: given}})
 	return err
 }

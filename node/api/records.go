@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
@@ -299,7 +300,7 @@ func (s *server) save(ctx context.Context, collection string, change engine.Chan
 	if change.Record == nil {
 		change.Values = s.desk().Start(c, change.Values)
 	}
-	if err := s.checkOfficial(ctx, c, &change); err != nil {
+	if err := portal.CheckCode(ctx, s.desk(), s.Engine, c, &change); err != nil {
 		return nil, at("values.", err)
 	}
 	if err := s.follow(ctx, c, &change); err != nil {

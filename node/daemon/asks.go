@@ -2,7 +2,6 @@ package daemon
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
 	"runtime"
 	"sync"
@@ -122,9 +121,9 @@ func (m askedMachine) State() asks.MachineState {
 }
 
 func (m askedMachine) lastBackup() (last api.BackupNote, err error) {
-	b, err := m.d.engine.Local(localBackup, "last")
-	if err == nil && b != nil {
-		err = json.Unmarshal(b, &last)
+	note, err := m.d.backups().Last()
+	if note != nil {
+		last = *note
 	}
 	return last, err
 }

@@ -5,13 +5,27 @@ import (
 
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/attachsync"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // openAttachments opens the node's attachments; it makes nothing.
 func (d *Daemon) openAttachments() (err error) {
 	d.attached, err = d.attachmentsAt(d.dir)
-	d.travels = &files{d: d}
+	d.files = d.newFiles()
 	return err
+}
+
+func (d *Daemon) newFiles() *attachsync.Files {
+	return &attachsync.Files{
+		Attachments: d.attached, Engine: d.Engine, Scopes: d.self.Config.Scopes, AmongMembers: d.amongMembers,
+		Server: d.self.Claims.Role == identity.RoleHub, Clustered: d.together(), Log: d.opts.Log,
+	}
+}
+
+// AtProvince reports whether the province is known to hold an attachment.
+func (d *Daemon) AtProvince(h attach.Hash) (bool, error) {
+	return d.files.AtProvince(d.self.Config.Scopes, h)
 }
 
 func (d *Daemon) attachmentsAt(dir string) (*attach.Store, error) {
@@ -26,7 +40,7 @@ func (d *Daemon) Attachments() *attach.Store { return d.attached }
 // names what it removed of those, for whoever kept them.
 func (d *Daemon) forget(erased []attach.Hash) error {
 	for _, h := range erased {
-		if err := d.travels.erase(h); err != nil {
+		if err := d.files.Erase(h); err != nil {
 			return err
 		}
 	}

@@ -51,11 +51,7 @@ func (d *Daemon) Verify(ctx context.Context, tell func(Finding) error) (Verified
 
 // Backup is [care.Node.Backup], and remembers the backup for the page.
 func (d *Daemon) Backup(ctx context.Context, o BackupOrder) (BackupReport, error) {
-	r, err := d.cared().Backup(ctx, o)
-	if err != nil {
-		return r, err
-	}
-	return r, d.noteBackup(r)
+	return d.backups().Make(ctx, o)
 }
 
 // Restore is [care.Restore], within an office's memory: even a hub may be restored on a small machine.
@@ -92,7 +88,7 @@ func Repair(ctx context.Context, dir string, o RepairOrder, opts Options) (Repai
 
 func (d *Daemon) engineOn(s *store.Store) (*engine.Engine, error) {
 	fresh := &Daemon{dir: d.dir, opts: d.opts, self: d.self, ring: d.ring, pack: d.pack, store: s, attached: d.attached}
-	fresh.travels = &files{d: fresh}
+	fresh.files = fresh.newFiles()
 	err := fresh.openEngine()
 	return fresh.engine, err
 }

@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/attachsync"
 	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -86,7 +87,7 @@ type Daemon struct {
 	pack      *schema.Pack
 	store     *store.Store
 	attached  *attach.Store
-	travels   *files
+	files     *attachsync.Files
 	engine    *engine.Engine
 	host      *link.Host
 	thin      *thin.Host // nil without
@@ -170,7 +171,6 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.openDesk,
 		d.openEnvoy,
 		d.listenJoin,
-		func() error { return d.orLater(d.noteChanges) },
 		d.openParts,
 		d.listenHTTP,
 		d.writeControl,

@@ -29,7 +29,7 @@ func (d *Daemon) Misseal(f func()) {
 func OnRotationStep(f func(string)) { rotationStep = f }
 
 // BackupFolder is where the page proposes to back up on a stick.
-func (d *Daemon) BackupFolder(stick string) string { return d.backupFolder(stick) }
+func (d *Daemon) BackupFolder(stick string) string { return d.backups().FolderOn(stick) }
 
 // DeviceKeys are the node's keys in the clear.
 func (d *Daemon) DeviceKeys() Keys { return d.self.Keys }

@@ -2,6 +2,7 @@ package daemon
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 
 	"github.com/vungxa/vungxa/node/api"
@@ -12,21 +13,14 @@ import (
 // jobs are what the command line may have the running node do.
 func (d *Daemon) jobs() map[string]api.Job {
 	jobs := map[string]api.Job{
-		"backup": job(func(ctx context.Context, o BackupOrder, _ func(any) error) (BackupReport, error) {
-			return d.Backup(ctx, o)
-		}),
-		"export":           job(d.ExportList),
-		"code-lists":       job(d.codeLists),
 		"database":         job(d.DatabaseRows),
 		"tokens":           job(d.Tokens),
-		"dump":             job(d.Dump),
 		"province":         job(atDesk(d, func(p api.Province, _ struct{}) (api.ProvinceCommunes, error) { return p.Communes() })),
 		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.atConsole(), o) })),
 		"province-letters": job(atDesk(d, api.Province.Letters)),
 		"province-certify": job(atDesk(d, api.Province.Certify)),
 		"centre-list":      job(func(context.Context, struct{}, func(any) error) (centre.List, error) { return d.ForCentre() }),
 		"centre-send":      job(d.SendFromConsole),
-		"kpi":              job(d.Figures),
 
 		"province-members": job(func(ctx context.Context, _ struct{}, _ func(any) error) (api.ProvinceMembers, error) {
 			return d.Members(ctx)
@@ -38,19 +32,22 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {
 			return d.Revoke(ctx, d.atConsole(), o)
 		}),
-		"audit": job(func(ctx context.Context, _ struct{}, tell func(any) error) (Audited, error) {
-			return d.Audit(ctx, func(n Noted) error { return tell(n) })
-		}),
-		"verify": job(func(ctx context.Context, _ struct{}, tell func(any) error) (Verified, error) {
-			return d.Verify(ctx, func(f Finding) error { return tell(f) })
-		}),
 	}
 	for _, p := range d.parts {
 		for _, j := range p.Jobs {
 			jobs[j.Name] = j.Run
 		}
 	}
-	return d.noted(jobs)
+	for name, run := range jobs {
+		jobs[name] = func(ctx context.Context, request json.RawMessage, send func(any) error) (result any, err error) {
+			err = d.RunJob(ctx, name, request, func() error {
+				result, err = run(ctx, request, send)
+				return err
+			})
+			return result, err
+		}
+	}
+	return jobs
 }
 
 // job is a job whose order is an O.

@@ -98,7 +98,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 	return replica.Config{
 		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Scopes: d.self.Config.Scopes, Peers: peers,
-		Log: sharing{d.engine, d}, Ingest: d.ingest, Sign: d.receipt, Hear: contactRecorder{d.engine, d.health}, Asides: placing{d.health, d}, Notes: d.engine, Files: d.transfer.Beside(d.travels), Checkpoints: decided{d}, Carrier: carrier, Meets: d.meets,
+		Log: sharing{d.engine, d}, Ingest: d.ingest, Sign: d.receipt, Hear: contactRecorder{d.engine, d.health}, Asides: placing{d.health, d}, Notes: d.engine, Files: d.transfer.Beside(d.files), Checkpoints: decided{d}, Carrier: carrier, Meets: d.meets,
 		Incarnation: d.engine.Incarnation,
 
 		Cut:  func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },

@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/firewall"
 	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/submissions"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -64,14 +65,13 @@ func ignoreClosed(err error) error {
 func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
 		Hosts: hosts(d.front.listener),
-		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Numbers: d.numbers, Node: d, Care: d, Acts: d.acts(),
+		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Numbers: d.numbers, Node: d,
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Proxy:   d.self.Config.Proxy,
 		Asking:  d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
 		Roadmap: d.Roadmap(), OnRoad: d.onRoad(),
 		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
-	cfg.Writers = d.Writers
 	cfg.Adapters = submissions.Adapters()
 	if d.hasEnvoy() {
 		cfg.Upwards = d
@@ -283,4 +283,16 @@ func (d *Daemon) watchHub(ctx context.Context) error {
 		}
 		return fmt.Errorf("the hub can't go on: %w", err)
 	}
+}
+
+// damage returns what the page says of the store's damage.
+func (d *Daemon) damage() (out api.Damage) {
+	for _, item := range d.store.Damage() {
+		out.Count++
+		out.ReadOnly = out.ReadOnly || item.Kind == store.DamagedRange
+		if ms := item.Since.UnixMilli(); !item.Since.IsZero() && (out.SinceMS == nil || ms < *out.SinceMS) {
+			out.SinceMS = &ms
+		}
+	}
+	return out
 }

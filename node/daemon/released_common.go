@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/auditlog"
 	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/node/internal/signin"
 )
@@ -15,6 +16,10 @@ type (
 	SignInLink = signin.Link
 	// MachineCode signs an officer in once, at another machine of the office.
 	MachineCode = signin.MachineCode
+	// Noted is an event of the audit log.
+	Noted = auditlog.Event
+	// Audited says whether the audit log is as it was written.
+	Audited = auditlog.Result
 	// VisitOrder asks for another node's page.
 	VisitOrder = remotepage.Request
 )
@@ -40,4 +45,30 @@ func (d *Daemon) Office(commune string) (api.OfficeHistory, error) {
 // Expect implements api.Offices.
 func (d *Daemon) Expect(by, commune string, e api.Expected) error {
 	return d.monitoring.Expect(by, commune, e)
+}
+
+// NoteJob records in the audit log that the command line is about to have this node do a job.
+func (d *Daemon) NoteJob(ctx context.Context, job string) error {
+	return d.auditor().RecordJob(ctx, job)
+}
+
+// RunJob runs a job of the command line, and records it and any failure in the audit log.
+func (d *Daemon) RunJob(ctx context.Context, job string, order any, run func() error) error {
+	return d.auditor().RunJob(ctx, job, order, run)
+}
+
+// Audit sends each event of the audit log, the oldest first, and verifies the logs.
+func (d *Daemon) Audit(ctx context.Context, send func(Noted) error) (Audited, error) {
+	return d.auditor().Check(ctx, d.Pack(), send)
+}
+
+// KeySlots implements api.Care.
+func (d *Daemon) KeySlots() ([]api.KeySlot, error) { return d.backups().KeySlots() }
+
+// Backups implements api.Care.
+func (d *Daemon) Backups() (api.Backups, error) { return d.backups().Backups() }
+
+// BackUp implements api.Care.
+func (d *Daemon) BackUp(ctx context.Context, o api.BackupOrder) (api.BackupMade, error) {
+	return d.backups().BackUp(ctx, o)
 }

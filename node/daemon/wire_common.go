@@ -3,10 +3,15 @@ package daemon
 import (
 	"context"
 	"crypto/ed25519"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/auditlog"
+	"github.com/vungxa/vungxa/node/internal/backups"
 	"github.com/vungxa/vungxa/node/internal/discovery"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -43,7 +48,7 @@ func (d *Daemon) openHealth() (err error) {
 	}
 	d.heartbeats = heartbeat.New(heartbeat.Config{
 		Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Engine: d.engine, Store: d.store,
-		Keeper: d.health, LastBackup: d.lastBackupTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
+		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
 		Now: d.opts.Now, Log: d.opts.Log,
 	})
 	d.monitoring = d.newMonitoring()
@@ -101,4 +106,48 @@ func (d *Daemon) stuckLogsPart() part.Part {
 		Device: d.self.Claims.Device, Scopes: d.self.Config.Scopes, Directory: d.self.Directory, Engine: d.engine,
 		Peers: d.peerStates, PeersChanged: d.Changed, Now: d.opts.Now, Log: d.opts.Log,
 	})
+}
+
+func (d *Daemon) backups() backups.Service {
+	return backups.Service{Node: d.cared(), Version: d.opts.Program, Drives: removable}
+}
+
+// acts returns the audit log.
+func (d *Daemon) acts() *acts.Log {
+	return &acts.Log{Engine: d.engine, Where: d.self.Claims.Name + ", " + d.self.Claims.Issuer}
+}
+
+// atConsole returns the name under which the command line's user appears in the audit log.
+func (d *Daemon) atConsole() string {
+	return "console:" + strings.TrimPrefix(d.opts.Importer, "import:")
+}
+
+func (d *Daemon) auditor() auditlog.Recorder {
+	r := auditlog.Recorder{Store: d.store, Engine: d.engine, User: d.atConsole(), Now: d.opts.Now, Log: d.opts.Log}
+	if d.engine != nil {
+		r.Events = d.acts()
+	}
+	return r
+}
+
+func (d *Daemon) auditPart() part.Part {
+	check := func(ctx context.Context, _ struct{}, send func(any) error) (Audited, error) {
+		return d.Audit(ctx, func(event Noted) error { return send(event) })
+	}
+	return part.Part{
+		Name: "audit log",
+		Open: func() error { return d.orLater(func() error { return d.auditor().CatchUp(d.dir) }) },
+		API:  func(cfg *api.Config) { cfg.Acts = d.acts() },
+		Jobs: []part.Job{part.NewStreamingJob("audit", check)},
+	}
+}
+
+// dataPart has the jobs that hand records and figures to the command line.
+func (d *Daemon) dataPart() part.Part {
+	return part.Part{Name: "data", API: func(cfg *api.Config) { cfg.Writers = d.Writers }, Jobs: []part.Job{
+		part.NewStreamingJob("export", d.ExportList),
+		part.NewStreamingJob("code-lists", d.codeLists),
+		part.NewStreamingJob("dump", d.Dump),
+		part.NewStreamingJob("kpi", d.Figures),
+	}}
 }

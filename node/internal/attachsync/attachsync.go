@@ -1,0 +1,145 @@
+// Package attachsync gives sync sessions access to a node's attachments.
+//
+// The engine knows which attachments the records refer to, and package attach stores their content. From the two, this
+// package answers what to request, what to send, and whether an attachment has safely reached the province.
+package attachsync
+
+import (
+	"context"
+	"crypto/sha256"
+	"errors"
+	"log/slog"
+	"strings"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/sync/reconcile"
+)
+
+// Files implements replica.Files and replica.Arrivals.
+type Files struct {
+	Attachments *attach.Store
+	// Engine is a function because the engine may already erase attachments while it is being opened.
+	Engine    func() *engine.Engine
+	Scopes    []crdt.Scope // all of this node's
+	Server    bool         // this node is a province's or the centre's server
+	Clustered bool         // it is one of several members
+	// AmongMembers reports whether a session with these scopes is one between two members.
+	AmongMembers func([]crdt.Scope) bool
+	Log          *slog.Logger
+
+	// appending is held while a piece is checked and stored, and during an erasure, so that nothing erased comes back.
+	appending sync.Mutex
+}
+
+var emptyFile = attach.Hash(sha256.Sum256(nil))
+
+// Lacks returns the next attachment to request, preferring one that is partly here.
+func (f *Files) Lacks(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error) {
+	var here []attach.Hash
+	var found *reconcile.Content
+	err := f.Engine().Lacked(scopes, func(h attach.Hash, damaged bool) (bool, error) {
+		if except[h] {
+			return true, nil
+		}
+		held, err := f.isStored(h)
+		if err != nil {
+			return false, err
+		}
+		if held && !damaged {
+			here = append(here, h)
+			return true, nil
+		}
+		have, err := f.Attachments.Have(h)
+		if found == nil || have > 0 {
+			found = &reconcile.Content{Hash: h, Have: have}
+		}
+		return have == 0, err
+	})
+	if err == nil && len(here) > 0 {
+		err = f.Engine().Arrived(here...)
+	}
+	return found, err
+}
+
+// isStored reports whether an attachment is here. An empty one is simply created.
+func (f *Files) isStored(h attach.Hash) (bool, error) {
+	held, err := f.Attachments.Has(h)
+	if err != nil || held || h != emptyFile {
+		return held, err
+	}
+	_, _, err = f.Attachments.Put(context.Background(), strings.NewReader(""))
+	return err == nil, err
+}
+
+// Piece returns part of an attachment. It returns nothing of a damaged one, which is then requested from peers.
+func (f *Files) Piece(scopes []crdt.Scope, hash [32]byte, offset uint64, most int) ([]byte, uint64, error) {
+	points, err := f.Engine().PointsTo(scopes, hash)
+	if err != nil || !points {
+		return nil, 0, err
+	}
+	b, total, err := f.Attachments.Piece(hash, offset, most)
+	switch node.CodeOf(err) {
+	case node.NotFound:
+		return nil, 0, nil
+	case node.Damaged:
+		f.Log.Warn("an attachment is damaged, so it is asked for again", "error", err)
+		return nil, 0, f.Engine().Lost(hash)
+	}
+	return b, total, err
+}
+
+// Append stores a piece of an attachment that a record still refers to. A disk error refuses only this attachment,
+// so that records keep syncing.
+func (f *Files) Append(hash [32]byte, offset, total uint64, b []byte) error {
+	whole, err := f.store(hash, offset, total, b)
+	var refusal *reconcile.Refusal
+	switch {
+	case err == nil && whole:
+		return f.Engine().Arrived(hash)
+	case err == nil, errors.As(err, &refusal):
+		return err
+	case errors.Is(err, attach.ErrContent):
+		return reconcile.Refuse(reconcile.Malformed, "attachment %v", attach.Hash(hash))
+	case errors.Is(err, attach.ErrLarge):
+		return reconcile.Refuse(reconcile.Limit, "attachment %v of %d bytes", attach.Hash(hash), total)
+	case errors.Is(err, attach.ErrPlace):
+		return reconcile.Refuse(reconcile.Order, "attachment %v at %d", attach.Hash(hash), offset)
+	}
+	f.Log.Error("a piece of an attachment can't be kept", "error", err)
+	return reconcile.Refuse(reconcile.Unavailable, "attachments")
+}
+
+func (f *Files) store(hash attach.Hash, offset, total uint64, b []byte) (whole bool, err error) {
+	f.appending.Lock()
+	defer f.appending.Unlock()
+	points, err := f.Engine().PointsTo(f.Scopes, hash)
+	if err == nil && !points {
+		err = reconcile.Refuse(reconcile.Missing, "attachment %v: nothing here points to it any more", hash)
+	}
+	if err != nil {
+		return false, err
+	}
+	return f.Attachments.Append(hash, offset, total, b)
+}
+
+// Erase removes an attachment, and any partial copy of it.
+func (f *Files) Erase(h attach.Hash) error {
+	f.appending.Lock()
+	defer f.appending.Unlock()
+	return f.Attachments.Erase(h)
+}
+
+// Have returns how many bytes of an incomplete attachment are stored, or that it is whole.
+func (f *Files) Have(hash [32]byte) (uint64, bool, error) {
+	h := attach.Hash(hash)
+	whole, err := f.isStored(h)
+	if err != nil || whole {
+		return 0, whole, err
+	}
+	have, err := f.Attachments.Have(h)
+	return have, false, err
+}

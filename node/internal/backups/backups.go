@@ -1,0 +1,166 @@
+// Package backups is the part that makes backups for the page and the command line, and remembers the newest one.
+//
+// Package care writes the backup itself. This package proposes folders on USB drives, makes a recovery key for the
+// first backup in a folder, and lists the keys that open the store.
+package backups
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"filippo.io/age"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/care"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/readonly"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// The local item that describes the newest backup.
+const itemKind, itemName = "backup", "last"
+
+// Service implements api.Care.
+type Service struct {
+	Node    *care.Node
+	Version string // of the program, which a backup names
+	// Drives lists the USB drives that are plugged in.
+	Drives func() []api.StickPlace
+}
+
+// Part returns what backups add to a node.
+func (s Service) Part() part.Part {
+	verify := func(ctx context.Context, _ struct{}, send func(any) error) (care.Verified, error) {
+		return s.Node.Verify(ctx, func(f care.Finding) error { return send(f) })
+	}
+	return part.Part{
+		Name: "backups",
+		API:  func(cfg *api.Config) { cfg.Care = s },
+		Jobs: []part.Job{part.NewJob("backup", s.Make), part.NewStreamingJob("verify", verify)},
+	}
+}
+
+// Make makes a backup and remembers it.
+func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.BackupReport, error) {
+	report, err := s.Node.Backup(ctx, request)
+	if err != nil {
+		return report, err
+	}
+	note, err := json.Marshal(noteOf(report))
+	if err != nil {
+		return report, err
+	}
+	err = s.Node.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(itemKind, itemName, note) })
+	return report, readonly.Ignore(err)
+}
+
+func noteOf(r care.BackupReport) api.BackupNote {
+	return api.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0}
+}
+
+// Last returns the note of the newest backup, or nil if there is none.
+func (s Service) Last() (*api.BackupNote, error) {
+	b, err := s.Node.Engine.Local(itemKind, itemName)
+	if err != nil || b == nil {
+		return nil, err
+	}
+	last := &api.BackupNote{}
+	if err := json.Unmarshal(b, last); err != nil {
+		return nil, fmt.Errorf("read the note of the newest backup: %w", err)
+	}
+	return last, nil
+}
+
+// LastTime returns when the newest backup was made, or false if that isn't known.
+func (s Service) LastTime() (time.Time, bool) {
+	last, _ := s.Last() // The page reports a note that can't be read.
+	if last == nil {
+		return time.Time{}, false
+	}
+	return time.UnixMilli(last.MadeMS), true
+}
+
+// Backups returns the newest backup, and a folder for the next one on each USB drive.
+func (s Service) Backups() (api.Backups, error) {
+	last, err := s.Last()
+	if err != nil {
+		return api.Backups{}, err
+	}
+	answer := api.Backups{Last: api.Noted(last)}
+	for _, drive := range s.Drives() {
+		drive.Path = s.FolderOn(drive.Path)
+		answer.Places = append(answer.Places, drive)
+	}
+	return answer, nil
+}
+
+// FolderOn returns this node's folder on a drive, which may hold other nodes' backups too. After a restore or a change
+// of the data key, the node can't add to its former set of backups and begins another beside it.
+func (s Service) FolderOn(drive string) string {
+	claims := s.Node.Self.Claims
+	first := filepath.Join(drive, "vungxa-"+strings.Join(schema.Words(claims.Name), "-")+"-"+claims.Device.String()[:4])
+	for n, folder := 2, first; ; n, folder = n+1, fmt.Sprint(first, "-", n) {
+		set, err := backup.Open(folder, backup.Own(s.Node.Ring.Keys()))
+		if !backup.Exists(folder) || err == nil && set.Close() == nil {
+			return folder
+		}
+	}
+}
+
+// BackUp makes a backup for the page. With the first one in a folder, it returns a new recovery key.
+func (s Service) BackUp(ctx context.Context, o api.BackupOrder) (made api.BackupMade, err error) {
+	if made.SameDisk, err = care.BackupPlace(s.Node.Dir, o.To); err != nil {
+		return made, err
+	}
+	request := care.BackupOrder{To: o.To, Program: s.Version}
+	var key *age.X25519Identity
+	if o.NewKey || !s.hasRecoveryKey(o.To) {
+		if key, err = age.GenerateX25519Identity(); err != nil {
+			return made, fmt.Errorf("make a recovery key: %w", err)
+		}
+		request.Recipients = []string{key.Recipient().String()}
+	}
+	report, err := s.Make(ctx, request)
+	if err != nil {
+		return made, err
+	}
+	made.BackupNote, made.Bytes = noteOf(report), report.BytesNew
+	if key != nil {
+		made.RecoveryKey = key.String()
+	}
+	for _, finding := range report.LeftOut {
+		made.LeftOut = append(made.LeftOut, api.NewLabel(finding.What))
+	}
+	return made, nil
+}
+
+// hasRecoveryKey reports whether a folder has a finished backup of this node with a recovery key. The key of an
+// unfinished backup was never shown to anyone.
+func (s Service) hasRecoveryKey(folder string) bool {
+	set, err := backup.Open(folder, backup.Own(s.Node.Ring.Keys()))
+	if err != nil {
+		return false // Make reports what is wrong with the folder.
+	}
+	_, err = set.Manifests()
+	return errors.Join(err, set.Close()) == nil && len(set.Recipients()) > 0
+}
+
+// KeySlots returns the keys that open the store.
+func (s Service) KeySlots() (slots []api.KeySlot, err error) {
+	protection, err := keyring.Read(s.Node.Dir)
+	for _, slot := range protection.Slots {
+		if strings.HasPrefix(slot.Kind, "unknown") { // A later release wrote it.
+			slot.Kind = "unknown"
+		}
+		slots = append(slots, api.KeySlot{Number: slot.Number, Kind: slot.Kind, Label: slot.Label})
+	}
+	return slots, err
+}
