@@ -147,7 +147,7 @@ func (m askedMachine) BackUpAgain(ctx context.Context) string {
 		if !last.Recovery {
 			return asks.NoPlace
 		}
-		if !m.d.recoverable(last.To) {
+		if !m.d.backups().HasRecoveryKey(last.To) {
 			return asks.Unplugged
 		}
 		_, err = m.d.Backup(ctx, BackupOrder{To: last.To, Program: m.d.opts.Program})

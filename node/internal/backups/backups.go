@@ -122,7 +122,7 @@ func (s Service) BackUp(ctx context.Context, o api.BackupOrder) (made api.Backup
 	}
 	request := care.BackupOrder{To: o.To, Program: s.Version}
 	var key *age.X25519Identity
-	if o.NewKey || !s.hasRecoveryKey(o.To) {
+	if o.NewKey || !s.HasRecoveryKey(o.To) {
 		if key, err = age.GenerateX25519Identity(); err != nil {
 			return made, fmt.Errorf("make a recovery key: %w", err)
 		}
@@ -142,9 +142,9 @@ func (s Service) BackUp(ctx context.Context, o api.BackupOrder) (made api.Backup
 	return made, nil
 }
 
-// hasRecoveryKey reports whether a folder has a finished backup of this node with a recovery key. The key of an
+// HasRecoveryKey reports whether a folder has a finished backup of this node with a recovery key. The key of an
 // unfinished backup was never shown to anyone.
-func (s Service) hasRecoveryKey(folder string) bool {
+func (s Service) HasRecoveryKey(folder string) bool {
 	set, err := backup.Open(folder, backup.Own(s.Node.Ring.Keys()))
 	if err != nil {
 		return false // Make reports what is wrong with the folder.
