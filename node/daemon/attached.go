@@ -18,8 +18,8 @@ func (d *Daemon) openAttachments() (err error) {
 
 func (d *Daemon) newFiles() *attachsync.Files {
 	return &attachsync.Files{
-		Attachments: d.attached, Engine: d.Engine, Scopes: d.self.Config.Scopes, AmongMembers: d.amongMembers,
-		Server: d.self.Claims.Role == identity.RoleHub, Clustered: d.together(), Log: d.opts.Log,
+		Attachments: d.attached, Engine: d.Engine, Scopes: d.self.Config.Scopes, AmongMembers: d.cluster.IsMemberSession,
+		Server: d.self.Claims.Role == identity.RoleHub, Clustered: d.cluster.Clustered(), Log: d.opts.Log,
 	}
 }
 

@@ -24,6 +24,8 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/attachsync"
 	"github.com/vungxa/vungxa/node/internal/carrier"
+	"github.com/vungxa/vungxa/node/internal/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/maintenance"
@@ -101,7 +103,6 @@ type Daemon struct {
 	enrolment enrolment
 	envoy     envoy
 	deciding  deciding
-	members   membership
 	errands   errands
 	transfer  *updater.Transfer
 	updater   *updater.Province // nil in an office
@@ -109,6 +110,10 @@ type Daemon struct {
 	composing sync.Mutex // held while saves for communes are on their way through raft
 	front     *front
 	page      http.Handler
+
+	checkpoints *checkpoints.Follower
+	cluster     *cluster.Cluster
+	admin       *cluster.Admin // nil unless this is a province or the centre
 
 	refusals    *carrier.Refusals
 	heartbeats  *heartbeat.Sender
@@ -168,7 +173,6 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.listenThin,
 		d.openHub,
 		d.openReplica,
-		d.openDesk,
 		d.openEnvoy,
 		d.listenJoin,
 		d.openParts,
@@ -272,7 +276,7 @@ func (d *Daemon) openStore() error {
 }
 
 func (d *Daemon) openStoreAlone() (err error) {
-	fills := d.runs && d.together() // a member that was wiped, from the others
+	fills := d.runs && d.self.Config.Group != nil // a member that was wiped, from the others
 	if err := home.MayMake(d.dir); err != nil && !fills {
 		return err
 	}
@@ -293,7 +297,8 @@ func (d *Daemon) openEngine() (err error) {
 		Store: d.store, Pack: d.pack, Device: d.self.Claims.Device, Role: d.self.Claims.Role,
 		Scopes: d.self.Config.Scopes, Sign: d.sign, RoleOf: d.roleOf, CheckSeal: d.self.Directory.VerifySeal, Now: d.opts.Now, Rand: d.opts.Rand,
 		Elsewhere: func(kept []byte) ([]byte, bool, error) { return home.Elsewhere(d.dir, kept) },
-		Forget:    d.forget, Saved: d.awaitOwn, Series: func() (engine.Series, error) { return d.numbers.Series() },
+		Forget:    d.forget, Saved: func(ctx context.Context, entry crdt.Pos) { d.cluster.AwaitOwnCommit(ctx, entry) },
+		Series: func() (engine.Series, error) { return d.numbers.Series() },
 	})
 	if code := node.CodeOf(err); err != nil && (code == node.Damaged || code == node.ReadOnly || code == node.Unavailable) {
 		return err // a sentence that says what to do
@@ -304,9 +309,8 @@ func (d *Daemon) openEngine() (err error) {
 			"the data in %s can't be read; perhaps another version of the program wrote them: use that version, or another --dir: %w", d.dir, err)
 	}
 	d.onClose(d.engine.Close)
+	d.makeCluster()
 	d.transfer = d.newReleaseTransfer()
-	d.self.Directory.ObeyCuts(d.wasCut)
-	d.self.Directory.ObeyNames(d.wasNamed)
 	d.numbers = &reception.Numbers{Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil}
 	if commune := d.self.Config.Commune; commune != nil {
 		d.numbers.Commune = commune.Name

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -46,7 +47,7 @@ func (d *Daemon) keepDeciding(ctx context.Context) error {
 		defer next.Stop()
 		for all := false; ; {
 			var again <-chan time.Time
-			if !d.decideSome(ctx, all) && d.together() {
+			if !d.decideSome(ctx, all) && d.cluster.Clustered() {
 				again = time.After(time.Second) // the others may just be catching up
 			}
 			select {
@@ -56,7 +57,7 @@ func (d *Daemon) keepDeciding(ctx context.Context) error {
 				all = true
 			case <-again:
 				all = false
-			case <-d.members.regrouped.rings():
+			case <-d.cluster.GroupChanged():
 				all = false
 			}
 		}
@@ -132,12 +133,12 @@ func (d *Daemon) decideIn(ctx context.Context, scope crdt.Scope, cut func(heads 
 	}
 	b := reconcile.Believe{Chain: chain, Checkpoints: []*crdt.Checkpoint{c}, Hashes: []crdt.Hash{wire.CheckpointHash(body)}}
 	switch {
-	case d.together():
+	case d.cluster.Clustered():
 		return d.decideTogether(ctx, group, b, last)
 	case group.Majority() > 1:
-		return errOutdated
+		return cluster.ErrOutdated
 	}
-	return d.obey(b)
+	return d.checkpoints.Believe(context.Background(), b)
 }
 
 // nextCheckpoint follows what was said with the logs that are held further than it says, or

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/places"
@@ -79,7 +80,7 @@ func (d *Daemon) theEnvoy(found bool) (*Daemon, error) {
 	default:
 	}
 	if !here && home.IsNode(dir) { // without its key nobody can read it
-		if err := setAside(dir); err != nil {
+		if err := cluster.RemoveDir(dir); err != nil {
 			return nil, err
 		}
 	}
@@ -96,7 +97,7 @@ func (d *Daemon) theEnvoy(found bool) (*Daemon, error) {
 	}
 	n := unopened(dir, opts)
 	n.envoy.itself = true
-	if _, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine, n.openHealth, n.listenSync, n.openReplica, n.openDesk); err != nil {
+	if _, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine, n.openHealth, n.listenSync, n.openReplica); err != nil {
 		return nil, d.envoyAnew(err)
 	}
 	p := d.self.Config.Province

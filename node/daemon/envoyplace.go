@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -29,7 +30,7 @@ func (d *Daemon) noteEnvoy(ctx context.Context, n *Daemon) error {
 	if waiting, err := n.provinceJoiner().Waiting(); err != nil || waiting { // the centre has yet to take its new code
 		return err
 	}
-	if err := d.acts().Note(ctx, acts.Act{Kind: acts.Join, About: places.Country.Name, Device: d.device()}); err != nil {
+	if err := d.acts().Note(ctx, acts.Act{Kind: acts.Join, About: places.Country.Name, Device: d.self.Claims.Device.String()}); err != nil {
 		return err
 	}
 	return n.engine.StoreLocal(kindEnvoy, nameNoted, []byte{1})
@@ -87,17 +88,17 @@ func (d *Daemon) envoyElsewhere() (*elsewhere, error) {
 		return nil, err
 	}
 	here, err := d.envoyHere()
-	if err != nil || here && at == d.device() {
+	if err != nil || here && at == d.self.Claims.Device.String() {
 		return nil, err
 	}
-	name, reports := d.DeviceName(device), d.reported()
+	name, reports := d.DeviceName(device), d.cluster.Reports()
 	say := func(silent bool, vi, en string) (*elsewhere, error) {
 		return &elsewhere{node.Reason(node.Errorf(node.Conflict, vi, en, name)), silent}, nil
 	}
 	const againVI, againEN = "xin trung ương thư mời mới, rồi gõ mã ở Cài đặt → Trung ương (vungxa join). Không số liệu nào bị tính hai lần.",
 		"ask the centre for a new invitation, and type its code under Settings → The centre (vungxa join). Nothing counts twice."
 	switch r := reports[at]; {
-	case !slices.ContainsFunc(d.otherMembers(), func(m otherMember) bool { return m.Device == device }) && !d.listedAtRest(at), r != nil && !r.Envoy:
+	case !slices.ContainsFunc(d.cluster.Others(), func(m cluster.Peer) bool { return m.Device == device }) && !d.listedAtRest(at), r != nil && !r.Envoy:
 		return say(true, "Tỉnh không còn gửi gì lên trung ương: đường lên đã mất cùng dữ liệu của %s. Hãy "+againVI,
 			"The province sends nothing to the centre any more: the way there was lost with the data of %s. To go on, "+againEN)
 	case r == nil && reports != nil:
@@ -110,7 +111,7 @@ func (d *Daemon) envoyElsewhere() (*elsewhere, error) {
 
 // listedAtRest says whether node.json names a device as another member: a node that doesn't run knows no more.
 func (d *Daemon) listedAtRest(device string) bool {
-	return d.hub == nil && d.together() && slices.ContainsFunc(d.self.Config.Group.Members, func(p Peer) bool { return p.Device == device })
+	return d.hub == nil && d.cluster.Clustered() && slices.ContainsFunc(d.self.Config.Group.Members, func(p Peer) bool { return p.Device == device })
 }
 
 // centreSilent says why nothing goes to the centre, where that is for want of the envoy; else nil.

@@ -114,7 +114,7 @@ func (d *Daemon) Decide(scope crdt.Scope) error { return d.decide(scope, nil) }
 
 // Checkpoints are those that follow one, as they travel.
 func (d *Daemon) Checkpoints(scope crdt.Scope, after crdt.Hash) ([]byte, error) {
-	c, err := decided{d}.Chain(scope, reconcile.Named{Hash: reconcile.Hash(after[:16])}, identity.MaxChain)
+	c, err := d.checkpoints.Chain(scope, reconcile.Named{Hash: reconcile.Hash(after[:16])}, identity.MaxChain)
 	if err != nil || c == nil {
 		return nil, err
 	}

@@ -44,14 +44,14 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 		return d.provinces()
 	}
 	devices, err := d.engine.Devices()
-	held, beats, connected := map[crdt.Device]engine.Device{}, d.health.Machines(), d.inTouch()
+	held, beats, connected := map[crdt.Device]engine.Device{}, d.health.Machines(), d.cluster.Connected()
 	for _, of := range devices {
 		held[of.Device] = of
 	}
 	for _, c := range d.self.Directory.All() {
 		for _, scope := range c.Scopes {
 			code, ok := strings.CutPrefix(string(scope), "c/")
-			if !ok || packs.Organisation(code) != "" || c.Role == identity.RoleHub || !d.self.Claims.Covers(scope) || d.wasCut(c.Device) {
+			if !ok || packs.Organisation(code) != "" || c.Role == identity.RoleHub || !d.self.Claims.Covers(scope) || d.checkpoints.IsRevoked(c.Device) {
 				continue
 			}
 			m := overview.Machine{Name: c.Name, Commune: code, Office: overview.CommuneName(code), Connected: connected[c.Device]}
@@ -64,18 +64,4 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 		overview.ConnectRelayed(all, d.opts.Now())
 	}
 	return all, err
-}
-
-// inTouch reports which machines have a session with this one, or with another member of its province.
-func (d *Daemon) inTouch() map[crdt.Device]bool {
-	connected := map[crdt.Device]bool{d.self.Claims.Device: true}
-	if d.replica != nil {
-		for _, p := range d.replica.Peers() {
-			connected[p.Device] = p.Connected
-		}
-	}
-	for _, device := range d.linesElsewhere() {
-		connected[device] = true
-	}
-	return connected
 }

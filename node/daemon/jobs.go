@@ -22,13 +22,6 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"centre-list":      job(func(context.Context, struct{}, func(any) error) (centre.List, error) { return d.ForCentre() }),
 		"centre-send":      job(d.SendFromConsole),
 
-		"province-members": job(func(ctx context.Context, _ struct{}, _ func(any) error) (api.ProvinceMembers, error) {
-			return d.Members(ctx)
-		}),
-		"province-member-add":     job(untold(d.AddMember)),
-		"province-member-remove":  job(untold(d.RemoveMember)),
-		"province-member-recover": job(untold(d.RecoverAlone)),
-
 		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {
 			return d.Revoke(ctx, d.atConsole(), o)
 		}),

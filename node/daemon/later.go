@@ -51,7 +51,7 @@ func removed(name string) error {
 // serveLines keeps the lines, on a hub when it has applied what was committed before.
 func (d *Daemon) serveLines(ctx context.Context) error {
 	if d.hub != nil {
-		if err := d.readyToServe(ctx); err != nil {
+		if err := d.cluster.AwaitReady(ctx); err != nil {
 			if ctx.Err() != nil {
 				return nil
 			}

@@ -4,17 +4,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/home"
-	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/sync/hub"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/reconcile"
@@ -30,8 +26,8 @@ const maxPeers = 4096
 func (d *Daemon) listenSync() (err error) {
 	address := d.self.Config.Sync
 	c := link.Config{Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log}
-	if d.together() {
-		c.Streams = memberStreams
+	if d.cluster.Clustered() {
+		c.Streams = cluster.Streams
 	}
 	d.host, err = link.New(c)
 	if errors.Is(err, link.ErrPortTaken) {
@@ -49,35 +45,11 @@ func (d *Daemon) openHub() (err error) {
 	if d.self.Claims.Role != identity.RoleHub {
 		return nil
 	}
-	member, err := link.RaftAddress(d.self.Claims.PeerKey)
-	if err != nil {
-		return err
-	}
-	c := d.hubConfig()
-	c.Member = string(member)
-	err = d.store.View(func(tx *store.Tx) (err error) {
-		c.Epoch, err = care.ReadEpoch(tx)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	if err := d.amongOthers(&c); err != nil {
-		return err
-	}
-	if d.hub, err = hub.Open(c); errors.Is(err, hub.ErrCommand) && d.together() {
-		return laterProgram(err)
-	} else if err != nil {
+	if d.hub, err = d.cluster.OpenRaft(d.host, d.sharedItems()); err != nil {
 		return err
 	}
 	d.onClose(d.hub.Close)
 	return nil
-}
-
-func (d *Daemon) hubConfig() hub.Config {
-	return hub.Config{
-		Dir: filepath.Join(d.dir, home.DirRaft), Store: hubStore{d.engine, d.noteOwn}, Items: hubItems{d}, Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Log: d.opts.Log,
-	}
 }
 
 // retryMax is how long a peer that can't be reached is left alone at most: a line
@@ -90,7 +62,7 @@ func (d *Daemon) openReplica() error {
 	if err != nil {
 		return err
 	}
-	d.replica, err = replica.New(d.replicaConfig(peers, d.withMembers(d.carrier(peers))))
+	d.replica, err = replica.New(d.replicaConfig(peers, d.cluster.WrapCarrier(d.carrier(peers))))
 	return err
 }
 
@@ -98,7 +70,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 	return replica.Config{
 		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Scopes: d.self.Config.Scopes, Peers: peers,
-		Log: sharing{d.engine, d}, Ingest: d.ingest, Sign: d.receipt, Hear: contactRecorder{d.engine, d.health}, Asides: placing{d.health, d}, Notes: d.engine, Files: d.transfer.Beside(d.files), Checkpoints: decided{d}, Carrier: carrier, Meets: d.meets,
+		Log: d.cluster.SharingEngine(), Ingest: d.ingest, Sign: d.receipt, Hear: contactRecorder{d.engine, d.health}, Asides: d.cluster.WrapAsides(d.health), Notes: d.engine, Files: d.transfer.Beside(d.files), Checkpoints: d.checkpoints, Carrier: carrier, Meets: d.meets,
 		Incarnation: d.engine.Incarnation,
 
 		Cut:  func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },
@@ -132,7 +104,7 @@ func (d *Daemon) peers() ([]replica.Peer, error) {
 			return nil, err
 		}
 		peers = append(peers, replica.Peer{
-			Device: device, PeerKey: claims.PeerKey, Address: addressOf(p), Cut: string(cut) == "cut" || d.wasCut(device), Terms: terms,
+			Device: device, PeerKey: claims.PeerKey, Address: addressOf(p), Cut: string(cut) == "cut" || d.checkpoints.IsRevoked(device), Terms: terms,
 		})
 	}
 	return peers, nil
@@ -154,49 +126,8 @@ func (d *Daemon) takeIn(ctx context.Context, segments []*wire.Segment) (err erro
 	if d.hub == nil {
 		return d.engine.Ingest(ctx, segments)
 	}
-	if segments, err = d.engine.Heal(segments); err != nil || len(segments) == 0 {
-		return err
-	}
-	if d.outdated() { // its receipt would be for what the province's members never get
-		return errOutdated
-	}
-	if d.together() {
-		if done, err := d.offer(ctx, segments); done || err != nil {
-			return unreached(err)
-		}
-	}
-	if _, err := d.hub.Propose(ctx, segments); err != nil {
-		return unreached(err)
-	}
-	return d.taken(segments)
+	return d.cluster.Commit(ctx, segments)
 }
-
-// taken says whether segments that raft has committed are held: applying drops
-// what fits no more, and judges nothing.
-func (d *Daemon) taken(segments []*wire.Segment) error {
-	for _, s := range segments {
-		held, err := d.engine.Holds(s)
-		if err == nil && !held {
-			err = fmt.Errorf("take in %v from %d: %w", s.Log, s.First, d.refusal(s))
-		}
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// refusal is why a committed segment isn't held.
-func (d *Daemon) refusal(s *wire.Segment) error {
-	if err := d.engine.Fits(s); err != nil {
-		return err
-	}
-	return errNotApplied
-}
-
-// errNotApplied says that a segment fits what is held and still isn't there: the
-// sender may send it again.
-var errNotApplied = errors.New("committed, and not yet applied here")
 
 // receipt signs what this node holds durably; on a hub with the raft index that
 // it had applied.

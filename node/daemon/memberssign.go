@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -17,6 +18,8 @@ import (
 // Among several members a checkpoint is signed by a majority, each of which holds what it names.
 // It then takes the place of the one before it in a shared item, unless another has done so first.
 // Nobody obeys or passes on one that hasn't: so there are never two that follow the same.
+
+const kindDecided, topicSign = "decided", "sign"
 
 // newestDecided is that item.
 type newestDecided struct {
@@ -51,7 +54,7 @@ func (d *Daemon) noteDecided() error {
 // lastDecided reads the item of a scope, where this member holds the checkpoint that it names: one
 // that was just filled gets the earlier ones by a session.
 func (d *Daemon) lastDecided(scope crdt.Scope) (read []byte, err error) {
-	if !d.together() {
+	if !d.cluster.Clustered() {
 		return nil, nil
 	}
 	if read, err = d.engine.Local(kindDecided, string(scope)); err != nil || len(read) == 0 {
@@ -71,7 +74,7 @@ func (d *Daemon) lastDecided(scope crdt.Scope) (read []byte, err error) {
 func (d *Daemon) decideTogether(ctx context.Context, g identity.Group, b reconcile.Believe, read []byte) error {
 	c := b.Checkpoints[0]
 	if err := d.gatherSignatures(ctx, g, c.Scope, b.Chain); err != nil {
-		return unreached(err)
+		return cluster.Explain(err)
 	}
 	chain, err := b.Chain.Encode()
 	if err != nil {
@@ -81,7 +84,7 @@ func (d *Daemon) decideTogether(ctx context.Context, g identity.Group, b reconci
 	if err != nil {
 		return err
 	}
-	return unreached(d.hub.Swap(ctx, hub.Item{Kind: kindDecided, Name: string(c.Scope), Value: item}, read))
+	return cluster.Explain(d.hub.Swap(ctx, hub.Item{Kind: kindDecided, Name: string(c.Scope), Value: item}, read))
 }
 
 func (d *Daemon) gatherSignatures(ctx context.Context, g identity.Group, scope crdt.Scope, chain *identity.Chain) error {
@@ -96,11 +99,11 @@ func (d *Daemon) gatherSignatures(ctx context.Context, g identity.Group, scope c
 		signature []byte
 		err       error
 	}
-	others := slices.DeleteFunc(d.otherMembers(), func(m otherMember) bool { return g.Member(m.Device) == nil })
+	others := slices.DeleteFunc(d.cluster.Others(), func(m cluster.Peer) bool { return g.Member(m.Device) == nil })
 	answers := make(chan answer, len(others))
 	for _, m := range others {
 		go func() {
-			signature, err := d.hub.Call(ctx, m.raft, aboutSign, question)
+			signature, err := d.cluster.Call(ctx, m, topicSign, question)
 			answers <- answer{m.Device, signature, err}
 		}()
 	}
@@ -130,14 +133,14 @@ func (d *Daemon) countersign(ctx context.Context, question []byte) (signature []
 	if err != nil || len(all) != 1 {
 		return nil, errors.Join(errors.New("one checkpoint is signed at a time"), err)
 	}
-	ctx, stop := context.WithTimeout(ctx, answerWait)
+	ctx, stop := context.WithTimeout(ctx, cluster.CallTimeout)
 	defer stop()
 	for {
 		changed := d.engine.Changed()
 		if err = d.agrees(chain.Epoch, all[0]); err == nil {
 			break
 		}
-		if !pauseFor(ctx, soon, changed) {
+		if !cluster.Pause(ctx, cluster.FastPollInterval, changed) {
 			return nil, err
 		}
 	}
@@ -173,7 +176,7 @@ func (d *Daemon) obeyDecided(item []byte) error {
 		b.Checkpoints, b.Hashes, err = b.Chain.Read()
 	}
 	if err == nil {
-		err = d.obey(b)
+		err = d.checkpoints.Believe(context.Background(), b)
 	}
 	if refusal := (*reconcile.Refusal)(nil); errors.As(err, &refusal) {
 		return nil
@@ -190,16 +193,16 @@ func (d *Daemon) signedByFormer(scope crdt.Scope) bool {
 }
 
 // stalledSigning is how long a follower watches the leader make no progress before it signs itself.
-const stalledSigning = 2 * surveyed
+const stalledSigning = 2 * cluster.PollInterval
 
 // keepSigningForLeader covers a change of leader just after a change of members. A new member is sent only
 // checkpoints that the present group has signed, and can't sign the next one without them. If it leads before
 // that has happened in every scope, a follower that holds them has to do it.
 func (d *Daemon) keepSigningForLeader(ctx context.Context) error {
 	var before []crdt.Scope
-	for pauseFor(ctx, stalledSigning, nil) {
+	for cluster.Pause(ctx, stalledSigning, nil) {
 		waiting := d.awaitingNewGroup()
-		if !d.Leads() && d.members.door.Open() && slices.Equal(waiting, before) {
+		if !d.Leads() && d.cluster.Serving() && slices.Equal(waiting, before) {
 			for _, scope := range waiting {
 				if err := d.decideIn(ctx, scope, nil); err != nil {
 					d.opts.Log.Debug("a checkpoint can't be made in the leader's place", "scope", scope, "error", err)

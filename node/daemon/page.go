@@ -22,6 +22,8 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/firewall"
 	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/submissions"
@@ -82,7 +84,6 @@ func (d *Daemon) apiConfig() api.Config {
 	}
 	if d.desk != nil {
 		cfg.Province, cfg.Cutting = d.desk, d
-		cfg.Members = d
 		cfg.Communes = communes{d}
 	} else {
 		cfg.Firewall = firewall.New(d.dir, d.self.Config.Sync)
@@ -166,21 +167,21 @@ func (d *Daemon) Info() api.Info {
 	if commune := d.self.Config.Commune; commune != nil {
 		info.Commune = &api.Commune{Code: commune.Code, Name: commune.Name}
 	}
-	info.Lost = d.cutAtMS(c) != 0
+	info.Lost = d.checkpoints.RevokedAtMS(c) != 0
 	info.Checking.Left, info.Checking.Total = d.store.Checking()
-	for _, s := range d.lines() {
+	for _, s := range d.cluster.VisiblePeers() {
 		other, _ := d.self.Directory.ByDevice(s.Device)
 		peer := api.Peer{
 			Device: s.Device.String(), Name: d.called(other), Role: roleNames[other.Role],
 			Connected: s.Connected, Cut: s.Cut, LastContactMS: s.LastContactMS,
-			Lost: d.cutAtMS(other) != 0, Refuses: !s.Connected && d.refusals.RefusedBy(s.PeerKey),
+			Lost: d.checkpoints.RevokedAtMS(other) != 0, Refuses: !s.Connected && d.refusals.RefusedBy(s.PeerKey),
 		}
 		if !s.Connected && s.Why.VI != "" {
 			peer.WhyNot = &s.Why.VI
 		}
 		switch {
 		case peer.Lost:
-			peer.Cut, peer.WhyNot = false, &whyLost.VI
+			peer.Cut, peer.WhyNot = false, &checkpoints.RevokedReason.VI
 		case peer.Refuses:
 			peer.WhyNot = &whyUnwelcome.VI
 		}
@@ -199,12 +200,12 @@ func (d *Daemon) Info() api.Info {
 // Certified lists the devices whose certificates are known here.
 func (d *Daemon) Certified() []api.Certified {
 	var out []api.Certified
-	elsewhere := d.linesElsewhere()
+	elsewhere := d.cluster.ConnectedElsewhere()
 	for _, c := range d.self.Directory.All() {
 		one := api.Certified{Device: c.Device.String(), Name: d.called(c), Role: roleNames[c.Role]}
 		one.AtOtherMember = slices.Contains(elsewhere, c.Device)
-		if at := d.cutAtMS(c); at != 0 {
-			one.Lost = &api.Lost{AtMS: at, Reason: d.whyCut(c.Device)}
+		if at := d.checkpoints.RevokedAtMS(c); at != 0 {
+			one.Lost = &api.Lost{AtMS: at, Reason: d.revocationReason(c.Device)}
 		}
 		out = append(out, one)
 	}
@@ -233,7 +234,6 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.runner.Run(ctx, d.loops()...) })
 	group.Go(func() error { return d.serveLines(ctx) })
 	group.Go(func() error { return d.keepDeciding(ctx) })
-	group.Go(func() error { return d.keepMembers(ctx) })
 	group.Go(func() error { return d.followProvince(ctx) })
 	group.Go(func() error { return d.WhileLeading(ctx, d.followRoad) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
@@ -278,8 +278,8 @@ func (d *Daemon) watchHub(ctx context.Context) error {
 	case <-ctx.Done():
 		return nil
 	case err := <-d.hub.Fatal():
-		if d.together() && errors.Is(err, hub.ErrCommand) {
-			return laterProgram(err)
+		if d.cluster.Clustered() && errors.Is(err, hub.ErrCommand) {
+			return cluster.ProgramTooOld(err)
 		}
 		return fmt.Errorf("the hub can't go on: %w", err)
 	}

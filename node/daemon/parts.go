@@ -3,6 +3,7 @@ package daemon
 import (
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
@@ -15,6 +16,8 @@ import (
 // officeParts are those of a commune's box or laptop.
 func (d *Daemon) officeParts() []part.Part {
 	return []part.Part{
+		d.cluster.OfficePart(addressOf),
+		cluster.NoAdmin(errNoProvince),
 		d.officeUpdatesPart(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),
@@ -37,6 +40,8 @@ func (d *Daemon) officeParts() []part.Part {
 // provinceParts are those of each server of a province.
 func (d *Daemon) provinceParts() []part.Part {
 	return []part.Part{
+		d.memberPart(),
+		d.clusterAdminPart(),
 		d.signInPart(),
 		d.auditPart(),
 		d.backups().Part(),
@@ -59,6 +64,8 @@ func (d *Daemon) provinceParts() []part.Part {
 // centreParts are those of each server of the centre.
 func (d *Daemon) centreParts() []part.Part {
 	return []part.Part{
+		d.memberPart(),
+		d.clusterAdminPart(),
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),
@@ -80,6 +87,8 @@ func (d *Daemon) centreParts() []part.Part {
 // plainHubParts are those of a hub whose node.json names no province. It only stores and orders what it is sent.
 func (d *Daemon) plainHubParts() []part.Part {
 	return []part.Part{
+		d.memberPart(),
+		cluster.NoAdmin(errNoProvince),
 		updater.Unavailable(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),

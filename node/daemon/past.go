@@ -29,9 +29,6 @@ func OpenPast(ctx context.Context, dir, passphrase string, opts Options) (*Past,
 	if err != nil {
 		return nil, err
 	}
-	if _, err := d.open(d.openDesk); err != nil {
-		return nil, err
-	}
 	p := &Past{d: d}
 	p.key, err = province.OpenKey(d.keyPlaces(""), d.desk.Root, passphrase, opts.Rand)
 	if err == nil {

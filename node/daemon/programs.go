@@ -4,13 +4,14 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/postgres"
 	"github.com/vungxa/vungxa/node/tokens"
 )
 
 func (d *Daemon) tokens() *tokens.Book {
 	b := &tokens.Book{Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Rand: d.opts.Rand}
-	if d.together() {
+	if d.cluster.Clustered() {
 		b.Group = tokenGroup{d}
 	}
 	return b
@@ -19,13 +20,13 @@ func (d *Daemon) tokens() *tokens.Book {
 // tokenGroup implements tokens.Group.
 type tokenGroup struct{ *Daemon }
 
-func (g tokenGroup) Serves() error { return g.serves() }
+func (g tokenGroup) Serves() error { return g.cluster.CheckServing() }
 
 func (g tokenGroup) Ready(ctx context.Context) error {
 	if g.hub == nil {
-		return errAtRest
+		return cluster.ErrNotRunning
 	}
-	return unreached(g.hub.Ready(ctx))
+	return g.cluster.CatchUp(ctx)
 }
 
 // TokenOrder makes a token, revokes one, or does neither.
@@ -60,7 +61,7 @@ func (d *Daemon) DatabaseRows(ctx context.Context, o postgres.Order, _ func(any)
 	records := postgres.Records{Source: string(d.self.Config.Scopes[0]), Pack: d.pack, Changes: d.engine.Changes, Stop: d.closing}
 	page, err := records.Page(ctx, o)
 	if err == nil {
-		err = d.serves() // else the database would say that it is in step
+		err = d.cluster.CheckServing() // else the database would say that it is in step
 	}
 	if err == nil && page.Anew {
 		err = d.acts().Note(ctx, acts.Act{Kind: acts.Export, By: d.atConsole(), About: "PostgreSQL " + o.Database})

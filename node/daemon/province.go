@@ -3,17 +3,18 @@ package daemon
 import (
 	"cmp"
 	"context"
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"net"
 	"slices"
 	"strconv"
-	"strings"
 	"syscall"
 
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -49,7 +50,7 @@ func (d *Daemon) openDesk() error {
 	d.desk = &provinceDesk{d: d}
 	d.desk.Desk = &province.Desk{
 		Province: p, Communes: communes, Root: d.self.Authority, Hub: [][]byte{d.self.Certificate}, Peers: d.desk.peers,
-		Items: invitations{d}, Believe: d.believe, IsCut: d.wasCut, Now: d.opts.Now, Rand: d.opts.Rand,
+		Items: invitations{d}, Believe: d.cluster.Trust, IsCut: d.checkpoints.IsRevoked, Now: d.opts.Now, Rand: d.opts.Rand,
 	}
 	return nil
 }
@@ -60,17 +61,19 @@ func OpenDesk(dir string, opts Options) (*Daemon, error) {
 	if err != nil {
 		return nil, err
 	}
-	return d.open(d.openDesk, d.openEnvoy)
+	return d.open(d.openEnvoy)
 }
 
 // Province is where this node invites offices; node.NotFound where it is no province's.
 func (d *Daemon) Province() (api.Province, error) {
 	if d.desk == nil {
-		return nil, node.Errorf(node.NotFound, "Thư mục này không phải của máy chủ tỉnh. Lệnh vungxa province new lập một máy chủ tỉnh.",
-			"this directory isn't that of a province's server; vungxa province new founds one")
+		return nil, errNoProvince
 	}
 	return d.desk, nil
 }
+
+var errNoProvince = node.Errorf(node.NotFound, "Thư mục này không phải của máy chủ tỉnh. Lệnh vungxa province new lập một máy chủ tỉnh.",
+	"this directory isn't that of a province's server; vungxa province new founds one")
 
 // atDesk is a job of a province's.
 func atDesk[O, R any](d *Daemon, do func(api.Province, O) (R, error)) func(context.Context, O, func(any) error) (R, error) {
@@ -108,8 +111,8 @@ func (d *Daemon) letOfficesIn(ctx context.Context) error {
 	return join.Serve(ctx, d.desk.listener, d.joinSecret, 0, func(ctx context.Context, c *join.Conn) {
 		var request, answer []byte
 		err := c.Receive(&request)
-		if i := d.memberInvited(c.ID()); err == nil && i != nil {
-			answer, err = d.letMemberIn(ctx, i, request)
+		if i := d.admin.Invitation(c.ID()); err == nil && i != nil {
+			answer, err = i.Answer(ctx, request)
 		} else if err == nil {
 			answer, _, err = d.desk.Answer(request)
 		}
@@ -120,14 +123,6 @@ func (d *Daemon) letOfficesIn(ctx context.Context) error {
 			d.opts.Log.Warn("an office that asked to join got no answer", "error", err)
 		}
 	})
-}
-
-// believe takes a certificate for good. One that leads to no key that is believed is refused.
-func (d *Daemon) believe(cert []byte) error {
-	if err := d.self.Directory.Learn(cert); err != nil {
-		return err
-	}
-	return sharing{d.engine, d}.StoreCertificate(cert)
 }
 
 // invitations are the local items that keep them.
@@ -147,12 +142,11 @@ func (p *provinceDesk) host() string {
 	if err == nil && len(b) > 0 {
 		return string(b)
 	}
-	r, _ := p.d.known()
-	if own, listed := r.Find(p.d.device()); listed && p.d.together() {
-		host, _, _ := net.SplitHostPort(own.Address) // it was checked when the member joined
+	if own, listed := p.d.cluster.OwnAddress(); listed {
+		host, _, _ := net.SplitHostPort(own) // it was checked when the member joined
 		return host
 	}
-	return ownAddress(p.d.self.Config.Join)
+	return ports.OwnHost(p.d.self.Config.Join)
 }
 
 // setHost remembers another one; "": none.
@@ -160,30 +154,11 @@ func (p *provinceDesk) setHost(host string) error {
 	if host == "" || host == p.host() {
 		return nil
 	}
-	if !goodHost(host) {
+	if !ports.IsHost(host) {
 		return node.Errorf(node.Invalid, "%q không phải là tên miền hay địa chỉ IP. Hãy viết không có cổng và dấu gạch chéo, ví dụ vungxa.tinh.gov.vn.",
 			"%q is neither a name nor an IP address; write it without a port or a slash, such as vungxa.example.vn", host)
 	}
 	return p.d.engine.StoreLocal(kindProvince, nameAddress, []byte(host))
-}
-
-// ownAddress is an address of this machine that others may reach: where it listens, or its
-// first one in a network.
-func ownAddress(listen string) string {
-	host, _, err := net.SplitHostPort(listen)
-	if ip := net.ParseIP(host); err == nil && ip != nil && !ip.IsUnspecified() {
-		return host
-	}
-	all, err := net.InterfaceAddrs()
-	if err != nil {
-		return "127.0.0.1"
-	}
-	for _, a := range all {
-		if n, ok := a.(*net.IPNet); ok && n.IP.To4() != nil && n.IP.IsGlobalUnicast() {
-			return n.IP.String()
-		}
-	}
-	return "127.0.0.1"
 }
 
 // address is what a letter names: without the port where that is the usual one.
@@ -278,13 +253,6 @@ func (p *provinceDesk) Invite(by string, o api.InviteOrder) (out api.Invited, er
 	return out, err
 }
 
-// goodHost says whether a text can be the name or the address of a machine.
-func goodHost(host string) bool {
-	return net.ParseIP(host) != nil || !strings.ContainsFunc(host, func(r rune) bool {
-		return !(r >= 'a' && r <= 'z' || r >= 'A' && r <= 'Z' || r >= '0' && r <= '9' || r == '.' || r == '-')
-	})
-}
-
 // Code implements api.Province.
 func (p *provinceDesk) Code(commune string) (string, error) {
 	open, err := p.held([]string{commune})
@@ -353,3 +321,22 @@ func (p *provinceDesk) Certify(o api.CertifyOrder) (out api.Certifying, err erro
 	out.Problems = nil // told again, if they are still there
 	return out, provincejoin.AnswerRequests(p.d.dir, p.Desk, sticks, &out)
 }
+
+// joinSecret is that of a member's code, or an office's.
+func (d *Daemon) joinSecret(id [4]byte) ([]byte, bool) {
+	if i := d.admin.Invitation(id); i != nil {
+		return i.Secret(), true
+	}
+	return d.desk.Secret(id)
+}
+
+// The following implement cluster.Desk.
+
+func (p *provinceDesk) OpenKey(folder, passphrase string) (ed25519.PrivateKey, error) {
+	return province.OpenKey(p.d.keyPlaces(folder), p.Root, passphrase, p.d.opts.Rand)
+}
+
+func (p *provinceDesk) SetHost(host string) error { return p.setHost(host) }
+func (p *provinceDesk) Listening() bool           { return p.listener != nil }
+func (p *provinceDesk) JoinAddress() string       { return p.address() }
+func (p *provinceDesk) SyncAddress() string       { return p.peers()[0].Address }

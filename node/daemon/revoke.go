@@ -5,90 +5,15 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/sync/identity"
-	"github.com/vungxa/vungxa/sync/reconcile"
 )
-
-// wasCut says whether a device was cut off, by the checkpoints that are held here.
-func (d *Daemon) wasCut(device crdt.Device) bool {
-	for _, scope := range d.self.Config.Scopes {
-		if _, cut := d.engine.Authority(scope).Cut(crdt.LogID{Device: device, Scope: scope}); cut {
-			return true
-		}
-	}
-	return false
-}
-
-// wasNamed says whether those checkpoints name a log of a device.
-func (d *Daemon) wasNamed(device crdt.Device) bool {
-	return slices.ContainsFunc(d.self.Config.Scopes, func(s crdt.Scope) bool { return d.engine.Authority(s).Names(device) })
-}
-
-// cutAtMS is when a device was cut off in a scope of its own, as far as is known here; 0: it wasn't.
-func (d *Daemon) cutAtMS(c identity.Claims) int64 {
-	for _, scope := range c.Scopes {
-		a := d.engine.Authority(scope)
-		if _, cut := a.Cut(crdt.LogID{Device: c.Device, Scope: scope}); cut {
-			return max(a.CutAtMS(c.Device), 1)
-		}
-	}
-	return 0
-}
-
-// whyCut is the reason that the log of administration has for a cut; "": the log isn't here.
-func (d *Daemon) whyCut(device crdt.Device) string {
-	all, err := d.acts().List()
-	if err != nil {
-		d.opts.Log.Warn("the log of administration can't be read for why a machine was cut off", "error", err)
-	}
-	for _, a := range all {
-		if a.Kind == acts.Cut && a.Device == device.String() {
-			return a.Why
-		}
-	}
-	return ""
-}
-
-var whyLost = node.Text{VI: "Tỉnh đã cắt máy này, nên không máy nào nhận nó nữa.", EN: "The province has cut this machine off, so nobody takes anything from it."}
-
-// lastWord is how long a device that was cut off just now keeps its line, so that it hears why.
-const lastWord = time.Second
-
-// obey keeps checkpoints whose signatures were verified, and ends the lines to whom they cut off.
-func (d *Daemon) obey(b reconcile.Believe) error {
-	if err := d.engine.Believe(b); err != nil {
-		return err
-	}
-	for _, c := range b.Checkpoints {
-		for _, cut := range c.Cuts {
-			if claims, known := d.self.Directory.ByDevice(cut.Subject.Device); known && d.host != nil {
-				go d.hangUp(claims)
-			}
-		}
-	}
-	return nil
-}
-
-func (d *Daemon) hangUp(c identity.Claims) {
-	select {
-	case <-time.After(lastWord):
-	case <-d.closing:
-		return
-	}
-	if err := d.replica.SetCut(c.Device, true); err != nil {
-		d.opts.Log.Debug("no line of its own leads to who was cut off", "device", c.Device)
-	}
-	if err := d.host.Disconnect(c.PeerKey); err != nil {
-		d.opts.Log.Warn("a connection to who was cut off didn't end well", "device", c.Device, "error", err)
-	}
-}
 
 // Revoke implements api.Cutting.
 func (d *Daemon) Revoke(ctx context.Context, by string, o api.RevokeOrder) (out api.Revoked, err error) {
@@ -100,7 +25,7 @@ func (d *Daemon) Revoke(ctx context.Context, by string, o api.RevokeOrder) (out 
 		return out, node.Errorf(node.Invalid, "Hãy ghi lý do, ví dụ: mất ở bến xe ngày 3/12.", "give a reason, such as: lost at the bus station on 3 December")
 	}
 	if err := d.hub.Ready(ctx); err != nil {
-		return out, unreached(err)
+		return out, cluster.Explain(err)
 	}
 	claims, err := d.lost(o.Machine)
 	if err != nil {
@@ -147,7 +72,7 @@ func (d *Daemon) mayRevoke() error {
 func (d *Daemon) lost(text string) (found identity.Claims, err error) {
 	var all []identity.Claims
 	for _, c := range d.self.Directory.All() {
-		if (c.Role != identity.RoleHub || d.former(c.Device)) && (c.Device.String() == strings.TrimSpace(text) || remotepage.IsNamed(text, c)) {
+		if (c.Role != identity.RoleHub || d.cluster.IsFormer(c.Device)) && (c.Device.String() == strings.TrimSpace(text) || remotepage.IsNamed(text, c)) {
 			all = append(all, c)
 		}
 	}
@@ -161,7 +86,7 @@ func (d *Daemon) lost(text string) (found identity.Claims, err error) {
 			e.Fields = append(e.Fields, node.FieldError{Field: c.Device.String(), Message: node.Text{VI: name, EN: name}})
 		}
 		return found, e
-	case d.wasCut(all[0].Device):
+	case d.checkpoints.IsRevoked(all[0].Device):
 		return found, node.Errorf(node.Conflict, "%s đã bị cắt rồi.", "%s was cut off before", all[0].Name)
 	}
 	return all[0], nil
@@ -201,7 +126,7 @@ func (d *Daemon) Machines() (out []api.ProvinceMachine, err error) {
 				m.LastHeardMS = held.LastHeardMS
 			}
 		}
-		if d.wasCut(c.Device) {
+		if d.checkpoints.IsRevoked(c.Device) {
 			heard, waits, err := d.whoHeard(c)
 			if err != nil {
 				return nil, err
@@ -228,7 +153,7 @@ func (d *Daemon) whoHeard(lost identity.Claims) (heard, waits []string, err erro
 		return nil, nil, err
 	}
 	for _, c := range d.self.Directory.All() {
-		if c.Role == identity.RoleHub || !c.Covers(scope) || d.wasCut(c.Device) {
+		if c.Role == identity.RoleHub || !c.Covers(scope) || d.checkpoints.IsRevoked(c.Device) {
 			continue
 		}
 		last, err := d.replica.HasHeard(c.Device, scope)

@@ -45,7 +45,7 @@ func (d *Daemon) onRoad() *roadmap.Office {
 
 // provinceMap reads the province's own file each time, so that a change needs no restart.
 func (d *Daemon) provinceMap() (*roadmap.Map, error) {
-	own, _, err := d.roadmapOverride()
+	own, _, err := d.cluster.RoadmapOverride()
 	if err != nil {
 		return nil, err
 	} else if !own.Present {

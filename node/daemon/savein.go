@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -33,7 +34,7 @@ func (d *Daemon) SaveIn(ctx context.Context, saves []engine.Save) (ids [][]crdt.
 	d.composing.Lock()
 	defer d.composing.Unlock()
 	if err := d.hub.Ready(ctx); err != nil {
-		return nil, unreached(err)
+		return nil, cluster.Explain(err)
 	}
 	ids = make([][]crdt.RecordID, len(saves))
 	waiting := map[int]int{} // tries, by place in saves
@@ -58,7 +59,7 @@ func (d *Daemon) saveSome(ctx context.Context, saves []engine.Save, ids [][]crdt
 			continue
 		}
 		taken[s.Scope] = true
-		if d.together() && s.Scope == d.self.Config.Scopes[0] {
+		if d.cluster.Clustered() && s.Scope == d.self.Config.Scopes[0] {
 			s.Class = crdt.ClassBulk // its other logs there a member writes without raft: both could take one place
 		}
 		segment, made, err := d.engine.Compose(ctx, s)
@@ -75,10 +76,10 @@ func (d *Daemon) saveSome(ctx context.Context, saves []engine.Save, ids [][]crdt
 		return nil
 	}
 	if _, err := d.hub.Propose(ctx, segments); err != nil {
-		return unreached(err)
+		return cluster.Explain(err)
 	}
 	for n, i := range of {
-		err := d.taken(segments[n : n+1])
+		err := d.cluster.CheckApplied(segments[n : n+1])
 		if waiting[i]++; err != nil && waiting[i] >= composeTries {
 			return err
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
@@ -38,8 +39,8 @@ func (d *Daemon) keepSending(ctx context.Context) error {
 	for last := d.opts.Now(); ctx.Err() == nil; {
 		records, lines, own, ownLine := d.engine.Changed(), d.replica.Changed(), n.engine.Changed(), n.replica.Changed()
 		wait := centre.Refresh
-		if d.serves() != nil {
-			wait = surveyed
+		if d.cluster.CheckServing() != nil {
+			wait = cluster.PollInterval
 		} else if n.provinceName() != "" {
 			err := d.sendUp(ctx)
 			if err != nil && ctx.Err() == nil && !errors.Is(err, figures.ErrCounting) {
@@ -188,7 +189,7 @@ var errEnvoyCut = node.Errorf(node.Forbidden, "trung ương đã cắt máy này
 // envoyRefused says that the centre takes nothing from an envoy any more. One that was away when
 // it was cut off is never told so, and only finds that the centre hangs up.
 func (d *Daemon) envoyRefused(n *Daemon) error {
-	if n.wasCut(n.self.Claims.Device) {
+	if n.checkpoints.IsRevoked(n.self.Claims.Device) {
 		return d.envoyAnew(errEnvoyCut)
 	}
 	lines := n.replica.Peers()
@@ -233,7 +234,7 @@ func (d *Daemon) SendFromConsole(ctx context.Context, o api.SendOrder, _ func(an
 
 // provinces are the centre's Writers. One whose envoy was cut off keeps what it had sent.
 func (d *Daemon) provinces() ([]overview.Machine, error) {
-	inTouch, connected := d.inTouch(), map[string]bool{}
+	inTouch, connected := d.cluster.Connected(), map[string]bool{}
 	for _, c := range d.self.Directory.All() {
 		if code, ok := strings.CutPrefix(string(c.Scopes[0]), "c/"); ok && c.Role != identity.RoleHub {
 			connected[code] = connected[code] || inTouch[c.Device]

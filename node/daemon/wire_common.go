@@ -57,7 +57,7 @@ func (d *Daemon) openHealth() (err error) {
 
 func (d *Daemon) serverHeartbeatsPart() part.Part {
 	return d.heartbeats.ServerPart(func() (connected []crdt.Device) {
-		for device, isConnected := range d.inTouch() {
+		for device, isConnected := range d.cluster.Connected() {
 			if isConnected {
 				connected = append(connected, device)
 			}

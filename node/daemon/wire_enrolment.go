@@ -26,7 +26,7 @@ func (d *Daemon) provinceJoiner() *provincejoin.Joiner {
 	e := &d.enrolment
 	e.joinerOnce.Do(func() {
 		e.joiner = provincejoin.New(provincejoin.Config{
-			Dir: d.dir, Self: d.self, Items: d.engine, Trust: d.believe, Connect: d.connect,
+			Dir: d.dir, Self: d.self, Items: d.engine, Trust: d.cluster.Trust, Connect: d.connect,
 			Zone: d.pack.Zone(), Now: d.opts.Now, Rand: d.opts.Rand,
 		})
 	})
@@ -50,7 +50,7 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 	e := &d.enrolment
 	e.inviterOnce.Do(func() {
 		e.inviter = officejoin.NewInviter(officejoin.InviterConfig{
-			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note, Revoked: d.wasCut,
+			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note, Revoked: d.checkpoints.IsRevoked,
 			Network: d.opts.Network, SyncAddress: func() string { return d.host.Addr() }, Reopen: d.Reopen,
 			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
 				return d.usb.Export(ctx, r)

@@ -9,11 +9,11 @@ import (
 func (d *Daemon) newMonitoring() *monitoring.Service {
 	return monitoring.New(monitoring.Config{
 		Device: d.self.Claims.Device, Directory: d.self.Directory, Engine: d.engine, Pack: d.Pack, Heartbeats: d.health,
-		Store: sharing{d.engine, d}, Connected: d.inTouch, RevokedAtMS: d.cutAtMS, RoleNames: roleNames,
+		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected, RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames,
 		Communes: func() ([]province.Standing, error) { return d.desk.List() },
 		ClusterFacts: func(facts *watch.Facts) error {
 			silent, err := d.centreSilent()
-			facts.MembersOut, facts.CentreSilent = d.membersOut(), silent != nil
+			facts.MembersOut, facts.CentreSilent = d.cluster.Unavailable(), silent != nil
 			return err
 		},
 		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,

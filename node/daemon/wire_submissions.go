@@ -17,8 +17,8 @@ func (d *Daemon) submissionsPart() part.Part {
 
 // contactsElsewhere are the other members' last dealings with the authority.
 func (d *Daemon) contactsElsewhere() (all []submit.Contact) {
-	for device, r := range d.reported() {
-		if device != d.device() {
+	for device, r := range d.cluster.Reports() {
+		if device != d.self.Claims.Device.String() {
 			all = append(all, submit.Contact{AtMS: r.AuthorityMS, Trouble: r.AuthorityTrouble})
 		}
 	}

@@ -17,7 +17,7 @@ import (
 
 func (d *Daemon) newReleaseTransfer() *updater.Transfer {
 	return updater.NewTransfer(updater.TransferConfig{
-		Self: d.self, Records: d.engine, Shelf: ShelfOf(d.dir, d.opts), AmongMembers: d.amongMembers, Log: d.opts.Log,
+		Self: d.self, Records: d.engine, Shelf: ShelfOf(d.dir, d.opts), AmongMembers: d.cluster.IsMemberSession, Log: d.opts.Log,
 	})
 }
 
@@ -54,10 +54,10 @@ func (d *Daemon) provinceUpdatesPart() part.Part {
 		},
 	}
 	_, cfg.Communes, _ = places.Members(d.self.Config.Province.Code)
-	if d.together() {
+	if d.cluster.Clustered() {
 		cfg.Cluster = &updater.Cluster{
-			Ready: func(ctx context.Context) error { return unreached(d.hub.Ready(ctx)) },
-			Share: d.Share, Serves: d.serves, AskOthers: d.askForMissingParts,
+			Ready: func(ctx context.Context) error { return d.cluster.CatchUp(ctx) },
+			Share: d.Share, Serves: d.cluster.CheckServing, AskOthers: d.askForMissingParts,
 			Announce: func(hash [32]byte) { d.replica.Came(hash) },
 		}
 	}
@@ -67,8 +67,8 @@ func (d *Daemon) provinceUpdatesPart() part.Part {
 
 func (d *Daemon) askForMissingParts(ctx context.Context, question []byte) iter.Seq[[]byte] {
 	return func(yield func([]byte) bool) {
-		for _, m := range d.otherMembers() {
-			if answer, err := d.hub.Call(ctx, m.raft, aboutParts, question); err == nil && !yield(answer) {
+		for _, m := range d.cluster.Others() {
+			if answer, err := d.cluster.Call(ctx, m, topicMissingParts, question); err == nil && !yield(answer) {
 				return
 			}
 		}

@@ -19,8 +19,10 @@ func OpenSticks(dir string, opts Options) (*Daemon, error) {
 func (d *Daemon) usbDrivePart() part.Part {
 	d.usb = usbdrive.New(usbdrive.Config{
 		Dir: d.dir, Self: d.self, Syncer: func() usbdrive.Syncer { return d.replica }, Deliveries: d.engine,
-		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.inGroup,
-		Excluded:     func(c identity.Claims) bool { return d.cutAtMS(c) != 0 || d.standsBy(c.Device) },
+		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.cluster.InGroup,
+		Excluded: func(c identity.Claims) bool {
+			return d.checkpoints.RevokedAtMS(c) != 0 || d.cluster.NeedsNoDrive(c.Device)
+		},
 		BeforeExport: func(ctx context.Context) { d.runErrands(ctx) },
 		Ready: func(ctx context.Context) error {
 			if d.hub == nil {

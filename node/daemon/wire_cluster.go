@@ -1,0 +1,113 @@
+package daemon
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/members"
+	"github.com/vungxa/vungxa/node/tokens"
+	"github.com/vungxa/vungxa/sync/hub"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+// topicMissingParts is the topic of a member's request for how much of a release another member lacks.
+const topicMissingParts = "parts"
+
+// These are for parts, which are constructed before Raft and the replica exist.
+func (d *Daemon) currentHub() *hub.Hub             { return d.hub }
+func (d *Daemon) currentReplica() *replica.Replica { return d.replica }
+func (d *Daemon) currentHealth() *health.Keeper    { return d.health }
+
+// makeCluster constructs what every node with an engine needs to know its province's members and to obey them.
+func (d *Daemon) makeCluster() {
+	d.checkpoints = &checkpoints.Follower{Self: d.self, Engine: d.engine, Disconnect: d.disconnect, Closing: d.closing}
+	d.self.Directory.ObeyCuts(d.checkpoints.IsRevoked)
+	d.self.Directory.ObeyNames(d.checkpoints.IsNamed)
+	d.cluster = cluster.New(cluster.Config{
+		Dir: d.dir, Program: d.opts.Program, Self: d.self, Store: d.store, Engine: d.engine,
+		Sealer: home.RaftSealer{Keys: d.ring.Keys()}, Now: d.opts.Now, Log: d.opts.Log,
+		Raft: d.currentHub, Replica: d.currentReplica, Health: d.currentHealth,
+		RevokedAtMS: d.checkpoints.RevokedAtMS, Reopen: d.Reopen, AddToReport: d.addToMemberReport,
+		Handlers: map[string]cluster.Handler{
+			topicSign: d.countersign,
+			topicMissingParts: func(_ context.Context, request []byte) ([]byte, error) {
+				return d.updater.CountMissing(request)
+			},
+		},
+		BeforeClustering: func() error { return d.updater.SeedItems() },
+		BeforeFirstCopy:  d.noteDecided,
+	})
+}
+
+func (d *Daemon) memberPart() part.Part {
+	p := d.cluster.MemberPart()
+	p.Items = append(p.Items, part.Item{Kind: kindDecided, Apply: func(item hub.Item, store func() error) error {
+		if err := d.obeyDecided(item.Value); err != nil {
+			return err
+		}
+		return store()
+	}})
+	p.Items = append(p.Items, part.Item{Kind: tokens.Kind, Apply: func(item hub.Item, store func() error) error {
+		if !d.cluster.Clustered() && !tokens.Revoked(item.Value) { // It may have been revoked since, without Raft.
+			return nil
+		}
+		return store()
+	}})
+	if d.cluster.Clustered() {
+		p.Loops = append(p.Loops, loop.Service("checkpoints.stand-in", d.keepSigningForLeader))
+	}
+	return p
+}
+
+func (d *Daemon) addToMemberReport(report *members.Report) {
+	report.Envoy, _ = d.envoyHere() // An uplink whose key can't be read sends nothing.
+	if d.sender != nil {
+		contact := d.sender.Contact()
+		report.AuthorityMS, report.AuthorityTrouble = contact.AtMS, contact.Trouble
+	}
+}
+
+func (d *Daemon) clusterAdminPart() part.Part {
+	d.admin = cluster.NewAdmin(cluster.AdminConfig{
+		Cluster: d.cluster, Desk: d.desk, Rand: d.opts.Rand, UplinkDevice: d.envoyAt, UplinkProblem: d.centreSilent,
+		WhileClosed: func(dir string, change func(*cluster.Cluster, []part.Item) error) error {
+			n := unopened(dir, d.opts)
+			_, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine,
+				n.openHealth, n.makeParts, func() error { return change(n.cluster, n.sharedItems()) })
+			if err != nil {
+				return err
+			}
+			return n.Close()
+		},
+	})
+	return d.admin.Part()
+}
+
+// disconnect ends the connections to a revoked machine.
+func (d *Daemon) disconnect(c identity.Claims) {
+	if d.host == nil || d.replica == nil {
+		return
+	}
+	if err := d.replica.SetCut(c.Device, true); err != nil {
+		d.opts.Log.Debug("the revoked machine isn't a peer of this node", "device", c.Device)
+	}
+	if err := d.host.Disconnect(c.PeerKey); err != nil {
+		d.opts.Log.Warn("a connection to a revoked machine didn't close cleanly", "device", c.Device, "error", err)
+	}
+}
+
+// revocationReason returns why a machine was revoked, or "" if the audit log here doesn't say.
+func (d *Daemon) revocationReason(device crdt.Device) string {
+	events, err := d.acts().List()
+	if err != nil {
+		d.opts.Log.Warn("the audit log can't be read for the reason of a revocation", "error", err)
+	}
+	return checkpoints.RevocationEvent(events, device).Why
+}
