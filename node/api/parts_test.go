@@ -1,0 +1,64 @@
+package api
+
+import (
+	"context"
+	"net/http"
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+type countRequest struct {
+	Body struct {
+		Collection string `json:"collection"`
+	}
+}
+
+type countAnswer struct {
+	Officer string `json:"officer"`
+	Records int    `json:"records"`
+}
+
+// officeWithCountRoute serves a feature's route that counts the records which its caller may see.
+func officeWithCountRoute(t *testing.T) *office {
+	count := func(ctx context.Context, caller route.Caller, in *countRequest) (countAnswer, error) {
+		page, err := caller.Records.Search(ctx, engine.Query{Collection: in.Body.Collection, Limit: 10})
+		return countAnswer{Officer: caller.Officer.ID, Records: len(page.Items)}, err
+	}
+	routes := []route.Route{
+		route.New(route.Operation{Method: http.MethodPost, Path: "/count", Right: schema.Read, ID: "count"}, count),
+	}
+	o := newOffice(t, func(cfg *Config) { cfg.Routes = routes })
+	o.doc = (&server{Config: Config{Routes: routes}}).register(http.NewServeMux())
+	return o
+}
+
+func TestAFeaturesRouteNeedsASessionAndItsRight(t *testing.T) {
+	o := officeWithCountRoute(t)
+	body := map[string]any{"collection": "petitions"}
+	o.stranger().ask("POST", "/api/v0/count", body).is(401)
+	o.must(o.auth.Follow(o.staff("quan-tri")))
+	o.signIn("thu").ask("POST", "/api/v0/count", body).is(403)
+}
+
+func TestAFeaturesRouteAnswersErrorsAsProblems(t *testing.T) {
+	b := officeWithCountRoute(t).signIn("lan")
+	b.ask("POST", "/api/v0/count", map[string]any{"collection": "nothing"}).is(404).problem(node.NotFound)
+}
+
+func TestAFeaturesRouteSeesOnlyWhatItsCallerMay(t *testing.T) {
+	o := officeWithCountRoute(t)
+	b := o.signIn("lan")
+	b.create("Đường hỏng")
+	b.saved("petitions", map[string]any{"NoiDung": "Về một cán bộ", "HanChe": true})
+	for role, want := range map[string]float64{"lanh-dao": 2, "mot-cua": 1} {
+		o.must(o.auth.Follow(o.staff(role)))
+		got := o.signIn("thu").ask("POST", "/api/v0/count", map[string]any{"collection": "petitions"}).is(200).json
+		if got["records"] != want || got["officer"] != "thu" {
+			t.Errorf("%s got %v, want %v records", role, got, want)
+		}
+	}
+}
