@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/maintenance"
@@ -35,9 +36,11 @@ import (
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/usbdrive"
+	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
@@ -103,11 +106,12 @@ type Daemon struct {
 	enrolment enrolment
 	envoy     envoy
 	deciding  deciding
-	errands   errands
+	journal   journal.Journal
+	errands   *errands.Office // nil except in a commune's office
 	transfer  *updater.Transfer
 	updater   *updater.Province // nil in an office
-	road      road
-	composing sync.Mutex // held while saves for communes are on their way through raft
+	roadmap   *roadmap.Province // nil except at a province
+	composing sync.Mutex        // held while saves for communes are on their way through raft
 	front     *front
 	page      http.Handler
 

@@ -46,10 +46,10 @@ func (d *Daemon) Collect(ctx context.Context) error {
 func (d *Daemon) StoreOf() *store.Store { return d.store }
 
 // Asked is how this machine replies to its province.
-func (d *Daemon) Asked() *asks.Office { return d.asked() }
+func (d *Daemon) Asked() *asks.Office { return d.errands.Asks }
 
 // RuleBook has the province's rules.
-func (d *Daemon) RuleBook() *rules.Book { return d.ruleBook() }
+func (d *Daemon) RuleBook() *rules.Book { return d.provinceErrands().Rules }
 
 // ReplicaConfig is what the node's lines are made with.
 func (d *Daemon) ReplicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {

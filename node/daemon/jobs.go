@@ -13,8 +13,6 @@ import (
 // jobs are what the command line may have the running node do.
 func (d *Daemon) jobs() map[string]api.Job {
 	jobs := map[string]api.Job{
-		"database":         job(d.DatabaseRows),
-		"tokens":           job(d.Tokens),
 		"province":         job(atDesk(d, func(p api.Province, _ struct{}) (api.ProvinceCommunes, error) { return p.Communes() })),
 		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.atConsole(), o) })),
 		"province-letters": job(atDesk(d, api.Province.Letters)),

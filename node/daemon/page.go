@@ -70,15 +70,12 @@ func (d *Daemon) apiConfig() api.Config {
 		UI:    d.opts.UI, Engine: d.engine, Files: d.attached, Pack: d.Pack, Numbers: d.numbers, Node: d,
 		Control: api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Proxy:   d.self.Config.Proxy,
-		Asking:  d.asking(), Asked: d.asked(), Rules: d.ruleBook(),
-		Roadmap: d.Roadmap(), OnRoad: d.onRoad(),
-		Now: d.opts.Now, Log: d.opts.Log, Done: d.closing,
+		Now:     d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	cfg.Adapters = submissions.Adapters()
 	if d.hasEnvoy() {
 		cfg.Upwards = d
 	}
-	cfg.Tokens = d.tokens()
 	if d.self.Config.Demo {
 		cfg.Lines = d
 	}
@@ -234,8 +231,6 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.runner.Run(ctx, d.loops()...) })
 	group.Go(func() error { return d.serveLines(ctx) })
 	group.Go(func() error { return d.keepDeciding(ctx) })
-	group.Go(func() error { return d.followProvince(ctx) })
-	group.Go(func() error { return d.WhileLeading(ctx, d.followRoad) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
 	group.Go(func() error { return d.runEnvoy(ctx) })
 	d.front.begin()

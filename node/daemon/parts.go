@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
@@ -33,6 +34,8 @@ func (d *Daemon) officeParts() []part.Part {
 		d.stuckLogsPart(),
 		d.discoveryPart(),
 		d.remotePagePart(),
+		d.officeErrandsPart(),
+		d.newIntegrations().Part(),
 		d.loopStatusPart(),
 	}
 }
@@ -57,6 +60,9 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.usbDrivePart(),
 		d.centreJoinPart(),
 		d.inviter().Part(),
+		d.provinceErrands().Part(),
+		d.rolloutPart(),
+		d.newIntegrations().Part(),
 		d.loopStatusPart(),
 	}
 }
@@ -80,6 +86,9 @@ func (d *Daemon) centreParts() []part.Part {
 		d.stuckLogsPart(),
 		d.discoveryPart(),
 		d.remotePagePart(),
+		d.provinceErrands().Part(),
+		d.rolloutPart(),
+		d.newIntegrations().Part(),
 		d.loopStatusPart(),
 	}
 }
@@ -102,6 +111,8 @@ func (d *Daemon) plainHubParts() []part.Part {
 		d.stuckLogsPart(),
 		d.discoveryPart(),
 		d.remotePagePart(),
+		errands.RulesOnly(d.errandsConfig()),
+		d.newIntegrations().Part(),
 		d.loopStatusPart(),
 	}
 }

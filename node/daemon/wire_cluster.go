@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/members"
-	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/sync/hub"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -51,12 +50,6 @@ func (d *Daemon) memberPart() part.Part {
 	p.Items = append(p.Items, part.Item{Kind: kindDecided, Apply: func(item hub.Item, store func() error) error {
 		if err := d.obeyDecided(item.Value); err != nil {
 			return err
-		}
-		return store()
-	}})
-	p.Items = append(p.Items, part.Item{Kind: tokens.Kind, Apply: func(item hub.Item, store func() error) error {
-		if !d.cluster.Clustered() && !tokens.Revoked(item.Value) { // It may have been revoked since, without Raft.
-			return nil
 		}
 		return store()
 	}})

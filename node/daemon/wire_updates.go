@@ -17,7 +17,8 @@ import (
 
 func (d *Daemon) newReleaseTransfer() *updater.Transfer {
 	return updater.NewTransfer(updater.TransferConfig{
-		Self: d.self, Records: d.engine, Shelf: ShelfOf(d.dir, d.opts), AmongMembers: d.cluster.IsMemberSession, Log: d.opts.Log,
+		Self: d.self, Records: d.engine, Shelf: ShelfOf(d.dir, d.opts),
+		AmongMembers: d.cluster.IsMemberSession, Log: d.opts.Log,
 	})
 }
 
@@ -56,7 +57,7 @@ func (d *Daemon) provinceUpdatesPart() part.Part {
 	_, cfg.Communes, _ = places.Members(d.self.Config.Province.Code)
 	if d.cluster.Clustered() {
 		cfg.Cluster = &updater.Cluster{
-			Ready: func(ctx context.Context) error { return d.cluster.CatchUp(ctx) },
+			Ready: d.cluster.CatchUp,
 			Share: d.Share, Serves: d.cluster.CheckServing, AskOthers: d.askForMissingParts,
 			Announce: func(hash [32]byte) { d.replica.Came(hash) },
 		}

@@ -23,7 +23,11 @@ func (d *Daemon) usbDrivePart() part.Part {
 		Excluded: func(c identity.Claims) bool {
 			return d.checkpoints.RevokedAtMS(c) != 0 || d.cluster.NeedsNoDrive(c.Device)
 		},
-		BeforeExport: func(ctx context.Context) { d.runErrands(ctx) },
+		BeforeExport: func(ctx context.Context) {
+			if d.errands != nil {
+				d.errands.RunNow(ctx)
+			}
+		},
 		Ready: func(ctx context.Context) error {
 			if d.hub == nil {
 				return nil

@@ -1,8 +1,8 @@
 // Package journal keeps the part of a machine's log that may leave the office.
 //
-// It keeps what the program's authors wrote and drops what the program was handed: of a log
-// record only the message, the route or operation, and the class of its error remain. Error
-// texts, paths, addresses and numbers could name a person and are never kept.
+// It keeps what the program's authors wrote and drops what the program was handed: of a log record only the message,
+// the route, operation or task, and the class of its error remain. Error texts, paths, addresses and numbers could
+// name a person and are never kept.
 package journal
 
 import (
@@ -147,7 +147,7 @@ func impersonal(r slog.Record) string {
 	for a := range r.Attrs {
 		if err, ok := a.Value.Any().(error); ok {
 			text += " (" + class(err) + ")"
-		} else if a.Key == "route" || a.Key == "operation" {
+		} else if a.Key == "route" || a.Key == "operation" || a.Key == "task" {
 			text += ": " + a.Value.String()
 		}
 	}

@@ -1,0 +1,26 @@
+package daemon
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/integrations"
+	"github.com/vungxa/vungxa/node/postgres"
+)
+
+type (
+	// TokenOrder creates a token, revokes one, or does neither.
+	TokenOrder integrations.TokenRequest
+	// TokenList has the tokens after a request, and the secret of the one that it has created.
+	TokenList integrations.TokenList
+)
+
+// Tokens does the work of `vungxa token`.
+func (d *Daemon) Tokens(ctx context.Context, o TokenOrder, _ func(any) error) (TokenList, error) {
+	list, err := d.newIntegrations().ManageTokens(ctx, integrations.TokenRequest(o))
+	return TokenList(list), err
+}
+
+// DatabaseRows returns the next rows for a PostgreSQL database.
+func (d *Daemon) DatabaseRows(ctx context.Context, o postgres.Order, _ func(any) error) (postgres.Page, error) {
+	return d.newIntegrations().DatabaseRows(ctx, o)
+}

@@ -1,0 +1,65 @@
+package daemon
+
+import (
+	"cmp"
+	"context"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/errands"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/rollout"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/roadmap"
+)
+
+func (d *Daemon) openJournal() error {
+	d.opts.Log = d.journal.Tee(d.opts.Log)
+	return nil
+}
+
+func (d *Daemon) errandsConfig() errands.Config {
+	return errands.Config{Engine: d.engine, Pack: d.pack, Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log}
+}
+
+func (d *Daemon) officeErrandsPart() part.Part {
+	if _, ok := d.pack.Collection(asks.Collection); !ok { // This organisation never joins a province.
+		return errands.RulesOnly(d.errandsConfig())
+	}
+	d.errands = errands.NewOffice(d.errandsConfig(), errands.Machine{
+		Device: d.self.Claims.Device, Name: d.self.Claims.Name, Version: d.opts.Program, Dir: d.dir, Journal: &d.journal,
+		Measure: d.heartbeats.Measure, Damaged: func() int { return d.damage().Count },
+		Recoverable: d.backups().HasRecoveryKey,
+		LastBackup: func() (api.BackupNote, error) {
+			last, err := d.backups().Last()
+			return *cmp.Or(last, &api.BackupNote{}), err
+		},
+		BackUp: func(ctx context.Context, dir string) error {
+			_, err := d.Backup(ctx, BackupOrder{To: dir, Program: d.opts.Program})
+			return err
+		},
+	}, &roadmap.Office{Engine: d.engine, Pack: d.pack, Map: rollout.Shipped(d.opts.Roadmap, d.pack), Now: d.opts.Now})
+	return d.errands.Part()
+}
+
+func (d *Daemon) provinceErrands() errands.Province {
+	_, communes, _ := places.Members(d.self.Config.Province.Code)
+	return errands.NewProvince(d.errandsConfig(), communes, d.SaveIn)
+}
+
+// rolloutPart comes after provinceUpdatesPart in a list, because the roadmap offers releases.
+func (d *Daemon) rolloutPart() part.Part {
+	if d.opts.Roadmap == nil {
+		return part.Part{Name: "rollout"}
+	}
+	d.roadmap = &roadmap.Province{
+		Engine: d.engine, Scope: d.self.Config.Scopes[0], Pack: d.pack, SaveIn: d.SaveIn, Beats: d.health.Beats,
+		Map:      rollout.Current(d.opts.Roadmap, d.pack, d.cluster.RoadmapOverride),
+		Communes: func() ([]roadmap.Commune, error) { return rollout.Communes(d.monitoring) },
+		Rules:    d.provinceErrands().Rules, Releases: d.updater.Releases, Now: d.opts.Now, Rand: d.opts.Rand,
+	}
+	return rollout.Part(d.roadmap)
+}
+
+// Roadmap returns the province's roadmap. It is nil on other nodes.
+func (d *Daemon) Roadmap() *roadmap.Province { return d.roadmap }

@@ -1,0 +1,39 @@
+package daemon
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/integrations"
+	"github.com/vungxa/vungxa/node/postgres"
+	"github.com/vungxa/vungxa/node/tokens"
+	"github.com/vungxa/vungxa/sync/hub"
+)
+
+func (d *Daemon) newIntegrations() *integrations.Service {
+	book := &tokens.Book{Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Rand: d.opts.Rand}
+	if d.cluster.Clustered() {
+		book.Group = tokenGroup{d.cluster, d.currentHub}
+	}
+	return &integrations.Service{
+		Tokens: book, Console: d.atConsole(), Serves: d.cluster.CheckServing,
+		Records: postgres.Records{
+			Source: string(d.self.Config.Scopes[0]), Pack: d.pack, Changes: d.engine.Changes, Stop: d.closing,
+		},
+	}
+}
+
+// tokenGroup implements tokens.Group.
+type tokenGroup struct {
+	*cluster.Cluster
+	raft func() *hub.Hub
+}
+
+func (g tokenGroup) Serves() error { return g.CheckServing() }
+
+func (g tokenGroup) Ready(ctx context.Context) error {
+	if g.raft() == nil {
+		return cluster.ErrNotRunning
+	}
+	return g.CatchUp(ctx)
+}
