@@ -35,6 +35,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
+	"github.com/vungxa/vungxa/node/internal/uplink"
 	"github.com/vungxa/vungxa/node/internal/usbdrive"
 	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/node/packs"
@@ -104,7 +105,7 @@ type Daemon struct {
 	desk      *provinceDesk  // nil but on a province's hub
 	sender    *submit.Sender // nil but at a province
 	enrolment enrolment
-	envoy     envoy
+	uplink    *uplink.Uplink // nil except at a province
 	deciding  deciding
 	journal   journal.Journal
 	errands   *errands.Office // nil except in a commune's office
@@ -132,6 +133,7 @@ type Daemon struct {
 	before   *auth.Auth // of the node that was closed for this one; nil: there was none
 	reopen   chan func(dir string) error
 	runs     bool           // it is opened to be run, and not for a command
+	isUplink bool           // it is a province's uplink, which lives in the server's process
 	staying  bool           // the page is served on when this node closes
 	items    extended       // the pack with the office's own code items
 	later    []func() error // what a full disk has kept the start from writing
@@ -177,7 +179,6 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.listenThin,
 		d.openHub,
 		d.openReplica,
-		d.openEnvoy,
 		d.listenJoin,
 		d.openParts,
 		d.listenHTTP,
@@ -240,7 +241,7 @@ func (d *Daemon) lookAtSelf() (err error) {
 
 // limitsMemory reports whether this node shares a cheap machine with other programs, as an office's node does.
 func (d *Daemon) limitsMemory() bool {
-	return d.self.Claims.Role != identity.RoleHub && !d.envoy.itself
+	return d.self.Claims.Role != identity.RoleHub && !d.isUplink
 }
 
 func (d *Daemon) memoryBusy() bool { return d.limitsMemory() && maintenance.OverMemoryLimit() }

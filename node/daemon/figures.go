@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/packs"
@@ -64,4 +65,15 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 		overview.ConnectRelayed(all, d.opts.Now())
 	}
 	return all, err
+}
+
+// provinces returns the centre's Writers. A province whose uplink was revoked keeps what it had sent.
+func (d *Daemon) provinces() ([]overview.Machine, error) {
+	inTouch, connected := d.cluster.Connected(), map[string]bool{}
+	for _, c := range d.self.Directory.All() {
+		if code, ok := strings.CutPrefix(string(c.Scopes[0]), "c/"); ok && c.Role != identity.RoleHub {
+			connected[code] = connected[code] || inTouch[c.Device]
+		}
+	}
+	return centre.Provinces(d.engine, d.pack, connected, d.opts.Now())
 }

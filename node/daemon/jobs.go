@@ -6,7 +6,6 @@ import (
 	"errors"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/internal/part"
 )
 
@@ -17,8 +16,6 @@ func (d *Daemon) jobs() map[string]api.Job {
 		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.atConsole(), o) })),
 		"province-letters": job(atDesk(d, api.Province.Letters)),
 		"province-certify": job(atDesk(d, api.Province.Certify)),
-		"centre-list":      job(func(context.Context, struct{}, func(any) error) (centre.List, error) { return d.ForCentre() }),
-		"centre-send":      job(d.SendFromConsole),
 
 		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {
 			return d.Revoke(ctx, d.atConsole(), o)

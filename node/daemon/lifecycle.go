@@ -4,6 +4,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -62,4 +63,9 @@ func (d *Daemon) sharedItems() (all []part.Item) {
 		all = append(all, p.Items...)
 	}
 	return all
+}
+
+func (d *Daemon) isCentre() bool {
+	p := d.self.Config.Province
+	return p != nil && p.Code == places.Country.Code
 }

@@ -73,9 +73,6 @@ func (d *Daemon) apiConfig() api.Config {
 		Now:     d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	cfg.Adapters = submissions.Adapters()
-	if d.hasEnvoy() {
-		cfg.Upwards = d
-	}
 	if d.self.Config.Demo {
 		cfg.Lines = d
 	}
@@ -232,7 +229,6 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	group.Go(func() error { return d.serveLines(ctx) })
 	group.Go(func() error { return d.keepDeciding(ctx) })
 	group.Go(func() error { return d.letOfficesIn(ctx) })
-	group.Go(func() error { return d.runEnvoy(ctx) })
 	d.front.begin()
 	d.front.show(d.page)
 	group.Go(func() error {

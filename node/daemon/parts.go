@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/internal/updater"
+	"github.com/vungxa/vungxa/node/internal/uplink"
 )
 
 // This file lists what each kind of node consists of. Parts are constructed and opened in the order of their list,
@@ -36,6 +37,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.remotePagePart(),
 		d.officeErrandsPart(),
 		d.newIntegrations().Part(),
+		uplink.Unavailable(),
 		d.loopStatusPart(),
 	}
 }
@@ -58,7 +60,7 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.submissionsPart(),
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
-		d.centreJoinPart(),
+		d.uplinkPart(),
 		d.inviter().Part(),
 		d.provinceErrands().Part(),
 		d.rolloutPart(),
@@ -89,6 +91,7 @@ func (d *Daemon) centreParts() []part.Part {
 		d.provinceErrands().Part(),
 		d.rolloutPart(),
 		d.newIntegrations().Part(),
+		uplink.Unavailable(),
 		d.loopStatusPart(),
 	}
 }
@@ -113,6 +116,7 @@ func (d *Daemon) plainHubParts() []part.Part {
 		d.remotePagePart(),
 		errands.RulesOnly(d.errandsConfig()),
 		d.newIntegrations().Part(),
+		uplink.Unavailable(),
 		d.loopStatusPart(),
 	}
 }

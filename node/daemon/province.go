@@ -57,11 +57,7 @@ func (d *Daemon) openDesk() error {
 
 // OpenDesk opens a node that isn't running as far as joining needs it: no line, no page.
 func OpenDesk(dir string, opts Options) (*Daemon, error) {
-	d, err := OpenSticks(dir, opts)
-	if err != nil {
-		return nil, err
-	}
-	return d.open(d.openEnvoy)
+	return OpenSticks(dir, opts)
 }
 
 // Province is where this node invites offices; node.NotFound where it is no province's.

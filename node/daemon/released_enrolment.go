@@ -14,8 +14,8 @@ type JoinOrder = provincejoin.Request
 
 // JoinBy does the work of `vungxa join`. An office joins its province, and a province joins the centre.
 func (d *Daemon) JoinBy(ctx context.Context, o JoinOrder) (api.JoiningState, error) {
-	if d.hasEnvoy() {
-		return upwards{d}.order(ctx, o)
+	if d.uplink != nil {
+		return d.uplink.Do(ctx, o)
 	}
 	return d.provinceJoiner().Do(ctx, o)
 }

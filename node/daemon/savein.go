@@ -106,3 +106,6 @@ func (c communes) Joined() (joined []places.Commune, err error) {
 func (c communes) EachPlaced(collection string, f func(engine.Placed) error) error {
 	return c.engine.EachPlaced(collection, f)
 }
+
+var errNoWayDown = node.Errorf(node.ReadOnly, "Trung ương chỉ nhận từ các tỉnh, không gửi gì xuống.",
+	"the centre only receives from provinces, and sends nothing down")

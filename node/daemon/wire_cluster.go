@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
@@ -60,7 +61,7 @@ func (d *Daemon) memberPart() part.Part {
 }
 
 func (d *Daemon) addToMemberReport(report *members.Report) {
-	report.Envoy, _ = d.envoyHere() // An uplink whose key can't be read sends nothing.
+	report.Envoy, _ = d.uplink.Present() // An uplink whose key can't be read sends nothing.
 	if d.sender != nil {
 		contact := d.sender.Contact()
 		report.AuthorityMS, report.AuthorityTrouble = contact.AtMS, contact.Trouble
@@ -69,7 +70,9 @@ func (d *Daemon) addToMemberReport(report *members.Report) {
 
 func (d *Daemon) clusterAdminPart() part.Part {
 	d.admin = cluster.NewAdmin(cluster.AdminConfig{
-		Cluster: d.cluster, Desk: d.desk, Rand: d.opts.Rand, UplinkDevice: d.envoyAt, UplinkProblem: d.centreSilent,
+		Cluster: d.cluster, Desk: d.desk, Rand: d.opts.Rand,
+		UplinkDevice:  func() (string, error) { return d.uplink.Holder() },
+		UplinkProblem: func() (*node.Text, error) { return d.uplink.Outage() },
 		WhileClosed: func(dir string, change func(*cluster.Cluster, []part.Item) error) error {
 			n := unopened(dir, d.opts)
 			_, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine,

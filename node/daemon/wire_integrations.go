@@ -7,13 +7,12 @@ import (
 	"github.com/vungxa/vungxa/node/internal/integrations"
 	"github.com/vungxa/vungxa/node/postgres"
 	"github.com/vungxa/vungxa/node/tokens"
-	"github.com/vungxa/vungxa/sync/hub"
 )
 
 func (d *Daemon) newIntegrations() *integrations.Service {
 	book := &tokens.Book{Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Rand: d.opts.Rand}
 	if d.cluster.Clustered() {
-		book.Group = tokenGroup{d.cluster, d.currentHub}
+		book.Group = tokenGroup{d.cluster}
 	}
 	return &integrations.Service{
 		Tokens: book, Console: d.atConsole(), Serves: d.cluster.CheckServing,
@@ -24,16 +23,7 @@ func (d *Daemon) newIntegrations() *integrations.Service {
 }
 
 // tokenGroup implements tokens.Group.
-type tokenGroup struct {
-	*cluster.Cluster
-	raft func() *hub.Hub
-}
+type tokenGroup struct{ *cluster.Cluster }
 
-func (g tokenGroup) Serves() error { return g.CheckServing() }
-
-func (g tokenGroup) Ready(ctx context.Context) error {
-	if g.raft() == nil {
-		return cluster.ErrNotRunning
-	}
-	return g.CatchUp(ctx)
-}
+func (g tokenGroup) Serves() error                   { return g.CheckServing() }
+func (g tokenGroup) Ready(ctx context.Context) error { return g.CatchUp(ctx) }

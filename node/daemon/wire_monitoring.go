@@ -12,7 +12,7 @@ func (d *Daemon) newMonitoring() *monitoring.Service {
 		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected, RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames,
 		Communes: func() ([]province.Standing, error) { return d.desk.List() },
 		ClusterFacts: func(facts *watch.Facts) error {
-			silent, err := d.centreSilent()
+			silent, err := d.uplink.Outage()
 			facts.MembersOut, facts.CentreSilent = d.cluster.Unavailable(), silent != nil
 			return err
 		},

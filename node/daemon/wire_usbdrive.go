@@ -13,7 +13,10 @@ import (
 func OpenSticks(dir string, opts Options) (*Daemon, error) {
 	d := unopened(dir, opts)
 	return d.open(d.lock, d.openKeys, d.readSelf, d.limitMemory, d.loadPack, d.openStore, d.openAttachments,
-		d.openEngine, d.openHealth, d.makeParts, d.openHub, d.openReplica, func() error { return d.usb.Open() })
+		d.openEngine, d.openHealth, d.makeParts, d.openHub, d.openReplica, func() error {
+			d.onClose(d.uplink.Close) // A command may open the uplink's node.
+			return d.usb.Open()
+		})
 }
 
 func (d *Daemon) usbDrivePart() part.Part {

@@ -1,0 +1,59 @@
+package daemon
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/uplink"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+func (d *Daemon) uplinkPart() part.Part {
+	d.uplink = uplink.New(uplink.Config{
+		Dir: d.dir, Self: d.self, Engine: d.engine, Pack: d.Pack, Audit: d.acts(), Console: d.atConsole(),
+		Open: d.openUplinkNode, Machines: d.Writers, MachinesChanged: d.Changed, DeviceName: d.DeviceName,
+		Serves: d.cluster.CheckServing, Reports: d.cluster.Reports, IsOtherMember: d.isOtherMember,
+		Now: d.opts.Now, Rand: d.opts.Rand,
+	})
+	return d.uplink.Part()
+}
+
+// isOtherMember falls back on node.json while Raft isn't open.
+func (d *Daemon) isOtherMember(device crdt.Device) bool {
+	return slices.ContainsFunc(d.cluster.Others(), func(p cluster.Peer) bool { return p.Device == device }) ||
+		d.hub == nil && d.cluster.Clustered() &&
+			slices.ContainsFunc(d.self.Config.Group.Members, func(p Peer) bool { return p.Device == device.String() })
+}
+
+func (d *Daemon) openUplinkNode(dir string, secret keyring.Secret) (uplink.Node, error) {
+	opts := d.opts
+	opts.Secrets, opts.Log = []keyring.Secret{secret}, d.opts.Log.With("of", "uplink")
+	n := unopened(dir, opts)
+	n.isUplink = true
+	_, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine,
+		n.openHealth, n.listenSync, n.openReplica)
+	return uplinkNode{n}, err
+}
+
+// uplinkNode is a node without a page. It implements uplink.Node.
+type uplinkNode struct{ *Daemon }
+
+func (n uplinkNode) Joiner() uplink.Joiner { return n.provinceJoiner() }
+
+func (n uplinkNode) Connection() uplink.Connection {
+	c := uplink.Connection{Revoked: n.checkpoints.IsRevoked(n.self.Claims.Device)}
+	for _, peer := range n.replica.Peers() {
+		c.Connected, c.Refused = c.Connected || peer.Connected, c.Refused || n.refusals.RefusedBy(peer.PeerKey)
+	}
+	return c
+}
+
+func (n uplinkNode) Run(ctx context.Context) error {
+	n.parts = []part.Part{n.newMaintenance().Part(), n.stuckLogsPart(), n.provinceJoiner().Part()}
+	runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now, Records: n.engine}
+	return runner.Run(ctx, append(n.loops(), loop.Service("sync", n.replica.Run))...)
+}
