@@ -3,6 +3,7 @@ package daemon
 import (
 	"path/filepath"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/attachsync"
@@ -18,8 +19,10 @@ func (d *Daemon) openAttachments() (err error) {
 
 func (d *Daemon) newFiles() *attachsync.Files {
 	return &attachsync.Files{
-		Attachments: d.attached, Engine: d.Engine, Scopes: d.self.Config.Scopes, AmongMembers: d.cluster.IsMemberSession,
-		Server: d.self.Claims.Role == identity.RoleHub, Clustered: d.cluster.Clustered(), Log: d.opts.Log,
+		Attachments: d.attached, Engine: d.Engine, Scopes: d.self.Config.Scopes, Log: d.opts.Log,
+		Server: d.self.Claims.Role == identity.RoleHub, Clustered: d.self.Config.Group != nil,
+		// The cluster is constructed later, with the engine.
+		AmongMembers: func(scopes []crdt.Scope) bool { return d.cluster.IsMemberSession(scopes) },
 	}
 }
 

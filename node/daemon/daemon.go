@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/attachsync"
+	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
@@ -102,23 +103,23 @@ type Daemon struct {
 	usb       *usbdrive.Service
 	numbers   *reception.Numbers
 	health    *health.Keeper
-	desk      *provinceDesk  // nil but on a province's hub
-	sender    *submit.Sender // nil but at a province
+	desk      *authority.Desk // nil but on a province's hub
+	sender    *submit.Sender  // nil but at a province
 	enrolment enrolment
 	uplink    *uplink.Uplink // nil except at a province
-	deciding  deciding
 	journal   journal.Journal
 	errands   *errands.Office // nil except in a commune's office
 	transfer  *updater.Transfer
 	updater   *updater.Province // nil in an office
 	roadmap   *roadmap.Province // nil except at a province
-	composing sync.Mutex        // held while saves for communes are on their way through raft
 	front     *front
 	page      http.Handler
 
 	checkpoints *checkpoints.Follower
 	cluster     *cluster.Cluster
-	admin       *cluster.Admin // nil unless this is a province or the centre
+	admin       *cluster.Admin    // nil unless this is a province or the centre
+	signer      *authority.Signer // nil in an office
+	writer      *authority.Writer
 
 	refusals    *carrier.Refusals
 	heartbeats  *heartbeat.Sender
@@ -179,7 +180,6 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.listenThin,
 		d.openHub,
 		d.openReplica,
-		d.listenJoin,
 		d.openParts,
 		d.listenHTTP,
 		d.writeControl,

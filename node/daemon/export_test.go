@@ -103,14 +103,14 @@ func (d *Daemon) Letter(commune string) string {
 	all, _ := d.desk.List()
 	for _, s := range all {
 		if s.Code == commune {
-			return s.Newest.Typed(d.desk.address())
+			return s.Newest.Typed(d.desk.JoinAddress())
 		}
 	}
 	return ""
 }
 
 // Decide has a province sign what it holds of a scope.
-func (d *Daemon) Decide(scope crdt.Scope) error { return d.decide(scope, nil) }
+func (d *Daemon) Decide(scope crdt.Scope) error { return d.signer.Sign(context.Background(), scope) }
 
 // Checkpoints are those that follow one, as they travel.
 func (d *Daemon) Checkpoints(scope crdt.Scope, after crdt.Hash) ([]byte, error) {
@@ -127,7 +127,7 @@ func (d *Daemon) AskProvince(ctx context.Context) error { return d.provinceJoine
 // Decided says what a hub still lacks of checkpoints that its present group has signed.
 func (d *Daemon) Decided() error {
 	for _, scope := range d.self.Config.Scopes {
-		if d.engine.Authority(scope) == nil || d.signedByFormer(scope) {
+		if d.engine.Authority(scope) == nil || d.signer.SignedByFormerGroup(scope) {
 			return fmt.Errorf("no checkpoint of %s yet", scope)
 		}
 	}

@@ -6,21 +6,11 @@ import (
 	"errors"
 
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/internal/part"
 )
 
 // jobs are what the command line may have the running node do.
 func (d *Daemon) jobs() map[string]api.Job {
-	jobs := map[string]api.Job{
-		"province":         job(atDesk(d, func(p api.Province, _ struct{}) (api.ProvinceCommunes, error) { return p.Communes() })),
-		"province-invite":  job(atDesk(d, func(p api.Province, o api.InviteOrder) (api.Invited, error) { return p.Invite(d.atConsole(), o) })),
-		"province-letters": job(atDesk(d, api.Province.Letters)),
-		"province-certify": job(atDesk(d, api.Province.Certify)),
-
-		"revoke": job(func(ctx context.Context, o api.RevokeOrder, _ func(any) error) (api.Revoked, error) {
-			return d.Revoke(ctx, d.atConsole(), o)
-		}),
-	}
+	jobs := map[string]api.Job{}
 	for _, p := range d.parts {
 		for _, j := range p.Jobs {
 			jobs[j.Name] = j.Run
@@ -36,11 +26,6 @@ func (d *Daemon) jobs() map[string]api.Job {
 		}
 	}
 	return jobs
-}
-
-// job is a job whose order is an O.
-func job[O, R any](do func(context.Context, O, func(any) error) (R, error)) api.Job {
-	return part.NewStreamingJob("", do).Run
 }
 
 // Running finds the node that runs in a directory; nil if none does. If another command

@@ -13,7 +13,7 @@ func Spec() ([]byte, error) { return api.SpecWith(describedRoutes()) }
 
 // makeParts constructs the parts of this kind of node.
 func (d *Daemon) makeParts() error {
-	if err := d.openDesk(); err != nil {
+	if err := d.makeDesk(); err != nil {
 		return err
 	}
 	d.runner = loop.Runner{Log: d.opts.Log, Now: d.opts.Now, Records: d.engine, WhileLeading: d.WhileLeading}

@@ -76,10 +76,7 @@ func (d *Daemon) apiConfig() api.Config {
 	if d.self.Config.Demo {
 		cfg.Lines = d
 	}
-	if d.desk != nil {
-		cfg.Province, cfg.Cutting = d.desk, d
-		cfg.Communes = communes{d}
-	} else {
+	if d.desk == nil {
 		cfg.Firewall = firewall.New(d.dir, d.self.Config.Sync)
 	}
 	for _, p := range d.parts {
@@ -227,8 +224,6 @@ func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err er
 	}
 	group.Go(func() error { return d.runner.Run(ctx, d.loops()...) })
 	group.Go(func() error { return d.serveLines(ctx) })
-	group.Go(func() error { return d.keepDeciding(ctx) })
-	group.Go(func() error { return d.letOfficesIn(ctx) })
 	d.front.begin()
 	d.front.show(d.page)
 	group.Go(func() error {

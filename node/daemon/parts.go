@@ -3,6 +3,7 @@ package daemon
 import (
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
@@ -19,7 +20,9 @@ import (
 func (d *Daemon) officeParts() []part.Part {
 	return []part.Part{
 		d.cluster.OfficePart(addressOf),
-		cluster.NoAdmin(errNoProvince),
+		cluster.NoAdmin(authority.ErrNoProvince),
+		authority.NoDesk(),
+		authority.NoRevoker(d.provinceName),
 		d.officeUpdatesPart(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),
@@ -45,8 +48,11 @@ func (d *Daemon) officeParts() []part.Part {
 // provinceParts are those of each server of a province.
 func (d *Daemon) provinceParts() []part.Part {
 	return []part.Part{
-		d.memberPart(),
+		d.cluster.MemberPart(),
+		d.signerPart(),
 		d.clusterAdminPart(),
+		d.desk.Part(),
+		d.revoker().Part(),
 		d.signInPart(),
 		d.auditPart(),
 		d.backups().Part(),
@@ -72,8 +78,11 @@ func (d *Daemon) provinceParts() []part.Part {
 // centreParts are those of each server of the centre.
 func (d *Daemon) centreParts() []part.Part {
 	return []part.Part{
-		d.memberPart(),
+		d.cluster.MemberPart(),
+		d.signerPart(),
 		d.clusterAdminPart(),
+		d.desk.Part(),
+		d.revoker().Part(),
 		d.provinceUpdatesPart(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),
@@ -99,8 +108,11 @@ func (d *Daemon) centreParts() []part.Part {
 // plainHubParts are those of a hub whose node.json names no province. It only stores and orders what it is sent.
 func (d *Daemon) plainHubParts() []part.Part {
 	return []part.Part{
-		d.memberPart(),
-		cluster.NoAdmin(errNoProvince),
+		d.cluster.MemberPart(),
+		d.signerPart(),
+		cluster.NoAdmin(authority.ErrNoProvince),
+		authority.NoDesk(),
+		authority.NoRevoker(d.provinceName),
 		updater.Unavailable(),
 		d.usbDrivePart(),
 		d.provinceJoiner().Part(),

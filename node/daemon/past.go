@@ -30,14 +30,14 @@ func OpenPast(ctx context.Context, dir, passphrase string, opts Options) (*Past,
 		return nil, err
 	}
 	p := &Past{d: d}
-	p.key, err = province.OpenKey(d.keyPlaces(""), d.desk.Root, passphrase, opts.Rand)
+	p.key, err = d.desk.OpenKey("", passphrase)
 	if err == nil {
 		err = d.hub.Ready(ctx)
 	}
 	// As at a real province's first start: a scope's first checkpoint is costly once there are records.
 	for _, scope := range d.self.Config.Scopes {
 		if err == nil {
-			err = d.decide(scope, nil)
+			err = d.signer.Sign(ctx, scope)
 		}
 	}
 	if err != nil {

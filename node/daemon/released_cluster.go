@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 )
 
@@ -46,7 +47,7 @@ func JoinMembers(ctx context.Context, dir string, j MemberJoining, opts Options)
 // Members describes the province's members, this one first.
 func (d *Daemon) Members(ctx context.Context) (api.ProvinceMembers, error) {
 	if d.admin == nil {
-		return api.ProvinceMembers{}, errNoProvince
+		return api.ProvinceMembers{}, authority.ErrNoProvince
 	}
 	return d.admin.Members(ctx)
 }
@@ -54,7 +55,7 @@ func (d *Daemon) Members(ctx context.Context) (api.ProvinceMembers, error) {
 // AddMember returns the code with which one server can join the members. It replaces any earlier code.
 func (d *Daemon) AddMember(ctx context.Context, o MemberOrder) (MemberInvited, error) {
 	if d.admin == nil {
-		return MemberInvited{}, errNoProvince
+		return MemberInvited{}, authority.ErrNoProvince
 	}
 	code, err := d.admin.Invite(ctx, cluster.ChangeRequest(o))
 	return MemberInvited(code), err
@@ -63,7 +64,7 @@ func (d *Daemon) AddMember(ctx context.Context, o MemberOrder) (MemberInvited, e
 // RemoveMember takes a member out, whether or not it is running.
 func (d *Daemon) RemoveMember(ctx context.Context, o MemberOrder) (MemberRemoved, error) {
 	if d.admin == nil {
-		return MemberRemoved{}, errNoProvince
+		return MemberRemoved{}, authority.ErrNoProvince
 	}
 	removal, err := d.admin.Remove(ctx, cluster.ChangeRequest(o))
 	return MemberRemoved(removal), err
@@ -72,7 +73,7 @@ func (d *Daemon) RemoveMember(ctx context.Context, o MemberOrder) (MemberRemoved
 // RecoverAlone makes this server the only member after the majority is lost for good, and reopens the node.
 func (d *Daemon) RecoverAlone(ctx context.Context, o MemberOrder) (api.ProvinceMembers, error) {
 	if d.admin == nil {
-		return api.ProvinceMembers{}, errNoProvince
+		return api.ProvinceMembers{}, authority.ErrNoProvince
 	}
 	return d.admin.Recover(ctx, cluster.ChangeRequest(o))
 }

@@ -7,9 +7,9 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
-	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -36,28 +36,17 @@ func (d *Daemon) makeCluster() {
 		Raft: d.currentHub, Replica: d.currentReplica, Health: d.currentHealth,
 		RevokedAtMS: d.checkpoints.RevokedAtMS, Reopen: d.Reopen, AddToReport: d.addToMemberReport,
 		Handlers: map[string]cluster.Handler{
-			topicSign: d.countersign,
+			authority.TopicSign: func(ctx context.Context, request []byte) ([]byte, error) {
+				return d.signer.Countersign(ctx, request)
+			},
 			topicMissingParts: func(_ context.Context, request []byte) ([]byte, error) {
 				return d.updater.CountMissing(request)
 			},
 		},
 		BeforeClustering: func() error { return d.updater.SeedItems() },
-		BeforeFirstCopy:  d.noteDecided,
+		BeforeFirstCopy:  func() error { return d.signer.SeedItems() },
 	})
-}
-
-func (d *Daemon) memberPart() part.Part {
-	p := d.cluster.MemberPart()
-	p.Items = append(p.Items, part.Item{Kind: kindDecided, Apply: func(item hub.Item, store func() error) error {
-		if err := d.obeyDecided(item.Value); err != nil {
-			return err
-		}
-		return store()
-	}})
-	if d.cluster.Clustered() {
-		p.Loops = append(p.Loops, loop.Service("checkpoints.stand-in", d.keepSigningForLeader))
-	}
-	return p
+	d.writer = &authority.Writer{Self: d.self, Engine: d.engine, Cluster: d.cluster, Raft: d.currentHub}
 }
 
 func (d *Daemon) addToMemberReport(report *members.Report) {

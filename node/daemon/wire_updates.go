@@ -2,14 +2,12 @@ package daemon
 
 import (
 	"context"
-	"crypto/ed25519"
 	"iter"
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/places"
-	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
@@ -49,10 +47,8 @@ func (d *Daemon) officeUpdatesPart() part.Part {
 func (d *Daemon) provinceUpdatesPart() part.Part {
 	cfg := updater.ProvinceConfig{
 		Transfer: d.transfer, Console: d.updatesConsole(), Store: d.store, StoreItem: d.engine.StoreLocal,
-		SaveIn: d.SaveIn, Joined: communes{d}.Joined, Now: d.opts.Now,
-		OpenKey: func(folder, passphrase string) (ed25519.PrivateKey, error) {
-			return province.OpenKey(d.keyPlaces(folder), d.self.Authority, passphrase, d.opts.Rand)
-		},
+		SaveIn: d.SaveIn, Joined: d.desk.JoinedCommunes, Now: d.opts.Now,
+		OpenKey: d.desk.OpenKey,
 	}
 	_, cfg.Communes, _ = places.Members(d.self.Config.Province.Code)
 	if d.cluster.Clustered() {

@@ -476,12 +476,17 @@ func TestMembersUpdate(t *testing.T) {
 // withoutTokens builds this program as it would be if members didn't know that kind of item yet.
 func withoutTokens(t *testing.T) string {
 	c, dir := &cluster{T: t}, t.TempDir()
-	kinds, err := filepath.Abs("../daemon/sharedkinds.go")
+	kinds, err := filepath.Abs("../internal/cluster/items.go")
 	c.must(err)
 	source, err := os.ReadFile(kinds)
 	c.must(err)
 	other, overlay, program := filepath.Join(dir, "kinds.go"), filepath.Join(dir, "overlay.json"), filepath.Join(dir, "vungxa")
-	c.must(os.WriteFile(other, []byte(strings.Replace(string(source), "tokens.Kind,", `tokens.Kind + "?",`, 1)), 0o600))
+	before, after, found := strings.Cut(string(source), "kinds: kinds}")
+	if !found {
+		t.Fatalf("%s no longer lists the known kinds where this test removes one", kinds)
+	}
+	const without = `kinds: slices.DeleteFunc(kinds, func(kind string) bool { return kind == "token" })}`
+	c.must(os.WriteFile(other, []byte(before+without+after), 0o600))
 	c.must(os.WriteFile(overlay, fmt.Appendf(nil, `{"Replace": {%q: %q}}`, kinds, other), 0o600))
 	build := exec.Command("go", "build", "-overlay", overlay, "-o", program, "../cmd/vungxa")
 	build.Env = append(os.Environ(), "CGO_ENABLED=0")

@@ -1,0 +1,38 @@
+package daemon
+
+import (
+	"github.com/vungxa/vungxa/node/internal/authority"
+	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/usbdrive"
+)
+
+// makeDesk constructs the desk of a province or of the centre, which several parts use.
+func (d *Daemon) makeDesk() (err error) {
+	if d.self.Config.Province == nil {
+		return nil
+	}
+	d.desk, err = authority.NewDesk(authority.DeskConfig{
+		Dir: d.dir, Self: d.self, Store: d.store, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints,
+		Writer: d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted,
+		MemberInvitation: func(id [4]byte) *cluster.Invitation { return d.admin.Invitation(id) },
+		Now:              d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+	})
+	return err
+}
+
+func (d *Daemon) signerPart() part.Part {
+	d.signer = authority.NewSigner(authority.SignerConfig{
+		Self: d.self, Store: d.store, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints,
+		Raft: d.currentHub, Now: d.opts.Now, Log: d.opts.Log,
+	})
+	return d.signer.Part()
+}
+
+// revoker follows signerPart.
+func (d *Daemon) revoker() *authority.Revoker {
+	return &authority.Revoker{
+		Self: d.self, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints, Signer: d.signer, Desk: d.desk,
+		Audit: d.acts(), Console: d.atConsole(), Replica: d.currentReplica, Health: d.currentHealth,
+	}
+}
