@@ -148,6 +148,7 @@ type calendarAnswer struct {
 	Year  int               `json:"year"`
 	Known bool              `json:"known" doc:"The national calendar of that year is here."`
 	Days  list[calendarDay] `json:"days"`
+	Weeks list[officeWeek]  `json:"weeks" doc:"The hours that apply today, then those that begin later. Empty at a province."`
 }
 
 type calendarOutput struct{ Body calendarAnswer }
@@ -177,6 +178,9 @@ func (s *server) calendar(_ context.Context, in *calendarInput) (*calendarOutput
 	}
 	for _, day := range slices.Sorted(maps.Keys(days)) {
 		out.Days = append(out.Days, days[day])
+	}
+	if err == nil && !elsewhere {
+		out.Weeks, err = s.workingWeeks()
 	}
 	return &calendarOutput{out}, err
 }

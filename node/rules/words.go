@@ -105,13 +105,16 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 	if err != nil {
 		return nil, err
 	}
-	slices.SortStableFunc(all, func(a, b Word) int { return cmp.Compare(a.madeMS, b.madeMS) })
+	byAge := func(a, b Word) int { return cmp.Compare(a.madeMS, b.madeMS) }
+	slices.SortStableFunc(all, byAge)
+	firstOwn := len(all)
 	err = records.EachRecord(collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
 		w := kind.own(values, dayOf(pack, madeMS))
-		w.Record = id
+		w.Record, w.madeMS = id, madeMS
 		all = append(all, w)
 		return nil
 	})
+	slices.SortStableFunc(all[firstOwn:], byAge) // of the office's own for one day, the latest counts
 	slices.SortStableFunc(all, func(a, b Word) int { return cmp.Compare(a.said, b.said) })
 	return all, err
 }

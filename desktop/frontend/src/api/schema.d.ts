@@ -802,6 +802,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/node/loops": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * When each background loop last ran, and its last error.
+         * @description Needs the right manage.
+         */
+        get: operations["loops"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/acts": {
         parameters: {
             query?: never;
@@ -2849,6 +2869,8 @@ export interface components {
             days: components["schemas"]["CalendarDay"][];
             /** @description The national calendar of that year is here. */
             known: boolean;
+            /** @description The hours that apply today, then those that begin later. Empty at a province. */
+            weeks: components["schemas"]["OfficeWeek"][];
             /** Format: int64 */
             year: number;
         };
@@ -4186,6 +4208,28 @@ export interface components {
             /** Format: int64 */
             times: number;
         };
+        LoopStatus: {
+            /**
+             * Format: int64
+             * @description Consecutive failed passes; 0 while the loop is healthy.
+             */
+            failures: number;
+            /** @description The latest failure, also after a recovery. */
+            last_error?: string;
+            /** Format: int64 */
+            last_error_ms?: number;
+            /**
+             * Format: int64
+             * @description When the latest pass began.
+             */
+            last_run_ms?: number;
+            name: string;
+            /** @description A pass is under way. A loop that serves connections is always running. */
+            running: boolean;
+        };
+        LoopStatuses: {
+            loops: components["schemas"]["LoopStatus"][];
+        };
         Lost: {
             /** Format: int64 */
             at_ms: number;
@@ -4379,6 +4423,11 @@ export interface components {
             /** @description The hours of the last 90 days in which it was in touch, in ms. */
             touched: number[];
         };
+        OfficeHours: {
+            spans: components["schemas"]["OfficeSpan"][];
+            /** @description 1 is Monday and 7 is Sunday. */
+            weekdays: number[];
+        };
         OfficeMachine: {
             /** Format: int64 */
             backup_ms: number | null;
@@ -4499,6 +4548,11 @@ export interface components {
             /** Format: int64 */
             unsent: number;
         };
+        OfficeSpan: {
+            /** @description Such as 7:30. */
+            from: string;
+            to: string;
+        };
         OfficeStretch: {
             /** Format: int64 */
             from_ms: number;
@@ -4528,6 +4582,12 @@ export interface components {
             /** @description This machine's version. */
             running: string;
             withdrawn: boolean;
+        };
+        OfficeWeek: {
+            /** @description The office is closed on a weekday that none of them names. */
+            hours: components["schemas"]["OfficeHours"][];
+            /** @description Its first day; empty: it has always applied. */
+            since: string;
         };
         OfficerBody: {
             id: string;
@@ -8078,6 +8138,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Node"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    loops: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LoopStatuses"];
                 };
             };
             /** @description A problem */
