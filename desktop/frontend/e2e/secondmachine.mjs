@@ -54,7 +54,7 @@ async function joinOffice(first, second, setup, accessible) {
   if (words[0] !== words[1]) throw new Error(`the words differ: ${words.join(' | ')}`)
   await accessible(second.page, 'the four words')
   for (const { page } of [second, first]) await page.getByRole('button', { name: 'Giống hệt' }).click()
-  await first.page.getByRole('button', { name: 'Lấy mã đăng nhập' }).click()
+  await first.page.getByRole('button', { name: 'Cấp mã đăng nhập' }).click()
   const signIn = await first.page.locator('[data-code]').innerText()
   await second.page
     .getByRole('combobox', { name: 'Cán bộ' })

@@ -107,9 +107,9 @@ const story = [
       const { page } = box
       await as.toSection(box, 'Cài đặt')
       await page.getByRole('link', { name: /^Các máy/ }).click()
-      await page.getByLabel(`Chữ số của ${laptop.node.name}`).and(page.locator('input')).click()
-      await page.getByRole('option', { name: 'Số của máy này bắt đầu bằng 2' }).click()
-      await page.locator('input[value="Số của máy này bắt đầu bằng 2"]').waitFor()
+      await page.getByLabel(`Đầu số của ${laptop.node.name}`).and(page.locator('input')).click()
+      await page.getByRole('option', { name: 'Số hồ sơ bắt đầu bằng 2' }).click()
+      await page.locator('input[value="Số hồ sơ bắt đầu bằng 2"]').waitFor()
       await accessible(page, 'machines')
       await as.until(
         'the digit on the laptop',
@@ -175,12 +175,12 @@ const story = [
       await page.keyboard.press('Enter')
       await page.locator('input[name="person-name"]').fill(applicant.toLowerCase())
       await page.locator('[role="option"]', { hasText: applicant }).first().click()
-      await page.getByText('Người này vừa nộp việc này:').waitFor()
-      await page.getByText('Đã giữ những gì vừa gõ.').waitFor()
+      await page.getByText('Người này vừa nộp hồ sơ cùng thủ tục:').waitFor()
+      await page.getByText('Đã lưu nháp.').waitFor()
       await accessible(page, 'reception')
       await page.reload()
       await page.locator(`input[name="person-name"][value="${applicant}"]`).waitFor()
-      await page.getByRole('button', { name: 'Bắt đầu lại' }).click()
+      await page.getByRole('button', { name: 'Nhập lại từ đầu' }).click()
       await page.locator('input[name="procedure"][value=""]').waitFor()
     },
   ],
@@ -250,7 +250,7 @@ const story = [
         .getByRole('checkbox', { name: /0912 000 555/ })
         .check()
       await accessible(page, 'a list of the portal')
-      await page.getByRole('button', { name: 'Ghi vào 1 hồ sơ' }).click()
+      await page.getByRole('button', { name: 'Cập nhật 1 hồ sơ' }).click()
       await page.getByText('1 trên 1 dòng đã khớp').waitFor()
       await as.openRecord(laptop, known.created)
     },
@@ -353,9 +353,9 @@ const story = [
       )
       await as.setLines(laptop, 'cut')
       await page.locator('[data-officer="vang-thi-thu"]').getByRole('button', { name: 'Cấp mã đăng nhập' }).click()
-      await page.getByRole('dialog').getByLabel('Ở máy').click()
+      await page.getByRole('dialog').getByLabel('Đăng nhập ở máy').click()
       await page.getByRole('option', { name: laptop.node.name }).click()
-      await page.getByRole('button', { name: 'Lấy mã' }).click()
+      await page.getByRole('button', { name: 'Cấp mã', exact: true }).click()
       await as.changeOfficer(laptop, await page.locator('[data-code]').innerText())
       await laptop.page.getByRole('button', { name: 'Cán bộ: Vàng Thị Thử' }).waitFor()
       if ((await laptop.page.getByText('Cài đặt').count()) > 0) throw new Error('a specialist is shown the settings')

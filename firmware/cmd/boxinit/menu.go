@@ -30,7 +30,7 @@ var (
 	withOffice = []choice{
 		{"1", "Thêm máy", "Add a machine", (*box).invite},
 		{"2", "Mã đăng nhập", "Sign-in code", (*box).signIn},
-		{"3", "Vào tỉnh", "Join the province", (*box).joinProvince},
+		{"3", "Kết nối với tỉnh", "Join the province", (*box).joinProvince},
 		{"4", "Chuyển khóa ra USB", "Move the key to a stick", (*box).moveKey},
 		{"5", "Cập nhật từ USB", "Update from a stick", (*box).updateFromStick},
 	}

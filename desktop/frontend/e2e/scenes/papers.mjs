@@ -16,7 +16,7 @@ export const scenes = [
       const { page } = laptop
       await as.toSection(laptop, 'Tờ hướng dẫn')
       for (const [reader, title] of Object.entries(readers)) {
-        await page.getByRole('group', { name: 'Cho ai' }).getByRole('button', { name: reader }).click()
+        await page.getByRole('group', { name: 'Dành cho' }).getByRole('button', { name: reader }).click()
         await page.getByRole('heading', { name: title }).waitFor()
         await page.evaluate(() => document.fonts.ready)
         const path = process.env.PICTURES && `${process.env.PICTURES}/${title}.pdf`

@@ -9,9 +9,9 @@ export const scenes = [
     async ({ box }) => {
       const { page } = box
       await as.toSection(box, 'Cài đặt')
-      await page.getByRole('link', { name: /^Chương trình khác/ }).click()
+      await page.getByRole('link', { name: /^Phần mềm khác/ }).click()
       await page.getByRole('button', { name: 'Cấp mã truy cập' }).click()
-      await page.getByRole('textbox', { name: 'Tên chương trình' }).fill('tong-dai')
+      await page.getByRole('textbox', { name: 'Tên phần mềm' }).fill('tong-dai')
       await page.getByRole('checkbox', { name: /^Phản ánh/ }).check()
       await accessible(page, 'a new token')
       await page.keyboard.press('Enter')

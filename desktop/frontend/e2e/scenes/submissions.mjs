@@ -24,7 +24,7 @@ export const scenes = [
       await page.goto(`${province.base}/settings/submissions`)
       await page.getByRole('heading', { name: /^Đang tắt/ }).waitFor()
       await page.locator(`[data-adapter="${set.adapter}"]`).getByText('chưa từng chạy với Cổng thật').waitFor()
-      await page.getByRole('combobox', { name: 'Bộ chuyển' }).selectOption(set.adapter)
+      await page.getByRole('combobox', { name: 'Kiểu kết nối' }).selectOption(set.adapter)
       const typed = {
         'Địa chỉ đăng nhập': set.sign_in,
         'Địa chỉ dịch vụ': set.address,
@@ -80,7 +80,7 @@ export const scenes = [
       await box.page.goBack()
       await box.page.getByRole('heading', { name: 'Chờ nhập Cổng' }).waitFor()
       await box.page.locator(`[data-task="${id}"]`).waitFor({ state: 'detached' })
-      await province.page.getByRole('combobox', { name: 'Bộ chuyển' }).selectOption('')
+      await province.page.getByRole('combobox', { name: 'Kiểu kết nối' }).selectOption('')
       await press(province.page, 'Lưu')
       await province.page.getByRole('heading', { name: /^Đang tắt/ }).waitFor()
       await box.page.getByRole('button', { name: /^Gửi liên thông/ }).waitFor({ state: 'detached' })

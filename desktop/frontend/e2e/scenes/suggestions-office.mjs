@@ -90,7 +90,7 @@ export const scenes = [
       await page.keyboard.press('Alt+Enter')
       await page.getByRole('heading', { name: /khai sinh/i }).waitFor()
       assert.equal(await name.inputValue(), 'Lò Thị Hường')
-      await page.getByText('Bắt đầu lại').click()
+      await page.getByText('Nhập lại từ đầu').click()
     },
   ],
 ]

@@ -60,7 +60,7 @@ export const scenes = [
       await proposal(page).waitFor({ state: 'detached' })
       await page.keyboard.type(' 5')
       assert.equal(await address(page).inputValue(), 'nhà ông Nguyễn Van Hung, gần trường tiểu học, cuối ngõ 5')
-      await page.getByText('Bắt đầu lại').click()
+      await page.getByText('Nhập lại từ đầu').click()
     },
   ],
 

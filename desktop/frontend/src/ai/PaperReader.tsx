@@ -9,6 +9,7 @@ import { showDate } from '../format/time'
 import { useWords } from '../i18n'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
+import { Table, type Column } from '../ui/Table'
 import css from './ai.module.css'
 import { pictureOf } from './picture'
 import { Suggested, SuggestionMark } from './Suggested'
@@ -135,44 +136,64 @@ function Proposal({
 }) {
   const { t, label } = useWords()
   const [left, setLeft] = useState(() => found.map(({ field }) => field).filter((field) => has(field) !== ''))
+  const columns: Column<PaperField>[] = [
+    {
+      id: 'field',
+      header: t('ai.accept'),
+      width: 'fit',
+      cell: ({ field }) => (
+        <Checkbox
+          size="xs"
+          label={t(`ai.field.${field}`)}
+          checked={!left.includes(field)}
+          onChange={(event) =>
+            setLeft(event.currentTarget.checked ? left.filter((other) => other !== field) : [...left, field])
+          }
+        />
+      ),
+    },
+    {
+      id: 'value',
+      header: t('ai.mark'),
+      cell: ({ field, name, value, suggested }) => (
+        <>
+          <b>{name ?? (field === 'born' ? showDate(value) : value)}</b> <SuggestionMark score={suggested.score} />
+        </>
+      ),
+      detail: ({ field, suggested }) =>
+        has(field) === '' ? label(suggested.why) : t('ai.typedAlready', { typed: has(field) }),
+    },
+    {
+      id: 'source',
+      header: t('ai.paper'),
+      cell: ({ cutout, before, read }) =>
+        cutout === undefined ? (
+          <q>
+            {before}
+            <mark>{read}</mark>
+          </q>
+        ) : (
+          <img src={`data:image/png;base64,${cutout}`} alt={read} />
+        ),
+    },
+  ]
   return (
     <Suggested
       unmarked
       onAccept={() => onAccept(found.filter(({ field }) => !left.includes(field)))}
       onRefuse={onRefuse}
     >
-      <table className={css.read}>
-        <tbody>
-          {found.map(({ field, value, name, suggested, before, read, cutout }) => (
-            <tr key={field} data-read={field}>
-              <th scope="row">
-                <Checkbox
-                  size="xs"
-                  label={t(`ai.field.${field}`)}
-                  checked={!left.includes(field)}
-                  onChange={(event) =>
-                    setLeft(event.currentTarget.checked ? left.filter((other) => other !== field) : [...left, field])
-                  }
-                />
-              </th>
-              <td>
-                <b>{name ?? (field === 'born' ? showDate(value) : value)}</b> <SuggestionMark score={suggested.score} />
-                <small>{has(field) === '' ? label(suggested.why) : t('ai.typedAlready', { typed: has(field) })}</small>
-              </td>
-              <td>
-                {cutout === undefined ? (
-                  <q>
-                    {before}
-                    <mark>{read}</mark>
-                  </q>
-                ) : (
-                  <img src={`data:image/png;base64,${cutout}`} alt={read} />
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <div className={css.read}>
+        <Table
+          label={t('ai.paper')}
+          columns={columns}
+          rows={found}
+          rowKey={({ field }) => field}
+          rowProps={({ field }) => ({ 'data-read': field })}
+          hideHeader
+          plain
+        />
+      </div>
     </Suggested>
   )
 }

@@ -26,7 +26,7 @@ export function SwitchesPage() {
   const delays = useDelays([])
   const problem = turn.error ?? error
   return (
-    <Part title={t('settings.suggestions')} hint={t('settings.suggestionsHint')}>
+    <Part title={t('settings.suggestions')} hint={t('settings.suggestionsHint')} narrow>
       {problem !== null && <ProblemNote error={problem} />}
       <div className={css.switches}>
         {register?.fields

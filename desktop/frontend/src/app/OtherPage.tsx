@@ -1,28 +1,56 @@
-// Everything that isn't in the menu, each with a sentence that says what it is for.
+// Everything that isn't in the menu, in groups. A register says how much it holds, and a tool what it is for.
+import { useSearchPage } from '../api/queries'
+import { showCount } from '../format/number'
 import { useWords } from '../i18n'
-import { Heading } from '../ui/Heading'
-import { useMenu } from './menu'
-import { Link, type Route } from './router'
-import css from './shell.module.css'
+import { Chip } from '../ui/Chip'
+import { Directory } from '../ui/Directory'
+import { useMenu, type Entry } from './menu'
+import type { Route } from './router'
+
+const groups = ['registers', 'work', 'province', 'tools'] as const
+
+/** The group of each entry that is neither a register nor a tool. */
+const groupOfEntry: Record<string, (typeof groups)[number]> = {
+  today: 'work',
+  inbox: 'work',
+  reminders: 'work',
+  morning: 'work',
+  approvals: 'work',
+  overview: 'work',
+  directives: 'work',
+  reports: 'province',
+  rules: 'province',
+  roadmap: 'province',
+  asks: 'province',
+}
+
+const groupOf = ({ id, collection }: Entry) => (collection === undefined ? (groupOfEntry[id] ?? 'tools') : 'registers')
 
 export function OtherPage({ route }: { route: Route }) {
   const { t } = useWords()
   const { others } = useMenu(route)
+  const rowOf = (entry: Entry) => ({ ...entry, keywords: entry.hint, state: <State {...entry} /> })
   return (
-    <div className={css.other}>
-      <Heading document={t('app.other')}>{t('app.other')}</Heading>
-      <ul className={css.others}>
-        {others.map(({ to, label, hint, count }) => (
-          <li key={to}>
-            <Link to={to}>
-              <b>
-                {label} {count !== undefined && <span className={css.count}>{count}</span>}
-              </b>
-              {hint}
-            </Link>
-          </li>
-        ))}
-      </ul>
-    </div>
+    <Directory
+      title={t('app.other')}
+      searchHint={t('other.search')}
+      groups={groups.map((group) => ({
+        title: t(`other.group.${group}`),
+        rows: others.filter((entry) => groupOf(entry) === group).map(rowOf),
+      }))}
+    />
   )
+}
+
+function State({ collection, count, hint }: Entry) {
+  const { t } = useWords()
+  if (collection !== undefined) return <Size collection={collection} />
+  return count === undefined ? hint : <Chip tone="wait">{t('other.waiting', { n: count })}</Chip>
+}
+
+function Size({ collection }: { collection: string }) {
+  const { t, language } = useWords()
+  const total = useSearchPage(collection, { limit: 1 }).data?.total
+  if (total === undefined) return null
+  return total === 0 ? t('other.empty') : t('other.size', { count: total, n: showCount(total, language) })
 }

@@ -59,9 +59,9 @@ it('takes the whole link where a code is asked for, and says that opening it her
   const { signIn } = await gate({ kind: 'in', session })
   await userEvent.type(screen.getByLabelText('draft'), 'dở dang')
   act(expire)
-  expect(screen.getByText(/mở nó trong thẻ này thì mất/)).toBeDefined()
+  expect(screen.getByText(/trong thẻ này, kẻo mất/)).toBeDefined()
   await userEvent.type(
-    await screen.findByLabelText('Hoặc mã, đường dẫn một lần'),
+    await screen.findByLabelText('Mã hoặc đường dẫn đăng nhập'),
     ' http://127.0.0.1:4701/#code=AAAA-BBBB-CCCC {Enter}',
   )
   await waitFor(() => expect(screen.getByRole('textbox', { name: 'draft' })).toHaveProperty('value', 'dở dang'))

@@ -25,7 +25,7 @@ export function Shell() {
   useShortcuts({
     '?': () => setHelp(true),
     i: () => navigate(paths.inbox),
-    ...(searched.includes(route.page) ? {} : { '/': () => navigate(bar) }),
+    ...(searched.includes(route.page) && route.part === undefined ? {} : { '/': () => navigate(bar) }),
   })
   useEffect(() => {
     // In braces: newer browsers return a promise from scrollTo, which is no clean-up function.
@@ -52,7 +52,7 @@ export function Shell() {
 }
 
 /** These have a search of their own, which knows the same key. Elsewhere it leads to the bar of the first page. */
-const searched: Route['page'][] = ['home', 'list']
+const searched: Route['page'][] = ['home', 'list', 'other', 'settings']
 
 function skipToMain(event: { preventDefault: () => void }) {
   event.preventDefault()

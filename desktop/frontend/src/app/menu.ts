@@ -11,10 +11,19 @@ import { useOffices } from '../offices/useOffices'
 import { useReports } from '../reports/queries'
 import { paths, type Route } from './router'
 
-export type Entry = { to: string; label: string; current: boolean; count?: string; hint?: string }
+export type Entry = {
+  id: string
+  to: string
+  label: string
+  current: boolean
+  count?: string
+  hint?: string
+  /** The register that it opens, if it opens one. */
+  collection?: string
+}
 
 /** A pinned row is in the menu whatever the seat. A later one comes with a later phase of the roadmap, unless something waits in it. */
-type Row = Entry & { id: string; shown: boolean; pinned?: boolean; later?: boolean }
+type Row = Entry & { shown: boolean; pinned?: boolean; later?: boolean }
 
 type Seat = 'officer' | 'leader' | 'province'
 
@@ -86,6 +95,7 @@ function useRows(route: Route): Row[] {
     'collection' in route ? route.collection : at('home') && !hasToday && !hasOffices ? registers[0]?.id : undefined
   const register = ({ id, label: name }: Collection) => ({
     id: `c/${id}`,
+    collection: id,
     to: paths.list(id),
     label: seat === 'leader' && id === 'tasks' ? t('other.given') : label(name),
     current: !at('person') && id === open,
@@ -96,6 +106,7 @@ function useRows(route: Route): Row[] {
       shown: hasToday,
       to: seat === 'leader' ? paths.today : paths.home,
       label: t('today.title'),
+      hint: t('other.todayHint'),
       current: at('home', 'person'),
     },
     {
@@ -108,7 +119,8 @@ function useRows(route: Route): Row[] {
     },
     {
       ...tool('inbox'),
-      shown: may('write'),
+      // A province settles nothing here, so it sees the inbox only when something is in it.
+      shown: may('write') && (seat !== 'province' || (inbox !== undefined && total(inbox).count > 0)),
       ...(inbox === undefined ? {} : counted(total(inbox).count, total(inbox).more)),
     },
     {
@@ -125,6 +137,7 @@ function useRows(route: Route): Row[] {
       shown: may('figures'),
       to: paths.kpi,
       label: t('app.kpi'),
+      hint: t('other.overviewHint'),
       current: at('kpi', 'figure') || (atCentre && at('home')),
     },
     {
@@ -146,6 +159,7 @@ function useRows(route: Route): Row[] {
       shown: leads || (seat === 'province' && may('read')),
       to: paths.morning,
       label: t('figures.morning'),
+      hint: t('other.morningHint'),
       current: at('morning'),
     },
     {
@@ -161,6 +175,7 @@ function useRows(route: Route): Row[] {
       shown: may('read') && may('figures'),
       to: paths.directives,
       label: t('directives.title'),
+      hint: t('other.directivesHint'),
       current: at('directives') || open?.endsWith('directives') === true,
     },
     {
@@ -168,10 +183,11 @@ function useRows(route: Route): Row[] {
       shown: hasReports,
       to: paths.reports,
       label: t('reports.title'),
+      hint: t('other.reportsHint'),
       current: at('reports'),
       ...counted(seat === 'province' ? 0 : owed),
     },
-    { ...tool('stick'), shown: may('write') && plugged, pinned: true },
+    { ...tool('stick'), shown: may('write'), pinned: plugged },
     {
       id: 'rules',
       shown: inProvince && (may('read') || may('manage')),
@@ -205,7 +221,12 @@ function useRows(route: Route): Row[] {
       hint: t('papers.hint'),
       current: at('papers'),
     },
-    { ...tool('settings'), shown: may('manage'), pinned: !may('read') },
+    {
+      ...tool('settings'),
+      shown: may('manage'),
+      pinned: !may('read'),
+      current: at('settings') || (at('home') && seat !== 'province' && !may('read')),
+    },
     { ...tool('demo'), shown: node?.demo === true && may('write') },
   ]
   return rows
@@ -230,7 +251,10 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
     route.page === 'settings' ||
     ('collection' in route && collections.some((c) => c.id === route.collection && c.place === 'settings'))
   return {
-    menu: [...menu, { to: paths.other, label: t('app.other'), current, ...(count === undefined ? {} : { count }) }],
+    menu: [
+      ...menu,
+      { id: 'other', to: paths.other, label: t('app.other'), current, ...(count === undefined ? {} : { count }) },
+    ],
     others,
     later: all.filter((row) => row.later === true),
     inSettings,

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react'
 import { matchRoute, useRouter, type StringRouteParams } from 'wouter'
 import { usePathname } from 'wouter/use-browser-location'
-import { useNode, useSchema } from '../api/queries'
+import { useNode, useRights, useSchema } from '../api/queries'
 import type { Heap, Schema } from '../api/types'
 import { AsksPage } from '../asks/AsksPage'
 import { useAtCentre } from '../centre/level'
@@ -31,6 +31,7 @@ import { ReportsPage } from '../reports/ReportsPage'
 import { OfficeRoadmap } from '../roadmap/OfficeRoadmap'
 import { RoadmapPage } from '../roadmap/RoadmapPage'
 import { RulesPage } from '../rules/RulesPage'
+import { partOfRegister } from '../settings/parts'
 import { SettingsPage } from '../settings/SettingsPage'
 import { ImportPage } from '../sheets/ImportPage'
 import { RemindersPage } from '../today/Reminders'
@@ -145,6 +146,7 @@ function Home({ heap }: { heap?: string | undefined }) {
   const atCentre = useAtCentre()
   const hasOffices = useHasOffices()
   const hasToday = useHasToday()
+  const { may } = useRights()
   const known = heaps.find((name) => name === heap) ?? null
   if (heap !== undefined && known === null) return <NotFound />
   if (seat === 'leader' && atRoot) return <ToMorning />
@@ -153,6 +155,7 @@ function Home({ heap }: { heap?: string | undefined }) {
   if (hasToday === null) return <Reading />
   return withSchema((schema) => {
     if (hasToday) return <TodayPage key={known} schema={schema} heap={known} />
+    if (may('manage') && !may('read')) return <SettingsPage schema={schema} part={undefined} />
     const [first] = schema.collections
     return first === undefined ? <KpiPage /> : <Register name={first.id} show="list" />
   })
@@ -163,6 +166,7 @@ type RegisterProps = { name: string; show: 'list' | 'new' | 'import' | 'view' | 
 /** The pages of any register. A node that only reads shows the list instead of a form. */
 function Register({ name, show, id }: RegisterProps) {
   const writes = useNode().data?.read_only === false
+  const manages = useRights().may('manage')
   return withSchema((schema) => {
     const collection = schema.collections.find((known) => known.id === name)
     if (collection === undefined) return <NotFound />
@@ -172,6 +176,7 @@ function Register({ name, show, id }: RegisterProps) {
     if (id !== undefined) return <RecordPage key={id} {...pack} id={id} editing={show === 'edit'} />
     if (show === 'new' && writes) return <NewPage key={name} {...pack} />
     if (show === 'import' && writes) return <ImportPage key={name} {...pack} />
+    if (writes && manages && name in partOfRegister) return <SettingsPage schema={schema} part={partOfRegister[name]} />
     if (show === 'list' && collection.copies !== null)
       return <CopiesPage key={name} {...pack} fields={collection.copies} />
     return <ListPage key={name} {...pack} />

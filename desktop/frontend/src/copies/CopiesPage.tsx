@@ -11,9 +11,9 @@ import { useWords } from '../i18n'
 import { ListPage } from '../list/ListPage'
 import { useNow } from '../node/useNow'
 import type { CollectionProps } from '../record/RecordPage'
-import { Heading } from '../ui/Heading'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
+import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './copies.module.css'
 import { readNumber, type CopiesFields } from './count'
@@ -61,23 +61,24 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
     setLast(record)
     setDay(null)
   }
+  const actions = (
+    <>
+      {!readOnly && (
+        <Button variant="default" onClick={() => setSigning(true)} disabled={waiting.length === 0}>
+          {t('copies.sign')}
+          {waiting.length > 0 && ` (${waiting.length})`}
+        </Button>
+      )}
+      {day !== null && <PrintMenu day={day} print={print.ask} />}
+    </>
+  )
   return (
-    <div className={css.page}>
-      <div className={css.head}>
-        <Heading document={t('copies.title')} focus={readOnly}>
-          {t('copies.title')}
-        </Heading>
-        {next !== undefined && !readOnly && <NextNumber collection={collection.id} next={next} />}
-        <div className={css.buttons}>
-          {!readOnly && (
-            <Button variant="default" onClick={() => setSigning(true)} disabled={waiting.length === 0}>
-              {t('copies.sign')}
-              {waiting.length > 0 && ` (${waiting.length})`}
-            </Button>
-          )}
-          {day !== null && <PrintMenu day={day} print={print.ask} />}
-        </div>
-      </div>
+    <Page
+      title={t('copies.title')}
+      lead={next !== undefined && !readOnly && <NextNumber collection={collection.id} next={next} />}
+      actions={actions}
+      focus={readOnly}
+    >
       {next?.number === '' && !readOnly && (
         <Note tone="wait" title={t('copies.noNumber')}>
           {t('copies.noNumberHint')}
@@ -110,14 +111,15 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
           openWhole={openWhole}
         />
       )}
-      <SignDialog
-        opened={signing}
-        close={() => setSigning(false)}
-        collection={collection}
-        fields={fields}
-        waiting={waiting}
-        usual={next?.signer ?? ''}
-      />
+      {signing && (
+        <SignDialog
+          close={() => setSigning(false)}
+          collection={collection}
+          fields={fields}
+          waiting={waiting}
+          usual={next?.signer ?? ''}
+        />
+      )}
       {print.pages !== null && (
         <PrintedRegister
           schema={schema}
@@ -128,7 +130,7 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
           done={print.done}
         />
       )}
-    </div>
+    </Page>
   )
 }
 
@@ -139,12 +141,12 @@ function NextNumber({ collection, next }: { collection: string; next: NextCopy }
   const number = readNumber(next.number)
   if (number === null) return null
   return (
-    <div className={css.next}>
+    <div>
       {t('copies.book', { book: number.book })}{' '}
       <button type="button" className={css.number} onClick={() => setAsking(true)} title={t('copies.countTitle')}>
         {showCount(number.count, language)}
       </button>
-      <CountDialog opened={asking} close={() => setAsking(false)} collection={collection} count={number.count} />
+      {asking && <CountDialog close={() => setAsking(false)} collection={collection} count={number.count} />}
     </div>
   )
 }

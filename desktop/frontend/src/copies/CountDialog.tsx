@@ -1,30 +1,15 @@
 // Takes over a register on paper: its count goes on here.
-import { Button, Modal, TextInput } from '@mantine/core'
+import { TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import { useApi } from '../api/queries'
 import { useWords } from '../i18n'
-import dialog from '../ui/dialog.module.css'
-import { ProblemNote } from '../ui/ProblemNote'
+import { FormDialog } from '../ui/Form'
 import { onlyDigits } from './count'
 
-type Props = { opened: boolean; close: () => void; collection: string; count: number }
+type Props = { close: () => void; collection: string; count: number }
 
-export function CountDialog({ opened, close, ...form }: Props) {
-  const { t } = useWords()
-  return (
-    <Modal
-      opened={opened}
-      onClose={close}
-      title={t('copies.countTitle')}
-      closeButtonProps={{ 'aria-label': t('app.close') }}
-    >
-      <Form {...form} close={close} />
-    </Modal>
-  )
-}
-
-function Form({ close, collection, count }: Omit<Props, 'opened'>) {
+export function CountDialog({ close, collection, count }: Props) {
   const { t } = useWords()
   const api = useApi()
   const client = useQueryClient()
@@ -36,13 +21,14 @@ function Form({ close, collection, count }: Omit<Props, 'opened'>) {
       close()
     },
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
-    if (Number(typed) > 0 && !save.isPending) save.mutate()
-  }
   return (
-    <form onSubmit={submit} className={dialog.fields} noValidate>
-      {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
+    <FormDialog
+      title={t('copies.countTitle')}
+      onClose={close}
+      onSubmit={() => save.mutate()}
+      mutation={save}
+      disabled={Number(typed) < 1}
+    >
       <TextInput
         label={t('copies.number')}
         description={t('copies.countHint')}
@@ -53,9 +39,6 @@ function Form({ close, collection, count }: Omit<Props, 'opened'>) {
         onFocus={(event) => event.currentTarget.select()}
         onChange={(event) => setTyped(onlyDigits(event.currentTarget.value, 7))}
       />
-      <div className={dialog.buttons}>
-        <Button type="submit">{t('copies.countDo')}</Button>
-      </div>
-    </form>
+    </FormDialog>
   )
 }

@@ -1,12 +1,15 @@
 // The copies of a day, newest first, and what they add up to.
 import type { Rec } from '../api/types'
-import { Link, navigate, paths } from '../app/router'
+import { paths } from '../app/router'
 import { valueText } from '../fields/FieldValue'
 import { showDate, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
+import { Chip } from '../ui/Chip'
 import { Icon } from '../ui/icons'
+import { Card } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
 import css from './copies.module.css'
 import { readNumber, shortNumber, sum, sumByOfficer, type CopiesFields } from './count'
 import { useMoney } from './money'
@@ -29,8 +32,43 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
   const all = sum(fields, rows)
   const officers = sumByOfficer(fields, rows)
   const paper = findField(collection, fields.paper)
+  const text = (field: string) => (row: Rec) => String(row.values[field] ?? '')
+  const numberOf = (row: Rec) => row.values[collection.code ?? '']
+  const otherBook = (row: Rec) => {
+    const its = readNumber(numberOf(row))?.book
+    return its !== undefined && book !== undefined && its !== book && t('copies.bookOf', { book: its })
+  }
+  const columns: Column<Rec>[] = [
+    {
+      id: 'number',
+      header: t('copies.number'),
+      value: (row) => shortNumber(numberOf(row), language),
+      detail: otherBook,
+    },
+    {
+      id: 'time',
+      header: t('copies.time'),
+      only: 'wide',
+      value: (row) => showMoment(Date.parse(text(fields.at)(row))).slice(11),
+    },
+    { id: 'name', header: t('copies.name'), value: text(fields.name) },
+    {
+      id: 'paper',
+      header: t('copies.paper'),
+      value: ({ values }) => paper && valueText(schema, paper, values[fields.paper], language, t),
+    },
+    { id: 'pages', header: t('copies.pages'), kind: 'number', only: 'wide', value: text(fields.pages) },
+    { id: 'copies', header: t('copies.copies'), kind: 'number', value: text(fields.copies) },
+    { id: 'fee', header: t('copies.fee'), kind: 'number', value: ({ values }) => bare(values[fields.fee]) },
+    {
+      id: 'signer',
+      header: t('copies.signer'),
+      kind: 'badge',
+      cell: (row) => text(fields.signer)(row).replace(/,.*/, '') || <Chip tone="wait">{t('copies.unsigned')}</Chip>,
+    },
+  ]
   return (
-    <section className={css.card}>
+    <Card flush>
       <div className={css.dayHead}>
         <button
           type="button"
@@ -66,63 +104,16 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
           )}
         </p>
       </div>
-      {rows.length === 0 ? (
-        <p className={css.none}>{t('copies.none')}</p>
-      ) : (
-        <table className={css.table}>
-          <thead>
-            <tr>
-              <th scope="col">{t('copies.number')}</th>
-              <th scope="col">{t('copies.time')}</th>
-              <th scope="col">{t('copies.name')}</th>
-              <th scope="col">{t('copies.paper')}</th>
-              <th scope="col" data-figure>
-                {t('copies.pages')}
-              </th>
-              <th scope="col" data-figure>
-                {t('copies.copies')}
-              </th>
-              <th scope="col" data-figure>
-                {t('copies.fee')}
-              </th>
-              <th scope="col">{t('copies.signer')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map((row) => {
-              const { values } = row
-              const to = paths.record(collection.id, row.id)
-              const number = values[collection.code ?? '']
-              const other = readNumber(number)?.book
-              return (
-                <tr key={row.id} data-new={row.id === last || undefined} onClick={() => navigate(to)}>
-                  <th scope="row">
-                    <Link to={to} onClick={(event) => event.stopPropagation()}>
-                      {shortNumber(number, language)}
-                    </Link>
-                    {other !== undefined && book !== undefined && other !== book && (
-                      <small>{t('copies.bookOf', { book: other })}</small>
-                    )}
-                  </th>
-                  <td>{showMoment(Date.parse(String(values[fields.at]))).slice(11)}</td>
-                  <td>{values[fields.name]}</td>
-                  <td>{paper === undefined ? null : valueText(schema, paper, values[fields.paper], language, t)}</td>
-                  <td data-figure>{values[fields.pages]}</td>
-                  <td data-figure>{values[fields.copies]}</td>
-                  <td data-figure>{bare(values[fields.fee])}</td>
-                  <td>
-                    {values[fields.signer] === null ? (
-                      <span className={css.unsigned}>{t('copies.unsigned')}</span>
-                    ) : (
-                      String(values[fields.signer]).replace(/,.*/, '')
-                    )}
-                  </td>
-                </tr>
-              )
-            })}
-          </tbody>
-        </table>
-      )}
-    </section>
+      <Table
+        label={t('copies.title')}
+        columns={columns}
+        rows={rows}
+        empty={t('copies.none')}
+        rowKey={({ id }) => id}
+        href={({ id }) => paths.record(collection.id, id)}
+        rowProps={({ id }) => ({ tone: id === last ? 'current' : undefined })}
+        plain
+      />
+    </Card>
   )
 }

@@ -1,16 +1,16 @@
 // The row that is being taken down. Enter goes on to the next field and saves behind the last;
 // the next row begins at once, while the node still writes, with the same person.
 import { Button, TextInput } from '@mantine/core'
-import { useRef, useState, type KeyboardEvent, type SyntheticEvent } from 'react'
+import { useRef, useState, type KeyboardEvent } from 'react'
 import { newKey } from '../api/idempotency'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { NextCopy, Rec, Values } from '../api/types'
-import { useLeaveGuard } from '../app/router'
 import { useSession } from '../app/session'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, listOf } from '../schema/fields'
-import { LeaveDialog } from '../ui/LeaveDialog'
+import { Form } from '../ui/Form'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './copies.module.css'
 import { feeOf, findPapers, onlyDigits, shortNumber, sum, type CopiesFields } from './count'
@@ -40,7 +40,6 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
   const [lacks, setLacks] = useState<Part | null>(null)
   const form = useRef<HTMLFormElement>(null)
   const { save, failed, again, drop } = useSaving(collection.id, onSaved)
-  const guard = useLeaveGuard(draft.paper !== '' || failed.length > 0)
   const paper = findField(collection, fields.paper)
   const list = paper === undefined ? null : listOf(schema, paper)
   const papers = findPapers(
@@ -71,8 +70,7 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
     setLacks(part)
     goTo(part)
   }
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     const missing = order.find(isMissing)
     if (missing !== undefined) return miss(missing)
     save(
@@ -98,9 +96,9 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
       return setMarked((now) => (now + (event.key === 'ArrowDown' ? 1 : offered.length - 1)) % offered.length)
     }
     if (event.key !== 'Enter') return
-    if (event.ctrlKey || at === 'copies') return submit(event)
     event.preventDefault()
-    if (isMissing(at)) miss(at)
+    if (event.ctrlKey || at === 'copies') submit()
+    else if (isMissing(at)) miss(at)
     else if (at === 'paper') choose(offered[marked]?.name)
     else goTo(at === 'name' ? 'paper' : 'copies')
   }
@@ -134,51 +132,58 @@ export function NewCopy({ schema, collection, fields, next, rows, last, onSaved 
           </div>
         </ProblemNote>
       ))}
-      <form ref={form} className={css.card} onSubmit={submit} onKeyDown={onKey} noValidate>
-        <div className={css.row}>
-          <TextInput {...field('name')} autoFocus onChange={(event) => type({ name: event.currentTarget.value })} />
-          <TextInput
-            {...field('paper')}
-            onChange={(event) => {
-              setMarked(0)
-              type({ paper: event.currentTarget.value })
-            }}
-          />
-          <TextInput {...digits('pages', 4)} />
-          <TextInput {...digits('copies', 3)} />
-          <div className={css.fee}>
-            {t('copies.fee')}
-            <output title={next.fee.basis}>{money(fee)}</output>
+      <Card flush>
+        <Form
+          ref={form}
+          onSubmit={submit}
+          onKeyDown={onKey}
+          dirty={draft.paper !== '' || failed.length > 0}
+          submitLabel={null}
+        >
+          <div className={css.row}>
+            <TextInput {...field('name')} autoFocus onChange={(event) => type({ name: event.currentTarget.value })} />
+            <TextInput
+              {...field('paper')}
+              onChange={(event) => {
+                setMarked(0)
+                type({ paper: event.currentTarget.value })
+              }}
+            />
+            <TextInput {...digits('pages', 4)} />
+            <TextInput {...digits('copies', 3)} />
+            <div className={css.fee}>
+              {t('copies.fee')}
+              <output title={next.fee.basis}>{money(fee)}</output>
+            </div>
+            <Button type="submit" size="sm" rightSection="Enter">
+              {t('copies.save')}
+            </Button>
           </div>
-          <Button type="submit" size="sm" rightSection="Enter">
-            {t('copies.save')}
-          </Button>
-        </div>
-        <div className={css.below}>
-          {lacks !== null && <b role="alert">{t(`copies.lacks.${lacks}`)}</b>}
-          {lacks === null &&
-            offered.map(({ code, name }, i) => (
-              <button
-                key={code}
-                type="button"
-                tabIndex={-1}
-                data-marked={i === marked || undefined}
-                onClick={() => choose(name)}
-              >
-                {name} {i === marked && <kbd>Enter</kbd>}
-              </button>
-            ))}
-          {lacks === null && offered.length > 0 && (
-            <span>
-              {t('copies.asTyped')} <kbd>Tab</kbd>
-            </span>
-          )}
-          {lacks === null && draft.paper === '' && last !== null && (
-            <Written code={collection.code ?? ''} fields={fields} rows={rows} last={last} />
-          )}
-        </div>
-      </form>
-      <LeaveDialog guard={guard} onStay={() => goTo('paper')} />
+          <div className={css.below}>
+            {lacks !== null && <b role="alert">{t(`copies.lacks.${lacks}`)}</b>}
+            {lacks === null &&
+              offered.map(({ code, name }, i) => (
+                <button
+                  key={code}
+                  type="button"
+                  tabIndex={-1}
+                  data-marked={i === marked || undefined}
+                  onClick={() => choose(name)}
+                >
+                  {name} {i === marked && <kbd>Enter</kbd>}
+                </button>
+              ))}
+            {lacks === null && offered.length > 0 && (
+              <span>
+                {t('copies.asTyped')} <kbd>Tab</kbd>
+              </span>
+            )}
+            {lacks === null && draft.paper === '' && last !== null && (
+              <Written code={collection.code ?? ''} fields={fields} rows={rows} last={last} />
+            )}
+          </div>
+        </Form>
+      </Card>
     </>
   )
 }

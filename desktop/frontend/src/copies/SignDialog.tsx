@@ -1,17 +1,15 @@
 // The register names who has signed: said once for all copies that come back from the signature.
-import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
+import { Checkbox, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { Collection, Rec } from '../api/types'
 import { useWords } from '../i18n'
-import dialog from '../ui/dialog.module.css'
-import { ProblemNote } from '../ui/ProblemNote'
+import { FormDialog } from '../ui/Form'
 import css from './copies.module.css'
 import { shortNumber, type CopiesFields } from './count'
 
 type Props = {
-  opened: boolean
   close: () => void
   collection: Collection
   fields: CopiesFields
@@ -19,21 +17,7 @@ type Props = {
   usual: string
 }
 
-export function SignDialog({ opened, close, ...form }: Props) {
-  const { t } = useWords()
-  return (
-    <Modal
-      opened={opened}
-      onClose={close}
-      title={t('copies.signTitle')}
-      closeButtonProps={{ 'aria-label': t('app.close') }}
-    >
-      <Form {...form} close={close} />
-    </Modal>
-  )
-}
-
-function Form({ close, collection, fields, waiting, usual }: Omit<Props, 'opened'>) {
+export function SignDialog({ close, collection, fields, waiting, usual }: Props) {
   const { t, language } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
@@ -47,13 +31,14 @@ function Form({ close, collection, fields, waiting, usual }: Omit<Props, 'opened
     },
     onSuccess: close,
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
-    if (signer.trim() !== '' && signed.length > 0 && !save.isPending) save.mutate()
-  }
   return (
-    <form onSubmit={submit} className={dialog.fields} noValidate>
-      {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
+    <FormDialog
+      title={t('copies.signTitle')}
+      onClose={close}
+      onSubmit={() => save.mutate()}
+      mutation={save}
+      disabled={signer.trim() === '' || signed.length === 0}
+    >
       <TextInput
         label={t('copies.signName')}
         autoComplete="off"
@@ -63,7 +48,7 @@ function Form({ close, collection, fields, waiting, usual }: Omit<Props, 'opened
         onChange={(event) => setSigner(event.currentTarget.value)}
       />
       <Checkbox.Group
-        label={t('copies.signThese')}
+        label={`${t('copies.signThese')} (${signed.length})`}
         value={signed.map(({ id }) => id)}
         onChange={(ids) => setLeft(waiting.map(({ id }) => id).filter((id) => !ids.includes(id)))}
       >
@@ -78,11 +63,6 @@ function Form({ close, collection, fields, waiting, usual }: Omit<Props, 'opened
           ))}
         </div>
       </Checkbox.Group>
-      <div className={dialog.buttons}>
-        <Button type="submit" disabled={signer.trim() === '' || signed.length === 0}>
-          {t('copies.signDo')} ({signed.length})
-        </Button>
-      </div>
-    </form>
+    </FormDialog>
   )
 }

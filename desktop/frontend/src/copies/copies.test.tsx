@@ -124,7 +124,7 @@ it('takes copies down in a row with four keys beyond the data, and begins the ne
     },
     expect.any(String),
   )
-  expect(await screen.findByText('Đã ghi số 3.118.')).toBeDefined()
+  expect(await screen.findByText('Đã vào sổ số 3.118.')).toBeDefined()
   await userEvent.keyboard('{Enter}Đơn riêng{Enter}{Enter}{Enter}')
   expect(create).toHaveBeenLastCalledWith(
     'copies',
@@ -150,10 +150,10 @@ it('keeps a row that was not saved, until it is', async () => {
   )
   await open({ create })
   await userEvent.type(await screen.findByLabelText('Người yêu cầu'), 'Sen{Enter}hoc{Enter}{Enter}{Enter}')
-  expect(await screen.findByText('Chưa ghi được: Sen, Học bạ')).toBeDefined()
-  await userEvent.click(screen.getByRole('button', { name: 'Ghi lại' }))
-  expect(await screen.findByText('Đã ghi số 3.118.')).toBeDefined()
-  expect(screen.queryByText(/Chưa ghi được/)).toBeNull()
+  expect(await screen.findByText('Chưa lưu được: Sen, Học bạ')).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: 'Thử lại' }))
+  expect(await screen.findByText('Đã vào sổ số 3.118.')).toBeDefined()
+  expect(screen.queryByText(/Chưa lưu được/)).toBeNull()
 })
 
 it('says once who has signed what came back, and adds the fees up by officer', async () => {
@@ -168,7 +168,7 @@ it('says once who has signed what came back, and adds the fees up by officer', a
   })
   expect(await screen.findByText('Lý Văn Sơn 4.000 đ · Lò Thị Hòa 2.000 đ')).toBeDefined()
   expect(screen.getByText('quyển 2/2026')).toBeDefined()
-  await userEvent.click(screen.getByRole('button', { name: 'Chữ ký (2)' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Ghi người ký (2)' }))
   const dialog = await screen.findByRole('dialog')
   await userEvent.click(within(dialog).getByRole('checkbox', { name: /Kính/ }))
   await userEvent.type(within(dialog).getByLabelText('Họ tên, chức danh'), '{Enter}')

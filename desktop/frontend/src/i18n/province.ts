@@ -56,7 +56,7 @@ export const provinceVi = {
     lostMake: 'Làm mã mới và in thư',
   },
   join: {
-    title: 'Vào tỉnh',
+    title: 'Kết nối với tỉnh',
     hint: 'Nối văn phòng với máy chủ của tỉnh, bằng mã trên thư mời.',
     joined: 'Văn phòng đã vào {{province}}.',
     joinedHow:
@@ -66,7 +66,7 @@ export const provinceVi = {
     about: 'Gõ hoặc quét dòng mã trên thư mời của tỉnh. Máy, tên và mọi hồ sơ giữ nguyên.',
     code: 'Mã trên thư mời',
     codeHint: 'Cả địa chỉ, dấu gạch chéo và các chữ. Chữ hoa hay thường đều được.',
-    submit: 'Vào tỉnh',
+    submit: 'Kết nối với tỉnh',
     working: 'Đang gọi tỉnh…',
     cannot:
       'Khóa của văn phòng không ở máy này. Hãy làm việc này trên máy đầu tiên của văn phòng, máy đã lập văn phòng.',

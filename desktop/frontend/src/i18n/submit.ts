@@ -35,13 +35,12 @@ export const submitVi = {
   sendReady: 'Gửi liên thông {{n}} hồ sơ',
   sendReadyAsk:
     'Tỉnh sẽ gửi lên Cổng các hồ sơ đủ điều kiện trong danh sách đang hiện. Nếu có hồ sơ đã nhập tay lên Cổng, hãy ghi mã của nó trước, kẻo Cổng có hai lần.',
-  notNow: 'Thôi',
   atProvince: 'Quản trị tỉnh bật liên thông ở máy chủ tỉnh. Khi đã bật, trang của hồ sơ có nút “Gửi liên thông”.',
   isOff: 'Đang tắt: không hồ sơ nào được gửi đi',
   isOn: 'Đang bật',
   none: 'Không gửi',
   form: {
-    adapter: 'Bộ chuyển',
+    adapter: 'Kiểu kết nối',
     sign_in: 'Địa chỉ đăng nhập',
     address: 'Địa chỉ dịch vụ',
     user: 'Tài khoản',
@@ -50,7 +49,7 @@ export const submitVi = {
     wait_s: 'Thời gian chờ (giây)',
   },
   waitHint:
-    'Khi mất trả lời, hồ sơ chỉ được gửi lại nếu hết thời gian chờ mà Cổng vẫn nói là không có. Hãy đặt dài hơn lúc Cổng chậm nhất.',
+    'Nếu Cổng không trả lời, hồ sơ chỉ được gửi lại khi đã hết thời gian chờ mà Cổng vẫn báo chưa có. Hãy đặt dài hơn thời gian Cổng phản hồi chậm nhất.',
   answered: 'Cổng trả lời lúc {{at}}.',
   trouble: 'Máy chủ này gặp trục trặc với Cổng lúc {{at}}',
   dossiers: 'Hồ sơ của các xã',
@@ -61,7 +60,7 @@ export const submitVi = {
     code: 'Mã gửi đi',
     state: 'Tình trạng',
     at: 'Gửi lúc',
-    assumes: 'Bộ chuyển giả định',
+    assumes: 'Giả định của kiểu kết nối này',
     source: 'Nguồn',
     dated: 'Thời điểm',
   },
@@ -103,7 +102,6 @@ export const submitEn: typeof submitVi = {
   sendReady: 'Submit dossiers: {{n}}',
   sendReadyAsk:
     'The province will send the ready dossiers of the list shown. If you have typed one into the portal by hand, enter its code first, or the portal will have it twice.',
-  notNow: 'Not now',
   atProvince: "The province's administrator switches submissions on. A dossier's page then has the button “Submit”.",
   isOff: 'Off: no dossier is sent',
   isOn: 'On',

@@ -1,17 +1,17 @@
 // What is said about new programs, in both languages.
 export const updateVi = {
   running: 'Máy này đang chạy bản {{version}}.',
-  former: 'Bản trước, {{version}}, vẫn được giữ để quay về.',
+  former: 'Bản trước ({{version}}) vẫn được giữ để dùng lại khi cần.',
   none: 'Chưa có bản cập nhật nào tới máy này.',
   offered: 'Bản mới nhất: {{version}}',
-  withdrawn: 'Tỉnh đã rút bản {{version}}',
+  withdrawn: 'Tỉnh đã thu hồi bản {{version}}',
   self: 'máy này',
   fetched: '{{have}} trên {{all}}',
   now: 'Cập nhật ngay',
   nowHow:
     'Chương trình dừng vài giây, rồi mọi người ở máy này đăng nhập lại. Nếu bản mới không chạy được, bản cũ chạy tiếp.',
   asked: 'Máy đang cập nhật. Khi trang hỏi, hãy đăng nhập lại.',
-  how: 'Mỗi máy tự cập nhật ngoài giờ làm việc, kể cả giờ nghỉ trưa. Máy chưa trả lời thì chưa có trong danh sách.',
+  how: 'Mỗi máy tự cập nhật ngoài giờ làm việc, kể cả giờ nghỉ trưa. Danh sách chỉ có những máy đã báo kết quả.',
 }
 
 export const updateEn: typeof updateVi = {

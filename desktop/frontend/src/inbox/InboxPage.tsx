@@ -5,9 +5,8 @@ import type { InboxKind, Schema } from '../api/types'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
 import { Pager } from '../list/Pager'
-import { Heading } from '../ui/Heading'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Switch } from '../list/ViewBar'
+import { Card, Page } from '../ui/Page'
 import { countOf, countText, kinds } from './counts'
 import css from './inbox.module.css'
 import { Item } from './Item'
@@ -34,60 +33,44 @@ export function InboxPage({ schema }: { schema: Schema }) {
     setKind(chosen)
   }
   return (
-    <div className={css.page}>
-      <Heading document={t('inbox.title')}>{t('inbox.title')}</Heading>
-      <Kinds kind={kind} choose={choose} />
-      {readOnly && page.data !== undefined && page.data.items.length > 0 && (
-        <p className={css.small}>{t('inbox.readOnly')}</p>
+    <Page title={t('inbox.title')} lead={t(readOnly ? 'inbox.readOnly' : 'inbox.hint')} width="narrow" query={page}>
+      {({ items }) => (
+        <>
+          <Kinds kind={kind} choose={choose} />
+          {items.length === 0 && <Card>{t(kind === null ? 'inbox.none' : 'inbox.noneOfKind')}</Card>}
+          <ul className={css.items}>
+            {items.map((item) => (
+              <Item key={`${item.kind} ${item.id}`} schema={schema} item={item} readOnly={readOnly} />
+            ))}
+          </ul>
+          {(back !== null || forth !== null) && (
+            <Pager
+              from={cursors.length * pageSize}
+              count={items.length}
+              total={null}
+              back={back}
+              forth={forth}
+              turn={turn}
+            />
+          )}
+        </>
       )}
-      {page.isError && <ProblemNote error={page.error} />}
-      {page.data === undefined && !page.isError && <Reading />}
-      {page.data?.items.length === 0 && (
-        <div className={css.nothing}>
-          <strong>{t(kind === null ? 'inbox.none' : 'inbox.noneOfKind')}</strong>
-        </div>
-      )}
-      {page.data !== undefined && (
-        <ul className={css.items}>
-          {page.data.items.map((item) => (
-            <Item key={`${item.kind} ${item.id}`} schema={schema} item={item} readOnly={readOnly} />
-          ))}
-        </ul>
-      )}
-      {page.data !== undefined && (back !== null || forth !== null) && (
-        <Pager
-          from={cursors.length * pageSize}
-          count={page.data.items.length}
-          total={null}
-          back={back}
-          forth={forth}
-          turn={turn}
-        />
-      )}
-    </div>
+    </Page>
   )
 }
 
+/** Offers only the kinds of which something waits. */
 function Kinds({ kind, choose }: { kind: InboxKind | null; choose: (kind: InboxKind | null) => void }) {
   const { t, language } = useWords()
   const counts = useInboxCounts().data
+  if (counts === undefined) return null
+  const waiting = kinds.filter((one) => one === kind || countOf(counts, one).count > 0)
+  if (waiting.length === 0) return null
+  const words = (one: InboxKind | null) =>
+    one === null ? t('list.any') : `${t(`inbox.kind.${one}`)} (${countText(countOf(counts, one), language)})`
   return (
-    <div className={css.kinds} role="group" aria-label={t('inbox.kinds')}>
-      <button type="button" aria-pressed={kind === null} onClick={() => choose(null)}>
-        {t('list.any')}
-      </button>
-      {kinds.map((one) => (
-        <button
-          key={one}
-          type="button"
-          aria-pressed={kind === one}
-          onClick={() => choose(kind === one ? null : one)}
-          data-kind={one}
-        >
-          {t(`inbox.kind.${one}`)}
-          {counts !== undefined && ` (${countText(countOf(counts, one), language)})`}
-        </button>
-      ))}
+    <div>
+      <Switch name={t('inbox.kinds')} options={[null, ...waiting]} chosen={kind} words={words} choose={choose} />
     </div>
   )
 }

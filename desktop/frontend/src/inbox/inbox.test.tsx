@@ -47,26 +47,24 @@ describe('the inbox', () => {
     await draw(page, { api: fakeApi(inboxOf(edited, late, conflict)) })
     expect(
       await screen.findByText(
-        /Vàng A Páo \(Máy xách tay\) đã sửa lúc 23\/11\/2026 16:30, khi chưa biết Lò Thị Hòa đã xóa bản ghi này lúc 22\/11\/2026 09:00/,
+        /Vàng A Páo \(Máy xách tay\) đã sửa lúc 23\/11\/2026 16:30, khi chưa biết Lò Thị Hòa đã xóa mục này lúc 22\/11\/2026 09:00/,
       ),
     ).toBeDefined()
-    expect(screen.getByText(/mọi máy đã xóa và đã dọn/)).toBeDefined()
+    expect(screen.getByText(/đã bị xóa hẳn ở mọi máy/)).toBeDefined()
     expect(screen.getByText('03/11/2026')).toBeDefined()
-    expect(screen.getByText(/hai nơi cùng sửa BenDau \(vi\)/)).toBeDefined()
-    expect(screen.getByRole('link', { name: 'Xem và chọn giá trị: Sao Mai' }).getAttribute('href')).toBe(
-      '/c/boats/r/b1',
-    )
-    expect(screen.getByRole('button', { name: 'Xung đột (1.000+)' })).toBeDefined()
+    expect(screen.getByText(/hai máy cùng sửa BenDau \(vi\)/)).toBeDefined()
+    expect(screen.getByRole('link', { name: 'Xem và chọn: Sao Mai' }).getAttribute('href')).toBe('/c/boats/r/b1')
+    expect(screen.getByRole('button', { name: 'Hai nơi sửa khác nhau (1.000+)' })).toBeDefined()
   })
 
   it('tells of a device with two logs, which the province settles', async () => {
     await draw(page, { api: fakeApi(inboxOf(fork, { ...fork, id: 'fork.2', device_name: '', decided: true })) })
     const told = await screen.findByText(
-      /hai bản nhật ký .* nhận ra lúc 23\/11\/2026 16:30\. Không dữ liệu nào bị mất.*Hãy tắt một trong hai bản/,
+      /hai bản dữ liệu .* Phát hiện lúc 23\/11\/2026 16:30\. Không dữ liệu nào bị mất.*Hãy tắt một trong hai máy/,
     )
     expect(told.textContent).toMatch(/^Hộp xã: /)
-    expect(screen.getByText(/Tỉnh đã chọn bản giữ tên/).textContent).toMatch(/^Máy chưa rõ tên: /)
-    expect(screen.getByRole('button', { name: 'Máy có hai nhật ký (1)' })).toBeDefined()
+    expect(screen.getByText(/Tỉnh đã chọn bản chính thức/).textContent).toMatch(/^Máy chưa rõ tên: /)
+    expect(screen.getByRole('button', { name: 'Máy bị sao chép (1)' })).toBeDefined()
     expect(screen.queryByRole('link', { name: /Xem/ })).toBeNull()
   })
 
@@ -83,9 +81,9 @@ describe('the inbox', () => {
     const restore = vi.fn(() => Promise.resolve(boat()))
     const remove = vi.fn(() => Promise.resolve(boat()))
     await draw(page, { api: fakeApi({ ...inboxOf(edited), restore, remove }) })
-    await userEvent.click(await screen.findByRole('button', { name: /^Khôi phục bản ghi/ }))
+    await userEvent.click(await screen.findByRole('button', { name: /^Khôi phục/ }))
     await waitFor(() => expect(restore).toHaveBeenCalledWith('boats', 'b1', 'v4'))
-    await userEvent.click(screen.getByRole('button', { name: /^Giữ việc xóa/ }))
+    await userEvent.click(screen.getByRole('button', { name: /^Vẫn xóa/ }))
     await waitFor(() => expect(remove).toHaveBeenCalledWith('boats', 'b1', 'v4'))
   })
 
@@ -94,7 +92,7 @@ describe('the inbox', () => {
     const create = vi.fn(() => Promise.resolve(boat()))
     const api = fakeApi({ ...inboxOf(late), dismiss, create })
     const { unmount } = await draw(page, { api })
-    await userEvent.click(await screen.findByRole('button', { name: 'Lập bản ghi mới từ nội dung này' }))
+    await userEvent.click(await screen.findByRole('button', { name: 'Thêm mục mới từ nội dung này' }))
     expect(location.pathname).toBe('/c/boats/new')
     unmount()
     await draw(<NewPage schema={schema} collection={boats} />, { api })
@@ -132,12 +130,12 @@ describe('the inbox', () => {
     expect(
       await screen.findByText(/đã lưu lúc 23\/11\/2026 16:30, nhưng Hộp xã không nhận: Dấu niêm phong không đúng/),
     ).toBeDefined()
-    expect(screen.getByRole('button', { name: 'Lập bản ghi mới từ nội dung này' })).toBeDefined()
+    expect(screen.getByRole('button', { name: 'Thêm mục mới từ nội dung này' })).toBeDefined()
     await userEvent.click(screen.getByRole('button', { name: /^Sửa và gửi lại/ }))
     expect(location.pathname).toBe('/c/boats/r/b1/edit')
     unmount()
     await draw(<RecordPage schema={schema} collection={boats} id="b1" editing />, { api })
-    expect(await screen.findByText(/sẽ được gửi lại như một lần lưu mới/)).toBeDefined()
+    expect(await screen.findByText(/rồi lưu để gửi lại/)).toBeDefined()
     await userEvent.keyboard('{Control>}{Enter}{/Control}')
     await waitFor(() =>
       expect(change).toHaveBeenCalledWith('boats', 'b1', { version: 'v1', values: { BenDau: '02' }, again: true }),
@@ -154,7 +152,7 @@ describe('the inbox', () => {
     })
     const told = await screen.findByText(/Hộp xã does not take it: The seal is wrong\. It is still on this device/)
     expect(told.textContent).toMatch(/^Sao Mai: Vàng A Páo \(Máy xách tay\) saved it at /)
-    expect(screen.getByRole('button', { name: /^Mend and send again/ })).toBeDefined()
+    expect(screen.getByRole('button', { name: /^Correct and send again/ })).toBeDefined()
   })
 
   it('takes what is refused off the list', async () => {
@@ -172,9 +170,9 @@ describe('the inbox', () => {
       Promise.resolve({ items: [conflict], next: cursor === undefined ? 'p2' : null }),
     )
     await draw(page, { api: fakeApi({ inbox, inboxCounts: () => Promise.resolve(counts) }) })
-    await userEvent.click(await screen.findByRole('button', { name: /^Xung đột/ }))
+    await userEvent.click(await screen.findByRole('button', { name: /^Hai nơi sửa khác nhau/ }))
     await waitFor(() => expect(inbox).toHaveBeenLastCalledWith({ kind: 'conflict' }))
-    await screen.findByText(/hai nơi cùng sửa/)
+    await screen.findByText(/hai máy cùng sửa/)
     await userEvent.keyboard(']')
     await waitFor(() => expect(inbox).toHaveBeenLastCalledWith({ kind: 'conflict', cursor: 'p2' }))
   })
@@ -183,8 +181,8 @@ describe('the inbox', () => {
     await draw(page, {
       api: fakeApi({ ...inboxOf(edited, late), node: () => Promise.resolve({ ...nodeState, read_only: true }) }),
     })
-    await screen.findByText(/mọi máy đã xóa và đã dọn/)
-    expect(screen.queryByRole('button', { name: /Khôi phục|Giữ việc xóa|Lập bản ghi|bỏ khỏi/ })).toBeNull()
+    await screen.findByText(/đã bị xóa hẳn ở mọi máy/)
+    expect(screen.queryByRole('button', { name: /Khôi phục|Vẫn xóa|Lập bản ghi|bỏ khỏi/ })).toBeNull()
     expect(screen.getByText(/giải quyết tại cơ quan xã/)).toBeDefined()
   })
 })

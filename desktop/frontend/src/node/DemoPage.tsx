@@ -4,10 +4,9 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useApi, useNode } from '../api/queries'
 import type { Peer } from '../api/types'
 import { useWords } from '../i18n'
-import { Heading } from '../ui/Heading'
-import { ProblemNote } from '../ui/ProblemNote'
+import { Page } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
 import { contactText, lineState } from './line'
-import css from './node.module.css'
 
 export function DemoPage() {
   const { t } = useWords()
@@ -18,48 +17,39 @@ export function DemoPage() {
     mutationFn: ({ device, cut }: { device: string; cut: boolean }) => api.cutLine(device, cut),
     onSettled: () => client.invalidateQueries({ queryKey: ['node'] }),
   })
-  return (
-    <div className={css.page}>
-      <Heading document={t('other.demo')}>{t('demo.title')}</Heading>
-      <p>{t('demo.explain')}</p>
-      {line.isError && <ProblemNote error={line.error} />}
-      <table className={css.table}>
-        <thead>
-          <tr>
-            <th scope="col">{t('demo.line')}</th>
-            <th scope="col">{t('demo.state')}</th>
-            <th scope="col">{t('demo.action')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {node.data?.peers.map((peer) => (
-            <LineRow key={peer.device} peer={peer} set={(cut) => line.mutate({ device: peer.device, cut })} />
-          ))}
-        </tbody>
-      </table>
-    </div>
-  )
-}
-
-function LineRow({ peer, set }: { peer: Peer; set: (cut: boolean) => void }) {
-  const { t } = useWords()
-  return (
-    <tr data-peer-row={peer.device} data-role={peer.role}>
-      <th scope="row">{peer.name}</th>
-      <td>
-        {t(`line.${lineState(peer)}`)}
-        <br />
-        <small>{contactText(peer, t)}</small>
-      </td>
-      <td>
+  const columns: Column<Peer>[] = [
+    { id: 'name', header: t('demo.line'), value: ({ name }) => name },
+    {
+      id: 'state',
+      header: t('demo.state'),
+      value: (peer) => t(`line.${lineState(peer)}`),
+      detail: (peer) => contactText(peer, t),
+    },
+    {
+      id: 'action',
+      header: t('demo.action'),
+      kind: 'actions',
+      cell: ({ device, name, cut }) => (
         <Button
-          variant={peer.cut ? 'filled' : 'default'}
-          onClick={() => set(!peer.cut)}
-          data-action={peer.cut ? 'restore' : 'cut'}
+          variant={cut ? 'filled' : 'default'}
+          onClick={() => line.mutate({ device, cut: !cut })}
+          data-action={cut ? 'restore' : 'cut'}
         >
-          {peer.cut ? t('demo.restore', { name: peer.name }) : t('demo.cut', { name: peer.name })}
+          {t(cut ? 'demo.restore' : 'demo.cut', { name })}
         </Button>
-      </td>
-    </tr>
+      ),
+    },
+  ]
+  return (
+    <Page title={t('demo.title')} tabTitle={t('other.demo')} lead={t('demo.explain')} width="narrow">
+      <Table
+        label={t('machine.lines')}
+        columns={columns}
+        rows={node.data?.peers}
+        error={line.error ?? node.error}
+        rowKey={({ device }) => device}
+        rowProps={({ device, role }) => ({ 'data-peer-row': device, 'data-role': role })}
+      />
+    </Page>
   )
 }

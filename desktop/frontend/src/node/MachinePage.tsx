@@ -4,12 +4,10 @@ import type { NodeState, Peer } from '../api/types'
 import { Link, paths } from '../app/router'
 import { showCount } from '../format/number'
 import { pick, useWords } from '../i18n'
-import { Heading } from '../ui/Heading'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Card, Page } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
 import { carriersText } from '../ui/Tick'
 import { contactText, lineState } from './line'
-import css from './node.module.css'
 import { roleText } from './role'
 import { ageText } from './age'
 import { useNow } from './useNow'
@@ -18,53 +16,43 @@ export function MachinePage() {
   const { t } = useWords()
   const node = useNode()
   return (
-    <div className={css.page}>
-      <Heading document={t('machine.title')}>{node.data?.name ?? t('machine.title')}</Heading>
-      {node.isError && <ProblemNote error={node.error} />}
-      {node.data === undefined ? !node.isError && <Reading /> : <Machine node={node.data} />}
-    </div>
+    <Page title={node.data?.name ?? t('machine.title')} tabTitle={t('machine.title')} width="narrow" query={node}>
+      {(state) => (
+        <>
+          <Connections peers={state.peers} />
+          {state.role !== 'province' && state.peers.length > 0 && <Waiting unsent={state.unsent} />}
+          <Keeping node={state} />
+        </>
+      )}
+    </Page>
   )
 }
 
-function Machine({ node }: { node: NodeState }) {
+function Connections({ peers }: { peers: Peer[] }) {
   const { t } = useWords()
   const { may } = useRights()
+  const columns: Column<Peer>[] = [
+    { id: 'name', header: t('care.machine'), value: ({ name }) => name, detail: ({ role }) => roleText(role, t) },
+    {
+      id: 'state',
+      header: t('care.state'),
+      value: (peer) => t(`line.${lineState(peer)}`),
+      detail: (peer) => contactText(peer, t),
+    },
+  ]
   return (
-    <>
-      <section className={css.card}>
-        <h2>{t('machine.lines')}</h2>
-        {node.peers.length === 0 ? <p>{t('machine.alone')}</p> : <LineTable peers={node.peers} />}
-        {may('write') && (
-          <p>
-            <Link to={paths.stick}>{t('other.stick')}</Link>: {t('other.stickHint')}
-          </p>
-        )}
-      </section>
-      {node.role !== 'province' && node.peers.length > 0 && <Waiting unsent={node.unsent} />}
-      <Keeping node={node} />
-    </>
-  )
-}
-
-function LineTable({ peers }: { peers: Peer[] }) {
-  const { t } = useWords()
-  return (
-    <table className={css.table}>
-      <tbody>
-        {peers.map((peer) => (
-          <tr key={peer.device} data-peer={peer.device} data-line={lineState(peer)}>
-            <th scope="row">
-              {peer.name}
-              <small>{roleText(peer.role, t)}</small>
-            </th>
-            <td>
-              {t(`line.${lineState(peer)}`)}
-              <small>{contactText(peer, t)}</small>
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Card title={t('machine.lines')} aside={may('write') && <Link to={paths.stick}>{t('other.stick')}</Link>} flush>
+      <Table
+        label={t('machine.lines')}
+        columns={columns}
+        rows={peers}
+        empty={t('machine.alone')}
+        rowKey={({ device }) => device}
+        rowProps={(peer) => ({ 'data-peer': peer.device, 'data-line': lineState(peer) })}
+        hideHeader
+        plain
+      />
+    </Card>
   )
 }
 
@@ -72,14 +60,13 @@ function Waiting({ unsent }: { unsent: NodeState['unsent'] }) {
   const { t, language } = useWords()
   const now = useNow()
   return (
-    <section className={css.card}>
-      <h2>{`${t('header.unsent')}: ${showCount(unsent.count, language)}`}</h2>
+    <Card title={`${t('header.unsent')}: ${showCount(unsent.count, language)}`}>
       <p>{unsent.count === 0 ? t('header.unsentNoneHint') : t('header.unsentHint')}</p>
       {unsent.count > 0 && unsent.oldest_ms !== null && now !== null && (
         <p>{t('header.oldest', { age: ageText(unsent.oldest_ms, now, t) })}</p>
       )}
       {unsent.carried.length > 0 && <p>{t('header.carriedBy', { who: carriersText(unsent.carried, language) })}</p>}
-    </section>
+    </Card>
   )
 }
 
@@ -89,8 +76,7 @@ const megabytes = (bytes: number) => Math.ceil(bytes / 1_000_000)
 function Keeping({ node: { protection, checking, views } }: { node: NodeState }) {
   const { t, language } = useWords()
   return (
-    <section className={css.card}>
-      <h2>{t('machine.keeping')}</h2>
+    <Card title={t('machine.keeping')}>
       <p data-protection={protection.class}>{pick(protection.says, language)}</p>
       {protection.damaged && <p>{t('protection.damaged')}</p>}
       {protection.rotating && <p>{t('protection.rotating')}</p>}
@@ -100,7 +86,7 @@ function Keeping({ node: { protection, checking, views } }: { node: NodeState })
       {views.map((view) => (
         <ViewState key={view.name} view={view} />
       ))}
-    </section>
+    </Card>
   )
 }
 

@@ -1,15 +1,17 @@
 // Carrying by USB: which stick, what lies on it, for whom, and one button for both ways.
-import { Button, Checkbox, Radio, TextInput } from '@mantine/core'
-import { useEffect, useId, useRef, useState, type SubmitEvent } from 'react'
+import { Checkbox, Radio, TextInput } from '@mantine/core'
+import { useEffect, useRef, useState } from 'react'
 import { useStick, useSticks, useSwapStick } from '../api/queries'
 import { Link, paths } from '../app/router'
 import type { StickFile, StickPlace, StickReader, StickSwapped } from '../api/types'
 import { showBytes, showCount } from '../format/number'
 import { useWords } from '../i18n'
-import { Heading } from '../ui/Heading'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
 import css from './stick.module.css'
 
 export function StickPage() {
@@ -27,45 +29,46 @@ export function StickPage() {
     typed.trim() !== '' ? typed.trim() : (plugged ?? (sticks.length === 1 ? (sticks[0]?.path ?? null) : null))
   const readers = places.data?.readers ?? []
   const to = readers.filter((reader) => marked[reader.device] ?? reader.proposed).map((reader) => reader.device)
-  const submit = (event: SubmitEvent) => {
-    event.preventDefault()
-    if (path !== null && !swap.isPending) swap.mutate({ path, to, ...(goOn ? { go_on: true } : {}) })
-  }
+  const submit = () => path !== null && swap.mutate({ path, to, ...(goOn ? { go_on: true } : {}) })
   const done = swap.data
   const asks = (useStick(path ?? '', path !== null).data?.asks ?? []).length > 0
   // What came of a stick stays when that is pulled, not over another one.
   const told = path === null || path === swap.variables?.path
   return (
-    <form className={css.page} onSubmit={submit}>
-      <Heading document={t('stick.title')}>{t('stick.title')}</Heading>
-      <p>{t('stick.explain')}</p>
-      {places.isError && <ProblemNote error={places.error} />}
-      {places.data === undefined && !places.isError && <Reading />}
-      {places.data !== undefined && (
+    <Page title={t('stick.title')} lead={t('stick.explain')} width="narrow" query={places}>
+      {({ ready }) => (
         <>
-          {!places.data.ready && <Note tone="wait">{t('stick.noKey')}</Note>}
-          <Sticks sticks={sticks} path={path} typed={typed} choose={setChosen} type={setTyped} />
-          {path !== null && <Contents path={path} />}
-          <Readers readers={readers} to={to} mark={(device, on) => setMarked({ ...marked, [device]: on })} />
-          {done?.written.some((one) => one.more) === true && (
-            <Checkbox
-              label={t('stick.goOn')}
-              checked={goOn}
-              onChange={(event) => setGoOn(event.currentTarget.checked)}
-            />
-          )}
-          <div className={css.act}>
-            <Button type="submit" disabled={path === null || swap.isPending} data-action="swap">
-              {swap.isPending ? t('stick.working') : t('stick.swap')}
-            </Button>
-            {path === null && <small>{t('stick.plugIn')}</small>}
-            {swap.isPending && <small role="status">{t('stick.dontPull')}</small>}
-          </div>
+          <Form
+            onSubmit={submit}
+            busy={swap.isPending}
+            error={told ? swap.error : null}
+            errorTitle={t('stick.failed')}
+            disabled={path === null}
+            submitLabel={t('stick.swap')}
+            busyLabel={t('stick.working')}
+            submitProps={{ 'data-action': 'swap' }}
+            actions={
+              <small role={swap.isPending ? 'status' : undefined} className={css.quiet}>
+                {swap.isPending ? t('stick.dontPull') : path === null && t('stick.plugIn')}
+              </small>
+            }
+          >
+            {!ready && <Note tone="wait">{t('stick.noKey')}</Note>}
+            <Sticks sticks={sticks} path={path} typed={typed} choose={setChosen} type={setTyped} />
+            {path !== null && <Contents path={path} />}
+            <Readers readers={readers} to={to} mark={(device, on) => setMarked({ ...marked, [device]: on })} />
+            {done?.written.some((one) => one.more) === true && (
+              <Checkbox
+                label={t('stick.goOn')}
+                checked={goOn}
+                onChange={(event) => setGoOn(event.currentTarget.checked)}
+              />
+            )}
+          </Form>
+          {told && done !== undefined && <Done done={done} asks={asks} />}
         </>
       )}
-      {told && swap.isError && <ProblemNote error={swap.error} title={t('stick.failed')} />}
-      {told && done !== undefined && <Done done={done} asks={asks} />}
-    </form>
+    </Page>
   )
 }
 
@@ -80,7 +83,7 @@ type SticksProps = {
 function Sticks({ sticks, path, typed, choose, type }: SticksProps) {
   const { t, language } = useWords()
   return (
-    <section className={css.part}>
+    <Card>
       <Radio.Group
         value={typed.trim() === '' ? (path ?? '') : ''}
         onChange={choose}
@@ -108,7 +111,7 @@ function Sticks({ sticks, path, typed, choose, type }: SticksProps) {
         spellCheck={false}
         className={css.path}
       />
-    </section>
+    </Card>
   )
 }
 
@@ -119,8 +122,7 @@ function Contents({ path }: { path: string }) {
   if (contents.data === undefined) return <Reading />
   const asks = contents.data.asks ?? []
   return (
-    <section className={css.part} aria-label={t('stick.contents')}>
-      <h2>{t('stick.contents')}</h2>
+    <Card title={t('stick.contents')} aria-label={t('stick.contents')}>
       {contents.data.note !== undefined && <Note tone="wait">{label(contents.data.note)}</Note>}
       {asks.length > 0 && (
         <Note tone="wait" title={t('stick.asks', { communes: asks.join(', ') })}>
@@ -132,46 +134,40 @@ function Contents({ path }: { path: string }) {
       ) : (
         <Files files={contents.data.files} />
       )}
-    </section>
+    </Card>
   )
 }
 
 function Files({ files }: { files: StickFile[] }) {
   const { t, label, language } = useWords()
+  const route = ({ by, to }: StickFile) => [
+    by && t('stick.from', { name: by }),
+    to.length > 0 && t('stick.to', { name: to.join(', ') }),
+  ]
+  const contents = ({ by, entries, size, part, last }: StickFile) => [
+    by && t('stick.saves', { n: showCount(entries, language) }),
+    showBytes(size, language),
+    (part > 1 || (part === 1 && !last)) && t('stick.part', { n: part }),
+  ]
+  const columns: Column<StickFile>[] = [
+    { id: 'file', header: t('stick.file'), value: ({ name }) => name },
+    { id: 'who', header: t('stick.who'), value: (file) => route(file).filter(Boolean).join(', ') || '—' },
+    { id: 'what', header: t('stick.what'), value: (file) => contents(file).filter(Boolean).join(' · ') },
+    {
+      id: 'state',
+      header: t('stick.state'),
+      value: ({ says }) => label(says),
+      detail: ({ refused }) => refused.map(label).join(' '),
+    },
+  ]
   return (
-    <table className={css.table}>
-      <thead>
-        <tr>
-          <th scope="col">{t('stick.file')}</th>
-          <th scope="col">{t('stick.who')}</th>
-          <th scope="col">{t('stick.what')}</th>
-          <th scope="col">{t('stick.state')}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {files.map((file) => (
-          <tr key={file.name} data-state={file.state}>
-            <th scope="row">{file.name}</th>
-            <td>
-              {file.by !== '' && t('stick.from', { name: file.by })}
-              {file.to.length > 0 && t('stick.to', { name: file.to.join(', ') })}
-              {file.by === '' && file.to.length === 0 && '—'}
-            </td>
-            <td>
-              {file.by !== '' && `${t('stick.saves', { n: showCount(file.entries, language) })} · `}
-              {showBytes(file.size, language)}
-              {file.part > 1 || (file.part === 1 && !file.last) ? ` · ${t('stick.part', { n: file.part })}` : ''}
-            </td>
-            <td>
-              {label(file.says)}
-              {file.refused.map((why) => (
-                <small key={why.vi}>{label(why)}</small>
-              ))}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Table
+      label={t('stick.contents')}
+      columns={columns}
+      rows={files}
+      rowKey={({ name }) => name}
+      rowProps={({ state }) => ({ 'data-state': state })}
+    />
   )
 }
 
@@ -185,10 +181,8 @@ function Readers({
   mark: (device: string, on: boolean) => void
 }) {
   const { t, language } = useWords()
-  const id = useId()
   return (
-    <section className={css.part} role="group" aria-labelledby={id}>
-      <h2 id={id}>{t('stick.for')}</h2>
+    <Card title={t('stick.for')} role="group" aria-label={t('stick.for')}>
       {readers.length === 0 && <p className={css.quiet}>{t('stick.nobody')}</p>}
       <div className={css.choices}>
         {readers.map((reader) => (
@@ -206,7 +200,7 @@ function Readers({
           />
         ))}
       </div>
-    </section>
+    </Card>
   )
 }
 

@@ -69,7 +69,7 @@ it('shows what the only stick carries, and proposes whom no line reaches', async
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy chủ tỉnh' }).checked).toBe(true)
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy xách tay' }).checked).toBe(false)
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy cũ' }).disabled).toBe(true)
-  expect(screen.getByText('không có đường · đã mang đi bằng USB, chưa có biên nhận của máy đó: 12 việc')).toBeDefined()
+  expect(screen.getByText('không có đường · 12 việc đã gửi bằng USB, chưa có biên nhận')).toBeDefined()
 })
 
 it('does both ways with one button, by keyboard, and says what came of it', async () => {
@@ -121,7 +121,7 @@ it('says that a stick brings nothing, and once why nothing was written', async (
   }
   await open({ swapStick: () => Promise.resolve(empty) }).drawn
   await userEvent.click(await screen.findByRole('button', { name: 'Nhận từ USB và ghi lên USB' }))
-  expect(await screen.findByText('USB không mang gì cho máy này.')).toBeDefined()
+  expect(await screen.findByText('USB không có dữ liệu gửi cho máy này.')).toBeDefined()
   expect(screen.getByText('Máy chủ tỉnh: USB hết chỗ, chưa ghi được gì.')).toBeDefined()
   expect(screen.queryByText(/Chưa đủ chỗ/)).toBeNull()
 })

@@ -6,7 +6,8 @@ import helper from '../../../../deploy/papers/nguoi-ho-tro.md?raw'
 import province from '../../../../deploy/papers/quan-tri-tinh.md?raw'
 import { useSeat } from '../app/menu'
 import { useWords } from '../i18n'
-import { Heading } from '../ui/Heading'
+import { Switch } from '../list/ViewBar'
+import { Page } from '../ui/Page'
 import { OnPaper } from '../ui/Paper'
 import { Marked } from './Marked'
 import css from './papers.module.css'
@@ -24,26 +25,22 @@ export function PapersPage() {
       <Marked text={papers[reader]} />
     </article>
   )
+  const actions = (
+    <>
+      <Switch
+        name={t('papers.for')}
+        options={Object.keys(papers) as Reader[]}
+        chosen={reader}
+        words={(one) => t(`papers.${one}`)}
+        choose={choose}
+      />
+      <Button onClick={() => window.print()}>{t('papers.print')}</Button>
+    </>
+  )
   return (
-    <div className={css.page}>
-      <Heading document={t('papers.title')}>{t('papers.title')}</Heading>
-      <div className={css.bar}>
-        <div role="group" aria-label={t('papers.for')} className={css.readers}>
-          {(Object.keys(papers) as Reader[]).map((one) => (
-            <Button
-              key={one}
-              variant={one === reader ? 'light' : 'default'}
-              aria-pressed={one === reader}
-              onClick={() => choose(one)}
-            >
-              {t(`papers.${one}`)}
-            </Button>
-          ))}
-        </div>
-        <Button onClick={() => window.print()}>{t('papers.print')}</Button>
-      </div>
+    <Page title={t('papers.title')} actions={actions} width="narrow">
       {paper}
       <OnPaper>{paper}</OnPaper>
-    </div>
+    </Page>
   )
 }

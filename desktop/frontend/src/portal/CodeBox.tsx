@@ -1,5 +1,5 @@
 // Where the code goes that the official system gave: pasting it is all, and the next dossier comes.
-import { Button, TextInput } from '@mantine/core'
+import { TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { asProblem, errorsByField } from '../api/problem'
@@ -7,6 +7,7 @@ import { useAcceptRecord, useApi } from '../api/queries'
 import type { Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { useWords } from '../i18n'
+import { Form } from '../ui/Form'
 import { problemSentence } from '../ui/ProblemNote'
 import { officialField } from './entry'
 import { codeInput } from './Fields'
@@ -45,12 +46,13 @@ export function CodeBox({
   const why =
     problem === null ? undefined : (errorsByField(problem).fields[officialField] ?? problemSentence(problem, t))
   return (
-    <form
+    <Form
       className={css.code}
-      onSubmit={(event) => {
-        event.preventDefault()
-        send(typed)
-      }}
+      onSubmit={() => send(typed)}
+      disabled={typed.trim() === ''}
+      submitLabel={t('portal.save')}
+      submitProps={{ size: 'sm' }}
+      inline
     >
       <TextInput
         id={codeInput}
@@ -69,9 +71,6 @@ export function CodeBox({
           send(pasted)
         }}
       />
-      <Button type="submit" disabled={typed.trim() === ''}>
-        {t('portal.save')}
-      </Button>
-    </form>
+    </Form>
   )
 }

@@ -1,4 +1,5 @@
-// A dossier is typed once: beside the official system's page, each key press copies what its form asks for next, and the code that it gives is pasted here.
+// A dossier is typed only once. Beside the portal's page, each key press copies what its form asks for next, and the
+// code that the portal gives is pasted here.
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
@@ -8,8 +9,8 @@ import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
 import { fields, leftForLater, unlisted } from '../reception/state'
 import { underWay } from '../submit/state'
-import { Heading } from '../ui/Heading'
 import { Note } from '../ui/Note'
+import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { CodeBox } from './CodeBox'
@@ -37,16 +38,19 @@ export function CopyPage({ schema, first }: { schema: Schema; first?: Which | un
   }
   const again = waiting.data !== undefined && waiting.data.total > 0 && passed.length > 0
   return (
-    <div className={css.page}>
-      <div className={css.head}>
-        <Heading document={t('portal.title')} focus={false}>
-          <Link to={paths.heap('official')}>{t('portal.title')}</Link>
-        </Heading>
-        {waiting.data !== undefined && (
-          <span data-waiting={waiting.data.total}>{t('portal.waiting', { count: waiting.data.total })}</span>
-        )}
-        <Narrow />
-      </div>
+    <Page
+      title={t('portal.title')}
+      lead={
+        waiting.data && (
+          <Link to={paths.heap('official')} data-waiting={waiting.data.total}>
+            {t('portal.waiting', { count: waiting.data.total })}
+          </Link>
+        )
+      }
+      actions={<Narrow />}
+      width="narrow"
+      focus={false}
+    >
       {(waiting.isError || order.error !== null) && <ProblemNote error={waiting.error ?? order.error} />}
       {current === undefined && waiting.data !== undefined && (
         <Note tone="plain" title={again ? t('portal.allPassed') : t('portal.none')}>
@@ -68,7 +72,7 @@ export function CopyPage({ schema, first }: { schema: Schema; first?: Which | un
           pass={pass}
         />
       )}
-    </div>
+    </Page>
   )
 }
 

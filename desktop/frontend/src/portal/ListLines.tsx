@@ -3,10 +3,9 @@ import { Checkbox } from '@mantine/core'
 import type { ListChange, ListLine, Schema, Value } from '../api/types'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
 import { findField, listOf, toTyped } from '../schema/fields'
+import { Table, type Column } from '../ui/Table'
 import { isOpen, keyOf, toggle } from './choice'
-import css from './portal.module.css'
 
 type Props = {
   schema: Schema
@@ -31,45 +30,45 @@ export function ListLines({ schema, lines, chosen, choose }: Props) {
     const field = fieldOf(line, name)
     return field === undefined ? name : label(field.label)
   }
+  const tick = (line: ListLine, change: ListChange) => (
+    <Checkbox
+      key={change.field}
+      size="xs"
+      my={4}
+      checked={chosen.has(keyOf(line, change)) && isOpen(line, chosen, change)}
+      disabled={!isOpen(line, chosen, change)}
+      label={t('portal.change', {
+        field: nameOf(line, change),
+        ours: words(line, change, change.ours),
+        theirs: words(line, change, change.theirs),
+      })}
+      onChange={() => choose(toggle(lines, chosen, line, change))}
+    />
+  )
+  const columns: Column<ListLine>[] = [
+    {
+      id: 'who',
+      header: t('portal.who'),
+      cell: (line) => <Link to={paths.record(line.collection, line.id)}>{line.who}</Link>,
+      detail: ({ about, number }) => [about, number].filter(Boolean).join(' · '),
+    },
+    {
+      id: 'row',
+      header: t('portal.row'),
+      value: ({ row, code }) => `${row} · ${code}`,
+      detail: ({ by, doubt }) =>
+        [t(`portal.by.${by}`), doubt && t(`portal.doubt.${doubt}`)].filter(Boolean).join(' · '),
+    },
+    { id: 'changes', header: t('portal.changes'), cell: (line) => line.changes.map((change) => tick(line, change)) },
+  ]
   return (
-    <table className={`${node.table} ${css.lines}`} aria-label={t('portal.lines')}>
-      <thead>
-        <tr>
-          <th scope="col">{t('portal.who')}</th>
-          <th scope="col">{t('portal.row')}</th>
-          <th scope="col">{t('portal.changes')}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {lines.map((line) => (
-          <tr key={`${line.row} ${line.id}`} data-line={line.id} data-by={line.by}>
-            <th scope="row">
-              <Link to={paths.record(line.collection, line.id)}>{line.who}</Link>
-              <small>{[line.about, line.number].filter((part) => part !== '').join(' · ')}</small>
-            </th>
-            <td>
-              {line.row} · {line.code}
-              <small>{`${t(`portal.by.${line.by}`)}${line.doubt === '' ? '' : ` · ${t(`portal.doubt.${line.doubt}`)}`}`}</small>
-            </td>
-            <td>
-              {line.changes.map((change) => (
-                <Checkbox
-                  key={change.field}
-                  size="xs"
-                  checked={chosen.has(keyOf(line, change)) && isOpen(line, chosen, change)}
-                  disabled={!isOpen(line, chosen, change)}
-                  label={t('portal.change', {
-                    field: nameOf(line, change),
-                    ours: words(line, change, change.ours),
-                    theirs: words(line, change, change.theirs),
-                  })}
-                  onChange={() => choose(toggle(lines, chosen, line, change))}
-                />
-              ))}
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Table
+      label={t('portal.lines')}
+      columns={columns}
+      rows={lines}
+      rowKey={({ row, id }) => `${row} ${id}`}
+      rowProps={({ id, by }) => ({ 'data-line': id, 'data-by': by })}
+      allRows
+    />
   )
 }

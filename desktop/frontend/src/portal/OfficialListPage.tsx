@@ -1,4 +1,4 @@
-// A list that the official system exported, beside the dossiers here: what differs is shown, and taken over only where an officer says so.
+// Compares a list that the portal exported with the dossiers here. A difference is taken over only if an officer says so.
 import { Button, FileButton } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
@@ -6,12 +6,10 @@ import { useApi, useRights } from '../api/queries'
 import { asProblem } from '../api/problem'
 import type { Comparison, ListLine, Schema, Taken } from '../api/types'
 import { useNotice } from '../app/notices'
-import { Link, paths } from '../app/router'
+import { paths } from '../app/router'
 import { useWords } from '../i18n'
-import record from '../record/record.module.css'
-import { Heading } from '../ui/Heading'
-import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
+import { Page } from '../ui/Page'
 import { ProblemNote, problemSentence } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { proposed, toTake } from './choice'
@@ -66,14 +64,11 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
   const { data } = compare
   const count = data === undefined ? 0 : toTake(data.lines, chosen).length
   return (
-    <div className={css.list}>
-      <div>
-        <Link to={paths.heap('official')} className={record.back}>
-          <Icon name="left" /> {t('portal.title')}
-        </Link>
-        <Heading document={t('portal.list')}>{t('portal.list')}</Heading>
-        <p>{t('portal.listHint')}</p>
-      </div>
+    <Page
+      title={t('portal.list')}
+      lead={t('portal.listHint')}
+      back={{ to: paths.heap('official'), label: t('portal.title') }}
+    >
       <div className={css.buttons}>
         <FileButton
           onChange={read}
@@ -127,7 +122,7 @@ export function OfficialListPage({ schema }: { schema: Schema }) {
           <Rest data={data} />
         </>
       )}
-    </div>
+    </Page>
   )
 }
 

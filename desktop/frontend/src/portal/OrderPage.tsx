@@ -1,4 +1,4 @@
-// In the settings: in which order the official system's form asks, what it calls its fields, and what its words for a status mean here.
+// In the settings: the order and the names of the portal's fields, and what its statuses mean here.
 import { ActionIcon, Button, Select, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
@@ -6,12 +6,12 @@ import { useSendOnce } from '../api/idempotency'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { Collection, Schema } from '../api/types'
 import { useNotice } from '../app/notices'
-import { useLeaveGuard } from '../app/router'
+import { byFolded } from '../format/fold'
 import { useWords } from '../i18n'
 import { findField } from '../schema/fields'
 import { Part } from '../settings/Part'
+import { Form } from '../ui/Form'
 import { Icon } from '../ui/icons'
-import { LeaveDialog } from '../ui/LeaveDialog'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { officialField, writeLine, type Line } from './entry'
@@ -24,7 +24,7 @@ export function OrderPage({ schema }: { schema: Schema }) {
   const { order, proposed, source, error } = useOrder(schema)
   const collection = schema.collections.find(({ fields }) => fields.some(({ name }) => name === officialField))
   return (
-    <Part title={t('settings.portal')} hint={t('settings.portalHint')}>
+    <Part title={t('settings.portal')} hint={t('settings.portalHint')} narrow>
       {error !== null && <ProblemNote error={error} />}
       {order === undefined || collection === undefined ? (
         <Reading />
@@ -45,7 +45,6 @@ function Lines({ collection, order, proposed }: { collection: Collection; order:
   const notice = useNotice()
   const [{ system, lines }, set] = useState(order)
   const dirty = JSON.stringify({ system, lines }) !== JSON.stringify(order)
-  const guard = useLeaveGuard(dirty)
   const save = useMutation({
     mutationFn: () =>
       once([system, lines], (key) => api.create(orderRegister, { HeThong: system, ThuTu: lines.map(writeLine) }, key)),
@@ -65,12 +64,17 @@ function Lines({ collection, order, proposed }: { collection: Collection; order:
     return field === undefined ? name : label(field.label)
   }
   return (
-    <form
+    <Form
       className={css.order}
-      onSubmit={(event) => {
-        event.preventDefault()
-        save.mutate()
-      }}
+      onSubmit={() => save.mutate()}
+      mutation={save}
+      dirty={dirty}
+      disabled={!dirty || system.trim() === ''}
+      actions={
+        <Button variant="default" onClick={() => set(proposed)}>
+          {t('portal.proposed')}
+        </Button>
+      }
     >
       <TextInput
         label={t('portal.system')}
@@ -120,20 +124,11 @@ function Lines({ collection, order, proposed }: { collection: Collection; order:
       <Select
         label={t('portal.addField')}
         searchable
+        filter={byFolded}
         value={null}
         data={collection.fields.map((field) => ({ value: field.name, label: label(field.label) }))}
         onChange={(field) => field !== null && put([...lines, { field, called: '' }])}
       />
-      {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
-      <div className={css.buttons}>
-        <Button type="submit" disabled={!dirty || save.isPending}>
-          {t('officers.save')}
-        </Button>
-        <Button variant="default" onClick={() => set(proposed)}>
-          {t('portal.proposed')}
-        </Button>
-      </div>
-      <LeaveDialog guard={guard} onStay={() => undefined} />
-    </form>
+    </Form>
   )
 }

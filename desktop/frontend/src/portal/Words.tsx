@@ -1,14 +1,15 @@
-// The table of the official system's words for a status. Each row is changed where it stands; a new word has the last row.
-import { Button, Select, TextInput } from '@mantine/core'
+// The portal's names for statuses. Each is changed where it stands, and a new one is added below them.
+import { Select, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import type { Schema } from '../api/types'
 import { useNotice } from '../app/notices'
 import { Link, paths } from '../app/router'
+import { byFolded } from '../format/fold'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
-import { ProblemNote } from '../ui/ProblemNote'
-import css from './portal.module.css'
-import { useMeanWord, useStatusWords, wordsRegister } from './words'
+import { Form } from '../ui/Form'
+import { Card } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
+import { useMeanWord, useStatusWords, wordsRegister, type Word } from './words'
 
 export function Words({ schema }: { schema: Schema }) {
   const { t } = useWords()
@@ -21,55 +22,57 @@ export function Words({ schema }: { schema: Schema }) {
     setText('')
     setStatus(null)
   })
+  const columns: Column<Word>[] = [
+    {
+      id: 'word',
+      header: t('portal.words'),
+      cell: ({ text, own }) =>
+        own === undefined ? text : <Link to={paths.record(wordsRegister, own.id)}>{text}</Link>,
+    },
+    {
+      id: 'status',
+      header: t('sheets.status'),
+      cell: (word) => (
+        <StatusSelect
+          schema={schema}
+          word={word.text}
+          value={word.status}
+          onChange={(chosen) => mean.mutate({ ...word, status: chosen })}
+        />
+      ),
+    },
+  ]
+  const newWord = (
+    <Form
+      onSubmit={() => status !== null && mean.mutate({ text: text.trim(), status })}
+      mutation={mean}
+      disabled={text.trim() === '' || status === null}
+      submitLabel={t('portal.addWord')}
+      inline
+    >
+      <TextInput
+        size="xs"
+        aria-label={t('portal.newWord')}
+        placeholder={t('portal.newWord')}
+        value={text}
+        onChange={(event) => setText(event.currentTarget.value)}
+      />
+      <StatusSelect schema={schema} word={t('portal.newWord')} value={status} onChange={setStatus} />
+    </Form>
+  )
   return (
-    <section className={css.words} aria-labelledby="status-words">
-      <h2 id="status-words">{t('portal.words')}</h2>
-      <p>{t('portal.wordsHint')}</p>
-      {(error !== null || mean.isError) && <ProblemNote error={error ?? mean.error} />}
-      <table className={node.table}>
-        <tbody>
-          {words.map((word) => (
-            <tr key={word.text}>
-              <th scope="row">
-                {word.own === undefined ? (
-                  word.text
-                ) : (
-                  <Link to={paths.record(wordsRegister, word.own.id)}>{word.text}</Link>
-                )}
-              </th>
-              <td>
-                <StatusSelect
-                  schema={schema}
-                  word={word.text}
-                  value={word.status}
-                  onChange={(chosen) => mean.mutate({ ...word, status: chosen })}
-                />
-              </td>
-            </tr>
-          ))}
-          <tr>
-            <th scope="row">
-              <TextInput
-                size="xs"
-                aria-label={t('portal.newWord')}
-                placeholder={t('portal.newWord')}
-                value={text}
-                onChange={(event) => setText(event.currentTarget.value)}
-              />
-            </th>
-            <td className={css.buttons}>
-              <StatusSelect schema={schema} word={t('portal.newWord')} value={status} onChange={setStatus} />
-              <Button
-                disabled={text.trim() === '' || status === null || mean.isPending}
-                onClick={() => status !== null && mean.mutate({ text: text.trim(), status })}
-              >
-                {t('portal.addWord')}
-              </Button>
-            </td>
-          </tr>
-        </tbody>
-      </table>
-    </section>
+    <Card title={t('portal.words')} aside={t('portal.wordsHint')} aria-label={t('portal.words')} flush>
+      <Table
+        label={t('portal.words')}
+        columns={columns}
+        rows={words}
+        error={error}
+        rowKey={(word) => word.text}
+        footer={newWord}
+        hideHeader
+        plain
+      />
+    </Card>
   )
 }
 
@@ -87,6 +90,7 @@ export function StatusSelect({ schema, word, value, onChange }: SelectProps) {
       aria-label={t('portal.means', { word })}
       placeholder={t('portal.unknownWord')}
       searchable
+      filter={byFolded}
       allowDeselect={false}
       value={value}
       data={items.map((item) => ({ value: item.code, label: label(item.label) }))}

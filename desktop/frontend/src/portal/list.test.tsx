@@ -67,7 +67,7 @@ it('takes over what is proposed and what is ticked, and one dossier alone for a 
   await user.click(first)
   await user.click(second)
   expect(screen.getAllByRole('checkbox', { name: /H01.23-261223-0002/, checked: true })).toEqual([second])
-  await user.click(screen.getByRole('button', { name: 'Ghi vào 2 hồ sơ' }))
+  await user.click(screen.getByRole('button', { name: 'Cập nhật 2 hồ sơ' }))
   await waitFor(() =>
     expect(takeFromList).toHaveBeenCalledWith([
       { collection: 'boats', id: 'a', version: 'v1', values: { TinhTrang: 'roi' } },
@@ -76,6 +76,6 @@ it('takes over what is proposed and what is ticked, and one dossier alone for a 
   )
   await waitFor(() => expect(compareList).toHaveBeenCalledTimes(2))
   expect(
-    (await screen.findByText(/^Đã ghi vào 1 hồ sơ, rồi phải dừng/)).closest('[role="alert"]')?.textContent,
+    (await screen.findByText(/^Đã cập nhật 1 hồ sơ thì bị dừng/)).closest('[role="alert"]')?.textContent,
   ).toContain('Ổ đĩa đầy.')
 })

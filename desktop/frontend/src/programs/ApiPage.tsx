@@ -8,8 +8,7 @@ import { folded } from '../format/fold'
 import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
 import settings from '../settings/settings.module.css'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Loaded } from '../ui/Page'
 import css from './programs.module.css'
 
 export function ApiPage() {
@@ -29,9 +28,7 @@ export function ApiPage() {
       <pre
         className={css.example}
       >{`curl -H "Authorization: Bearer $TOKEN" "${location.origin}/api/v0/changes?since=$POSITION&wait=25"`}</pre>
-      {described.isError && <ProblemNote error={described.error} />}
-      {described.isPending && <Reading />}
-      {described.data !== undefined && <Operations doc={described.data} />}
+      <Loaded query={described}>{(doc) => <Operations doc={doc} />}</Loaded>
     </Part>
   )
 }

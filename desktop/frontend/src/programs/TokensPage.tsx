@@ -1,28 +1,26 @@
 // Which programs may use this machine. A token's secret is shown once.
-import { Button, Checkbox, Modal, TextInput } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { Button, Checkbox, TextInput } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import type { Token, TokenScope } from '../api/programs'
 import { useApi, useNode } from '../api/queries'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
 import { byWhom } from '../settings/ActsPage'
 import { Part } from '../settings/Part'
-import settings from '../settings/settings.module.css'
-import dialog from '../ui/dialog.module.css'
+import { useSetting } from '../settings/queries'
+import { Dialog } from '../ui/Dialog'
+import { Form } from '../ui/Form'
 import { Icon } from '../ui/icons'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
 import css from './programs.module.css'
 
 type Offered = { id: string; name: string }[]
 
 export function TokensPage() {
   const { t, label } = useWords()
-  const api = useApi()
-  const list = useQuery({ queryKey: ['office', 'tokens'], queryFn: api.tokens })
+  const list = useSetting('tokens')
   const [open, setOpen] = useState<'new' | Token | null>(null)
   const close = () => setOpen(null)
   const offered = list.data?.collections.map((c) => ({ id: c.id, name: label(c.label) })) ?? []
@@ -36,75 +34,71 @@ export function TokensPage() {
         </Button>
       }
     >
-      {list.isError && <ProblemNote error={list.error} />}
-      {list.isPending && <Reading />}
-      {list.data !== undefined && <Table tokens={list.data.tokens} offered={offered} revoke={setOpen} />}
-      <Modal
+      <Tokens tokens={list.data?.tokens} error={list.error} offered={offered} revoke={setOpen} />
+      <Dialog
         opened={open !== null}
         onClose={close}
         size="lg"
         title={open === null || open === 'new' ? t('programs.add') : t('programs.revokeOf', { name: open.name })}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
+        closeOnClickOutside={false}
       >
         {open === 'new' ? (
           <NewToken offered={offered} onDone={close} />
         ) : (
           open !== null && <Revoke name={open.name} onDone={close} />
         )}
-      </Modal>
+      </Dialog>
     </Part>
   )
 }
 
-function Table({ tokens, offered, revoke }: { tokens: Token[]; offered: Offered; revoke: (token: Token) => void }) {
+type TokensProps = { tokens: Token[] | undefined; error: unknown; offered: Offered; revoke: (token: Token) => void }
+
+function Tokens({ tokens, error, offered, revoke }: TokensProps) {
   const { t } = useWords()
-  if (tokens.length === 0) return <p>{t('programs.none')}</p>
-  return (
-    <table className={node.table}>
-      <thead>
-        <tr>
-          {(['name', 'rights', 'made'] as const).map((column) => (
-            <th key={column} scope="col">
-              {t(`programs.${column}`)}
-            </th>
-          ))}
-          <td />
-        </tr>
-      </thead>
-      <tbody>
-        {tokens.map((token) => (
-          <tr
-            key={`${token.name} ${token.made_ms}`}
-            className={token.revoked_ms === undefined ? undefined : settings.gone}
+  const columns: Column<Token>[] = [
+    { id: 'name', header: t('programs.name'), value: ({ name }) => name },
+    {
+      id: 'rights',
+      header: t('programs.rights'),
+      value: ({ rights }) => rights.map((right) => t(`programs.right.${right}`)).join(', '),
+      detail: ({ collections }) => collections.map((id) => offered.find((c) => c.id === id)?.name ?? id).join(', '),
+    },
+    {
+      id: 'made',
+      header: t('programs.made'),
+      kind: 'moment',
+      value: ({ made_ms }) => made_ms,
+      detail: ({ by }) => byWhom(by, t),
+    },
+    {
+      id: 'revoke',
+      header: '',
+      kind: 'actions',
+      cell: (token) =>
+        token.revoked_ms === undefined ? (
+          <Button
+            variant="default"
+            aria-label={t('programs.revokeOf', { name: token.name })}
+            onClick={() => revoke(token)}
           >
-            <th scope="row">{token.name}</th>
-            <td>
-              {token.rights.map((right) => t(`programs.right.${right}`)).join(', ')}
-              <small>{token.collections.map((id) => offered.find((c) => c.id === id)?.name ?? id).join(', ')}</small>
-            </td>
-            <td>
-              {showMoment(token.made_ms)}
-              <small>{byWhom(token.by, t)}</small>
-            </td>
-            <td>
-              <div className={settings.row}>
-                {token.revoked_ms === undefined ? (
-                  <Button
-                    variant="default"
-                    aria-label={t('programs.revokeOf', { name: token.name })}
-                    onClick={() => revoke(token)}
-                  >
-                    {t('programs.revoke')}
-                  </Button>
-                ) : (
-                  t('programs.revoked', { at: showMoment(token.revoked_ms) })
-                )}
-              </div>
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+            {t('programs.revoke')}
+          </Button>
+        ) : (
+          t('programs.revoked', { at: showMoment(token.revoked_ms) })
+        ),
+    },
+  ]
+  return (
+    <Table
+      label={t('settings.tokens')}
+      columns={columns}
+      rows={tokens}
+      error={error}
+      empty={t('programs.none')}
+      rowKey={({ name, made_ms }) => `${name} ${made_ms}`}
+      rowProps={({ revoked_ms }) => ({ tone: revoked_ms === undefined ? undefined : 'muted' })}
+    />
   )
 }
 
@@ -131,7 +125,7 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
   const make = useChange(() => once(scope, (key) => api.makeToken(scope, key)))
   if (make.isSuccess)
     return (
-      <div className={dialog.fields}>
+      <>
         <TextInput
           label={t('programs.secret', { name })}
           description={t('programs.secretHint')}
@@ -140,19 +134,13 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
           value={make.data.secret}
           onFocus={(e) => e.currentTarget.select()}
         />
-        <div className={dialog.buttons}>
+        <div>
           <Button onClick={onDone}>{t('app.close')}</Button>
         </div>
-      </div>
+      </>
     )
   return (
-    <form
-      className={dialog.fields}
-      onSubmit={(event) => {
-        event.preventDefault()
-        make.mutate()
-      }}
-    >
+    <Form onSubmit={() => make.mutate()} mutation={make} submitLabel={t('programs.add')} onCancel={onDone}>
       <TextInput
         label={t('programs.name')}
         description={t('programs.nameHint')}
@@ -186,13 +174,7 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
           </div>
         </Checkbox.Group>
       )}
-      {make.isError && <ProblemNote error={make.error} />}
-      <div className={dialog.buttons}>
-        <Button type="submit" loading={make.isPending}>
-          {t('programs.add')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }
 
@@ -201,14 +183,13 @@ function Revoke({ name, onDone }: { name: string; onDone: () => void }) {
   const api = useApi()
   const revoke = useChange(() => api.revokeToken(name))
   return (
-    <div className={dialog.fields}>
+    <Form
+      onSubmit={() => revoke.mutate(undefined, { onSuccess: onDone })}
+      mutation={revoke}
+      submitLabel={t('programs.revoke')}
+      onCancel={onDone}
+    >
       <p>{t('programs.revokeHint')}</p>
-      {revoke.isError && <ProblemNote error={revoke.error} />}
-      <div className={dialog.buttons}>
-        <Button loading={revoke.isPending} onClick={() => revoke.mutate(undefined, { onSuccess: onDone })}>
-          {t('programs.revoke')}
-        </Button>
-      </div>
-    </div>
+    </Form>
   )
 }

@@ -77,6 +77,6 @@ it('joins by the code, and shows why the province refuses', async () => {
   await draw(<JoinPage />, { api: fakeApi({ joining: () => Promise.resolve(none), join }) })
   await userEvent.type(await screen.findByLabelText('Mã trên thư mời'), '10.0.0.1/abcd{Enter}')
   expect(await screen.findByText('Thư mời này là của Xã Lý Bôn.')).toBeDefined()
-  await userEvent.click(screen.getByRole('button', { name: 'Vào tỉnh' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Kết nối với tỉnh' }))
   expect(await screen.findByText('Văn phòng đã vào Tỉnh Cao Bằng.')).toBeDefined()
 })

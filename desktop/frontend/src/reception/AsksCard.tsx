@@ -1,10 +1,10 @@
 // What a procedure has to know beyond whom it is for. What needs an answer and has none is asked for once; it can be left for later.
 import { TextInput } from '@mantine/core'
 import type { Procedure } from '../api/types'
-import { DateInput } from '../fields/DateInput'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
-import { Card } from './Card'
+import { DateField } from '../ui/DateField'
+import { Card } from '../ui/Page'
 import { isToCome } from './person'
 import css from './reception.module.css'
 import { openQuestions, type Draft } from './state'
@@ -41,13 +41,7 @@ export function AsksCard({ procedure, said, set, asked, print, goOn }: Props) {
               : undefined
           const common = { name: questionInput(name), label, error, withAsterisk: required }
           return type === 'date' ? (
-            <DateInput
-              key={name}
-              {...common}
-              moment={false}
-              typed={typed}
-              onType={(text) => set({ ...said, [name]: text })}
-            />
+            <DateField key={name} {...common} typed={typed} onType={(text) => set({ ...said, [name]: text })} />
           ) : (
             <TextInput
               key={name}

@@ -2,11 +2,11 @@
 import { Select } from '@mantine/core'
 import { useState } from 'react'
 import type { DueAnswer, Procedure } from '../api/types'
-import { DateInput } from '../fields/DateInput'
 import { showMoment, showSince } from '../format/time'
 import { pick, useWords } from '../i18n'
 import { useNow } from '../node/useNow'
-import { Card } from './Card'
+import { DateField } from '../ui/DateField'
+import { Card } from '../ui/Page'
 import { feeText } from './fees'
 import css from './reception.module.css'
 import type { Draft } from './state'
@@ -64,14 +64,19 @@ export function DueCard({ procedure, draft, set, due }: Props) {
       {(procedure?.fees ?? []).length > 0 && <p className={css.small}>{feeText(procedure, t)}</p>}
       {own || (at === null && draft.what !== '') ? (
         <div className={css.grid}>
-          <DateInput
+          <DateField
             label={t('reception.received')}
-            moment
+            kind="moment"
             placeholder={t('reception.now')}
             typed={draft.received}
             onType={(received) => set({ received })}
           />
-          <DateInput label={t('reception.due')} moment typed={draft.due} onType={(text) => set({ due: text })} />
+          <DateField
+            label={t('reception.due')}
+            kind="deadline"
+            typed={draft.due}
+            onType={(text) => set({ due: text })}
+          />
         </div>
       ) : (
         <button type="button" className={css.again} onClick={() => setOwn(true)}>

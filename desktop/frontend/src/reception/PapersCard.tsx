@@ -2,7 +2,7 @@
 import { Checkbox, Select } from '@mantine/core'
 import type { Procedure } from '../api/types'
 import { useWords } from '../i18n'
-import { Card } from './Card'
+import { Card } from '../ui/Page'
 import css from './reception.module.css'
 import { isTicked, papersOf, type Draft } from './state'
 

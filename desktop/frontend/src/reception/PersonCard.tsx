@@ -2,13 +2,13 @@
 import { TextInput } from '@mantine/core'
 import { useApi } from '../api/queries'
 import type { Person } from '../api/types'
-import { DateInput } from '../fields/DateInput'
 import { showDate } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
+import { DateField } from '../ui/DateField'
 import { Finder } from '../ui/Finder'
+import { Card } from '../ui/Page'
 import { isToCome, knownPerson, nobody, readCard, type PersonDraft } from './person'
-import { Card } from './Card'
 import css from './reception.module.css'
 
 type Props = { person: PersonDraft; set: (person: PersonDraft) => void; wrong: boolean }
@@ -85,9 +85,8 @@ export function PersonCard({ person, set, wrong }: Props) {
             onChange={(e) => change({ address: e.currentTarget.value })}
           />
         </div>
-        <DateInput
+        <DateField
           label={t('reception.born')}
-          moment={false}
           typed={person.born}
           onType={(born) => change({ born })}
           error={isToCome(person.born, now) ? t('reception.toCome') : undefined}

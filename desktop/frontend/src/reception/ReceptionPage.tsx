@@ -13,12 +13,12 @@ import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { holdersOf, otherThan, SharedNumber } from '../people/SharedNumber'
-import { Heading } from '../ui/Heading'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { AsksCard, questionInput } from './AsksCard'
-import { Card } from './Card'
 import { DueCard } from './DueCard'
 import { PapersCard } from './PapersCard'
 import { PersonCard } from './PersonCard'
@@ -47,10 +47,9 @@ export function ReceptionPage({ collection, openWhole }: PageProps) {
   const title = t('reception.title')
   if (kept.draft === null)
     return (
-      <div className={css.page}>
-        <Heading document={title}>{title}</Heading>
+      <Page title={title}>
         <Reading />
-      </div>
+      </Page>
     )
   return (
     <Reception
@@ -143,56 +142,41 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
   }
   useAskedFor(begunWith.procedure, draft, set, toPerson)
   useAskedBy(begunWith.of, draft, set)
+  const startOver = () => {
+    set({ ...emptyDraft, key: newKey() })
+    toStart()
+  }
+  const remarks = (
+    <p className={css.kept}>
+      {kept && <b>{t('reception.kept')}</b>} <span className={css.keys}>{t('reception.keys')}</span>{' '}
+      {isTyped(draft) && (
+        <button type="button" className={css.why} onClick={startOver}>
+          {t('reception.clear')}
+        </button>
+      )}
+    </p>
+  )
+  const title = t('reception.title')
   return (
-    <div className={css.page}>
-      <div className={css.head}>
-        <Heading document={t('reception.title')} focus={false}>
-          {t('reception.title')}
-          {draft.what !== '' && `: ${procedure?.short || draft.what}`}
-        </Heading>
-        <p className={css.kept}>
-          {kept && <b>{t('reception.kept')}</b>} {t('reception.keys')}{' '}
-          {isTyped(draft) && (
-            <button
-              type="button"
-              className={css.why}
-              onClick={() => {
-                set({ ...emptyDraft, key: newKey() })
-                toStart()
-              }}
-            >
-              {t('reception.clear')}
-            </button>
-          )}
-        </p>
-      </div>
+    <Page title={title} lead={procedure?.short || draft.what} actions={remarks} focus={false}>
       {saving.isError && (
         <div ref={bringIntoView}>
           <ProblemNote error={saving.error} title={t('problem.notSaved')} />
         </div>
       )}
       {asked.slips.length > 0 && (
-        <Note tone="wait" title={t('reception.look')} alert>
-          <ul className={css.odd}>
-            {asked.slips.map((slip) => (
-              <li key={slip}>{t(`reception.odd.${slip}`)}</li>
-            ))}
-          </ul>
-          {t('reception.lookAgain')}
-        </Note>
+        <div ref={bringIntoView}>
+          <Note tone="wait" title={t('reception.look')} alert>
+            <ul className={css.odd}>
+              {asked.slips.map((slip) => (
+                <li key={slip}>{t(`reception.odd.${slip}`)}</li>
+              ))}
+            </ul>
+            {t('reception.lookAgain')}
+          </Note>
+        </div>
       )}
-      <form
-        ref={form}
-        className={css.columns}
-        noValidate
-        onSubmit={(event) => {
-          event.preventDefault()
-          submit(true)
-        }}
-        onKeyDown={(event) => {
-          if (event.key === 'Enter' && event.target instanceof HTMLInputElement) event.preventDefault() // Ctrl+Enter saves
-        }}
-      >
+      <Form ref={form} className={css.columns} onSubmit={() => submit(true)} enterSubmits={false} submitLabel={null}>
         <div className={css.column}>
           <PaperReader
             wanted={['procedure', 'name', 'number', 'born', 'address', 'phone']}
@@ -255,12 +239,12 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
             </button>
           </Card>
         </div>
-      </form>
-    </div>
+      </Form>
+    </Page>
   )
 }
 
-/** The buttons that save are far below the message, which may say that the dossier exists already. */
+/** The buttons that save are far below the messages that answer them, above all on a narrow screen. */
 function bringIntoView(message: HTMLElement | null) {
   message?.scrollIntoView({ block: 'center' })
 }

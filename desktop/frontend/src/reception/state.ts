@@ -1,6 +1,6 @@
 // One reception as it is being typed. It is kept on this machine while it is typed, and becomes a record when it is saved.
 import type { Collection, DueAnswer, Procedure, Value, Values } from '../api/types'
-import { inFull, parseDate, parseDateTime, toEndOfDay } from '../format/time'
+import { completeDate, parseDate, readMoment } from '../format/time'
 import { findField } from '../schema/fields'
 import { nobody, type PersonDraft } from './person'
 
@@ -47,13 +47,13 @@ export function isTyped(draft: Draft): boolean {
 }
 
 export function momentOf(typed: string, nowMs: number): number | null {
-  const iso = parseDateTime(inFull(typed, true, nowMs))
+  const iso = readMoment(typed, 'moment', nowMs)
   return iso === null ? null : Date.parse(iso)
 }
 
-/** As momentOf, but a day alone is enough: it means the end of that day. */
+/** As momentOf, but a day without an hour means the end of that day. */
 export function deadlineOf(typed: string, nowMs: number): number | null {
-  return momentOf(toEndOfDay(inFull(typed, true, nowMs)), nowMs)
+  return momentOf(completeDate(typed, 'deadline', nowMs), nowMs)
 }
 
 const utc = (ms: number) => new Date(ms).toISOString().replace('.000Z', 'Z')

@@ -1,79 +1,51 @@
 // What administrators have done, the newest first. It is only read here.
 import { TextInput } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi } from '../api/queries'
+import type { Acts } from '../api/types'
 import { folded } from '../format/fold'
-import { showMoment } from '../format/time'
 import { useWords, type Translate } from '../i18n'
-import node from '../node/node.module.css'
-import { ExportTable } from '../sheets/Export'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
 import { Part } from './Part'
+import { useSetting } from './queries'
 import css from './settings.module.css'
 
 export function ActsPage() {
   const { t, label } = useWords()
-  const api = useApi()
-  const log = useQuery({ queryKey: ['office', 'acts'], queryFn: api.acts })
+  const log = useSetting('acts')
   const [typed, setTyped] = useState('')
   const { acts, total } = log.data ?? { acts: [], total: 0 }
   const found = acts.filter((act) =>
     folded([label(act.kind), act.about, act.by, act.why, act.where].join(' ')).includes(folded(typed.trim())),
   )
-  const table = () => ({
-    columns: (['acts.at', 'acts.act', 'acts.about', 'sheets.why', 'acts.by', 'sheets.where'] as const).map((key) => ({
-      heading: t(key),
-      moment: key === 'acts.at',
-    })),
-    rows: found.map((act) => [act.at_ms, label(act.kind), act.about, act.why, byWhom(act.by, t), act.where]),
-  })
+  const columns: Column<Acts['acts'][number]>[] = [
+    { id: 'at', header: t('acts.at'), kind: 'moment', value: (act) => act.at_ms, sortable: 'desc' },
+    { id: 'act', header: t('acts.act'), primary: true, value: (act) => label(act.kind), sortable: 'asc' },
+    { id: 'about', header: t('acts.about'), value: (act) => act.about, detail: (act) => act.why },
+    { id: 'why', header: t('sheets.why'), only: 'export', value: (act) => act.why },
+    { id: 'by', header: t('acts.by'), value: (act) => byWhom(act.by, t), detail: (act) => act.where },
+    { id: 'where', header: t('sheets.where'), only: 'export', value: (act) => act.where },
+  ]
+  const search = acts.length > 0 && (
+    <TextInput
+      className={css.find}
+      aria-label={t('acts.find')}
+      placeholder={t('acts.find')}
+      value={typed}
+      onChange={(e) => setTyped(e.currentTarget.value)}
+    />
+  )
   return (
-    <Part title={t('settings.acts')} hint={t('acts.verify')}>
-      {log.isError && <ProblemNote error={log.error} />}
-      {log.isPending && <Reading />}
-      {acts.length > 0 && (
-        <TextInput
-          className={css.find}
-          aria-label={t('acts.find')}
-          placeholder={t('acts.find')}
-          value={typed}
-          onChange={(e) => setTyped(e.currentTarget.value)}
-        />
-      )}
-      {log.isSuccess && found.length === 0 && <p>{t(acts.length === 0 ? 'acts.none' : 'acts.nothing')}</p>}
-      {found.length > 0 && (
-        <table className={node.table}>
-          <thead>
-            <tr>
-              {(['at', 'act', 'about', 'by'] as const).map((column) => (
-                <th key={column} scope="col">
-                  {t(`acts.${column}`)}
-                </th>
-              ))}
-            </tr>
-          </thead>
-          <tbody>
-            {found.map((act, place) => (
-              <tr key={place}>
-                <td>{showMoment(act.at_ms)}</td>
-                <th scope="row">{label(act.kind)}</th>
-                <td>
-                  {act.about}
-                  {act.why !== '' && <small>{act.why}</small>}
-                </td>
-                <td>
-                  {byWhom(act.by, t)}
-                  <small>{act.where}</small>
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
-      )}
-      {found.length > 0 && <ExportTable title={t('settings.acts')} table={table} />}
-      {total > acts.length && <p className={css.gone}>{t('acts.more', { n: acts.length, total })}</p>}
+    <Part title={t('settings.acts')} hint={t('acts.verify')} action={search}>
+      <Table
+        label={t('settings.acts')}
+        columns={columns}
+        rows={log.data && found}
+        error={log.error}
+        empty={t(acts.length === 0 ? 'acts.none' : 'acts.nothing')}
+        rowKey={(_, index) => index}
+        footer={total > acts.length && t('acts.more', { n: acts.length, total })}
+        exportable
+      />
     </Part>
   )
 }

@@ -1,13 +1,15 @@
 // Another machine joins the office: a code to type there, four words to compare, and who will work at it.
-import { Button, Modal, Select, TextInput } from '@mantine/core'
+import { Button, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import { useApi } from '../api/queries'
 import type { Invitation } from '../api/types'
 import { showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
 import signIn from '../signin/signin.module.css'
+import { Dialog } from '../ui/Dialog'
 import dialog from '../ui/dialog.module.css'
+import { Form } from '../ui/Form'
 import { FourWords } from '../ui/FourWords'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
@@ -34,16 +36,9 @@ export function AddMachine() {
       <Button leftSection={<Icon name="plus" />} onClick={() => setOpen(true)}>
         {t('addMachine.open')}
       </Button>
-      <Modal
-        opened={open}
-        onClose={close}
-        size="lg"
-        title={t('addMachine.open')}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
-        closeOnClickOutside={false}
-      >
+      <Dialog opened={open} onClose={close} size="lg" title={t('addMachine.open')} closeOnClickOutside={false}>
         <Inviting onDone={close} />
-      </Modal>
+      </Dialog>
     </>
   )
 }
@@ -146,14 +141,9 @@ function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
   const api = useApi()
   const [code, setCode] = useState('')
   const take = useMutation({ mutationFn: () => api.inviteByStick(code.trim()), onSuccess: onJoined })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
-    if (code.trim() !== '' && !take.isPending) take.mutate()
-  }
   return (
-    <form className={dialog.fields} onSubmit={submit}>
+    <Form onSubmit={() => code.trim() !== '' && take.mutate()} mutation={take} submitLabel={t('addMachine.stickTake')}>
       <p>{t('addMachine.stickHow')}</p>
-      {take.isError && <ProblemNote error={take.error} />}
       <TextInput
         label={t('addMachine.stickCode')}
         placeholder="XXXX-XXXX-XXXX"
@@ -163,13 +153,8 @@ function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
         autoComplete="off"
         data-autofocus
       />
-      <div className={dialog.buttons}>
-        <Button type="submit" disabled={take.isPending}>
-          {t('addMachine.stickTake')}
-        </Button>
-      </div>
       {take.isPending && <p role="status">{t('addMachine.stickWorking')}</p>}
-    </form>
+    </Form>
   )
 }
 

@@ -1,14 +1,15 @@
-// One button for each stick that is plugged in. The recovery key is shown once, to be printed.
+// One button for each USB drive that is plugged in. The recovery key is shown once, to be printed.
 import { Button } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { BackupMade } from '../api/types'
 import { showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
-import node from '../node/node.module.css'
 import { Note } from '../ui/Note'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Part } from './Part'
+import { useSetting } from './queries'
 import css from './settings.module.css'
 
 const plugMs = 3_000
@@ -17,19 +18,19 @@ export function BackupPage() {
   const { t } = useWords()
   const api = useApi()
   const client = useQueryClient()
-  const backups = useQuery({ queryKey: ['office', 'backup'], queryFn: api.backups, refetchInterval: plugMs })
+  const backups = useSetting('backups', plugMs)
   const make = useMutation({
     mutationFn: (to: string) => api.backUp(to),
-    onSettled: () => client.invalidateQueries({ queryKey: ['office', 'backup'] }),
+    onSettled: () => client.invalidateQueries({ queryKey: ['office'] }),
   })
   const { last, places } = backups.data ?? { last: null, places: [] }
   return (
-    <Part title={t('settings.backup')} hint={t('settings.backupHint')}>
+    <Part title={t('settings.backup')} hint={t('settings.backupHint')} narrow>
       {backups.isError && <ProblemNote error={backups.error} />}
       {make.isError && <ProblemNote error={make.error} />}
       {make.isSuccess && <Made made={make.data} />}
       {backups.data !== undefined && (
-        <section className={node.card}>
+        <Card>
           <p data-backup={last?.made_ms ?? ''}>
             {last === null ? t('care.noneYet') : t('care.last', { at: showMoment(last.made_ms), to: last.to })}
           </p>
@@ -42,7 +43,7 @@ export function BackupPage() {
               </Button>
             ))}
           </div>
-        </section>
+        </Card>
       )}
     </Part>
   )
@@ -58,14 +59,15 @@ function Made({ made }: { made: BackupMade }) {
           ` ${t('care.unread')} ${made.left_out.map((part) => pick(part, language)).join(' ')}`}
       </Note>
       {made.recovery_key !== '' && (
-        <section className={node.card} data-recovery>
-          <h2>{t('care.recovery')}</h2>
+        <Card title={t('care.recovery')} data-recovery>
           <p className={css.key}>{made.recovery_key}</p>
           <p>{t('care.recoveryHow')}</p>
-          <Button variant="default" onClick={() => window.print()}>
-            {t('care.print')}
-          </Button>
-        </section>
+          <div>
+            <Button variant="default" onClick={() => window.print()}>
+              {t('care.print')}
+            </Button>
+          </div>
+        </Card>
       )}
     </>
   )

@@ -1,78 +1,94 @@
-// The year's days off and days worked: the country's, the province's, and the office's own, which come first.
-import { Button, Select } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
+// The one place for days off and days worked in exchange: the country's, the province's and the office's own.
+import { Button, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
-import { useApi, useNode } from '../api/queries'
+import { useNode } from '../api/queries'
+import type { Calendar } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
-import { officeDay, showDate } from '../format/time'
-import { pick, useWords } from '../i18n'
-import node from '../node/node.module.css'
+import { showDate } from '../format/time'
+import { useWords } from '../i18n'
+import { Chip } from '../ui/Chip'
+import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
-import { ProblemNote } from '../ui/ProblemNote'
 import { SourceMark } from '../ui/SourceMark'
+import { Table, type Column } from '../ui/Table'
 import { Part } from './Part'
+import { useCalendar, useOfficeDay, useThisYear } from './queries'
+
+type Day = Calendar['days'][number]
+
+const collection = 'office_days'
 
 export function CalendarPage() {
-  const { t, language } = useWords()
-  const api = useApi()
-  const now = useNode().data?.now_ms
+  const { t, label } = useWords()
+  const today = useOfficeDay()
+  const thisYear = useThisYear()
+  const writable = useNode().data?.read_only === false
   const [picked, setPicked] = useState<number | null>(null)
-  const this_ = now === undefined ? null : Number(officeDay(now).slice(0, 4))
-  const year = picked ?? this_
-  const calendar = useQuery({
-    queryKey: ['office', 'calendar', year],
-    queryFn: () => api.calendar(year ?? 0),
-    enabled: year !== null,
-  })
-  const years = this_ === null ? [] : [this_ - 1, this_, this_ + 1]
+  const year = picked ?? thisYear
+  const { data, error } = useCalendar(year)
+  const columns: Column<Day>[] = [
+    { id: 'day', header: t('care.day'), value: ({ day }) => showDate(day), width: 'fit' },
+    {
+      id: 'kind',
+      header: t('care.dayKind'),
+      kind: 'badge',
+      value: ({ work }) => t(work ? 'care.work' : 'care.off'),
+      cell: ({ work }) => <Chip tone={work ? 'wait' : 'plain'}>{t(work ? 'care.work' : 'care.off')}</Chip>,
+    },
+    { id: 'name', header: t('care.dayName'), value: ({ name }) => label(name), detail: (day) => <Basis {...day} /> },
+    { id: 'from', header: t('care.setBy'), cell: (day) => <Origin {...day} /> },
+  ]
+  const actions = (
+    <>
+      <NativeSelect
+        size="xs"
+        aria-label={t('care.year')}
+        data={[thisYear - 1, thisYear, thisYear + 1].map(String)}
+        value={year}
+        onChange={(event) => setPicked(Number(event.currentTarget.value))}
+      />
+      {writable && (
+        <>
+          <Button variant="default" onClick={() => navigate(paths.import(collection))}>
+            {t('sheets.import')}
+          </Button>
+          <Button leftSection={<Icon name="plus" />} onClick={() => navigate(paths.new(collection))}>
+            {t('care.addDay')}
+          </Button>
+        </>
+      )}
+    </>
+  )
   return (
-    <Part
-      title={t('settings.calendar')}
-      hint={t('settings.calendarHint')}
-      action={
-        <div style={{ display: 'flex', gap: 8 }}>
-          <Select
-            size="xs"
-            w={90}
-            aria-label={t('care.year')}
-            data={years.map(String)}
-            value={year === null ? null : String(year)}
-            allowDeselect={false}
-            onChange={(value) => setPicked(Number(value))}
-          />
-          <Button onClick={() => navigate(paths.new('office_days'))}>{t('care.addDay')}</Button>
-        </div>
-      }
-    >
-      {calendar.isError && <ProblemNote error={calendar.error} />}
-      {calendar.data?.known === false && <Note tone="wait">{t('care.unknownYear')}</Note>}
-      <table className={node.table}>
-        <tbody>
-          {calendar.data?.days.map((day) => (
-            <tr key={day.day + day.from}>
-              <th scope="row">{showDate(day.day)}</th>
-              <td>{t(day.work ? 'care.work' : 'care.off')}</td>
-              <td>
-                {day.record === '' || day.record === undefined ? (
-                  pick(day.name, language)
-                ) : (
-                  <Link to={paths.record('office_days', day.record)}>{pick(day.name, language)}</Link>
-                )}
-                <small>{day.basis}</small>
-              </td>
-              <td>
-                {day.from === 'office' ? (
-                  t('care.own')
-                ) : day.from === 'province' ? (
-                  <Link to={paths.rules}>{t('rules.ofProvince')}</Link>
-                ) : (
-                  <SourceMark source={null} confidence={day.confidence} />
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+    <Part title={t('settings.calendar')} hint={t('settings.calendarHint')} action={actions}>
+      {data?.known === false && <Note tone="wait">{t('care.unknownYear')}</Note>}
+      <Table
+        label={`${t('settings.calendar')} ${year}`}
+        columns={columns}
+        rows={data?.days}
+        error={error}
+        empty={t('care.noDays')}
+        rowKey={({ day }) => day}
+        href={({ record }) => (record ? paths.record(collection, record) : undefined)}
+        rowProps={({ day }) => ({ tone: day < today ? 'muted' : undefined })}
+        exportable
+      />
     </Part>
+  )
+}
+
+/** Legal texts are cited in Vietnamese, whatever the page's language. */
+function Basis({ basis }: Day) {
+  return <span lang="vi">{basis}</span>
+}
+
+function Origin({ from, confidence }: Day) {
+  const { t } = useWords()
+  if (from === 'office') return t('care.own')
+  if (from === 'province') return <Link to={paths.rules}>{t('rules.ofProvince')}</Link>
+  return (
+    <>
+      {t('care.country')} <SourceMark source={null} confidence={confidence} />
+    </>
   )
 }

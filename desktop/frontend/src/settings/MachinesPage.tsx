@@ -1,48 +1,53 @@
 // The office's machines, and what opens the data of this one.
 import { Select } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { asProblem } from '../api/problem'
 import { useApi } from '../api/queries'
-import type { CoveredDevice } from '../api/types'
+import type { CoveredDevice, Keys } from '../api/types'
 import { showMoment } from '../format/time'
 import { pick, useWords, type Translate } from '../i18n'
-import node from '../node/node.module.css'
 import { roleText } from '../node/role'
-import { ProblemNote } from '../ui/ProblemNote'
+import { Note } from '../ui/Note'
+import { Loaded } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
 import { AddMachine } from './AddMachine'
 import { FirewallNote } from './FirewallNote'
 import { OpenPage } from './OpenPage'
 import { Part } from './Part'
-import css from './settings.module.css'
+import { useSetting } from './queries'
 
 export function MachinesPage() {
   const { t } = useWords()
-  const api = useApi()
-  const machines = useQuery({ queryKey: ['office', 'machines'], queryFn: api.machines })
+  const { data, error } = useSetting('machines')
+  const taken = data?.map(({ digit }) => digit ?? 0) ?? []
+  const columns: Column<CoveredDevice>[] = [
+    { id: 'name', header: t('care.machine'), value: ({ name }) => name, detail: ({ role }) => roleText(role, t) },
+    {
+      id: 'digit',
+      header: t('care.firstDigit'),
+      cell: (machine) =>
+        machine.role !== 'province' && machine.lost === undefined && <DigitChoice machine={machine} taken={taken} />,
+    },
+    { id: 'contact', header: t('care.contact'), value: (machine) => heardText(machine, t) },
+    {
+      id: 'open',
+      header: '',
+      kind: 'actions',
+      cell: (machine) => !machine.self && machine.lost === undefined && <OpenPage machine={machine} />,
+    },
+  ]
   return (
     <Part title={t('settings.machines')} hint={t('settings.machinesHint')} action={<AddMachine />}>
-      {machines.isError && <ProblemNote error={machines.error} />}
       <FirewallNote />
-      <table className={node.table}>
-        <tbody>
-          {machines.data?.map((machine) => (
-            <tr key={machine.device} data-machine={machine.device}>
-              <th scope="row">
-                {machine.name}
-                <small>{roleText(machine.role, t)}</small>
-              </th>
-              <td>
-                {machine.role !== 'province' && machine.lost === undefined && (
-                  <DigitChoice machine={machine} taken={machines.data.map(({ digit }) => digit ?? 0)} />
-                )}
-              </td>
-              <td>{heardText(machine, t)}</td>
-              <td>{!machine.self && machine.lost === undefined && <OpenPage machine={machine} />}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <p className={css.gone}>{t('care.digitHow')}</p>
+      <Table
+        label={t('settings.machines')}
+        columns={columns}
+        rows={data}
+        error={error}
+        rowKey={({ device }) => device}
+        rowProps={({ device, lost }) => ({ 'data-machine': device, tone: lost && 'muted' })}
+        footer={t('care.digitHow')}
+      />
     </Part>
   )
 }
@@ -83,33 +88,25 @@ function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number
 
 export function KeysPage() {
   const { t, language } = useWords()
-  const api = useApi()
-  const keys = useQuery({ queryKey: ['office', 'keys'], queryFn: api.keys })
+  const columns: Column<Keys['slots'][number]>[] = [
+    { id: 'kind', header: t('care.slot'), value: ({ kind }) => t(`care.kind.${kind}`), detail: (slot) => slot.label },
+  ]
   return (
-    <Part title={t('settings.keys')} hint={t('settings.keysHint')}>
-      {keys.isError && <ProblemNote error={keys.error} />}
-      {keys.data !== undefined && (
-        <>
-          <p>{pick(keys.data.protection.says, language)}</p>
-          <table className={node.table}>
-            <thead>
-              <tr>
-                <th scope="col">{t('care.slot')}</th>
-                <th />
-              </tr>
-            </thead>
-            <tbody>
-              {keys.data.slots.map((slot) => (
-                <tr key={slot.number}>
-                  <th scope="row">{t(`care.kind.${slot.kind}`)}</th>
-                  <td>{slot.label}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
-          <p>{t('care.keysHow')}</p>
-        </>
-      )}
+    <Part title={t('settings.keys')} hint={t('settings.keysHint')} narrow>
+      <Loaded query={useSetting('keys')}>
+        {({ protection, slots }) => (
+          <>
+            <Note tone={protection.class === 'none' ? 'wait' : 'plain'}>{pick(protection.says, language)}</Note>
+            <Table
+              label={t('settings.keys')}
+              columns={columns}
+              rows={slots}
+              rowKey={(slot) => slot.number}
+              footer={t('care.keysHow')}
+            />
+          </>
+        )}
+      </Loaded>
     </Part>
   )
 }

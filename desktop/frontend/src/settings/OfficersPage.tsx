@@ -1,27 +1,27 @@
 // Who works at the office. Nobody is taken away: who leaves keeps their name beside what they saved.
-import { Button, Checkbox, Modal, MultiSelect, Select, TextInput } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { Button, Checkbox, MultiSelect, Select, TextInput } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import { useApi, useNode } from '../api/queries'
 import type { OfficeOfficer, OfficerFields, Schema, SignInCode } from '../api/types'
 import { useNotice } from '../app/notices'
+import { byFolded } from '../format/fold'
 import { officeDay, showDate, showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
-import node from '../node/node.module.css'
-import dialog from '../ui/dialog.module.css'
+import { Dialog } from '../ui/Dialog'
+import { Form } from '../ui/Form'
 import { Icon } from '../ui/icons'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
 import { Part } from './Part'
+import { useSetting } from './queries'
 import css from './settings.module.css'
 
 type Open = { what: 'form' | 'leave' | 'code'; officer: OfficeOfficer | null; code?: SignInCode }
 
 export function OfficersPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
-  const api = useApi()
-  const officers = useQuery({ queryKey: ['office', 'officers'], queryFn: api.officeOfficers })
+  const officers = useSetting('officeOfficers')
   const [open, setOpen] = useState<Open | null>(null)
   const close = () => setOpen(null)
   return (
@@ -34,18 +34,13 @@ export function OfficersPage({ schema }: { schema: Schema }) {
         </Button>
       }
     >
-      {officers.isError && <ProblemNote error={officers.error} />}
-      {officers.data === undefined ? (
-        !officers.isError && <Reading />
-      ) : (
-        <Table schema={schema} officers={officers.data} open={setOpen} />
-      )}
-      <Modal
+      <Officers schema={schema} officers={officers.data} error={officers.error} open={setOpen} />
+      <Dialog
         opened={open !== null}
         onClose={close}
         size="lg"
         title={open === null ? '' : titleOf(open, t)}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
+        closeOnClickOutside={false}
       >
         {open?.what === 'form' && (
           <OfficerForm
@@ -60,7 +55,7 @@ export function OfficersPage({ schema }: { schema: Schema }) {
         {open?.what === 'code' && open.officer !== null && (
           <Code officer={open.officer} first={open.code} onDone={close} />
         )}
-      </Modal>
+      </Dialog>
     </Part>
   )
 }
@@ -71,52 +66,60 @@ function titleOf({ what, officer }: Open, t: ReturnType<typeof useWords>['t']): 
   return what === 'leave' ? t('officers.leave') : t('officers.change', { name: officer.name })
 }
 
-function Table({ schema, officers, open }: { schema: Schema; officers: OfficeOfficer[]; open: (what: Open) => void }) {
+type OfficersProps = {
+  schema: Schema
+  officers: OfficeOfficer[] | undefined
+  error: unknown
+  open: (what: Open) => void
+}
+
+function Officers({ schema, officers, error, open }: OfficersProps) {
   const { t, label } = useWords()
   const roles = (officer: OfficeOfficer) =>
     schema.roles.filter(({ id }) => officer.roles.includes(id)).map((role) => label(role.label))
+  const columns: Column<OfficeOfficer>[] = [
+    {
+      id: 'name',
+      header: t('officers.name'),
+      value: ({ name }) => name,
+      detail: ({ id, left }) => (left === null ? id : t('officers.left', { day: showDate(left) })),
+    },
+    { id: 'roles', header: t('officers.roles'), value: (officer) => roles(officer).join(', ') },
+    { id: 'seen', header: t('officers.seen'), kind: 'moment', value: (one) => one.last_seen_ms ?? t('officers.never') },
+    {
+      id: 'actions',
+      header: '',
+      kind: 'actions',
+      cell: (officer) => (
+        <>
+          {officer.left === null && (
+            <Button variant="default" onClick={() => open({ what: 'code', officer })}>
+              {t('officers.code')}
+            </Button>
+          )}
+          <Button
+            variant="default"
+            onClick={() => open({ what: 'form', officer })}
+            aria-label={t('officers.change', { name: officer.name })}
+          >
+            {t('record.edit')}
+          </Button>
+          <Button variant="default" onClick={() => open({ what: 'leave', officer })}>
+            {t(officer.left === null ? 'officers.leave' : 'officers.back')}
+          </Button>
+        </>
+      ),
+    },
+  ]
   return (
-    <table className={node.table}>
-      <thead>
-        <tr>
-          <th scope="col">{t('officers.name')}</th>
-          <th scope="col">{t('officers.roles')}</th>
-          <th scope="col">{t('officers.seen')}</th>
-          <th />
-        </tr>
-      </thead>
-      <tbody>
-        {officers.map((officer) => (
-          <tr key={officer.id} data-officer={officer.id} className={officer.left === null ? undefined : css.gone}>
-            <th scope="row" className={css.name}>
-              {officer.name}
-              <small>{officer.left === null ? officer.id : t('officers.left', { day: showDate(officer.left) })}</small>
-            </th>
-            <td>{roles(officer).join(', ')}</td>
-            <td>{officer.last_seen_ms === null ? t('officers.never') : showMoment(officer.last_seen_ms)}</td>
-            <td>
-              <div className={css.row}>
-                {officer.left === null && (
-                  <Button variant="default" onClick={() => open({ what: 'code', officer })}>
-                    {t('officers.code')}
-                  </Button>
-                )}
-                <Button
-                  variant="default"
-                  onClick={() => open({ what: 'form', officer })}
-                  aria-label={t('officers.change', { name: officer.name })}
-                >
-                  {t('record.edit')}
-                </Button>
-                <Button variant="default" onClick={() => open({ what: 'leave', officer })}>
-                  {t(officer.left === null ? 'officers.leave' : 'officers.back')}
-                </Button>
-              </div>
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Table
+      label={t('settings.officers')}
+      columns={columns}
+      rows={officers}
+      error={error}
+      rowKey={({ id }) => id}
+      rowProps={({ id, left }) => ({ 'data-officer': id, tone: left === null ? undefined : 'muted' })}
+    />
   )
 }
 
@@ -161,18 +164,20 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
       onAdded(added, code)
     },
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setTried(true)
-    if (name.trim() === '' || roles.length === 0 || add.isPending || change.isPending) return
+    if (name.trim() === '' || roles.length === 0) return
     const said = { name: name.trim(), roles, fields, stand_in: standIn }
     if (officer === null) add.mutate(said)
     else change.mutate({ ...said, id: officer.id, ...(officer.left === null ? {} : { left: officer.left }) })
   }
-  const error = add.error ?? change.error
   return (
-    <form onSubmit={submit} className={dialog.fields} noValidate>
-      {error !== null && <ProblemNote error={error} title={t('problem.notSaved')} />}
+    <Form
+      onSubmit={submit}
+      mutation={officer === null ? add : change}
+      submitLabel={officer === null ? t('officers.add') : undefined}
+      onCancel={onDone}
+    >
       <TextInput
         label={t('officers.name')}
         value={name}
@@ -201,6 +206,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
         value={fields}
         onChange={setFields}
         searchable
+        filter={byFolded}
       />
       <Select
         label={t('officers.standIn')}
@@ -212,13 +218,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
         onChange={(id) => setStandIn(id ?? '')}
         clearable
       />
-      <div className={dialog.buttons}>
-        <Button type="submit">{t(officer === null ? 'officers.add' : 'officers.save')}</Button>
-        <Button variant="default" onClick={onDone}>
-          {t('record.cancel')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }
 
@@ -227,30 +227,16 @@ function Leave({ officer, onDone }: { officer: OfficeOfficer; onDone: () => void
   const now = useNode().data?.now_ms
   const save = useSaveOfficer(onDone)
   const { id, name, roles, fields, stand_in } = officer
+  const left = officer.left === null && now !== undefined ? { left: officeDay(now) } : {}
   return (
-    <div className={dialog.words}>
+    <Form
+      onSubmit={() => save.mutate({ id, name, roles, fields, stand_in, ...left })}
+      mutation={save}
+      submitLabel={t(officer.left === null ? 'officers.leave' : 'officers.back')}
+      onCancel={onDone}
+    >
       {officer.left === null && <p>{t('officers.leaving', { name })}</p>}
-      {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
-      <div className={dialog.buttons}>
-        <Button
-          onClick={() =>
-            save.mutate({
-              id,
-              name,
-              roles,
-              fields,
-              stand_in,
-              ...(officer.left === null && now !== undefined ? { left: officeDay(now) } : {}),
-            })
-          }
-        >
-          {t(officer.left === null ? 'officers.leave' : 'officers.back')}
-        </Button>
-        <Button variant="default" onClick={onDone} data-autofocus>
-          {t('record.cancel')}
-        </Button>
-      </div>
-    </div>
+    </Form>
   )
 }
 
@@ -276,10 +262,15 @@ function Code({
       .filter(({ role }) => role !== 'province')
       .map((peer) => ({ value: peer.device, label: peer.name })),
   ]
-  return (
-    <div className={dialog.words}>
-      {made.isError && <ProblemNote error={made.error} />}
-      {code === undefined ? (
+  if (code === undefined)
+    return (
+      <Form
+        onSubmit={() => made.mutate()}
+        mutation={made}
+        submitLabel={t('officers.codeMake')}
+        submitProps={{ 'data-autofocus': true }}
+        onCancel={onDone}
+      >
         <Select
           label={t('officers.codeAt')}
           data={machines}
@@ -287,26 +278,21 @@ function Code({
           onChange={(value) => setDevice(value ?? '')}
           allowDeselect={false}
         />
-      ) : (
-        <>
-          <p className={css.code} data-code>
-            {code.code}
-          </p>
-          <p>
-            {t('officers.codeHow', { name: officer.name, machine: code.device_name, until: showMoment(code.until_ms) })}
-          </p>
-        </>
-      )}
-      <div className={dialog.buttons}>
-        {code === undefined && (
-          <Button onClick={() => made.mutate()} data-autofocus>
-            {t('officers.codeMake')}
-          </Button>
-        )}
-        <Button variant={code === undefined ? 'default' : 'filled'} onClick={onDone}>
+      </Form>
+    )
+  return (
+    <>
+      <p className={css.code} data-code>
+        {code.code}
+      </p>
+      <p>
+        {t('officers.codeHow', { name: officer.name, machine: code.device_name, until: showMoment(code.until_ms) })}
+      </p>
+      <div>
+        <Button onClick={onDone} autoFocus>
           {t('app.close')}
         </Button>
       </div>
-    </div>
+    </>
   )
 }

@@ -1,38 +1,17 @@
-// The frame of each part of the settings: the way back, its name, what it is for.
+// A page of the settings: the shared frame, with the way back to their index.
 import type { ReactNode } from 'react'
-import { Link, paths } from '../app/router'
-import shell from '../app/shell.module.css'
+import { paths } from '../app/router'
 import { useWords } from '../i18n'
-import record from '../record/record.module.css'
-import { Heading } from '../ui/Heading'
-import { Icon } from '../ui/icons'
-import css from './settings.module.css'
+import { Page } from '../ui/Page'
 
-export function Part({
-  title,
-  hint,
-  action,
-  children,
-}: {
-  title: string
-  hint?: string
-  action?: ReactNode
-  children: ReactNode
-}) {
+type Props = { title: string; hint?: string; action?: ReactNode; narrow?: boolean; children: ReactNode }
+
+export function Part({ title, hint, action, narrow = false, children }: Props) {
   const { t } = useWords()
+  const back = { to: paths.settings, label: t('settings.title') }
   return (
-    <div className={shell.other}>
-      <div className={css.head}>
-        <div>
-          <Link to={paths.settings} className={record.back}>
-            <Icon name="left" /> {t('settings.back')}
-          </Link>
-          <Heading document={title}>{title}</Heading>
-          {hint !== undefined && <p className={css.gone}>{hint}</p>}
-        </div>
-        {action}
-      </div>
+    <Page title={title} lead={hint} actions={action} back={back} width={narrow ? 'narrow' : 'normal'}>
       {children}
-    </div>
+    </Page>
   )
 }

@@ -5,12 +5,12 @@ import { useState } from 'react'
 import { useApi, useRights } from '../api/queries'
 import type { Promised, Rec } from '../api/types'
 import { useNotice } from '../app/notices'
-import { Link, paths } from '../app/router'
-import { showMoment } from '../format/time'
+import { paths } from '../app/router'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
-import record from '../record/record.module.css'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
+import { Table, type Column } from '../ui/Table'
+import css from './settings.module.css'
 
 /** A day with a name is one of several on its page, and keeps quiet unless it moves a date. */
 export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' | 'values'>; name?: string }) {
@@ -37,46 +37,37 @@ export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' |
   if (promised.isError) return <ProblemNote error={promised.error} />
   const all = moved ?? promised.data
   if (all === undefined || day.values['LamViec'] === true) return null
-  if (all.length === 0) return name === undefined && <p className={record.small}>{t('care.nonePromised')}</p>
+  if (all.length === 0) return name === undefined && <p className={css.gone}>{t('care.nonePromised')}</p>
+  const columns: Column<Promised>[] = [
+    { id: 'who', header: t('today.table.who'), value: (one) => one.who || one.code, detail: (one) => one.phone },
+    { id: 'what', header: t('today.table.what'), value: (one) => one.about },
+    { id: 'was', header: t('care.promisedFor'), kind: 'moment', value: (one) => one.was_ms },
+    { id: 'due', header: t('care.promisedNew'), kind: 'moment', value: (one) => one.due_ms },
+  ]
+  const title = t('care.promised', { count: all.length })
+  const footer = (
+    <>
+      {t('care.promisedHow')}
+      {moved !== null && <b>{t('care.redated')}</b>}
+      {moved === null && may('write') && (
+        <Button disabled={move.isPending} onClick={() => move.mutate()}>
+          {t('care.redate', { count: all.length })}
+        </Button>
+      )}
+    </>
+  )
   return (
-    <section className={record.section} data-promised={all.length}>
-      <h2>
-        {name !== undefined && `${name}: `}
-        {t('care.promised', { count: all.length })}
-      </h2>
+    <Card title={name === undefined ? title : `${name}: ${title}`} flush data-promised={all.length}>
       {move.isError && <ProblemNote error={move.error} title={t('problem.notSaved')} />}
-      <table className={node.table}>
-        <thead>
-          <tr>
-            <th scope="col">{t('today.table.who')}</th>
-            <th scope="col">{t('today.table.what')}</th>
-            <th scope="col">{t('care.promisedFor')}</th>
-            <th scope="col">{t('care.promisedNew')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {all.map((one) => (
-            <tr key={one.id}>
-              <th scope="row">
-                <Link to={paths.record(one.collection, one.id)}>{one.who === '' ? one.code : one.who}</Link>
-                <small>{one.phone}</small>
-              </th>
-              <td>{one.about}</td>
-              <td>{showMoment(one.was_ms)}</td>
-              <td>{showMoment(one.due_ms)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      <p className={record.offer}>
-        {t('care.promisedHow')}
-        {moved !== null && <b>{t('care.redated')}</b>}
-        {moved === null && may('write') && (
-          <Button size="compact-sm" disabled={move.isPending} onClick={() => move.mutate()}>
-            {t('care.redate', { count: all.length })}
-          </Button>
-        )}
-      </p>
-    </section>
+      <Table
+        label={title}
+        columns={columns}
+        rows={all}
+        rowKey={(one) => one.id}
+        href={(one) => paths.record(one.collection, one.id)}
+        footer={footer}
+        plain
+      />
+    </Card>
   )
 }

@@ -1,137 +1,88 @@
-// What the office is set up with. Each part says in a sentence what it is for.
-import { SwitchesPage } from '../ai/SwitchesPage'
-import { useNode, useRights, useSearchPage } from '../api/queries'
-import type { ReactNode } from 'react'
+// The settings: an index in groups, where each row says how its setting stands, and the page behind each row.
+import { useApart, useNode, useRights, useSearchPage } from '../api/queries'
 import type { Collection, Schema } from '../api/types'
-import { Link, navigate, paths } from '../app/router'
-import shell from '../app/shell.module.css'
+import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
-import { SendPage } from '../centre/SendPage'
 import { useAtCentre } from '../centre/level'
 import { useWords } from '../i18n'
-import { AlarmsPage } from '../offices/AlarmsPage'
-import { SitesPage } from '../offices/Sites'
-import { OrderPage } from '../portal/OrderPage'
-import { SubmissionsPage } from '../submit/SubmissionsPage'
-import { ApiPage } from '../programs/ApiPage'
-import { TokensPage } from '../programs/TokensPage'
-import { Heading } from '../ui/Heading'
+import { Directory, type DirectoryRow } from '../ui/Directory'
 import { Note } from '../ui/Note'
+import { Reading } from '../ui/Reading'
 import { SourceMark } from '../ui/SourceMark'
-import { JoinPage } from '../province/JoinPage'
-import { LostPage } from '../province/LostPage'
-import { MembersPage } from '../province/MembersPage'
-import { ActsPage } from './ActsPage'
-import { BackupPage } from './BackupPage'
-import { CalendarPage } from './CalendarPage'
-import { KeysPage, MachinesPage } from './MachinesPage'
-import { OfficersPage } from './OfficersPage'
-import { UpdatePage } from './UpdatePage'
+import { groups, isPart, partOfRegister, parts, type NodeKind } from './parts'
 import css from './settings.module.css'
+import { RegisterState, RulesState } from './states'
 
 export function SettingsPage({ schema, part }: { schema: Schema; part: string | undefined }) {
   const { t } = useWords()
-  const { may } = useRights()
+  const { may, known } = useRights()
+  const kind = useNodeKind()
   useShortcuts(part === undefined ? {} : { Escape: () => navigate(paths.settings) })
+  if (!known || kind === null) return <Reading />
   if (!may('manage')) return <Note tone="plain">{t('problem.forbidden')}</Note>
-  const Part = parts.find((known) => known.part === part)?.page
-  return Part === undefined ? <Index schema={schema} /> : <Part schema={schema} />
+  if (!isPart(part)) return <Index schema={schema} kind={kind} />
+  const { Page } = parts[part]
+  return <Page schema={schema} />
 }
 
-const parts = [
-  { part: 'officers', page: OfficersPage },
-  { part: 'machines', page: MachinesPage },
-  { part: 'calendar', page: CalendarPage },
-  { part: 'portal', page: OrderPage },
-  { part: 'submissions', page: SubmissionsPage },
-  { part: 'suggestions', page: SwitchesPage },
-  { part: 'keys', page: KeysPage },
-  { part: 'backup', page: BackupPage },
-  { part: 'update', page: UpdatePage },
-  { part: 'province', page: JoinPage },
-  { part: 'centre', page: SendPage },
-  { part: 'members', page: MembersPage },
-  { part: 'lost', page: LostPage },
-  { part: 'sites', page: SitesPage },
-  { part: 'alarms', page: AlarmsPage },
-  { part: 'tokens', page: TokensPage },
-  { part: 'api', page: ApiPage },
-  { part: 'acts', page: ActsPage },
-] as const
-
-/** Parts that only an office has, or only a province. */
-const only = {
-  update: 'office',
-  province: 'office',
-  suggestions: 'office',
-  centre: 'province',
-  members: 'province',
-  lost: 'province',
-  sites: 'province',
-  alarms: 'province',
-} as const
-
-const belongs = (part: string, atProvince: boolean) =>
-  part in only ? (only[part as keyof typeof only] === 'province') === atProvince : true
-
-/** The centre keeps no registers, and watches no offices. */
-const ofCentre = ['officers', 'keys', 'backup', 'lost', 'acts']
-
-/** Registers that have their place on one of the pages above. */
-const onPages = ['portal_form', 'portal_words', 'suggestions']
-
-const hinted = ['office', 'office_hours', 'office_days', 'code_items'] as const
-
-function Index({ schema }: { schema: Schema }) {
-  const { t, label } = useWords()
+function useNodeKind(): NodeKind | null {
+  const role = useNode().data?.role
   const atCentre = useAtCentre()
-  const registers = schema.collections.filter(
-    (c) => !atCentre && c.place === 'settings' && c.kept_by === undefined && !onPages.includes(c.id),
-  )
-  const atProvince = useNode().data?.role === 'province'
-  const hint = (id: string) => hinted.find((known) => known === id)
-  return (
-    <div className={shell.other}>
-      <Heading document={t('settings.title')}>{t('settings.title')}</Heading>
-      <ul className={shell.others}>
-        {parts
-          .filter(({ part }) => (atCentre ? ofCentre.includes(part) : belongs(part, atProvince)))
-          .map(({ part }) => (
-            <li key={part}>
-              <Link to={paths.setting(part)}>
-                <b>{t(`settings.${part}`)}</b>
-                {t(`settings.${part}Hint`)}
-              </Link>
-            </li>
-          ))}
-        {registers.map((c) => {
-          const known = hint(c.id)
-          return (
-            <li key={c.id}>
-              <RegisterLink collection={c}>
-                <b>{label(c.label)}</b>
-                {known !== undefined && t(`settings.hint.${known}`)}
-              </RegisterLink>
-            </li>
-          )
-        })}
-      </ul>
-      {!atCentre && <Unsure schema={schema} />}
-    </div>
-  )
+  const apart = useApart()
+  if (role === undefined) return null
+  if (role === 'province') return atCentre ? 'centre' : 'province'
+  return apart ? 'organisation' : 'commune'
 }
 
-/** A register with one record leads to that, or to the form that makes it. */
-function RegisterLink({ collection, children }: { collection: Collection; children: ReactNode }) {
-  const readOnly = useNode().data?.read_only === true
-  const only = useSearchPage(collection.id, { limit: 1 }, collection.single === true).data?.items[0]
-  const one =
-    only === undefined
-      ? readOnly
-        ? paths.list(collection.id)
-        : paths.new(collection.id)
-      : paths.record(collection.id, only.id)
-  return <Link to={collection.single === true ? one : paths.list(collection.id)}>{children}</Link>
+const named: string[] = Object.values(groups).flat()
+const groupIds = Object.keys(groups) as (keyof typeof groups)[]
+
+function Index({ schema, kind }: { schema: Schema; kind: NodeKind }) {
+  const { t, label } = useWords()
+  // A province can't write the settings' registers. It sends rules instead.
+  const atOffice = kind === 'commune' || kind === 'organisation'
+  const registers = schema.collections.filter(
+    ({ id, place, kept_by }) => atOffice && place === 'settings' && kept_by === undefined && !(id in partOfRegister),
+  )
+  const hasOffice = registers.some(({ id }) => id === 'office')
+  const office = useSearchPage('office', { limit: 1 }, hasOffice).data
+  const addressOf = ({ id }: Collection) => {
+    if (id !== 'office' || office === undefined) return paths.list(id)
+    return office.items[0] === undefined ? paths.new(id) : paths.record(id, office.items[0].id)
+  }
+  const registerRow = (collection: Collection): DirectoryRow => ({
+    to: addressOf(collection),
+    label: collection.id === 'office' ? t('settings.office') : label(collection.label),
+    state: <RegisterState collection={collection} />,
+    keywords: collection.fields.map((field) => label(field.label)).join(' '),
+  })
+  const rulesRow: DirectoryRow = {
+    to: paths.rules,
+    label: t('settings.rules'),
+    state: <RulesState />,
+    keywords: t('settings.keywords.rules'),
+  }
+  const rowsOf = (id: string): DirectoryRow[] => {
+    if (id === '*') return registers.filter((collection) => !named.includes(collection.id)).map(registerRow)
+    if (id === 'rules') return kind === 'province' ? [rulesRow] : []
+    if (!isPart(id)) return registers.filter((collection) => collection.id === id).map(registerRow)
+    const { State, at } = parts[id]
+    const keywords = `${t(`settings.${id}Hint`)} ${t(`settings.keywords.${id}`, '')}`
+    const row = { to: paths.setting(id), label: t(`settings.${id}`), state: <State schema={schema} />, keywords }
+    return at.some((usable) => usable === kind) ? [row] : []
+  }
+  return (
+    <Directory
+      title={t('settings.title')}
+      searchHint={t(atOffice ? 'settings.search' : 'settings.searchProvince')}
+      groups={groupIds.map((id) => ({
+        title: t(id === 'communes' && kind === 'centre' ? 'centre.provinces' : `settings.group.${id}`),
+        rows: groups[id].flatMap(rowsOf),
+      }))}
+    >
+      {kind !== 'centre' && <Unsure schema={schema} />}
+    </Directory>
+  )
 }
 
 /** How sure the pack is of its registers and lists: said here, once, and not beside each field. */

@@ -1,15 +1,16 @@
 // Which program runs, what the province has sent, and how far each machine of the office is.
 import { Button } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation } from '@tanstack/react-query'
 import { useApi, useNode } from '../api/queries'
 import type { OfficeUpdate } from '../api/types'
 import { showBytes } from '../format/number'
-import { showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
-import node from '../node/node.module.css'
 import { Chip } from '../ui/Chip'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
+import { Table, type Column } from '../ui/Table'
 import { Part } from './Part'
+import { useSetting } from './queries'
 import css from './settings.module.css'
 
 const lookMs = 2_000
@@ -24,14 +25,14 @@ const tones: Record<string, 'ok' | 'wait' | 'bad' | undefined> = {
 export function UpdatePage() {
   const { t } = useWords()
   const api = useApi()
-  const { data, error } = useQuery({ queryKey: ['office', 'update'], queryFn: api.update, refetchInterval: lookMs })
+  const { data, error } = useSetting('update', lookMs)
   const now = useMutation({ mutationFn: api.updateNow })
   return (
-    <Part title={t('settings.update')} hint={t('settings.updateHint')}>
+    <Part title={t('settings.update')} hint={t('settings.updateHint')} narrow>
       {error !== null && !now.isSuccess && <ProblemNote error={error} />}
       {now.isError && <ProblemNote error={now.error} />}
       {data !== undefined && (
-        <section className={node.card}>
+        <Card>
           <p>
             {t('update.running', { version: data.running })}{' '}
             {data.former !== '' && t('update.former', { version: data.former })}
@@ -48,7 +49,7 @@ export function UpdatePage() {
             </>
           )}
           <p role="status">{now.isSuccess && data.running !== data.offered && t('update.asked')}</p>
-        </section>
+        </Card>
       )}
       <p className={css.gone}>{t('update.how')}</p>
     </Part>
@@ -62,27 +63,32 @@ function Offered({ update }: { update: OfficeUpdate }) {
     device === own
       ? t('update.fetched', { have: showBytes(update.fetched, language), all: showBytes(bytes, language) })
       : showBytes(bytes, language)
+  const columns: Column<OfficeUpdate['machines'][number]>[] = [
+    {
+      id: 'machine',
+      header: t('care.machine'),
+      value: ({ name }) => name,
+      detail: ({ device }) => device === own && t('update.self'),
+    },
+    {
+      id: 'state',
+      header: t('care.state'),
+      cell: ({ state, says }) => <Chip tone={tones[state] ?? 'plain'}>{pick(says, language)}</Chip>,
+      detail: (machine) => (machine.state === 'fetching' ? size(machine) : machine.detail),
+    },
+    { id: 'at', header: t('care.at'), kind: 'moment', value: ({ at_ms }) => at_ms },
+  ]
   return (
     <>
-      <h2>{t(update.withdrawn ? 'update.withdrawn' : 'update.offered', { version: update.offered })}</h2>
+      <b>{t(update.withdrawn ? 'update.withdrawn' : 'update.offered', { version: update.offered })}</b>
       {update.notes !== '' && <p>{update.notes}</p>}
-      <table className={node.table}>
-        <tbody>
-          {update.machines.map((machine) => (
-            <tr key={machine.device} data-state={machine.state}>
-              <th scope="row">
-                {machine.name}
-                {machine.device === own && <small>{t('update.self')}</small>}
-              </th>
-              <td>
-                <Chip tone={tones[machine.state] ?? 'plain'}>{pick(machine.says, language)}</Chip>{' '}
-                {machine.state === 'fetching' ? size(machine) : machine.detail}
-              </td>
-              <td>{showMoment(machine.at_ms)}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table
+        label={t('settings.machines')}
+        columns={columns}
+        rows={update.machines}
+        rowKey={({ device }) => device}
+        rowProps={({ state }) => ({ 'data-state': state })}
+      />
     </>
   )
 }

@@ -3,7 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../api/client'
 import type { OfficeOfficer, Session } from '../api/types'
-import { boats, schema } from '../testing/pack'
+import { boat, boats, nodeState, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { SettingsPage } from './SettingsPage'
 
@@ -14,7 +14,15 @@ const office = {
     { id: 'mot-cua', label: both('Một cửa'), hint: both(''), rights: [] },
     { id: 'quan-tri', label: both('Quản trị'), hint: both(''), rights: [] },
   ],
-  collections: [boats, { ...boats, id: 'office_days', label: both('Ngày nghỉ'), place: 'settings' as const }],
+  collections: [
+    boats,
+    ...Object.entries({ office_days: 'Ngày riêng', office_hours: 'Sổ giờ', moorings: 'Bến đậu' }).map(([id, name]) => ({
+      ...boats,
+      id,
+      label: both(name),
+      place: 'settings' as const,
+    })),
+  ],
 }
 const hoa: OfficeOfficer = {
   id: 'hoa',
@@ -28,11 +36,95 @@ const hoa: OfficeOfficer = {
 }
 const code = { code: 'AAAA-BBBB-CCCC', until_ms: Date.UTC(2026, 10, 24, 3), device_name: 'Hộp xã' }
 
-it('lists what is set here, each with what it is for, and only for who manages the office', async () => {
-  const { unmount } = await draw(<SettingsPage schema={office} part={undefined} />)
-  expect((await screen.findByRole('link', { name: /^Ngày nghỉ/ })).textContent).toContain('Ngày nghỉ và làm bù riêng')
-  expect(screen.queryByRole('link', { name: /^Thuyền/ })).toBeNull()
-  unmount()
+const usualHours = {
+  weekdays: [1, 2, 3, 4, 5],
+  spans: [
+    { from: '7:30', to: '11:30' },
+    { from: '13:30', to: '17:00' },
+  ],
+}
+const newYear = {
+  day: '2027-01-01',
+  work: false,
+  name: both('Tết'),
+  basis: '',
+  confidence: 'V',
+  from: 'country',
+} as const
+const calendar: Api['calendar'] = (year) =>
+  Promise.resolve({
+    year,
+    known: true,
+    days: year === 2027 ? [newYear] : [],
+    weeks: [{ since: '', hours: [usualHours] }],
+  })
+const addresses = () => screen.getAllByRole('link').map((link) => link.getAttribute('href'))
+
+it('says in each row how its setting stands', async () => {
+  const officeOfficers = () => Promise.resolve([hoa, { ...hoa, id: 'gone', left: '2026-01-01' }])
+  await draw(<SettingsPage schema={office} part={undefined} />, { api: fakeApi({ calendar, officeOfficers }) })
+  for (const name of [
+    'Cán bộ 1 cán bộ',
+    'Giờ làm việc Thứ Hai đến thứ Sáu, 7:30–11:30 và 13:30–17:00',
+    'Ngày nghỉ, ngày làm bù Sắp nghỉ: Tết, 01/01/2027',
+    'Sao lưu Chưa sao lưu lần nào',
+    'Bến đậu 1 mục của cơ quan',
+  ])
+    expect(await screen.findByRole('link', { name })).toBeDefined()
+  expect(addresses().filter((to) => to?.startsWith('/c/'))).toEqual(['/c/moorings'])
+})
+
+it.each([
+  ['a commune', {}, ['hours', 'machines', 'province'], ['submissions', 'members', 'lost']],
+  ['an organisation', { commune: { code: '03646/front', name: 'MTTQ' } }, ['hours'], ['province', 'portal']],
+  [
+    'a province',
+    { role: 'province' as const },
+    ['submissions', 'members'],
+    ['hours', 'calendar', 'machines', 'portal'],
+  ],
+  ['the centre', { role: 'province' as const, scope: 'n' }, ['officers', 'lost'], ['centre', 'alarms', 'tokens']],
+])('shows %s only the settings that it can use', async (_, node, has, lacks) => {
+  const api = fakeApi({ node: () => Promise.resolve({ ...nodeState, ...node }) })
+  await draw(<SettingsPage schema={office} part={undefined} />, { api })
+  await screen.findByRole('link', { name: /^Sao lưu/ })
+  for (const part of has) expect(addresses()).toContain(`/settings/${part}`)
+  for (const part of lacks) expect(addresses()).not.toContain(`/settings/${part}`)
+  expect(addresses().includes('/c/moorings')).toBe(!('role' in node))
+})
+
+it('finds a setting without accents or case, and opens the first one on Enter', async () => {
+  await draw(<SettingsPage schema={office} part={undefined} />)
+  const search = await screen.findByRole('searchbox')
+  await userEvent.keyboard('/khong co gi')
+  expect(screen.getByText(/^Không tìm thấy/)).toBeDefined()
+  await userEvent.clear(search)
+  await userEvent.keyboard('NGHI tet')
+  expect(addresses()).toEqual(['/settings/calendar'])
+  await userEvent.keyboard('{Enter}')
+  await waitFor(() => expect(location.pathname).toBe('/settings/calendar'))
+})
+
+it('saves office hours with a Saturday morning, and refuses half a morning', async () => {
+  const create = vi.fn<Api['create']>(() => Promise.resolve(boat()))
+  await draw(<SettingsPage schema={office} part="hours" />, { api: fakeApi({ calendar, create }) })
+  await userEvent.click(await screen.findByRole('button', { name: 'Thêm giờ riêng cho một số ngày' }))
+  const second = (label: string) => screen.getAllByLabelText(label)[1] as HTMLElement
+  await userEvent.click(second('thứ Bảy'))
+  await userEvent.type(second('Sáng từ'), '8h{Enter}')
+  expect(screen.getByRole('alert').textContent).toContain('giờ kết thúc')
+  expect(create).not.toHaveBeenCalled()
+  await userEvent.type(second('Sáng đến'), '11h{Enter}')
+  await screen.findByText('Đã lưu.')
+  expect(create.mock.calls.map(([, values]) => values)).toMatchObject([
+    { TuNgay: '2026-11-23', Thu: ['1', '2', '3', '4', '5'], SangTu: '07:30', ChieuDen: '17:00' },
+    { Thu: ['6'], SangTu: '08:00', SangDen: '11:00', ChieuTu: null },
+    { Thu: ['7'], SangTu: null },
+  ])
+  expect(new Set(create.mock.calls.map(([, , key]) => key)).size).toBe(3)
+})
+
+it('shows the settings only to those who manage the office', async () => {
   const other: Session = {
     officer: { id: 'p', name: 'Páo' },
     password_set: true,

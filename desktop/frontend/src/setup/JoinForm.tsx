@@ -1,14 +1,14 @@
 // This machine joins an office that is there: the code of the office's machine, then four words to compare.
-import { Button, TextInput } from '@mantine/core'
+import { TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useEffect, useState, type SyntheticEvent } from 'react'
+import { useEffect, useState } from 'react'
 import type { Api } from '../api/client'
 import type { Entering } from '../api/types'
 import { pick, useWords } from '../i18n'
-import css from '../signin/signin.module.css'
+import { wideButton } from '../signin/Entrance'
+import { Form } from '../ui/Form'
 import { FourWords } from '../ui/FourWords'
 import { Note } from '../ui/Note'
-import { ProblemNote } from '../ui/ProblemNote'
 import { opened } from './opened'
 import { StickFirst, StickOut } from './JoinByStick'
 
@@ -85,51 +85,54 @@ function Order({
       }),
     onSuccess: onBegun,
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setTried(true)
-    if (!short && order.machine.trim() !== '' && !begin.isPending) begin.mutate()
+    if (!short && order.machine.trim() !== '') begin.mutate()
   }
   return (
-    <form onSubmit={submit} className={css.form} noValidate>
-      <p>{t('enter.about')}</p>
-      {begin.isError && <ProblemNote error={begin.error} />}
-      {problem !== null && !begin.isError && (
-        <Note tone="bad" title={t('enter.failed')} alert>
-          <p>{pick(problem, language)}</p>
-        </Note>
-      )}
-      <TextInput
-        label={t('enter.code')}
-        placeholder="XXXX-XXXX"
-        value={order.code}
-        onChange={(e) => say({ code: e.currentTarget.value.toUpperCase() })}
-        name="join-code"
-        autoComplete="off"
-        autoFocus
-        error={tried && short ? t('enter.codeNeeded') : undefined}
-      />
-      <TextInput
-        label={t('setup.machine')}
-        description={t('setup.machineHint')}
-        value={order.machine}
-        onChange={(e) => say({ machine: e.currentTarget.value })}
-        name="machine"
-        maxLength={64}
-        error={tried && order.machine.trim() === '' ? t('form.required') : undefined}
-      />
-      <TextInput
-        label={t('enter.address')}
-        description={t('enter.addressHint')}
-        value={order.address}
-        onChange={(e) => say({ address: e.currentTarget.value })}
-        name="address"
-        autoComplete="off"
-      />
-      <Button type="submit" size="sm">
-        {t('enter.submit')}
-      </Button>
+    <>
+      <Form
+        onSubmit={submit}
+        mutation={begin}
+        errorTitle={t('enter.failed')}
+        submitLabel={t('enter.submit')}
+        submitProps={wideButton}
+      >
+        <p>{t('enter.about')}</p>
+        {problem !== null && !begin.isError && (
+          <Note tone="bad" title={t('enter.failed')} alert>
+            <p>{pick(problem, language)}</p>
+          </Note>
+        )}
+        <TextInput
+          label={t('enter.code')}
+          placeholder="XXXX-XXXX"
+          value={order.code}
+          onChange={(e) => say({ code: e.currentTarget.value.toUpperCase() })}
+          name="join-code"
+          autoComplete="off"
+          autoFocus
+          error={tried && short ? t('enter.codeNeeded') : undefined}
+        />
+        <TextInput
+          label={t('setup.machine')}
+          description={t('setup.machineHint')}
+          value={order.machine}
+          onChange={(e) => say({ machine: e.currentTarget.value })}
+          name="machine"
+          maxLength={64}
+          error={tried && order.machine.trim() === '' ? t('form.required') : undefined}
+        />
+        <TextInput
+          label={t('enter.address')}
+          description={t('enter.addressHint')}
+          value={order.address}
+          onChange={(e) => say({ address: e.currentTarget.value })}
+          name="address"
+          autoComplete="off"
+        />
+      </Form>
       <StickFirst api={api} secret={secret} machine={order.machine.trim()} onEntered={onBegun} />
-    </form>
+    </>
   )
 }

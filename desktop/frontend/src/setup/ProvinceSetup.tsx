@@ -1,14 +1,15 @@
 // The first start of a province's server.
-import { Button, PasswordInput, Select, TextInput } from '@mantine/core'
+import { PasswordInput, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import type { Api } from '../api/client'
 import type { SignedIn } from '../api/types'
 import { byFolded } from '../format/fold'
 import { useWords } from '../i18n'
 import { countCharacters } from '../schema/fields'
-import css from '../signin/signin.module.css'
+import { wideButton } from '../signin/Entrance'
 import { shortestPassword } from '../signin/PasswordDialog'
+import { Form } from '../ui/Form'
 import { ProblemNote } from '../ui/ProblemNote'
 
 type Props = { api: Api; secret: string; opened: (api: Api) => Promise<void>; onFounded: (signedIn: SignedIn) => void }
@@ -34,19 +35,22 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
     },
     onSuccess: (signedIn) => onFounded(signedIn),
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setTried(true)
-    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase) && !found.isPending)
-      found.mutate()
+    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) found.mutate()
   }
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   const tooShort = t('password.short', { min: shortestPassword })
   return (
-    <form onSubmit={submit} className={css.form} noValidate>
+    <Form
+      onSubmit={submit}
+      mutation={found}
+      submitLabel={t('foundProvince.submit')}
+      busyLabel={t('setup.working')}
+      submitProps={wideButton}
+    >
       <p>{t('foundProvince.about')}</p>
       {provinces.isError && <ProblemNote error={provinces.error} />}
-      {found.isError && <ProblemNote error={found.error} />}
       <Select
         label={t('foundProvince.province')}
         name="province"
@@ -83,9 +87,6 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
         onChange={(e) => setPassphrase(e.currentTarget.value)}
         error={say(short(passphrase), tooShort)}
       />
-      <Button type="submit" size="sm">
-        {found.isPending ? t('setup.working') : t('foundProvince.submit')}
-      </Button>
-    </form>
+    </Form>
   )
 }

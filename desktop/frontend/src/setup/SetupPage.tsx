@@ -1,20 +1,18 @@
 // The first start: which commune this is, what the machine is called, and who works here.
 // Nothing is written before the last button; after it she is signed in.
-import { Button, PasswordInput, TextInput } from '@mantine/core'
+import { PasswordInput, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import type { Api } from '../api/client'
 import type { Place, SignedIn } from '../api/types'
-import { shortcutsOff } from '../app/shortcuts'
 import { useWords } from '../i18n'
 import { countCharacters } from '../schema/fields'
+import { Entrance, wideButton } from '../signin/Entrance'
 import css from '../signin/signin.module.css'
 import { shortestPassword } from '../signin/PasswordDialog'
 import { Finder } from '../ui/Finder'
-import { Heading } from '../ui/Heading'
-import { LanguageSwitch } from '../ui/LanguageSwitch'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
-import { ProblemNote } from '../ui/ProblemNote'
 import { JoinForm } from './JoinForm'
 import { opened } from './opened'
 import { ProvinceSetup } from './ProvinceSetup'
@@ -36,29 +34,20 @@ export function SetupPage({ api, secret, onFounded, onJoined }: Props) {
   const [what, setWhat] = useState<'setup' | 'enter' | 'foundProvince'>('setup')
   const title = t(`${what}.title`)
   return (
-    <div className={css.page} {...shortcutsOff}>
-      <main className={css.box} data-wide>
-        <div className={css.brand}>
-          <img src="/mark.svg" alt="" width={40} height={40} />
-          <Heading document={title} focus={false}>
-            {title}
-          </Heading>
-          <LanguageSwitch />
-        </div>
-        {secret === null && <Note tone="wait">{t('setup.byLink')}</Note>}
-        {secret !== null && what === 'enter' && <JoinForm api={api} secret={secret} onJoined={onJoined} />}
-        {secret !== null && what === 'foundProvince' && (
-          <ProvinceSetup api={api} secret={secret} opened={opened} onFounded={onFounded} />
-        )}
-        {secret !== null && what === 'setup' && <SetupForm api={api} secret={secret} onFounded={onFounded} />}
-        {secret !== null &&
-          others[what].map((other) => (
-            <button key={other.to} type="button" className={css.other} onClick={() => setWhat(other.to)}>
-              {t(other.words)}
-            </button>
-          ))}
-      </main>
-    </div>
+    <Entrance title={title} wide>
+      {secret === null && <Note tone="wait">{t('setup.byLink')}</Note>}
+      {secret !== null && what === 'enter' && <JoinForm api={api} secret={secret} onJoined={onJoined} />}
+      {secret !== null && what === 'foundProvince' && (
+        <ProvinceSetup api={api} secret={secret} opened={opened} onFounded={onFounded} />
+      )}
+      {secret !== null && what === 'setup' && <SetupForm api={api} secret={secret} onFounded={onFounded} />}
+      {secret !== null &&
+        others[what].map((other) => (
+          <button key={other.to} type="button" className={css.other} onClick={() => setWhat(other.to)}>
+            {t(other.words)}
+          </button>
+        ))}
+    </Entrance>
   )
 }
 
@@ -90,16 +79,21 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
     },
     onSuccess: (signedIn) => onFounded(signedIn),
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setTried(true)
-    if (!Object.values(faults).some(Boolean) && !found.isPending) found.mutate()
+    if (!Object.values(faults).some(Boolean)) found.mutate()
   }
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   return (
-    <form onSubmit={submit} className={css.form} noValidate>
+    <Form
+      onSubmit={submit}
+      mutation={found}
+      submitLabel={t('setup.submit')}
+      busyLabel={t('setup.working')}
+      submitProps={wideButton}
+      actions={<p className={css.hint}>{t('setup.later')}</p>}
+    >
       <p>{t('setup.about')}</p>
-      {found.isError && <ProblemNote error={found.error} />}
       <Finder
         label={t('setup.commune')}
         name="commune"
@@ -162,10 +156,6 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
           error={say(!faults.short && faults.different, t('password.different'))}
         />
       </div>
-      <Button type="submit" size="sm">
-        {found.isPending ? t('setup.working') : t('setup.submit')}
-      </Button>
-      <p className={css.hint}>{t('setup.later')}</p>
-    </form>
+    </Form>
   )
 }

@@ -50,7 +50,7 @@ it('says what is missing before it asks the node, and how to open the page witho
   expect(api.found).not.toHaveBeenCalled()
   unmount()
   await draw(<SetupPage api={api} secret={null} onFounded={() => undefined} onJoined={() => undefined} />, { api })
-  expect(screen.getByText(/đường dẫn mà chương trình in ra/)).toBeDefined()
+  expect(screen.getByText(/đường dẫn mà chương trình hiện/)).toBeDefined()
 })
 
 it('joins an office by its code once the four words are the same, and keeps what was typed when a try fails', async () => {
@@ -74,6 +74,6 @@ it('joins an office by its code once the four words are the same, and keeps what
   await screen.findByText('chuông gió')
   await userEvent.click(screen.getByRole('button', { name: 'Giống hệt' }))
   await waitFor(() => expect(onJoined).toHaveBeenCalled(), { timeout: 5000 })
-  expect(api.enterOffice).toHaveBeenLastCalledWith('xyz', { code: 'HD3Z-M5FG', machine: 'Máy hai', address: '' })
+  expect(api.enterOffice).toHaveBeenLastCalledWith('xyz', { code: 'HD3Z-M5FG', machine: 'Máy số 2', address: '' })
   expect(api.sameWords).toHaveBeenCalledWith('xyz', true)
 })

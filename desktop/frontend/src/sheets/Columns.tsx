@@ -5,6 +5,7 @@ import type { Choices, Preview, PreviewColumn } from '../api/sheets'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, listOf } from '../schema/fields'
+import { Table, type Column } from '../ui/Table'
 import { Converted } from './Outcome'
 import css from './sheets.module.css'
 
@@ -19,6 +20,26 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
   const orders = [
     { value: '', label: t('sheets.byColumn') },
     ...(['dmy', 'mdy'] as const).map((value) => ({ value, label: t(`sheets.${value}`) })),
+  ]
+  const columns: Column<PreviewColumn>[] = [
+    {
+      id: 'column',
+      header: t('sheets.column'),
+      width: '24%',
+      value: ({ heading }) => heading,
+      detail: ({ heading, letter }) => heading !== letter && letter,
+    },
+    {
+      id: 'samples',
+      header: t('sheets.samples'),
+      cell: ({ samples }) =>
+        samples.map((sample, i) => (
+          <div key={i} className={css.sample}>
+            <Converted {...sample} />
+          </div>
+        )),
+    },
+    { id: 'field', header: t('sheets.field'), width: '33%', cell: (column) => <Target {...props} column={column} /> },
   ]
   return (
     <fieldset className={css.card} disabled={disabled}>
@@ -50,20 +71,18 @@ export function Columns({ disabled, ...props }: Props & { disabled: boolean }) {
       {[...new Set([...preview.lacking, ...Object.keys(choices.values ?? {})])].map((name) => (
         <Lacking key={name} {...props} name={name} />
       ))}
-      <table className={css.columns}>
-        <thead>
-          <tr>
-            <th scope="col">{t('sheets.column')}</th>
-            <th scope="col">{t('sheets.samples')}</th>
-            <th scope="col">{t('sheets.field')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {preview.columns.map((column) => (
-            <Row key={column.letter} {...props} column={column} />
-          ))}
-        </tbody>
-      </table>
+      <Table
+        label={t('sheets.column')}
+        columns={columns}
+        rows={preview.columns}
+        rowKey={({ letter }) => letter}
+        rowProps={(column) => ({
+          tone: column.field === '' ? 'muted' : undefined,
+          'data-doubt': isDoubtful(column, choices) || undefined,
+        })}
+        allRows
+        plain
+      />
     </fieldset>
   )
 }
@@ -77,7 +96,12 @@ function useCodes({ schema, collection }: CollectionProps, name: string) {
   }))
 }
 
-function Row({ column, ...props }: Props & { column: PreviewColumn }) {
+/** Whether a column's field was guessed, or some of its words still have no meaning. */
+const isDoubtful = ({ by, field, unknown }: PreviewColumn, { words }: Choices) =>
+  by === 'content' || unknown.some((word) => words?.[field]?.[word] === undefined)
+
+/** The field that a column goes into, and the questions about it. */
+function Target({ column, ...props }: Props & { column: PreviewColumn }) {
   const { t, label } = useWords()
   const { collection, preview, choices, choose } = props
   const { letter, heading, field } = column
@@ -85,52 +109,33 @@ function Row({ column, ...props }: Props & { column: PreviewColumn }) {
   const mean = (word: string, code: string) =>
     choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
   return (
-    <tr
-      data-skipped={field === '' || undefined}
-      data-doubt={
-        column.by === 'content' ||
-        column.unknown.some((word) => choices.words?.[field]?.[word] === undefined) ||
-        undefined
-      }
-    >
-      <th scope="row">
-        <small>{letter}</small> {heading !== letter && heading}
-      </th>
-      <td>
-        {column.samples.map((sample, i) => (
-          <div key={i} className={css.sample}>
-            <Converted {...sample} />
-          </div>
-        ))}
-      </td>
-      <td>
+    <>
+      <NativeSelect
+        size="xs"
+        aria-label={t('sheets.fieldOf', { column: heading })}
+        data={[
+          { value: '', label: t('sheets.skip') },
+          ...collection.fields.map((known) => ({ value: known.name, label: label(known.label) })),
+        ]}
+        value={choices.columns?.[letter] ?? field}
+        onChange={(e) => choose({ ...choices, columns: { ...choices.columns, [letter]: e.currentTarget.value } })}
+      />
+      {column.by === 'content' && <small>{t('sheets.guessed')}</small>}
+      {field !== '' && preview.columns.some((other) => other !== column && other.field === field) && (
+        <small>{t('sheets.joined')}</small>
+      )}
+      {column.bare === true && <AddAccents {...props} field={field} />}
+      {column.unknown.map((word) => (
         <NativeSelect
+          key={word}
           size="xs"
-          aria-label={t('sheets.fieldOf', { column: heading })}
-          data={[
-            { value: '', label: t('sheets.skip') },
-            ...collection.fields.map((known) => ({ value: known.name, label: label(known.label) })),
-          ]}
-          value={choices.columns?.[letter] ?? field}
-          onChange={(e) => choose({ ...choices, columns: { ...choices.columns, [letter]: e.currentTarget.value } })}
+          label={t('sheets.means', { word })}
+          data={[{ value: word, label: '?' }, ...codes]}
+          value={choices.words?.[field]?.[word] ?? word}
+          onChange={(e) => mean(word, e.currentTarget.value)}
         />
-        {column.by === 'content' && <small>{t('sheets.guessed')}</small>}
-        {field !== '' && preview.columns.some((other) => other !== column && other.field === field) && (
-          <small>{t('sheets.joined')}</small>
-        )}
-        {column.bare === true && <AddAccents {...props} field={field} />}
-        {column.unknown.map((word) => (
-          <NativeSelect
-            key={word}
-            size="xs"
-            label={t('sheets.means', { word })}
-            data={[{ value: word, label: '?' }, ...codes]}
-            value={choices.words?.[field]?.[word] ?? word}
-            onChange={(e) => mean(word, e.currentTarget.value)}
-          />
-        ))}
-      </td>
-    </tr>
+      ))}
+    </>
   )
 }
 

@@ -1,16 +1,15 @@
 // A file on its way into a register: drop it, look at its columns, try, import.
-import { Button, FileButton, Modal } from '@mantine/core'
+import { Button, FileButton } from '@mantine/core'
 import { useRef, type DragEvent } from 'react'
 import { useApi } from '../api/queries'
 import type { Collection } from '../api/types'
-import { Link, navigate, paths, useLeaveGuard } from '../app/router'
+import { navigate, paths, useLeaveGuard } from '../app/router'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
-import record from '../record/record.module.css'
 import type { CollectionProps } from '../record/RecordPage'
-import { Heading } from '../ui/Heading'
-import { Icon } from '../ui/icons'
+import { Dialog } from '../ui/Dialog'
 import { Note } from '../ui/Note'
+import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { saveFile } from '../ui/saveFile'
@@ -31,44 +30,38 @@ export function ImportPage({ schema, collection }: CollectionProps) {
     event.preventDefault()
     steps.pick(event.dataTransfer.files[0])
   }
+  const actions = preview !== null && (
+    <>
+      <Chooser steps={steps} />
+      <NextStep collection={collection} steps={steps} />
+    </>
+  )
   return (
-    <div className={css.page} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
-      <div className={css.head}>
-        <div>
-          <Link to={paths.list(collection.id)} className={record.back}>
-            <Icon name="left" /> {label(collection.label)}
-          </Link>
-          <Heading document={title}>{title}</Heading>
-          {chosen !== undefined && <p>{[chosen.file.name, preview?.encoding].filter(Boolean).join(' · ')}</p>}
-        </div>
-        {preview !== null && (
-          <span className={css.buttons}>
-            <Chooser steps={steps} />
-            <NextStep collection={collection} steps={steps} />
-          </span>
-        )}
-      </div>
-      {look.isError && <ProblemNote error={look.error} title={t('sheets.unreadable')} />}
-      {preview === null && (look.isPending ? <Reading /> : <Start collection={collection} steps={steps} />)}
-      {preview !== null && chosen !== undefined && (
-        <div className={css.sides}>
-          <Columns
-            schema={schema}
-            collection={collection}
-            preview={preview}
-            choices={chosen.choices}
-            choose={steps.choose}
-            disabled={work.isPending}
-          />
-          <Outcome work={work} overwrite={steps.overwrite} notes={preview.notes} />
-        </div>
-      )}
-      <Modal
-        opened={guard.asking}
-        onClose={guard.stay}
-        title={t('sheets.leave')}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
+    <div className={css.dropArea} onDragOver={(event) => event.preventDefault()} onDrop={drop}>
+      <Page
+        title={title}
+        lead={[chosen?.file.name, preview?.encoding].filter(Boolean).join(' · ')}
+        back={{ to: paths.list(collection.id), label: label(collection.label) }}
+        actions={actions}
+        width="full"
       >
+        {look.isError && <ProblemNote error={look.error} title={t('sheets.unreadable')} />}
+        {preview === null && (look.isPending ? <Reading /> : <Start collection={collection} steps={steps} />)}
+        {preview !== null && chosen !== undefined && (
+          <div className={css.sides}>
+            <Columns
+              schema={schema}
+              collection={collection}
+              preview={preview}
+              choices={chosen.choices}
+              choose={steps.choose}
+              disabled={work.isPending}
+            />
+            <Outcome work={work} overwrite={steps.overwrite} notes={preview.notes} />
+          </div>
+        )}
+      </Page>
+      <Dialog opened={guard.asking} onClose={guard.stay} title={t('sheets.leave')}>
         <p>{t('sheets.stoppedHint')}</p>
         <span className={css.buttons}>
           <Button data-autofocus onClick={guard.stay}>
@@ -78,7 +71,7 @@ export function ImportPage({ schema, collection }: CollectionProps) {
             {t('sheets.leaveYes')}
           </Button>
         </span>
-      </Modal>
+      </Dialog>
     </div>
   )
 }

@@ -1,13 +1,13 @@
 // Setting a password after a one-time sign-in, or changing it.
-import { Button, Modal, PasswordInput } from '@mantine/core'
+import { PasswordInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import { useApi } from '../api/queries'
 import { useNotice } from '../app/notices'
 import { useWords } from '../i18n'
 import { countCharacters } from '../schema/fields'
-import dialog from '../ui/dialog.module.css'
-import { ProblemNote } from '../ui/ProblemNote'
+import { Dialog } from '../ui/Dialog'
+import { Form } from '../ui/Form'
 
 /** The shortest password that a node takes. */
 export const shortestPassword = 8
@@ -17,14 +17,13 @@ type Props = { opened: boolean; passwordSet: boolean; onDone: () => void; onLate
 export function PasswordDialog({ opened, passwordSet, onDone, onLater }: Props) {
   const { t } = useWords()
   return (
-    <Modal
+    <Dialog
       opened={opened}
       onClose={onLater}
       title={passwordSet ? t('password.changeTitle') : t('password.offerTitle')}
-      closeButtonProps={{ 'aria-label': t('app.close') }}
     >
       <PasswordForm passwordSet={passwordSet} onDone={onDone} onLater={onLater} />
-    </Modal>
+    </Dialog>
   )
 }
 
@@ -44,15 +43,19 @@ function PasswordForm({ passwordSet, onDone, onLater }: Omit<Props, 'opened'>) {
       onDone()
     },
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setTried(true)
-    if (!short && next === again && !set.isPending) set.mutate()
+    if (!short && next === again) set.mutate()
   }
   return (
-    <form onSubmit={submit} className={dialog.fields}>
+    <Form
+      onSubmit={submit}
+      mutation={set}
+      submitLabel={t('password.save')}
+      onCancel={onLater}
+      cancelLabel={t(passwordSet ? 'form.cancel' : 'password.later')}
+    >
       {!passwordSet && <p>{t('password.offer')}</p>}
-      {set.isError && <ProblemNote error={set.error} />}
       {passwordSet && (
         <PasswordInput
           label={t('password.current')}
@@ -78,12 +81,6 @@ function PasswordForm({ passwordSet, onDone, onLater }: Omit<Props, 'opened'>) {
         onChange={(e) => setAgain(e.currentTarget.value)}
         autoComplete="new-password"
       />
-      <div className={dialog.buttons}>
-        <Button type="submit">{t('password.save')}</Button>
-        <Button variant="default" onClick={onLater}>
-          {t('password.later')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }

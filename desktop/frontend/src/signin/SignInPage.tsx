@@ -1,16 +1,16 @@
 // The way in: a one-time code from the printed link, or an officer and a password.
-import { Button, PasswordInput, Select, TextInput } from '@mantine/core'
+import { PasswordInput, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useEffect, useRef, useState, type SyntheticEvent } from 'react'
+import { useEffect, useRef, useState } from 'react'
 import type { Api } from '../api/client'
 import { codeOfLink } from '../api/session'
 import type { Officer, SignedIn } from '../api/types'
-import { shortcutsOff } from '../app/shortcuts'
 import { useWords } from '../i18n'
-import { LanguageSwitch } from '../ui/LanguageSwitch'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Arriving, useArriving } from './Arriving'
+import { Entrance, wideButton } from './Entrance'
 import css from './signin.module.css'
 
 export type Entry = { signedIn: SignedIn }
@@ -41,28 +41,18 @@ export function SignInPage({ api, code, reason, officer, onEnter }: Props) {
     staleTime: Infinity,
   }).data
   const arriving = useArriving(api)
-  useEffect(() => {
-    document.title = `${t('signIn.title')} · Vùng Xa`
-  }, [t])
   return (
-    <div className={css.page} {...shortcutsOff}>
-      <main className={css.box}>
-        <div className={css.brand}>
-          <img src="/mark.svg" alt="" width={40} height={40} />
-          <h1>Vùng Xa</h1>
-          <LanguageSwitch />
-        </div>
-        {whose !== undefined && whose !== '' && <p>{whose}</p>}
-        {reason === 'expired' && <Note tone="wait" title={t('signIn.expired')} alert />}
-        {reason === 'locked' && <Note tone="plain" title={t('signIn.locked')} />}
-        {reason === 'signedOut' && <Note tone="plain" title={t('signIn.signedOut')} />}
-        {byCode.isPending && <p role="status">{t('signIn.withCode')}</p>}
-        {byCode.isError && <ProblemNote error={byCode.error} title={t('signIn.codeFailed')} />}
-        {arriving !== null && <Arriving {...arriving} />}
-        <PasswordForm api={api} officer={officer} onEnter={onEnter} coming={arriving !== null} />
-        <CodeForm send={byCode.mutate} />
-      </main>
-    </div>
+    <Entrance title={t('app.name')} tabTitle={t('signIn.title')}>
+      {whose !== undefined && whose !== '' && <p>{whose}</p>}
+      {reason === 'expired' && <Note tone="wait" title={t('signIn.expired')} alert />}
+      {reason === 'locked' && <Note tone="plain" title={t('signIn.locked')} />}
+      {reason === 'signedOut' && <Note tone="plain" title={t('signIn.signedOut')} />}
+      {byCode.isPending && <p role="status">{t('signIn.withCode')}</p>}
+      {byCode.isError && <ProblemNote error={byCode.error} title={t('signIn.codeFailed')} />}
+      {arriving !== null && <Arriving {...arriving} />}
+      <PasswordForm api={api} officer={officer} onEnter={onEnter} coming={arriving !== null} />
+      <CodeForm send={byCode.mutate} />
+    </Entrance>
   )
 }
 
@@ -93,16 +83,23 @@ function PasswordForm({
     mutationFn: (body: { officer: string; password: string }) => api.signIn(body),
     onSuccess: (signedIn) => onEnter({ signedIn }),
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setTried(true)
-    if (chosen !== null && password !== '' && !signIn.isPending) signIn.mutate({ officer: chosen, password })
+    if (chosen !== null && password !== '') signIn.mutate({ officer: chosen, password })
   }
   if (officers.isError) return <ProblemNote error={officers.error} />
   if (officers.data?.length === 0) return coming ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
   return (
-    <form onSubmit={submit} className={css.form}>
-      {signIn.isError && <ProblemNote error={signIn.error} title={t('signIn.failed')} />}
+    <Form
+      onSubmit={submit}
+      mutation={signIn}
+      errorTitle={t('signIn.failed')}
+      submitLabel={t('signIn.submit')}
+      busyLabel={t('signIn.working')}
+      submitProps={wideButton}
+      // Where a session has ended, the pages wait behind this one: a link opened here would load them again.
+      actions={<p className={css.hint}>{t(officer === null ? 'signIn.hint' : 'signIn.hintKeep')}</p>}
+    >
       <Select
         label={t('signIn.officer')}
         placeholder={t('form.choose')}
@@ -123,12 +120,7 @@ function PasswordForm({
         autoComplete="current-password"
         autoFocus={officer !== null}
       />
-      <Button type="submit" size="sm">
-        {signIn.isPending ? t('signIn.working') : t('signIn.submit')}
-      </Button>
-      {/* Where a session has ended, the pages wait behind this one: a link opened here would load them anew. */}
-      <p className={css.hint}>{t(officer === null ? 'signIn.hint' : 'signIn.hintKeep')}</p>
-    </form>
+    </Form>
   )
 }
 
@@ -139,13 +131,18 @@ function onlyOne(officers: Officer[] | undefined): string | null {
 function CodeForm({ send }: { send: (code: string) => void }) {
   const { t } = useWords()
   const [typed, setTyped] = useState('')
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     const code = (codeOfLink(typed) ?? typed).trim()
     if (code !== '') send(code)
   }
   return (
-    <form onSubmit={submit} className={css.codeForm}>
+    <Form
+      onSubmit={submit}
+      className={css.codeForm}
+      submitLabel={t('signIn.useCode')}
+      submitProps={{ variant: 'default', size: 'sm' }}
+      inline
+    >
       <TextInput
         label={t('signIn.codeLabel')}
         placeholder="XXXX-XXXX-XXXX"
@@ -154,9 +151,6 @@ function CodeForm({ send }: { send: (code: string) => void }) {
         name="code"
         autoComplete="one-time-code"
       />
-      <Button type="submit" variant="default" size="sm">
-        {t('signIn.useCode')}
-      </Button>
-    </form>
+    </Form>
   )
 }

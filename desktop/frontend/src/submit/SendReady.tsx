@@ -1,10 +1,9 @@
 // Above the dossiers that wait for an official code: sends those of the list that are ready and were never sent.
-import { Button, Modal } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { Task } from '../api/types'
 import { useWords } from '../i18n'
-import dialog from '../ui/dialog.module.css'
-import { ProblemNote } from '../ui/ProblemNote'
+import { FormDialog } from '../ui/Form'
 import { usePrepare } from './state'
 
 export function SendReady({ tasks }: { tasks: Task[] }) {
@@ -23,25 +22,16 @@ export function SendReady({ tasks }: { tasks: Task[] }) {
           {t('submit.sendReady', { n: ready.length })}
         </Button>
       )}
-      <Modal
+      <FormDialog
         opened={ids !== null}
         onClose={close}
         title={t('submit.sendReady', { n: ids?.length ?? 0 })}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
+        onSubmit={() => prepare.mutate({ ids: ids ?? [] })}
+        mutation={prepare}
+        submitLabel={t('submit.send')}
       >
-        <div className={dialog.words}>
-          <p>{t('submit.sendReadyAsk')}</p>
-        </div>
-        {prepare.isError && <ProblemNote error={prepare.error} />}
-        <div className={dialog.buttons}>
-          <Button variant="default" onClick={close} data-autofocus>
-            {t('submit.notNow')}
-          </Button>
-          <Button loading={prepare.isPending} onClick={() => prepare.mutate({ ids: ids ?? [] })}>
-            {t('submit.send')}
-          </Button>
-        </div>
-      </Modal>
+        <p>{t('submit.sendReadyAsk')}</p>
+      </FormDialog>
     </>
   )
 }

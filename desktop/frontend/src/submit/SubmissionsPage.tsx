@@ -1,41 +1,42 @@
 // Where a province sends dossiers, what is under way, and what each adapter assumes.
-import { Button, NativeSelect, TextInput } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { NativeSelect, TextInput } from '@mantine/core'
+import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState, type ChangeEvent } from 'react'
 import { useApi } from '../api/queries'
 import type { Submissions, SubmitOverview } from '../api/submissions'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
-import offices from '../offices/offices.module.css'
 import { Part } from '../settings/Part'
+import { useSetting } from '../settings/queries'
+import { FieldGrid, Form } from '../ui/Form'
 import { Note } from '../ui/Note'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Card, Loaded } from '../ui/Page'
 import { SourceMark } from '../ui/SourceMark'
+import { Table, type Column } from '../ui/Table'
 import { StateChip, states } from './state'
 import css from './submit.module.css'
 
 type Adapters = Submissions['adapters']
-
-const queryKey = ['office', 'submissions']
 
 /** Offered in the form; the node has no default. */
 const usualWaitS = 1800
 
 export function SubmissionsPage() {
   const { t } = useWords()
-  const api = useApi()
-  const { data, error, isPending } = useQuery({ queryKey, queryFn: api.submissions, refetchInterval: 10_000 })
   return (
     <Part title={t('settings.submissions')} hint={t('settings.submissionsHint')}>
-      {error !== null && <ProblemNote error={error} />}
-      {isPending && <Reading />}
-      {data !== undefined && data.province === undefined && <Note tone="plain">{t('submit.atProvince')}</Note>}
-      {data?.province !== undefined && <Settings adapters={data.adapters} overview={data.province} />}
-      {data?.province !== undefined && <UnderWay overview={data.province} />}
-      {data?.adapters.map((adapter) => (
-        <Assumptions key={adapter.id} adapter={adapter} />
-      ))}
+      <Loaded query={useSetting('submissions', 10_000)}>
+        {({ adapters, province }) => (
+          <>
+            {province === undefined && <Note tone="plain">{t('submit.atProvince')}</Note>}
+            {province !== undefined && <Settings adapters={adapters} overview={province} />}
+            {province !== undefined && <UnderWay overview={province} />}
+            {adapters.map((adapter) => (
+              <Assumptions key={adapter.id} adapter={adapter} />
+            ))}
+          </>
+        )}
+      </Loaded>
     </Part>
   )
 }
@@ -53,7 +54,7 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
   })
   const save = useMutation({
     mutationFn: () => api.setSubmissions({ ...form, wait_s: Number(form.wait_s) }),
-    onSuccess: () => cache.invalidateQueries({ queryKey }),
+    onSuccess: () => cache.invalidateQueries({ queryKey: ['office'] }),
   })
   const field = (name: keyof typeof form) => ({
     label: t(`submit.form.${name}`),
@@ -61,16 +62,11 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
     onChange: (e: ChangeEvent<HTMLInputElement | HTMLSelectElement>) =>
       setForm({ ...form, [name]: e.currentTarget.value }),
   })
+  const answered = contact !== 0 && trouble === ''
+  const status = answered ? t('submit.answered', { at: showMoment(contact) }) : save.isSuccess && t('officers.saved')
   return (
-    <section className={offices.card}>
-      <h2>{t(settings.adapter === '' ? 'submit.isOff' : 'submit.isOn')}</h2>
-      <form
-        className={offices.form}
-        onSubmit={(event) => {
-          event.preventDefault()
-          save.mutate()
-        }}
-      >
+    <Card title={t(settings.adapter === '' ? 'submit.isOff' : 'submit.isOn')}>
+      <Form onSubmit={() => save.mutate()} mutation={save} actions={<span role="status">{status}</span>}>
         <NativeSelect
           {...field('adapter')}
           data={[
@@ -79,9 +75,9 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
           ]}
         />
         {form.adapter !== '' && (
-          <div className={css.fields}>
-            <TextInput {...field('sign_in')} className={css.wide} placeholder="https://" />
-            <TextInput {...field('address')} className={css.wide} placeholder="https://" />
+          <FieldGrid>
+            <TextInput {...field('sign_in')} placeholder="https://" />
+            <TextInput {...field('address')} placeholder="https://" />
             <TextInput {...field('user')} autoComplete="off" />
             <TextInput
               {...field('password')}
@@ -91,27 +87,16 @@ function Settings({ adapters, overview }: { adapters: Adapters; overview: Submit
             />
             <TextInput {...field('unit')} />
             <TextInput {...field('wait_s')} type="number" min={2} max={604_800} />
-          </div>
+          </FieldGrid>
         )}
         {form.adapter !== '' && <p className={css.soft}>{t('submit.waitHint')}</p>}
-        {save.isError && <ProblemNote error={save.error} />}
-        <div className={offices.row}>
-          <Button type="submit" loading={save.isPending}>
-            {t('offices.save')}
-          </Button>
-          <span role="status">
-            {contact !== 0 && trouble === ''
-              ? t('submit.answered', { at: showMoment(contact) })
-              : save.isSuccess && t('offices.saved')}
-          </span>
-        </div>
         {trouble !== '' && (
           <Note tone="wait" title={t('submit.trouble', { at: showMoment(contact) })}>
             {trouble}
           </Note>
         )}
-      </form>
-    </section>
+      </Form>
+    </Card>
   )
 }
 
@@ -119,11 +104,14 @@ function UnderWay({ overview: { counts, open, waiting } }: { overview: SubmitOve
   const { t } = useWords()
   const counted = states.filter((state) => (counts[state] ?? 0) > 0)
   if (counted.length === 0 && waiting === 0) return null
+  const columns: Column<SubmitOverview['open'][number]>[] = [
+    { id: 'office', header: t('submit.column.office'), value: ({ office }) => office, sortable: 'asc' },
+    { id: 'code', header: t('submit.column.code'), value: ({ code }) => code },
+    { id: 'state', header: t('submit.column.state'), kind: 'badge', cell: ({ state }) => <StateChip state={state} /> },
+    { id: 'at', header: t('submit.column.at'), kind: 'moment', value: ({ at_ms }) => at_ms || null },
+  ]
   return (
-    <section className={offices.card}>
-      <h2>
-        {t('submit.dossiers')} <span>{t('submit.waiting', { n: waiting })}</span>
-      </h2>
+    <Card title={t('submit.dossiers')} aside={t('submit.waiting', { n: waiting })} flush>
       <ul className={css.counts}>
         {counted.map((state) => (
           <li key={state} data-state={state}>
@@ -132,63 +120,38 @@ function UnderWay({ overview: { counts, open, waiting } }: { overview: SubmitOve
         ))}
       </ul>
       {open.length > 0 && (
-        <table className={css.table}>
-          <Head columns={['office', 'code', 'state', 'at']} />
-          <tbody>
-            {open.map(({ office, code, state, at_ms: at }) => (
-              <tr key={code}>
-                <td>{office}</td>
-                <td>{code}</td>
-                <td>
-                  <StateChip state={state} />
-                </td>
-                <td>{at !== 0 && showMoment(at)}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table label={t('submit.dossiers')} columns={columns} rows={open} rowKey={({ code }) => code} plain />
       )}
-    </section>
+    </Card>
   )
 }
 
 function Assumptions({ adapter }: { adapter: Adapters[number] }) {
   const { t, label } = useWords()
+  const columns: Column<Adapters[number]['assumes'][number]>[] = [
+    { id: 'assumes', header: t('submit.column.assumes'), value: ({ says }) => label(says) },
+    {
+      id: 'source',
+      header: t('submit.column.source'),
+      cell: ({ confidence }) => <SourceMark source={null} confidence={confidence} />,
+      detail: ({ source }) => source,
+    },
+    {
+      id: 'dated',
+      header: t('submit.column.dated'),
+      width: 'fit',
+      value: ({ source, dated }) => (source === '' ? t('submit.looked', { dated }) : dated),
+    },
+  ]
   return (
-    <section className={offices.card} data-adapter={adapter.id}>
-      <h2>
-        {label(adapter.title)} <span>{adapter.id}</span>
-      </h2>
-      <table className={css.table}>
-        <Head columns={['assumes', 'source', 'dated']} />
-        <tbody>
-          {adapter.assumes.map(({ says, source, dated, confidence }) => (
-            <tr key={says.vi}>
-              <td>{label(says)}</td>
-              <td>
-                <SourceMark source={null} confidence={confidence} />
-                <small>{source}</small>
-              </td>
-              <td>{source === '' ? t('submit.looked', { dated }) : dated}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </section>
-  )
-}
-
-function Head({ columns }: { columns: ('office' | 'code' | 'state' | 'at' | 'assumes' | 'source' | 'dated')[] }) {
-  const { t } = useWords()
-  return (
-    <thead>
-      <tr>
-        {columns.map((column) => (
-          <th key={column} scope="col">
-            {t(`submit.column.${column}`)}
-          </th>
-        ))}
-      </tr>
-    </thead>
+    <Card title={label(adapter.title)} aside={adapter.id} data-adapter={adapter.id} flush>
+      <Table
+        label={label(adapter.title)}
+        columns={columns}
+        rows={adapter.assumes}
+        rowKey={({ says }) => says.vi}
+        plain
+      />
+    </Card>
   )
 }

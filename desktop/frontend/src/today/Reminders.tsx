@@ -1,4 +1,4 @@
-// What must not be forgotten: the most urgent on the first page, all of it on a sheet to print each morning.
+// What must not be forgotten: one line on the first page, and all of it on a sheet to print each morning.
 import { Button } from '@mantine/core'
 import { Fragment, useState } from 'react'
 import { useReminders } from '../api/queries'
@@ -9,11 +9,9 @@ import { showDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { Switch } from '../list/ViewBar'
 import { ExportTasks } from '../sheets/ExportTasks'
-import { Chip } from '../ui/Chip'
-import { Heading } from '../ui/Heading'
+import { Card, Page } from '../ui/Page'
 import { OnPaper, Sheet } from '../ui/Paper'
 import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
 import css from './today.module.css'
 
 const reasons = ['overdue', 'nobody', 'unaccepted', 'approval', 'soon', 'undated'] as const
@@ -26,48 +24,36 @@ function useRegisterName(schema: Schema) {
     schema.collections.filter(({ id }) => id === collection).map((c) => label(c.label))[0]
 }
 
-export function RemindersCard({ schema }: { schema: Schema }) {
-  const { t, label } = useWords()
-  const registerOf = useRegisterName(schema)
-  const { data, error } = useReminders(false, 3)
+/** The sheet's groups that have something in them. Urgent records come first, and count only there. */
+function groupsOf({ items, counts }: Reminders) {
+  const urgent = items.filter(({ record }) => record.urgent === true)
+  return [
+    { reason: 'urgent' as const, count: urgent.length, items: urgent },
+    ...reasons.map((reason) => ({
+      reason,
+      count: (counts[reason] ?? 0) - urgent.filter((item) => item.reason === reason).length,
+      items: items.filter((item) => item.reason === reason && item.record.urgent !== true),
+    })),
+  ].filter(({ count }) => count > 0)
+}
+
+/** Enough to hold the urgent reminders, which the node sends first. */
+const urgentAtMost = 50
+
+/** Says only what the first page doesn't: that page already lists and counts what is urgent, overdue or soon due. */
+export function ReminderLine() {
+  const { t } = useWords()
+  const { data, error } = useReminders(false, urgentAtMost)
   if (data === undefined || data.total === 0) return error && <ProblemNote error={error} />
+  const others = groupsOf(data).flatMap(({ reason, count }) =>
+    reason === 'urgent' || reason === 'overdue' || reason === 'soon'
+      ? []
+      : `${count} ${t(`remind.${reason}`).toLowerCase()}`,
+  )
   return (
-    <section className={css.card} aria-label={t('remind.title')}>
-      <div className={css.cardHead}>
-        <h2>{t('remind.title')}</h2>
-        <span>
-          {joined(
-            ...reasons.map((reason) =>
-              reason in data.counts ? `${data.counts[reason] ?? 0} ${t(`remind.${reason}`).toLowerCase()}` : '',
-            ),
-          )}
-        </span>
-        <Link to={paths.reminders}>{t('remind.open')}</Link>
-      </div>
-      <table className={`${css.tasks} ${css.reminded}`}>
-        <tbody>
-          {data.items.map(({ record, reason }) => (
-            <tr key={record.id}>
-              <td className={css.reason}>
-                <Chip tone={reason === 'overdue' ? 'bad' : 'wait'}>
-                  {(reason === 'overdue' || reason === 'soon') && record.due !== null
-                    ? label(record.due)
-                    : t(`remind.${reason}`)}
-                </Chip>
-              </td>
-              <td>
-                {record.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>}{' '}
-                <Link to={paths.record(record.collection, record.id)}>
-                  {joined(registerOf(record), record.who, record.about)}
-                </Link>
-              </td>
-              <td className={css.who}>
-                <small>{record.holder ?? record.department}</small>
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+    <section className={css.reminders} aria-label={t('remind.title')}>
+      {others.length > 0 && t('remind.line', { what: joined(...others) })}{' '}
+      <Link to={paths.reminders}>{t('remind.open')}</Link>
     </section>
   )
 }
@@ -76,39 +62,39 @@ export function RemindersPage({ schema }: { schema: Schema }) {
   const { t } = useWords()
   const { officer } = useSession().session
   const [everyone, setEveryone] = useState(false)
-  const { data, error, isPending } = useReminders(everyone, 1000)
+  const reminders = useReminders(everyone, 1000)
+  const { data } = reminders
   const whose = everyone ? t('whose.all') : officer.name
   const listed = ({ items, total, partial }: Reminders) => ({
     items: items.map(({ record, reason }) => ({ ...record, remark: t(`remind.${reason}`) })),
     cut: partial || items.length < total,
   })
+  const actions = (
+    <>
+      <Switch
+        name={t('whose.label')}
+        options={[false, true]}
+        chosen={everyone}
+        words={(all) => t(all ? 'whose.all' : 'remind.me')}
+        choose={setEveryone}
+      />
+      {data !== undefined && <ExportTasks title={t('remind.title')} read={() => listed(data)} />}
+      <Button onClick={() => window.print()} disabled={data === undefined}>
+        {t('remind.print')}
+      </Button>
+    </>
+  )
   return (
-    <div className={css.page}>
-      <div className={css.top}>
-        <Heading document={t('remind.title')}>{t('remind.title')}</Heading>
-        <Switch
-          name={t('whose.label')}
-          options={[false, true]}
-          chosen={everyone}
-          words={(all) => t(all ? 'whose.all' : 'remind.me')}
-          choose={setEveryone}
-        />
-        <Button onClick={() => window.print()} disabled={data === undefined}>
-          {t('remind.print')}
-        </Button>
-        {data !== undefined && <ExportTasks title={t('remind.title')} read={() => listed(data)} />}
-      </div>
-      {error !== null && <ProblemNote error={error} />}
-      {isPending && <Reading />}
-      {data !== undefined && (
-        <div className={css.card}>
-          <MorningSheet schema={schema} data={data} whose={whose} />
+    <Page title={t('remind.title')} actions={actions} query={reminders}>
+      {(all) => (
+        <Card flush className={css.sheet}>
+          <MorningSheet schema={schema} data={all} whose={whose} />
           <OnPaper>
-            <MorningSheet schema={schema} data={data} whose={whose} discreet />
+            <MorningSheet schema={schema} data={all} whose={whose} discreet />
           </OnPaper>
-        </div>
+        </Card>
       )}
-    </div>
+    </Page>
   )
 }
 
@@ -149,16 +135,6 @@ function MorningSheet({
       <td>{level !== 'holder' && t(`remind.${level}`)}</td>
     </tr>
   )
-  const urgent = data.items.filter(({ record }) => record.urgent === true)
-  const groups = [
-    { reason: 'urgent', title: t('figures.urgent'), count: urgent.length, items: urgent },
-    ...reasons.map((reason) => ({
-      reason,
-      title: t(`remind.${reason}`),
-      count: (data.counts[reason] ?? 0) - urgent.filter((item) => item.reason === reason).length,
-      items: data.items.filter((item) => item.reason === reason && item.record.urgent !== true),
-    })),
-  ]
   return (
     <Sheet
       title={`${t('remind.sheet')} ${showDay(data.as_of_ms)}`}
@@ -166,27 +142,25 @@ function MorningSheet({
     >
       {data.total === 0 && <p>{t('remind.nothing')}</p>}
       {(data.partial || data.items.length < data.total) && <p>{t('remind.partial')}</p>}
-      {groups
-        .filter(({ count }) => count > 0)
-        .map(({ reason, title, count, items }) => (
-          <Fragment key={reason}>
-            <h3>
-              {title} ({count})
-            </h3>
-            <table data-reason={reason}>
-              <thead>
-                <tr>
-                  {columns.map(([name, width]) => (
-                    <th key={name} style={{ width }}>
-                      {t(`remind.${name}`)}
-                    </th>
-                  ))}
-                </tr>
-              </thead>
-              <tbody>{items.map(row)}</tbody>
-            </table>
-          </Fragment>
-        ))}
+      {groupsOf(data).map(({ reason, count, items }) => (
+        <Fragment key={reason}>
+          <h3>
+            {t(reason === 'urgent' ? 'figures.urgent' : `remind.${reason}`)} ({count})
+          </h3>
+          <table data-reason={reason}>
+            <thead>
+              <tr>
+                {columns.map(([name, width]) => (
+                  <th key={name} style={{ width }}>
+                    {t(`remind.${name}`)}
+                  </th>
+                ))}
+              </tr>
+            </thead>
+            <tbody>{items.map(row)}</tbody>
+          </table>
+        </Fragment>
+      ))}
     </Sheet>
   )
 }

@@ -10,7 +10,11 @@ import { useWords } from '../i18n'
 import { useTakeStep } from '../record/NextSteps'
 import { StateChip } from '../submit/state'
 import { Chip } from '../ui/Chip'
+import { Card } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
 import css from './today.module.css'
+
+type Row = { task: Task; collection: Collection }
 
 type Props = {
   schema: Schema
@@ -26,52 +30,60 @@ type Props = {
 }
 
 export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne = false, children }: Props) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   useShortcuts({ ArrowDown: () => focusButton(1), ArrowUp: () => focusButton(-1) })
+  const rows = tasks.flatMap((task) => {
+    const collection = schema.collections.find(({ id }) => id === task.collection)
+    return collection === undefined ? [] : [{ task, collection }]
+  })
+  const nameOf = ({ task, collection }: Row) =>
+    ofOne ? task.code : task.who || (collection.person === null ? label(collection.label) : t('today.nobody'))
+  const columns: Column<Row>[] = [
+    { id: 'due', header: t('today.table.due'), kind: 'badge', width: '142px', cell: ({ task }) => <Due {...task} /> },
+    {
+      id: 'who',
+      header: t('today.table.who'),
+      primary: true,
+      width: '22%',
+      cell: (row) => (
+        <Link className={css.name} to={paths.record(row.task.collection, row.task.id)}>
+          {nameOf(row)}
+        </Link>
+      ),
+      detail: ({ task, collection }) => (ofOne ? label(collection.label) : task.code),
+    },
+    {
+      id: 'what',
+      header: t('today.table.what'),
+      cell: ({ task }) => <About task={task} delay={delays?.find(({ id }) => id === task.id)} />,
+    },
+    {
+      id: 'next',
+      header: t('today.table.next'),
+      kind: 'actions',
+      cell: (row) => <NextStep schema={schema} {...row} />,
+    },
+  ]
+  const head = (
+    <>
+      {tools}
+      {aside !== undefined && <span className={css.aside}>{aside}</span>}
+    </>
+  )
   return (
-    <section className={css.card}>
-      <div className={css.cardHead}>
-        <h2>{title}</h2>
-        {tools}
-        {aside !== undefined && <span>{aside}</span>}
-      </div>
-      {tasks.length === 0 ? (
-        <p className={css.empty}>{empty}</p>
-      ) : (
-        <table className={css.tasks}>
-          <colgroup>
-            <col className={css.due} />
-            <col className={css.who} />
-            <col />
-            <col className={css.next} />
-          </colgroup>
-          <thead className="visually-hidden">
-            <tr>
-              <th>{t('today.table.due')}</th>
-              <th>{t('today.table.who')}</th>
-              <th>{t('today.table.what')}</th>
-              <th>{t('today.table.next')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {tasks.map((task) => {
-              const collection = schema.collections.find(({ id }) => id === task.collection)
-              return collection === undefined ? null : (
-                <Row
-                  key={task.id}
-                  schema={schema}
-                  collection={collection}
-                  task={task}
-                  delay={delays?.find(({ id }) => id === task.id)}
-                  ofOne={ofOne}
-                />
-              )
-            })}
-          </tbody>
-        </table>
-      )}
-      {children}
-    </section>
+    <Card title={title} aside={head} flush>
+      <Table
+        label={title}
+        columns={columns}
+        rows={rows}
+        rowKey={({ task }) => task.id}
+        rowProps={({ task }) => ({ 'data-task': task.id })}
+        empty={empty}
+        footer={children}
+        hideHeader
+        plain
+      />
+    </Card>
   )
 }
 
@@ -91,21 +103,39 @@ function focusButton(step: number) {
   buttons[to]?.focus()
 }
 
-function Row({
-  schema,
-  collection,
-  task,
-  delay,
-  ofOne,
-}: {
-  schema: Schema
-  collection: Collection
-  task: Task
-  delay: Delay | undefined
-  ofOne: boolean
-}) {
+function Due({ due }: Task) {
+  const { label } = useWords()
+  return due && <Chip tone={due.late ? 'bad' : due.urgent ? 'wait' : 'plain'}>{label(due)}</Chip>
+}
+
+function About({ task, delay }: { task: Task; delay: Delay | undefined }) {
   const { t, label } = useWords()
-  // Its row goes: the hands stay on the keyboard, at the next one.
+  const { missing, phone, status, submission } = task
+  const state =
+    missing.length > 0
+      ? [phone && t('today.call', { phone }), t('today.missing', { papers: missing.join(', ') })]
+      : [status && label(status)]
+  const details = [
+    ...state,
+    task.holder ?? task.department,
+    submission?.reason,
+    ...(submission?.lacks ?? []).map(label),
+  ]
+  return (
+    <>
+      <div className={css.about}>
+        {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>} {task.about}{' '}
+        {submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />}
+      </div>
+      <small>{details.filter(Boolean).join(' · ')}</small>
+      {delay !== undefined && <DelayWords delay={delay} />}
+    </>
+  )
+}
+
+function NextStep({ schema, collection, task }: Row & { schema: Schema }) {
+  const { t, label } = useWords()
+  // Once the step is taken its row goes, and the focus moves on to the next one.
   const { take, asking } = useTakeStep({
     schema,
     collection,
@@ -115,55 +145,12 @@ function Row({
   })
   const { next } = task
   const act = () => (next === null ? navigate(paths.record(task.collection, task.id)) : take(next))
-  const [name, below] = ofOne
-    ? [task.code, label(collection.label)]
-    : [task.who !== '' ? task.who : collection.person === null ? label(collection.label) : t('today.nobody'), task.code]
-  const waits = [
-    task.phone === '' ? '' : t('today.call', { phone: task.phone }),
-    t('today.missing', { papers: task.missing.join(', ') }),
-  ]
-  const state =
-    task.missing.length > 0
-      ? waits.filter((part) => part !== '').join(' · ')
-      : task.status === null
-        ? ''
-        : label(task.status)
   return (
-    <tr data-task={task.id}>
-      <td>
-        {task.due !== null && (
-          <span className={css.chip} data-late={task.due.late || undefined} data-urgent={task.due.urgent || undefined}>
-            {label(task.due)}
-          </span>
-        )}
-      </td>
-      <td className={css.name}>
-        <Link to={paths.record(task.collection, task.id)}>{name}</Link>
-        <small>{below}</small>
-      </td>
-      <td>
-        {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>} {task.about}{' '}
-        {task.submission !== undefined && task.submission.state !== 'unsent' && (
-          <StateChip state={task.submission.state} />
-        )}
-        <small>
-          {[
-            state,
-            task.holder ?? task.department,
-            task.submission?.reason,
-            ...(task.submission?.lacks ?? []).map(label),
-          ]
-            .filter(Boolean)
-            .join(' · ')}
-        </small>
-        {delay !== undefined && <DelayWords delay={delay} />}
-      </td>
-      <td className={css.button}>
-        <Button variant="default" data-next={task.next?.id ?? ''} onClick={act}>
-          {next === null ? t('today.open') : label(next.label)}
-        </Button>
-        {asking}
-      </td>
-    </tr>
+    <>
+      <Button variant="default" className={css.next} data-next={next?.id ?? ''} onClick={act}>
+        {next === null ? t('today.open') : label(next.label)}
+      </Button>
+      {asking}
+    </>
   )
 }

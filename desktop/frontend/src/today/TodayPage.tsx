@@ -1,9 +1,9 @@
-// An officer's first page: what do I do next? One bar, one sentence, figures that open their lists, and the most urgent first.
+// An officer's first page: what do I do next? One search bar, figures that open their lists, and one list of work.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import { useDelays } from '../ai/Delay'
 import { useSuggests } from '../ai/switches'
-import { useApi, useNode, useToday } from '../api/queries'
+import { useApi, useNode, useRights, useToday } from '../api/queries'
 import type { Heap, Schema, Today } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
@@ -12,16 +12,14 @@ import { FindBar } from '../find/FindBar'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
 import { useListMemory } from '../list/memory'
-import { Switch, WhoseSwitch } from '../list/ViewBar'
+import { Switch } from '../list/ViewBar'
 import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
 import { ExportTasks } from '../sheets/ExportTasks'
 import { maxRows } from '../sheets/gather'
 import { SendReady } from '../submit/SendReady'
-import { Heading } from '../ui/Heading'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
-import { RemindersCard } from './Reminders'
+import { Loaded, Page } from '../ui/Page'
+import { ReminderLine } from './Reminders'
 import { Tasks } from './Tasks'
 import css from './today.module.css'
 
@@ -35,7 +33,9 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
   const { t } = useWords()
   const node = useNode().data
   const [more, setMore] = useState(0)
-  const { whose, setWhose, byRisk: wanted, setByRisk } = useListMemory()
+  const { whose: remembered, setWhose, byRisk: wanted, setByRisk } = useListMemory()
+  // What is assigned to the officer has its own figure here, so the switch doesn't offer it a second time.
+  const whose = remembered === 'mine' ? null : remembered
   const mayBeLate = useSuggests('late') && [null, 'today', 'mine'].includes(heap)
   const byRisk = wanted && mayBeLate
   const today = useToday(heap, sizes[more] ?? 200, whose, byRisk)
@@ -46,10 +46,15 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
       .today(heap, maxRows, whose, undefined, byRisk)
       .then(({ tasks, total }) => ({ items: tasks, cut: tasks.length < total }))
   const title = heap === null ? t(byRisk ? 'ai.late.title' : 'today.first') : t(`today.heap.${heap}`)
-  const data = today.data
   const tools = (
     <>
-      <WhoseSwitch whose={whose} choose={setWhose} />
+      <Switch<typeof whose>
+        name={t('whose.label')}
+        options={[null, 'concerning']}
+        chosen={whose}
+        words={(option) => t(`whose.${option ?? 'all'}`)}
+        choose={setWhose}
+      />
       {mayBeLate && (byRisk || delays?.silent === null) && (
         <Switch
           name={t('ai.late.order')}
@@ -61,68 +66,61 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
       )}
     </>
   )
+  const mayReceive = useRights().may('write') && node?.read_only === false
   const receiving = schema.collections.find(receives)
   const receive = () => receiving !== undefined && navigate(paths.new(receiving.id))
   useShortcuts({ n: receive })
+  const standing = node !== undefined && (
+    <div className={css.standing}>
+      <Standing node={node} />
+    </div>
+  )
+  const keys = [...(byAge.includes(heap) || byRisk ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')
   return (
-    <div className={css.page}>
-      <div className="visually-hidden">
-        <Heading document={t('today.title')} focus={false}>
-          {t('today.title')}
-        </Heading>
-      </div>
-      <div className={css.top}>
+    <Page title={t('today.title')} lead={standing} focus={false}>
+      <div className={css.find}>
         <FindBar schema={schema} />
-        {receiving !== undefined && node?.read_only === false && (
+        {receiving !== undefined && mayReceive && (
           <Button size="sm" onClick={receive} rightSection={<kbd>n</kbd>} aria-keyshortcuts="n">
             {t('reception.title')}
           </Button>
         )}
-        {node !== undefined && (
-          <div className={css.standing}>
-            <Standing node={node} />
-          </div>
-        )}
       </div>
-      {today.isError && <ProblemNote error={today.error} />}
-      {data === undefined && !today.isError && <Reading />}
-      {data !== undefined && (
-        <>
-          <Heaps heaps={data.heaps} shown={heap} />
-          {heap === null && <RemindersCard schema={schema} />}
-          {heap === 'official' && node?.read_only === false && (
-            <PortalButtons waiting={data.total > 0}>
-              <SendReady tasks={data.tasks} />
-            </PortalButtons>
-          )}
-          <Tasks
-            schema={schema}
-            title={title}
-            tools={tools}
-            delays={delays?.chances.filter(({ level }) => byRisk || level !== 'low')}
-            aside={
-              data.tasks.length === 0
-                ? undefined
-                : [...(byAge.includes(heap) || byRisk ? [] : [t('today.urgentFirst')]), t('today.keys')].join(' · ')
-            }
-            tasks={data.tasks}
-            empty={<Nothing whole={heap === null} />}
-          >
-            {data.tasks.length < data.total && (
-              <p className={css.more}>
-                {t('today.shown', { shown: data.tasks.length, total: data.total })}
-                {more < sizes.length - 1 && (
-                  <Button variant="default" size="compact-sm" onClick={() => setMore(more + 1)}>
-                    {t('today.more')}
-                  </Button>
-                )}
-              </p>
+      <Loaded query={today}>
+        {({ heaps, tasks, total }) => (
+          <>
+            <Heaps heaps={heaps} shown={heap} />
+            {heap === null && <ReminderLine />}
+            {heap === 'official' && mayReceive && (
+              <PortalButtons waiting={total > 0}>
+                <SendReady tasks={tasks} />
+              </PortalButtons>
             )}
-          </Tasks>
-          {data.total > 0 && <ExportTasks title={title} read={readAll} />}
-        </>
-      )}
-    </div>
+            <Tasks
+              schema={schema}
+              title={title}
+              tools={tools}
+              delays={delays?.chances.filter(({ level }) => byRisk || level !== 'low')}
+              aside={tasks.length === 0 ? undefined : keys}
+              tasks={tasks}
+              empty={heap === null ? `${t('today.nothing')} ${t('today.nothingHint')}` : t('today.nothingHere')}
+            >
+              {total > 0 && (
+                <>
+                  {t('today.shown', { shown: tasks.length, total })}
+                  {tasks.length < total && more < sizes.length - 1 && (
+                    <Button variant="default" onClick={() => setMore(more + 1)}>
+                      {t('today.more')}
+                    </Button>
+                  )}
+                  <ExportTasks title={title} read={readAll} />
+                </>
+              )}
+            </Tasks>
+          </>
+        )}
+      </Loaded>
+    </Page>
   )
 }
 
@@ -144,15 +142,5 @@ function Heaps({ heaps, shown }: { heaps: Today['heaps']; shown: Heap | null }) 
         </li>
       ))}
     </ul>
-  )
-}
-
-function Nothing({ whole }: { whole: boolean }) {
-  const { t } = useWords()
-  return (
-    <>
-      <b>{whole ? t('today.nothing') : t('today.nothingHere')}</b>
-      {whole && t('today.nothingHint')}
-    </>
   )
 }

@@ -43,6 +43,25 @@ it('shows what to do first; figures open their lists, and arrows lead along the 
   expect(document.activeElement?.closest('tr')?.dataset.task).toBe('b')
 })
 
+it('shows a reminded record once, and gives no second count of what is overdue', async () => {
+  const reminders = () =>
+    Promise.resolve({
+      as_of_ms: nodeState.now_ms,
+      items: [
+        { record: { ...task('a'), next: null }, reason: 'overdue' as const, level: 'holder' as const, due_ms: 1 },
+      ],
+      counts: { overdue: 8, soon: 4, nobody: 3 },
+      total: 15,
+      partial: false,
+    })
+  const api = fakeApi({ today: answer({ overdue: 19, mine: 2 }, [task('a')]), reminders })
+  await draw(<TodayPage schema={schema} heap={null} />, { api })
+  expect((await screen.findByRole('region', { name: 'Nhắc việc' })).textContent).toContain(
+    'Nhắc bạn: 3 chưa phân công.',
+  )
+  for (const once of [/Chủ a/, /quá hạn/i, /Giao cho tôi/]) expect(screen.getAllByText(once)).toHaveLength(1)
+})
+
 it('finds by one bar: Enter takes the first, arrows any other', async () => {
   const find = vi.fn(() =>
     Promise.resolve({

@@ -45,6 +45,8 @@ type Props<Row> = DataAttributes & {
   exportable?: boolean
   /** For a page's main table: the arrow keys, j and k reach its rows from anywhere on the page. */
   pageKeys?: boolean
+  /** Draws every row at once, for rows that a person must see before a button acts on them. */
+  allRows?: boolean
   footer?: ReactNode
 }
 
@@ -56,7 +58,7 @@ export function Table<Row>(props: Props<Row>) {
   const { t } = useWords()
   const frame = useRef<HTMLDivElement>(null)
   const [ownSort, setOwnSort] = useState(props.sort)
-  const [limit, setLimit] = useState(batch)
+  const [limit, setLimit] = useState(props.allRows === true ? Infinity : batch)
   const keys = useRowKeys(frame)
   useShortcuts(props.pageKeys === true ? keys : {})
 

@@ -1,0 +1,80 @@
+// The table of the settings: each page, its row in the index, and the kinds of node that can use it.
+import type { ComponentType } from 'react'
+import { SwitchesPage } from '../ai/SwitchesPage'
+import type { Schema } from '../api/types'
+import { SendPage } from '../centre/SendPage'
+import { AlarmsPage } from '../offices/AlarmsPage'
+import { SitesPage } from '../offices/Sites'
+import { OrderPage } from '../portal/OrderPage'
+import { ApiPage } from '../programs/ApiPage'
+import { TokensPage } from '../programs/TokensPage'
+import { JoinPage } from '../province/JoinPage'
+import { LostPage } from '../province/LostPage'
+import { MembersPage } from '../province/MembersPage'
+import { SubmissionsPage } from '../submit/SubmissionsPage'
+import { ActsPage } from './ActsPage'
+import { BackupPage } from './BackupPage'
+import { CalendarPage } from './CalendarPage'
+import { HoursPage } from './HoursPage'
+import { KeysPage, MachinesPage } from './MachinesPage'
+import { OfficersPage } from './OfficersPage'
+import * as states from './states'
+import { UpdatePage } from './UpdatePage'
+
+/** An organisation, such as the Fatherland Front, is an office that joins no province. */
+export type NodeKind = 'commune' | 'organisation' | 'province' | 'centre'
+
+type View = ComponentType<{ schema: Schema }>
+type Part = { Page: View; State: View; at: NodeKind[] }
+
+const offices: NodeKind[] = ['commune', 'organisation']
+const belowCentre: NodeKind[] = [...offices, 'province']
+const everywhere: NodeKind[] = [...belowCentre, 'centre']
+
+/** By the last part of their address. */
+export const parts = {
+  officers: { Page: OfficersPage, State: states.OfficersState, at: everywhere },
+  hours: { Page: HoursPage, State: states.HoursState, at: offices },
+  calendar: { Page: CalendarPage, State: states.CalendarState, at: offices },
+  keys: { Page: KeysPage, State: states.KeysState, at: everywhere },
+  backup: { Page: BackupPage, State: states.BackupState, at: everywhere },
+  acts: { Page: ActsPage, State: states.AuditState, at: everywhere },
+  update: { Page: UpdatePage, State: states.UpdateState, at: offices },
+  machines: { Page: MachinesPage, State: states.MachinesState, at: offices },
+  province: { Page: JoinPage, State: states.ProvinceState, at: ['commune'] },
+  portal: { Page: OrderPage, State: states.PortalState, at: ['commune'] },
+  suggestions: { Page: SwitchesPage, State: states.SuggestionsState, at: offices },
+  members: { Page: MembersPage, State: states.MembersState, at: ['province'] },
+  centre: { Page: SendPage, State: states.CentreState, at: ['province'] },
+  submissions: { Page: SubmissionsPage, State: states.SubmissionsState, at: ['province'] },
+  lost: { Page: LostPage, State: states.FleetState, at: ['province', 'centre'] },
+  sites: { Page: SitesPage, State: states.SitesState, at: ['province'] },
+  alarms: { Page: AlarmsPage, State: states.AlarmsState, at: ['province'] },
+  tokens: { Page: TokensPage, State: states.TokensState, at: belowCentre },
+  api: { Page: ApiPage, State: states.ApiState, at: belowCentre },
+} satisfies Record<string, Part>
+
+export type PartId = keyof typeof parts
+
+export const isPart = (id: string | undefined): id is PartId => id !== undefined && Object.hasOwn(parts, id)
+
+/**
+ * The rows of the index, in order. A name is a part, or else a register of the settings. "rules" leads to the province's
+ * rules, and "*" stands for every register that isn't named here, such as those that a province's pack adds.
+ */
+export const groups = {
+  office: ['office', 'officers', 'departments', 'hours', 'calendar', 'code_items'],
+  work: ['own_procedures', 'terms', 'copy_fees', 'slip_forms', 'targets', '*'],
+  communes: ['rules', 'lost', 'sites', 'alarms'],
+  safety: ['keys', 'backup', 'acts', 'update'],
+  connections: ['machines', 'members', 'province', 'centre', 'portal', 'submissions', 'suggestions', 'tokens', 'api'],
+} as const
+
+/** Registers that are edited on one of the parts, and so have no row and no list of their own. */
+export const partOfRegister: Record<string, PartId> = {
+  office_days: 'calendar',
+  office_hours: 'hours',
+  portal_form: 'portal',
+  portal_words: 'portal',
+  suggestions: 'suggestions',
+}
