@@ -53,6 +53,7 @@ type FoundProcedure struct {
 	Own       bool      `json:"own" doc:"The office has its own word of it."`
 	Province  bool      `json:"province" doc:"The province has ruled something of it."`
 	Suggested *sureness `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
+	Replaces  string    `json:"replaces,omitempty" doc:"The old code that was searched for, if this is its successor."`
 }
 
 type proceduresOutput struct{ Body list[FoundProcedure] }
@@ -61,7 +62,9 @@ func (s *server) procedures(_ context.Context, in *wordsInput) (*proceduresOutpu
 	found, err := s.desk().Procedures(in.Q, in.limit())
 	out := &proceduresOutput{}
 	for _, f := range found {
-		out.Body = append(out.Body, FoundProcedure{f.Code, f.Name, f.Short, f.Field, f.MostUsed, f.Own, f.Province, surenessOf(f.Guess)})
+		out.Body = append(out.Body, FoundProcedure{
+			f.Code, f.Name, f.Short, f.Field, f.MostUsed, f.Own, f.Province, surenessOf(f.Guess), f.Replaces,
+		})
 	}
 	return out, err
 }
@@ -83,6 +86,9 @@ type procedureAnswer struct {
 	SeenWith   list[FoundProcedure]    `json:"seen_with" doc:"What is often asked for together with it."`
 	Sources    map[string]string       `json:"sources" doc:"Where it is from: of a part, or of all the others (default)."`
 	ReplacedBy optional[replacementOf] `json:"replaced_by"`
+
+	TermNote         string `json:"term_note,omitempty" doc:"What the term includes, or from when it counts."`
+	PapersIncomplete bool   `json:"papers_incomplete,omitempty" doc:"The source lists more papers than cases has."`
 }
 
 type otherTerm struct {
@@ -118,7 +124,7 @@ type question struct {
 
 type replacementOf struct {
 	Code string `json:"code"`
-	From string `json:"from" doc:"The day, as 2026-11-23."`
+	From string `json:"from" doc:"The day, as 2026-11-23; empty if it isn't known."`
 }
 
 type procedureOutput struct{ Body procedureAnswer }
@@ -132,13 +138,14 @@ func (s *server) procedure(_ context.Context, in *procedureInput) (*procedureOut
 		return nil, node.Errorf(node.NotFound, "Không có thủ tục mang mã này.", "there is no procedure of this code")
 	}
 	out := procedureAnswer{FoundProcedure: foundOf(p), Who: p.Who, Result: p.Result, Help: p.Help, Sources: p.Source}
+	out.PapersIncomplete = p.PapersIncomplete
 	if p.Term != nil {
 		usual, err := p.Term.Due()
 		if err != nil {
 			return nil, err
 		}
 		words := labelOf(usual.Text())
-		out.Term.Value = &words
+		out.Term.Value, out.TermNote = &words, p.Term.Note
 		for _, o := range p.Term.If {
 			out.OtherTerms = append(out.OtherTerms, otherTerm{o.When, labelOf(due.Term{Amount: o.Amount, Unit: o.Unit}.Text())})
 		}

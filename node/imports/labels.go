@@ -41,8 +41,12 @@ func (v *converter) lookUp(f *schema.Field, given string) (item schema.Item) {
 	if clock := v.Collection.Clock; err != nil || clock == nil || clock.Procedure != f.Name {
 		return item
 	}
+	if p, ok, _ := all.Get(given); ok { // an old dossier keeps its code, even if that has been replaced
+		item.Code, item.Label.VI = p.Code, p.Name
+		return item
+	}
 	for _, p := range all.Find(given, nil, maxLookups) {
-		if p.Code == given || schema.Fold(p.Name) == schema.Fold(given) || schema.Fold(p.Short) == schema.Fold(given) {
+		if schema.Fold(p.Name) == schema.Fold(given) || schema.Fold(p.Short) == schema.Fold(given) {
 			if item.Code != "" {
 				return schema.Item{}
 			}

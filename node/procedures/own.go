@@ -68,7 +68,7 @@ func (o Own) Over(p *Procedure) *Procedure {
 		for _, name := range o.Papers {
 			c.Papers = append(c.Papers, Paper{Name: name})
 		}
-		out.Cases = []Case{c}
+		out.Cases, out.PapersIncomplete = []Case{c}, false
 		from("cases")
 	}
 	return &out

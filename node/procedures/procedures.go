@@ -1,17 +1,25 @@
-// Package procedures knows what citizens ask a commune for: each administrative
-// procedure with its term, fee and papers, as the national portal gave them on
-// 20 July 2026.
+// Package procedures knows what citizens ask a commune for: each administrative procedure with its term, fee and
+// papers. Each names its source. What the source leaves open, such as a term, stays open here.
 //
-// The 16 most used (data/most-used.json) were gone through one by one: which papers
-// in which case, what has to be asked. The others (data/others.jsonl, economy.jsonl) stand as the
-// portal has them; what it leaves open, a term among them, stays open here. Each
-// names its source. For 60 that citizens often ask for, data/everyday.json has what people
-// call them. An office adds or mends one itself, and its word comes first: see
-// [Own].
+// The files in the directory data are:
+//
+//	most-used.json  16 procedures, worked out one by one: which papers in which case, and what has to be asked
+//	social.json     10 more of that kind, for social assistance, people with merit and pupils
+//	others.jsonl    the national portal's pages of 20 July 2026
+//	economy.jsonl   the same for taxes, customs, cooperatives and shipping
+//	more.jsonl      public lists of October and November 2026, transcribed by a model; most have only a name
+//	replaced.json   old codes and their successors; all but the first are inferred from the subject
+//	everyday.json   what people call the procedures that they often ask for (model-written)
+//
+// The portal's tables were scraped as running text. Rows that came out as fragments have been left out, and their
+// procedures are marked with [Procedure.PapersIncomplete]. A test keeps fragments out of the files.
+//
+// An office can add or correct a procedure, and its version comes first: see [Own].
 package procedures
 
 import (
 	"bytes"
+	"cmp"
 	_ "embed"
 	"encoding/json"
 	"fmt"
@@ -43,6 +51,10 @@ type Procedure struct {
 	Own       bool              `json:"-"` // the office has a word of its own
 	Province  bool              `json:"-"` // the province has ruled something, and the office says nothing else
 	MostUsed  bool              `json:"-"`
+
+	// PapersIncomplete reports that the source lists more papers than Cases has, which couldn't be read. If Cases is
+	// empty, the papers are unknown altogether.
+	PapersIncomplete bool `json:"papers_incomplete,omitempty"`
 }
 
 // Term is how long the office has, and how long in other cases.
@@ -51,6 +63,7 @@ type Term struct {
 	Unit   due.Unit    `json:"unit"`
 	CutOff string      `json:"cut_off,omitempty"` // "15:00"; "" if none
 	If     []Condition `json:"if,omitempty"`
+	Note   string      `json:"note,omitempty"` // what the term includes, or from when it counts
 }
 
 // Condition is another term, and when it holds.
@@ -105,11 +118,20 @@ type Ask struct {
 // Replacement is a procedure that takes this one's place from a day on.
 type Replacement struct {
 	Code string `json:"code"`
-	From string `json:"from"`
+	From string `json:"from"` // "" if the day isn't known
 }
 
 //go:embed data/most-used.json
 var mostUsed []byte
+
+//go:embed data/social.json
+var social []byte
+
+//go:embed data/more.jsonl
+var more []byte
+
+//go:embed data/replaced.json
+var replaced []byte
 
 //go:embed data/others.jsonl
 var others []byte
@@ -135,9 +157,10 @@ type entry struct {
 
 // List is all procedures that the program ships, the most used first.
 type List struct {
-	entries []entry
-	byCode  map[string]int
-	said    map[string][]string
+	entries    []entry
+	successors map[string]Replacement // by the old code
+	byCode     map[string]int
+	said       map[string][]string
 }
 
 // All reads the list once.
@@ -148,15 +171,23 @@ func load() (*List, error) {
 	if err := json.Unmarshal(everyday, &l.said); err != nil {
 		return nil, fmt.Errorf("read what people call procedures: %w", err)
 	}
-	var top []*Procedure
-	if err := json.Unmarshal(mostUsed, &top); err != nil {
-		return nil, fmt.Errorf("read the most used procedures: %w", err)
+	if err := json.Unmarshal(replaced, &l.successors); err != nil {
+		return nil, fmt.Errorf("read the replaced procedures: %w", err)
 	}
-	for _, p := range top {
-		p.MostUsed = true
-		l.add(entry{code: p.Code, name: p.Name, short: p.Short, field: p.Field, whole: p})
+	for _, file := range [][]byte{mostUsed, social} {
+		var top []*Procedure
+		if err := json.Unmarshal(file, &top); err != nil {
+			return nil, fmt.Errorf("read the most used procedures: %w", err)
+		}
+		for _, p := range top {
+			p.MostUsed = true
+			if next, has := l.successors[p.Code]; has {
+				p.Replaced = &next
+			}
+			l.add(entry{code: p.Code, name: p.Name, short: p.Short, field: p.Field, whole: p})
+		}
 	}
-	for _, file := range [][]byte{others, economy} {
+	for _, file := range [][]byte{others, more, economy} {
 		for line := range bytes.Lines(file) {
 			var head struct{ Code, Name, Field string }
 			if err := json.Unmarshal(line, &head); err != nil {
@@ -177,10 +208,10 @@ func (l *List) add(e entry) {
 	l.entries = append(l.entries, e)
 }
 
-// Each yields all procedures of the list, in its order.
+// Each yields the procedures of the list in its order, except those that have been replaced.
 func (l *List) Each(yield func(Found) bool) {
 	for _, e := range l.entries {
-		if !yield(Found{Code: e.code, Name: e.name, Short: e.short, Field: e.field, MostUsed: e.whole != nil}) {
+		if l.Current(e.code) == e.code && !yield(e.found()) {
 			return
 		}
 	}
@@ -189,11 +220,21 @@ func (l *List) Each(yield func(Found) bool) {
 // Said returns what people call a procedure, if it is one that they often ask for.
 func (l *List) Said(code string) []string { return l.said[code] }
 
-// Get gives one by its code.
+// Current returns the code of the procedure that has replaced the given one, or else the given code.
+func (l *List) Current(code string) string { return cmp.Or(l.successors[code].Code, code) }
+
+// Get returns a procedure by its code. Stored dossiers keep their codes, so a replaced procedure is returned too, with
+// Replaced set. If only its code is known, it has its successor's name and field.
 func (l *List) Get(code string) (*Procedure, bool, error) {
 	i, ok := l.byCode[code]
 	if !ok {
-		return nil, false, nil
+		next, has := l.successors[code]
+		if !has {
+			return nil, false, nil
+		}
+		e := &l.entries[l.byCode[next.Code]]
+		source := map[string]string{"default": "Suy ra từ thủ tục cùng nội dung mang mã " + next.Code}
+		return &Procedure{Code: code, Name: e.name, Field: e.field, Source: source, Replaced: &next}, true, nil
 	}
 	p, err := l.entries[i].read()
 	return p, err == nil, err
@@ -204,6 +245,7 @@ type portal struct {
 	Code, Name, Field, Fee, Result, Source string
 	Term                                   *Term
 	Papers                                 []struct{ Name, Case string }
+	PapersIncomplete                       bool `json:"papers_incomplete"`
 }
 
 func (e *entry) read() (*Procedure, error) {
@@ -214,7 +256,10 @@ func (e *entry) read() (*Procedure, error) {
 	if err := json.Unmarshal(e.line, &raw); err != nil {
 		return nil, fmt.Errorf("read procedure %s: %w", e.code, err)
 	}
-	p := &Procedure{Code: raw.Code, Name: raw.Name, Field: raw.Field, Term: raw.Term, Result: raw.Result, Source: map[string]string{"default": raw.Source}}
+	p := &Procedure{
+		Code: raw.Code, Name: raw.Name, Field: raw.Field, Term: raw.Term, Result: raw.Result,
+		Source: map[string]string{"default": raw.Source}, PapersIncomplete: raw.PapersIncomplete,
+	}
 	if raw.Fee != "" {
 		p.Fees = []Fee{{Text: raw.Fee}}
 	}
@@ -232,14 +277,24 @@ func (e *entry) read() (*Procedure, error) {
 type Found struct {
 	Code, Name, Short, Field string
 	MostUsed, Own, Province  bool
+	Replaces                 string // the old code by which it was found, if it was
+}
+
+func (e *entry) found() Found {
+	return Found{Code: e.code, Name: e.name, Short: e.short, Field: e.field, MostUsed: e.whole != nil}
 }
 
 // Find gives at most limit procedures that have all words of a text, the last as far as
 // it goes, without accents, in their name or in what people call them: those that the office
 // named first, then what people call just so, then the most used, then those in whose name the
 // words stand first.
+//
+// An old code finds its successor. A replaced procedure itself is found only while the office or the province has a
+// version of its own.
 func (l *List) Find(text string, own []Own, limit int) []Found {
 	words := schema.Words(text)
+	code := strings.TrimSpace(text)
+	successor := l.successors[code].Code
 	type scored struct {
 		Found
 		score int
@@ -255,11 +310,16 @@ func (l *List) Find(text string, own []Own, limit int) []Found {
 	for i := range l.entries {
 		e := &l.entries[i]
 		o, has := said[e.code]
-		if has && (o.Ended || !l.named(o)) {
+		if has && (o.Ended || !l.named(o)) || !has && l.Current(e.code) != e.code {
 			continue
 		}
-		if score, ok := e.match(words); ok {
-			all = append(all, scored{Found{Code: e.code, Name: e.name, Short: e.short, Field: e.field, MostUsed: e.whole != nil, Own: has && !o.Province, Province: o.Province}, score})
+		f := e.found()
+		f.Own, f.Province = has && !o.Province, o.Province
+		if e.code == successor {
+			f.Replaces = code
+			all = append(all, scored{f, -1})
+		} else if score, ok := e.match(words); ok {
+			all = append(all, scored{f, score})
 		}
 	}
 	slices.SortStableFunc(all, func(a, b scored) int { return a.score - b.score })

@@ -1,7 +1,9 @@
 package procedures
 
 import (
+	"regexp"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -20,8 +22,8 @@ func all(t *testing.T) *List {
 // Whatever ships can be read, and its term can be counted.
 func TestEveryProcedureIsWhole(t *testing.T) {
 	l := all(t)
-	if len(l.entries) != 662 || len(l.byCode) != len(l.entries) {
-		t.Fatalf("%d procedures under %d codes; want 662", len(l.entries), len(l.byCode))
+	if len(l.entries) != 789 || len(l.byCode) != len(l.entries) {
+		t.Fatalf("%d procedures under %d codes; want 789", len(l.entries), len(l.byCode))
 	}
 	calendar := &due.Calendar{Zone: due.Vietnam, Weeks: []due.Week{{Open: map[time.Weekday][]due.Span{time.Monday: {{From: 480, To: 1020}}}}}}
 	for _, e := range l.entries {
@@ -93,5 +95,84 @@ func TestTheOfficesWordComesFirst(t *testing.T) {
 	}
 	if p := (Own{Code: "X1", Name: "Họp chợ", Papers: []string{"Đơn"}}).Over(nil); p.Name != "Họp chợ" || p.Cases[0].Papers[0].Name != "Đơn" {
 		t.Errorf("got %+v", p)
+	}
+}
+
+func TestSocialProceduresHaveTermsPapersAndQuestions(t *testing.T) {
+	for code, words := range map[string]string{
+		"1.116909": "tro cap xa hoi", "1.014027": "huu tri xa hoi", "1.116910": "mai tang bao tro",
+		"1.014028": "mai tang huu tri", "1.001699": "xac dinh khuyet tat", "1.001653": "cap lai giay khuyet tat",
+		"1.010824": "nguoi co cong tu tran", "1.010803": "tho cung liet si", "2.002770": "ban tru",
+		"1.001622": "an trua mau giao",
+	} {
+		p, ok, err := all(t).Get(code)
+		if !ok || p.Term == nil || len(p.Cases) == 0 || len(p.Asks) == 0 {
+			t.Fatalf("%s: got %+v, %v", code, p, err)
+		}
+		if found := all(t).Find(words, nil, 1); len(found) == 0 || found[0].Code != code {
+			t.Errorf("%q finds %+v; want %s", words, found, code)
+		}
+		for _, other := range p.SeenWith {
+			if _, ok, _ := all(t).Get(other); !ok {
+				t.Errorf("%s is seen with %s, which is unknown", code, other)
+			}
+		}
+	}
+}
+
+func TestProcedureKnownByNameHasNoTermOrPapers(t *testing.T) {
+	p, ok, err := all(t).Get("1.013750")
+	if !ok || p.Name != "Thăm viếng mộ liệt sĩ" || p.Term != nil || p.Cases != nil || p.Fees != nil {
+		t.Errorf("got %+v, %v", p, err)
+	}
+}
+
+func TestOldCodeLeadsToSuccessor(t *testing.T) {
+	l := all(t)
+	for old, next := range l.successors {
+		if found := l.Find(old, nil, 5); len(found) != 1 || found[0].Code != next.Code || found[0].Replaces != old {
+			t.Errorf("%s finds %+v; want only %s", old, found, next.Code)
+		}
+		if p, ok, err := l.Get(old); !ok || p.Code != old || p.Name == "" || *p.Replaced != next {
+			t.Errorf("a dossier with the code %s gets %+v, %v", old, p, err)
+		}
+	}
+	isOld := func(f Found) bool { return f.Code == "1.001776" }
+	if slices.ContainsFunc(l.Find("trợ cấp xã hội", nil, 100), isOld) || slices.ContainsFunc(slices.Collect(l.Each), isOld) {
+		t.Error("a replaced procedure is still offered")
+	}
+	own := []Own{{Code: "1.001776", Amount: 5, Unit: due.WorkingDays}}
+	if found := l.Find("1.001776", own, 5); len(found) != 2 || found[0].Code != "1.116909" || !isOld(found[1]) {
+		t.Errorf("with a version of the office's own, the old code finds %+v; want the successor and itself", found)
+	}
+}
+
+// fragment matches what scraping leaves behind: a start in mid-sentence, an open end, a file name, a step of the
+// process, or an amount in the portal's raw form.
+var fragment = regexp.MustCompile(
+	`^[^\p{Lu}\d]|([/(,;:+-]| (của|và|theo|số|tại|hoặc|gồm|nộp))$|\.(docx?|pdf)\b|Bước \d|\+\+|VNĐ|Việt Nam Đồng`)
+
+func TestNoScrapedFragmentIsShipped(t *testing.T) {
+	l := all(t)
+	for f := range l.Each {
+		p, _, err := l.Get(f.Code)
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts := []string{p.Result}
+		for _, fee := range p.Fees {
+			texts = append(texts, fee.Text)
+		}
+		for _, c := range p.Cases {
+			texts = append(texts, c.Name)
+			for _, paper := range c.Papers {
+				texts = append(texts, paper.Name)
+			}
+		}
+		for _, text := range texts {
+			if fragment.MatchString(text) || strings.Count(text, "(") != strings.Count(text, ")") {
+				t.Errorf("%s shows the fragment %q", p.Code, text)
+			}
+		}
 	}
 }

@@ -74,7 +74,7 @@ func (d *Desk) Named(words string) (code, name string) {
 func byAccident(words string, f procedures.Found, guessed []Asked, list *procedures.List) bool {
 	said := list.Said(f.Code)
 	doubted := said == nil || len(guessed) > 0 && guessed[0].Code != f.Code && guessed[0].Guess.Score >= minBesideRecords
-	return doubted && !f.Own && !f.Province && !strings.Contains(fold(strings.Join(append([]string{f.Code, f.Name, f.Field}, said...), " ")), fold(words))
+	return doubted && !f.Own && !f.Province && f.Replaces == "" && !strings.Contains(fold(strings.Join(append([]string{f.Code, f.Name, f.Field}, said...), " ")), fold(words))
 }
 
 // guess asks the model, and leaves out what the office doesn't receive any more.
@@ -91,6 +91,7 @@ func (d *Desk) guess(words string, list *procedures.List, own []procedures.Own) 
 		if best[0].Score < minBest || s.Score < minGuess {
 			break
 		}
+		s.Value = list.Current(s.Value)
 		for _, f := range list.Find(s.Value, own, 1) {
 			if f.Code == s.Value {
 				guessed = append(guessed, Asked{f, &s})

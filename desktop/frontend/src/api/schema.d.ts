@@ -3674,6 +3674,8 @@ export interface components {
             own: boolean;
             /** @description The province has ruled something of it. */
             province: boolean;
+            /** @description The old code that was searched for, if this is its successor. */
+            replaces?: string;
             /** @description As officers say it; empty: by its name. */
             short: string;
             /** @description Present if the machine has guessed it from the words. */
@@ -5060,9 +5062,13 @@ export interface components {
             other_terms: components["schemas"]["OtherTerm"][];
             /** @description The office has its own word of it. */
             own: boolean;
+            /** @description The source lists more papers than cases has. */
+            papers_incomplete?: boolean;
             /** @description The province has ruled something of it. */
             province: boolean;
             replaced_by: components["schemas"]["ReplacementOf"] | null;
+            /** @description The old code that was searched for, if this is its successor. */
+            replaces?: string;
             result: string;
             /** @description What is often asked for together with it. */
             seen_with: components["schemas"]["FoundProcedure"][];
@@ -5076,6 +5082,8 @@ export interface components {
             suggested?: components["schemas"]["Sureness"];
             /** @description In words; null where nothing says one: an officer sets the date. */
             term: components["schemas"]["Label"] | null;
+            /** @description What the term includes, or from when it counts. */
+            term_note?: string;
             /** @description Who may ask for it. */
             who: string[];
         };
@@ -5388,7 +5396,7 @@ export interface components {
         };
         ReplacementOf: {
             code: string;
-            /** @description The day, as 2026-11-23. */
+            /** @description The day, as 2026-11-23; empty if it isn't known. */
             from: string;
         };
         Report: {
