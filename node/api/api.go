@@ -37,6 +37,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -218,6 +219,8 @@ type server struct {
 	uploads atomic.Int32 // files that are being read
 	delays  suggest.Delays
 	answers idempotency.Cache
+
+	pageFiles sync.Map // the UI's files that have been served, each a *pageFile by its name
 }
 
 // New makes the handler of everything that the node serves over HTTP.

@@ -2,7 +2,9 @@ package api
 
 import (
 	"bytes"
+	"compress/gzip"
 	"encoding/json"
+	"io"
 	"maps"
 	"slices"
 	"strings"
@@ -38,6 +40,42 @@ func TestThePage(t *testing.T) {
 	b.ask("POST", "/", map[string]any{}).is(404).problem(node.NotFound)
 	if a := b.ask("HEAD", "/", nil).is(200); len(a.raw) != 0 {
 		t.Error("HEAD has a body")
+	}
+}
+
+func TestScriptsAreCompressedForBrowsersThatAcceptIt(t *testing.T) {
+	script := bytes.Repeat([]byte("console.log('xin chào');\n"), 1000)
+	o := newOffice(t, func(c *Config) {
+		c.UI = fstest.MapFS{"assets/a.js": {Data: script}, "assets/a.woff2": {Data: script}}
+	})
+	accepting := func(codings string) *tab { return o.stranger().with("Accept-Encoding", codings) }
+	get := func(b *tab) *answer { return b.ask("GET", "/assets/a.js", nil) }
+
+	packed := get(accepting("br, GZIP;q=0.8")).is(200)
+	r, err := gzip.NewReader(bytes.NewReader(packed.raw))
+	o.must(err)
+	unpacked, err := io.ReadAll(r)
+	o.must(err)
+	if !bytes.Equal(unpacked, script) || len(packed.raw) > len(script)/10 {
+		t.Errorf("%d bytes unpack to %d; want far fewer that unpack to the script", len(packed.raw), len(unpacked))
+	}
+	if h := packed.Header; h.Get("Content-Encoding") != "gzip" || h.Get("Vary") != "Accept-Encoding" {
+		t.Errorf("the compressed script has the headers %v", h)
+	}
+
+	tag := packed.Header.Get("ETag")
+	get(accepting("gzip").with("If-None-Match", tag)).is(304)
+	for _, codings := range []string{"identity", "gzip; q=0", "br"} {
+		plain := get(accepting(codings).with("If-None-Match", tag)).is(200)
+		h := plain.Header
+		if !bytes.Equal(plain.raw, script) || h.Get("Content-Encoding") != "" || h.Get("Vary") != "Accept-Encoding" {
+			t.Errorf("%s: %d bytes with the headers %v; want the plain script", codings, len(plain.raw), h)
+		}
+		get(accepting(codings).with("If-None-Match", h.Get("ETag"))).is(304)
+	}
+
+	if font := accepting("gzip").ask("GET", "/assets/a.woff2", nil).is(200); !bytes.Equal(font.raw, script) {
+		t.Error("a font was compressed again")
 	}
 }
 

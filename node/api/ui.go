@@ -2,11 +2,16 @@ package api
 
 import (
 	"bytes"
+	"compress/gzip"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"io/fs"
 	"net/http"
 	"path"
+	"strconv"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
@@ -32,14 +37,14 @@ func (s *server) page(w http.ResponseWriter, r *http.Request) {
 	}
 	name := strings.TrimPrefix(r.URL.Path, "/")
 	asset := strings.HasPrefix(name, "assets/")
-	b, err := s.file(name)
+	f, err := s.file(name)
 	if errors.Is(err, fs.ErrNotExist) && !asset {
 		name = indexFile
-		b, err = s.file(name)
+		f, err = s.file(name)
 	}
 	switch {
 	case err == nil:
-		s.send(w, r, name, asset, b)
+		f.send(w, r, name, asset)
 	case asset:
 		writeProblem(w, r, node.Errorf(node.NotFound, "Trang không có tệp này; hãy tải lại trang.", "the page has no such file; load it again"))
 	default:
@@ -49,22 +54,74 @@ func (s *server) page(w http.ResponseWriter, r *http.Request) {
 	}
 }
 
-// file reads a file of the UI. Names that begin with a dot are not the page's.
-func (s *server) file(name string) ([]byte, error) {
-	hidden := strings.HasPrefix(name, ".") || strings.Contains(name, "/.")
-	if s.UI == nil || hidden || types[path.Ext(name)] == "" || !fs.ValidPath(name) {
-		return nil, fs.ErrNotExist
-	}
-	return fs.ReadFile(s.UI, name)
+// pageFile is a file of the UI as it is served. It is made once, because the program's files never change.
+type pageFile struct {
+	plain []byte
+	hash  string
+	// gzipped compresses the file when it is first asked for. It is nil for fonts and pictures, which don't shrink.
+	gzipped func() []byte
 }
 
-func (s *server) send(w http.ResponseWriter, r *http.Request, name string, asset bool, b []byte) {
-	w.Header().Set("Content-Type", types[path.Ext(name)])
+// file returns a file of the UI. Names that begin with a dot are not the page's.
+func (s *server) file(name string) (*pageFile, error) {
+	hidden := strings.HasPrefix(name, ".") || strings.Contains(name, "/.")
+	contentType := types[path.Ext(name)]
+	if s.UI == nil || hidden || contentType == "" || !fs.ValidPath(name) {
+		return nil, fs.ErrNotExist
+	}
+	if known, ok := s.pageFiles.Load(name); ok {
+		return known.(*pageFile), nil
+	}
+	plain, err := fs.ReadFile(s.UI, name)
+	if err != nil {
+		return nil, err
+	}
+	sum := sha256.Sum256(plain)
+	f := &pageFile{plain: plain, hash: fmt.Sprintf("%x", sum[:12])}
+	if strings.HasPrefix(contentType, "text/") {
+		f.gzipped = sync.OnceValue(func() []byte { return compress(plain) })
+	}
+	known, _ := s.pageFiles.LoadOrStore(name, f)
+	return known.(*pageFile), nil
+}
+
+func compress(plain []byte) []byte {
+	var out bytes.Buffer
+	w := gzip.NewWriter(&out)
+	_, _ = w.Write(plain) // writing to memory can't fail
+	_ = w.Close()
+	return out.Bytes()
+}
+
+func (f *pageFile) send(w http.ResponseWriter, r *http.Request, name string, asset bool) {
+	h := w.Header()
+	h.Set("Content-Type", types[path.Ext(name)])
 	switch {
 	case asset: // its name holds a hash of its content
-		w.Header().Set("Cache-Control", "public, max-age=31536000, immutable")
+		h.Set("Cache-Control", "public, max-age=31536000, immutable")
 	case name != indexFile:
-		w.Header().Set("Cache-Control", "no-cache")
+		h.Set("Cache-Control", "no-cache")
 	}
-	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(b))
+	body, tag := f.plain, f.hash
+	if f.gzipped != nil {
+		h.Add("Vary", "Accept-Encoding")
+		if acceptsGzip(r) {
+			body, tag = f.gzipped(), f.hash+"-gzip" // other bytes need another ETag
+			h.Set("Content-Encoding", "gzip")
+		}
+	}
+	h.Set("ETag", strconv.Quote(tag))
+	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(body))
+}
+
+// acceptsGzip reports whether Accept-Encoding names gzip with a weight above zero (RFC 9110, section 12.5.3).
+func acceptsGzip(r *http.Request) bool {
+	for offer := range strings.SplitSeq(strings.ToLower(strings.Join(r.Header.Values("Accept-Encoding"), ",")), ",") {
+		coding, weight, weighted := strings.Cut(strings.ReplaceAll(offer, " ", ""), ";q=")
+		if coding == "gzip" {
+			q, err := strconv.ParseFloat(weight, 64)
+			return !weighted || err == nil && q > 0
+		}
+	}
+	return false
 }
