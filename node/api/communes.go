@@ -4,12 +4,14 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -35,6 +37,15 @@ func (s *server) registerCommunes(api huma.API) {
 			}
 			return out, err
 		})
+}
+
+// communeOf returns the name of the commune whose record it is. It is empty for a province's own record.
+func communeOf(v *engine.View) string {
+	code, ok := strings.CutPrefix(string(v.Scope), "c/")
+	if !ok {
+		return ""
+	}
+	return overview.CommuneName(code)
 }
 
 // chosen finds joined communes by their codes, each once. No codes mean all of them.

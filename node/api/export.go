@@ -39,6 +39,9 @@ func (s *server) exportList(ctx context.Context, in *exportListInput) (*huma.Str
 		return nil, err
 	}
 	l := exports.List{Pack: s.Pack(), Collection: c, Columns: in.Body.Columns, Format: in.Body.Format, English: in.Body.English}
+	if s.Communes != nil && c.Place == "" {
+		l.CommuneOf = communeOf
+	}
 	if l.Query, err = queryOf(c, in.Body.Search); err != nil {
 		return nil, at("search.", err)
 	}

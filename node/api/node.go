@@ -294,6 +294,9 @@ type collection struct {
 	Copies     optional[copiesFields] `json:"copies" doc:"Fields of certified copies, which have a page of their own; null: these are none."`
 	Moves      list[move]             `json:"moves" doc:"Steps that an officer is offered. Which are possible now, a record says."`
 
+	CodePrefix string       `json:"code_prefix,omitempty" doc:"Shown before a yearly number, to tell its register."`
+	Asks       list[string] `json:"asks,omitempty" doc:"What a new record's form shows first. The rest is folded."`
+
 	Assigned string           `json:"assigned,omitempty" doc:"The field with who holds a record."`
 	Due      string           `json:"due,omitempty" doc:"The field with its deadline."`
 	FirstDue string           `json:"first_due,omitempty" doc:"The field in which the node keeps the first deadline; no form changes it."`
@@ -422,6 +425,7 @@ func collectionOf(c *schema.Collection) collection {
 	out := collection{
 		ID: c.ID, Label: labelOf(c.Label), Title: c.TitleField, Code: orNull(c.CodeField), Status: orNull(c.StatusField),
 		Columns: c.Columns, Sort: sort(c.Sort), Source: orNull(c.Source), Confidence: confidence(c.Confidence),
+		CodePrefix: c.CodePrefix, Asks: c.Asks,
 		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults,
 		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent, Printed: printedRegisterOf(c),
 	}

@@ -26,6 +26,8 @@ type searchBody struct {
 	Open       bool     `json:"open,omitempty"`
 	Whose      string   `json:"whose,omitempty" enum:"mine,concerning" doc:"Given to the officer; or naming them, their department or their hamlet. Absent: the whole office."`
 	Progress   bool     `json:"progress,omitempty" doc:"Count what came from each record."`
+	Tasks      bool     `json:"tasks,omitempty" doc:"Give each record as a task too, with its next step."`
+	Commune    string   `json:"commune,omitempty" maxLength:"16" doc:"At a province: only the records of the commune with this code."`
 	Sort       *sort    `json:"sort,omitempty"`
 	Cursor     string   `json:"cursor,omitempty" maxLength:"4096" doc:"next of the page before."`
 	Limit      int      `json:"limit,omitempty" minimum:"1" maximum:"200" doc:"50 if absent."`
@@ -70,6 +72,9 @@ type recordAnswer struct {
 	Edited     bool            `json:"edited,omitempty" doc:"It was deleted by someone who hadn't seen all of it; it is in no list."`
 	Deleted    *deletion       `json:"deleted,omitempty" doc:"It was deleted; restore takes that back. Values are what it said."`
 	Cells      map[string]cell `json:"cells,omitempty" doc:"Not in lists."`
+
+	Commune string `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
+	Task    *task  `json:"task,omitempty" doc:"In lists that ask for it."`
 
 	Secret   bool          `json:"secret,omitempty" doc:"Only a few may see it."`
 	Progress *linkProgress `json:"progress,omitempty" doc:"How much of what came from it is done. In lists that ask for it."`
@@ -189,6 +194,13 @@ func (s *server) search(ctx context.Context, in *searchInput) (*pageOutput, erro
 				return nil, err
 			}
 		}
+		if in.Body.Tasks {
+			t, err := s.taskOf(ctx, v)
+			if err != nil {
+				return nil, err
+			}
+			r.Task = &t
+		}
 		out.Body.Items = append(out.Body.Items, r)
 	}
 	return out, nil
@@ -201,6 +213,9 @@ func queryOf(c *schema.Collection, b searchBody) (engine.Query, error) {
 	}
 	if q.Limit == 0 {
 		q.Limit = defaultLimit
+	}
+	if b.Commune != "" {
+		q.Scope = crdt.Scope("c/" + b.Commune)
 	}
 	if b.Sort != nil {
 		q.SortField, q.Desc = b.Sort.Field, b.Sort.Desc
@@ -408,6 +423,9 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 		if f.KeptBy == "" {
 			r.Values[f.Name] = f.Present(v.Values[f.Name])
 		}
+	}
+	if s.Communes != nil {
+		r.Commune = communeOf(v)
 	}
 	if standing := s.desk().Standing(c, v.Values); standing != nil {
 		r.Due = &dueState{standing.Says.VI, standing.Says.EN, standing.Late}

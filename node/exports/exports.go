@@ -6,9 +6,11 @@ package exports
 import (
 	"context"
 	"io"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/rowmark"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -28,6 +30,8 @@ type List struct {
 	Format     sheet.Format
 	English    bool
 	SkipSecret bool
+	// CommuneOf names a record's commune, for a first column in a province's list. Nil leaves that column out.
+	CommuneOf func(*engine.View) string
 }
 
 // Written counts the records of a finished export.
@@ -42,6 +46,12 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 	columns, values, err := l.columns()
 	if err != nil {
 		return n, err
+	}
+	firstField := 0
+	if l.CommuneOf != nil {
+		columns = slices.Insert(columns, 0, sheet.Column{Heading: l.say(imports.CommuneColumn), Width: 24})
+		values = slices.Insert(values, 0, func(record *engine.View) any { return l.CommuneOf(record) })
+		firstField = 1
 	}
 	var marks func(*engine.View, []any) (string, error)
 	if l.Format == sheet.XLSX {
@@ -69,7 +79,7 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 				row[i] = value(record)
 			}
 			if marks != nil {
-				if row[len(values)], err = marks(record, row); err != nil {
+				if row[len(values)], err = marks(record, row[firstField:]); err != nil {
 					return err
 				}
 			}

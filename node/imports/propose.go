@@ -6,12 +6,16 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
 // RecordColumn heads the ids in an exported list that shows no number.
 const RecordColumn = "Mã bản ghi (ID)"
+
+// CommuneColumn heads the communes in a province's export. An import never guesses a field for it.
+var CommuneColumn = node.Text{VI: "Thuộc xã", EN: "Of commune"}
 
 // Proposal says which field a column goes into.
 type Proposal struct {
@@ -142,7 +146,8 @@ func (v *converter) guess(field string, fits func(Proposal) bool) {
 		if p.Field == field {
 			return
 		}
-		if p.Field == "" && !p.serial && i != v.table.marks && p.Heading != RecordColumn && fits(p) {
+		ours := i == v.table.marks || slices.Contains([]string{RecordColumn, CommuneColumn.VI, CommuneColumn.EN}, p.Heading)
+		if p.Field == "" && !p.serial && !ours && fits(p) {
 			found = append(found, &v.proposed[i])
 		}
 	}

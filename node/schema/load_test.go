@@ -127,6 +127,8 @@ func TestLoadNamesEveryMistake(t *testing.T) {
 		"kpi":                     {"received: Picked", "received: Name", "collections[0].kpi.received: the field Name is a text"},
 		"next":                    {`next: {"1": ["2"]}`, `next: {"1": ["3"]}`, "has no code \"3\""},
 		"not on the form":         {"Picked, Tastes]", "Picked]", "collections[0].fields[3]: the field stands in no section"},
+		"asks for no field":       {"    title: Name", "    asks: [Nome]\n    title: Name", "collections[0].asks[0]: Nome stands in no section"},
+		"prefix of no number":     {"    title: Name", "    code_prefix: NV\n    title: Name", "collections[0].code_prefix: only a code with generated: yearly"},
 		"twice on the form":       {"Picked, Tastes]", "Picked, Tastes, Name]", "stands in the form already"},
 		"check names no field":    {"then: {field: Picked", "then: {field: Picket", "collections[0].checks[0].then.field"},
 		"check code":              {`in: ["1"]`, `in: ["7"]`, "has no code \"7\""},

@@ -116,6 +116,11 @@ type Collection struct {
 	// AssignedField holds who works on the record: a sign-in name, or a name. Empty: none.
 	AssignedField string `yaml:"assigned"`
 
+	// CodePrefix is shown before a yearly number, to tell its register: NV 12-1/2026. It is never stored.
+	CodePrefix string `yaml:"code_prefix"`
+	// Asks names the fields that the form of a new record shows first; the others are folded. Empty: none is folded.
+	Asks []string `yaml:"asks"`
+
 	Columns  []string   `yaml:"columns"` // of a list on screen
 	Sort     Sort       `yaml:"sort"`    // a list's first order
 	Fields   []*Field   `yaml:"fields"`

@@ -131,6 +131,7 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.want(len(c.Fields) > 0, key+".fields", "a collection has at least one field")
 	fields := v.fields(key, c)
 	v.roles(key, c, fields)
+	v.codePrefix(key+".code_prefix", c, fields)
 	v.sections(key, c, fields)
 	v.next(key, c, fields)
 	v.moves(key, c, fields)
@@ -284,6 +285,9 @@ func (v *verifier) sections(key string, c *Collection, fields map[string]*Field)
 			v.want(!placed[name], at, "%s stands in the form already; delete one", name)
 			placed[name] = true
 		}
+	}
+	for i, name := range c.Asks {
+		v.want(placed[name], fmt.Sprintf("%s.asks[%d]", key, i), "%s stands in no section of the form", name)
 	}
 	for i, f := range c.Fields {
 		v.want(f == nil || f.KeptBy != "" || f.Link != nil || placed[f.Name], fmt.Sprintf("%s.fields[%d]", key, i), "the field stands in no section; add it to one, or nobody can fill it")

@@ -7,7 +7,7 @@
 # imports it into the collection code_items when it has the text.
 pack:
   id: commune
-  version: 15
+  version: 16
   label: {vi: Văn phòng xã, en: Commune office}
   # Vietnam has kept UTC+7 without summer time since 1975-06-13 (IANA time zone
   # database, Asia/Ho_Chi_Minh). Days, months and due dates are judged in it.
@@ -30,7 +30,7 @@ roles:
     rights: [read, write, figures]
   - id: quan-tri
     label: {vi: Quản trị, en: Administrator}
-    hint: {vi: "Đặt cán bộ, danh mục, khóa và sao lưu; tự vai trò này không xem hồ sơ", en: "Sets officers, lists, keys and backups; sees no dossiers by this role alone"}
+    hint: {vi: "Quản lý cán bộ, danh mục, khóa và sao lưu; không xem được hồ sơ", en: "Manages officers, lists, keys and backups, and sees no dossiers"}
     rights: [manage]
   - id: tinh-quan-tri
     province: true
@@ -45,5 +45,5 @@ roles:
   - id: tinh-xem
     province: true
     label: {vi: Xem số liệu, en: Viewer}
-    hint: {vi: "Chỉ xem số liệu, không thấy dữ liệu của ai", en: "Sees figures alone, and nobody's data"}
+    hint: {vi: "Chỉ xem số liệu tổng hợp, không xem hồ sơ", en: "Sees figures alone, and nobody's data"}
     rights: [figures]

@@ -112,6 +112,7 @@ collections:
     assigned: GiaoCho
     columns: [MaHoSo, TenTTHC, ChuHoSo, NgayTiepNhan, NgayHenTra, TrangThaiHoSo]
     sort: {field: NgayTiepNhan, desc: true}
+    asks: [MaTTHC, NoiDungKhai, ChuHoSo, MaDoiTuong, NgaySinh, SoDienThoai, DiaChi, NgayHenTra]
     kpi: {received: NgayTiepNhan, resolved: NgayKetThucXuLy, due: NgayHenTra, closed: ["3", "7", "8", "9", "10"], waits: NgayYeuCauBoSung, complete: NgayDuGiayTo}
     starts: "2"
     work: {department: BoPhan, hamlet: Thon}
@@ -179,15 +180,15 @@ collections:
       NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: MaHoSo, label: {vi: Mã hồ sơ, en: Dossier code}, type: text, max: 64, generated: number, sortable: true, search: true, policy: review,
-         hint: {vi: "Số của xã, máy tự đặt; mã trên Cổng có ô riêng", en: "The office's own number, made by the machine; the official code has a field of its own"}}
+         hint: {vi: "Mã của xã, được cấp tự động; mã trên Cổng ghi ở ô riêng", en: "The office's own number, made by the machine; the official code has a field of its own"}}
       - {id: 2, name: MaTTHC, label: {vi: Mã thủ tục, en: Procedure code}, type: code, list: ThuTuc, required: true, filter: true, sortable: true, search: true, policy: review}
       - {id: 3, name: TenTTHC, label: {vi: Tên thủ tục, en: Procedure}, type: text, label_of: MaTTHC, max: 300, sortable: true, search: true, policy: lww}
       - {id: 4, name: MaLinhVuc, label: {vi: Lĩnh vực, en: Domain}, type: code, list: LinhVuc, filter: true, sortable: true, policy: lww}
       - {id: 5, name: KenhThucHien, label: {vi: Kênh thực hiện, en: Channel}, type: code, list: KenhThucHien, filter: true, sortable: true, policy: lww}
       - {id: 6, name: ChuHoSo, label: {vi: Chủ hồ sơ, en: Applicant}, type: text, max: 200, person: true, required: true, sortable: true, search: true, policy: review}
       - {id: 7, name: LoaiDoiTuong, label: {vi: Loại đối tượng, en: Kind of applicant}, type: code, list: LoaiDoiTuong, filter: true, sortable: true, policy: lww}
-      - {id: 8, name: MaDoiTuong, label: {vi: Mã đối tượng, en: Applicant's number}, type: text, max: 32, search: true, policy: review,
-         hint: {vi: "Số định danh cá nhân, mã số doanh nghiệp hoặc mã hộ kinh doanh", en: "Personal, enterprise or household business number"}}
+      - {id: 8, name: MaDoiTuong, label: {vi: Số định danh, en: Applicant's number}, type: text, max: 32, search: true, policy: review,
+         hint: {vi: "Số căn cước, mã số doanh nghiệp hoặc mã hộ kinh doanh", en: "Personal, enterprise or household business number"}}
       - {id: 9, name: SoDienThoai, label: {vi: Số điện thoại, en: Telephone}, type: text, max: 32, search: true, policy: lww}
       - {id: 10, name: Email, label: {vi: Thư điện tử, en: E-mail}, type: text, max: 200, policy: lww}
       - {id: 11, name: DiaChi, label: {vi: Địa chỉ, en: Address}, type: text, max: 300, search: true, policy: lww}
@@ -204,7 +205,7 @@ collections:
       - {id: 19, name: ThanhPhanHoSo, label: {vi: Thành phần hồ sơ, en: Papers required}, type: list, max: 300, policy: lww}
       # Names of the papers only; their files are in TepDinhKem.
       - {id: 20, name: GiayToDinhKem, label: {vi: Giấy tờ đính kèm, en: Papers attached}, type: list, max: 300, policy: lww,
-         hint: {vi: "Tên giấy tờ; tệp có chỗ riêng", en: "Names of papers; files have a place of their own"}}
+         hint: {vi: "Chỉ ghi tên giấy tờ; bản chụp thêm ở mục Ảnh và tệp", en: "Names of papers; files have a place of their own"}}
       - {id: 21, name: TaiLieuNop, label: {vi: Tài liệu nộp, en: Documents handed in}, type: list, max: 300, policy: lww}
       - {id: 22, name: DanhSachLePhi, label: {vi: Danh sách lệ phí, en: Fees}, type: list, max: 200, policy: lww}
       - {id: 23, name: MaKetQua, label: {vi: Mã kết quả, en: Result number}, type: text, max: 64, sortable: true, search: true, policy: review}
@@ -236,7 +237,7 @@ collections:
       - {id: 45, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan, filter: true}
       - {id: 46, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, filter: true}
       - {id: 39, name: NoiDungKhai, label: {vi: Nội dung khai, en: What was asked}, type: list, max: 500, search: true, policy: lww,
-         hint: {vi: "Điều thủ tục cần hỏi và người dân trả lời", en: "What the procedure has to know, and what the citizen said"}}
+         hint: {vi: "Thông tin người dân khai cho thủ tục này", en: "What the procedure has to know, and what the citizen said"}}
       - {id: 60, name: PhieuDaIn, label: {vi: Phiếu đã in, en: Slips printed}, type: list, max: 8000, kept_by: slips}
       - {id: 61, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
@@ -245,13 +246,13 @@ collections:
       - {id: 71, name: DaGuiLan, label: {vi: Đã gửi lần thứ, en: Handovers made}, type: integer, policy: max, kept_by: submissions, from: province}
       - {id: 72, name: LienThong, label: {vi: Liên thông, en: Submission}, type: text, max: 32, filter: true, kept_by: submissions, from: province}
       - {id: 73, name: GuiLuc, label: {vi: Gửi lúc, en: Handed over at}, type: datetime, kept_by: submissions, from: province}
-      - {id: 74, name: VeGui, label: {vi: Vé của lần gửi, en: Ticket of the handover}, type: text, max: 32, kept_by: submissions, from: province}
+      - {id: 74, name: VeGui, label: {vi: Mã lần gửi, en: Ticket of the handover}, type: text, max: 32, kept_by: submissions, from: province}
       - {id: 75, name: GuiBang, label: {vi: Gửi bằng bộ chuyển, en: Adapter used}, type: text, max: 64, kept_by: submissions, from: province}
       - {id: 76, name: CongTraLoi, label: {vi: Cổng trả lời, en: The authority's reason}, type: text, max: 500, kept_by: submissions, from: province}
 
     sections:
       - label: {vi: Hồ sơ, en: Dossier}
-        fields: [MaHoSo, MaTrenCong, MaTTHC, TenTTHC, NoiDungKhai, MaLinhVuc, KenhThucHien, TrangThaiHoSo, LyDo, BoPhan, GiaoCho]
+        fields: [MaTTHC, TenTTHC, NoiDungKhai, MaLinhVuc, KenhThucHien, TrangThaiHoSo, LyDo, BoPhan, GiaoCho, MaHoSo, MaTrenCong]
       - label: {vi: Người nộp, en: Applicant}
         fields: [ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, SoDienThoai, Email, DiaChi, Thon]
       - label: {vi: Thời hạn, en: Dates}
@@ -288,7 +289,7 @@ collections:
         when: {field: TrangThaiHoSo, in: ["9", "10"]}
         then: {field: NgayKetThucXuLy, set: true}
         severity: flag
-        message: {vi: "Đã xong nhưng thiếu ngày kết thúc xử lý; hãy hỏi và điền ngày thật", en: "Finished, but the finishing date is missing; ask for the true date and fill it in"}
+        message: {vi: "Đã xong nhưng thiếu ngày kết thúc xử lý; hãy điền ngày thực tế", en: "Finished, but the finishing date is missing; ask for the true date and fill it in"}
       - id: returned-not-marked
         when: {field: NgayTra, set: true}
         then: {field: TrangThaiHoSo, in: ["3", "7", "8", "10"]}
@@ -298,12 +299,12 @@ collections:
         when: {field: TrangThaiHoSo, in: ["10"]}
         then: {field: NgayTra, set: true}
         severity: flag
-        message: {vi: "Đã trả kết quả nhưng thiếu ngày trả; hãy hỏi và điền ngày thật", en: "Handed over, but the date is missing; ask for the true date and fill it in"}
+        message: {vi: "Đã trả kết quả nhưng thiếu ngày trả; hãy điền ngày thực tế", en: "Handed over, but the date is missing; ask for the true date and fill it in"}
       - id: received-without-date
         when: {field: TrangThaiHoSo, in: ["2", "4", "5", "6", "8", "9", "10"]}
         then: {field: NgayTiepNhan, set: true}
         severity: flag
-        message: {vi: "Đã tiếp nhận nhưng thiếu ngày tiếp nhận; hãy điền ngày thật", en: "Accepted, but the date of receipt is missing; fill in the true date"}
+        message: {vi: "Đã tiếp nhận nhưng thiếu ngày tiếp nhận; hãy điền ngày thực tế", en: "Accepted, but the date of receipt is missing; fill in the true date"}
       - id: return-without-reason
         when: {field: TrangThaiHoSo, in: ["3", "5", "8"]}
         then: {field: LyDo, set: true}

@@ -64,7 +64,7 @@ collections:
       - {id: 1, name: SoChungThuc, label: {vi: Số chứng thực, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "117-1/2026 là số 117, quyển số 1/2026", en: "117-1/2026 is number 117 of book 1/2026"}}
       - {id: 2, name: NgayChungThuc, label: {vi: Ngày chứng thực, en: Certified}, type: datetime, filter: true, sortable: true, policy: review,
-         hint: {vi: "Để trống khi ghi mới là bây giờ", en: "Left empty in a new one, it is now"}}
+         hint: {vi: "Nếu để trống thì lấy lúc lưu", en: "Left empty in a new one, it is now"}}
       - {id: 3, name: NguoiYeuCau, label: {vi: Người yêu cầu, en: Who asked}, type: text, max: 200, person: true, required: true, sortable: true, search: true, policy: review}
       - {id: 4, name: GiayTo, label: {vi: Giấy tờ, en: Paper}, type: code, list: GiayToChungThuc, max: 300, required: true, filter: true, sortable: true, search: true, policy: review}
       - {id: 5, name: SoTrang, label: {vi: Số trang bản chính, en: Pages of the original}, type: integer, policy: lww}

@@ -74,6 +74,7 @@ collections:
     assigned: CanBoXuLy
     columns: [MaPhanAnh, NoiDung, LinhVuc, DiaDiem, NgayTiepNhan, HanGiaiQuyet, TrangThai]
     sort: {field: NgayTiepNhan, desc: true}
+    asks: [NoiDung, NguoiGui, SoDienThoai, DiaDiem, Thon, LinhVuc, BoPhan, Khan]
     kpi: {received: NgayTiepNhan, resolved: NgayGiaiQuyet, due: HanGiaiQuyet, closed: [refused, forwarded, resolved, confirming, closed, published]}
     starts: received
     person: {name: NguoiGui, phone: SoDienThoai, address: DiaChi}
@@ -139,9 +140,9 @@ collections:
       _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: MaPhanAnh, label: {vi: Mã phản ánh, en: Petition code}, type: text, max: 64, generated: temporary, sortable: true, search: true, policy: review,
-         hint: {vi: "Mã tạm do máy này đặt", en: "A temporary code made by this machine"}}
+         hint: {vi: "Mã tạm, được cấp tự động", en: "A temporary code made by this machine"}}
       - {id: 2, name: MaNguon, label: {vi: Mã tại nguồn, en: Number at the source}, type: text, max: 120, sortable: true, search: true, policy: review,
-         hint: {vi: "Số của phản ánh ở hệ thống nơi nó đến; để trống nếu nhận tại xã", en: "The petition's number in the system that it comes from; empty if received here"}}
+         hint: {vi: "Mã ở hệ thống đã chuyển phản ánh này đến; để trống nếu nhận tại xã", en: "The petition's number in the system that it comes from; empty if received here"}}
       - {id: 3, name: Kenh, label: {vi: Kênh, en: Channel}, type: code, list: KenhPhanAnh, filter: true, sortable: true, policy: lww}
       - {id: 4, name: NguoiGui, label: {vi: Người gửi, en: Sender}, type: text, max: 200, person: true, sortable: true, search: true, policy: review,
          hint: {vi: "Để trống nếu ẩn danh", en: "Leave empty if anonymous"}}
@@ -164,18 +165,18 @@ collections:
       - {id: 19, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan, filter: true}
       - {id: 20, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, filter: true}
       - {id: 21, name: HanDau, label: {vi: Hạn ban đầu, en: First deadline}, type: datetime, policy: min,
-         hint: {vi: Máy tự giữ khi lùi hạn; đúng hạn hay không tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
+         hint: {vi: Hạn trước khi gia hạn; đúng hạn hay trễ hạn được tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
       - {id: 22, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500,
          hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}
       - {id: 23, name: NguoiVaoSo, label: {vi: Người vào sổ, en: Entered by}, type: code, list: CanBo,
-         hint: {vi: Để trống khi ghi mới là chính bạn, en: "Left empty in a new record, it is you"}}
+         hint: {vi: Nếu để trống thì ghi tên bạn, en: "Left empty in a new record, it is you"}}
       - {id: 24, name: PhoiHop, label: {vi: Người phối hợp, en: Helping}, type: list, list: CanBo, max: 64, kind: set}
       - {id: 25, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
-         hint: {vi: Chỉ lãnh đạo và những người được ghi tên xử lý mới thấy, en: Only leaders and those named to work on it see it}}
+         hint: {vi: Chỉ lãnh đạo và người được giao xử lý mới xem được, en: Only leaders and those named to work on it see it}}
       - {id: 26, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
-         hint: {vi: "Người này không được xem, dù giữ vai trò nào", en: "This officer never sees it, whatever their role"}}
+         hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
       - {id: 27, name: Khan, label: {vi: Khẩn, en: Urgent}, type: bool, filter: true,
-         hint: {vi: "Việc khẩn có thời hạn ngắn riêng và đứng đầu danh sách", en: "Urgent work has a short term of its own and stands first"}}
+         hint: {vi: "Việc khẩn có hạn ngắn hơn và đứng đầu danh sách", en: "Urgent work has a short term of its own and stands first"}}
       # What the program's model had said, where officers chose otherwise. Figures count them.
       - {id: 50, name: GoiYLinhVuc, label: {vi: Lĩnh vực máy đã gợi ý, en: Category that was suggested}, type: code, list: LinhVucPhanAnh, sortable: true, kept_by: suggestions}
       - {id: 51, name: GoiYBoPhan, label: {vi: Bộ phận máy đã gợi ý, en: Department that was suggested}, type: code, list: BoPhan, sortable: true, kept_by: suggestions}
@@ -185,9 +186,9 @@ collections:
 
     sections:
       - label: {vi: Phản ánh, en: Petition}
-        fields: [MaPhanAnh, MaNguon, Kenh, NguoiGui, SoDienThoai, DiaChi, NoiDung, DiaDiem, Thon, LinhVuc, Khan, HanChe, VeCanBo]
+        fields: [NoiDung, NguoiGui, SoDienThoai, DiaChi, DiaDiem, Thon, LinhVuc, Kenh, Khan, HanChe, VeCanBo]
       - label: {vi: Xử lý, en: Handling}
-        fields: [TrangThai, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, HanDau, NgayGiaiQuyet, BoPhan, CanBoXuLy, NguoiVaoSo, LyDo, PhoiHop]
+        fields: [TrangThai, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, HanDau, NgayGiaiQuyet, BoPhan, CanBoXuLy, NguoiVaoSo, LyDo, PhoiHop, MaPhanAnh, MaNguon]
       - label: {vi: Trả lời, en: Answer}
         fields: [TraLoi, CongKhai, HaiLong]
 
@@ -213,4 +214,4 @@ collections:
         when: {field: TrangThai, in: [resolved, published]}
         then: {field: NgayGiaiQuyet, set: true}
         severity: flag
-        message: {vi: "Đã giải quyết nhưng thiếu ngày giải quyết; hãy hỏi và điền ngày thật", en: "Resolved, but the date is missing; ask for the true date and fill it in"}
+        message: {vi: "Đã giải quyết nhưng thiếu ngày giải quyết; hãy điền ngày thực tế", en: "Resolved, but the date is missing; ask for the true date and fill it in"}

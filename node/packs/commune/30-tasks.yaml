@@ -19,10 +19,12 @@ collections:
     label: {vi: Nhiệm vụ, en: Tasks}
     title: NoiDung
     code: So
+    code_prefix: NV
     status: TrangThai
     assigned: NguoiLam
     columns: [So, NoiDung, BoPhan, NguoiLam, Han, TrangThai]
     sort: {field: NgayGiao, desc: true}
+    asks: [NoiDung, BoPhan, NguoiLam, Han]
     kpi: {received: NgayGiao, resolved: NgayXong, due: Han, closed: [done, passed]}
     starts: new
     work: {department: BoPhan, hamlet: Thon, by: NguoiGiao, with: PhoiHop, first: HanDau, approval: [approval]}
@@ -54,18 +56,18 @@ collections:
     database: [So, TrangThai, BoPhan, Thon, NgayGiao, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
-         hint: {vi: "Máy tự đặt: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
+         hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
       - {id: 2, name: NoiDung, label: {vi: Nội dung, en: What to do}, type: multiline, required: true, search: true, policy: review}
       - {id: 3, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan, filter: true, sortable: true}
       - {id: 4, name: NguoiLam, label: {vi: Người thực hiện, en: Given to}, type: code, list: CanBo, filter: true, sortable: true, policy: review}
       - {id: 5, name: PhoiHop, label: {vi: Người phối hợp, en: Helping}, type: list, list: CanBo, max: 64, kind: set}
       - {id: 6, name: NguoiGiao, label: {vi: Người giao, en: Given by}, type: code, list: CanBo, filter: true,
-         hint: {vi: Để trống khi ghi mới là chính bạn, en: "Left empty in a new record, it is you"}}
+         hint: {vi: Nếu để trống thì ghi tên bạn, en: "Left empty in a new record, it is you"}}
       - {id: 7, name: NgayGiao, label: {vi: Ngày giao, en: Given}, type: datetime, filter: true, sortable: true, policy: review}
       - {id: 8, name: Han, label: {vi: Hạn, en: Due}, type: datetime, filter: true, sortable: true, policy: review,
-         hint: {vi: "Để trống khi ghi mới: tính theo thời hạn trong Cài đặt", en: "Left empty in a new record, it follows from the terms in the settings"}}
+         hint: {vi: "Nếu để trống thì tính theo thời hạn trong Cài đặt", en: "Left empty in a new record, it follows from the terms in the settings"}}
       - {id: 9, name: HanDau, label: {vi: Hạn ban đầu, en: First deadline}, type: datetime, policy: min,
-         hint: {vi: Máy tự giữ khi lùi hạn; đúng hạn hay không tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
+         hint: {vi: Hạn trước khi gia hạn; đúng hạn hay trễ hạn được tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
       - {id: 10, name: NgayXong, label: {vi: Ngày hoàn thành, en: Done}, type: datetime, filter: true, sortable: true, policy: review}
       - {id: 11, name: TrangThai, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiNhiemVu, filter: true, sortable: true, policy: review}
       - {id: 12, name: KetQua, label: {vi: Kết quả, en: Result}, type: multiline, search: true, policy: review}
@@ -77,9 +79,9 @@ collections:
       - {id: 17, name: NgayVanBan, label: {vi: Ngày văn bản, en: Date of the document}, type: date}
       - {id: 18, name: SanPham, label: {vi: Sản phẩm phải có, en: Product}, type: text, max: 300}
       - {id: 19, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
-         hint: {vi: Chỉ lãnh đạo và những người được ghi tên xử lý mới thấy, en: Only leaders and those named to work on it see it}}
+         hint: {vi: Chỉ lãnh đạo và người được giao xử lý mới xem được, en: Only leaders and those named to work on it see it}}
       - {id: 20, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
-         hint: {vi: "Người này không được xem, dù giữ vai trò nào", en: "This officer never sees it, whatever their role"}}
+         hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
       - {id: 30, name: ViecCha, label: {vi: Thuộc nhiệm vụ, en: Part of the task}, type: text, max: 64, filter: true,
          link: {to: tasks, label: {vi: Thêm việc con, en: Add a subtask}, asks: [NoiDung, BoPhan, NguoiLam, Han],
            copies: {Han: Han, BoPhan: BoPhan, Thon: Thon}}}

@@ -5,8 +5,10 @@ collections:
     label: {vi: Cuộc họp, en: Meetings}
     title: Ten
     code: So
+    code_prefix: BB
     assigned: ChuTri
     columns: [So, Ten, Ngay, ChuTri]
+    asks: [Ten, Ngay, DiaDiem, ChuTri, PhoiHop, BienBan]
     sort: {field: Ngay, desc: true}
     work: {by: ThuKy, with: PhoiHop}
     printed:
@@ -21,13 +23,13 @@ collections:
         - {field: PhoiHop}
     fields:
       - {id: 1, name: So, label: {vi: Số biên bản, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
-         hint: {vi: "Máy tự đặt: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
+         hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
       - {id: 2, name: Ten, label: {vi: Tên cuộc họp, en: Meeting}, type: text, max: 300, required: true, sortable: true, search: true, policy: review}
       - {id: 3, name: Ngay, label: {vi: Ngày họp, en: Day}, type: date, required: true, filter: true, sortable: true, policy: review}
       - {id: 4, name: DiaDiem, label: {vi: Địa điểm, en: Place}, type: text}
       - {id: 5, name: ChuTri, label: {vi: Chủ trì, en: Chaired by}, type: code, list: CanBo, filter: true, sortable: true}
       - {id: 6, name: ThuKy, label: {vi: Thư ký, en: Minutes by}, type: code, list: CanBo, filter: true,
-         hint: {vi: Để trống khi ghi mới là chính bạn, en: "Left empty in a new record, it is you"}}
+         hint: {vi: Nếu để trống thì ghi tên bạn, en: "Left empty in a new record, it is you"}}
       - {id: 7, name: PhoiHop, label: {vi: Thành phần dự, en: Present}, type: list, list: CanBo, max: 64, kind: set}
       - {id: 8, name: BienBan, label: {vi: Biên bản, en: Minutes}, type: multiline, max: 8000, search: true, policy: review,
          hint: {vi: Các kết luận được ghi sau khi lưu, en: Conclusions are added after saving}}
@@ -63,7 +65,7 @@ collections:
          hint: {vi: "Để trống: khi giao việc, máy gợi ý ngày nêu trong nội dung", en: "Left empty, a date in the text is offered for its tasks"}}
       - {id: 7, name: ChuTri, label: {vi: Người kết luận, en: Concluded by}, type: code, list: CanBo, filter: true, sortable: true}
       - {id: 8, name: NguoiVaoSo, label: {vi: Người vào sổ, en: Entered by}, type: code, list: CanBo, filter: true,
-         hint: {vi: Để trống khi ghi mới là chính bạn, en: "Left empty in a new record, it is you"}}
+         hint: {vi: Nếu để trống thì ghi tên bạn, en: "Left empty in a new record, it is you"}}
     sections:
       - label: {vi: Kết luận, en: Conclusion}
         fields: [NoiDung, ThuTu, Ngay, BoPhan, Han, ChuTri, NguoiVaoSo]

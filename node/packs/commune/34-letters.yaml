@@ -27,10 +27,12 @@ collections:
     label: {vi: Đơn thư, en: Letters}
     title: NoiDung
     code: So
+    code_prefix: ĐT
     status: TrangThai
     assigned: NguoiLam
     columns: [So, NguoiGui, NoiDung, Loai, Han, TrangThai]
     sort: {field: NgayNhan, desc: true}
+    asks: [NguoiGui, SoDienThoai, DiaChi, Thon, Loai, Han, NoiDung]
     kpi: {received: NgayNhan, resolved: NgayXong, due: Han, closed: [resolved, passed, kept]}
     starts: new
     person: {name: NguoiGui, phone: SoDienThoai, address: DiaChi}
@@ -59,7 +61,7 @@ collections:
     database: [So, Loai, TrangThai, BoPhan, Thon, NgayNhan, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
-         hint: {vi: "Máy tự đặt: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
+         hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
       - {id: 2, name: NguoiGui, label: {vi: Người gửi, en: Sender}, type: text, person: true, sortable: true, search: true, policy: review}
       - {id: 3, name: SoDienThoai, label: {vi: Số điện thoại, en: Telephone}, type: text, max: 32, search: true}
       - {id: 4, name: DiaChi, label: {vi: Địa chỉ, en: Address}, type: text, max: 300, search: true}
@@ -71,21 +73,21 @@ collections:
       - {id: 9, name: Han, label: {vi: Hạn, en: Due}, type: datetime, filter: true, sortable: true, policy: review,
          hint: {vi: "Hãy ghi hạn, trừ khi xã đã đặt thời hạn cho đơn thư trong Cài đặt", en: "Type it, unless the office has set a term for letters"}}
       - {id: 10, name: HanDau, label: {vi: Hạn ban đầu, en: First deadline}, type: datetime, policy: min,
-         hint: {vi: Máy tự giữ khi lùi hạn; đúng hạn hay không tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
+         hint: {vi: Hạn trước khi gia hạn; đúng hạn hay trễ hạn được tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
       - {id: 11, name: NgayXong, label: {vi: Ngày giải quyết, en: Resolved}, type: datetime, filter: true, sortable: true, policy: review}
       - {id: 12, name: TrangThai, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiDon, filter: true, sortable: true, policy: review}
       - {id: 13, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan, filter: true, sortable: true}
       - {id: 14, name: NguoiLam, label: {vi: Người giải quyết, en: Given to}, type: code, list: CanBo, filter: true, sortable: true, policy: review}
       - {id: 15, name: PhoiHop, label: {vi: Người phối hợp, en: Helping}, type: list, list: CanBo, max: 64, kind: set}
       - {id: 16, name: NguoiVaoSo, label: {vi: Người vào sổ, en: Entered by}, type: code, list: CanBo, filter: true,
-         hint: {vi: Để trống khi ghi mới là chính bạn, en: "Left empty in a new record, it is you"}}
+         hint: {vi: Nếu để trống thì ghi tên bạn, en: "Left empty in a new record, it is you"}}
       - {id: 17, name: TraLoi, label: {vi: Trả lời, en: Answer}, type: multiline, search: true, policy: review}
       - {id: 18, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500,
          hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}
       - {id: 19, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
-         hint: {vi: Chỉ lãnh đạo và những người được ghi tên xử lý mới thấy, en: Only leaders and those named to work on it see it}}
+         hint: {vi: Chỉ lãnh đạo và người được giao xử lý mới xem được, en: Only leaders and those named to work on it see it}}
       - {id: 20, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
-         hint: {vi: "Người này không được xem, dù giữ vai trò nào", en: "This officer never sees it, whatever their role"}}
+         hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
     sections:

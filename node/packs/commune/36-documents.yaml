@@ -38,10 +38,12 @@ collections:
     label: {vi: Văn bản đến, en: Incoming documents}
     title: TrichYeu
     code: So
+    code_prefix: VB
     status: TrangThai
     assigned: NguoiLam
     columns: [So, SoVanBan, TrichYeu, CoQuan, Han, TrangThai]
     sort: {field: NgayDen, desc: true}
+    asks: [TrichYeu, SoVanBan, NgayVanBan, CoQuan, Loai, DoKhan, Han]
     kpi: {received: NgayDen, resolved: NgayXong, due: Han, closed: [done, kept]}
     starts: new
     work: {department: BoPhan, kind: DoKhan, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
@@ -67,7 +69,7 @@ collections:
     database: [So, Loai, DoKhan, TrangThai, BoPhan, NgayVanBan, NgayDen, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
       - {id: 1, name: So, label: {vi: Số đến, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
-         hint: {vi: "Máy tự đặt: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
+         hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
       - {id: 2, name: SoVanBan, label: {vi: "Số, ký hiệu", en: Its own number}, type: text, max: 64, sortable: true, search: true, policy: review}
       - {id: 3, name: NgayVanBan, label: {vi: Ngày văn bản, en: Dated}, type: date, filter: true, sortable: true}
       - {id: 4, name: CoQuan, label: {vi: Cơ quan ban hành, en: Issuer}, type: text, filter: true, sortable: true, search: true}
@@ -76,16 +78,16 @@ collections:
       - {id: 7, name: DoKhan, label: {vi: Độ khẩn, en: Urgency}, type: code, list: DoKhan, filter: true, sortable: true}
       - {id: 8, name: NgayDen, label: {vi: Ngày đến, en: Received}, type: datetime, filter: true, sortable: true, policy: review}
       - {id: 9, name: Han, label: {vi: Hạn, en: Due}, type: datetime, filter: true, sortable: true, policy: review,
-         hint: {vi: "Để trống khi ghi mới: tính theo thời hạn trong Cài đặt", en: "Left empty in a new record, it follows from the terms in the settings"}}
+         hint: {vi: "Nếu để trống thì tính theo thời hạn trong Cài đặt", en: "Left empty in a new record, it follows from the terms in the settings"}}
       - {id: 10, name: HanDau, label: {vi: Hạn ban đầu, en: First deadline}, type: datetime, policy: min,
-         hint: {vi: Máy tự giữ khi lùi hạn; đúng hạn hay không tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
+         hint: {vi: Hạn trước khi gia hạn; đúng hạn hay trễ hạn được tính theo hạn này, en: Kept when the deadline is put off; on time is measured by it}}
       - {id: 11, name: NgayXong, label: {vi: Ngày xử lý xong, en: Done}, type: datetime, filter: true, sortable: true, policy: review}
       - {id: 12, name: TrangThai, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiVanBan, filter: true, sortable: true, policy: review}
       - {id: 13, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan, filter: true, sortable: true}
       - {id: 14, name: NguoiLam, label: {vi: Người xử lý, en: Given to}, type: code, list: CanBo, filter: true, sortable: true, policy: review}
       - {id: 15, name: PhoiHop, label: {vi: Người phối hợp, en: Helping}, type: list, list: CanBo, max: 64, kind: set}
       - {id: 16, name: NguoiVaoSo, label: {vi: Người vào sổ, en: Entered by}, type: code, list: CanBo, filter: true,
-         hint: {vi: Để trống khi ghi mới là chính bạn, en: "Left empty in a new record, it is you"}}
+         hint: {vi: Nếu để trống thì ghi tên bạn, en: "Left empty in a new record, it is you"}}
       - {id: 17, name: YKien, label: {vi: Ý kiến chỉ đạo, en: Instruction}, type: text, max: 500, search: true}
       - {id: 18, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500,
          hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}

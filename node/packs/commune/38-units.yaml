@@ -13,11 +13,12 @@ collections:
     columns: [Ten, TruongThon, SoDienThoai, SoHo, SoKhau, PhuTrach]
     sort: {field: Ten}
     assigned: PhuTrach
+    asks: [Ten, TruongThon, SoDienThoai, SoHo, SoKhau, PhuTrach]
     database: [Ten, Ma, SoHo, SoKhau]
     fields:
       - {id: 1, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 64, required: true, sortable: true, search: true, policy: review}
-      - {id: 2, name: Ma, label: {vi: Tên ban đầu, en: First name}, type: text, max: 64, search: true,
-         hint: {vi: "Máy tự giữ khi đổi tên, để việc cũ vẫn thuộc về đây", en: "Kept at a renaming, so that older records still belong here"}}
+      - {id: 2, name: Ma, label: {vi: Tên ban đầu, en: Original name}, type: text, max: 64, search: true,
+         hint: {vi: "Được giữ lại khi đổi tên, để tra cứu các việc cũ", en: "Kept at a renaming, so that older records still belong here"}}
       - {id: 3, name: TruongThon, label: {vi: "Trưởng thôn, tổ trưởng", en: Head}, type: text, person: true, sortable: true, search: true}
       - {id: 4, name: SoDienThoai, label: {vi: Số điện thoại, en: Telephone}, type: text, max: 32, search: true}
       - {id: 5, name: SoHo, label: {vi: Số hộ, en: Households}, type: integer, sortable: true}
@@ -35,11 +36,12 @@ collections:
     columns: [Ten, Thuoc, Truong, ThanhVien]
     sort: {field: Ten}
     assigned: Truong
+    asks: [Ten, Thuoc, Truong, ThanhVien]
     work: {department: Thuoc, with: ThanhVien}
     fields:
       - {id: 1, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 64, required: true, sortable: true, search: true, policy: review}
-      - {id: 2, name: Ma, label: {vi: Tên ban đầu, en: First name}, type: text, max: 64, search: true,
-         hint: {vi: "Máy tự giữ khi đổi tên, để việc cũ vẫn thuộc về đây", en: "Kept at a renaming, so that older records still belong here"}}
+      - {id: 2, name: Ma, label: {vi: Tên ban đầu, en: Original name}, type: text, max: 64, search: true,
+         hint: {vi: "Được giữ lại khi đổi tên, để tra cứu các việc cũ", en: "Kept at a renaming, so that older records still belong here"}}
       - {id: 3, name: Thuoc, label: {vi: Trực thuộc, en: Part of}, type: code, list: BoPhan, filter: true, sortable: true}
       - {id: 4, name: Truong, label: {vi: Trưởng bộ phận, en: Head}, type: code, list: CanBo, filter: true, sortable: true}
       - {id: 5, name: ThanhVien, label: {vi: Cán bộ, en: Members}, type: list, list: CanBo, max: 64, kind: set}

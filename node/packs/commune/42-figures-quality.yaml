@@ -2,7 +2,7 @@
 # be listed and mended. The scoring and the bands are from a secondary source; the rules are ours.
 
 figures:
-  - {id: records, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: số dòng, en: records}}
+  - {id: records, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: số hồ sơ, en: records}}
   - id: wrong
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: ngày hoặc trạng thái không khớp, en: dates or status don't fit}
@@ -14,7 +14,7 @@ figures:
     where: "!has(received) || !has(status) || !(has(due) || waiting || closed)"
     mend: [received, due, status]
   - {id: incomplete, of: [documents], label: {vi: "thiếu ngày đến, số hoặc cơ quan gửi", en: "no date, number or sender"}, where: "!has(received) || !has(SoVanBan) || !has(CoQuan)", mend: [received, SoVanBan, CoQuan]}
-  - {id: conflicting, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: hai giá trị chưa chọn, en: two values to choose from}, where: conflicted}
+  - {id: conflicting, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: có xung đột chưa xử lý, en: two values to choose from}, where: conflicted}
   - id: bad_phone
     of: [dossiers, petitions, letters, all]
     label: {vi: số điện thoại sai dạng, en: malformed telephone number}
@@ -42,9 +42,9 @@ figures:
   - {id: unit_corrected, of: [petitions], label: {vi: giao bộ phận khác gợi ý, en: department other than suggested}, at: received, where: has(GoiYBoPhan)}
   - {id: urgency_corrected, of: [petitions], label: {vi: mức khẩn khác gợi ý, en: urgency other than suggested}, at: received, where: has(GoiYKhan)}
 
-  - {id: quality.lacking, label: {vi: Dòng còn thiếu, en: Incomplete records}, value: all.incomplete + documents.incomplete}
-  - {id: quality.unclean, label: {vi: Chỗ chưa sạch, en: Unclean values}, value: all.conflicting + all.bad_phone + dossiers.bad_number}
-  - {id: quality.failing, label: {vi: chỗ cần sửa, en: things to mend}, value: all.wrong + quality.lacking + quality.unclean + all.stale}
+  - {id: quality.lacking, label: {vi: Hồ sơ thiếu thông tin, en: Incomplete records}, value: all.incomplete + documents.incomplete}
+  - {id: quality.unclean, label: {vi: Thông tin sai hoặc chưa thống nhất, en: Malformed or conflicting values}, value: all.conflicting + all.bad_phone + dossiers.bad_number}
+  - {id: quality.failing, label: {vi: chỗ cần sửa, en: things to correct}, value: all.wrong + quality.lacking + quality.unclean + all.stale}
   - {id: quality.right, label: {vi: Dữ liệu đúng, en: Correct data}, value: "100 - share(all.wrong, all.records)", rows: all.wrong, unit: percent, better: high, target: 90, bands: [75, 90]}
   - {id: quality.complete, label: {vi: Dữ liệu đủ, en: Complete data}, value: "100 - share(quality.lacking, all.records)", rows: quality.lacking, unit: percent, better: high, target: 90, bands: [75, 90]}
   - {id: quality.clean, label: {vi: Dữ liệu sạch, en: Clean data}, value: "max(0, 100 - share(quality.unclean, all.records))", rows: quality.unclean, unit: percent, better: high, target: 90, bands: [75, 90]}
@@ -61,7 +61,7 @@ figure_sets:
     confidence: S
     figures: [quality.score, quality.right, quality.complete, quality.clean, quality.live]
     groups:
-      - {label: {vi: Chỗ cần sửa, en: Things to mend}, figures: [all.wrong, all.incomplete, documents.incomplete, all.conflicting, all.bad_phone, dossiers.bad_number, all.stale]}
+      - {label: {vi: Chỗ cần sửa, en: Things to correct}, figures: [all.wrong, all.incomplete, documents.incomplete, all.conflicting, all.bad_phone, dossiers.bad_number, all.stale]}
       - {label: {vi: Cán bộ sửa gợi ý của máy, en: Suggestions that officers corrected}, figures: [petitions.topic_corrected, petitions.unit_corrected, petitions.urgency_corrected]}
   - id: morning
     label: {vi: Sáng nay, en: This morning}

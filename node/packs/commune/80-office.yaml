@@ -150,7 +150,7 @@ collections:
     sort: {field: Ten}
     fields:
       - {id: 1, name: Ma, label: {vi: Mã thủ tục, en: Code}, type: text, max: 64, required: true, sortable: true, search: true,
-         hint: {vi: "Mã đã có thì sửa thủ tục đó; mã mới thì thêm", en: "A known code mends that procedure, a new one adds one"}}
+         hint: {vi: "Nhập mã đã có để sửa thủ tục đó, hoặc mã mới để thêm thủ tục", en: "A known code changes that procedure, a new one adds one"}}
       - {id: 2, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 300, required: true, sortable: true, search: true}
       - {id: 3, name: LinhVuc, label: {vi: Lĩnh vực, en: Field}, type: text, max: 100, sortable: true}
       - {id: 4, name: DonVi, label: {vi: Thời hạn tính theo, en: Term in}, type: code, list: DonViThoiHan}

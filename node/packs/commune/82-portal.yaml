@@ -36,7 +36,7 @@ collections:
 
   # Beside these, the labels of our own statuses are understood.
   - id: portal_words
-    label: {vi: Chữ trạng thái của Cổng, en: The portal's words for a status}
+    label: {vi: Tên trạng thái trên Cổng, en: The portal's words for a status}
     place: settings
     title: Chu
     columns: [Chu, TrangThai]

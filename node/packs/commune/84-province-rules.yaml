@@ -15,7 +15,7 @@ collections:
       - {id: 1, name: Loai, label: {vi: Về, en: About}, type: text, max: 64, required: true}
       - {id: 2, name: TuNgay, label: {vi: Áp dụng từ ngày, en: From}, type: date, required: true, sortable: true}
       - {id: 3, name: DenNgay, label: {vi: Đến hết ngày, en: Until}, type: date,
-         hint: {vi: "Trước ngày đầu: đã rút, chưa từng áp dụng", en: "Before the first day: taken back, and never held"}}
+         hint: {vi: "Nếu sớm hơn ngày bắt đầu: đã thu hồi trước khi áp dụng", en: "Before the first day: taken back, and never held"}}
       - {id: 4, name: CanCu, label: {vi: Căn cứ, en: Basis}, type: text, max: 300}
       - {id: 5, name: NoiDung, label: {vi: Nội dung, en: Content}, type: multiline, max: 8000, required: true}
       - {id: 6, name: NguoiGui, label: {vi: Người gửi, en: Sent by}, type: text, max: 100}

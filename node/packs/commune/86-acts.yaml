@@ -3,14 +3,14 @@
 
 code_lists:
   ViecQuanTri:
-    label: {vi: Việc quản trị, en: Acts of administration}
+    label: {vi: Việc quản trị, en: Audit events}
     source: Các việc mà chương trình ghi lại
     confidence: V
     items:
       - {code: found, label: {vi: Lập văn phòng hoặc máy chủ, en: Founded the office or the server}}
       - {code: invite-machine, label: {vi: Mời thêm máy, en: Invited a machine}}
       - {code: certify-machine, label: {vi: Nhận máy vào văn phòng, en: Took a machine into the office}}
-      - {code: join, label: {vi: Đưa văn phòng vào tỉnh, en: Had the office join its province}}
+      - {code: join, label: {vi: Kết nối văn phòng với tỉnh, en: Had the office join its province}}
       - {code: invite, label: {vi: Mời xã, en: Invited communes}}
       - {code: certify, label: {vi: Chứng nhận văn phòng, en: Certified offices}}
       - {code: cut, label: {vi: Cắt máy, en: Cut a machine off}}

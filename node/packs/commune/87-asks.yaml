@@ -16,7 +16,7 @@ collections:
       - {id: 3, name: NoiDung, label: {vi: Nội dung, en: Text}, type: multiline, max: 2000}
       - {id: 4, name: Han, label: {vi: Hạn, en: Due}, type: date, required: true, sortable: true}
       - {id: 5, name: NguoiHoi, label: {vi: Người hỏi, en: Asked by}, type: text, max: 100}
-      - {id: 6, name: DaRut, label: {vi: Đã rút, en: Withdrawn}, type: bool, policy: lww}
+      - {id: 6, name: DaRut, label: {vi: Đã thu hồi, en: Withdrawn}, type: bool, policy: lww}
     sections:
       - label: {vi: Tỉnh hỏi, en: The province asks}
         fields: [Dot, Loai, NoiDung, Han, NguoiHoi, DaRut]

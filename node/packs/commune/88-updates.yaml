@@ -16,7 +16,7 @@ collections:
       - {id: 3, name: UyQuyen, label: {vi: Khóa được tỉnh tin, en: Keys that the province trusts}, type: multiline, max: 8000, required: true}
       - {id: 4, name: Luot, label: {vi: Mốc của lần gửi, en: Time of the offer}, type: integer}
       - {id: 5, name: Ngay, label: {vi: Cả trong giờ làm việc, en: Also in office hours}, type: bool}
-      - {id: 6, name: DaRut, label: {vi: Đã rút, en: Withdrawn}, type: bool}
+      - {id: 6, name: DaRut, label: {vi: Đã thu hồi, en: Withdrawn}, type: bool}
       - {id: 7, name: NguoiGui, label: {vi: Người gửi, en: Sent by}, type: text, max: 100}
     sections:
       - label: {vi: Bản cập nhật, en: Update}

@@ -28,7 +28,7 @@ collections:
       - {label: {vi: Phạm vi, en: Cover}, fields: [Tinh, NoiDung]}
 
   - id: province_records
-    label: {vi: Bản ghi tỉnh gửi, en: Records sent by provinces}
+    label: {vi: Hồ sơ tỉnh gửi, en: Records sent by provinces}
     kept_by: centre
     title: Xa
     columns: [Tinh, Xa, Loai, NoiDung, GuiLuc]
@@ -41,4 +41,4 @@ collections:
       - {id: 5, name: GuiLuc, label: {vi: Gửi lúc, en: Sent}, type: datetime, filter: true, sortable: true}
       - {id: 6, name: Goc, label: {vi: Mã tại tỉnh, en: Id at the province}, type: text}
     sections:
-      - {label: {vi: Bản ghi, en: Record}, fields: [Tinh, Xa, Loai, NoiDung, GuiLuc, Goc]}
+      - {label: {vi: Hồ sơ, en: Record}, fields: [Tinh, Xa, Loai, NoiDung, GuiLuc, Goc]}

@@ -16,7 +16,7 @@ collections:
       - {id: 3, name: TrangSau, label: {vi: Trang của các bước sau, en: Pages of later phases}, type: text, max: 2000, policy: lww}
       - {id: 4, name: ConThieu, label: {vi: "Còn thiếu gì, từ khi nào", en: "What it lacks, since when"}, type: text, max: 4000, policy: lww}
       - {id: 5, name: TapHuan, label: {vi: Cán bộ đã tập huấn, en: Trained officers}, type: integer, policy: lww}
-      - {id: 6, name: GiuTrang, label: {vi: Vào tỉnh trước khi có lộ trình, en: Joined before the roadmap}, type: bool, policy: lww}
+      - {id: 6, name: GiuTrang, label: {vi: Kết nối với tỉnh trước khi có lộ trình, en: Joined before the roadmap}, type: bool, policy: lww}
       - {id: 7, name: BatDau, label: {vi: Văn phòng mới hay đã làm việc, en: A new office or one at work}, type: text, max: 16, from: office, policy: lww}
     sections:
       - label: {vi: Bước trên lộ trình, en: Phase of the roadmap}
@@ -54,7 +54,7 @@ collections:
       - {id: 1, name: Dot, label: {vi: Lần triển khai, en: Rollout}, type: text, max: 32, required: true}
       - {id: 2, name: Loai, label: {vi: Loại, en: Kind}, type: text, max: 16, required: true, sortable: true}
       - {id: 3, name: Ten, label: {vi: Tên, en: Name}, type: text, max: 300}
-      - {id: 4, name: DaRut, label: {vi: Đã rút, en: Taken back}, type: bool, policy: lww}
+      - {id: 4, name: DaRut, label: {vi: Đã thu hồi, en: Taken back}, type: bool, policy: lww}
       - {id: 5, name: NhanLuc, label: {vi: Xã có từ lúc, en: At the office since}, type: datetime, from: office, policy: lww}
       - {id: 6, name: TrucTrac, label: {vi: Trục trặc, en: Trouble}, type: text, max: 300, from: office, policy: lww}
     sections:

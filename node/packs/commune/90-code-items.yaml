@@ -3,12 +3,12 @@
 
 code_lists:
   DanhSachMo:
-    label: {vi: Danh mục còn mở, en: Open code lists}
+    label: {vi: Danh mục có thể bổ sung, en: Open code lists}
     fill: open_lists
 
 collections:
   - id: code_items
-    label: {vi: Mục danh mục, en: Code list items}
+    label: {vi: Danh mục dùng chung, en: Code lists}
     place: settings
     title: TenVI
     code: Ma
@@ -29,10 +29,10 @@ collections:
       - {id: 7, name: CanCu, label: {vi: Văn bản gốc, en: Official text}, type: text, max: 300, search: true, policy: lww,
          hint: {vi: "Số, ngày và cơ quan ban hành", en: "Its number, date and issuer"}}
       - {id: 8, name: Khoa, label: {vi: Khóa nhập, en: Import key}, type: text, max: 140, policy: lww,
-         hint: {vi: "Do lệnh nhập đặt; để trống khi nhập tay", en: "Set by an import; leave empty when typing"}}
+         hint: {vi: "Được điền khi nhập từ tệp; để trống khi nhập tay", en: "Set by an import; leave empty when typing"}}
 
     sections:
-      - label: {vi: Mục danh mục, en: Item}
+      - label: {vi: Nội dung, en: Item}
         fields: [DanhSach, Ma, TenVI, TenEN, TuNgay, DenNgay, CanCu, Khoa]
 
     checks:

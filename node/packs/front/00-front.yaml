@@ -2,7 +2,7 @@
 # of its own. It follows no official form. Meetings, units and settings are the commune pack's.
 pack:
   id: front
-  version: 1
+  version: 2
   label: {vi: MTTQ, en: Fatherland Front}
   utc_offset: "+07:00"
 
@@ -18,7 +18,7 @@ roles:
     oversees: true
   - id: quan-tri
     label: {vi: Quản trị, en: Administrator}
-    hint: {vi: "Đặt cán bộ, danh mục, khóa và sao lưu", en: "Sets officers, lists, keys and backups"}
+    hint: {vi: "Quản lý cán bộ, danh mục, khóa và sao lưu", en: "Manages officers, lists, keys and backups"}
     rights: [manage]
 
 code_lists:
@@ -37,6 +37,7 @@ collections:
     label: {vi: Ý kiến nhân dân, en: What people say}
     title: NoiDung
     code: So
+    code_prefix: YK
     columns: [So, Ngay, NoiDung, LinhVuc, Thon]
     sort: {field: Ngay, desc: true}
     fields:

@@ -35,7 +35,7 @@ const packing = "packed 1"
 // digit are not: most belong to one record.
 func isPacked(row []byte) bool {
 	_, rest, _ := bytes.Cut(row, []byte{0})
-	return len(rest) > 1 && (rest[0] == indexEqual || rest[0] == indexToken && rest[1] > '9')
+	return len(rest) > 1 && (rest[0] == indexEqual || rest[0] == indexScope || rest[0] == indexToken && rest[1] > '9')
 }
 
 func termOf(row []byte) []byte { return row[:len(row)-idBytes] }

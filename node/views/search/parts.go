@@ -92,6 +92,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 		}
 	}
 	add([]any{searched, packing}, indexToken)
+	add(packing, indexScope)
 	add(all, byte(Conflict))
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))

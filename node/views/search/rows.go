@@ -19,6 +19,7 @@ const (
 	indexSort    = 's' // field, sort key
 	indexEqual   = 'f' // field, value; where the sort index doesn't tell (sortTells)
 	indexToken   = 't' // word 0
+	indexScope   = 'x' // scope 0
 	indexFlag    = '!' // nothing
 	indexOpen    = 'o' // due moment, or 0xff if none: records received and not resolved
 	indexDeleted = 'd' // the moment of the deletion, so that the newest is found first
@@ -89,6 +90,7 @@ func addShown(r *views.Record, add func(kind byte, parts ...[]byte)) {
 	for _, tag := range c.Tags(r.Values) {
 		add(indexTag, tagKey(tag))
 	}
+	add(indexScope, []byte(r.Scope), []byte{0})
 	if len(r.Flags) > 0 {
 		add(indexFlag)
 	}

@@ -20,6 +20,7 @@ type Query struct {
 	Collection string
 	Text       string // every word of it, the last as far as it goes, without diacritics
 	Filters    []Filter
+	Scope      crdt.Scope     // unless empty, only this commune's records
 	Flagged    bool           // only records that a check marks
 	Conflicted bool           // only records in which a person has to settle something
 	Tick       *node.Tick     // only records that have got just so far; Province: at least
@@ -86,6 +87,7 @@ func (x *Index) Find(tx *store.Tx, q Query, nowMS int64) (found Found, err error
 	if err != nil {
 		return found, err
 	}
+	q.Text = c.WithoutCodePrefix(q.Text)
 	s.q, s.by, s.now = q, sortBy, nowMS
 	ids, err := s.page(&found)
 	found.add(c.ID, ids)
@@ -234,6 +236,9 @@ func (s *search) bands() (within band, all []band, err error) {
 	}
 	if schema.Number(s.q.Text) == "" {
 		all = append(all, s.words()...)
+	}
+	if s.q.Scope != "" {
+		all = append(all, s.exact(indexScope, []byte(s.q.Scope), []byte{0}))
 	}
 	if s.q.Flagged {
 		all = append(all, s.exact(indexFlag))

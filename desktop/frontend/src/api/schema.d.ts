@@ -3050,9 +3050,13 @@ export interface components {
             device?: string;
         };
         Collection: {
+            /** @description What a new record's form shows first. The rest is folded. */
+            asks?: string[];
             /** @description The field with who holds a record. */
             assigned?: string;
             code: string | null;
+            /** @description Shown before a yearly number, to tell its register. */
+            code_prefix?: string;
             columns: string[];
             /** @enum {string|null} */
             confidence: "V" | "S" | "?" | null;
@@ -5296,6 +5300,8 @@ export interface components {
                 [key: string]: components["schemas"]["Cell"];
             };
             collection: string;
+            /** @description At a province: the name of the commune whose record it is. */
+            commune?: string;
             /** @description Fields in which a person has to settle something. Where the pack lets a rule choose, differing values stand in cells alone. */
             conflicts: string[];
             /** Format: int64 */
@@ -5322,6 +5328,8 @@ export interface components {
             secret?: boolean;
             /** @description Its way to the authority. Not in lists; absent where there is nothing to tell. */
             submission?: components["schemas"]["Submission"];
+            /** @description In lists that ask for it. */
+            task?: components["schemas"]["Task"];
             /** @enum {string} */
             tick: "here" | "office" | "province" | "covered";
             title: string;
@@ -5841,6 +5849,8 @@ export interface components {
             rights: ("read" | "write" | "figures")[];
         };
         SearchBody: {
+            /** @description At a province: only the records of the commune with this code. */
+            commune?: string;
             conflicted?: boolean;
             /** @description next of the page before. */
             cursor?: string;
@@ -5857,6 +5867,8 @@ export interface components {
             /** @description Count what came from each record. */
             progress?: boolean;
             sort?: components["schemas"]["Sort"];
+            /** @description Give each record as a task too, with its next step. */
+            tasks?: boolean;
             /** @description Words, with or without diacritics; the last as far as it goes. */
             text?: string;
             /** @enum {string} */

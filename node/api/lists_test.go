@@ -1,0 +1,67 @@
+package api
+
+import (
+	"strings"
+	"testing"
+)
+
+func (b *tab) rowsFound(collection string, search fieldValues) (items []struct {
+	Commune string
+	Values  fieldValues
+	Task    struct {
+		Code string
+		Next struct{ ID string }
+	}
+}) {
+	b.o.t.Helper()
+	page := struct{ Items any }{&items}
+	b.ask("POST", "/api/v0/collections/"+collection+"/search", search).is(200).read(&page)
+	return items
+}
+
+func TestListGivesEachRecordItsNextStepAndPrefixedNumber(t *testing.T) {
+	b := staffed(t).signIn("clerk")
+	b.put("tasks", fieldValues{"NoiDung": "Sửa cầu", "So": "7-1/2026"})
+	b.put("documents", fieldValues{"TrichYeu": "Công văn", "So": "7-1/2026"})
+
+	tasks := b.rowsFound("tasks", fieldValues{"tasks": true, "text": "nv 7-1/2026"})
+	if len(tasks) != 1 {
+		t.Fatalf("the number as it is shown finds %d tasks; want 1", len(tasks))
+	}
+	if got := tasks[0]; got.Task.Code != "NV 7-1/2026" || got.Values["So"] != "7-1/2026" || got.Task.Next.ID != "accept" {
+		t.Errorf("got %+v; want the prefix only in the task, and the step accept", got)
+	}
+	if found := b.rowsFound("documents", fieldValues{"text": "NV 7-1/2026"}); len(found) != 0 {
+		t.Errorf("a task's number finds the documents %+v", found)
+	}
+}
+
+func TestProvinceListsAndExportsByCommune(t *testing.T) {
+	// A node that has communes is a province. Lists call none of their methods.
+	o := newOffice(t, func(c *Config) { c.Communes = struct{ Communes }{} })
+	b := o.signIn("lan")
+	b.put("petitions", fieldValues{"NoiDung": "Cống tràn"})
+
+	own := fieldValues{"commune": "03646"}
+	found := b.rowsFound("petitions", own)
+	if len(found) != 1 || !strings.HasPrefix(found[0].Commune, "Xã ") {
+		t.Fatalf("the commune's own code finds %+v; want its petition, with its name", found)
+	}
+	for _, other := range []string{"03647", "0364"} {
+		if found := b.rowsFound("petitions", fieldValues{"commune": other}); len(found) != 0 {
+			t.Errorf("the code %s finds %+v", other, found)
+		}
+	}
+
+	csv := b.exported("petitions", "csv", own, "NoiDung", "MaPhanAnh")
+	if want := "\ufeffThuộc xã,Nội dung,Mã phản ánh\r\n" + found[0].Commune + ",Cống tràn,"; !strings.HasPrefix(csv, want) {
+		t.Errorf("the export is %q; want it to begin with %q", csv, want)
+	}
+	for _, format := range []string{"csv", "xlsx"} {
+		before := o.allValues("petitions")
+		b.imported("petitions", b.exported("petitions", format, own, "NoiDung", "MaPhanAnh"))
+		if after := o.allValues("petitions"); after != before {
+			t.Errorf("importing the %s again changed %s to %s", format, before, after)
+		}
+	}
+}
