@@ -44,7 +44,7 @@ func TestProvinceListsAndExportsByCommune(t *testing.T) {
 
 	own := fieldValues{"commune": "03646"}
 	found := b.rowsFound("petitions", own)
-	if len(found) != 1 || !strings.HasPrefix(found[0].Commune, "Xã ") {
+	if len(found) != 1 || found[0].Commune != "Phường Tô Hiệu" {
 		t.Fatalf("the commune's own code finds %+v; want its petition, with its name", found)
 	}
 	for _, other := range []string{"03647", "0364"} {

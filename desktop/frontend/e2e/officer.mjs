@@ -145,6 +145,18 @@ export async function search({ page }, text) {
   await page.keyboard.press('Enter')
 }
 
+/** Unfolds a list's filters, and presses one of their buttons. */
+export async function filter({ page }, name) {
+  const button = page.getByRole('button', { name: /^Lọc/ })
+  if ((await button.getAttribute('aria-expanded')) === 'false') await button.click()
+  await page.getByRole('search').getByRole('button', { name, exact: true }).click()
+}
+
+export async function openImport({ page }) {
+  await page.getByRole('button', { name: 'In, Excel' }).click()
+  await page.getByRole('menuitem', { name: 'Nhập từ Excel' }).click()
+}
+
 export async function openRecord({ page, base }, path) {
   await page.goto(base + path)
   await page.locator('main dl').first().waitFor()
@@ -251,8 +263,8 @@ export async function openHistory({ page }) {
 export async function deleteRecord({ page }) {
   await page.locator('main h1').focus()
   await page.keyboard.press('Delete')
-  const dialog = page.getByRole('dialog', { name: 'Xóa bản ghi này?' })
-  await dialog.getByRole('button', { name: 'Thôi, giữ lại' }).and(page.locator(':focus')).waitFor()
+  const dialog = page.getByRole('dialog', { name: 'Xóa mục này?' })
+  await dialog.getByRole('button', { name: 'Hủy' }).and(page.locator(':focus')).waitFor()
   await page.keyboard.press('Tab')
   await page.keyboard.press('Enter')
   await dialog.waitFor({ state: 'detached' })

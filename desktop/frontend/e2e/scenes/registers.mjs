@@ -93,7 +93,9 @@ export const scenes = [
         await step('Giao việc')
         await page.locator('[data-links]').getByText('Còn 9 ngày').waitFor()
       }
-      await begin('Phản ánh', { NoiDung: petition, NgayTiepNhan: `${day(-45)} 08:00`, BoPhan: ['Văn phòng'] })
+      await begin('Phản ánh', { NoiDung: petition, BoPhan: ['Văn phòng'] })
+      await press('Thông tin khác')
+      await type({ NgayTiepNhan: day(-45) })
       await save(petition)
       await step('Giao việc')
       await page
@@ -127,13 +129,14 @@ export const scenes = [
     'a deadline is extended, a task approved, and each piece leads back to where it came from',
     async ({ box }) => {
       await as.toSection(chief, 'Nhiệm vụ')
-      await press('Liên quan đến tôi')
+      await as.filter(chief, 'Liên quan đến tôi')
       await picture('list')
       await press('Sổ in')
-      await press('In sổ')
+      await press('In, Excel')
+      await page.getByRole('menuitem', { name: 'In', exact: true }).click()
       await page.locator('[data-paper]').getByText(letters[1]).waitFor({ state: 'attached' })
       await picture('register')
-      await press('Bảng')
+      await press('Theo trạng thái')
       await page.locator('[data-column="new"]').getByText(petition).hover()
       await page.mouse.down()
       await page.locator('[data-column="accepted"] h2').hover()

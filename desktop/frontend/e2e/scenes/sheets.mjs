@@ -3,6 +3,7 @@ import assert from 'node:assert/strict'
 import { Buffer } from 'node:buffer'
 import { readFile } from 'node:fs/promises'
 import { accessible } from '../accessible.mjs'
+import { openImport } from '../officer.mjs'
 
 const list = `DANH SÁCH HỒ SƠ;;;;;;
 STT;Số hồ sơ;Họ và tên;Giấy tùy thân;Thủ tục;Ngày nhận;Tình trạng
@@ -16,7 +17,7 @@ const press = (page, name) => page.getByRole('button', { name, exact: true }).cl
 
 async function tryAList({ box: { page, base } }) {
   await page.goto(`${base}/c/dossiers`)
-  await press(page, 'Nhập từ Excel')
+  await openImport({ page })
   const dataTransfer = await page.evaluateHandle((text) => {
     const dragged = new globalThis.DataTransfer()
     dragged.items.add(new globalThis.File([text], 'danh sách.csv'))
@@ -49,9 +50,12 @@ async function stopAndGoOn({ box: { page } }) {
 async function outAndIn({ box: { page, base } }) {
   await page.getByRole('searchbox').fill('excel')
   await page.locator('main [data-total="2"]').waitFor()
-  await press(page, 'Xuất Excel')
-  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem').first().click()])
-  await press(page, 'Nhập từ Excel')
+  await press(page, 'In, Excel')
+  const [saved] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('menuitem', { name: 'Excel (.xlsx)' }).first().click(),
+  ])
+  await openImport({ page })
   await page.locator('input[type="file"]').setInputFiles({
     name: saved.suggestedFilename(),
     mimeType: 'application/octet-stream',

@@ -68,7 +68,7 @@ export const scenes = [
     'the trial of an import shows the accents suggested for a column',
     async ({ box: { page, base } }) => {
       await page.goto(`${base}/c/dossiers`)
-      await page.getByRole('button', { name: 'Nhập từ Excel' }).click()
+      await as.openImport({ page })
       const list = `Họ tên;Địa chỉ;Thủ tục\nLe Van Thu;${typed};1.001193\n`
       await page
         .locator('input[type="file"]')

@@ -38,7 +38,7 @@ export function useOpenReading(schema: Schema) {
     const conditions = Object.fromEntries(Object.entries(equal).map(([field, value]) => [field, { eq: String(value) }]))
     const period = dated === undefined ? {} : { [dated]: { from: showDate(from ?? ''), to: showDate(to ?? '') } }
     remember(collection.id, {
-      ...firstState(collection),
+      ...firstState(),
       text,
       conditions: { ...conditions, ...period },
       quick: overdue ? ['overdue'] : open ? ['open'] : [],

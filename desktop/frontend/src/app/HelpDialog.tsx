@@ -1,6 +1,6 @@
 // The shortcuts and what the ticks mean.
-import { Modal } from '@mantine/core'
 import { useWords } from '../i18n'
+import { Dialog } from '../ui/Dialog'
 import { TickMark, useTickHint, useTicks } from '../ui/Tick'
 import css from './shell.module.css'
 
@@ -16,7 +16,7 @@ const keys = [
   ['Esc', 'cancel'],
   ['j  k  ↓  ↑', 'rows'],
   ['Enter', 'open'],
-  ['[  ]', 'pages'],
+  ['←  →', 'pages'],
   ['1  2  3', 'sections'],
   ['?', 'help'],
 ] as const
@@ -26,13 +26,7 @@ export function HelpDialog({ opened, close }: { opened: boolean; close: () => vo
   const hint = useTickHint()
   const ticks = useTicks()
   return (
-    <Modal
-      opened={opened}
-      onClose={close}
-      title={t('help.title')}
-      size="lg"
-      closeButtonProps={{ 'aria-label': t('app.close') }}
-    >
+    <Dialog opened={opened} onClose={close} title={t('help.title')} size="lg">
       <dl className={css.help}>
         {keys.map(([key, name]) => (
           <div key={name}>
@@ -57,6 +51,6 @@ export function HelpDialog({ opened, close }: { opened: boolean; close: () => vo
           </div>
         ))}
       </dl>
-    </Modal>
+    </Dialog>
   )
 }

@@ -3,8 +3,8 @@ import { Autocomplete, MultiSelect, Select, TagsInput, Textarea, TextInput } fro
 import { memo } from 'react'
 import type { CodeList, Collection, Field } from '../api/types'
 import { pick, useWords } from '../i18n'
-import { splitLines } from '../schema/fields'
-import { DateInput } from './DateInput'
+import { dateKind, splitLines } from '../schema/fields'
+import { DateField } from '../ui/DateField'
 import { useSuggestions } from './suggestions'
 
 type FieldInputProps = {
@@ -89,14 +89,7 @@ function PlainInput(props: InputProps) {
 }
 
 function DayInput(props: InputProps) {
-  return (
-    <DateInput
-      {...useCommon(props)}
-      moment={props.field.type === 'datetime'}
-      typed={props.typed}
-      onType={props.onType}
-    />
-  )
+  return <DateField {...useCommon(props)} kind={dateKind(props.field)} typed={props.typed} onType={props.onType} />
 }
 
 function BoolInput(props: InputProps) {

@@ -36,35 +36,31 @@ function isOfficialCode(value: Value | undefined): value is string {
   return typeof value === 'string' && /\d/.test(value)
 }
 
-type Props = { schema: Schema; field: Field; value: Value | undefined; brief?: boolean }
+type Props = { schema: Schema; field: Field; value: Value | undefined }
 
-export function FieldValue({ schema, field, value, brief = false }: Props) {
+export function FieldValue({ schema, field, value }: Props) {
   const { t, language } = useWords()
   const text = valueText(schema, field, value, language, t)
-  if (text === null) return <span className={css.missing}>{brief ? '–' : t('record.missing')}</span>
+  if (text === null) return <span className={css.missing}>{t('record.missing')}</span>
   return (
     <>
-      <span className={field.type === 'multiline' && !brief ? css.multiline : undefined}>{text}</span>
-      {!brief &&
-        field.type === 'code' &&
+      <span className={field.type === 'multiline' ? css.multiline : undefined}>{text}</span>
+      {field.type === 'code' &&
         listOf(schema, field)?.records === undefined &&
         isOfficialCode(value) &&
         text !== value && <span className={css.code}>{value}</span>}
-      {isTemporary(field, value) && <TemporaryMark brief={brief} />}
+      {isTemporary(field, value) && <TemporaryMark />}
     </>
   )
 }
 
-function TemporaryMark({ brief }: { brief: boolean }) {
+function TemporaryMark() {
   const { t } = useWords()
-  const mark = (
-    <span
-      className={css.temporary}
-      tabIndex={brief ? undefined : 0}
-      title={brief ? t('record.temporaryHint') : undefined}
-    >
-      {t('record.temporary')}
-    </span>
+  return (
+    <Tooltip label={t('record.temporaryHint')}>
+      <span className={css.temporary} tabIndex={0}>
+        {t('record.temporary')}
+      </span>
+    </Tooltip>
   )
-  return brief ? mark : <Tooltip label={t('record.temporaryHint')}>{mark}</Tooltip>
 }

@@ -129,7 +129,7 @@ function useShowList(schema: Schema) {
   const { remember } = useListMemory()
   return (id: string, text: string) => {
     const collection = schema.collections.find((known) => known.id === id)
-    if (collection !== undefined) remember(id, { ...firstState(collection), text })
+    if (collection !== undefined) remember(id, { ...firstState(), text })
   }
 }
 

@@ -9,7 +9,7 @@ import { valueText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
 import { useTakeStep } from '../record/NextSteps'
 import type { CollectionProps } from '../record/RecordPage'
-import { findField, listOf } from '../schema/fields'
+import { findField, listOf, shownCode } from '../schema/fields'
 import { toSearch, type ListState } from '../schema/search'
 import { Chip, ProgressChip } from '../ui/Chip'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -127,13 +127,12 @@ function useDrag({ schema, collection }: CollectionProps) {
 
 function Card({ schema, collection, record }: CollectionProps & { record: Rec }) {
   const { t, label, language } = useWords()
-  const facts = collection.fields.filter(({ name }) => name === collection.code || name === collection.assigned)
+  const assigned = findField(collection, collection.assigned ?? '')
+  const holder = assigned && valueText(schema, assigned, record.values[assigned.name], language, t)
   return (
     <>
       <p>{record.title}</p>
-      <small>
-        {facts.flatMap((field) => valueText(schema, field, record.values[field.name], language, t) ?? []).join(' · ')}
-      </small>
+      <small>{[record.commune, holder, shownCode(collection, record)].filter(Boolean).join(' · ')}</small>
       <span>
         {record.due !== undefined && <Chip tone={record.due.late ? 'bad' : 'plain'}>{label(record.due)}</Chip>}{' '}
         <ProgressChip progress={record.progress} />

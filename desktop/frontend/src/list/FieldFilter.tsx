@@ -3,10 +3,11 @@ import { Autocomplete, Checkbox, Select, TextInput, type AutocompleteProps } fro
 import { useState } from 'react'
 import type { CodeList, Field, Schema } from '../api/types'
 import { useSuggestions } from '../fields/suggestions'
-import { isNoDay, parseDate, showDate } from '../format/time'
+import { isNoDay, parseDate } from '../format/time'
 import { pick, useWords } from '../i18n'
 import { listOf } from '../schema/fields'
 import { filterKind, type Condition } from '../schema/search'
+import { DateField } from '../ui/DateField'
 import css from './list.module.css'
 
 type Props = { schema: Schema; field: Field; condition: Condition; set: (condition: Condition) => void }
@@ -97,27 +98,21 @@ function RangeFilter({ field, condition, set }: Props) {
 
 type DayProps = { name: string; typed: string; type: (typed: string) => void; disabled: boolean }
 
-/** What is no day narrows nothing, and says so once the input is left, or is as long as a day. */
+/** What is no day narrows nothing, and says so once the input is left, or holds a day that no calendar has. */
 function DayInput({ name, typed, type, disabled }: DayProps) {
   const { t } = useWords()
   const [typing, setTyping] = useState(false)
-  const iso = parseDate(typed)
-  const wrong = typed.trim() !== '' && iso === null && (!typing || typed.length >= 8)
+  const wrong = typed.trim() !== '' && parseDate(typed) === null && (!typing || isNoDay(typed))
   return (
-    <TextInput
+    <DateField
       size="xs"
-      value={typed}
-      placeholder={t('form.dateHint')}
       aria-label={name}
-      inputMode="numeric"
       disabled={disabled}
+      typed={typed}
+      onType={type}
       error={wrong ? t(isNoDay(typed) ? 'list.noSuchDay' : 'list.badDate') : undefined}
-      onChange={(e) => type(e.currentTarget.value)}
       onFocus={() => setTyping(true)}
-      onBlur={() => {
-        setTyping(false)
-        if (iso !== null) type(showDate(iso))
-      }}
+      onBlur={() => setTyping(false)}
     />
   )
 }

@@ -1,7 +1,8 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { describe, expect, it, vi } from 'vitest'
-import type { Page, Search } from '../api/types'
+import type { Api } from '../api/client'
+import type { Page, Rec, Search } from '../api/types'
 import { boat, boats, nodeState, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { ListPage } from './ListPage'
@@ -26,29 +27,70 @@ function searching() {
   return { asked, search }
 }
 
+const openFilters = () => userEvent.click(screen.getByRole('button', { name: 'Lọc' }))
+
 const last = (asked: Search[]) => asked.at(-1)
 
 describe('a list', () => {
-  it('shows the columns of the pack, the tick in words, and how many there are as of when', async () => {
+  it('shows the content first, no temporary code, and how many there are', async () => {
     await draw(page, { api: fakeApi(searching()) })
     expect(await screen.findByText('Sao Mai')).toBeDefined()
-    expect(screen.getAllByRole('columnheader').map((head) => head.textContent)).toEqual([
-      'So (vi)',
-      'Ten (vi)',
-      'NgayDen (vi)',
-      'TinhTrang (vi)',
-      'Đã tới đâu',
-    ])
+    const heads = screen.getAllByRole('columnheader').map((head) => head.textContent)
+    expect(heads).toEqual(['Ten (vi)', 'NgayDen (vi)', 'TinhTrang (vi)', 'So (vi)'])
     expect(screen.getByText('Đã đến')).toBeDefined()
-    expect(screen.getByRole('row', { name: /Sao Mai/ }).textContent).toContain('đã lưu tại đây')
-    expect(screen.getByText(/Có 2\.013 bản ghi · tính đến 23\/11\/2026 10:00/)).toBeDefined()
+    expect(screen.queryByText(/TẠM/)).toBeNull()
+    expect(screen.getByText('1–1 trên 2.013')).toBeDefined()
+  })
+
+  it('tells of delivery only where a record has not arrived, and a number tells its register', async () => {
+    const items = (['here', 'province'] as const).map((tick) => boat({ So: '7-1/2026' }, { id: tick, tick }))
+    const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms })
+    await draw(<ListPage schema={schema} collection={{ ...boats, code_prefix: 'TH' }} />, { api: fakeApi({ search }) })
+    await screen.findByText('Đã lưu ở đây, chưa tới tỉnh')
+    expect(screen.getAllByRole('rowheader')[1]?.textContent).toBe('Sao Mai')
+    expect(screen.getAllByText('TH 7-1/2026')).toHaveLength(2)
+  })
+
+  it('opens on unfinished work, the urgent first and once, with seven controls', async () => {
+    const fields = boats.fields.map((field) => (field.name === 'GioRoi' ? { ...field, sortable: true } : field))
+    const work = { ...boats, fields, due: 'GioRoi', urgent: 'CoDen', assigned: 'Hang' }
+    const [usual, urgent] = ['Thường', 'Gấp'].map((Ten) => boat({ Ten }, { id: Ten })) as [Rec, Rec]
+    const search = vi.fn((_: string, { filters }: Search) => {
+      const items = filters === undefined ? [usual, urgent] : [urgent]
+      return Promise.resolve({ items, total: items.length, next: null, as_of_ms: nodeState.now_ms })
+    })
+    const { container } = await draw(<ListPage schema={schema} collection={work} />, { api: fakeApi({ search }) })
+    await screen.findByText('1 việc khẩn, 2 việc quá hạn')
+    await screen.findByRole('button', { name: 'Thêm mới' })
+    const links = () => screen.getAllByRole('link').map((link) => link.textContent)
+    await waitFor(() => expect(links()).toEqual(['Gấp', 'Thường']))
+    const controls = [...container.querySelectorAll('button, input')].filter((control) => !control.closest('table'))
+    expect(controls).toHaveLength(7)
+    const byDeadline = { open: true, limit: 50, sort: { field: 'GioRoi', desc: false } }
+    expect(search.mock.calls.map(([, asked]) => asked)).toContainEqual(expect.objectContaining(byDeadline))
+
+    await userEvent.type(screen.getByRole('searchbox'), 'sao{Enter}')
+    await waitFor(() => expect(search.mock.lastCall?.[1].text).toBe('sao'))
+    expect(search.mock.lastCall?.[1]).not.toHaveProperty('open')
+  })
+
+  it('has the commune as a column and a filter at a province', async () => {
+    const items = [boat({}, { commune: 'Xã Bản Phố' })]
+    const search = vi.fn<Api['search']>(() => Promise.resolve({ items, total: 1, next: null, as_of_ms: 0 }))
+    const node = () => Promise.resolve({ ...nodeState, role: 'province' as const })
+    const joinedCommunes = () => Promise.resolve([{ code: '03646', name: 'Xã Bản Phố' }])
+    await draw(page, { api: fakeApi({ search, node, joinedCommunes }) })
+    await screen.findByRole('cell', { name: 'Xã Bản Phố' })
+    await userEvent.click(await screen.findByPlaceholderText('Tất cả các xã'))
+    await userEvent.click(await screen.findByRole('option', { name: 'Xã Bản Phố' }))
+    await waitFor(() => expect(search.mock.lastCall?.[1].commune).toBe('03646'))
   })
 
   it('says of a damaged record that it is here and damaged', async () => {
     const search = () =>
       Promise.resolve({ items: [boat({}, { damaged: true })], total: 1, next: null, as_of_ms: nodeState.now_ms })
     await draw(page, { api: fakeApi({ search }) })
-    expect(await screen.findByText(/Bản ghi này bị hỏng/)).toBeDefined()
+    expect(await screen.findByText(/Mục này bị hỏng/)).toBeDefined()
   })
 
   it('looks everywhere where a filter keeps a search from finding', async () => {
@@ -59,6 +101,7 @@ describe('a list', () => {
         : search(collection, query),
     )
     await draw(page, { api: fakeApi({ search: filtered }) })
+    await openFilters()
     await userEvent.click(await screen.findByRole('button', { name: 'Có xung đột' }))
     await userEvent.type(screen.getByRole('searchbox'), 'sao{Enter}')
     await userEvent.click(await screen.findByRole('button', { name: /Tìm “sao” trong tất cả/ }))
@@ -70,7 +113,7 @@ describe('a list', () => {
     const { asked, search } = searching()
     await draw(page, { api: fakeApi({ search }) })
     await screen.findByText('Sao Mai')
-    await userEvent.keyboard(']')
+    await userEvent.keyboard('{ArrowRight}')
     expect(await screen.findByText('Sao Hôm')).toBeDefined()
     expect(last(asked)?.cursor).toBe('p2')
     expect(screen.getByText('51–51 trên 2.013')).toBeDefined()
@@ -82,7 +125,7 @@ describe('a list', () => {
     const { asked, search } = searching()
     await draw(page, { api: fakeApi({ search }) })
     await screen.findByText('Sao Mai')
-    await userEvent.keyboard(']')
+    await userEvent.keyboard('{ArrowRight}')
     await screen.findByText('Sao Hôm')
     await userEvent.keyboard('/ban pho{Enter}')
     await waitFor(() => expect(last(asked)).toMatchObject({ text: 'ban pho' }))
@@ -111,7 +154,7 @@ describe('a list', () => {
     const { asked, search } = searching()
     await draw(page, { api: fakeApi({ search }) })
     await screen.findByText('Sao Mai')
-    await userEvent.click(screen.getByRole('button', { name: 'Bộ lọc' }))
+    await openFilters()
     await userEvent.type(screen.getByRole('textbox', { name: 'NgayDen (vi), từ' }), '1/11/2026')
     await waitFor(() => expect(last(asked)?.filters).toEqual([{ field: 'NgayDen', op: 'from', value: '2026-11-01' }]))
     await userEvent.click(screen.getByRole('checkbox', { name: 'Hang (vi): để trống' }))
@@ -125,22 +168,23 @@ describe('a list', () => {
     const { asked, search } = searching()
     await draw(page, { api: fakeApi({ search }) })
     await screen.findByText('Sao Mai')
-    await userEvent.click(screen.getByRole('button', { name: 'Bộ lọc' }))
+    await openFilters()
     const from = screen.getByRole('textbox', { name: 'NgayDen (vi), từ' })
     await userEvent.type(from, '1/12/26')
     expect(from.getAttribute('aria-invalid')).not.toBe('true')
     await userEvent.tab()
     expect(screen.getByText(/^Chưa lọc/)).toBeDefined()
     expect(from.getAttribute('aria-invalid')).toBe('true')
-    expect(screen.getByRole('button', { name: 'Bộ lọc' })).toBeDefined()
+    expect(screen.getByRole('button', { name: 'Lọc' })).toBeDefined()
     expect(last(asked)).not.toHaveProperty('filters')
   })
 
   it('offers overdue and open only where the pack has figures for the dates', async () => {
-    await draw(page)
+    const { rerender } = await draw(page)
     await screen.findByText('Sao Mai')
+    await openFilters()
     expect(screen.queryByRole('button', { name: 'Quá hạn' })).toBeNull()
-    await draw(<ListPage schema={schema} collection={{ ...boats, due: 'GioRoi' }} />)
+    rerender(<ListPage schema={schema} collection={{ ...boats, due: 'GioRoi' }} />)
     expect(await screen.findByRole('button', { name: 'Quá hạn' })).toBeDefined()
   })
 
@@ -153,6 +197,7 @@ describe('a list', () => {
     const restore = vi.fn(() => Promise.resolve(boat()))
     await draw(page, { api: fakeApi({ ...searching(), deleted, restore }) })
     await screen.findByText('Sao Mai')
+    await openFilters()
     const filter = screen.getByRole('button', { name: 'Đã xóa' })
     await userEvent.click(filter)
     expect(await screen.findByText('Vàng A Páo')).toBeDefined()

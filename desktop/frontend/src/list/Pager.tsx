@@ -1,5 +1,6 @@
 // Paging by cursor: forth with what the node gave, back through the pages that were opened.
 import { Button } from '@mantine/core'
+import { useShortcuts } from '../app/shortcuts'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
 import { Icon } from '../ui/icons'
@@ -17,7 +18,10 @@ type Props = {
 
 export function Pager({ from, count, total, back, forth, turn }: Props) {
   const { t, language } = useWords()
+  const isPaged = back !== null || forth !== null
+  useShortcuts(isPaged ? { ArrowLeft: () => turn(back), ArrowRight: () => turn(forth) } : {})
   if (count === 0 && back === null) return null
+  if (!isPaged) return <p className={css.hint}>{t('list.total', { total: showCount(count, language) })}</p>
   const range = { from: showCount(from + 1, language), to: showCount(from + count, language) }
   return (
     <nav className={css.pager} aria-label={t('list.pages')}>
@@ -26,7 +30,7 @@ export function Pager({ from, count, total, back, forth, turn }: Props) {
         disabled={back === null}
         onClick={() => turn(back)}
         leftSection={<Icon name="left" />}
-        aria-keyshortcuts="["
+        aria-keyshortcuts="ArrowLeft"
       >
         {t('list.previous')}
       </Button>
@@ -38,7 +42,7 @@ export function Pager({ from, count, total, back, forth, turn }: Props) {
         disabled={forth === null}
         onClick={() => turn(forth)}
         rightSection={<Icon name="right" />}
-        aria-keyshortcuts="]"
+        aria-keyshortcuts="ArrowRight"
       >
         {t('list.next')}
       </Button>

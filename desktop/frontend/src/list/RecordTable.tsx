@@ -1,194 +1,196 @@
-// The rows of a list, in the pack's columns. The first column holds the link to the record.
-import type { MouseEvent } from 'react'
-import type { Field, Rec, Schema } from '../api/types'
-import { Link, navigate, paths } from '../app/router'
-import { FieldValue, valueText } from '../fields/FieldValue'
+// A register's rows. Work with deadlines shows when it is due, what it is, who has it and its next step. Any other
+// register shows the pack's columns. Either way the content comes first, and the number last.
+import { Button } from '@mantine/core'
+import { useRef, type ReactNode } from 'react'
+import type { Field, Move, Rec } from '../api/types'
+import { paths } from '../app/router'
+import { valueText } from '../fields/FieldValue'
+import { showSince } from '../format/time'
 import { useWords } from '../i18n'
+import { useNow } from '../node/useNow'
+import { receives } from '../reception/state'
+import { useTakeStep } from '../record/NextSteps'
 import type { CollectionProps } from '../record/RecordPage'
-import { findField, isConflicted } from '../schema/fields'
-import type { ListState } from '../schema/search'
-import { ProgressChip } from '../ui/Chip'
-import { Icon } from '../ui/icons'
-import { TickMark } from '../ui/Tick'
+import { findField, shownCode } from '../schema/fields'
+import type { FieldSort } from '../schema/search'
+import { Chip, ProgressChip } from '../ui/Chip'
+import { Table, type Column } from '../ui/Table'
+import { useUndelivered } from '../ui/Tick'
 import css from './list.module.css'
-
-type Sort = ListState['sort']
 
 type Props = CollectionProps & {
   records: Rec[]
-  state: ListState
-  sortBy: (sort: Sort) => void
+  sort: FieldSort
+  onSort: (sort: FieldSort) => void
   onOpen: (id: string) => void
+  empty: ReactNode
+  footer: ReactNode
 }
 
-export function RecordTable({ schema, collection, records, state, sortBy, onOpen }: Props) {
-  const { t } = useWords()
-  const columns = collection.columns.flatMap((name) => findField(collection, name) ?? [])
-  const counted = records.some(({ progress }) => progress !== undefined)
+export function RecordTable({ schema, collection, records, sort, onSort, onOpen, empty, footer }: Props) {
+  const { label } = useWords()
+  const columns = useColumns({ schema, collection }, records)
   return (
-    <table className={css.table}>
-      <thead>
-        <tr>
-          {columns.map((field) => (
-            <ColumnHead key={field.name} field={field} sort={state.sort} sortBy={sortBy} />
-          ))}
-          {counted && <th scope="col">{t('links.column')}</th>}
-          <th scope="col">{t('tick.title')}</th>
-        </tr>
-      </thead>
-      <tbody>
-        {records.map((record) => (
-          <Row
-            key={record.id}
-            schema={schema}
-            columns={columns}
-            counted={counted}
-            due={collection.due}
-            record={record}
-            onOpen={onOpen}
-          />
-        ))}
-      </tbody>
-    </table>
+    <Table
+      label={label(collection.label)}
+      columns={columns}
+      rows={records}
+      rowKey={({ id }) => id}
+      href={({ id }) => paths.record(collection.id, id)}
+      onOpen={({ id }) => onOpen(id)}
+      rowProps={(record) => ({ tone: isUrgent(record) ? 'urgent' : undefined })}
+      sort={{ column: sort.field, desc: sort.desc }}
+      onSort={({ column, desc }) => onSort({ field: column, desc })}
+      empty={empty}
+      footer={footer}
+    />
   )
 }
 
-const ariaSort = { true: 'descending', false: 'ascending' } as const
+const isUrgent = ({ task }: Rec) => task?.urgent === true && task.due?.done !== true
 
-function ColumnHead({ field, sort, sortBy }: { field: Field; sort: Sort; sortBy: Props['sortBy'] }) {
-  const { t, label } = useWords()
-  if (!field.sortable)
-    return (
-      <th scope="col" data-type={field.type}>
-        {label(field.label)}
-      </th>
-    )
-  const active = sort.field === field.name
-  const hint = active ? (sort.desc ? t('list.sortDesc') : t('list.sortAsc')) : t('list.sortNone')
-  return (
-    <th scope="col" data-type={field.type} aria-sort={active ? ariaSort[`${sort.desc}`] : 'none'}>
-      <button
-        type="button"
-        className={css.sort}
-        title={hint}
-        aria-label={`${label(field.label)}: ${hint}`}
-        onClick={() => sortBy({ field: field.name, desc: active && !sort.desc })}
-      >
-        {label(field.label)}
-        {active && <Icon name={sort.desc ? 'down' : 'up'} size={12} />}
-      </button>
-    </th>
-  )
-}
+const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 
-/** The row would open the record a second time. */
-function openByLink(event: MouseEvent, opened: () => void) {
-  event.stopPropagation()
-  opened()
-}
-
-type RowProps = {
-  schema: Schema
-  columns: Field[]
-  counted: boolean
-  due: string | undefined
-  record: Rec
-  onOpen: (id: string) => void
-}
-
-function Row({ schema, columns, counted, due, record, onOpen }: RowProps) {
-  const to = paths.record(record.collection, record.id)
-  const opened = () => onOpen(record.id)
-  const open = () => {
-    opened()
-    navigate(to)
+function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Column<Rec>[] {
+  const { t, label, language } = useWords()
+  const now = useNow()
+  const text = (record: Rec, field: Field) =>
+    field.name === collection.code
+      ? shownCode(collection, record)
+      : valueText(schema, field, record.values[field.name], language, t)
+  const brief = (record: Rec, field: Field) => {
+    const value = record.values[field.name]
+    const isMoment = field.type === 'datetime' && typeof value === 'string' && now !== null
+    return isMoment ? showSince(Date.parse(value), now) : text(record, field)
   }
-  return (
-    <tr onClick={open}>
-      {columns.map((field, i) => (
-        <Cell
-          key={field.name}
-          schema={schema}
-          field={field}
-          record={record}
-          late={field.name === due && record.due?.late === true}
-          link={i === 0 ? { to, opened } : null}
-        />
-      ))}
-      {counted && (
-        <td>
-          <ProgressChip progress={record.progress} />
-        </td>
-      )}
-      <td>
-        <TickMark tick={record.tick} carried={record.carried} />
-      </td>
-    </tr>
-  )
+  const columnOf = (field: Field): Column<Rec> => ({
+    id: field.name,
+    header: label(field.label),
+    value: (record) => text(record, field),
+    ...(field.type === 'integer' ? { kind: 'number' } : {}),
+    ...(isDate(field) || field.name === collection.code ? { width: 'fit' } : {}),
+    ...(field.sortable ? { sortable: 'asc' } : {}),
+  })
+  const fieldsOf = (names: (string | null | undefined)[]) =>
+    [...new Set(names)].flatMap((name) => findField(collection, name ?? '') ?? [])
+  const others = collection.columns.filter((name) => name !== collection.title && name !== collection.code)
+  const code = collection.columns.filter((name) => name === collection.code && name !== collection.title)
+  const content = (facts: Field[]) =>
+    fieldsOf([collection.title]).map((title): Column<Rec> => ({
+      ...columnOf(title),
+      primary: true,
+      cell: (record) => (
+        <span className={css.content}>
+          {record.damaged === true ? t('list.damaged') : (text(record, title) ?? t('record.untitled'))}
+        </span>
+      ),
+      detail: (record) => <Facts record={record} facts={facts.map((field) => brief(record, field))} />,
+    }))
+  const commune: Column<Rec> = { id: '_commune', header: t('list.commune'), value: (record) => record.commune }
+  const progress: Column<Rec> = {
+    id: '_progress',
+    header: t('links.column'),
+    cell: (record) => <ProgressChip progress={record.progress} />,
+  }
+  const filled = [
+    ...(records.some((record) => record.commune !== undefined) ? [commune] : []),
+    ...(records.some((record) => record.progress !== undefined) ? [progress] : []),
+  ]
+
+  const due = findField(collection, collection.due ?? '')
+  if (due === undefined) return [...content([]), ...filled, ...fieldsOf([...others, ...code]).map(columnOf)]
+
+  const elsewhere = [collection.title, collection.due, collection.status, collection.assigned]
+  const facts = [collection.person?.name, ...others, ...code].filter((name) => !elsewhere.includes(name))
+  return [
+    { ...columnOf(due), header: t('remind.due'), kind: 'badge', cell: (record) => <Deadline record={record} /> },
+    ...content(fieldsOf(facts)),
+    ...filled,
+    {
+      id: '_handling',
+      header: t('list.handling'),
+      width: '18%',
+      cell: (record) => (
+        <Handling record={record} needsHolder={collection.assigned !== undefined && !receives(collection)} />
+      ),
+    },
+    { id: '_step', header: '', kind: 'actions', cell: (record) => <NextStep {...{ schema, collection, record }} /> },
+  ]
 }
 
-type CellProps = {
-  schema: Schema
-  field: Field
-  record: Rec
-  late: boolean
-  link: { to: string; opened: () => void } | null
-}
-
-function Cell({ schema, field, record, late, link }: CellProps) {
-  const { t, language } = useWords()
-  const value = record.values[field.name]
-  const shown = <FieldValue schema={schema} field={field} value={value} brief />
-  // A column cuts long text short; the whole of it is in the title.
-  const whole = valueText(schema, field, value, language, t) ?? undefined
-  return (
-    <td
-      data-type={field.type}
-      data-late={late || undefined}
-      data-conflict={isConflicted(record, field.name)}
-      title={whole}
-    >
-      {link === null ? (
-        shown
-      ) : (
-        <>
-          <Link
-            to={link.to}
-            data-row={record.id}
-            aria-label={`${whole ?? ''} ${record.title}`.trim()}
-            onClick={(event) => openByLink(event, link.opened)}
-          >
-            {shown}
-          </Link>
-          <Marks record={record} />
-        </>
-      )}
-    </td>
-  )
-}
-
-function Marks({ record }: { record: Rec }) {
+/** The line below a record's content: its other columns, and whatever is amiss with it. */
+function Facts({ record, facts }: { record: Rec; facts: (string | null)[] }) {
   const { t, label } = useWords()
-  const messages = record.flags.map((flag) => label(flag.message)).join(' ')
+  const undelivered = useUndelivered()
+  const amiss = [
+    record.conflicts.length > 0 ? t('list.conflicted') : null,
+    ...record.flags.slice(0, 1).map((flag) => label(flag.message)),
+    record.damaged === true ? null : undelivered(record),
+  ].filter(Boolean)
+  const plain = facts.filter(Boolean)
   return (
-    <span className={css.marks}>
-      {record.damaged === true && (
-        <span className={css.mark}>
-          <Icon name="warning" /> {t('list.damaged')}
-        </span>
-      )}
-      {record.conflicts.length > 0 && (
-        <span className={css.mark} title={t('list.conflictCount', { count: record.conflicts.length })}>
-          <Icon name="conflict" />
-          <span className="visually-hidden">{t('conflict.mark')}</span>
-        </span>
-      )}
-      {record.flags.length > 0 && (
-        <span className={css.mark} title={t('list.flagCount', { messages })}>
-          <Icon name="warning" /> {record.flags.length}
-          <span className="visually-hidden">{t('list.flagCount', { messages })}</span>
-        </span>
-      )}
-    </span>
+    <>
+      {plain.join(' · ')}
+      {plain.length > 0 && amiss.length > 0 && ' · '}
+      {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}
+    </>
+  )
+}
+
+function Deadline({ record }: { record: Rec }) {
+  const { t, label } = useWords()
+  const due = record.task?.due ?? null
+  if (isUrgent(record))
+    return (
+      <>
+        <Chip tone="urgent">{t('ai.urgent')}</Chip>
+        {due !== null && <small>{label(due)}</small>}
+      </>
+    )
+  if (due === null) return null
+  return due.late || due.urgent ? <Chip tone={due.late ? 'bad' : 'wait'}>{label(due)}</Chip> : label(due)
+}
+
+function Handling({ record: { task }, needsHolder }: { record: Rec; needsHolder: boolean }) {
+  const { t, label } = useWords()
+  if (task === undefined) return null
+  const status = task.status && label(task.status)
+  const holder = task.holder ?? task.department
+  if (holder === undefined && (!needsHolder || task.due?.done === true)) return status
+  return (
+    <>
+      {holder ?? <span className={css.amiss}>{t('links.unassigned')}</span>}
+      <small>{status}</small>
+    </>
+  )
+}
+
+function NextStep({ schema, collection, record }: CollectionProps & { record: Rec }) {
+  const { label } = useWords()
+  const rowBelow = useRef<HTMLElement>(null)
+  const { take, asking } = useTakeStep({
+    schema,
+    collection,
+    record,
+    whose: record.task?.who || record.task?.code || record.title,
+    // The row may leave the list, so the keyboard goes on from the next one.
+    onDone: () => setTimeout(() => rowBelow.current?.focus()),
+  })
+  const next = record.task?.next as Move | null | undefined
+  // Only a dossier has a step left when its work is done: handing over the result.
+  if (!next || (record.task?.due?.done === true && !receives(collection))) return null
+  return (
+    <>
+      <Button
+        variant={isUrgent(record) ? 'filled' : 'default'}
+        onClick={({ currentTarget }) => {
+          rowBelow.current = currentTarget.closest('tr')?.nextElementSibling?.querySelector('[data-row]') ?? null
+          take(next)
+        }}
+      >
+        {label(next.label)}
+      </Button>
+      {asking}
+    </>
   )
 }

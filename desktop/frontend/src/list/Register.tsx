@@ -1,5 +1,4 @@
 // A register in the columns that the office prints.
-import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import type { Api } from '../api/client'
@@ -11,7 +10,7 @@ import { showDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
-import { toSearch, type ListState } from '../schema/search'
+import { isNarrowed, tabOf, toSearch, type ListState } from '../schema/search'
 import { OnPaper, Sheet } from '../ui/Paper'
 import { ProblemNote } from '../ui/ProblemNote'
 
@@ -29,6 +28,7 @@ export function Register({
     const field = findField(collection, column.field)
     return field === undefined ? [] : [{ ...field, label: column.label }]
   })
+  const hasCommunes = records.some(({ commune }) => commune !== undefined)
   const text = (record: Rec, field: Field) => {
     // Anyone may pick up a sheet, so a secret record keeps only its number, dates and status.
     const harmless = [collection.code, collection.status].includes(field.name) || field.type === 'datetime'
@@ -43,6 +43,7 @@ export function Register({
       <table>
         <thead>
           <tr>
+            {hasCommunes && <th>{t('list.commune')}</th>}
             {columns.map((field) => (
               <th key={field.name}>{label(field.label)}</th>
             ))}
@@ -51,6 +52,7 @@ export function Register({
         <tbody>
           {records.map((record) => (
             <tr key={record.id}>
+              {hasCommunes && <td>{record.commune}</td>}
               {columns.map((field, i) => (
                 <td key={field.name} data-type={field.name === collection.code ? 'number' : field.type}>
                   {i > 0 ? (
@@ -79,14 +81,12 @@ async function readAll(api: Api, collection: string, search: Search): Promise<Pa
   return rest && { ...page, items: [...page.items, ...rest.items] }
 }
 
-/** Prints every row that the list's conditions find, from the first to the last as a book has them. */
-export function PrintButton({ schema, collection, state }: CollectionProps & { state: ListState }) {
+/** Prints every row that the list's conditions find, oldest first as a book has them. `printing` has to be drawn. */
+export function usePrintRegister({ schema, collection }: CollectionProps, state: ListState) {
   const { t } = useWords()
   const api = useApi()
-  const search = {
-    ...toSearch(collection, { ...state, cursors: [], sort: { ...state.sort, desc: false } }),
-    limit: 200,
-  }
+  const sort = { field: (state.sort ?? collection.sort).field, desc: false }
+  const search = { ...toSearch(collection, { ...state, cursors: [], sort }), limit: 200 }
   const { data, error, isPending, mutate, reset } = useMutation({
     mutationFn: () => readAll(api, collection.id, search),
   })
@@ -96,23 +96,25 @@ export function PrintButton({ schema, collection, state }: CollectionProps & { s
     window.print()
     return () => window.removeEventListener('afterprint', reset)
   }, [data, reset])
-  return (
+  // A sheet with only a part of the register says so.
+  const tab = tabOf(collection, state)
+  const part = [tab !== 'all' && t(`list.tab.${tab}`), isNarrowed(state) && t('list.filtered')]
+  const below = data && [
+    ...part.filter(Boolean),
+    t('list.total', { total: data.items.length }),
+    t('remind.asOf', { at: showMoment(data.as_of_ms) }),
+  ]
+  const printing = (
     <>
-      <Button variant="default" loading={isPending} onClick={() => mutate()}>
-        {t('views.print')}
-      </Button>
+      {isPending && <span role="status">{t('app.reading')}</span>}
       {data === null && <span role="alert">{t('views.tooLong', { most: mostRows })}</span>}
       {error !== null && <ProblemNote error={error} />}
       {data && (
         <OnPaper>
-          <Register
-            schema={schema}
-            collection={collection}
-            records={data.items}
-            below={`${t('list.total', { total: data.items.length })} · ${t('remind.asOf', { at: showMoment(data.as_of_ms) })}`}
-          />
+          <Register schema={schema} collection={collection} records={data.items} below={below?.join(' · ') ?? ''} />
         </OnPaper>
       )}
     </>
   )
+  return { print: () => mutate(), printing }
 }

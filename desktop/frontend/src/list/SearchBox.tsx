@@ -4,7 +4,6 @@ import { TextInput } from '@mantine/core'
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
-import { Icon } from '../ui/icons'
 import css from './list.module.css'
 
 const pauseMs = 250
@@ -39,10 +38,8 @@ export function SearchBox({ text, onText, toRows }: Props) {
     <TextInput
       ref={input}
       type="search"
-      size="xs"
       className={css.search}
-      leftSection={<Icon name="search" />}
-      rightSection={<kbd>/</kbd>}
+      leftSection={<kbd>/</kbd>}
       placeholder={t('list.search')}
       aria-label={t('list.searchShort')}
       aria-keyshortcuts="/"

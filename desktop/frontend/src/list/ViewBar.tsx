@@ -1,12 +1,7 @@
-// Whose records a list shows, and in which shape.
-import { useNode } from '../api/queries'
+// A choice among a few ways to show a list, as a row of buttons.
 import type { Whose } from '../api/types'
 import { useWords } from '../i18n'
-import type { CollectionProps } from '../record/RecordPage'
-import { findField } from '../schema/fields'
-import type { ListState } from '../schema/search'
 import css from './list.module.css'
-import { PrintButton } from './Register'
 
 type SwitchProps<T> = {
   name: string
@@ -20,7 +15,7 @@ export function Switch<T>({ name, options, chosen, words, choose }: SwitchProps<
   return (
     <div className={css.quick} role="group" aria-label={name}>
       {options.map((option) => (
-        <button key={words(option)} type="button" aria-pressed={option === chosen} onClick={() => choose(option)}>
+        <button key={String(option)} type="button" aria-pressed={option === chosen} onClick={() => choose(option)}>
           {words(option)}
         </button>
       ))}
@@ -38,34 +33,5 @@ export function WhoseSwitch({ whose, choose }: { whose: Whose | null; choose: (w
       words={(option) => t(`whose.${option ?? 'all'}`)}
       choose={choose}
     />
-  )
-}
-
-export function ViewBar({
-  schema,
-  collection,
-  state,
-  set,
-}: CollectionProps & { state: ListState; set: (change: Partial<ListState>) => void }) {
-  const { t } = useWords()
-  const atOffice = useNode().data?.role !== 'province'
-  const views: ListState['view'][] =
-    findField(collection, collection.status ?? '')?.filter === true
-      ? ['list', 'board', 'register']
-      : ['list', 'register']
-  return (
-    <div className={css.bar}>
-      {atOffice && collection.assigned !== undefined && (
-        <WhoseSwitch whose={state.whose} choose={(whose) => set({ whose })} />
-      )}
-      <Switch
-        name={t('views.label')}
-        options={views}
-        chosen={state.view}
-        words={(view) => t(`views.${view}`)}
-        choose={(view) => set({ view })}
-      />
-      {state.view === 'register' && <PrintButton schema={schema} collection={collection} state={state} />}
-    </div>
   )
 }

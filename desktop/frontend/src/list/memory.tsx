@@ -53,7 +53,7 @@ export function useListMemory(): Memory {
 /** The list's state, and a setter; any change but of the page goes back to the first page. */
 export function useListState(collection: Collection) {
   const { lists, remember } = useListMemory()
-  const state = lists[collection.id] ?? firstState(collection)
+  const state = lists[collection.id] ?? firstState()
   const set = (change: Partial<ListState>) =>
     remember(collection.id, {
       ...state,
@@ -64,6 +64,6 @@ export function useListState(collection: Collection) {
   return {
     state,
     set,
-    reset: () => remember(collection.id, { ...firstState(collection), sort: state.sort, view: state.view }),
+    reset: () => remember(collection.id, { ...firstState(), sort: state.sort, view: state.view }),
   }
 }

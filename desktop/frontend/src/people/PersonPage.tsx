@@ -9,10 +9,7 @@ import { useWords } from '../i18n'
 import { receives } from '../reception/state'
 import { ExportTasks } from '../sheets/ExportTasks'
 import { Tasks } from '../today/Tasks'
-import css from '../today/today.module.css'
-import { Heading } from '../ui/Heading'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Page } from '../ui/Page'
 import { SharedNumber } from './SharedNumber'
 
 /** The address names one of the person's records, and so nothing of theirs. */
@@ -25,7 +22,11 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
   useShortcuts({ Escape: () => navigate(paths.home), n: receive })
   const data = person.data
   if (data === undefined)
-    return <div className={css.page}>{person.isError ? <ProblemNote error={person.error} /> : <Reading />}</div>
+    return (
+      <Page title={t('person.page')} query={person}>
+        {() => null}
+      </Page>
+    )
   const facts = [
     data.born === '' ? '' : t('person.born', { born: showDate(data.born) }),
     data.phone,
@@ -35,18 +36,21 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
   ]
   const done = (task: Task) => task.due?.done === true
   return (
-    <div className={css.page}>
-      <div className={css.top}>
-        <div className={css.person}>
-          <Heading document={data.name}>{data.name}</Heading>
-          <p className={css.facts}>{facts.filter((fact) => fact !== '').join(' · ')}</p>
-        </div>
-        {receiving !== undefined && node?.read_only === false && (
-          <Button size="sm" onClick={receive} rightSection={<kbd>n</kbd>} aria-keyshortcuts="n">
-            {t('reception.title')}
-          </Button>
-        )}
-      </div>
+    <Page
+      title={data.name}
+      tabTitle={t('person.page')}
+      lead={facts.filter((fact) => fact !== '').join(' · ')}
+      actions={
+        <>
+          <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
+          {receiving !== undefined && node?.read_only === false && (
+            <Button onClick={receive} aria-keyshortcuts="n">
+              {t('reception.title')}
+            </Button>
+          )}
+        </>
+      }
+    >
       <SharedNumber name={data.name} number={data.number} />
       <Tasks
         ofOne
@@ -58,7 +62,6 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
       {data.tasks.some(done) && (
         <Tasks ofOne schema={schema} title={t('person.done')} tasks={data.tasks.filter(done)} empty={null} />
       )}
-      <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
-    </div>
+    </Page>
   )
 }

@@ -5,13 +5,14 @@ import { useAcceptRecord, useApi } from '../api/queries'
 import type { Field, Rec, Schema, Sibling, Value } from '../api/types'
 import { useNotice } from '../app/notices'
 import { valueText } from '../fields/FieldValue'
-import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { isConflicted } from '../schema/fields'
 import { Note } from '../ui/Note'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
+import { Table, type Column } from '../ui/Table'
 import { TickMark } from '../ui/Tick'
-import css from './conflict.module.css'
+import css from './record.module.css'
 import type { CollectionProps } from './RecordPage'
 
 type Props = CollectionProps & { record: Rec; readOnly: boolean }
@@ -24,7 +25,7 @@ export function ConflictPanel({ schema, collection, record, readOnly }: Props) {
   const waits = record.conflicts.length > 0
   const title = t(waits ? 'conflict.title' : 'conflict.chosen')
   return (
-    <section className={css.panel} aria-label={title}>
+    <section className={css.main} aria-label={title}>
       <Note tone={waits ? 'wait' : 'plain'} title={title}>
         <p>{t(waits ? 'conflict.explain' : 'conflict.explainChosen')}</p>
         {readOnly && <p>{t('conflict.readOnly')}</p>}
@@ -66,47 +67,40 @@ function Siblings({ schema, field, siblings, keep }: SiblingsProps) {
   const { t, label, language } = useWords()
   const text = (value: Value) => valueText(schema, field, value, language, t) ?? t('conflict.emptyValue')
   const name = label(field.label)
+  const columns: Column<Sibling>[] = [
+    {
+      id: 'value',
+      header: t('conflict.value'),
+      value: ({ value }) => text(value),
+      detail: ({ shown }) => t(shown ? 'conflict.shown' : 'conflict.hidden'),
+    },
+    { id: 'by', header: t('conflict.officer'), value: ({ officer }) => officer, detail: (row) => row.device_name },
+    {
+      id: 'at',
+      header: t('conflict.at'),
+      kind: 'moment',
+      value: ({ at_ms }) => at_ms,
+      detail: ({ tick }) => <TickMark tick={tick} />,
+    },
+    {
+      id: 'keep',
+      header: '',
+      kind: 'actions',
+      cell: ({ value }) =>
+        keep !== null && (
+          <Button
+            variant="default"
+            onClick={() => keep(value)}
+            aria-label={t('conflict.keepNamed', { value: text(value), field: name })}
+          >
+            {t('conflict.keep')}
+          </Button>
+        ),
+    },
+  ]
   return (
-    <table className={css.table} data-conflict-of={field.name}>
-      <caption>{name}</caption>
-      <thead>
-        <tr>
-          <th scope="col">{t('conflict.value')}</th>
-          <th scope="col">{t('conflict.officer')}</th>
-          <th scope="col">{t('conflict.device')}</th>
-          <th scope="col">{t('conflict.at')}</th>
-          <th scope="col">{t('tick.title')}</th>
-          {keep !== null && <td />}
-        </tr>
-      </thead>
-      <tbody>
-        {siblings.map((sibling, i) => (
-          <tr key={i} data-shown={sibling.shown}>
-            <th scope="row">
-              {text(sibling.value)}
-              <span className={css.shown}>{sibling.shown ? t('conflict.shown') : t('conflict.hidden')}</span>
-            </th>
-            <td>{sibling.officer}</td>
-            <td>{sibling.device_name}</td>
-            <td>{showMoment(sibling.at_ms)}</td>
-            <td>
-              <TickMark tick={sibling.tick} />
-            </td>
-            {keep !== null && (
-              <td>
-                <Button
-                  variant="default"
-                  size="compact-xs"
-                  onClick={() => keep(sibling.value)}
-                  aria-label={t('conflict.keepNamed', { value: text(sibling.value), field: name })}
-                >
-                  {t('conflict.keep')}
-                </Button>
-              </td>
-            )}
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Card flush title={name} data-conflict-of={field.name}>
+      <Table plain label={name} columns={columns} rows={siblings} rowKey={(_, index) => index} />
+    </Card>
   )
 }

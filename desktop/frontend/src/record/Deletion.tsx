@@ -1,6 +1,6 @@
 // Deleting a record, and what its page says while it is deleted. Nothing is lost by it: the record is
 // hidden, and comes back by one button.
-import { Button, Modal } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
 import { useExistence } from '../api/queries'
 import type { Rec } from '../api/types'
@@ -8,7 +8,7 @@ import { useNotice } from '../app/notices'
 import { useShortcuts } from '../app/shortcuts'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
-import dialog from '../ui/dialog.module.css'
+import { Dialog } from '../ui/Dialog'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -35,21 +35,14 @@ export function DeleteButton({ record }: { record: Rec }) {
       >
         {t('deleted.delete')}
       </Button>
-      <Modal
-        opened={asking}
-        onClose={close}
-        title={t('deleted.ask')}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
-      >
-        <div className={dialog.words}>
-          <strong>{record.title}</strong>
-          <p>{t('deleted.explain')}</p>
-          <p>{t('deleted.until')}</p>
-        </div>
+      <Dialog opened={asking} onClose={close} title={t('deleted.ask')}>
+        <strong>{record.title}</strong>
+        <p>{t('deleted.explain')}</p>
+        <p>{t('deleted.until')}</p>
         {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}
-        <div className={dialog.buttons}>
+        <div className={css.noteButtons}>
           <Button onClick={close} data-autofocus>
-            {t('deleted.keep')}
+            {t('form.cancel')}
           </Button>
           <Button
             color="red"
@@ -60,7 +53,7 @@ export function DeleteButton({ record }: { record: Rec }) {
             {t('deleted.delete')}
           </Button>
         </div>
-      </Modal>
+      </Dialog>
     </>
   )
 }

@@ -1,7 +1,7 @@
 // Makes a record out of another in one step: the form opens with all that the origin proposes.
-import { Button, Modal } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import { asProblem } from '../api/problem'
 import { useAcceptRecord, useApi, useLinks, useReadOnly } from '../api/queries'
@@ -13,7 +13,8 @@ import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { completeDraft, readChanges, typeIn, type Draft } from '../schema/draft'
 import { findField, listOf, splitLines, type linksTo } from '../schema/fields'
-import dialog from '../ui/dialog.module.css'
+import { Dialog } from '../ui/Dialog'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
@@ -35,11 +36,11 @@ export function DeriveButton(props: Props) {
       <Button variant="default" size="compact-sm" onClick={() => setOpened(true)}>
         {label(link.label)}
       </Button>
-      <Modal
+      <Dialog
         opened={opened && !links.isPending}
         onClose={close}
         title={label(link.label)}
-        withCloseButton={false}
+        withCloseButton={group === undefined}
         size="lg"
       >
         {group === undefined ? (
@@ -53,7 +54,7 @@ export function DeriveButton(props: Props) {
             close={close}
           />
         )}
-      </Modal>
+      </Dialog>
     </>
   )
 }
@@ -100,21 +101,22 @@ function DeriveForm({
       notice(`${label(link.label)}.`, t('record.saved'))
     },
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     const whole = (some: Draft) => (now === null ? some : completeDraft(collection, some, now))
     const { values, complaints } = readChanges(schema, collection, whole(proposed), whole(draft), [collection.title])
     setWrong(complaintTexts(complaints, t))
-    if (Object.keys(complaints).length === 0 && !save.isPending) save.mutate(values)
+    if (Object.keys(complaints).length === 0) save.mutate(values)
   }
   const errors = { ...(save.error === null ? {} : placeErrors(collection, asProblem(save.error)).fields), ...wrong }
   const due = parseDateTime(draft[collection.due ?? ''] ?? '')
   return (
-    <form
-      className={dialog.fields}
-      noValidate
+    <Form
       onSubmit={submit}
-      onKeyDown={(event) => event.ctrlKey && event.key === 'Enter' && submit(event)}
+      onCancel={close}
+      mutation={save}
+      errorTitle={t('problem.notSaved')}
+      submitLabel={label(link.label)}
+      busyLabel={t('record.saving')}
     >
       {link.counts && <p>{t('links.lines')}</p>}
       {fields.map((field) => (
@@ -129,15 +131,6 @@ function DeriveForm({
         />
       ))}
       {due !== null && now !== null && Date.parse(due) < now && <Note tone="wait" title={t('links.past')} />}
-      {save.isError && <ProblemNote error={save.error} title={t('problem.notSaved')} />}
-      <div className={dialog.buttons}>
-        <Button type="submit" aria-keyshortcuts="Control+Enter">
-          {save.isPending ? t('record.saving') : label(link.label)}
-        </Button>
-        <Button variant="default" onClick={close}>
-          {t('app.close')}
-        </Button>
-      </div>
-    </form>
+    </Form>
   )
 }

@@ -80,7 +80,7 @@ it('tells each save: who, where, when, which fields, and what each value replace
     '(Lò Thị Hòa)',
   ])
     expect(within(newest).getByText(text)).toBeDefined()
-  expect(within(oldest).getByText(/Lập bản ghi/)).toBeDefined()
+  expect(within(oldest).getByText(/Thêm mới/)).toBeDefined()
 })
 
 it('says of a value that it is erased, hidden by a cut, or in a conflict, and of a time that it was held', async () => {
@@ -124,7 +124,7 @@ it('keeps a long history in pages, and a long save short until it is asked for',
     whole([saved('s1', [wrote('Ten', 'Cũ')])], { total: 21 }),
   )
   expect(screen.queryByText('chữ 8')).toBeNull()
-  await userEvent.click(screen.getByRole('button', { name: 'Hiện thêm 3 trường' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Hiện thêm 3 ô' }))
   expect(screen.getByText('chữ 8')).toBeDefined()
   await userEvent.click(screen.getByRole('button', { name: 'Trang sau' }))
   expect(await screen.findByText('Cũ')).toBeDefined()

@@ -1,5 +1,5 @@
 // The steps that a record can take as it stands, each a button. A step asks for what it needs, and no more.
-import { Button, Modal } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState, type ComponentProps } from 'react'
 import { asProblem } from '../api/problem'
@@ -13,7 +13,7 @@ import { printHtml } from '../reception/print'
 import { fields as known, receives } from '../reception/state'
 import { completeDraft, typeIn, type Draft } from '../schema/draft'
 import { findField, fromTyped, listOf, toTyped } from '../schema/fields'
-import dialog from '../ui/dialog.module.css'
+import { FormDialog } from '../ui/Form'
 import { ProblemNote } from '../ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
 import { MissingPapers } from './MissingPapers'
@@ -153,42 +153,27 @@ function StepDialog({ schema, collection, record, move, whose, error, saving, go
   }
   const errors: Record<string, string> = { ...said.fields, ...wrong }
   return (
-    <Modal
-      opened
-      onClose={close}
+    <FormDialog
       title={whose === undefined ? label(move.label) : `${label(move.label)} · ${whose}`}
-      withCloseButton={false}
+      onClose={close}
+      data-step={move.id}
+      onSubmit={submit}
+      busy={saving}
+      error={Object.keys(said.fields).length === 0 ? problem : null}
+      errorTitle={t('problem.notSaved')}
+      submitLabel={label(move.label)}
+      busyLabel={t('record.saving')}
+      submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
     >
-      <form
-        className={dialog.fields}
-        noValidate
-        data-step={move.id}
-        onSubmit={(event) => {
-          event.preventDefault()
-          submit()
-        }}
-      >
-        {fields.map((field) => {
-          const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }
-          if (receives(collection) && field.name === known.missing)
-            return <PapersToBring key={field.name} {...common} record={record} />
-          if (field.name === collection.due && move.asks.includes(field.name))
-            return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
-          return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
-        })}
-        {problem !== null && Object.keys(said.fields).length === 0 && (
-          <ProblemNote error={problem} title={t('problem.notSaved')} />
-        )}
-        <div className={dialog.buttons}>
-          <Button type="submit" data-autofocus={move.asks.length === 0 ? true : undefined}>
-            {saving ? t('record.saving') : label(move.label)}
-          </Button>
-          <Button variant="default" onClick={close}>
-            {t('app.close')}
-          </Button>
-        </div>
-      </form>
-    </Modal>
+      {fields.map((field) => {
+        const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }
+        if (receives(collection) && field.name === known.missing)
+          return <PapersToBring key={field.name} {...common} record={record} />
+        if (field.name === collection.due && move.asks.includes(field.name))
+          return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
+        return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
+      })}
+    </FormDialog>
   )
 }
 

@@ -63,6 +63,30 @@ describe('a form of a collection that no code knows', () => {
   })
 })
 
+describe('the form of a new record', () => {
+  const collection = { ...boats, asks: ['GhiChu'] }
+  const short = (initial = {}) => <RecordForm {...{ schema, collection, initial, onSaved, onCancel }} record={null} />
+  const names = () => screen.getAllByRole('textbox').map((box) => box.getAttribute('name'))
+
+  it('asks first for what the pack names, what is required and what is already filled in', async () => {
+    await draw(short({ SoNguoi: 3 }))
+    expect(names()).toEqual(['GhiChu', 'Ten', 'SoNguoi'])
+    expect(document.activeElement).toBe(input('GhiChu'))
+    await userEvent.click(screen.getByRole('button', { name: 'Thông tin khác' }))
+    expect(names()).toContain('So')
+  })
+
+  it('unfolds the rest when something is wrong there', async () => {
+    await draw(short())
+    await userEvent.click(screen.getByRole('button', { name: 'Thông tin khác' }))
+    await userEvent.type(input('SoNguoi'), 'ba')
+    await userEvent.click(screen.getByRole('button', { name: 'Thông tin khác (đã điền 1 ô)' }))
+    expect(names()).not.toContain('SoNguoi')
+    await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
+    expect(input('SoNguoi').getAttribute('aria-invalid')).toBe('true')
+  })
+})
+
 describe('the question before typing is thrown away', () => {
   beforeEach(() => void onCancel.mockReset())
 

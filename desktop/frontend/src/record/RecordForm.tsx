@@ -1,25 +1,17 @@
 // The form of any collection, for a new record or an edit, laid out by the pack's sections.
-import { Button } from '@mantine/core'
-import {
-  useEffect,
-  useRef,
-  useState,
-  type FocusEvent,
-  type KeyboardEvent as ReactKeyboardEvent,
-  type SyntheticEvent,
-} from 'react'
+import { useEffect, useRef, useState } from 'react'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { petitions, SortingSuggestion } from '../ai/Sorting'
 import type { Collection, Field, Rec, Schema, Values } from '../api/types'
-import { useLeaveGuard } from '../app/router'
 import { isEscapeTaken, isKeyTaken } from '../app/shortcuts'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
 import { SharedNumber } from '../people/SharedNumber'
 import { fields, receives } from '../reception/state'
-import { layout, listOf, splitLines } from '../schema/fields'
+import { findField, layout, listOf, splitLines } from '../schema/fields'
 import { whenUncovered } from '../ui/focus'
-import { LeaveDialog } from '../ui/LeaveDialog'
+import { Form } from '../ui/Form'
+import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
 import { FormErrors } from './FormErrors'
 import { MissingPapers } from './MissingPapers'
@@ -45,57 +37,51 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
   const { t } = useWords()
   const [openedOn] = useState(record)
   const form = useRecordForm(schema, collection, openedOn, onSaved, initial, again)
-  const guard = useLeaveGuard(form.dirty)
-  const field = useLastField()
   useFormKeys(form.submit, onCancel)
   const ref = useFocusOnOpen()
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
-    form.submit()
-  }
   return (
-    <>
-      <form ref={ref} className={css.form} onSubmit={submit} onKeyDown={keepOpen} onFocus={field.note} noValidate>
-        {openedOn !== null && record !== null && record.version !== openedOn.version && (
-          <Note tone="wait" title={t('record.changedElsewhere')}>
-            {t('record.changedElsewhereHint')}
-          </Note>
-        )}
-        <FormErrors collection={collection} form={form} />
-        {form.nothingChanged && <Note tone="plain" title={t('record.nothingChanged')} alert />}
-        {openedOn === null && collection.person !== null && !receives(collection) && (
-          <SimilarNote collection={collection} person={collection.person} typed={form.typed} />
-        )}
-        {collection.person !== null && (
-          <SharedNumber
-            name={form.typed(collection.person.name)}
-            number={form.typed(collection.person.number)}
-            except={openedOn?.id}
-          />
-        )}
-        {openedOn === null && collection.person !== null && <PersonFromPaper person={collection.person} form={form} />}
-        <Sections schema={schema} collection={collection} record={openedOn} form={form} />
-        <div className={css.formButtons}>
-          <Button type="submit" size="sm" aria-disabled={form.saving} aria-keyshortcuts="Control+Enter">
-            {form.saving ? t('record.saving') : t('record.save')}
-          </Button>
-          <Button variant="default" size="sm" onClick={onCancel}>
-            {t('record.cancel')}
-          </Button>
-          <span className={css.keys}>
-            <kbd>Ctrl</kbd>+<kbd>Enter</kbd> {t('help.save')}
-          </span>
-        </div>
-      </form>
-      {/* Beside the form: React hands on what happens in a dialog to whatever it is written in. */}
-      <LeaveDialog guard={guard} onStay={field.back} />
-    </>
+    <Form
+      ref={ref}
+      className={css.form}
+      onSubmit={form.submit}
+      onCancel={onCancel}
+      busy={form.saving}
+      dirty={form.dirty}
+      enterSubmits={false}
+      submitProps={{ size: 'sm' }}
+      actions={
+        <span className={css.keys}>
+          <kbd>Ctrl</kbd>+<kbd>Enter</kbd> {t('help.save')}
+        </span>
+      }
+    >
+      {openedOn !== null && record !== null && record.version !== openedOn.version && (
+        <Note tone="wait" title={t('record.changedElsewhere')}>
+          {t('record.changedElsewhereHint')}
+        </Note>
+      )}
+      <FormErrors collection={collection} form={form} />
+      {form.nothingChanged && <Note tone="plain" title={t('record.nothingChanged')} alert />}
+      {openedOn === null && collection.person !== null && !receives(collection) && (
+        <SimilarNote collection={collection} person={collection.person} typed={form.typed} />
+      )}
+      {collection.person !== null && (
+        <SharedNumber
+          name={form.typed(collection.person.name)}
+          number={form.typed(collection.person.number)}
+          except={openedOn?.id}
+        />
+      )}
+      {openedOn === null && collection.person !== null && <PersonFromPaper person={collection.person} form={form} />}
+      <Fields
+        schema={schema}
+        collection={collection}
+        record={openedOn}
+        form={form}
+        filled={Object.keys(initial ?? {})}
+      />
+    </Form>
   )
-}
-
-/** Enter in a one-line field saves nothing: the form is long, and half of it would go to the province. */
-function keepOpen(event: ReactKeyboardEvent) {
-  if (event.key === 'Enter' && event.target instanceof HTMLInputElement) event.preventDefault()
 }
 
 /** Ctrl+Enter and Ctrl+S save wherever the focus is, a text area too. Escape cancels (and asks when something was typed). */
@@ -116,17 +102,6 @@ function useFormKeys(submit: () => void, cancel: () => void) {
     window.addEventListener('keydown', onKey)
     return () => window.removeEventListener('keydown', onKey)
   }, [])
-}
-
-/** Who stays is back in the field that was being typed in. */
-function useLastField() {
-  const last = useRef<HTMLElement | null>(null)
-  return {
-    note: (event: FocusEvent) => {
-      if (event.target instanceof HTMLElement) last.current = event.target
-    },
-    back: () => last.current?.focus(),
-  }
 }
 
 /** The first input that waits for a person takes the focus, so that typing can start at once. */
@@ -157,21 +132,56 @@ function PersonFromPaper({ person, form }: { person: NonNullable<Collection['per
   )
 }
 
-type SectionsProps = { schema: Schema; collection: Collection; record: Rec | null; form: FormState }
+type FieldsProps = { schema: Schema; collection: Collection; record: Rec | null; form: FormState }
 
-function Sections({ schema, collection, record, form }: SectionsProps) {
+/** A new record's form asks first for what the pack names, what is required and what is `filled` from the start. */
+function Fields({ filled, ...props }: FieldsProps & { filled: string[] }) {
+  const { collection, record, form } = props
+  const { t } = useWords()
+  const [unfolded, setUnfolded] = useState(false)
+  // The procedure's name stands in the field in which it is chosen.
+  const editable = ({ name }: Field) =>
+    name !== collection.first_due &&
+    (record === null || name !== collection.status) &&
+    !(receives(collection) && name === fields.what)
+  const sections = (wanted: (field: Field) => boolean) =>
+    layout(collection)
+      .map(({ label, fields }) => ({ label, fields: fields.filter(editable).filter(wanted) }))
+      .filter(({ fields }) => fields.length > 0)
+  const draw = (parts: Layout) => parts.map((part, i) => <Section key={i} {...props} section={part} />)
+  if (record !== null || collection.asks === undefined) return draw(sections(() => true))
+
+  const needed = collection.fields.filter((field) => field.required || filled.includes(field.name))
+  const first = [...new Set([...collection.asks, ...needed.map(({ name }) => name)])]
+  const asked = first.flatMap((name) => findField(collection, name) ?? []).filter(editable)
+  const rest = sections(({ name }) => !first.includes(name))
+  const folded = rest.flatMap(({ fields }) => fields)
+  const typed = folded.filter(({ name }) => form.typed(name) !== '').length
+  if (!unfolded && folded.some(({ name }) => name in form.errors)) setUnfolded(true)
+  return (
+    <>
+      <Section {...props} section={{ label: null, fields: asked }} />
+      {folded.length > 0 && (
+        <button type="button" className={css.empty} aria-expanded={unfolded} onClick={() => setUnfolded(!unfolded)}>
+          {t('record.moreFields')} {typed > 0 && t('record.moreFilled', { n: typed })}{' '}
+          <Icon name={unfolded ? 'up' : 'down'} size={12} />
+        </button>
+      )}
+      {unfolded && draw(rest)}
+    </>
+  )
+}
+
+type Layout = ReturnType<typeof layout>
+
+function Section({ schema, collection, record, form, section }: FieldsProps & { section: Layout[number] }) {
   const { label } = useWords()
   const receiving = receives(collection)
-  // The procedure's name stands in the field in which it is chosen.
-  const shown = (field: Field) =>
-    field.name !== collection.first_due &&
-    (record === null || field.name !== collection.status) &&
-    !(receiving && field.name === fields.what)
-  return layout(collection).map((section, i) => (
-    <fieldset key={i} className={css.section}>
+  return (
+    <fieldset className={css.section}>
       {section.label !== null && <legend>{label(section.label)}</legend>}
       <div className={css.grid}>
-        {section.fields.filter(shown).map((field) => (
+        {section.fields.map((field) => (
           <div
             key={field.name}
             data-wide={field.type === 'multiline' || field.type === 'list' || (receiving && field.name === fields.code)}
@@ -210,5 +220,5 @@ function Sections({ schema, collection, record, form }: SectionsProps) {
         ))}
       </div>
     </fieldset>
-  ))
+  )
 }

@@ -5,21 +5,21 @@ import { asProblem } from '../api/problem'
 import { useApart, useApi, useReadOnly, useRecord, useSearchPage } from '../api/queries'
 import type { Collection, Rec, Schema, Values } from '../api/types'
 import { useNotice } from '../app/notices'
-import { Link, navigate, paths } from '../app/router'
+import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
 import { ReceptionPage } from '../reception/ReceptionPage'
 import { receives } from '../reception/state'
-import { Heading } from '../ui/Heading'
+import { shownCode } from '../schema/fields'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
+import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { DeleteButton } from './Deletion'
 import { takePrefill } from './prefill'
 import { RecordForm } from './RecordForm'
 import { RecordView } from './RecordView'
-import css from './record.module.css'
 
 export type CollectionProps = { schema: Schema; collection: Collection }
 
@@ -116,6 +116,7 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
     )
   return (
     <Frame
+      key="view" // so that its title takes the focus after loading, and after an edit
       collection={collection}
       title={record.data.title}
       about={aboutOf(collection, record.data)}
@@ -126,10 +127,10 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
   )
 }
 
-/** Its number, and what it is about. */
+/** What a record is about, its commune at a province, and its number. */
 function aboutOf(collection: Collection, record: Rec): string {
-  const names = [collection.code, collection.fields.find(({ label_of }) => label_of !== null)?.name]
-  const parts = names.map((name) => (name === null || name === undefined ? null : record.values[name]))
+  const subject = record.values[collection.fields.find(({ label_of }) => label_of !== null)?.name ?? '']
+  const parts = [subject, record.commune, shownCode(collection, record)]
   return parts.filter((part) => typeof part === 'string' && part !== '' && part !== record.title).join(' · ')
 }
 
@@ -151,10 +152,10 @@ function EditForm(props: CollectionProps & { record: Rec; onSaved: (record: Rec)
 
 function Actions({ edit, record }: { edit: () => void; record: Rec }) {
   return (
-    <div className={css.actions}>
+    <>
       <DeleteButton record={record} />
       <EditButton edit={edit} />
-    </div>
+    </>
   )
 }
 
@@ -162,7 +163,7 @@ function EditButton({ edit }: { edit: () => void }) {
   const { t } = useWords()
   useShortcuts({ e: edit })
   return (
-    <Button onClick={edit} leftSection={<Icon name="edit" />} rightSection={<kbd>e</kbd>} aria-keyshortcuts="e">
+    <Button onClick={edit} leftSection={<Icon name="edit" />} aria-keyshortcuts="e">
       {t('record.edit')}
     </Button>
   )
@@ -178,27 +179,20 @@ type FrameProps = {
 }
 
 function Frame({ collection, title, about = '', action, focus = true, children }: FrameProps) {
-  const { t, label } = useWords()
-  useShortcuts(focus ? { Escape: () => navigate(paths.list(collection.id)) } : {})
+  const { label } = useWords()
+  const back = { to: paths.list(collection.id), label: label(collection.label) }
+  useShortcuts(focus ? { Escape: () => navigate(back.to) } : {})
   return (
-    <div className={css.page}>
-      <div className={css.head}>
-        <div className={css.headWords}>
-          <Link
-            to={paths.list(collection.id)}
-            className={css.back}
-            aria-label={`${t('record.back')}: ${label(collection.label)}`}
-          >
-            <Icon name="left" /> {label(collection.label)}
-          </Link>
-          <Heading key={title} document={title} focus={focus}>
-            {title}
-          </Heading>
-          {about !== '' && <p className={css.subline}>{about}</p>}
-        </div>
-        {action}
-      </div>
+    <Page
+      title={title}
+      tabTitle={back.label}
+      lead={about}
+      actions={action}
+      back={back}
+      focus={focus}
+      width={focus ? 'normal' : 'narrow'}
+    >
       {children}
-    </div>
+    </Page>
   )
 }

@@ -81,12 +81,12 @@ it('marks a temporary code, says what is missing, and puts flags beside their fi
 })
 
 it.each([
-  ['here', ['xong', 'chưa', 'chưa'], 'Chưa có biên nhận của máy nào khác'],
+  ['here', ['xong', 'chưa', 'chưa'], 'Chưa máy nào khác xác nhận đã nhận'],
   ['office', ['xong', 'xong', 'chưa'], 'Tỉnh chưa ký'],
-  ['province', ['xong', 'xong', 'xong'], 'Tỉnh đã ký biên nhận sau khi ghi chắc chắn'],
+  ['province', ['xong', 'xong', 'xong'], 'Tỉnh đã lưu và ký biên nhận'],
 ] as const)('tells in words where a record at "%s" has got to', async (tick, states, sentence) => {
   await draw(view(boat({}, { tick })))
-  const card = screen.getByRole('region', { name: 'Đã tới đâu' })
+  const card = screen.getByRole('region', { name: 'Tình trạng gửi' })
   expect(
     within(card)
       .getAllByText(/^(xong|chưa)$/)

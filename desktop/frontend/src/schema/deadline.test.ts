@@ -11,9 +11,9 @@ const now = Date.parse('2026-11-23T02:00:00Z')
 describe('a deadline without an hour', () => {
   it('is typed as the end of its day, and no other moment is', () => {
     const collection = { fields: [due, received] } as Collection
-    expect(completeDraft(collection, { due: 'mai', received: '23/11' }, now)).toEqual({
+    expect(completeDraft(collection, { due: 'mai', received: '22/11' }, now)).toEqual({
       due: '24/11/2026 23:59',
-      received: '23/11/2026',
+      received: '22/11/2026',
     })
     expect(completeDraft(collection, { due: 'mai 8h', received: '' }, now).due).toBe('24/11/2026 08:00')
   })
@@ -25,6 +25,6 @@ describe('a deadline without an hour', () => {
 
   it('is shown as the end of its day where it is stored as 00:00', () => {
     expect(toTyped(due, '2026-11-24T17:00:00Z')).toBe('25/11/2026 23:59')
-    expect(toTyped(received, '2026-11-24T17:00:00Z')).toBe('25/11/2026 00:00')
+    expect(toTyped(received, '2026-11-24T17:00:00Z')).toBe('25/11/2026')
   })
 })

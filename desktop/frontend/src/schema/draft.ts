@@ -1,7 +1,7 @@
 // A form's state: what was typed per field, against the record that it was opened on.
 import type { Collection, Rec, Schema, Values } from '../api/types'
-import { inFull, toEndOfDay } from '../format/time'
-import { findField, fromTyped, listOf, toTyped, type Complaint } from './fields'
+import { completeDate } from '../format/time'
+import { dateKind, findField, fromTyped, listOf, toTyped, type Complaint } from './fields'
 
 /** Field name to typed text. Lives in memory only: a draft is never put into browser storage. */
 export type Draft = Record<string, string>
@@ -40,10 +40,7 @@ export function completeDraft(collection: Collection, draft: Draft, nowMs: numbe
   return {
     ...draft,
     ...Object.fromEntries(
-      dates.map(({ name, type, deadline }) => {
-        const typed = inFull(draft[name] ?? '', type === 'datetime', nowMs)
-        return [name, deadline === true && type === 'datetime' ? toEndOfDay(typed) : typed]
-      }),
+      dates.map((field) => [field.name, completeDate(draft[field.name] ?? '', dateKind(field), nowMs)]),
     ),
   }
 }

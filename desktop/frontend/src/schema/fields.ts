@@ -1,7 +1,7 @@
 // How a pack's field looks as text that a person types or reads, and back.
 // Nothing here knows a collection by name: everything follows from /schema.
 import type { CodeList, Collection, Field, Rec, Schema, Value } from '../api/types'
-import { isNoDay, parseDate, parseDateTime, showDate, showDateTime, toEndOfDay } from '../format/time'
+import { isNoDay, parseDate, parseDateTime, showDate, showDateTime, toEndOfDay, type DateKind } from '../format/time'
 
 export function findField(collection: Collection, name: string): Field | undefined {
   return collection.fields.find((field) => field.name === name)
@@ -9,6 +9,10 @@ export function findField(collection: Collection, name: string): Field | undefin
 
 export function listOf(schema: Schema, field: Field): CodeList | null {
   return field.list === null ? null : (schema.code_lists[field.list] ?? null)
+}
+
+export function dateKind({ type, deadline }: Field): DateKind {
+  return type === 'date' ? 'day' : deadline === true ? 'deadline' : 'moment'
 }
 
 /** The links that point at a collection, each with the collection that has it. */
@@ -23,9 +27,9 @@ export function isClosed(list: CodeList | null): boolean {
   return list !== null && !list.open
 }
 
-/** A datetime field's value. A deadline without an hour is shown as the end of its day. */
+/** A datetime field's value. Without an hour, a deadline is shown as the end of its day, and a moment as its day. */
 export function showMomentOf(field: Field, iso: string): string {
-  return field.deadline === true ? toEndOfDay(showDateTime(iso)) : showDateTime(iso)
+  return field.deadline === true ? toEndOfDay(showDateTime(iso)) : showDateTime(iso).replace(/ 00:00$/, '')
 }
 
 /** The text that stands in the field's input for a stored value; "" for a missing one. */
@@ -38,7 +42,7 @@ export function toTyped(field: Field, value: Value | undefined): string {
 }
 
 export type Complaint =
-  | { kind: 'required' | 'badDate' | 'badDateTime' | 'noHour' | 'noSuchDay' | 'badInteger' | 'notInList' }
+  | { kind: 'required' | 'badDate' | 'badDateTime' | 'noSuchDay' | 'badInteger' | 'notInList' }
   | { kind: 'tooLong'; max: number; length: number }
 
 export type Reading = { value: Value; complaint?: never } | { value?: never; complaint: Complaint }
@@ -52,8 +56,8 @@ export function fromTyped(field: Field, list: CodeList | null, typed: string): R
       return orComplain(parseDate(typed), isNoDay(typed) ? 'noSuchDay' : 'badDate')
     case 'datetime':
       return orComplain(
-        parseDateTime(typed),
-        isNoDay(typed) ? 'noSuchDay' : parseDate(typed) === null ? 'badDateTime' : 'noHour',
+        parseDateTime(typed) ?? parseDateTime(`${typed} 00:00`),
+        isNoDay(typed) ? 'noSuchDay' : 'badDateTime',
       )
     case 'bool':
       return { value: typed === 'true' }
@@ -112,6 +116,16 @@ const temporaryPrefix = 'TẠM-'
 /** True when the code was given by a device for the time being; an imported or official one isn't. */
 export function isTemporary(field: Field, value: Value | undefined): boolean {
   return field.generated !== '' && typeof value === 'string' && value.normalize('NFC').startsWith(temporaryPrefix)
+}
+
+const yearlyNumber = /^[1-9]\d*-\d\/\d{4}$/
+
+/** A record's number as lists and titles show it: with its register's prefix, and not at all while it is temporary. */
+export function shownCode(collection: Collection, record: Rec): string | null {
+  const field = findField(collection, collection.code ?? '')
+  const code = field && record.values[field.name]
+  if (field === undefined || typeof code !== 'string' || isTemporary(field, code)) return null
+  return collection.code_prefix !== undefined && yearlyNumber.test(code) ? `${collection.code_prefix} ${code}` : code
 }
 
 /** A field is marked when the record says so, or when its cell does. */

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { boats, schema } from '../testing/pack'
 import { activeFields, filterKind, firstState, isNarrowed, toSearch, type ListState } from './search'
 
-const state = (more: Partial<ListState> = {}): ListState => ({ ...firstState(boats), ...more })
+const state = (more: Partial<ListState> = {}): ListState => ({ ...firstState(), ...more })
 
 it('asks for the first page in the order of the pack', () => {
   expect(toSearch(boats, state())).toEqual({ sort: { field: 'NgayDen', desc: true }, limit: 50 })

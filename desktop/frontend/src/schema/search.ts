@@ -1,7 +1,7 @@
 // A list's conditions as a person sets them, and as the node is asked.
 import type { Collection, Field, Filter, Label, Schema, Search, SearchedTick, Whose } from '../api/types'
 import { parseDate } from '../format/time'
-import { isClosed, listOf } from './fields'
+import { findField, isClosed, listOf } from './fields'
 
 export const pageSize = 50
 
@@ -10,7 +10,16 @@ export type Condition = { eq?: string; from?: string; to?: string; empty?: boole
 
 export type QuickFilter = 'open' | 'overdue' | 'conflicted' | 'flagged'
 
+/** Unfinished work, the officer's own unfinished work, or everything. */
+export type Tab = 'open' | 'mine' | 'all'
+
+export type FieldSort = { field: string; desc: boolean }
+
 export type ListState = {
+  /** Null until the officer chooses one; `tabOf` then decides. */
+  tab: Tab | null
+  /** At a province, the code of the one commune whose records are shown. */
+  commune: string | null
   view: 'list' | 'board' | 'register'
   whose: Whose | null
   text: string
@@ -19,15 +28,18 @@ export type ListState = {
   tick: SearchedTick | null
   /** The deleted records instead of those that are shown; nothing else narrows them. */
   deleted: boolean
-  sort: { field: string; desc: boolean }
+  /** Null until the officer chooses one: unfinished work by its deadline, and the rest as the pack says. */
+  sort: FieldSort | null
   /** Cursors of the pages after the first that were opened; the last is the one shown. */
   cursors: string[]
   /** How the question was understood that set these conditions, until one is changed. */
   understood?: Label | undefined
 }
 
-export function firstState(collection: Collection): ListState {
+export function firstState(): ListState {
   return {
+    tab: null,
+    commune: null,
     view: 'list',
     whose: null,
     text: '',
@@ -35,7 +47,7 @@ export function firstState(collection: Collection): ListState {
     quick: [],
     tick: null,
     deleted: false,
-    sort: collection.sort,
+    sort: null,
     cursors: [],
   }
 }
@@ -48,15 +60,20 @@ export function filterKind(schema: Schema, field: Field): FilterKind {
   return isClosed(listOf(schema, field)) ? 'choice' : 'text'
 }
 
+/** A list opens on its unfinished work. A search or a filter looks through everything, unless a tab was chosen. */
+export function tabOf(collection: Collection, state: ListState): Tab {
+  const untouched = state.view === 'list' && state.text === '' && countFilters(state) === 0
+  return state.tab ?? (collection.due !== undefined && untouched ? 'open' : 'all')
+}
+
+/** How many of the filters behind the button "Lọc" are set. */
+export function countFilters(state: ListState): number {
+  const single = [state.deleted, state.whose !== null, state.tick !== null]
+  return single.filter(Boolean).length + state.quick.length + activeFields(state).length
+}
+
 export function isNarrowed(state: ListState): boolean {
-  return (
-    state.deleted ||
-    state.whose !== null ||
-    state.text !== '' ||
-    state.quick.length > 0 ||
-    state.tick !== null ||
-    activeFields(state).length > 0
-  )
+  return state.text !== '' || state.commune !== null || countFilters(state) > 0
 }
 
 /** The fields whose conditions narrow the list: not those where what is typed is no day. */
@@ -72,12 +89,17 @@ export function activeFields(state: ListState): string[] {
 export function toSearch(collection: Collection, state: ListState): Search {
   const filters = collection.fields.flatMap((field) => toFilters(field, state.conditions[field.name]))
   const cursor = state.cursors.at(-1)
+  const tab = tabOf(collection, state)
+  const due = tab === 'all' ? undefined : findField(collection, collection.due ?? '')
+  const whose = tab === 'mine' ? 'mine' : state.whose
   return {
-    sort: state.sort,
+    sort: state.sort ?? (due?.sortable === true ? { field: due.name, desc: false } : collection.sort),
     limit: pageSize,
     ...(state.text.trim() === '' ? {} : { text: state.text.trim() }),
     ...(filters.length === 0 ? {} : { filters }),
-    ...(state.whose === null ? {} : { whose: state.whose }),
+    ...(due === undefined ? {} : { open: true }),
+    ...(whose === null ? {} : { whose }),
+    ...(state.commune === null ? {} : { commune: state.commune }),
     ...(state.tick === null ? {} : { tick: state.tick }),
     ...Object.fromEntries(state.quick.map((quick) => [quick, true])),
     ...(cursor === undefined ? {} : { cursor }),

@@ -4,7 +4,7 @@ import type { LinkProgress } from '../api/types'
 import { useWords } from '../i18n'
 import css from './chip.module.css'
 
-export function Chip({ tone, children }: { tone: 'plain' | 'ok' | 'wait' | 'bad'; children: ReactNode }) {
+export function Chip({ tone, children }: { tone: 'plain' | 'ok' | 'wait' | 'bad' | 'urgent'; children: ReactNode }) {
   return (
     <span className={css.chip} data-tone={tone}>
       {children}

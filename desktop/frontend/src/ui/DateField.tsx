@@ -35,7 +35,10 @@ export function DateField({ kind = 'day', typed, onType, ...shown }: Props) {
         {...shown}
         value={typed}
         onChange={(e) => onType(e.currentTarget.value)}
-        onBlur={complete}
+        onBlur={(event) => {
+          complete()
+          shown.onBlur?.(event)
+        }}
         rightSection={
           <ActionIcon tabIndex={-1} aria-label={t('form.calendar')} onClick={() => picker.current?.showPicker()}>
             <Icon name="calendar" size={16} />

@@ -127,7 +127,14 @@ type FormDialogProps = Props & Pick<DialogProps, 'title' | 'onClose' | 'opened' 
 /** A form in a dialog. Hủy and Escape close it; a stray click beside it doesn't, so that no typing is lost. */
 export function FormDialog({ title, onClose, opened = true, size = 'md', ...form }: FormDialogProps) {
   return (
-    <Dialog title={title} onClose={onClose} opened={opened} size={size} closeOnClickOutside={false}>
+    <Dialog
+      title={title}
+      onClose={onClose}
+      opened={opened}
+      size={size}
+      closeOnClickOutside={false}
+      withCloseButton={form.submitLabel === null}
+    >
       <Form onCancel={onClose} {...form} />
     </Dialog>
   )

@@ -35,6 +35,19 @@ export function useTickHint(): (tick: Tick) => string {
   return (tick) => t(tick === 'office' ? office : hints[tick])
 }
 
+/** Returns words for a record that still has to arrive somewhere, and null where there is nothing to say. */
+export function useUndelivered(): (record: { tick: Tick; carried: readonly Load[] }) => string | null {
+  const { t } = useWords()
+  const node = useNode().data
+  const apart = useApart()
+  return ({ tick, carried }) => {
+    if (node === undefined || node.role === 'province' || tick === 'province' || tick === 'covered') return null
+    const hasProvince = !apart && (node.province !== '' || node.peers.some(({ role }) => role === 'province'))
+    if (hasProvince) return t(carried.length > 0 ? 'tick.onTheWay' : 'tick.notAtProvince')
+    return tick === 'here' && node.role !== 'box' && node.peers.length > 0 ? t('tick.notAtOffice') : null
+  }
+}
+
 export function TickMark({ tick, carried = [] }: { tick: Tick; carried?: readonly Load[] }) {
   const { t } = useWords()
   const hint = useTickHint()

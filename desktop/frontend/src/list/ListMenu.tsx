@@ -1,0 +1,43 @@
+// A register's one menu for paper and Excel. It prints and exports all pages of what the list finds.
+import { Menu } from '@mantine/core'
+import { useApi, useReadOnly } from '../api/queries'
+import { navigate, paths } from '../app/router'
+import { useWords } from '../i18n'
+import type { CollectionProps } from '../record/RecordPage'
+import { toSearch, type ListState } from '../schema/search'
+import { ExportMenu, type Offer } from '../ui/ExportMenu'
+import { usePrintRegister } from './Register'
+
+export function ListMenu({ schema, collection, state }: CollectionProps & { state: ListState }) {
+  const { t, label, language } = useWords()
+  const api = useApi()
+  const mayImport = !useReadOnly(collection) && collection.single !== true
+  const { print, printing } = usePrintRegister({ schema, collection }, state)
+  const printed = state.view === 'register' ? collection.printed?.columns.map(({ field }) => field) : undefined
+  const offer = (name: string, columns: string[]): Offer => ({
+    name,
+    make: (format, watch) =>
+      api.exportList(
+        collection.id,
+        { search: toSearch(collection, state), columns, format, english: language === 'en' },
+        watch,
+      ),
+  })
+  return (
+    <>
+      {printing}
+      <ExportMenu
+        title={label(collection.label)}
+        offers={[offer(t('sheets.shown'), printed ?? collection.columns), offer(t('sheets.all'), [])]}
+        onPrint={print}
+      >
+        {mayImport && (
+          <>
+            <Menu.Divider />
+            <Menu.Item onClick={() => navigate(paths.import(collection.id))}>{t('sheets.import')}</Menu.Item>
+          </>
+        )}
+      </ExportMenu>
+    </>
+  )
+}
