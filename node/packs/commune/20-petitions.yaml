@@ -105,7 +105,7 @@ collections:
         takes: true
         sets: [NgayChuyen]
       - id: resolve
-        label: {vi: Đã giải quyết, en: Resolve}
+        label: {vi: Ghi kết quả, en: Resolve}
         from: [received, sorting, assigned, processing, supplement]
         to: resolved
         asks: [TraLoi]

@@ -31,9 +31,9 @@ export function valueText(
   return codeText(list, value, language)
 }
 
-/** Numbered codes stand on papers too; a code that is a word of the program tells people nothing. */
+/** A procedure's code stands on papers too. A word of the program, or a place in a short list, tells people nothing. */
 function isOfficialCode(value: Value | undefined): value is string {
-  return typeof value === 'string' && /\d/.test(value)
+  return typeof value === 'string' && /\d{3}/.test(value)
 }
 
 type Props = { schema: Schema; field: Field; value: Value | undefined }

@@ -200,7 +200,6 @@ export const en: typeof vi = {
     flags: 'Warnings',
     flagsHint: 'Warnings do not stop a save. The data stay as they were entered.',
     about: 'This record',
-    id: 'Internal id',
     changedElsewhere: 'The record has just changed elsewhere while you were editing.',
     changedElsewhereHint:
       'You can still save. Only a field that both sides changed becomes a conflict, and both values are kept.',

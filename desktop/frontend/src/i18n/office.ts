@@ -210,7 +210,7 @@ export const officeVi = {
     codeAt: 'Đăng nhập ở máy',
     codeMake: 'Cấp mã',
     codeHow:
-      'Đọc mã này cho {{name}}. Ở máy {{machine}}, chọn “Dùng mã” khi đăng nhập rồi đặt mật khẩu mới. Mã dùng được một lần, đến {{until}}.',
+      'Đọc mã này cho {{name}}. Trên “{{machine}}”, chọn “Dùng mã” khi đăng nhập rồi đặt mật khẩu mới. Mã dùng được một lần, đến {{until}}.',
     here: 'máy này',
   },
   setup: {

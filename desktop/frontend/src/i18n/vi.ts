@@ -197,7 +197,6 @@ export const vi = {
     flags: 'Cảnh báo',
     flagsHint: 'Có cảnh báo vẫn lưu được. Thông tin được giữ đúng như đã nhập.',
     about: 'Thông tin lưu',
-    id: 'Mã nội bộ',
     changedElsewhere: 'Nội dung này vừa đổi ở nơi khác trong lúc bạn đang sửa.',
     changedElsewhereHint: 'Bạn vẫn lưu được. Nếu hai nơi cùng sửa một ô, cả hai giá trị đều được giữ để chọn sau.',
     notFound: 'Không tìm thấy mục này trên máy này.',

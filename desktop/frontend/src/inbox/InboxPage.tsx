@@ -2,7 +2,6 @@
 import { useState } from 'react'
 import { useInbox, useInboxCounts, useNode } from '../api/queries'
 import type { InboxKind, Schema } from '../api/types'
-import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
 import { Pager } from '../list/Pager'
 import { Switch } from '../list/ViewBar'
@@ -27,7 +26,6 @@ export function InboxPage({ schema }: { schema: Schema }) {
     if (to !== null) setCursors(to)
     document.getElementById('main')?.scrollTo(0, 0)
   }
-  useShortcuts({ '[': () => turn(back), ']': () => turn(forth) })
   const choose = (chosen: InboxKind | null) => {
     setCursors([])
     setKind(chosen)

@@ -37,7 +37,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const found = useSearchPage(collection.id, search, !state.deleted)
   const deleted = useDeletedPage(collection.id, state.cursors.at(-1), state.deleted)
   const query = state.deleted ? deleted : found
-  const urgentFirst = useUrgentFirst(collection, state, search)
+  const inWorkOrder = useWorkOrder(collection, state, search)
   const counts = useCounts(collection, state)
   const { markOpened, takeOpened } = useListMemory()
   const readOnly = useReadOnly(collection)
@@ -66,7 +66,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
     return (
       <RecordTable
         {...shared}
-        records={urgentFirst(page.items)}
+        records={inWorkOrder(page.items)}
         sort={search.sort ?? collection.sort}
         onSort={(sort) => set({ sort })}
         empty={<Nothing collection={collection} state={state} set={set} hasAny={(counts.all ?? 0) > 0} />}
@@ -99,17 +99,24 @@ export function ListPage({ schema, collection }: CollectionProps) {
   )
 }
 
-/** In a list of unfinished work, urgent records stand at the top of the first page, whenever they are due. */
-function useUrgentFirst(collection: Collection, state: ListState, search: Search): (records: Rec[]) => Rec[] {
+/**
+ * Unfinished work comes by its deadline, with two exceptions. Urgent records stand at the top of the first page. Those
+ * whose term is paused, and whose deadline therefore means little, stand at the end of their page.
+ */
+function useWorkOrder(collection: Collection, state: ListState, search: Search): (records: Rec[]) => Rec[] {
+  const applies = state.sort === null && tabOf(collection, state) !== 'all' && !state.deleted
   const field = findField(collection, collection.urgent ?? '')
-  const applies = field?.filter === true && state.sort === null && tabOf(collection, state) !== 'all' && !state.deleted
   const { cursor: _cursor, ...firstPage } = search
   const filters: Search['filters'] = [...(search.filters ?? []), { field: field?.name ?? '', op: 'eq', value: true }]
-  const urgent = useSearchPage(collection.id, { ...firstPage, filters }, applies).data?.items ?? []
+  const urgent =
+    useSearchPage(collection.id, { ...firstPage, filters }, applies && field?.filter === true).data?.items ?? []
+  const isPaused = ({ values }: Rec) =>
+    collection.moves.some(({ clock, to }) => clock === 'pause' && to === values[collection.status ?? ''])
   return (records) => {
     if (!applies) return records
     const others = records.filter(({ id }) => !urgent.some((record) => record.id === id))
-    return state.cursors.length === 0 ? [...urgent, ...others] : others
+    const running = others.filter((record) => !isPaused(record))
+    return [...(state.cursors.length === 0 ? urgent : []), ...running, ...others.filter(isPaused)]
   }
 }
 

@@ -178,8 +178,6 @@ function About({ record }: { record: Rec }) {
             <dd>{showMoment(record.created_ms)}</dd>
           </>
         )}
-        <dt>{t('record.id')}</dt>
-        <dd className={css.id}>{record.id}</dd>
       </dl>
     </section>
   )
