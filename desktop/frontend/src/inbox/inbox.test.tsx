@@ -54,7 +54,7 @@ describe('the inbox', () => {
     expect(screen.getByText('03/11/2026')).toBeDefined()
     expect(screen.getByText(/hai máy cùng sửa BenDau \(vi\)/)).toBeDefined()
     expect(screen.getByRole('link', { name: 'Xem và chọn: Sao Mai' }).getAttribute('href')).toBe('/c/boats/r/b1')
-    expect(screen.getByRole('button', { name: 'Hai nơi sửa khác nhau (1.000+)' })).toBeDefined()
+    expect(await screen.findByRole('button', { name: 'Hai nơi sửa khác nhau (1.000+)' })).toBeDefined()
   })
 
   it('tells of a device with two logs, which the province settles', async () => {
@@ -64,7 +64,7 @@ describe('the inbox', () => {
     )
     expect(told.textContent).toMatch(/^Hộp xã: /)
     expect(screen.getByText(/Tỉnh đã chọn bản chính thức/).textContent).toMatch(/^Máy chưa rõ tên: /)
-    expect(screen.getByRole('button', { name: 'Máy bị sao chép (1)' })).toBeDefined()
+    expect(await screen.findByRole('button', { name: 'Máy bị sao chép (1)' })).toBeDefined()
     expect(screen.queryByRole('link', { name: /Xem/ })).toBeNull()
   })
 
@@ -173,7 +173,7 @@ describe('the inbox', () => {
     await userEvent.click(await screen.findByRole('button', { name: /^Hai nơi sửa khác nhau/ }))
     await waitFor(() => expect(inbox).toHaveBeenLastCalledWith({ kind: 'conflict' }))
     await screen.findByText(/hai máy cùng sửa/)
-    await userEvent.keyboard(']')
+    await userEvent.keyboard('{ArrowRight}')
     await waitFor(() => expect(inbox).toHaveBeenLastCalledWith({ kind: 'conflict', cursor: 'p2' }))
   })
 

@@ -86,7 +86,7 @@ it('tells of the machine what someone may ask: lines, protection, what is being 
   await draw(<MachinePage />, { api: fakeApi({ node: () => Promise.resolve(node) }) })
   expect(await screen.findByText(says.vi)).toBeDefined()
   for (const words of [
-    'không có đường',
+    'mất kết nối',
     /Tệp khóa có chỗ hỏng/,
     /Đang kiểm tra kho dữ liệu: 75 %/,
     '2 hồ sơ bị hỏng, không có trong số liệu.',

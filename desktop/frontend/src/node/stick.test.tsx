@@ -69,7 +69,7 @@ it('shows what the only stick carries, and proposes whom no line reaches', async
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy chủ tỉnh' }).checked).toBe(true)
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy xách tay' }).checked).toBe(false)
   expect(screen.getByRole<HTMLInputElement>('checkbox', { name: 'Máy cũ' }).disabled).toBe(true)
-  expect(screen.getByText('không có đường · 12 việc đã gửi bằng USB, chưa có biên nhận')).toBeDefined()
+  expect(screen.getByText('mất kết nối · 12 việc đã gửi bằng USB, chưa có biên nhận')).toBeDefined()
 })
 
 it('does both ways with one button, by keyboard, and says what came of it', async () => {
