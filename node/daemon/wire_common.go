@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/stucklogs"
+	"github.com/vungxa/vungxa/node/internal/usbdrive"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -109,7 +110,7 @@ func (d *Daemon) stuckLogsPart() part.Part {
 }
 
 func (d *Daemon) backups() backups.Service {
-	return backups.Service{Node: d.cared(), Version: d.opts.Program, Drives: removable}
+	return backups.Service{Node: d.cared(), Version: d.opts.Program, Drives: usbdrive.Mounted}
 }
 
 // acts returns the audit log.

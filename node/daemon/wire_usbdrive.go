@@ -46,5 +46,3 @@ func (d *Daemon) usbDrivePart() part.Part {
 	})
 	return d.usb.Part()
 }
-
-var removable = usbdrive.Mounted

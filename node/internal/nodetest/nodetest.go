@@ -9,6 +9,7 @@ import (
 	"log/slog"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -83,10 +84,13 @@ func Pack(t testing.TB) *schema.Pack {
 	return pack
 }
 
-// Engine opens an empty engine for a machine, and closes it when the test ends.
+// Engine opens an empty engine for a machine, and closes it when the test ends. Its clock starts at [Now] and advances
+// with each reading, so that a later save has a later time.
 func Engine(t testing.TB, self *home.Self) *engine.Bare {
+	var readings atomic.Int64
+	now := func() time.Time { return Now().Add(time.Duration(readings.Add(1)) * time.Millisecond) }
 	e, err := engine.OpenBare(t.TempDir(), self.Keys.Seal, engine.Config{
-		Pack: Pack(t), Role: self.Claims.Role, Scopes: self.Config.Scopes, Now: Now, Rand: rand.Reader,
+		Pack: Pack(t), Role: self.Claims.Role, Scopes: self.Config.Scopes, Now: now, Rand: rand.Reader,
 		RoleOf: func(device crdt.Device) (identity.Role, bool) {
 			claims, ok := self.Directory.ByDevice(device)
 			return claims.Role, ok

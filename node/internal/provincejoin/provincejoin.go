@@ -171,12 +171,6 @@ func (j *Joiner) Joining() (api.JoiningState, error) {
 	return state, err
 }
 
-// Waiting reports whether a code has been typed that hasn't led into a province yet.
-func (j *Joiner) Waiting() (bool, error) {
-	p, err := j.pending()
-	return p != nil, err
-}
-
 // StopJoining forgets the code.
 func (j *Joiner) StopJoining() error { return j.setPending(nil) }
 
