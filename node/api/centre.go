@@ -52,6 +52,8 @@ func (s *server) registerCentre(api huma.API) {
 }
 
 // Raised is the state in the words of a province that joins the centre.
+//
+// Deprecated: The state that a province returns has these words already.
 func (j JoiningState) Raised() JoiningState {
 	for _, said := range []*optional[label]{&j.Why, &j.Clock} {
 		if l, ok := said.Get(); ok {

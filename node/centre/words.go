@@ -22,7 +22,9 @@ var parties = sync.OnceValue(func() *regexp.Regexp {
 })
 
 // Raise rewords a sentence about an office and its province for a province and the centre.
-// Joining is one mechanism at both levels, and so are its sentences.
+//
+// Deprecated: It can't tell the program's words from a user's, so it may change a name such as "Tỉnh ủy". The
+// centre's commands and the uplink word their sentences for the right level themselves.
 func Raise(sentence string) string {
 	return parties().ReplaceAllStringFunc(sentence, func(word string) string {
 		if raised, ok := above[word]; ok {
@@ -32,7 +34,9 @@ func Raise(sentence string) string {
 	})
 }
 
-// Raised is an error in those words.
+// Raised returns an error in those words.
+//
+// Deprecated: See [Raise].
 func Raised(err error) error {
 	var e *node.Error
 	if !errors.As(err, &e) {

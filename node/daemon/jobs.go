@@ -22,7 +22,7 @@ func (d *Daemon) jobs() map[string]api.Job {
 				result, err = run(ctx, request, send)
 				return err
 			})
-			return result, err
+			return result, d.level().Select(err)
 		}
 	}
 	return jobs

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/uplink"
@@ -56,4 +57,12 @@ func (n uplinkNode) Run(ctx context.Context) error {
 	n.parts = []part.Part{n.newMaintenance().Part(), n.stuckLogsPart(), n.provinceJoiner().Part()}
 	runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now, Records: n.engine}
 	return runner.Run(ctx, append(n.loops(), loop.Service("sync", n.replica.Run))...)
+}
+
+// level returns whom this node's sentences about joining speak of.
+func (d *Daemon) level() level.Level {
+	if d.isUplink || d.isCentre() {
+		return level.Centre
+	}
+	return level.Province
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -182,8 +183,10 @@ func Take(c join.Code, b []byte) (*Answer, error) {
 		err = fmt.Errorf("format %d; this program knows %d", a.Format, format)
 	}
 	if err != nil {
-		return nil, node.Errorf(node.Invalid, "Câu trả lời của tỉnh không đọc được: %w. Hãy thử lại; nếu vẫn vậy, hãy xin tỉnh thư mời mới.",
-			"the province's answer can't be read: %w; try again, and if that doesn't help, ask the province for a new invitation", err)
+		return nil, level.Errorf(node.Invalid,
+			"Câu trả lời của {tỉnh} không đọc được: %w. Hãy thử lại; nếu vẫn vậy, hãy xin {tỉnh} thư mời mới.",
+			"the {province}'s answer can't be read: %w; try again, and if that doesn't help, ask the {province} for "+
+				"a new invitation", err)
 	}
 	return a, a.refusal()
 }
@@ -202,8 +205,9 @@ func (a *Answer) Signed(office ed25519.PublicKey) (name string, err error) {
 			return of.Issuer, nil
 		}
 	}
-	return "", node.Errorf(node.Invalid, "Khóa của tỉnh không chứng nhận văn phòng này. Hãy xin tỉnh thư mời mới.",
-		"the province's key doesn't certify this office; ask the province for a new invitation")
+	return "", level.Errorf(node.Invalid,
+		"Khóa của {tỉnh} không chứng nhận {văn phòng} này. Hãy xin {tỉnh} thư mời mới.",
+		"the {province}'s key doesn't certify this {office}; ask the {province} for a new invitation")
 }
 
 // Believe gives what the office's machines need to believe the province and its hub, in

@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/join"
@@ -193,7 +194,8 @@ func (d *Desk) wanted(communes []string, all []*Invitation) (wanted []Standing, 
 	}
 	for _, code := range communes {
 		if !slices.ContainsFunc(d.Communes, func(c places.Commune) bool { return c.Code == code }) {
-			return nil, node.Errorf(node.Invalid, "%s không thuộc %s.", "%s isn't a commune of %s", nameOf(code), d.Province.Name)
+			return nil, level.Errorf(node.Invalid, "%s không thuộc %s.",
+				"%s isn't a {commune} of %s", nameOf(code), d.Province.Name)
 		}
 	}
 	return wanted, nil
@@ -259,7 +261,7 @@ func (d *Desk) Answer(request []byte) (answer []byte, waits bool, err error) {
 		refused = ErrCut
 	}
 	if refused != nil {
-		why := node.Reason(refused)
+		why := node.Reason(level.Of(d.Province.Code).Select(refused))
 		a.Refused = [3]string{string(node.CodeOf(refused)), why.VI, why.EN}
 		if i.Used != nil {
 			i.Others++

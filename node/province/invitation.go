@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -45,21 +46,25 @@ func (i *Invitation) admit(o office, now time.Time) error {
 		holds  bool
 		refuse *node.Error
 	}{
-		{i.Used != nil && string(i.Used.Key) != string(o.Key), node.Errorf(node.Conflict,
-			"Thư mời này đã được một văn phòng khác dùng. Nếu đó không phải là văn phòng của bạn, hãy gọi ngay cho tỉnh: có thể ai đó đã chép mã. Tỉnh sẽ gửi thư mời mới.",
-			"another office has used this invitation already; if that wasn't yours, call the province at once: somebody may have copied the code. The province sends a new one")},
-		{i.Cancelled, node.Errorf(node.Conflict,
-			"Tỉnh đã thay thư mời này bằng một thư mới. Hãy dùng mã trong thư mới nhất, hoặc gọi tỉnh.",
-			"the province has replaced this invitation; use the code of the newest letter, or call the province")},
-		{now.Add(clockSlack).Before(time.UnixMilli(i.MadeMS)), node.Errorf(node.Unavailable,
-			"Máy chủ của tỉnh đang chạy sai ngày (%s). Hãy gọi tỉnh chỉnh lại ngày giờ ở đó, rồi thử lại.",
-			"the province's server has the wrong date (%s); call the province to set it, then try again", day(now.UnixMilli()))},
-		{now.After(time.UnixMilli(i.UntilMS)), node.Errorf(node.Conflict,
-			"Thư mời này đã hết hạn ngày %s. Hãy xin tỉnh thư mời mới.",
-			"this invitation ended on %s; ask the province for a new one", day(i.UntilMS))},
-		{!o.certifiesOnly(i.Commune), node.Errorf(node.Forbidden,
-			"Thư mời này là của %s, còn văn phòng này là %s. Hãy dùng đúng thư gửi cho xã mình.",
-			"this invitation is for %s, and this office is that of %s; use the letter that was sent to your commune", nameOf(i.Commune), o.Name)},
+		{i.Used != nil && string(i.Used.Key) != string(o.Key), level.Errorf(node.Conflict,
+			"Thư mời này đã được một {văn phòng} khác dùng. Nếu đó không phải là {văn phòng} của bạn, hãy gọi ngay "+
+				"cho {tỉnh}: có thể ai đó đã chép mã. {Tỉnh} sẽ gửi thư mời mới.",
+			"another {office} has used this invitation already; if that wasn't yours, call the {province} at once: "+
+				"somebody may have copied the code. The {province} sends a new one")},
+		{i.Cancelled, level.Errorf(node.Conflict,
+			"{Tỉnh} đã thay thư mời này bằng một thư mới. Hãy dùng mã trong thư mới nhất, hoặc gọi {tỉnh}.",
+			"the {province} has replaced this invitation; use the code of the newest letter, or call the {province}")},
+		{now.Add(clockSlack).Before(time.UnixMilli(i.MadeMS)), level.Errorf(node.Unavailable,
+			"Máy chủ của {tỉnh} đang chạy sai ngày (%s). Hãy gọi {tỉnh} chỉnh lại ngày giờ ở đó, rồi thử lại.",
+			"the {province}'s server has the wrong date (%s); call the {province} to set it, then try again",
+			day(now.UnixMilli()))},
+		{now.After(time.UnixMilli(i.UntilMS)), level.Errorf(node.Conflict,
+			"Thư mời này đã hết hạn ngày %s. Hãy xin {tỉnh} thư mời mới.",
+			"this invitation ended on %s; ask the {province} for a new one", day(i.UntilMS))},
+		{!o.certifiesOnly(i.Commune), level.Errorf(node.Forbidden,
+			"Thư mời này là của %s, còn {văn phòng} này là %s. Hãy dùng đúng thư gửi cho {xã} mình.",
+			"this invitation is for %s, and this {office} is that of %s; use the letter that was sent to your "+
+				"{commune}", nameOf(i.Commune), o.Name)},
 	} {
 		if reason.holds {
 			return reason.refuse

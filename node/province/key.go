@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/osfile"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/store/sealed"
@@ -48,12 +49,14 @@ func HasKey(dir string) bool {
 // PutKey seals a province's key by a passphrase, in a directory that has none.
 func PutKey(dir string, key ed25519.PrivateKey, passphrase string, rand io.Reader) error {
 	if HasKey(dir) {
-		return node.Errorf(node.Conflict, "Trong %s đã có khóa của tỉnh. Không có gì bị ghi đè.", "%s has a province's key already; nothing is overwritten", dir)
+		return level.Errorf(node.Conflict, "Trong %s đã có khóa của {tỉnh}. Không có gì bị ghi đè.",
+			"%s has {a province}'s key already; nothing is overwritten", dir)
 	}
 	secret, err := keyring.PasswordSecret(passphrase)
 	if err != nil {
-		return node.Errorf(node.Invalid, "Câu mật khẩu của khóa tỉnh cần ít nhất %d ký tự và tối đa %d byte.",
-			"the passphrase of the province's key has at least %d characters and at most %d bytes", keyring.MinPassword, keyring.MaxPassword)
+		return level.Errorf(node.Invalid, "Câu mật khẩu của khóa {tỉnh} cần ít nhất %d ký tự và tối đa %d byte.",
+			"the passphrase of the {province}'s key has at least %d characters and at most %d bytes",
+			keyring.MinPassword, keyring.MaxPassword)
 	}
 	folder := filepath.Join(dir, KeyFolder)
 	if err := os.RemoveAll(folder); err != nil { // half made: without the key itself it is worth nothing
@@ -105,19 +108,21 @@ func OpenKey(dirs []string, public ed25519.PublicKey, passphrase string, rand io
 			return key, nil
 		}
 	}
-	return nil, node.Errorf(node.NotFound,
-		"Khóa của tỉnh không ở máy này. Hãy cắm USB giữ khóa, hoặc gõ lại khóa từ tờ giấy trong két: vungxa province key enter.",
-		"the province's key isn't on this machine; plug in the stick that holds it, or type it from the paper in the safe: vungxa province key enter")
+	return nil, level.Errorf(node.NotFound,
+		"Khóa của {tỉnh} không ở máy này. Hãy cắm USB giữ khóa, hoặc gõ lại khóa từ tờ giấy trong két: vungxa "+
+			"{province} key enter.",
+		"the {province}'s key isn't on this machine; plug in the stick that holds it, or type it from the paper in "+
+			"the safe: vungxa {province} key enter")
 }
 
 func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, error) {
 	ring, err := keyring.Open(folder, rand, keyring.TypedPassword(passphrase))
 	if node.CodeOf(err) == node.Unauthenticated {
-		return nil, node.Errorf(node.Forbidden,
-			"Câu mật khẩu của khóa tỉnh không đúng. Hãy gõ lại. "+
-				"Nếu đã quên, hãy đặt câu mới bằng tờ giấy trong két: vungxa province key enter.",
-			"the passphrase of the province's key is wrong; type it again. "+
-				"If it is forgotten, set a new one with the paper from the safe: vungxa province key enter")
+		return nil, level.Errorf(node.Forbidden,
+			"Câu mật khẩu của khóa {tỉnh} không đúng. Hãy gõ lại. Nếu đã quên, hãy đặt câu mới bằng tờ giấy trong "+
+				"két: vungxa {province} key enter.",
+			"the passphrase of the {province}'s key is wrong; type it again. If it is forgotten, set a new one with "+
+				"the paper from the safe: vungxa {province} key enter")
 	}
 	if err != nil {
 		return nil, err
@@ -131,8 +136,10 @@ func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, err
 		err = fmt.Errorf("it has %d bytes; want %d", len(seed), ed25519.SeedSize)
 	}
 	if err != nil {
-		return nil, node.Errorf(node.Damaged, "Khóa của tỉnh bị hỏng: %w. Hãy gõ lại từ tờ giấy trong két: vungxa province key enter.",
-			"the province's key is damaged: %w; type it again from the paper in the safe: vungxa province key enter", err)
+		return nil, level.Errorf(node.Damaged,
+			"Khóa của {tỉnh} bị hỏng: %w. Hãy gõ lại từ tờ giấy trong két: vungxa {province} key enter.",
+			"the {province}'s key is damaged: %w; type it again from the paper in the safe: vungxa {province} key "+
+				"enter", err)
 	}
 	return ed25519.NewKeyFromSeed(seed), nil
 }
@@ -141,10 +148,12 @@ func openKey(folder, passphrase string, rand io.Reader) (ed25519.PrivateKey, err
 // the first only when it has been read back whole from the second.
 func MoveKey(from, to string) error {
 	if !HasKey(from) {
-		return node.Errorf(node.NotFound, "Trong %s không có khóa của tỉnh.", "there is no province's key in %s", from)
+		return level.Errorf(node.NotFound, "Trong %s không có khóa của {tỉnh}.",
+			"there is no {province}'s key in %s", from)
 	}
 	if HasKey(to) {
-		return node.Errorf(node.Conflict, "Trong %s đã có khóa của tỉnh. Không có gì bị ghi đè.", "%s has a province's key already; nothing is overwritten", to)
+		return level.Errorf(node.Conflict, "Trong %s đã có khóa của {tỉnh}. Không có gì bị ghi đè.",
+			"%s has {a province}'s key already; nothing is overwritten", to)
 	}
 	err := copyKey(from, to)
 	if err == nil {

@@ -13,11 +13,12 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/places"
 )
 
-// centreCmd has a province's commands, whose words are raised by one level (centre.Raise).
+// centreCmd shares most commands with a province. Their texts are templates, which package level fills.
 type centreCmd struct {
 	New     centreNew       `cmd:"" help:"Found the centre's server in a new directory, with the key that certifies provinces." vi:"Lập máy chủ trung ương trong một thư mục mới, cùng khóa chứng nhận các tỉnh."`
 	Invite  provinceInvite  `cmd:"" help:"Invite provinces, each by a printed letter with a code of its own." vi:"Mời các tỉnh, mỗi tỉnh một thư in có mã riêng."`
@@ -31,27 +32,20 @@ type centreNew struct{ serverNew }
 // Run founds the centre.
 func (n centreNew) Run(ctx context.Context, c *console) error { return n.found(ctx, c, places.Country) }
 
-// raiseCentre rewords the help that the centre's commands share with a province's.
-func raiseCentre(root *kong.Node) {
-	var raise func(*kong.Node)
-	raise = func(n *kong.Node) {
-		for _, f := range n.Flags {
-			f.Help = centre.Raise(f.Help)
-		}
-		for _, p := range n.Positional {
-			p.Help = centre.Raise(p.Help)
-		}
-		for _, child := range n.Children {
-			if n.Name != "centre" { // its own commands have their own words
-				child.Help = centre.Raise(child.Help)
-			}
-			raise(child)
-		}
+// fillHelp fills the placeholders in the help of a command and its subcommands.
+func fillHelp(n *kong.Node, l level.Level) {
+	if n.Name == "centre" {
+		l = level.Centre
 	}
-	for _, n := range root.Children {
-		if n.Name == "centre" {
-			raise(n)
-		}
+	n.Help = l.Fill(n.Help)
+	for _, f := range n.Flags {
+		f.Help = l.Fill(f.Help)
+	}
+	for _, p := range n.Positional {
+		p.Help = l.Fill(p.Help)
+	}
+	for _, child := range n.Children {
+		fillHelp(child, l)
 	}
 }
 
@@ -64,23 +58,28 @@ func serverIn(dir string) string {
 	return ""
 }
 
-// otherLevel refuses a province's command at the centre, and the centre's at a province.
-func otherLevel(c *console) error {
-	if c.raised {
-		c.raised = false
-		return node.Errorf(node.Conflict, "Đây là máy chủ của một tỉnh: hãy dùng vungxa province.", "this is a province's server: use vungxa province")
+// checkLevel refuses a province's command at the centre, and the centre's at a province.
+func checkLevel(c *console, dir string) error {
+	switch own := serverIn(dir); {
+	case own == "" || level.Of(own) == c.level:
+		return nil
+	case c.level == level.Centre:
+		return node.Errorf(node.Conflict, "Đây là máy chủ của một tỉnh: hãy dùng vungxa province.",
+			"this is a province's server: use vungxa province")
 	}
-	return node.Errorf(node.Conflict, "Đây là máy chủ trung ương: hãy dùng vungxa centre.", "this is the centre's server: use vungxa centre")
+	return node.Errorf(node.Conflict, "Đây là máy chủ trung ương: hãy dùng vungxa centre.",
+		"this is the centre's server: use vungxa centre")
 }
 
-// memberOf finds whom the server of a code is to invite.
-func memberOf(text, own string) (places.Commune, error) {
-	if own != places.Country.Code {
-		return communeOf(text, own)
+// memberOf finds the commune, or at the centre the province, that the server in dir is to invite.
+func memberOf(c *console, text, dir string) (places.Commune, error) {
+	if c.level == level.Province {
+		return communeOf(text, serverIn(dir))
 	}
 	p, err := provinceOf(text)
-	if err != nil { // in words that are raised
-		err = node.Errorf(node.NotFound, "Không có xã nào là %q. Hãy viết mã hoặc tên, không cần dấu.", "no commune is %q; write its code or name, accents aren't needed", text)
+	if err != nil {
+		err = node.Errorf(node.NotFound, "Không có tỉnh nào là %q. Hãy viết mã hoặc tên, không cần dấu.",
+			"no province is %q; write its code or name, accents aren't needed", text)
 	}
 	return places.Commune{Code: p.Code, Name: p.Name}, err
 }

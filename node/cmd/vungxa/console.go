@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/internal/level"
 )
 
 // console is where a command speaks to people.
@@ -18,7 +18,7 @@ type console struct {
 	out     io.Writer
 	log     *slog.Logger
 	english bool
-	raised  bool            // it speaks of the centre and provinces, where the sentences say province and communes
+	level   level.Level     // fills the placeholders in its sentences
 	stopped <-chan struct{} // closed when someone stops the command
 }
 
@@ -32,9 +32,6 @@ func (c *console) write(w io.Writer, vi, en string, args []any) {
 	if c.english {
 		vi = en
 	}
-	if c.raised {
-		vi = centre.Raise(vi)
-	}
 	for i, arg := range args {
 		switch n := arg.(type) {
 		case int:
@@ -43,7 +40,7 @@ func (c *console) write(w io.Writer, vi, en string, args []any) {
 			args[i] = figure(c.grouped(strconv.FormatUint(n, 10)))
 		}
 	}
-	fmt.Fprintf(w, vi+"\n", args...)
+	fmt.Fprintf(w, c.level.Fill(vi)+"\n", args...)
 }
 
 // figure is a number that is written already, for %d.

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/shell"
 )
 
@@ -38,7 +39,9 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	c.raised = serverIn(j.Dir) != ""
+	if serverIn(j.Dir) != "" { // A province joins the centre.
+		c.level = level.Centre
+	}
 	if j.JSON {
 		return json.NewEncoder(c.out).Encode(state)
 	}
@@ -53,12 +56,12 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	if why, waits := state.Why.Get(); waits {
 		c.say("%s", "%s", c.text(why.Text()))
 		if state.Offer != "" {
-			c.say("Nếu đúng là tỉnh của mình, hãy gõ: vungxa join --yes --dir %s", "If that is your province, type: vungxa join --yes --dir %s", shell.Quote(j.Dir))
+			c.say("Nếu đúng là {tỉnh} của mình, hãy gõ: vungxa join --yes --dir %s",
+				"If that is your {province}, type: vungxa join --yes --dir %s", shell.Quote(j.Dir))
 		}
 		return nil
 	}
-	if c.raised {
-		c.raised = false
+	if c.level == level.Centre {
 		c.say("Tỉnh đã vào %s. Số liệu tự gửi lên khi máy chủ chạy. Xem các bản ghi chờ gửi: vungxa province send --dir %s",
 			"The province has joined %s. Its figures go up while the server runs. See the records that wait: vungxa province send --dir %s", state.Province, shell.Quote(j.Dir))
 		return nil

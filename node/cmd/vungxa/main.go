@@ -18,7 +18,7 @@ import (
 
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -117,7 +117,9 @@ func run() int {
 	defer stop()
 	c.stopped = ctx.Done()
 	parsed.BindTo(ctx, (*context.Context)(nil))
-	c.raised = strings.HasPrefix(parsed.Command(), "centre ")
+	if strings.HasPrefix(parsed.Command(), "centre ") {
+		c.level = level.Centre
+	}
 	return c.end(ctx, parsed, parsed.Run(c))
 }
 
@@ -135,9 +137,7 @@ func (c *console) end(ctx context.Context, parsed *kong.Context, err error) int 
 	case errors.Is(err, errTold):
 		return exitFailed
 	}
-	if c.raised {
-		err = centre.Raised(err)
-	}
+	err = c.level.Select(err)
 	if ctx.Err() == nil || !errors.Is(err, ctx.Err()) {
 		fmt.Fprintln(os.Stderr, "vungxa:", explain(c, err))
 	}

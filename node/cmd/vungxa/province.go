@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -35,11 +36,11 @@ type provinceNew struct {
 
 // serverNew are the flags that found a province's server, or the centre's.
 type serverNew struct {
-	Dir           string `required:"" type:"path" help:"A new directory for the province." vi:"Một thư mục mới cho tỉnh."`
+	Dir           string `required:"" type:"path" help:"A new directory for the {province}." vi:"Một thư mục mới cho {tỉnh}."`
 	Admin         string `required:"" placeholder:"NAME" help:"The first administrator's name." vi:"Họ tên người quản trị đầu tiên."`
 	Machine       string `placeholder:"NAME" help:"What people call this machine." vi:"Tên gọi của máy này."`
-	Listen        string `placeholder:"IP:PORT" help:"Where offices call; they join at the port after it. Without it, all networks and port 8740." vi:"Nơi các xã gọi tới; cổng kế tiếp dành cho xã mới vào. Không có thì mọi mạng, cổng 8740."`
-	PasswordStdin bool   `help:"Read two lines from standard input: the administrator's password, and the passphrase of the province's key." vi:"Đọc hai dòng từ đầu vào: mật khẩu của người quản trị, rồi câu mật khẩu của khóa tỉnh."`
+	Listen        string `placeholder:"IP:PORT" help:"Where {offices} call; they join at the port after it. Without it, all networks and port 8740." vi:"Nơi các {xã} gọi tới; cổng kế tiếp dành cho {xã} mới vào. Không có thì mọi mạng, cổng 8740."`
+	PasswordStdin bool   `help:"Read two lines from standard input: the administrator's password, and the passphrase of the {province}'s key." vi:"Đọc hai dòng từ đầu vào: mật khẩu của người quản trị, rồi câu mật khẩu của khóa {tỉnh}."`
 	JSON          bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 }
 
@@ -65,7 +66,8 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 		return err
 	}
 	if !n.PasswordStdin {
-		c.warn("Câu mật khẩu niêm phong khóa của tỉnh. Nó được hỏi mỗi khi chứng nhận văn phòng mới.", "A passphrase that seals the province's key. It is asked for whenever new offices are certified.")
+		c.warn("Câu mật khẩu niêm phong khóa của {tỉnh}. Nó được hỏi mỗi khi chứng nhận {văn phòng} mới.",
+			"A passphrase that seals the {province}'s key. It is asked for whenever new {offices} are certified.")
 	}
 	passphrase, err := ask.newLine()
 	if err != nil {
@@ -89,8 +91,10 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	c.say("Chạy nó:                  vungxa run --dir %s", "Run it:                    vungxa run --dir %s", shell.Quote(n.Dir))
 	c.say("Tên đăng nhập:            %s", "Sign in as:                %s", officer)
 	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", strings.Join(ports, ", "))
-	c.say("In khóa để cất trong két: vungxa province key print --dir %s --to TỆP.html", "Print the key for the safe: vungxa province key print --dir %s --to FILE.html", shell.Quote(n.Dir))
-	c.say("Mời các xã:               vungxa province invite --dir %s --all --to THƯ.html", "Invite the communes:       vungxa province invite --dir %s --all --to LETTERS.html", shell.Quote(n.Dir))
+	c.say("In khóa để cất trong két: vungxa {province} key print --dir %s --to TỆP.html",
+		"Print the key for the safe: vungxa {province} key print --dir %s --to FILE.html", shell.Quote(n.Dir))
+	c.say("Mời các {xã}:               vungxa {province} invite --dir %s --all --to THƯ.html",
+		"Invite the {communes}:       vungxa {province} invite --dir %s --all --to LETTERS.html", shell.Quote(n.Dir))
 	return nil
 }
 
@@ -114,15 +118,15 @@ func provinceOf(text string) (places.Province, error) {
 
 // atProvince are the flags of who works at a province's server.
 type atProvince struct {
-	Dir  string `required:"" type:"path" help:"The directory of the province's server; it may be running or not." vi:"Thư mục của máy chủ tỉnh; nút có thể đang chạy hoặc không."`
+	Dir  string `required:"" type:"path" help:"The directory of the {province}'s server; it may be running or not." vi:"Thư mục của máy chủ {tỉnh}; nút có thể đang chạy hoặc không."`
 	JSON bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
 }
 
 func askProvince[R any](ctx context.Context, c *console, a atProvince, job string, order any, rest func(api.Province) (R, error)) (R, error) {
-	if own := serverIn(a.Dir); c.raised != (own == places.Country.Code) && own != "" {
+	if err := checkLevel(c, a.Dir); err != nil {
 		var none R
-		return none, otherLevel(c)
+		return none, err
 	}
 	at := atNode{ctx: ctx, console: c, dir: a.Dir, unlock: a.unlock, open: daemon.OpenDesk}
 	return ask(at, job, order, func(d *daemon.Daemon) (r R, err error) {
@@ -135,27 +139,30 @@ func askProvince[R any](ctx context.Context, c *console, a atProvince, job strin
 }
 
 type provinceInvite struct {
-	Communes []string `arg:"" optional:"" help:"Communes to invite, each by its code or by a name that no other has." vi:"Các xã cần mời: mã, hoặc tên chỉ một nơi có."`
-	All      bool     `help:"All communes that have neither joined nor an invitation that still holds." vi:"Mọi xã chưa vào và không còn thư mời nào dùng được."`
-	To       string   `required:"" type:"path" placeholder:"FILE.html" help:"Where the letters go, one sheet each: open the file in a browser and print it, or save it as PDF." vi:"Nơi ghi thư, mỗi xã một trang: mở bằng trình duyệt rồi in hoặc lưu thành PDF."`
+	Communes []string `arg:"" optional:"" help:"{Communes} to invite, each by its code or by a name that no other has." vi:"Các {xã} cần mời: mã, hoặc tên chỉ một nơi có."`
+	All      bool     `help:"All {communes} that have neither joined nor an invitation that still holds." vi:"Mọi {xã} chưa vào và không còn thư mời nào dùng được."`
+	To       string   `required:"" type:"path" placeholder:"FILE.html" help:"Where the letters go, one sheet each: open the file in a browser and print it, or save it as PDF." vi:"Nơi ghi thư, mỗi {xã} một trang: mở bằng trình duyệt rồi in hoặc lưu thành PDF."`
 	Days     int      `default:"30" help:"How many days the codes last." vi:"Mã dùng được bao nhiêu ngày."`
-	Address  string   `placeholder:"HOST" help:"The name or IP address at which offices reach this server; remembered." vi:"Tên miền hoặc địa chỉ IP để các xã gọi tới máy chủ này; được nhớ lại."`
+	Address  string   `placeholder:"HOST" help:"The name or IP address at which {offices} reach this server; remembered." vi:"Tên miền hoặc địa chỉ IP để các {xã} gọi tới máy chủ này; được nhớ lại."`
 	atProvince
 }
 
 // Run writes letters.
 func (p provinceInvite) Run(ctx context.Context, c *console) error {
 	if p.All == (len(p.Communes) > 0) {
-		return node.Errorf(node.Invalid, "Hãy nêu các xã cần mời, hoặc --all.", "name the communes to invite, or give --all")
+		return level.Errorf(node.Invalid, "Hãy nêu các {xã} cần mời, hoặc --all.",
+			"name the {communes} to invite, or give --all")
 	}
 	if strings.EqualFold(filepath.Ext(p.To), ".pdf") {
 		return node.Errorf(node.Invalid, "Thư được ghi thành trang để in. Hãy đặt tên .html; trình duyệt in được, hoặc lưu thành PDF.",
 			"the letters are written as a page to print: give a name that ends in .html; a browser prints it, or saves it as PDF")
 	}
 	o := api.InviteOrder{Days: p.Days, Address: p.Address, Communes: []string{}}
-	own := serverIn(p.Dir)
+	if err := checkLevel(c, p.Dir); err != nil {
+		return err
+	}
 	for _, text := range p.Communes {
-		commune, err := memberOf(text, own)
+		commune, err := memberOf(c, text, p.Dir)
 		if err != nil {
 			return err
 		}
@@ -168,8 +175,9 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	if len(made.Communes) == 0 {
-		return node.Errorf(node.Conflict, "Xã nào cũng đã vào hoặc còn thư mời dùng được. Muốn gửi mã mới cho xã nào, hãy nêu tên xã đó.",
-			"every commune has joined or has an invitation that still holds; to send one a new code, name it")
+		return level.Errorf(node.Conflict,
+			"{Xã} nào cũng đã vào hoặc còn thư mời dùng được. Muốn gửi mã mới cho {xã} nào, hãy nêu tên {xã} đó.",
+			"every {commune} has joined or has an invitation that still holds; to send one a new code, name it")
 	}
 	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at api.Province) (string, error) { return at.Letters(made.Communes) })
 	if err != nil {
@@ -181,8 +189,9 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 	if p.JSON {
 		return json.NewEncoder(c.out).Encode(made)
 	}
-	c.say("Đã mời %d xã. Hãy mở %s bằng trình duyệt để in; ai có mã trong thư thì vào được thay cho xã.",
-		"Communes invited: %d. Open %s in a browser to print it; whoever has a code can join in that commune's place.", len(made.Communes), p.To)
+	c.say("Đã mời %d {xã}. Hãy mở %s bằng trình duyệt để in; ai có mã trong thư thì vào được thay cho {xã}.",
+		"{Communes} invited: %d. Open %s in a browser to print it; whoever has a code can join in that {commune}'s "+
+			"place.", len(made.Communes), p.To)
 	return nil
 }
 
@@ -219,13 +228,14 @@ func firstOf(err error, next func() error) error {
 }
 
 type provinceCertify struct {
-	Stick string `type:"existingdir" help:"A stick with requests of offices; the answers are written on it. Sticks that are mounted as usual are found without it." vi:"USB có yêu cầu của các xã; câu trả lời được ghi lên đó. USB gắn ở nơi thường dùng thì tự được tìm thấy."`
+	Stick string `type:"existingdir" help:"A stick with requests of {offices}; the answers are written on it. Sticks that are mounted as usual are found without it." vi:"USB có yêu cầu của các {xã}; câu trả lời được ghi lên đó. USB gắn ở nơi thường dùng thì tự được tìm thấy."`
 	atProvince
 }
 
 // Run certifies who waits.
 func (p provinceCertify) Run(ctx context.Context, c *console) error {
-	passphrase, err := newAsker(c, p.PasswordStdin).line("Câu mật khẩu của khóa tỉnh: ", "Passphrase of the province's key: ")
+	passphrase, err := newAsker(c, p.PasswordStdin).line("Câu mật khẩu của khóa {tỉnh}: ",
+		"Passphrase of the {province}'s key: ")
 	if err != nil {
 		return err
 	}
@@ -235,7 +245,8 @@ func (p provinceCertify) Run(ctx context.Context, c *console) error {
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}
-	c.say("Đã chứng nhận %d văn phòng; đã ghi %d câu trả lời lên USB.", "Offices certified: %d; answers written on sticks: %d.", done.Certified, done.Answers)
+	c.say("Đã chứng nhận %d {văn phòng}; đã ghi %d câu trả lời lên USB.",
+		"{Offices} certified: %d; answers written on sticks: %d.", done.Certified, done.Answers)
 	for _, problem := range done.Problems {
 		c.say("Không nhận được: %s", "Not taken: %s", c.text(problem.Text()))
 	}
@@ -249,7 +260,7 @@ type provinceKey struct {
 }
 
 type provinceKeyMove struct {
-	Dir string `required:"" type:"existingdir" help:"Where the key is: the province's directory, or the stick." vi:"Nơi đang có khóa: thư mục của tỉnh, hoặc USB."`
+	Dir string `required:"" type:"existingdir" help:"Where the key is: the {province}'s directory, or the stick." vi:"Nơi đang có khóa: thư mục của {tỉnh}, hoặc USB."`
 	To  string `required:"" type:"existingdir" help:"Where it goes." vi:"Nơi chuyển tới."`
 }
 
@@ -258,20 +269,22 @@ func (k provinceKeyMove) Run(c *console) error {
 	if err := province.MoveKey(k.Dir, k.To); err != nil {
 		return err
 	}
-	c.say("Khóa của tỉnh đã nằm trong %s. Khi chứng nhận văn phòng mới, hãy để USB đó cắm ở máy chủ.", "The province's key is in %s. Have that stick plugged in at the server when you certify new offices.", k.To)
+	c.say("Khóa của {tỉnh} đã nằm trong %s. Khi chứng nhận {văn phòng} mới, hãy để USB đó cắm ở máy chủ.",
+		"The {province}'s key is in %s. Have that stick plugged in at the server when you certify new {offices}.", k.To)
 	return nil
 }
 
 type provinceKeyPrint struct {
-	Dir           string `required:"" type:"existingdir" help:"The province's directory." vi:"Thư mục của tỉnh."`
+	Dir           string `required:"" type:"existingdir" help:"The {province}'s directory." vi:"Thư mục của {tỉnh}."`
 	To            string `required:"" type:"path" placeholder:"FILE.html" help:"The page: open it in a browser, print it, and remove it." vi:"Trang để in: mở bằng trình duyệt, in, rồi xóa tệp."`
-	Stick         string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a stick that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của tỉnh hay USB gắn ở nơi thường dùng."`
+	Stick         string `type:"existingdir" help:"Where the key lies, if that is neither the directory nor a stick that is mounted as usual." vi:"Nơi có khóa, nếu không phải thư mục của {tỉnh} hay USB gắn ở nơi thường dùng."`
 	PasswordStdin bool   `help:"Read the passphrase from standard input." vi:"Đọc câu mật khẩu từ đầu vào."`
 }
 
 // Run writes the page for the safe.
 func (k provinceKeyPrint) Run(c *console) error {
-	passphrase, err := newAsker(c, k.PasswordStdin).line("Câu mật khẩu của khóa tỉnh: ", "Passphrase of the province's key: ")
+	passphrase, err := newAsker(c, k.PasswordStdin).line("Câu mật khẩu của khóa {tỉnh}: ",
+		"Passphrase of the {province}'s key: ")
 	if err != nil {
 		return err
 	}
@@ -282,13 +295,14 @@ func (k provinceKeyPrint) Run(c *console) error {
 	if err != nil {
 		return err
 	}
-	c.say("Hãy mở %s bằng trình duyệt, in ra, cất trong két, rồi xóa tệp: ai đọc được nó thì có khóa của tỉnh.",
-		"Open %s in a browser, print it, put it into the safe, and remove the file: whoever reads it has the province's key.", k.To)
+	c.say("Hãy mở %s bằng trình duyệt, in ra, cất trong két, rồi xóa tệp: ai đọc được nó thì có khóa của {tỉnh}.",
+		"Open %s in a browser, print it, put it into the safe, and remove the file: whoever reads it has the "+
+			"{province}'s key.", k.To)
 	return nil
 }
 
 type provinceKeyEnter struct {
-	Dir           string `required:"" type:"existingdir" help:"The province's directory." vi:"Thư mục của tỉnh."`
+	Dir           string `required:"" type:"existingdir" help:"The {province}'s directory." vi:"Thư mục của {tỉnh}."`
 	PasswordStdin bool   `help:"Read five lines from standard input: the four of the paper, and the new passphrase." vi:"Đọc năm dòng từ đầu vào: bốn dòng trên giấy, rồi câu mật khẩu mới."`
 }
 
@@ -310,7 +324,8 @@ func (k provinceKeyEnter) Run(c *console) error {
 	if err := daemon.EnterProvinceKey(k.Dir, strings.Join(typed, "\n"), passphrase, rand.Reader); err != nil {
 		return err
 	}
-	c.say("Khóa của tỉnh đã ở lại trong %s, niêm phong bằng câu mật khẩu mới.", "The province's key is back in %s, sealed by the new passphrase.", k.Dir)
+	c.say("Khóa của {tỉnh} đã ở lại trong %s, niêm phong bằng câu mật khẩu mới.",
+		"The {province}'s key is back in %s, sealed by the new passphrase.", k.Dir)
 	c.say("Các bản khác của khóa (trên USB, ở máy chủ khác, trong bản sao lưu cũ) vẫn dùng câu mật khẩu cũ.",
 		"Other copies of the key (on USB drives, at other members, in earlier backups) keep their old passphrase.")
 	return nil

@@ -8,8 +8,8 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/shell"
-	"github.com/vungxa/vungxa/node/places"
 )
 
 type revokeCmd struct {
@@ -30,7 +30,7 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 			"the node in %[1]s is not running, so it can tell nobody; start it first: vungxa run --dir %[1]s", shell.Quote(r.Dir))
 	}
 	var done api.Revoked
-	c.raised = serverIn(r.Dir) == places.Country.Code
+	c.level = level.Of(serverIn(r.Dir))
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
 	if err := door.Do(ctx, "revoke", api.RevokeOrder{Machine: r.Machine, Reason: r.Reason}, nil, &done); err != nil {
 		return err
@@ -38,11 +38,17 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 	if r.JSON {
 		return json.NewEncoder(c.out).Encode(done)
 	}
-	c.say("Đã cắt %s, %s. Máy chủ này từ chối nó từ bây giờ; các máy khác của văn phòng nghe tin ở lần kết nối hoặc USB tới.",
-		"Cut off %s, %s. This server refuses it from now on; the office's other machines hear of it by the next line or stick.", done.Machine, done.Office)
+	c.say(
+		"Đã cắt %s, %s. Máy chủ này từ chối nó từ bây giờ; các máy khác của {văn phòng} nghe tin ở lần kết nối hoặc "+
+			"USB tới.",
+		"Cut off %s, %s. This server refuses it from now on; the {office}'s other machines hear of it by the next "+
+			"line or stick.", done.Machine, done.Office)
 	if done.OfficeKey {
-		c.warn("Máy đó giữ khóa của văn phòng, nên khóa ấy cũng không chứng nhận thêm máy nào nữa. Hãy gửi văn phòng một thư mời mới (vungxa province invite) để lập máy đầu tiên mới.",
-			"That machine held the office's key, which certifies no further machines either. Send the office a new invitation (vungxa province invite), to found a new first machine.")
+		c.warn(
+			"Máy đó giữ khóa của {văn phòng}, nên khóa ấy cũng không chứng nhận thêm máy nào nữa. Hãy gửi "+
+				"{văn phòng} một thư mời mới (vungxa {province} invite) để lập máy đầu tiên mới.",
+			"That machine held the {office}'s key, which certifies no further machines either. Send the {office} a "+
+				"new invitation (vungxa {province} invite), to found a new first machine.")
 	}
 	return nil
 }

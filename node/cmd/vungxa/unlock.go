@@ -13,7 +13,6 @@ import (
 	"golang.org/x/term"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/centre"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -144,10 +143,7 @@ func (a *asker) line(vi, en string) (string, error) {
 	if a.console.english {
 		vi = en
 	}
-	if a.console.raised {
-		vi = centre.Raise(vi)
-	}
-	fmt.Fprint(os.Stderr, vi)
+	fmt.Fprint(os.Stderr, a.console.level.Fill(vi))
 	line, err := readSecretly(stdin, a.console.stopped)
 	fmt.Fprintln(os.Stderr)
 	return line, err

@@ -11,6 +11,7 @@ import (
 	"github.com/alecthomas/kong"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/level"
 )
 
 // newParser reads the command line; its help is in the console's language.
@@ -32,7 +33,7 @@ func newParser(c *console) *kong.Kong {
 	if !c.english {
 		inVietnamese(parser.Model.Node)
 	}
-	raiseCentre(parser.Model.Node)
+	fillHelp(parser.Model.Node, level.Province)
 	return parser
 }
 

@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/ports"
@@ -44,9 +45,9 @@ const (
 )
 
 // ErrNoProvince refuses a province's command on any other node.
-var ErrNoProvince = node.Errorf(node.NotFound,
-	"Thư mục này không phải của máy chủ tỉnh. Lệnh vungxa province new lập một máy chủ tỉnh.",
-	"this directory isn't that of a province's server; vungxa province new founds one")
+var ErrNoProvince = level.Errorf(node.NotFound,
+	"Thư mục này không phải của máy chủ {tỉnh}. Lệnh vungxa {province} new lập một máy chủ {tỉnh}.",
+	"this directory isn't that of {a province}'s server; vungxa {province} new founds one")
 
 // DeskConfig is what a Desk needs.
 type DeskConfig struct {

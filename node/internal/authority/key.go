@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -52,7 +53,8 @@ func RestoreKey(dir, typed, passphrase string, rand io.Reader) error {
 		return err
 	}
 	if !bytes.Equal(identity.Public(key), public) {
-		return node.Errorf(node.Invalid, "Đó là khóa của một tỉnh khác.", "that is another province's key")
+		return level.Errorf(node.Invalid, "Đó là khóa của một {tỉnh} khác.",
+			"that is another {province}'s key")
 	}
 	return province.ReplaceKey(dir, key, passphrase, rand)
 }
@@ -64,8 +66,8 @@ func readProvince(dir string) (name string, public ed25519.PublicKey, err error)
 		return "", nil, err
 	}
 	if config.Province == nil {
-		return "", nil, node.Errorf(node.NotFound, "Thư mục này không phải của máy chủ tỉnh.",
-			"this directory isn't that of a province's server")
+		return "", nil, level.Errorf(node.NotFound, "Thư mục này không phải của máy chủ {tỉnh}.",
+			"this directory isn't that of {a province}'s server")
 	}
 	public, err = hex.DecodeString(config.Authority)
 	return config.Province.Name, public, err

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -124,8 +125,8 @@ func (r *Revoker) findMachine(text string) (none identity.Claims, err error) {
 	}
 	switch {
 	case len(found) == 0:
-		return none, node.Errorf(node.NotFound, "Tỉnh không có máy nào của xã mang tên hoặc mã %q.",
-			"the province knows no office's machine by the name or number %q", text)
+		return none, level.Errorf(node.NotFound, "{Tỉnh} không có máy nào của {xã} mang tên hoặc mã %q.",
+			"the {province} knows no {office}'s machine by the name or number %q", text)
 	case len(found) > 1:
 		ambiguous := node.Errorf(node.Invalid, "%q là tên của nhiều máy. Hãy dùng mã của máy:",
 			"%q is the name of several machines; use the number of the one that you mean:", text)

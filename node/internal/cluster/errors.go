@@ -5,40 +5,41 @@ import (
 	"fmt"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/readonly"
 	"github.com/vungxa/vungxa/sync/hub"
 )
 
 // ErrNotRunning refuses a command that needs the other members, on a member that isn't running.
-var ErrNotRunning = node.Errorf(node.Unavailable,
-	"Máy chủ này làm việc cùng các máy chủ khác của tỉnh. Hãy khởi động nó trước (vungxa run), rồi gõ lại lệnh.",
-	"this server works together with the province's other members; start it first (vungxa run), "+
-		"and give the command again")
+var ErrNotRunning = level.Errorf(node.Unavailable,
+	"Máy chủ này làm việc cùng các máy chủ khác của {tỉnh}. Hãy khởi động nó trước (vungxa run), rồi gõ lại lệnh.",
+	"this server works together with the {province}'s other members; start it first (vungxa run), and give the "+
+		"command again")
 
 // ErrOutdated refuses work on a server that is [Cluster.Outdated].
-var ErrOutdated = node.Errorf(node.Conflict,
-	"Máy này được khôi phục từ trước khi tỉnh có thêm máy chủ. Nếu các máy đó còn chạy, hãy thêm một máy mới ở đó; "+
+var ErrOutdated = level.Errorf(node.Conflict,
+	"Máy này được khôi phục từ trước khi {tỉnh} có thêm máy chủ. Nếu các máy đó còn chạy, hãy thêm một máy mới ở đó; "+
 		"nếu đã mất hết: vungxa province member recover.",
-	"this machine is from a backup of before the province got further members. If they run, add a new machine there; "+
-		"if they are gone: vungxa province member recover")
+	"this machine is from a backup of before the {province} got further members. If they run, add a new machine "+
+		"there; if they are gone: vungxa province member recover")
 
 // ErrNotServing refuses a request to a member whose data may be out of date.
-var ErrNotServing = node.Errorf(node.Unavailable,
-	"Máy chủ này lúc này không phục vụ, nên những gì nó giữ có thể đã cũ. "+
-		"Hãy dùng máy chủ khác của tỉnh, hoặc thử lại sau.",
-	"this member doesn't serve just now, so what it holds may be out of date; "+
-		"use another member of the province, or try again later")
+var ErrNotServing = level.Errorf(node.Unavailable,
+	"Máy chủ này lúc này không phục vụ, nên những gì nó giữ có thể đã cũ. Hãy dùng máy chủ khác của {tỉnh}, hoặc thử "+
+		"lại sau.",
+	"this member doesn't serve just now, so what it holds may be out of date; use another member of the {province}, "+
+		"or try again later")
 
 // Explain turns Raft's reasons for not committing into errors that a person can act on. It returns others unchanged.
 func Explain(err error) error {
 	switch {
 	case errors.Is(err, hub.ErrAway):
-		return &node.Error{Code: node.Unavailable, Err: err, Message: node.Text{
-			VI: "Máy này không liên lạc được với đa số máy chủ của tỉnh, nên chưa biết việc này đã được ghi hay chưa. " +
+		away := level.Errorf(node.Unavailable,
+			"Máy này không liên lạc được với đa số máy chủ của {tỉnh}, nên chưa biết việc này đã được ghi hay chưa. "+
 				"Hãy xem: vungxa province member status.",
-			EN: "this machine reaches no majority of the province's members, so it isn't known whether that was done; " +
-				"see vungxa province member status",
-		}}
+			"this machine reaches no majority of the {province}'s members, so it isn't known whether that was done; "+
+				"see vungxa province member status")
+		return level.WithCause(away, err)
 	case errors.Is(err, hub.ErrReadOnly):
 		return &node.Error{Code: node.ReadOnly, Err: err, Message: node.Text{
 			VI: "Ổ đĩa của máy chủ này không ghi được. Hãy dọn chỗ, hoặc làm việc này ở máy chủ khác.",

@@ -32,7 +32,7 @@ func (j *Joiner) receive(p *pending, code join.Code, encoded []byte) error {
 		return err
 	}
 	if answer.Waiting() {
-		p.Why = textAwaitingKey
+		p.Why = textAwaitingKey(j.cfg.Level)
 		return j.setPending(p)
 	}
 	name, err := j.checkProvince(answer)
@@ -53,7 +53,8 @@ func (j *Joiner) compareClocks(theirs time.Time, onDrive bool) error {
 	if ahead := ours.Sub(theirs); ahead > -clockTolerance && (ahead < clockTolerance || onDrive) {
 		return j.cfg.Items.StoreLocal(itemKind, itemClock, []byte{})
 	}
-	return save(j.cfg.Items, itemClock, new(textClocksDiffer(ours.In(j.cfg.Zone), theirs.In(j.cfg.Zone))))
+	warning := textClocksDiffer(j.cfg.Level, ours.In(j.cfg.Zone), theirs.In(j.cfg.Zone))
+	return save(j.cfg.Items, itemClock, &warning)
 }
 
 // checkProvince returns the name of the province that has answered. It refuses any but the commune's own province in

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -35,9 +36,9 @@ var (
 	errMalformedCode = node.Errorf(node.Invalid,
 		"Mã sau dấu gạch chéo có %d chữ và không có 0, 1, I, L, O. Hãy so lại với thư mời.",
 		"the code after the slash has %d letters and no 0, 1, I, L or O; compare it with the letter", join.Long)
-	errNotProvince = node.Errorf(node.Invalid,
-		"Ở địa chỉ đó không phải máy chủ Vùng Xa của tỉnh. Hãy so lại phần địa chỉ với thư mời.",
-		"what answers at that address isn't a province's server; compare the address with the invitation")
+	errNotProvince = level.Errorf(node.Invalid,
+		"Ở địa chỉ đó không phải máy chủ Vùng Xa của {tỉnh}. Hãy so lại phần địa chỉ với thư mời.",
+		"what answers at that address isn't {a province}'s server; compare the address with the invitation")
 )
 
 // channelRefusal explains why the channel was refused before the province read the request. It returns nil for any
@@ -45,21 +46,21 @@ var (
 func channelRefusal(err error) error {
 	switch {
 	case errors.Is(err, join.ErrUnknown):
-		return node.Errorf(node.NotFound,
-			"Máy chủ ở địa chỉ đó không biết mã này. Hãy so lại từng chữ với thư mời. "+
-				"Nếu đúng, thư là của tỉnh khác: hãy xin tỉnh mình thư mời mới.",
-			"the server at that address doesn't know this code; compare each letter with the invitation. "+
-				"If they are right, it is another province's: ask your own for a new one")
+		return level.Errorf(node.NotFound,
+			"Máy chủ ở địa chỉ đó không biết mã này. Hãy so lại từng chữ với thư mời. Nếu đúng, thư là của {tỉnh} "+
+				"khác: hãy xin {tỉnh} mình thư mời mới.",
+			"the server at that address doesn't know this code; compare each letter with the invitation. If they are "+
+				"right, it is another {province}'s: ask your own for a new one")
 	case errors.Is(err, join.ErrWrong):
 		return node.Errorf(node.Forbidden, "Mã gõ sai. Hãy so lại từng chữ với thư mời.",
 			"the code is mistyped; compare each letter with the invitation")
 	case errors.Is(err, join.ErrVoid):
-		return node.Errorf(node.RateLimited,
-			"Mã này đã bị gõ sai quá nhiều lần nên không dùng được nữa. Hãy xin tỉnh thư mời mới.",
-			"this code was mistyped too often and can't be used any more; ask the province for a new invitation")
+		return level.Errorf(node.RateLimited,
+			"Mã này đã bị gõ sai quá nhiều lần nên không dùng được nữa. Hãy xin {tỉnh} thư mời mới.",
+			"this code was mistyped too often and can't be used any more; ask the {province} for a new invitation")
 	case errors.Is(err, join.ErrFormat):
-		return node.Errorf(node.Conflict, "Chương trình ở đây và ở tỉnh khác phiên bản. Hãy cập nhật máy cũ hơn.",
-			"the programs here and at the province have different versions; update the older one")
+		return level.Errorf(node.Conflict, "Chương trình ở đây và ở {tỉnh} khác phiên bản. Hãy cập nhật máy cũ hơn.",
+			"the programs here and at the {province} have different versions; update the older one")
 	case errors.Is(err, join.ErrNotJoined):
 		return errNotProvince
 	}
@@ -67,16 +68,16 @@ func channelRefusal(err error) error {
 }
 
 func errForeignProvince(answered, commune, own string) error {
-	return node.Errorf(node.Forbidden,
-		"Mã này dẫn tới %s, còn %s thuộc %s. Văn phòng không vào, và không có gì được gửi đi. "+
-			"Hãy gọi điện hỏi tỉnh mình về thư mời này.",
-		"this code leads to %s, but %s belongs to %s; the office hasn't joined, and nothing was sent. "+
-			"Telephone your province about this invitation", answered, commune, own)
+	return level.Errorf(node.Forbidden,
+		"Mã này dẫn tới %s, còn %s thuộc %s. {Văn phòng} không vào, và không có gì được gửi đi. Hãy gọi điện hỏi "+
+			"{tỉnh} mình về thư mời này.",
+		"this code leads to %s, but %s belongs to %s; the {office} hasn't joined, and nothing was sent. Telephone "+
+			"your {province} about this invitation", answered, commune, own)
 }
 
 func errAlreadyJoined(joined, answered string) error {
-	return node.Errorf(node.Conflict, "Văn phòng này đã vào %s rồi. Mã này là của %s.",
-		"this office has joined %s already; this code is from %s", joined, answered)
+	return level.Errorf(node.Conflict, "{Văn phòng} này đã vào %s rồi. Mã này là của %s.",
+		"this {office} has joined %s already; this code is from %s", joined, answered)
 }
 
 func errNoOffer(province string) error {
@@ -84,26 +85,23 @@ func errNoOffer(province string) error {
 		"no answer of %s waits here; load the page again", province)
 }
 
-// What a request waits for.
-var (
-	textAwaitingKey = node.Text{
-		VI: "Tỉnh đã nhận được yêu cầu, và còn phải chứng nhận. Văn phòng cứ làm việc như thường; " +
-			"máy này tự hỏi lại. Sau đó hãy xem lại ở đây (hoặc vungxa join): có thể còn phải đồng ý.",
-		EN: "The province has the request and still has to certify it. The office goes on as always; this machine " +
-			"asks again by itself. Look here again afterwards (or run vungxa join): you may still have to agree.",
-	}
-	textAwaitingDrive = node.Text{
-		VI: "Yêu cầu đang ở trên USB. Khi USB từ tỉnh về, hãy cắm vào đây và bấm nút.",
-		EN: "The request is on the stick. When it is back from the province, plug it in here and press the button.",
-	}
-)
+var textAwaitingDrive = node.Text{
+	VI: "Yêu cầu đang ở trên USB. Khi USB từ tỉnh về, hãy cắm vào đây và bấm nút.",
+	EN: "The request is on the stick. When it is back from the province, plug it in here and press the button.",
+}
 
-func textUnreachable(address string) node.Text {
-	return node.Text{
-		VI: fmt.Sprintf("Chưa gọi được máy chủ của tỉnh ở %s. Máy này tự gọi lại; hoặc dùng USB.", address),
-		EN: fmt.Sprintf("The province's server at %s can't be reached yet. "+
-			"This machine calls again by itself; or use a stick.", address),
-	}
+func textAwaitingKey(l level.Level) node.Text {
+	return l.Textf(
+		"{Tỉnh} đã nhận được yêu cầu, và còn phải chứng nhận. {Văn phòng} cứ làm việc như thường; "+
+			"máy này tự hỏi lại. Sau đó hãy xem lại ở đây (hoặc vungxa join): có thể còn phải đồng ý.",
+		"The {province} has the request and still has to certify it. The {office} goes on as always; this machine "+
+			"asks again by itself. Look here again afterwards (or run vungxa join): you may still have to agree.")
+}
+
+func textUnreachable(l level.Level, address string) node.Text {
+	return l.Textf("Chưa gọi được máy chủ của {tỉnh} ở %s. Máy này tự gọi lại; hoặc dùng USB.",
+		"The {province}'s server at %s can't be reached yet. This machine calls again by itself; or use a stick.",
+		address)
 }
 
 func textConfirm(province string) node.Text {
@@ -113,12 +111,9 @@ func textConfirm(province string) node.Text {
 	}
 }
 
-func textClocksDiffer(ours, theirs time.Time) node.Text {
-	here, there := ours.Format("02/01/2006"), theirs.Format("02/01/2006")
-	return node.Text{
-		VI: fmt.Sprintf("Máy này đang ghi ngày %s, còn máy chủ của tỉnh ghi ngày %s. "+
-			"Hãy chỉnh lại ngày giờ của máy sai.", here, there),
-		EN: fmt.Sprintf("This machine says that it is %s, and the province's server %s. "+
-			"Set the clock of the one that is wrong.", here, there),
-	}
+func textClocksDiffer(l level.Level, ours, theirs time.Time) node.Text {
+	return l.Textf(
+		"Máy này đang ghi ngày %s, còn máy chủ của {tỉnh} ghi ngày %s. Hãy chỉnh lại ngày giờ của máy sai.",
+		"This machine says that it is %s, and the {province}'s server %s. Set the clock of the one that is wrong.",
+		ours.Format("02/01/2006"), theirs.Format("02/01/2006"))
 }

@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/packs"
@@ -43,6 +44,8 @@ type Config struct {
 	Dir   string // the data directory
 	Self  *home.Self
 	Items Items
+	// Level words the texts that the Joiner stores. It is level.Centre in a province's uplink.
+	Level level.Level
 	// Trust adds a certificate to Self.Directory, and stores it.
 	Trust func(cert []byte) error
 	// Connect starts syncing with a server of the province.
@@ -225,7 +228,7 @@ func (j *Joiner) Retry(ctx context.Context) error {
 	if err = j.send(ctx, p); err == nil || !hasWaited {
 		return err
 	}
-	p.Why = node.Reason(err)
+	p.Why = node.Reason(j.cfg.Level.Select(err))
 	// What isn't a province's server may be the sign-in page of a Wi-Fi network, which goes away.
 	p.Refused = node.CodeOf(err) != node.Internal && !errors.Is(err, errNotProvince)
 	return errors.Join(err, j.setPending(p))
@@ -250,6 +253,6 @@ func (j *Joiner) send(ctx context.Context, p *pending) error {
 	case p.OnDrive:
 		return nil // It goes on waiting for the USB drive.
 	}
-	p.Why = textUnreachable(address)
+	p.Why = textUnreachable(j.cfg.Level, address)
 	return j.setPending(p)
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/centre"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/province"
 )
@@ -45,14 +45,13 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state api.Join
 			return state, err
 		}
 	}
-	state = state.Raised()
 	if state.Offer != "" {
 		state.Why = api.Trouble(node.Errorf(node.Conflict,
 			"Vào %s? Số liệu của cả tỉnh sẽ tự gửi tới đó; bản ghi thì chỉ gửi khi quản trị viên đã xem danh sách.",
 			"Join %s? The province's figures will go to it by themselves; "+
 				"records only once an administrator has seen the list.", state.Offer))
 	}
-	return state, centre.Raised(err)
+	return state, level.Centre.Select(err)
 }
 
 // forward passes a request to the node. Once the centre accepts a new code, this server holds the uplink.
