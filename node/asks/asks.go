@@ -1,9 +1,8 @@
 // Package asks carries questions between a province and its offices.
 //
-// A [Province] sends a question, a message, or a request for a backup or a log. In an [Office]
-// people reply to the first two and machines to the others. An officer's request for help goes
-// the other way. All of these are records in the commune's scope, so they wait for as long as
-// it takes and travel by any line, colleague or stick.
+// A [Province] sends a question, a message, or a request for a backup or a log. In an [Office], people reply to the
+// first two and machines to the others. An officer's request for help goes the other way. All of these are records in
+// the commune's scope, so they wait for as long as it takes, and travel by any connection or on a USB drive.
 package asks
 
 import (
@@ -16,17 +15,9 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/node/schema"
-)
-
-// Collection holds what the province asks.
-const Collection = "province_asks"
-
-const (
-	repliesCollection = "ask_replies"
-	helpCollection    = "help_requests"
-	keeper            = "asks"
 )
 
 // What a province can send.
@@ -69,8 +60,6 @@ type AskedOffice struct {
 	Commune string     `json:"commune"`
 	State   string     `json:"state" enum:"queued,arrived,failed,answered" doc:"arrived: one of its machines has signed for it; failed: a machine tried, and needs a person."`
 	Replies []AskReply `json:"replies,omitempty" nullable:"false"`
-
-	record engine.Placed
 }
 
 // AskReply is what an officer or a machine replied.
@@ -120,25 +109,19 @@ func (r Reader) today() string { return r.Now().In(r.Pack.Zone()).Format(time.Da
 
 // Asks lists what one commune was asked, or all if none is named: open ones first, then the newest.
 func (r Reader) Asks(commune string) ([]*Ask, error) {
-	replies, err := r.replies()
+	replied, err := r.replies()
 	if err != nil {
 		return nil, err
 	}
-	var all []*Ask
-	byID, today := map[string]*Ask{}, r.today()
-	err = r.Records.EachPlaced(Collection, func(p engine.Placed) error {
-		id, kind := text(p, "Dot"), text(p, "Loai")
-		known := slices.Contains([]string{Question, Message, Backup, Log}, kind) // others wait for a newer program
-		if !known || commune != "" && communeOf(p) != commune {
-			return nil
-		}
-		if byID[id] == nil {
-			byID[id] = &Ask{ID: id, Kind: kind, Text: text(p, "NoiDung"), By: text(p, "NguoiHoi"), AtMS: p.MadeMS, Due: text(p, "Han"), Withdrawn: true, Counts: map[string]int{}}
-			all = append(all, byID[id])
-		}
-		byID[id].add(p, replies[[2]string{id, communeOf(p)}], today)
-		return nil
+	records, err := requests.Where(r.Records, func(p engine.Placed) bool {
+		// A kind that this program doesn't know waits for a newer one.
+		known := slices.Contains([]string{Question, Message, Backup, Log}, requests.Kind.Get(p.Values))
+		return known && (commune == "" || downlink.CommuneOf(p.Scope) == commune)
 	})
+	var all []*Ask
+	for _, copies := range downlink.Group(records, requests.Batch.Get) {
+		all = append(all, askOf(copies, replied, r.today()))
+	}
 	slices.SortFunc(all, func(a, b *Ask) int {
 		return cmp.Or(trueFirst(a.Open, b.Open), cmp.Compare(b.AtMS, a.AtMS), cmp.Compare(a.ID, b.ID))
 	})
@@ -154,51 +137,50 @@ func (r Reader) Ask(id string) (*Ask, error) {
 	return nil, cmp.Or(err, errNotFound)
 }
 
-func (a *Ask) add(p engine.Placed, replies []AskReply, today string) {
-	slices.SortFunc(replies, func(a, b AskReply) int { return cmp.Compare(a.AtMS, b.AtMS) })
-	o := AskedOffice{Commune: communeOf(p), State: "queued", Replies: replies, record: p}
-	answered, withdrawn := slices.ContainsFunc(replies, AskReply.settles), p.Values["DaRut"] == true
-	switch {
-	case answered:
-		o.State = "answered"
-	case len(replies) > 0:
-		o.State = "failed"
-	case p.Arrived:
-		o.State = "arrived"
+// askOf puts an ask together from its copies and their replies.
+func askOf(copies []engine.Placed, replied map[replyKey][]AskReply, today string) *Ask {
+	v := copies[0].Values
+	a := &Ask{
+		ID: requests.Batch.Get(v), Kind: requests.Kind.Get(v), Text: requests.Text.Get(v), By: requests.By.Get(v),
+		AtMS: copies[0].MadeMS, Due: requests.Due.Get(v), Withdrawn: downlink.Withdrawn(copies, requests.Withdrawn),
+		Counts: map[string]int{},
 	}
-	a.Offices = append(a.Offices, o)
-	a.Counts[o.State]++
-	a.Withdrawn = a.Withdrawn && withdrawn
-	a.Open = a.Open || !answered && !withdrawn
-	a.Overdue = a.Open && a.Due < today
-}
-
-// replies are keyed by ask and commune.
-func (r Reader) replies() (map[[2]string][]AskReply, error) {
-	all := map[[2]string][]AskReply{}
-	return all, r.Records.EachPlaced(repliesCollection, func(p engine.Placed) error {
-		key := [2]string{text(p, "Dot"), communeOf(p)}
-		all[key] = append(all[key], AskReply{
-			Outcome: text(p, "KetQua"), Text: text(p, "NoiDung"), By: text(p, "NguoiTraLoi"), AtMS: p.MadeMS, Machine: machineOf(p),
-			device: text(p, "May"), backupBefore: text(p, "SaoLuuTruoc"),
-		})
-		return nil
-	})
-}
-
-// save checks a change's values by the pack, and wraps it in a save.
-func (r Reader) save(by string, scope crdt.Scope, change engine.Change) (engine.Save, error) {
-	c, _ := r.Pack.Collection(change.Collection)
-	for name, v := range change.Values {
-		if typed, ok := v.(string); ok {
-			f, _ := c.Field(name)
-			var fault *node.FieldError
-			if change.Values[name], fault = f.Parse(typed); fault != nil {
-				return engine.Save{}, node.Errorf(node.Invalid, "%[1]s: %[2]s", "%[3]s: %[4]s", f.Label.VI, fault.Message.VI, f.Label.EN, fault.Message.EN)
-			}
+	for _, p := range copies {
+		office := AskedOffice{Commune: downlink.CommuneOf(p.Scope), Replies: replied[replyKey{a.ID, p.Scope}]}
+		answered := slices.ContainsFunc(office.Replies, AskReply.settles)
+		office.State = string(downlink.StatusOf(p, answered))
+		if !answered && len(office.Replies) > 0 {
+			office.State = Failed
 		}
+		a.Offices = append(a.Offices, office)
+		a.Counts[office.State]++
+		a.Open = a.Open || !answered && !requests.Withdrawn.Get(p.Values)
 	}
-	return engine.Save{Officer: by, Keeper: keeper, Class: crdt.ClassRecords, Scope: scope, Changes: []engine.Change{change}}, nil
+	a.Overdue = a.Open && a.Due < today
+	return a
+}
+
+// replyKey names one commune's replies to one ask.
+type replyKey struct {
+	ask   string
+	scope crdt.Scope
+}
+
+// replies returns all replies, the oldest first.
+func (r Reader) replies() (map[replyKey][]AskReply, error) {
+	records, err := replies.List(r.Records)
+	slices.SortFunc(records, func(a, b engine.Placed) int { return cmp.Compare(a.MadeMS, b.MadeMS) })
+	all := map[replyKey][]AskReply{}
+	for _, p := range records {
+		v := p.Values
+		key := replyKey{replies.Batch.Get(v), p.Scope}
+		all[key] = append(all[key], AskReply{
+			Outcome: replies.Outcome.Get(v), Text: replies.Text.Get(v), By: replies.By.Get(v), AtMS: p.MadeMS,
+			Machine: decodeMachine(replies.Machine.Get(v)),
+			device:  replies.Device.Get(v), backupBefore: replies.BackupBefore.Get(v),
+		})
+	}
+	return all, err
 }
 
 var (
@@ -206,8 +188,9 @@ var (
 	errNoText   error = node.Errorf(node.Invalid, "Hãy viết nội dung trước khi gửi.", "write something before you send it")
 )
 
-func machineOf(p engine.Placed) (m *MachineState) {
-	if json.Unmarshal([]byte(text(p, "TinhTrang")), &m) != nil {
+// decodeMachine returns nil for a state that is missing or can't be read.
+func decodeMachine(encoded string) (m *MachineState) {
+	if json.Unmarshal([]byte(encoded), &m) != nil {
 		return nil
 	}
 	return m
@@ -223,6 +206,4 @@ func trueFirst(a, b bool) int {
 	return 1
 }
 
-func blank(s string) bool                      { return strings.TrimSpace(s) == "" }
-func communeOf(p engine.Placed) string         { return strings.TrimPrefix(string(p.Scope), "c/") }
-func text(p engine.Placed, name string) string { s, _ := p.Values[name].(string); return s }
+func blank(s string) bool { return strings.TrimSpace(s) == "" }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // HelpRequest is an officer's request for help, with the province's answer.
@@ -28,28 +29,29 @@ type HelpRequest struct {
 
 // helps lists the requests that a filter keeps: unanswered ones first, then the newest.
 func (r Reader) helps(keep func(engine.Placed) bool) (all []HelpRequest, err error) {
-	err = r.Records.EachPlaced(helpCollection, func(p engine.Placed) error {
-		if keep(p) {
-			all = append(all, helpOf(p))
-		}
-		return nil
-	})
+	records, err := helpRequests.Where(r.Records, keep)
+	for _, p := range records {
+		all = append(all, helpOf(p))
+	}
 	slices.SortFunc(all, func(a, b HelpRequest) int {
-		return cmp.Or(trueFirst(a.Answer == "", b.Answer == ""), cmp.Compare(b.AnsweredMS, a.AnsweredMS), cmp.Compare(b.AtMS, a.AtMS))
+		return cmp.Or(trueFirst(a.Answer == "", b.Answer == ""),
+			cmp.Compare(b.AnsweredMS, a.AnsweredMS), cmp.Compare(b.AtMS, a.AtMS))
 	})
 	return all, err
 }
 
 func helpOf(p engine.Placed) HelpRequest {
+	v := p.Values
 	h := HelpRequest{
-		ID: p.ID.String(), Commune: communeOf(p), Text: text(p, "NoiDung"), By: text(p, "NguoiHoi"), Page: text(p, "Trang"), AtMS: p.MadeMS,
-		Machine: machineOf(p), State: "answered", Answer: text(p, "TraLoi"), AnsweredBy: text(p, "NguoiTraLoi"), record: p,
+		ID: p.ID.String(), Commune: downlink.CommuneOf(p.Scope), Text: helpRequests.Text.Get(v),
+		By: helpRequests.By.Get(v), Page: helpRequests.Page.Get(v), AtMS: p.MadeMS,
+		Machine: decodeMachine(helpRequests.Machine.Get(v)), State: "answered", Answer: helpRequests.Answer.Get(v),
+		AnsweredBy: helpRequests.AnsweredBy.Get(v), AnsweredMS: helpRequests.AnsweredMS.Get(v), record: p,
 	}
-	h.AnsweredMS, _ = p.Values["TraLoiLuc"].(int64)
 	switch {
 	case h.Answer == "":
 		h.State = "asked"
-	case p.Values["DaDoc"] == h.AnsweredMS: // a corrected answer is unread again
+	case helpRequests.ReadMS.Get(v) == h.AnsweredMS: // A corrected answer is unread again.
 		h.State = "read"
 	case p.Arrived:
 		h.State = "arrived"
@@ -59,7 +61,7 @@ func helpOf(p engine.Placed) HelpRequest {
 
 // Helps lists the requests of one commune, or of all if none is named.
 func (p *Province) Helps(commune string) ([]HelpRequest, error) {
-	return p.helps(func(r engine.Placed) bool { return commune == "" || communeOf(r) == commune })
+	return p.helps(func(r engine.Placed) bool { return commune == "" || downlink.CommuneOf(r.Scope) == commune })
 }
 
 // Answer answers a request for help, or corrects the answer.
@@ -71,13 +73,12 @@ func (p *Province) Answer(ctx context.Context, by, id, words string) error {
 	if err != nil || len(found) == 0 {
 		return cmp.Or(err, errNotFound)
 	}
-	h := found[0]
-	values := map[string]any{"TraLoi": words, "NguoiTraLoi": by, "TraLoiLuc": max(p.Now().UnixMilli(), h.AnsweredMS+1)}
-	s, err := p.save(by, h.record.Scope, engine.Change{Collection: helpCollection, Record: &h.record.ID, Values: values})
-	if err == nil {
-		_, err = p.SaveIn(ctx, []engine.Save{s})
+	values, err := helpRequests.Parse(p.Pack, helpRequests.Answer.Set(words), helpRequests.AnsweredBy.Set(by),
+		helpRequests.AnsweredMS.Set(max(p.Now().UnixMilli(), found[0].AnsweredMS+1)))
+	if err != nil {
+		return err
 	}
-	return err
+	return helpRequests.Amend(ctx, p.SaveIn, by, []engine.Placed{found[0].record}, values...)
 }
 
 // AskHelp sends an officer's words together with this machine's state.
@@ -89,13 +90,13 @@ func (o *Office) AskHelp(ctx context.Context, officer, name, page, words string)
 	if err != nil {
 		return err
 	}
-	values := map[string]any{"NoiDung": words, "NguoiHoi": name, "TenDangNhap": officer, "Trang": page, "TinhTrang": state}
-	return o.write(ctx, name, engine.Change{Collection: helpCollection, Values: values})
+	return o.create(ctx, helpRequests.Collection, name, helpRequests.Text.Set(words), helpRequests.By.Set(name),
+		helpRequests.Login.Set(officer), helpRequests.Page.Set(page), helpRequests.Machine.Set(state))
 }
 
 // Helps lists an officer's requests, from whichever machine they were sent.
 func (o *Office) Helps(ctx context.Context, officer string) ([]HelpRequest, error) {
-	all, err := o.helps(func(r engine.Placed) bool { return text(r, "TenDangNhap") == officer })
+	all, err := o.helps(func(r engine.Placed) bool { return helpRequests.Login.Get(r.Values) == officer })
 	for i, h := range all {
 		switch h.State {
 		case "answered":
@@ -116,11 +117,12 @@ func (o *Office) Helps(ctx context.Context, officer string) ([]HelpRequest, erro
 // MarkRead notes that an officer has read the answer to one of their requests.
 func (o *Office) MarkRead(ctx context.Context, officer, id string) error {
 	found, err := o.helps(func(r engine.Placed) bool {
-		return r.ID.String() == id && text(r, "TenDangNhap") == officer && text(r, "TraLoi") != ""
+		return r.ID.String() == id && helpRequests.Login.Get(r.Values) == officer && helpRequests.Answer.Has(r.Values)
 	})
 	if err != nil || len(found) == 0 {
 		return cmp.Or(err, errNotFound)
 	}
 	h := found[0]
-	return o.write(ctx, h.By, engine.Change{Collection: helpCollection, Record: &h.record.ID, Values: map[string]any{"DaDoc": h.AnsweredMS}})
+	read := helpRequests.Update(h.record.ID, helpRequests.ReadMS.Set(h.AnsweredMS))
+	return helpRequests.Save(ctx, o.Engine, h.By, read)
 }

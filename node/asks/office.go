@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // Machine is what a province may have a machine do. Nothing in an ask is passed to it.
@@ -31,12 +32,13 @@ type Office struct {
 	Device, Name string // of this machine
 }
 
-func (o *Office) write(ctx context.Context, by string, change engine.Change) error {
-	s, err := o.save(by, "", change)
-	if err == nil {
-		_, err = o.Engine.Save(ctx, s)
+// create checks values by the pack, and saves them as a new record.
+func (o *Office) create(ctx context.Context, c downlink.Collection, by string, values ...downlink.Value) error {
+	values, err := c.Parse(o.Pack, values...)
+	if err != nil {
+		return err
 	}
-	return err
+	return c.Save(ctx, o.Engine, by, c.Create(values...))
 }
 
 // Reply answers a question, or confirms that a message was read.
@@ -53,7 +55,8 @@ func (o *Office) Reply(ctx context.Context, by, id, words string) error {
 	case blank(words):
 		outcome = Read
 	}
-	return o.write(ctx, by, engine.Change{Collection: repliesCollection, Values: map[string]any{"Dot": id, "KetQua": outcome, "NoiDung": words, "NguoiTraLoi": by}})
+	return o.create(ctx, replies.Collection, by,
+		replies.Batch.Set(id), replies.Outcome.Set(outcome), replies.Text.Set(words), replies.By.Set(by))
 }
 
 // Work does what the province has asked of the office's machines, each thing once. It reports
@@ -88,7 +91,7 @@ func (o *Office) sendLog(ctx context.Context, a *Ask) error {
 	if err != nil {
 		return err
 	}
-	return o.report(ctx, a, map[string]any{"KetQua": Logged, "TinhTrang": state})
+	return o.report(ctx, a, replies.Outcome.Set(Logged), replies.Machine.Set(state))
 }
 
 // backUp tries once. After a failure it looks whether the newest backup is still the same one,
@@ -104,12 +107,13 @@ func (o *Office) backUp(ctx context.Context, a *Ask, failures []AskReply) error 
 	case atMS == 0 || failures[0].backupBefore == last:
 		return nil
 	}
-	return o.report(ctx, a, map[string]any{"KetQua": outcome, "SaoLuuTruoc": last})
+	return o.report(ctx, a, replies.Outcome.Set(outcome), replies.BackupBefore.Set(last))
 }
 
-func (o *Office) report(ctx context.Context, a *Ask, values map[string]any) error {
-	values["Dot"], values["May"], values["NguoiTraLoi"] = a.ID, o.Device, o.Name
-	return o.write(ctx, keeper, engine.Change{Collection: repliesCollection, Values: values})
+// report saves this machine's reply to an ask.
+func (o *Office) report(ctx context.Context, a *Ask, values ...downlink.Value) error {
+	values = append(values, replies.Batch.Set(a.ID), replies.Device.Set(o.Device), replies.By.Set(o.Name))
+	return o.create(ctx, replies.Collection, keeper, values...)
 }
 
 func (o *Office) state() (string, error) {

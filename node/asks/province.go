@@ -1,14 +1,15 @@
 package asks
 
 import (
+	"cmp"
 	"context"
-	"encoding/hex"
-	"fmt"
 	"io"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -16,10 +17,11 @@ import (
 type Province struct {
 	Reader
 	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
-	Rand   io.Reader
+	Rand   io.Reader // not used: an ask's ID is derived from its content
 }
 
-// Send queues an ask with its kind, text, author and due day for some communes, and returns its id.
+// Send queues an ask with its kind, text, author and due day for some communes, and returns its ID.
+// Sending the same ask to the same communes again completes an interrupted attempt, and asks nobody twice.
 func (p *Province) Send(ctx context.Context, a Ask, to []places.Commune) (id string, err error) {
 	switch {
 	case len(to) == 0:
@@ -29,34 +31,41 @@ func (p *Province) Send(ctx context.Context, a Ask, to []places.Commune) (id str
 	case a.Due < p.today():
 		return "", node.Errorf(node.Invalid, "Hạn trả lời phải từ hôm nay trở đi.", "the reply can't be due before today")
 	}
-	var drawn [8]byte
-	if _, err := io.ReadFull(p.Rand, drawn[:]); err != nil {
-		return "", fmt.Errorf("draw an id: %w", err)
+	values, err := requests.Parse(p.Pack,
+		requests.Kind.Set(a.Kind), requests.Text.Set(a.Text), requests.Due.Set(a.Due), requests.By.Set(a.By))
+	if err != nil {
+		return "", err
 	}
-	id = hex.EncodeToString(drawn[:])
-	saves := make([]engine.Save, len(to))
-	for i, c := range to {
-		values := map[string]any{"Dot": id, "Loai": a.Kind, "NoiDung": a.Text, "Han": a.Due, "NguoiHoi": a.By}
-		if saves[i], err = p.save(a.By, crdt.Scope("c/"+c.Code), engine.Change{Collection: Collection, Values: values}); err != nil {
-			return "", err
-		}
+	replied, err := p.replies()
+	if err != nil {
+		return "", err
 	}
-	_, err = p.SaveIn(ctx, saves)
-	return id, err
+	message := downlink.Broadcast{
+		Collection: requests.Collection, IDField: requests.Batch, Officer: a.By,
+		Content: []string{a.Kind, requests.Text.Get(downlink.Values(values...)), a.Due},
+		Closed: func(copies []engine.Placed, complete bool) bool {
+			return downlink.WithdrawalBegun(copies, requests.Withdrawn) ||
+				complete && worthRepeating(askOf(copies, replied, p.today()))
+		},
+		Copy: func(_ crdt.Scope, earlier map[string]any) ([]downlink.Value, error) {
+			return append(slices.Clip(values), requests.By.Set(cmp.Or(requests.By.Get(earlier), a.By))), nil
+		},
+	}
+	for _, c := range to {
+		message.To = append(message.To, downlink.ScopeOf(c.Code))
+	}
+	return message.Send(ctx, p.Records, p.SaveIn)
 }
+
+// worthRepeating reports whether sending a complete ask again means a new one. People are asked again only once all
+// have answered. Machines always are, because a log or a backup goes out of date and a second one troubles nobody.
+func worthRepeating(a *Ask) bool { return a.Kind == Backup || a.Kind == Log || !a.Open }
 
 // Withdraw ends an ask. An office that hears of both at once does nothing; replies stay.
 func (p *Province) Withdraw(ctx context.Context, by, id string) error {
-	a, err := p.Ask(id)
-	if err != nil {
-		return err
+	copies, err := requests.Where(p.Records, func(r engine.Placed) bool { return requests.Batch.Get(r.Values) == id })
+	if err != nil || len(copies) == 0 {
+		return cmp.Or(err, errNotFound)
 	}
-	saves := make([]engine.Save, len(a.Offices))
-	for i, o := range a.Offices {
-		if saves[i], err = p.save(by, o.record.Scope, engine.Change{Collection: Collection, Record: &o.record.ID, Values: map[string]any{"DaRut": true}}); err != nil {
-			return err
-		}
-	}
-	_, err = p.SaveIn(ctx, saves)
-	return err
+	return requests.Withdraw(ctx, p.SaveIn, by, copies, requests.Withdrawn.Set(true))
 }

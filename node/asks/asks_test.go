@@ -1,0 +1,193 @@
+package asks_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/places"
+)
+
+const today = "2026-11-23"
+
+var both = []places.Commune{{Code: "00001"}, {Code: "00002"}}
+
+// machine is a machine whose backups the test decides.
+type machine struct {
+	backupMS int64
+	outcome  string // of the next attempt
+	attempts int
+}
+
+func (m *machine) State() asks.MachineState           { return asks.MachineState{Version: "1.2.3"} }
+func (m *machine) LastBackup() (int64, string, error) { return m.backupMS, asks.BackedUp, nil }
+
+func (m *machine) BackUpAgain(context.Context) string {
+	m.attempts++
+	return m.outcome
+}
+
+// fixture is a province with two communes, and the box of the first.
+type fixture struct {
+	*enginetest.World
+	t        *testing.T
+	hub, box *enginetest.Node
+	province *asks.Province
+	office   *asks.Office
+	machine  *machine
+}
+
+func newFixture(t *testing.T) *fixture {
+	t.Parallel()
+	f := &fixture{World: enginetest.New(t), t: t, machine: &machine{outcome: asks.BackedUp}}
+	f.hub, f.box = f.Province("00001", "00002"), f.Box("00001")
+	pack := enginetest.Pack(t)
+	f.province = &asks.Province{Reader: asks.Reader{Records: f.hub, Pack: pack, Now: f.Now}, SaveIn: f.hub.SaveIn}
+	f.office = &asks.Office{
+		Reader: asks.Reader{Records: f.box, Pack: pack, Now: f.Now}, Engine: f.box, Machine: f.machine, Device: "box",
+	}
+	return f
+}
+
+func (f *fixture) send(kind, text string, to ...places.Commune) (string, error) {
+	return f.province.Send(f.t.Context(), asks.Ask{Kind: kind, Text: text, Due: today, By: "Lan"}, to)
+}
+
+func (f *fixture) sync() { f.Sync(f.hub, f.box) }
+
+func (f *fixture) counts(id string) map[string]int { return enginetest.Must(f.province.Ask(id)).Counts }
+
+func TestSendRefusesAnIncompleteAskAndSavesNothing(t *testing.T) {
+	f := newFixture(t)
+	for name, c := range map[string]struct {
+		ask asks.Ask
+		to  []places.Commune
+	}{
+		"no commune":       {asks.Ask{Kind: asks.Log, Due: today}, nil},
+		"a blank question": {asks.Ask{Kind: asks.Question, Text: " \n", Due: today}, both},
+		"a past day":       {asks.Ask{Kind: asks.Log, Due: "2026-11-22"}, both},
+		"no such day":      {asks.Ask{Kind: asks.Log, Due: "2027-02-30"}, both},
+		"a long text":      {asks.Ask{Kind: asks.Message, Text: strings.Repeat("ạ", 2001), Due: today}, both},
+	} {
+		_, err := f.province.Send(t.Context(), c.ask, c.to)
+		enginetest.Refused(t, name, err, node.Invalid)
+	}
+	enginetest.Equal(t, "records", len(f.hub.All(asks.Collection)), 0)
+}
+
+func TestAQuestionIsQueuedThenArrivesThenIsAnswered(t *testing.T) {
+	f := newFixture(t)
+	id := enginetest.Must(f.send(asks.Question, "Có điện chưa?", both...))
+	enginetest.Equal(t, "at first", f.counts(id), "map[queued:2]")
+	f.sync()
+	enginetest.Equal(t, "after a contact", f.counts(id), "map[arrived:1 queued:1]")
+	enginetest.Refused(t, "a blank answer", f.office.Reply(t.Context(), "Hoa", id, " "), node.Invalid)
+	enginetest.Refused(t, "an unknown ask", f.office.Reply(t.Context(), "Hoa", "none", "Có"), node.NotFound)
+	enginetest.Check(t, f.office.Reply(t.Context(), "Hoa", id, "Có rồi"))
+	f.sync()
+	enginetest.Equal(t, "after the answer", f.counts(id), "map[answered:1 queued:1]")
+
+	answered := enginetest.Must(f.province.Asks("00001"))[0]
+	enginetest.Equal(t, "the answer", answered.Offices[0].Replies[0].Text, "Có rồi")
+	enginetest.Equal(t, "open for the commune that answered", answered.Open, false)
+	enginetest.Equal(t, "open for the other", enginetest.Must(f.province.Asks("00002"))[0].Open, true)
+}
+
+func TestAnAskIsOverdueFromMidnightInVietnam(t *testing.T) {
+	f := newFixture(t)
+	id := enginetest.Must(f.send(asks.Message, "Nghỉ lễ", both...))
+	f.Advance(14*time.Hour + 29*time.Minute)
+	enginetest.Equal(t, "overdue at 23:59", enginetest.Must(f.province.Ask(id)).Overdue, false)
+	f.Advance(time.Minute)
+	enginetest.Equal(t, "overdue at 00:00", enginetest.Must(f.province.Ask(id)).Overdue, true)
+	enginetest.Check(t, f.province.Withdraw(t.Context(), "Lan", id))
+	enginetest.Equal(t, "overdue once withdrawn", enginetest.Must(f.province.Ask(id)).Overdue, false)
+}
+
+func TestAnInterruptedAskIsCompletedByARetryAfterARestart(t *testing.T) {
+	f := newFixture(t)
+	f.hub.FailAfter(1)
+	_, err := f.send(asks.Log, "", both...)
+	enginetest.Refused(t, "the first attempt", err, node.Unavailable)
+	f.sync()
+	enginetest.Must(f.office.Work(t.Context())) // The commune that got it replies meanwhile.
+	f.sync()
+
+	f.hub.Restart()
+	f.Advance(time.Hour)
+	id := enginetest.Must(f.province.Send(t.Context(), asks.Ask{Kind: asks.Log, Due: today, By: "Minh"}, both))
+	enginetest.Equal(t, "asks", len(enginetest.Must(f.province.Asks(""))), 1)
+	enginetest.Equal(t, "offices", f.counts(id), "map[answered:1 queued:1]")
+	enginetest.Equal(t, "the author of the late copy", enginetest.Must(f.province.Asks("00002"))[0].By, "Lan")
+}
+
+func TestTheSameAskIsNewOnlyOnceTheEarlierOneIsOver(t *testing.T) {
+	f := newFixture(t)
+	question, log := enginetest.Must(f.send(asks.Question, "Ổn không?", both...)), enginetest.Must(f.send(asks.Log, "", both...))
+	f.sync()
+	enginetest.Check(t, f.office.Reply(t.Context(), "Hoa", question, "Ổn"))
+	f.sync()
+	enginetest.Equal(t, "a question that one office still owes", enginetest.Must(f.send(asks.Question, " Ổn không? ", both...)), question)
+	enginetest.Equal(t, "a second request for a log is new", enginetest.Must(f.send(asks.Log, "", both...)) != log, true)
+	enginetest.Check(t, f.province.Withdraw(t.Context(), "Lan", question))
+	enginetest.Equal(t, "a withdrawn question is new", enginetest.Must(f.send(asks.Question, "Ổn không?", both...)) != question, true)
+}
+
+func TestAMachineSendsItsLogOnceAndIgnoresAWithdrawnRequest(t *testing.T) {
+	f := newFixture(t)
+	log, backup := enginetest.Must(f.send(asks.Log, "", both[0])), enginetest.Must(f.send(asks.Backup, "", both[0]))
+	enginetest.Check(t, f.province.Withdraw(t.Context(), "Lan", backup))
+	f.sync()
+	enginetest.Refused(t, "an officer's reply to it", f.office.Reply(t.Context(), "Hoa", log, "Xong"), node.Invalid)
+	enginetest.Must(f.office.Work(t.Context()))
+	enginetest.Must(f.office.Work(t.Context()))
+	f.sync()
+	replies := enginetest.Must(f.province.Ask(log)).Offices[0].Replies
+	enginetest.Equal(t, "replies", len(replies), 1)
+	enginetest.Equal(t, "the machine's version", replies[0].Machine.Version, "1.2.3")
+	enginetest.Equal(t, "backups", f.machine.attempts, 0)
+}
+
+func TestAFailedBackupIsTriedOnceAndSettledWhenAPersonMakesOne(t *testing.T) {
+	f := newFixture(t)
+	f.machine.backupMS, f.machine.outcome = 1000, asks.Unplugged
+	id := enginetest.Must(f.send(asks.Backup, "", both[0]))
+	f.sync()
+	enginetest.Must(f.office.Work(t.Context()))
+	enginetest.Equal(t, "waits for a person", enginetest.Must(f.office.Work(t.Context())), true)
+	f.sync()
+	enginetest.Equal(t, "after the failure", f.counts(id), "map[failed:1]")
+
+	f.machine.backupMS = 500 // Another backup counts even if the clock was put back.
+	enginetest.Must(f.office.Work(t.Context()))
+	f.sync()
+	enginetest.Equal(t, "after a person's backup", f.counts(id), "map[answered:1]")
+	enginetest.Equal(t, "attempts", f.machine.attempts, 1)
+}
+
+func TestARequestForHelpGoesUpAndACorrectedAnswerIsUnreadAgain(t *testing.T) {
+	f, ctx := newFixture(t), t.Context()
+	state := func() string { return enginetest.Must(f.office.Helps(ctx, "hoa"))[0].State }
+	enginetest.Refused(t, "a blank request", f.office.AskHelp(ctx, "hoa", "Hoa", "/", " "), node.Invalid)
+	enginetest.Check(t, f.office.AskHelp(ctx, "hoa", "Hoa", "/reports", "Không in được"))
+	enginetest.Equal(t, "before a contact", state(), "saved")
+	f.sync()
+	enginetest.Equal(t, "after a contact", state(), "asked")
+	id := enginetest.Must(f.province.Helps("00001"))[0].ID
+	enginetest.Refused(t, "reading before there is an answer", f.office.MarkRead(ctx, "hoa", id), node.NotFound)
+
+	for _, answer := range []string{"Thay mực", "Thay giấy"} { // The clock stands still between the two.
+		enginetest.Check(t, f.province.Answer(ctx, "Lan", id, answer))
+		f.sync()
+		enginetest.Equal(t, "after "+answer, state(), "arrived")
+		enginetest.Refused(t, "another officer reading it", f.office.MarkRead(ctx, "minh", id), node.NotFound)
+		enginetest.Check(t, f.office.MarkRead(ctx, "hoa", id))
+		enginetest.Equal(t, "once read", state(), "read")
+	}
+	enginetest.Equal(t, "another officer's requests", len(enginetest.Must(f.office.Helps(ctx, "minh"))), 0)
+	enginetest.Equal(t, "another commune's requests", len(enginetest.Must(f.province.Helps("00002"))), 0)
+}

@@ -1,0 +1,14 @@
+package asks
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+)
+
+func TestDeclaredFieldsMatchThePack(t *testing.T) {
+	pack := enginetest.Pack(t)
+	enginetest.Check(t, requests.Check(pack))
+	enginetest.Check(t, replies.Check(pack))
+	enginetest.Check(t, helpRequests.Check(pack))
+}
