@@ -10,23 +10,15 @@ import (
 	"context"
 	"encoding/json"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/overview"
 )
-
-// The collections of directives.
-const (
-	OfCommune  = "directives"
-	OfProvince = "province_directives"
-)
-
-const keeper = "directives"
 
 // Records is what directives need of the engine.
 type Records interface {
@@ -64,7 +56,7 @@ type Directive struct {
 	Reach      overview.Reach  `json:"reach"`
 
 	issued, deadline tally.Day
-	madeMS           int64
+	records          []engine.Placed // one for each of Copies
 	keys             []string
 	aims             []keptAim
 	shared           map[string]Comparison // by figure, as the province sent it
@@ -81,7 +73,6 @@ type Copy struct {
 	Tasks          int    `json:"tasks"`
 	Done           int    `json:"done"`
 
-	id    crdt.RecordID
 	scope crdt.Scope
 }
 
@@ -98,30 +89,33 @@ type keptAim struct {
 	Together *float64 `json:"together"`
 }
 
-func text(p engine.Placed, field string) string {
-	s, _ := p.Values[field].(string)
-	return s
-}
-
 // decode returns the zero value for a field that this version can't read: the directive is
 // still shown, without it.
-func decode[T any](p engine.Placed, field string) (v T) {
-	if json.Unmarshal([]byte(text(p, field)), &v) != nil {
+func decode[T any](encoded string) (v T) {
+	if json.Unmarshal([]byte(encoded), &v) != nil {
 		return *new(T)
 	}
 	return v
 }
 
-func (b *Book) read(collection string, p engine.Placed) *Directive {
+// read puts a directive together from its records, without its effects.
+func (b *Book) read(collection string, records []engine.Placed) *Directive {
+	v := records[0].Values
 	d := &Directive{
-		ID: p.ID.String(), Collection: collection, Text: text(p, "NoiDung"), Owner: text(p, "ChuTri"), IssuedBy: text(p, "NguoiGiao"),
-		Issued: text(p, "NgayGiao"), Withdrawn: text(p, "NgayRut"), By: text(p, "Theo"), Units: []overview.Unit{}, Effects: []Effect{},
-		madeMS: p.MadeMS, aims: decode[[]keptAim](p, "MucTieu"), shared: decode[map[string]Comparison](p, "SoSanh"),
+		ID: records[0].ID.String(), Collection: collection, Text: fields.Text.Get(v), Owner: fields.Owner.Get(v),
+		IssuedBy: fields.IssuedBy.Get(v), Issued: fields.Issued.Get(v), By: ofCommune.Dimension.Get(v),
+		Units: []overview.Unit{}, Effects: []Effect{}, records: records, keys: ofCommune.Units.Get(v),
+		aims:   decode[[]keptAim](fields.Aims.Get(v)),
+		shared: decode[map[string]Comparison](ofProvince.Comparisons.Get(v)),
 	}
-	due, _ := p.Values["Han"].(int64)
-	d.issued, d.deadline = dayOf(d.Issued), tally.DayOf(time.UnixMilli(due).In(b.Pack.Zone()))
+	if downlink.Withdrawn(records, fields.WithdrawnOn) {
+		d.Withdrawn = fields.WithdrawnOn.Get(v)
+	}
+	d.issued, d.deadline = dayOf(d.Issued), tally.DayOf(time.UnixMilli(fields.DeadlineMS.Get(v)).In(b.Pack.Zone()))
 	d.Deadline = d.deadline.String()
-	d.keys, _ = p.Values["DonVi"].([]string)
+	for _, p := range records {
+		d.Copies = append(d.Copies, copyOf(p))
+	}
 	return d
 }
 
@@ -135,33 +129,33 @@ func dayOf(date string) tally.Day {
 }
 
 func copyOf(p engine.Placed) Copy {
-	code := strings.TrimPrefix(string(p.Scope), "c/")
-	c := Copy{Record: p.ID.String(), Commune: code, Name: overview.CommuneName(code), Arrived: p.Arrived, AcknowledgedBy: text(p, "NguoiNhan"), id: p.ID, scope: p.Scope}
-	if ms, ok := p.Values["NgayNhan"].(int64); ok {
-		c.AcknowledgedMS, c.Arrived = &ms, true
+	code, acknowledged := downlink.CommuneOf(p.Scope), fields.AcknowledgedMS.Has(p.Values)
+	c := Copy{
+		Record: p.ID.String(), Commune: code, Name: overview.CommuneName(code), scope: p.Scope,
+		Arrived:        downlink.StatusOf(p, acknowledged) != downlink.Queued,
+		AcknowledgedBy: fields.AcknowledgedBy.Get(p.Values),
+	}
+	if acknowledged {
+		c.AcknowledgedMS = new(fields.AcknowledgedMS.Get(p.Values))
 	}
 	return c
 }
 
 // all returns the directives, the newest first, without their effects.
 func (b *Book) all() (all []*Directive, err error) {
-	byCode := map[string]*Directive{}
-	for _, collection := range []string{OfCommune, OfProvince} {
-		err := b.Records.EachPlaced(collection, func(p engine.Placed) error {
-			code := cmp.Or(text(p, "Ma"), p.ID.String())
-			if byCode[code] == nil {
-				byCode[code] = b.read(collection, p)
-				all = append(all, byCode[code])
-			}
-			byCode[code].Copies = append(byCode[code].Copies, copyOf(p))
-			return nil
-		})
-		if err != nil {
-			return nil, err
-		}
+	local, errLocal := ofCommune.List(b.Records)
+	sent, errSent := ofProvince.List(b.Records)
+	if err := cmp.Or(errLocal, errSent); err != nil {
+		return nil, err
+	}
+	for _, p := range local {
+		all = append(all, b.read(OfCommune, []engine.Placed{p}))
+	}
+	for _, copies := range downlink.Group(sent, ofProvince.Batch.Get) {
+		all = append(all, b.read(OfProvince, copies))
 	}
 	slices.SortStableFunc(all, func(x, y *Directive) int {
-		return cmp.Or(cmp.Compare(y.issued, x.issued), cmp.Compare(y.madeMS, x.madeMS))
+		return cmp.Or(cmp.Compare(y.issued, x.issued), cmp.Compare(y.records[0].MadeMS, x.records[0].MadeMS))
 	})
 	return all, nil
 }

@@ -3,15 +3,14 @@ package directives
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"encoding/json"
-	"fmt"
-	"maps"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -104,30 +103,30 @@ func (b *Book) check(d Draft) error {
 	return nil
 }
 
-// values returns the record's fields, but for the aims.
-func (b *Book) values(d Draft) (map[string]any, error) {
-	c, _ := b.Pack.Collection(OfCommune)
-	values := map[string]any{"NgayGiao": d.Issued, "NguoiGiao": b.Officer, "Han": (dayOf(d.Deadline) + 1).Start(b.Pack.Zone()).UnixMilli() - 60_000}
-	typed := map[string]any{"NoiDung": d.Text, "ChuTri": d.Owner}
+// values returns the fields of a draft's record, except for the aims.
+func (b *Book) values(d Draft) ([]downlink.Value, error) {
+	typed := []downlink.Value{fields.Text.Set(d.Text), fields.Owner.Set(d.Owner)}
 	if d.By != "" {
-		typed["Theo"], typed["DonVi"] = d.By, d.Units
+		typed = append(typed, ofCommune.Dimension.Set(d.By), ofCommune.Units.Set(d.Units))
 	}
+	values, err := ofCommune.Parse(b.Pack, typed...)
+	if err != nil {
+		return nil, err
+	}
+	c, _ := b.Pack.Collection(OfCommune)
+	parsed := downlink.Values(values...)
 	for _, f := range c.Fields {
-		if said, ok := typed[f.Name]; ok {
-			v, fault := f.Parse(said)
-			if fault != nil {
-				return nil, refuse(f.Label.VI+": "+fault.Message.VI, f.Label.EN+": "+fault.Message.EN)
-			}
-			if values[f.Name] = v; v == nil {
-				return nil, refuse("Hãy điền “"+f.Label.VI+"”.", "fill in “"+f.Label.EN+"”")
-			}
+		if v, given := parsed[f.Name]; given && v == nil {
+			return nil, refuse("Hãy điền “"+f.Label.VI+"”.", "fill in “"+f.Label.EN+"”")
 		}
 	}
-	return values, nil
+	lastMinute := (dayOf(d.Deadline) + 1).Start(b.Pack.Zone()).Add(-time.Minute)
+	return append(values,
+		fields.Issued.Set(d.Issued), fields.IssuedBy.Set(b.Officer), fields.DeadlineMS.Set(lastMinute.UnixMilli())), nil
 }
 
-// Issue saves a directive with its baselines and returns its id. At a province, Units must
-// name the communes.
+// Issue saves a directive with its baselines and returns its ID. At a province, Units must name the communes, and
+// issuing the same directive again completes an interrupted attempt without directing any commune twice.
 func (b *Book) Issue(ctx context.Context, d Draft) (string, error) {
 	d.Issued = cmp.Or(d.Issued, b.Clock.Today().String())
 	q, err := b.baseline(d)
@@ -142,26 +141,57 @@ func (b *Book) Issue(ctx context.Context, d Draft) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	collection, scopes := OfCommune, []string{""}
 	if b.SaveIn != nil {
-		collection, scopes = OfProvince, q.Scopes
-		values["Ma"] = fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, b.Clock.NowMS, d)))
+		return b.broadcast(ctx, d, q, values, together)
 	}
-	var saves []engine.Save
-	for _, scope := range scopes {
-		if scope != "" {
-			q.Scopes = []string{scope}
-		}
-		if values["MucTieu"], err = b.keptAims(ctx, q, d.Aims, together); err != nil {
-			return "", err
-		}
-		saves = append(saves, engine.Save{Scope: crdt.Scope(scope), Changes: []engine.Change{{Collection: collection, Values: maps.Clone(values)}}})
+	aims, err := b.keptAims(ctx, q, d.Aims, together)
+	if err != nil {
+		return "", err
 	}
-	ids, err := b.save(ctx, saves)
+	record := ofCommune.Create(append(values, fields.Aims.Set(aims))...)
+	ids, err := b.Records.Save(ctx, ofCommune.NewSave(b.Officer, record))
 	if err != nil {
 		return "", err
 	}
 	return ids[0].String(), nil
+}
+
+// broadcast gives each commune of a baseline's query its copy of a province's directive, with its own baselines.
+func (b *Book) broadcast(
+	ctx context.Context, d Draft, baseline figures.Query, values []downlink.Value, together []overview.Amount,
+) (string, error) {
+	parsed := downlink.Values(values...)
+	message := downlink.Broadcast{
+		Collection: ofProvince.Collection, IDField: ofProvince.Batch, Officer: b.Officer,
+		// The day of issue is left out, because a retry may come on the next day.
+		Content: []any{fields.Text.Get(parsed), fields.Owner.Get(parsed), d.Deadline, d.Aims},
+		Closed: func(copies []engine.Placed, complete bool) bool {
+			return downlink.WithdrawalBegun(copies, fields.WithdrawnOn) ||
+				complete && fields.Issued.Get(copies[0].Values) != d.Issued
+		},
+		Copy: func(to crdt.Scope, earlier map[string]any) ([]downlink.Value, error) {
+			q, own, overall := baseline, slices.Clone(values), slices.Clone(together)
+			q.Scopes = []string{string(to)}
+			if earlier != nil { // The missing copies say what the others do.
+				first := b.read(OfProvince, []engine.Placed{{Values: earlier}})
+				q.Range = first.before()
+				own = append(own, fields.Issued.Set(first.Issued), fields.IssuedBy.Set(first.IssuedBy))
+				for i := range min(len(overall), len(first.aims)) {
+					overall[i].Value = first.aims[i].Together
+				}
+			}
+			aims, err := b.keptAims(ctx, q, d.Aims, overall)
+			return append(own, fields.Aims.Set(aims)), err
+		},
+	}
+	for _, scope := range baseline.Scopes {
+		message.To = append(message.To, crdt.Scope(scope))
+	}
+	batch, err := message.Send(ctx, b.Records, b.SaveIn)
+	if err != nil {
+		return "", err
+	}
+	return ofProvince.IDOf(message.To[0], batch).String(), nil
 }
 
 func (b *Book) keptAims(ctx context.Context, q figures.Query, aims []Aim, together []overview.Amount) (string, error) {
@@ -177,27 +207,21 @@ func (b *Book) keptAims(ctx context.Context, q figures.Query, aims []Aim, togeth
 	return string(encoded), err
 }
 
-// save takes one save for each commune: at an office, one in all.
-func (b *Book) save(ctx context.Context, saves []engine.Save) ([]crdt.RecordID, error) {
-	for i := range saves {
-		saves[i].Officer, saves[i].Class, saves[i].Keeper = b.Officer, crdt.ClassRecords, keeper
+// collection returns the collection that a directive is in.
+func (d Directive) collection() downlink.Collection {
+	if d.Collection == OfProvince {
+		return ofProvince.Collection
 	}
-	if b.SaveIn == nil {
-		saves[0].Scope = ""
-		return b.Records.Save(ctx, saves[0])
-	}
-	ids, err := b.SaveIn(ctx, saves)
-	return slices.Concat(ids...), err
+	return ofCommune.Collection
 }
 
-// write changes every copy. The pack refuses fields that belong to the other side.
-func (b *Book) write(ctx context.Context, d Directive, values map[string]any) error {
-	var saves []engine.Save
-	for _, c := range d.Copies {
-		saves = append(saves, engine.Save{Scope: c.scope, Changes: []engine.Change{{Collection: d.Collection, Record: &c.id, Values: values}}})
+// write changes every record of a directive; an office has only one. The pack refuses the other side's fields.
+func (b *Book) write(ctx context.Context, d Directive, values ...downlink.Value) error {
+	c := d.collection()
+	if b.SaveIn == nil {
+		return c.Save(ctx, b.Records, b.Officer, c.Update(d.records[0].ID, values...))
 	}
-	_, err := b.save(ctx, saves)
-	return err
+	return c.Amend(ctx, b.SaveIn, b.Officer, d.records, values...)
 }
 
 // Acknowledge notes who took a directive in at the office, unless somebody already has.
@@ -205,12 +229,19 @@ func (b *Book) Acknowledge(ctx context.Context, d Directive) error {
 	if d.Copies[0].AcknowledgedMS != nil {
 		return nil
 	}
-	return b.write(ctx, d, map[string]any{"NgayNhan": b.Clock.NowMS, "NguoiNhan": b.Officer})
+	return b.write(ctx, d, fields.AcknowledgedMS.Set(b.Clock.NowMS), fields.AcknowledgedBy.Set(b.Officer))
 }
 
 // Withdraw ends a directive. It stays in the list, and its tasks stay as they are.
 func (b *Book) Withdraw(ctx context.Context, d Directive) error {
-	return b.write(ctx, d, map[string]any{"NgayRut": cmp.Or(d.Withdrawn, b.Clock.Today().String())})
+	day := b.Clock.Today().String()
+	for _, p := range d.records { // An interrupted withdrawal keeps its day.
+		day = cmp.Or(fields.WithdrawnOn.Get(p.Values), day)
+	}
+	if b.SaveIn == nil {
+		return b.write(ctx, d, fields.WithdrawnOn.Set(day))
+	}
+	return d.collection().Withdraw(ctx, b.SaveIn, b.Officer, d.records, fields.WithdrawnOn.Set(day))
 }
 
 // Share sends the directed communes the figures of the others, which they can't work out.
@@ -228,5 +259,5 @@ func (b *Book) Share(ctx context.Context, d Directive) error {
 	if err != nil {
 		return err
 	}
-	return b.write(ctx, d, map[string]any{"SoSanh": string(encoded)})
+	return b.write(ctx, d, ofProvince.Comparisons.Set(string(encoded)))
 }

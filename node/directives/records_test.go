@@ -1,0 +1,13 @@
+package directives
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+)
+
+func TestDeclaredFieldsMatchThePack(t *testing.T) {
+	pack := enginetest.Pack(t)
+	enginetest.Check(t, ofCommune.Check(pack))
+	enginetest.Check(t, ofProvince.Check(pack))
+}
