@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -51,11 +52,12 @@ type Rule struct {
 
 // idOf names a rule by what it says, so that sending it twice makes one rule.
 func idOf(values map[string]any) string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%q", []string{text(values, "Loai"), text(values, "TuNgay"), text(values, "CanCu"), text(values, "NoiDung")}))
+	content := []string{
+		stored.Kind.Get(values), stored.From.Get(values), stored.Basis.Get(values), stored.Content.Get(values),
+	}
+	sum := sha256.Sum256(fmt.Appendf(nil, "%q", content))
 	return hex.EncodeToString(sum[:8])
 }
-
-func communeOf(p engine.Placed) string { return strings.TrimPrefix(string(p.Scope), "c/") }
 
 // List returns the rules, the latest first. A rule that ends on different days in different
 // communes is listed once for each day.
@@ -64,43 +66,52 @@ func (b *Book) List() (all []*Rule, err error) {
 	if err != nil {
 		return nil, err
 	}
-	listed := map[string]*Rule{}
-	err = b.Engine.EachPlaced(Collection, func(p engine.Placed) error {
-		kind, c, ok := b.kind(text(p.Values, "Loai"))
-		if !ok {
-			return nil // it waits for a newer program
+	records, err := stored.List(b.Engine)
+	for _, copies := range downlink.Group(records, listedID) {
+		if r := b.ruleOf(copies, own); r != nil {
+			all = append(all, r)
 		}
-		id := listedID(p.Values)
-		r := listed[id]
-		if r == nil {
-			w, _ := kind.ruled(c, p.Values)
-			r = &Rule{
-				ID: id, Kind: c.ID, Values: w.Values, From: w.From, Until: w.Until, Basis: w.Basis, By: text(p.Values, "NguoiGui"), AtMS: p.MadeMS,
-				Applied: []string{}, Arrived: []string{}, Queued: []string{}, Own: []string{}, Unseen: !marked(p, seenField), Record: p.ID.String(),
-			}
-			listed[id], all = r, append(all, r)
-		}
-		r.add(p)
-		if own[kind.subject(p.Scope, r.Values)] >= r.From {
-			r.Own = append(r.Own, communeOf(p))
-		}
-		r.Everyone = len(r.Applied)+len(r.Arrived)+len(r.Queued) == len(b.Communes)
-		return nil
-	})
+	}
 	slices.SortFunc(all, func(a, b *Rule) int { return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), cmp.Compare(a.ID, b.ID)) })
 	return all, err
 }
 
-func listedID(values map[string]any) string { return idOf(values) + text(values, "DenNgay") }
+func listedID(values map[string]any) string { return idOf(values) + stored.Until.Get(values) }
 
-func (r *Rule) add(p engine.Placed) {
-	into := &r.Queued
-	if marked(p, appliedField) {
-		into = &r.Applied
-	} else if p.Arrived {
-		into = &r.Arrived
+// ruleOf puts a rule together from its copies. It returns nil for a kind that waits for a newer program.
+func (b *Book) ruleOf(copies []engine.Placed, own map[string]string) *Rule {
+	first := copies[0]
+	kind, c, ok := b.kind(stored.Kind.Get(first.Values))
+	if !ok {
+		return nil
 	}
-	*into = append(*into, communeOf(p))
+	w, _ := kind.ruled(c, first.Values)
+	r := &Rule{
+		ID: listedID(first.Values), Kind: c.ID, Values: w.Values, From: w.From, Until: w.Until, Basis: w.Basis,
+		By: stored.By.Get(first.Values), AtMS: first.MadeMS, Everyone: len(copies) == len(b.Communes),
+		Applied: []string{}, Arrived: []string{}, Queued: []string{}, Own: []string{},
+		Unseen: !marked(first, stored.Seen), Record: first.ID.String(),
+	}
+	for _, p := range copies {
+		commune := downlink.CommuneOf(p.Scope)
+		switch downlink.StatusOf(p, marked(p, stored.Applied)) {
+		case downlink.Answered:
+			r.Applied = append(r.Applied, commune)
+		case downlink.Arrived:
+			r.Arrived = append(r.Arrived, commune)
+		case downlink.Queued:
+			r.Queued = append(r.Queued, commune)
+		}
+		if own[kind.subject(p.Scope, r.Values)] >= r.From {
+			r.Own = append(r.Own, commune)
+		}
+	}
+	return r
+}
+
+// copiesOf returns the records of the rule that List shows with an ID.
+func (b *Book) copiesOf(id string) ([]engine.Placed, error) {
+	return stored.Where(b.Engine, func(p engine.Placed) bool { return listedID(p.Values) == id })
 }
 
 func (b *Book) kind(collection string) (Kind, *schema.Collection, bool) {
@@ -113,7 +124,7 @@ func (b *Book) kind(collection string) (Kind, *schema.Collection, bool) {
 func (k Kind) subject(scope crdt.Scope, values map[string]any) string {
 	parts := []string{string(scope), k.Collection}
 	for _, name := range k.Same {
-		parts = append(parts, text(values, name))
+		parts = append(parts, downlink.Text(name).Get(values))
 	}
 	return strings.Join(parts, "\n")
 }

@@ -4,9 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // Letter is a checked rule that can be kept, and sent to some communes at a time.
@@ -22,35 +21,35 @@ func (b *Book) Letter(by string, d Draft) (Letter, error) {
 		return Letter{}, node.Errorf(node.Invalid, "Bản sửa của một quy định đi tới mọi xã cùng lúc. Muốn gửi theo đợt, hãy thêm một quy định mới.",
 			"a change to a rule goes to all communes at once; to send it in waves, add a new rule")
 	}
-	v, err := b.record(d)
+	values, err := b.record(d)
+	v := downlink.Values(values...)
 	return Letter{
-		ID: listedID(v), Kind: d.Kind, From: text(v, "TuNgay"), Until: text(v, "DenNgay"), Basis: text(v, "CanCu"), By: by,
-		Content: text(v, "NoiDung"), Everyone: len(d.Communes) == 0,
+		ID: listedID(v), Kind: d.Kind, From: stored.From.Get(v), Until: stored.Until.Get(v), Basis: stored.Basis.Get(v),
+		By: by, Content: stored.Content.Get(v), Everyone: len(d.Communes) == 0,
 	}, err
 }
 
 // Post sends a letter to some communes.
 func (b *Book) Post(ctx context.Context, l Letter, communes []string) error {
-	values, err := b.parse(map[string]any{"Loai": l.Kind, "TuNgay": l.From, "DenNgay": l.Until, "CanCu": l.Basis, "NoiDung": l.Content, "NguoiGui": l.By})
+	values, err := stored.Parse(b.Pack, stored.Kind.Set(l.Kind), stored.From.Set(l.From), stored.Until.Set(l.Until),
+		stored.Basis.Set(l.Basis), stored.Content.Set(l.Content), stored.By.Set(l.By))
 	if err != nil {
 		return err
 	}
-	changes := map[crdt.Scope][]engine.Change{}
+	out := stored.Outbox(l.By)
 	for _, c := range b.Communes {
 		if slices.Contains(communes, c.Code) {
-			changes[crdt.Scope("c/"+c.Code)] = []engine.Change{{Collection: Collection, Key: idOf(values), Values: values, Anew: true}}
+			out.Add(downlink.ScopeOf(c.Code), newEdition(values))
 		}
 	}
-	return b.write(ctx, l.By, changes)
+	return out.Send(ctx, b.SaveIn)
 }
 
 // Holders lists the communes that a rule was sent to, and for which it still stands as it was sent.
 func (b *Book) Holders(id string) (communes []string, err error) {
-	err = b.Engine.EachPlaced(Collection, func(p engine.Placed) error {
-		if listedID(p.Values) == id {
-			communes = append(communes, communeOf(p))
-		}
-		return nil
-	})
+	copies, err := b.copiesOf(id)
+	for _, p := range copies {
+		communes = append(communes, downlink.CommuneOf(p.Scope))
+	}
 	return communes, err
 }

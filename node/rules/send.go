@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // Draft is a rule that hasn't been sent.
@@ -25,7 +26,7 @@ type Draft struct {
 }
 
 // record checks a draft as an office's own setting is checked, and returns the values of its record.
-func (b *Book) record(d Draft) (map[string]any, error) {
+func (b *Book) record(d Draft) ([]downlink.Value, error) {
 	kind, c, ok := b.kind(d.Kind)
 	_, errFrom := time.Parse(time.DateOnly, d.From)
 	switch {
@@ -46,11 +47,12 @@ func (b *Book) record(d Draft) (map[string]any, error) {
 	if err := encoder.Encode(content); err != nil {
 		return nil, err
 	}
-	values, err := b.parse(map[string]any{"Loai": d.Kind, "TuNgay": d.From, "DenNgay": d.Until, "CanCu": d.Basis, "NoiDung": encoded.String()})
+	values, err := stored.Parse(b.Pack, stored.Kind.Set(d.Kind), stored.From.Set(d.From), stored.Until.Set(d.Until),
+		stored.Basis.Set(d.Basis), stored.Content.Set(encoded.String()))
 	if err != nil {
 		return nil, err
 	}
-	w, _ := kind.ruled(c, values)
+	w, _ := kind.ruled(c, downlink.Values(values...))
 	if faults := append(c.Validate(w.Values, true), outOfRange(content)...); len(faults) > 0 {
 		return nil, &node.Error{Code: node.Invalid, Fields: faults, Message: node.Text{VI: "Quy định có chỗ cần sửa.", EN: "some fields of the rule have to be corrected"}}
 	}
@@ -67,93 +69,97 @@ func outOfRange(values map[string]any) (faults []node.FieldError) {
 	return faults
 }
 
-// parse checks typed values of a rule's record.
-func (b *Book) parse(values map[string]any) (map[string]any, error) {
-	c, _ := b.Pack.Collection(Collection)
-	for name, v := range values {
-		f, _ := c.Field(name)
-		var fault *node.FieldError
-		if values[name], fault = f.Parse(v); fault != nil {
-			return nil, node.Errorf(node.Invalid, "%[1]s: %[2]s", "%[3]s: %[4]s", f.Label.VI, fault.Message.VI, f.Label.EN, fault.Message.EN)
-		}
-	}
-	return values, nil
+// newEdition returns the change that writes a rule. A commune that has the rule keeps its one record, which then
+// counts as the latest rule of its day.
+func newEdition(values []downlink.Value) engine.Change {
+	change := stored.Put(idOf(downlink.Values(values...)), values...)
+	change.Anew = true
+	return change
 }
 
-// Send writes a rule for its communes, and returns its id. A rule for the whole province is also
-// written for communes that haven't joined: their offices find it at their first contact.
+// Send writes a rule for its communes, and returns its ID. A rule for the whole province is also written for communes
+// that haven't joined: their offices find it at their first contact. Sending the same draft again completes an
+// interrupted attempt.
 func (b *Book) Send(ctx context.Context, by string, d Draft) (string, error) {
 	values, err := b.record(d)
 	if err != nil {
 		return "", err
 	}
-	values["NguoiGui"] = by
-	changes := map[crdt.Scope][]engine.Change{}
-	if d.Replaces != "" {
-		if changes, err = b.endings(d.Replaces, d.lastDayOf); err != nil {
-			return "", err
-		}
+	rule := newEdition(append(values, stored.By.Set(by)))
+	id := listedID(rule.Values)
+	endings, err := b.endings(d, id)
+	if err != nil {
+		return "", err
 	}
-	key := idOf(values)
+	// Each commune gets one save, so that no office has a rule's end without its successor. Communes in which the old
+	// rule only ends come last, so that a retry always finds the old rule or the new one.
+	out := stored.Outbox(by)
 	for _, c := range b.Communes {
 		if len(d.Communes) > 0 && !slices.Contains(d.Communes, c.Code) {
 			continue
 		}
-		scope := crdt.Scope("c/" + c.Code)
-		if strings.HasPrefix(d.Replaces, key) {
-			changes[scope] = nil // it is the same record, with another last day or other communes
+		scope := downlink.ScopeOf(c.Code)
+		sameRecord := strings.HasPrefix(d.Replaces, rule.Key) // only its last day or its communes change
+		if ending, ends := endings[scope]; ends && !sameRecord {
+			out.Add(scope, ending, rule)
+		} else {
+			out.Add(scope, rule)
 		}
-		changes[scope] = append(changes[scope], engine.Change{Collection: Collection, Key: key, Values: values, Anew: true})
+		delete(endings, scope)
 	}
-	return listedID(values), b.write(ctx, by, changes)
+	for _, scope := range slices.Sorted(maps.Keys(endings)) {
+		out.Add(scope, endings[scope])
+	}
+	return id, out.Send(ctx, b.SaveIn)
+}
+
+var errNoRule error = node.Errorf(node.NotFound,
+	"Không có quy định này, hoặc có người vừa sửa nó. Hãy xem lại danh sách.",
+	"there is no such rule, or somebody has just changed it; look at the list again")
+
+// endings returns, by commune, the changes that end the rule which a draft replaces. That rule must still exist,
+// unless an earlier attempt has already written its successor.
+func (b *Book) endings(d Draft, successor string) (map[crdt.Scope]engine.Change, error) {
+	if d.Replaces == "" {
+		return nil, nil
+	}
+	old, err := b.copiesOf(d.Replaces)
+	if err != nil {
+		return nil, err
+	}
+	if len(old) == 0 {
+		if written, err := b.copiesOf(successor); err != nil || len(written) == 0 {
+			return nil, cmp.Or(err, errNoRule)
+		}
+	}
+	endings := map[crdt.Scope]engine.Change{}
+	for _, p := range old {
+		endings[p.Scope] = stored.Update(p.ID, stored.Until.Set(d.lastDayOf(p.Values)))
+	}
+	return endings, nil
 }
 
 // lastDayOf returns when a rule that the draft replaces ends. A day off that moves is withdrawn.
 func (d Draft) lastDayOf(old map[string]any) string {
 	last := dayBefore(d.From)
-	if kind, _ := KindOf(text(old, "Loai")); kind.OneDay() {
-		last = dayBefore(text(old, "TuNgay"))
+	if kind, _ := KindOf(stored.Kind.Get(old)); kind.OneDay() {
+		last = dayBefore(stored.From.Get(old))
 	}
-	return min(last, cmp.Or(text(old, "DenNgay"), last))
+	return min(last, cmp.Or(stored.Until.Get(old), last))
 }
 
 // End gives a rule its last day. Without a day it is withdrawn, as if it had never held.
 func (b *Book) End(ctx context.Context, by, id, until string) error {
-	parsed, err := b.parse(map[string]any{"DenNgay": until})
+	parsed, err := stored.Parse(b.Pack, stored.Until.Set(until))
 	if err != nil {
 		return err
 	}
-	changes, err := b.endings(id, func(old map[string]any) string {
-		return cmp.Or(text(parsed, "DenNgay"), dayBefore(text(old, "TuNgay")))
-	})
-	if err != nil {
-		return err
+	copies, err := b.copiesOf(id)
+	if err != nil || len(copies) == 0 {
+		return cmp.Or(err, errNoRule)
 	}
-	return b.write(ctx, by, changes)
-}
-
-func (b *Book) endings(id string, last func(map[string]any) string) (map[crdt.Scope][]engine.Change, error) {
-	changes := map[crdt.Scope][]engine.Change{}
-	err := b.Engine.EachPlaced(Collection, func(p engine.Placed) error {
-		if listedID(p.Values) == id {
-			changes[p.Scope] = []engine.Change{{Collection: Collection, Record: &p.ID, Values: map[string]any{"DenNgay": last(p.Values)}}}
-		}
-		return nil
-	})
-	if err == nil && len(changes) == 0 {
-		err = node.Errorf(node.NotFound, "Không có quy định này, hoặc có người vừa sửa nó. Hãy xem lại danh sách.", "there is no such rule, or somebody has just changed it; look at the list again")
-	}
-	return changes, err
-}
-
-// write makes one save a commune, so that no office has a rule's end without its successor.
-func (b *Book) write(ctx context.Context, by string, changes map[crdt.Scope][]engine.Change) error {
-	var saves []engine.Save
-	for _, scope := range slices.Sorted(maps.Keys(changes)) {
-		saves = append(saves, engine.Save{Officer: by, Keeper: Keeper, Class: crdt.ClassRecords, Scope: scope, Changes: changes[scope]})
-	}
-	_, err := b.SaveIn(ctx, saves)
-	return err
+	last := cmp.Or(stored.Until.Get(downlink.Values(parsed...)), dayBefore(stored.From.Get(copies[0].Values)))
+	return stored.Withdraw(ctx, b.SaveIn, by, copies, stored.Until.Set(last))
 }
 
 func dayBefore(day string) string {
@@ -165,7 +171,7 @@ func dayBefore(day string) string {
 func (b *Book) Preview(d Draft, commune string) (before, after Records, err error) {
 	values, err := b.record(d)
 	held := map[string][]engine.Placed{}
-	return preview{b, commune, held, Draft{}, nil}, preview{b, commune, held, d, values}, err
+	return preview{b, commune, held, Draft{}, nil}, preview{b, commune, held, d, downlink.Values(values...)}, err
 }
 
 type preview struct {
@@ -184,7 +190,7 @@ func (v preview) EachRecord(collection string, f func(crdt.RecordID, int64, map[
 	for _, p := range v.held[collection] {
 		if drafted && listedID(p.Values) == v.draft.Replaces {
 			p.Values = maps.Clone(p.Values)
-			p.Values["DenNgay"] = v.draft.lastDayOf(p.Values)
+			p.Values[stored.Until.Name()] = v.draft.lastDayOf(p.Values)
 		}
 		if err := f(p.ID, p.MadeMS, p.Values); err != nil {
 			return err
@@ -202,7 +208,7 @@ func (v preview) read(collection string) error {
 	}
 	v.held[collection] = nil
 	return v.book.Engine.EachPlaced(collection, func(p engine.Placed) error {
-		if communeOf(p) == v.commune {
+		if downlink.CommuneOf(p.Scope) == v.commune {
 			v.held[collection] = append(v.held[collection], p)
 		}
 		return nil

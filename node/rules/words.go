@@ -8,13 +8,8 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/schema"
-)
-
-// Collection has the province's rules at an office, and Keeper alone writes it.
-const (
-	Collection = "province_rules"
-	Keeper     = "rules"
 )
 
 // Kind is a collection of the settings in which the province may have a word.
@@ -93,7 +88,7 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 		all = append(all, kind.own(row, ""))
 	}
 	err := records.EachRecord(Collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
-		if text(values, "Loai") != collection {
+		if stored.Kind.Get(values) != collection {
 			return nil
 		}
 		if w, ok := kind.ruled(c, values); ok {
@@ -122,16 +117,23 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 // own reads a word of the office. Without a first day it holds since ever, and was said on the
 // day on which it was written.
 func (k Kind) own(values map[string]any, made string) Word {
-	from := text(values, k.From)
-	return Word{Values: values, From: from, Until: text(values, k.Until), Basis: text(values, k.Basis), said: cmp.Or(from, made)}
+	w := Word{
+		Values: values, From: downlink.Text(k.From).Get(values), Until: downlink.Text(k.Until).Get(values),
+		Basis: downlink.Text(k.Basis).Get(values),
+	}
+	w.said = cmp.Or(w.From, made)
+	return w
 }
 
 // ruled reads a rule. What a newer program has written and this one doesn't know is left out.
 func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok bool) {
-	w = Word{Values: map[string]any{}, From: text(values, "TuNgay"), Until: text(values, "DenNgay"), Basis: text(values, "CanCu"), Province: true}
+	w = Word{
+		Values: map[string]any{}, Province: true,
+		From: stored.From.Get(values), Until: stored.Until.Get(values), Basis: stored.Basis.Get(values),
+	}
 	w.said = w.From
 	var raw map[string]any
-	if err := json.Unmarshal([]byte(text(values, "NoiDung")), &raw); err != nil {
+	if err := json.Unmarshal([]byte(stored.Content.Get(values)), &raw); err != nil {
 		return w, false
 	}
 	for _, f := range c.Fields {
@@ -150,5 +152,3 @@ func (k Kind) ruled(c *schema.Collection, values map[string]any) (w Word, ok boo
 func dayOf(pack *schema.Pack, ms int64) string {
 	return time.UnixMilli(ms).In(pack.Zone()).Format(time.DateOnly)
 }
-
-func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }

@@ -27,11 +27,14 @@ var scenes = map[string]func(*visit) error{
 }
 
 func (v *visit) procedure() error {
-	if v.drafted("DonVi") == "" && (v.draft.Values["ThoiHan"] != nil || v.drafted("GioChot") != "") {
+	rule := v.draft.Values
+	hasTerm := procedureRule.Amount.Has(rule) || procedureRule.Cutoff.Get(rule) != ""
+	if hasTerm && procedureRule.Unit.Get(rule) == "" {
 		why := node.Text{VI: "Hãy chọn thời hạn tính theo gì.", EN: "choose the unit of the term"}
-		return &node.Error{Code: node.Invalid, Message: why, Fields: []node.FieldError{{Field: "DonVi", Message: why}}}
+		fault := node.FieldError{Field: procedureRule.Unit.Name(), Message: why}
+		return &node.Error{Code: node.Invalid, Message: why, Fields: []node.FieldError{fault}}
 	}
-	code := v.drafted("Ma")
+	code := procedureRule.Code.Get(rule)
 	p, err := v.desk.Procedure(code)
 	if err != nil {
 		return err
@@ -109,9 +112,9 @@ func (v *visit) calendar() error {
 }
 
 func (v *visit) terms() error {
-	c, _ := v.desk.Pack().Collection(cmp.Or(v.drafted("So"), "petitions"))
+	c, _ := v.desk.Pack().Collection(cmp.Or(termsRule.Register.Get(v.draft.Values), "petitions"))
 	v.tell("Sổ", "Register", c.Label)
-	marks, err := registers.Milestones(v.desk, c, v.drafted("LinhVuc"))
+	marks, err := registers.Milestones(v.desk, c, termsRule.Topic.Get(v.draft.Values))
 	for _, m := range marks {
 		says := m.Term.Text()
 		if !m.At.IsZero() {
@@ -147,7 +150,7 @@ func (v *visit) print() error {
 	} {
 		values[c.Slips[name]] = value
 	}
-	slip, err := v.desk.Slip(c, values, v.drafted("Phieu"), "Cán bộ tiếp nhận")
+	slip, err := v.desk.Slip(c, values, slipRule.Slip.Get(v.draft.Values), "Cán bộ tiếp nhận")
 	if err != nil {
 		return err
 	}
@@ -158,7 +161,8 @@ func (v *visit) print() error {
 
 func (v *visit) codeItem() error {
 	items, err := rules.Items(v.desk.Engine, v.desk.Pack(), v.Received.Format(time.DateOnly))
-	list, code := v.desk.Pack().WithItems(items).CodeLists[v.drafted("DanhSach")], v.drafted("Ma")
+	list := v.desk.Pack().WithItems(items).CodeLists[codeItemRule.CodeList.Get(v.draft.Values)]
+	code := codeItemRule.Code.Get(v.draft.Values)
 	var name node.Text
 	if item, ok := list.Item(code); ok && !item.Ended {
 		name = item.Label

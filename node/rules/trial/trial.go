@@ -96,8 +96,6 @@ func (v *visit) tell(vi, en string, what node.Text) {
 	v.labels, v.told[label] = append(v.labels, label), what
 }
 
-func (v *visit) drafted(field string) string { s, _ := v.draft.Values[field].(string); return s }
-
 // settings is an engine that holds nothing but settings: no example searches.
 type settings struct {
 	reception.Engine

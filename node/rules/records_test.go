@@ -1,0 +1,12 @@
+package rules
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+)
+
+func TestDeclaredFieldsMatchThePack(t *testing.T) {
+	pack := enginetest.Pack(t)
+	enginetest.Check(t, stored.Check(pack))
+}

@@ -1,0 +1,97 @@
+package trial_test
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/rules/trial"
+)
+
+var commune = places.Commune{Code: "00001", Name: "Xã Thử"}
+
+func newBook(t *testing.T) (*enginetest.World, *enginetest.Node, *rules.Book) {
+	t.Parallel()
+	w := enginetest.New(t)
+	hub := w.Province("00001", "00002")
+	return w, hub, &rules.Book{Pack: enginetest.Pack(t), Engine: hub, SaveIn: hub.SaveIn, Communes: []places.Commune{commune}}
+}
+
+func draft(kind string, values map[string]any) rules.Draft {
+	return rules.Draft{Kind: kind, Values: values, From: "2026-12-01", Basis: "Quyết định 1"} // a Tuesday
+}
+
+// change returns what the line with a label says without the rule and with it.
+func change(r trial.Result, label string) string {
+	for _, line := range r.Lines {
+		if line.Label.EN == label {
+			return line.Before.EN + " -> " + line.After.EN
+		}
+	}
+	return "no such line"
+}
+
+func TestEveryKindOfRuleHasAnExampleAndTryingSavesNothing(t *testing.T) {
+	_, hub, book := newBook(t)
+	values := map[string]map[string]any{
+		"own_procedures": {"Ma": "9.000001", "Ten": "Mượn hội trường"},
+		"office_days":    {"Ten": "Nghỉ lễ"},
+		"office_hours":   {"Thu": []string{"5"}, "SangTu": "08:00", "SangDen": "11:00"},
+		"terms":          {"GioNhan": int64(4), "GioXong": int64(16)},
+		"copy_fees":      {"TrangDau": int64(3000), "TrangSau": int64(1000)},
+		"slip_forms":     {"Phieu": book.Pack.CodeLists["MauPhieu"].Items[0].Code, "NoiDung": "<p>Phiếu thử</p>"},
+		"code_items":     {"DanhSach": "LinhVucPhanAnh", "Ma": "cho-phien", "TenVI": "Chợ phiên"},
+	}
+	for _, kind := range rules.Kinds {
+		result, err := trial.Try(book, draft(kind.Collection, values[kind.Collection]), trial.Example{Commune: commune})
+		changed := slices.ContainsFunc(result.Lines, func(line trial.Line) bool { return line.Before != line.After })
+		if err != nil || !changed && !strings.Contains(result.Slip, "Phiếu thử") {
+			t.Errorf("%s shows no change: %+v, %v", kind.Collection, result.Lines, err)
+		}
+	}
+	enginetest.Equal(t, "saved rules", len(hub.All(rules.Collection)), 0)
+}
+
+func TestADayOffIsTriedOnTheDayBeforeAndMovesTheDueDate(t *testing.T) {
+	_, _, book := newBook(t)
+	result := enginetest.Must(trial.Try(book, draft("office_days", map[string]any{"Ten": "Nghỉ lễ"}), trial.Example{}))
+	enginetest.Equal(t, "received", result.Received.Format(time.DateTime), "2026-11-30 09:00:00")
+	enginetest.Equal(t, "due", change(result, "Due"), "17:00 03/12/2026 -> 17:00 04/12/2026")
+}
+
+func TestTheFeeOfACopyIsCappedAndTheExampleUsesItsCommunesOwnSettings(t *testing.T) {
+	w, hub, book := newBook(t)
+	box := w.Box(commune.Code)
+	box.Create("copy_fees", map[string]any{
+		"TuNgay": "2026-11-01", "TrangDau": int64(10), "TrangSau": int64(1), "CanCu": "Của xã",
+	})
+	w.Sync(hub, box)
+	rule := draft("copy_fees", map[string]any{"TrangDau": int64(300), "TrangSau": int64(100), "ToiDa": int64(800)})
+	for pages, want := range map[int64][2]int64{1: {10, 300}, 3: {21, 700}, 9: {27, 800}} {
+		result := enginetest.Must(trial.Try(book, rule, trial.Example{Commune: commune, Pages: pages}))
+		label := fmt.Sprint("One copy, pages: ", pages)
+		enginetest.Equal(t, label, change(result, label), reception.Money(want[0])+" -> "+reception.Money(want[1]))
+	}
+	elsewhere := enginetest.Must(trial.Try(book, rule, trial.Example{Commune: places.Commune{Code: "00002"}}))
+	enginetest.Equal(t, "another commune sees that setting", strings.Contains(change(elsewhere, "Basis"), "Của xã"), false)
+}
+
+func TestARuleThatACounterCouldNotWorkWithIsRefused(t *testing.T) {
+	_, _, book := newBook(t)
+	slip := book.Pack.CodeLists["MauPhieu"].Items[0].Code
+	for name, d := range map[string]rules.Draft{
+		"a term without a unit": draft("own_procedures", map[string]any{"Ma": "9.1", "Ten": "A", "ThoiHan": int64(3)}),
+		"a broken slip":         draft("slip_forms", map[string]any{"Phieu": slip, "NoiDung": "{{if}"}),
+		"an unknown kind":       draft("dossiers", nil),
+	} {
+		_, err := trial.Try(book, d, trial.Example{})
+		enginetest.Refused(t, name, err, node.Invalid)
+	}
+}
