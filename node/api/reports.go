@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/schema"
@@ -75,7 +76,7 @@ func cellValues(cells map[string]string) (form.Values, error) {
 func (r reporting) scopes(codes []string) (all []crdt.Scope, err error) {
 	communes, err := r.chosen(codes)
 	for _, c := range communes {
-		all = append(all, crdt.Scope("c/"+c.Code))
+		all = append(all, downlink.ScopeOf(c.Code))
 	}
 	return all, err
 }

@@ -67,5 +67,5 @@ func (d *Desk) BeginDisaster(ctx context.Context, officer string, began time.Tim
 	if d.SaveIn != nil {
 		return r.id, d.ask(ctx, officer, r, began.Add(disasterEvery), communes, nil)
 	}
-	return r.id, d.answer(ctx, officer, r, map[string]any{"Ma": r.id})
+	return r.id, d.answer(ctx, officer, r, answers.Report.Set(r.id))
 }

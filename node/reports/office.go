@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -154,11 +155,11 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 		if len(values) > maxAnswer {
 			return errTooLong
 		}
-		record := Answer(w.id, number, w.values).Values
+		record := answerValues(w.id, number, w.values)
 		if final {
-			record["Cuoi"] = true
+			record = append(record, answers.Final.Set(true))
 		}
-		if err := d.answer(ctx, officer, w.report, record); err != nil {
+		if err := d.answer(ctx, officer, w.report, record...); err != nil {
 			return err
 		}
 		return d.keep(w.report, draft{w.typed, number})
@@ -167,7 +168,11 @@ func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) e
 
 // Answer is the record of a report's n-th sending, to be saved by Keeper.
 func Answer(id string, n int64, v form.Values) engine.Change {
-	return engine.Change{Collection: answers, Values: map[string]any{"Ma": id, "Lan": n, "So": chunks(v.Encode())}}
+	return answers.Create(answerValues(id, n, v)...)
+}
+
+func answerValues(id string, n int64, v form.Values) []downlink.Value {
+	return []downlink.Value{answers.Report.Set(id), answers.Number.Set(n), answers.Cells.Set(chunks(v.Encode()))}
 }
 
 // asOf recognises "Số liệu tính đến:", which is the moment of sending unless it is typed.
@@ -175,7 +180,9 @@ func asOf(in *form.Input) bool {
 	return in.Kind == form.Moment && in.Table == nil && strings.Contains(form.Plain(in.Name()), "tinh den")
 }
 
-func (d *Desk) answer(ctx context.Context, officer string, r *report, values map[string]any) error {
-	_, err := d.Engine.Save(ctx, r.save(officer, "", engine.Change{Collection: answers, Values: values}))
+func (d *Desk) answer(ctx context.Context, officer string, r *report, values ...downlink.Value) error {
+	save := answers.NewSave(officer, answers.Create(values...))
+	save.Class = r.class()
+	_, err := d.Engine.Save(ctx, save)
 	return err
 }

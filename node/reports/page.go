@@ -5,8 +5,8 @@ import (
 	"context"
 	"strings"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
@@ -129,7 +129,7 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 	if d.SaveIn != nil && commune == "" {
 		return d.totalPage(ctx, r)
 	}
-	p, w := r.parts[crdt.Scope("c/"+commune)], &filling{}
+	p, w := r.parts[downlink.ScopeOf(commune)], &filling{}
 	if d.SaveIn == nil {
 		if w, err = d.fill(ctx, r); err != nil {
 			return nil, err
@@ -149,7 +149,7 @@ func (d *Desk) Open(ctx context.Context, id, commune string, sending int) (*Repo
 		return nil, err
 	}
 	for _, a := range p.answers {
-		v, err := d.Engine.Get(ctx, answers, a.id)
+		v, err := d.Engine.Get(ctx, answersCollection, a.id)
 		if err != nil {
 			return nil, err
 		}
@@ -176,7 +176,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 		if c.SentMS == 0 {
 			continue
 		}
-		rows, err := d.doubts(ctx, r, r.parts[crdt.Scope("c/"+c.Code)])
+		rows, err := d.doubts(ctx, r, r.parts[downlink.ScopeOf(c.Code)])
 		if err != nil {
 			return nil, err
 		}

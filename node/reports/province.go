@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -60,7 +61,7 @@ func (d *Desk) Preview(template []byte, marks form.Values) (*ReportPage, error) 
 }
 
 // Request sends a template to communes. The same template, title and period again are the same
-// report, which adds communes or moves their deadline.
+// report, which adds communes, moves their deadline, or completes an interrupted attempt.
 func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string, err error) {
 	f, err := form.Read(o.Template, o.Marks)
 	if err != nil {
@@ -90,39 +91,42 @@ func (d *Desk) ask(ctx context.Context, officer string, r *report, due time.Time
 	if len(communes) == 0 {
 		return invalid("Chưa có xã nào vào tỉnh.", "no commune has joined the province yet")
 	}
-	var saves []engine.Save
+	out := r.outbox(officer)
 	for _, scope := range communes {
 		for _, piece := range template {
-			saves = append(saves, r.save(officer, scope, piece))
+			out.Add(scope, piece)
 		}
-		saves = append(saves, r.save(officer, scope, r.request(due.UnixMilli(), "Dong", false)))
+		out.Add(scope, r.request(due.UnixMilli(), requests.Closed.Set(false)))
 	}
-	_, err := d.SaveIn(ctx, saves)
-	return err
+	return out.Send(ctx, d.SaveIn)
 }
 
-func (r *report) save(officer string, scope crdt.Scope, c engine.Change) engine.Save {
-	return engine.Save{Officer: officer, Scope: scope, Class: r.class(), Keeper: Keeper, Changes: []engine.Change{c}}
+func (r *report) outbox(officer string) *downlink.Outbox {
+	out := requests.Outbox(officer)
+	out.Class = r.class()
+	return out
 }
 
 // request is a commune's request with one more field. Only what differs from the stored one is written.
-func (r *report) request(dueMS int64, name string, value any) engine.Change {
-	return engine.Change{Collection: requests, Key: r.id, Values: map[string]any{
-		"Ma": r.id, "Ten": r.title, "Mau": r.template, "Sua": chunks(r.marks), "Loai": r.series, "Tu": r.from, "Den": r.to, "ThienTai": r.disaster, "Han": dueMS, name: value,
-	}}
+func (r *report) request(dueMS int64, more downlink.Value) engine.Change {
+	return requests.Put(r.id,
+		requests.Report.Set(r.id), requests.Title.Set(r.title), requests.Template.Set(r.template),
+		requests.Marks.Set(chunks(r.marks)), requests.Series.Set(r.series), requests.From.Set(r.from),
+		requests.To.Set(r.to), requests.Disaster.Set(r.disaster), requests.DueMS.Set(dueMS), more)
 }
 
 // Remind asks every commune that owes an answer.
 func (d *Desk) Remind(ctx context.Context, officer, id string) error {
-	return d.tell(ctx, officer, id, "Nhac", d.Now().UnixMilli(), d.owes)
+	return d.tell(ctx, officer, id, requests.RemindedMS.Set(d.Now().UnixMilli()), d.owes)
 }
 
 // Close stops asking for a report, or asks for it again. Late answers still count.
 func (d *Desk) Close(ctx context.Context, officer, id string, closed bool) error {
-	return d.tell(ctx, officer, id, "Dong", closed, func(*report, *part) bool { return true })
+	return d.tell(ctx, officer, id, requests.Closed.Set(closed), func(*report, *part) bool { return true })
 }
 
-func (d *Desk) tell(ctx context.Context, officer, id, name string, value any, whom func(*report, *part) bool) error {
+// tell writes a value in the requests of some communes. A commune that began a disaster report unasked gets a request.
+func (d *Desk) tell(ctx context.Context, officer, id string, v downlink.Value, whom func(*report, *part) bool) error {
 	if d.SaveIn == nil {
 		return errOnlyProvince
 	}
@@ -130,18 +134,17 @@ func (d *Desk) tell(ctx context.Context, officer, id, name string, value any, wh
 	if err != nil {
 		return err
 	}
-	var saves []engine.Save
-	for scope, p := range r.parts {
-		if whom(r, p) {
-			saves = append(saves, r.save(officer, scope, r.request(p.dueMS, name, value)))
+	out := r.outbox(officer)
+	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
+		if p := r.parts[scope]; whom(r, p) {
+			out.Add(scope, r.request(p.dueMS, v))
 		}
 	}
-	_, err = d.SaveIn(ctx, saves)
-	return err
+	return out.Send(ctx, d.SaveIn)
 }
 
 func (p *part) commune() (code, name string) {
-	code = strings.TrimPrefix(string(p.scope), "c/")
+	code = downlink.CommuneOf(p.scope)
 	c, _ := places.Find(code)
 	return code, cmp.Or(c.Name, code)
 }

@@ -9,24 +9,16 @@ import (
 	"context"
 	"maps"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
-)
-
-// The collections, and the name under which this package alone writes them.
-const (
-	forms    = "report_forms"
-	requests = "report_requests"
-	answers  = "report_answers"
-	Keeper   = "reports"
 )
 
 // Engine is what reports need of a node's records.
@@ -88,27 +80,6 @@ func (p *part) latest() answer {
 	return p.answers[len(p.answers)-1]
 }
 
-func field[T any](values map[string]any, name string) T {
-	v, _ := values[name].(T)
-	return v
-}
-
-// chunks cuts a long text into the items of a list field.
-func chunks(text string) any {
-	var items []string
-	for item := range slices.Chunk([]rune(text), 8000) {
-		items = append(items, string(item))
-	}
-	if items == nil {
-		return nil
-	}
-	return items
-}
-
-func joined(values map[string]any, name string) string {
-	return strings.Join(field[[]string](values, name), "")
-}
-
 func (r *report) part(scope crdt.Scope, dueMS int64) *part {
 	if r.parts[scope] == nil {
 		r.parts[scope] = &part{scope: scope, dueMS: dueMS}
@@ -130,31 +101,43 @@ func (d *Desk) now() time.Time { return d.Now().In(d.Pack().Zone()) }
 
 func (d *Desk) at(ms int64) time.Time { return time.UnixMilli(ms).In(d.Pack().Zone()) }
 
+// requested puts a report together from its requests, without the answers.
+func requested(copies []engine.Placed) *report {
+	v := copies[0].Values
+	r := &report{
+		id: requests.Report.Get(v), title: requests.Title.Get(v), template: requests.Template.Get(v),
+		marks: joined(requests.Marks.Get(v)), series: requests.Series.Get(v), from: requests.From.Get(v),
+		to: requests.To.Get(v), disaster: requests.Disaster.Get(v), askedMS: copies[0].MadeMS,
+		closed: downlink.Withdrawn(copies, requests.Closed), parts: map[crdt.Scope]*part{},
+	}
+	for _, record := range copies {
+		p := r.part(record.Scope, requests.DueMS.Get(record.Values))
+		p.remindedMS, p.arrived = requests.RemindedMS.Get(record.Values), record.Arrived
+	}
+	return r
+}
+
 func (d *Desk) all() ([]*report, error) {
-	byID := map[string]*report{}
-	err := d.Engine.EachPlaced(requests, func(x engine.Placed) error {
-		v, id := x.Values, field[string](x.Values, "Ma")
-		r := cmp.Or(byID[id], &report{
-			id: id, title: field[string](v, "Ten"), template: field[string](v, "Mau"), marks: joined(v, "Sua"), series: field[string](v, "Loai"),
-			from: field[string](v, "Tu"), to: field[string](v, "Den"), disaster: field[bool](v, "ThienTai"), askedMS: x.MadeMS, closed: true, parts: map[crdt.Scope]*part{},
-		})
-		p := r.part(x.Scope, field[int64](v, "Han"))
-		byID[id], r.closed, p.remindedMS, p.arrived = r, r.closed && field[bool](v, "Dong"), field[int64](v, "Nhac"), x.Arrived
-		return nil
-	})
+	asked, err := requests.List(d.Engine)
 	if err != nil {
 		return nil, err
 	}
-	err = d.Engine.EachPlaced(answers, func(x engine.Placed) error {
-		id := field[string](x.Values, "Ma")
+	byID := map[string]*report{}
+	for _, copies := range downlink.Group(asked, requests.Report.Get) {
+		r := requested(copies)
+		byID[r.id] = r
+	}
+	// The answers are large, so they are read one at a time.
+	err = d.Engine.EachPlaced(answersCollection, func(x engine.Placed) error {
+		id := answers.Report.Get(x.Values)
 		began, event := eventOf(id)
 		if byID[id] == nil && event {
 			byID[id] = d.event(began)
 		}
 		if r := byID[id]; r != nil && (event || r.parts[x.Scope] != nil) {
 			p := r.part(x.Scope, began.Add(disasterEvery).UnixMilli())
-			if n := field[int64](x.Values, "Lan"); n > 0 { // 0 only announces a disaster
-				p.answers = append(p.answers, answer{x.ID, n, x.MadeMS, field[bool](x.Values, "Cuoi")})
+			if n := answers.Number.Get(x.Values); n > 0 {
+				p.answers = append(p.answers, answer{x.ID, n, x.MadeMS, answers.Final.Get(x.Values)})
 			}
 			p.arrived = p.arrived || p.remindedMS == 0
 		}

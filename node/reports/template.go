@@ -7,7 +7,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -23,7 +22,8 @@ func digest(content []byte) string { return fmt.Sprintf("%.10x", sha256.Sum256(c
 func pieces(content []byte) (all []engine.Change) {
 	for piece := range slices.Chunk(content, pieceBytes) {
 		key := fmt.Sprintf("%s/%d", digest(content), len(all))
-		all = append(all, engine.Change{Collection: forms, Key: key, Values: map[string]any{"Ma": key, "Phan": chunks(base64.StdEncoding.EncodeToString(piece))}})
+		encoded := chunks(base64.StdEncoding.EncodeToString(piece))
+		all = append(all, forms.Put(key, forms.Key.Set(key), forms.Piece.Set(encoded)))
 	}
 	return all
 }
@@ -35,14 +35,14 @@ func (d *Desk) content(ctx context.Context, r *report) (content []byte, err erro
 		return stock.Disaster()
 	}
 	for i := 0; digest(content) != r.template; i++ {
-		v, err := d.Engine.Get(ctx, forms, crdt.RefByKey(r.own().scope, forms, fmt.Sprintf("%s/%d", r.template, i)).ID())
+		v, err := d.Engine.Get(ctx, formsCollection, forms.IDOf(r.own().scope, fmt.Sprintf("%s/%d", r.template, i)))
 		if node.CodeOf(err) == node.NotFound || len(content) > form.MaxBytes {
 			return nil, errTemplateComing
 		}
 		if err != nil {
 			return nil, err
 		}
-		if content, err = base64.StdEncoding.AppendDecode(content, []byte(joined(v.Values, "Phan"))); err != nil {
+		if content, err = base64.StdEncoding.AppendDecode(content, []byte(joined(forms.Piece.Get(v.Values)))); err != nil {
 			return nil, fmt.Errorf("read a report's template: %w", err)
 		}
 	}
@@ -68,9 +68,9 @@ func (d *Desk) sent(ctx context.Context, a answer) (form.Values, error) {
 	if a.number == 0 {
 		return form.Values{}, nil
 	}
-	v, err := d.Engine.Get(ctx, answers, a.id)
+	v, err := d.Engine.Get(ctx, answersCollection, a.id)
 	if err != nil {
 		return nil, err
 	}
-	return form.Decode(joined(v.Values, "So"))
+	return form.Decode(joined(answers.Cells.Get(v.Values)))
 }
