@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // Province keeps releases, and offers them to its communes. A machine whose office has no province
@@ -181,22 +182,18 @@ func (p *Province) Offer(ctx context.Context, by, version string, communes []str
 			before[o.commune()] = o
 		}
 	}
-	var saves []engine.Save
+	out := offerRecords.Outbox(by)
 	for _, code := range slices.Compact(slices.Sorted(slices.Values(communes))) {
 		o := before[code]
 		if !o.withdrawn && o.atOnce == atOnce && bytes.Equal(o.grant, grant) && bytes.Equal(o.signed, signed) {
 			continue
 		}
-		saves = append(saves, save(by, crdt.Scope("c/"+code), engine.Change{Collection: Offers, Key: version, Values: map[string]any{
-			"PhienBan": version, "BanKe": string(signed), "UyQuyen": string(grant), "Luot": max(p.Now().UnixMilli(), o.round+1), "Ngay": atOnce, "DaRut": false, "NguoiGui": by,
-		}}))
+		f := offerRecords
+		out.Add(downlink.ScopeOf(code), f.Put(version,
+			f.Version.Set(version), f.Manifest.Set(string(signed)), f.Grant.Set(string(grant)),
+			f.Round.Set(max(p.Now().UnixMilli(), o.round+1)), f.AtOnce.Set(atOnce), f.Withdrawn.Set(false), f.By.Set(by)))
 	}
-	_, err = p.SaveIn(ctx, saves)
-	return err
-}
-
-func save(by string, scope crdt.Scope, change engine.Change) engine.Save {
-	return engine.Save{Officer: by, Keeper: keeper, Class: crdt.ClassRecords, Scope: scope, Changes: []engine.Change{change}}
+	return out.Send(ctx, p.SaveIn)
 }
 
 // Withdraw takes a version back from some communes, or from all if none is named. Machines that run
@@ -215,14 +212,15 @@ func (p *Province) withdraw(ctx context.Context, by, version string, communes []
 	if err != nil {
 		return err
 	}
-	var saves []engine.Save
+	var copies []engine.Placed
 	for _, o := range all {
-		if o.version == version && (!o.withdrawn || atOnce && !o.atOnce) && (len(communes) == 0 || slices.Contains(communes, o.commune())) {
-			saves = append(saves, save(by, o.record.Scope, engine.Change{Collection: Offers, Record: &o.record.ID, Values: map[string]any{"DaRut": true, "Ngay": atOnce}}))
+		chosen := o.version == version && (len(communes) == 0 || slices.Contains(communes, o.commune()))
+		if chosen && (atOnce || !o.withdrawn) { // Holding doesn't slow down an earlier withdrawal.
+			copies = append(copies, o.record)
 		}
 	}
-	_, err = p.SaveIn(ctx, saves)
-	return err
+	f := offerRecords
+	return f.Withdraw(ctx, p.SaveIn, by, copies, f.Withdrawn.Set(true), f.AtOnce.Set(atOnce))
 }
 
 // Outcome is what has become of a version in one office.
@@ -263,9 +261,9 @@ func (p *Province) Outcomes(version string) (all []Outcome, err error) {
 }
 
 func outcomeOf(o offer, machines []Report) Outcome {
-	out := Outcome{Commune: o.commune(), Version: o.version, OfferedMS: o.round, Withdrawn: o.withdrawn, State: Queued, Machines: append([]Report{}, machines...)}
-	if o.record.Arrived {
-		out.State = Arrived
+	out := Outcome{
+		Commune: o.commune(), Version: o.version, OfferedMS: o.round, Withdrawn: o.withdrawn,
+		State: State(downlink.StatusOf(o.record, false)), Machines: append([]Report{}, machines...),
 	}
 	if len(machines) > 0 {
 		last := slices.MinFunc(machines, func(a, b Report) int {

@@ -9,21 +9,13 @@ package updates
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
-
-// The collections.
-const (
-	Offers  = "program_offers"
-	Reports = "program_reports"
-)
-
-const keeper = "updates"
 
 // Dir is the shelf's, in a node's directory.
 const Dir = "programs"
@@ -77,17 +69,18 @@ type offer struct {
 	record            engine.Placed
 }
 
-func (o offer) commune() string { return strings.TrimPrefix(string(o.record.Scope), "c/") }
+func (o offer) commune() string { return downlink.CommuneOf(o.record.Scope) }
 
 // readOffers gives the highest version first.
 func readOffers(r Records) (all []offer, err error) {
-	err = r.EachPlaced(Offers, func(p engine.Placed) error {
+	records, err := offerRecords.List(r)
+	for _, p := range records {
+		f, v := offerRecords, p.Values
 		all = append(all, offer{
-			version: text(p, "PhienBan"), signed: []byte(text(p, "BanKe")), grant: []byte(text(p, "UyQuyen")), round: number(p, "Luot"),
-			atOnce: p.Values["Ngay"] == true, withdrawn: p.Values["DaRut"] == true, record: p,
+			version: f.Version.Get(v), signed: []byte(f.Manifest.Get(v)), grant: []byte(f.Grant.Get(v)),
+			round: f.Round.Get(v), atOnce: f.AtOnce.Get(v), withdrawn: f.Withdrawn.Get(v), record: p,
 		})
-		return nil
-	})
+	}
 	slices.SortFunc(all, func(a, b offer) int {
 		return cmp.Or(update.Compare(b.version, a.version), cmp.Compare(a.record.Scope, b.record.Scope))
 	})
@@ -96,20 +89,19 @@ func readOffers(r Records) (all []offer, err error) {
 
 // readReports gives them by the machines' names.
 func readReports(r Records) (all []Report, err error) {
-	err = r.EachPlaced(Reports, func(p engine.Placed) error {
+	records, err := reportRecords.List(r)
+	for _, p := range records {
+		f, v := reportRecords, p.Values
 		all = append(all, Report{
-			Device: text(p, "May"), Name: text(p, "TenMay"), System: text(p, "HeThong"), MemoryMiB: number(p, "BoNho"),
-			State: State(text(p, "TrangThai")), Reason: Reason(text(p, "LyDo")), Detail: text(p, "ChiTiet"), AtMS: number(p, "Luc"), Bytes: number(p, "SoByte"),
-			version: text(p, "PhienBan"), part: text(p, "Phan"), round: number(p, "Luot"), scope: p.Scope,
+			Device: f.Device.Get(v), Name: f.Name.Get(v), System: f.System.Get(v), MemoryMiB: f.MemoryMiB.Get(v),
+			State: State(f.State.Get(v)), Reason: Reason(f.Reason.Get(v)), Detail: f.Detail.Get(v),
+			AtMS: f.AtMS.Get(v), Bytes: f.Bytes.Get(v),
+			version: f.Version.Get(v), part: f.Part.Get(v), round: f.Round.Get(v), scope: p.Scope,
 		})
-		return nil
-	})
+	}
 	slices.SortFunc(all, func(a, b Report) int { return cmp.Or(cmp.Compare(a.Name, b.Name), cmp.Compare(a.Device, b.Device)) })
 	return all, err
 }
-
-func text(p engine.Placed, name string) string  { s, _ := p.Values[name].(string); return s }
-func number(p engine.Placed, name string) int64 { n, _ := p.Values[name].(int64); return n }
 
 var reasons = map[Reason]node.Text{
 	update.Hours:       {VI: "chờ hết giờ làm việc", EN: "it waits for the office to close"},
@@ -139,17 +131,11 @@ func Says(r Reason) node.Text {
 
 // Save is how a machine reports of a version. round is the time of the offer (Outcome.OfferedMS).
 func (r Report) Save(version string, round int64) engine.Save {
-	return save(keeper, "", engine.Change{Collection: Reports, Key: r.Device + " " + version, Values: map[string]any{
-		"PhienBan": version, "May": r.Device, "TenMay": r.Name, "HeThong": r.System, "BoNho": r.MemoryMiB, "Luot": round,
-		"TrangThai": string(r.State), "LyDo": orNil(string(r.Reason)), "ChiTiet": orNil(r.Detail), "Luc": r.AtMS, "Phan": orNil(r.part), "SoByte": r.Bytes,
-	}})
-}
-
-func orNil(s string) any {
-	if s == "" {
-		return nil
-	}
-	return s
+	f := reportRecords
+	return f.NewSave(keeper, f.Put(r.Device+" "+version,
+		f.Version.Set(version), f.Device.Set(r.Device), f.Name.Set(r.Name), f.System.Set(r.System),
+		f.MemoryMiB.Set(r.MemoryMiB), f.Round.Set(round), f.State.Set(string(r.State)), f.Reason.Set(string(r.Reason)),
+		f.Detail.Set(r.Detail), f.AtMS.Set(r.AtMS), f.Part.Set(r.part), f.Bytes.Set(r.Bytes)))
 }
 
 var states = map[State]node.Text{
