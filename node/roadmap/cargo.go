@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/waves"
 )
 
@@ -33,22 +34,24 @@ func (p *Province) cargo(kind string) cargo {
 type news struct{ *Province }
 
 func (n news) announce(ctx context.Context, by string, r *rollout, communes []string, withdrawn bool) error {
-	var saves []engine.Save
+	f, out := newsRecords, newsRecords.Outbox(by)
 	for _, code := range communes {
-		values := map[string]any{"Dot": r.ID, "Loai": r.Kind, "Ten": r.Title, "DaRut": withdrawn}
-		saves = append(saves, saveFor(by, code, engine.Change{Collection: News, Key: r.ID, Values: values}))
+		out.Add(downlink.ScopeOf(code),
+			f.Put(r.ID, f.Rollout.Set(r.ID), f.Kind.Set(r.Kind), f.Title.Set(r.Title), f.Withdrawn.Set(withdrawn)))
 	}
-	return n.save(ctx, saves...)
+	return n.send(ctx, out)
 }
 
 func (n news) evidence(r *rollout) (map[string]waves.Evidence, error) {
-	said := map[string]waves.Evidence{}
-	return said, n.Engine.EachPlaced(News, func(p engine.Placed) error {
-		if text(p, "Dot") == r.ID {
-			said[communeOf(p)] = waves.Evidence{TookMS: number(p, "NhanLuc"), Fault: text(p, "TrucTrac"), Returned: p.Values["DaRut"] == true && p.Arrived}
+	f, said := newsRecords, map[string]waves.Evidence{}
+	copies, err := f.Where(n.Engine, func(p engine.Placed) bool { return f.Rollout.Get(p.Values) == r.ID })
+	for _, p := range copies {
+		said[downlink.CommuneOf(p.Scope)] = waves.Evidence{
+			TookMS: f.TookMS.Get(p.Values), Fault: f.Trouble.Get(p.Values),
+			Returned: f.Withdrawn.Get(p.Values) && p.Arrived,
 		}
-		return nil
-	})
+	}
+	return said, err
 }
 
 type ruleCargo struct{ news }

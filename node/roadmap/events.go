@@ -5,11 +5,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/waves"
 )
@@ -35,19 +37,20 @@ func (p *Province) rollouts() (list []*rollout, err error) {
 }
 
 func (p *Province) readRollouts() ([]*rollout, error) {
-	records, err := all(p.Engine, eventsCollection)
+	records, err := eventRecords.List(p.Engine)
 	if err != nil {
 		return nil, err
 	}
 	slices.SortFunc(records, func(a, b engine.Placed) int {
-		return cmp.Or(cmp.Compare(number(a, "So"), number(b, "So")), cmp.Compare(a.MadeMS, b.MadeMS))
+		first := eventRecords.First
+		return cmp.Or(cmp.Compare(first.Get(a.Values), first.Get(b.Values)), cmp.Compare(a.MadeMS, b.MadeMS))
 	})
 	list, byID := []*rollout{}, map[string]*rollout{}
 	for _, record := range records {
 		if record.Scope != p.Scope {
 			continue
 		}
-		id := text(record, "Dot")
+		id := eventRecords.Rollout.Get(record.Values)
 		if byID[id] == nil {
 			byID[id] = &rollout{Rollout: &waves.Rollout{ID: id}}
 			list = append(list, byID[id])
@@ -61,15 +64,15 @@ func (p *Province) readRollouts() ([]*rollout, error) {
 }
 
 func (r *rollout) take(record engine.Placed) error {
-	for line := range strings.Lines(text(record, "Viec")) {
+	for line := range strings.Lines(eventRecords.Events.Get(record.Values)) {
 		var e waves.RolloutEvent
 		if err := json.Unmarshal([]byte(line), &e); err != nil {
 			return err
 		}
 		r.Apply(e)
 	}
-	if letter := text(record, "QuyDinh"); letter != "" {
-		r.letter.Content = text(record, "NoiDung")
+	if letter := eventRecords.Letter.Get(record.Values); letter != "" {
+		r.letter.Content = eventRecords.Content.Get(record.Values)
 		return json.Unmarshal([]byte(letter), &r.letter)
 	}
 	return nil
@@ -82,9 +85,12 @@ func (p *Province) note(ctx context.Context, r *rollout, events ...waves.Rollout
 		if err != nil {
 			return err
 		}
-		// The class gives these a log of their own: the server's other saves in its scope aren't
-		// composed for raft, and would take the same place.
-		if err := p.save(ctx, engine.Save{Officer: cmp.Or(some[0].By, keeper), Keeper: keeper, Class: crdt.ClassBulk, Scope: p.Scope, Changes: changes}); err != nil {
+		out := eventRecords.Outbox(cmp.Or(some[0].By, keeper))
+		// The class gives these a log of their own. The server's other saves in its scope aren't composed for Raft,
+		// and would take the same place.
+		out.Class = crdt.ClassBulk
+		out.Add(p.Scope, changes...)
+		if err := out.Send(ctx, p.SaveIn); err != nil {
 			return err
 		}
 		r.Apply(some...)
@@ -100,24 +106,25 @@ const recordBytes = 8000
 
 // records packs events into as few records as hold them, a line of JSON for each.
 func (r *rollout) records(events []waves.RolloutEvent) (changes []engine.Change, err error) {
-	var values map[string]any
+	f := eventRecords
+	var last map[string]any // the values of the record that is being filled
 	for i, e := range events {
 		line, err := json.Marshal(e)
 		if err != nil {
 			return nil, err
 		}
-		if lines, begun := values["Viec"].(string); begun && len(lines)+len(line) < recordBytes {
-			values["Viec"] = lines + "\n" + string(line)
+		if lines := f.Events.Get(last); last != nil && len(lines)+len(line) < recordBytes {
+			maps.Copy(last, downlink.Values(f.Events.Set(lines+"\n"+string(line))))
 		} else {
-			values = map[string]any{"Dot": r.ID, "So": int64(r.Events + i), "Viec": string(line)}
-			changes = append(changes, engine.Change{Collection: eventsCollection, Values: values})
+			record := f.Create(f.Rollout.Set(r.ID), f.First.Set(int64(r.Events+i)), f.Events.Set(string(line)))
+			changes, last = append(changes, record), record.Values
 		}
 		if e.Kind == Rule {
 			letter, err := json.Marshal(r.letter)
 			if err != nil {
 				return nil, err
 			}
-			values["QuyDinh"], values["NoiDung"] = string(letter), r.letter.Content
+			maps.Copy(last, downlink.Values(f.Letter.Set(string(letter)), f.Content.Set(r.letter.Content)))
 		}
 	}
 	return changes, nil

@@ -22,8 +22,8 @@ func TestThePlanOfTheLargestProvinceFitsOneSave(t *testing.T) {
 	}
 	for _, c := range changes {
 		record := engine.Placed{Values: c.Values}
-		if err := read.take(record); err != nil || len(text(record, "Viec")) > recordBytes {
-			t.Fatalf("%d bytes, %v", len(text(record, "Viec")), err)
+		if err := read.take(record); err != nil || len(eventRecords.Events.Get(record.Values)) > recordBytes {
+			t.Fatalf("%d bytes, %v", len(eventRecords.Events.Get(record.Values)), err)
 		}
 	}
 	if len(read.Recipients) != 168 || read.letter != written.letter {

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -36,7 +37,7 @@ type observed struct {
 // measures return a value, and whether it is known.
 var measures = map[string]func(*observed) (int, bool){
 	"machines":    func(o *observed) (int, bool) { return len(o.Machines), true },
-	"trained":     func(o *observed) (int, bool) { return int(number(o.record, "TapHuan")), true },
+	"trained":     func(o *observed) (int, bool) { return int(phaseRecords.Trained.Get(o.record.Values)), true },
 	"suggestions": func(o *observed) (int, bool) { return o.suggestions - o.suggestionsOff, true },
 	"directives":  func(o *observed) (int, bool) { return o.directives, true },
 	"power_cuts":  (*observed).powerCuts,
@@ -98,11 +99,11 @@ func (p *Province) observe() (list []*observed, err error) {
 	for collection, take := range map[string]func(*observed, engine.Placed){
 		Phases:                func(o *observed, r engine.Placed) { o.record = r },
 		"suggestions":         (*observed).takeSwitches,
-		"directives":          (*observed).takeDirective,
-		"province_directives": (*observed).takeDirective,
+		"directives":          (*observed).takeOwnDirective,
+		"province_directives": (*observed).takeProvinceDirective,
 	} {
 		err = cmp.Or(err, p.Engine.EachPlaced(collection, func(r engine.Placed) error {
-			if o := byCode[communeOf(r)]; o != nil {
+			if o := byCode[downlink.CommuneOf(r.Scope)]; o != nil {
 				take(o, r)
 			}
 			return nil
@@ -129,12 +130,20 @@ func (o *observed) takeSwitches(r engine.Placed) {
 	}
 }
 
-// takeDirective counts one that the office has issued or acknowledged, and whose four weeks of
-// measuring have ended within the last 90 days.
-func (o *observed) takeDirective(r engine.Placed) {
-	issued, taken := text(r, "NgayGiao"), text(r, "Ma") == "" || number(r, "NgayNhan") != 0
+// takeOwnDirective counts a directive that the office has issued.
+func (o *observed) takeOwnDirective(r engine.Placed) { o.countDirective(communeDirectives, r.Values) }
+
+// takeProvinceDirective counts a directive of the province once the office has acknowledged it.
+func (o *observed) takeProvinceDirective(r engine.Placed) {
+	if provinceDirectives.AcknowledgedMS.Has(r.Values) {
+		o.countDirective(provinceDirectives, r.Values)
+	}
+}
+
+// countDirective counts one that stands, and whose four weeks of measuring have ended within the last 90 days.
+func (o *observed) countDirective(f directiveFields, values map[string]any) {
 	ago := func(days int) string { return o.now.AddDate(0, 0, -days).Format(time.DateOnly) }
-	if taken && text(r, "NgayRut") == "" && ago(28+90) <= issued && issued <= ago(28) {
+	if issued := f.Issued.Get(values); f.WithdrawnOn.Get(values) == "" && ago(28+90) <= issued && issued <= ago(28) {
 		o.directives++
 	}
 }
@@ -151,7 +160,8 @@ func (p *Province) values(ctx context.Context, m *Map, o *observed) (map[string]
 	if err != nil {
 		return nil, err
 	}
-	ids, q := m.figures(), figures.Query{Range: tally.Range{From: clock.Today() - 29, To: clock.Today()}, Scopes: []string{"c/" + o.Code}}
+	ids, days := m.figures(), tally.Range{From: clock.Today() - 29, To: clock.Today()}
+	q := figures.Query{Range: days, Scopes: []string{string(downlink.ScopeOf(o.Code))}}
 	found, err := p.Engine.Figures().Values(ctx, q, ids...)
 	for i, v := range found {
 		if v.State == formula.Known {

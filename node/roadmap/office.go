@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -48,17 +47,20 @@ const starting, working = "starting", "working"
 
 // Read returns nil until a province has placed the office.
 func (o *Office) Read() (*OfficePhase, error) {
-	placed, err := all(o.Engine, Phases)
+	placed, err := phaseRecords.List(o.Engine)
 	if err != nil || len(placed) == 0 {
 		return nil, err
 	}
 	record := placed[0]
-	out := &OfficePhase{Phases: []Phase{}, Phase: int(number(record, "Buoc")), Since: text(record, "TuNgay"), Lacks: []Lack{}, Later: []string{}, News: []OfficeNews{}}
+	out := &OfficePhase{
+		Phases: []Phase{}, Phase: int(phaseRecords.Phase.Get(record.Values)),
+		Since: phaseRecords.Since.Get(record.Values), Lacks: []Lack{}, Later: []string{}, News: []OfficeNews{},
+	}
 	if m, err := o.Map(); err == nil { // the menu doesn't depend on it
 		out.Phases = m.Phases
 	}
-	if text(record, "BatDau") == starting {
-		out.Later = append(out.Later, strings.Fields(text(record, "TrangSau"))...)
+	if phaseRecords.Began.Get(record.Values) == starting {
+		out.Later = append(out.Later, strings.Fields(phaseRecords.LaterPages.Get(record.Values))...)
 	}
 	days := daysOf(record)
 	for _, check := range slices.Sorted(maps.Keys(days)) {
@@ -66,10 +68,11 @@ func (o *Office) Read() (*OfficePhase, error) {
 			out.Lacks = append(out.Lacks, Lack{Check: check, Since: days[check]})
 		}
 	}
-	news, err := all(o.Engine, News)
+	news, err := newsRecords.List(o.Engine)
 	for _, n := range news {
-		if n.Values["DaRut"] != true && o.Now().Sub(time.UnixMilli(number(n, "NhanLuc"))) < followed {
-			out.News = append(out.News, OfficeNews{text(n, "Dot"), text(n, "Loai"), text(n, "Ten"), text(n, "TrucTrac")})
+		f, v := newsRecords, n.Values
+		if !f.Withdrawn.Get(v) && o.Now().Sub(time.UnixMilli(f.TookMS.Get(v))) < followed {
+			out.News = append(out.News, OfficeNews{f.Rollout.Get(v), f.Kind.Get(v), f.Title.Get(v), f.Trouble.Get(v)})
 		}
 	}
 	return out, err
@@ -78,27 +81,27 @@ func (o *Office) Read() (*OfficePhase, error) {
 // Confirm notes since when the office has what came in a wave. It also notes, once, whether the
 // office was at work before it had a phase: such an office never loses a page.
 func (o *Office) Confirm(ctx context.Context) error {
-	placed, errPhases := all(o.Engine, Phases)
-	news, errNews := all(o.Engine, News)
+	placed, errPhases := phaseRecords.List(o.Engine)
+	news, errNews := newsRecords.List(o.Engine)
 	if err := errors.Join(errPhases, errNews); err != nil {
 		return err
 	}
 	var changes []engine.Change
 	for _, p := range placed {
-		if text(p, "BatDau") == "" && text(p, "TrangSau") != "" {
+		if phaseRecords.Began.Get(p.Values) == "" && phaseRecords.LaterPages.Get(p.Values) != "" {
 			was, err := o.was()
 			if err != nil {
 				return err
 			}
-			changes = append(changes, engine.Change{Collection: Phases, Record: &p.ID, Values: map[string]any{"BatDau": was}})
+			changes = append(changes, phaseRecords.Update(p.ID, phaseRecords.Began.Set(was)))
 		}
 	}
 	for _, n := range news {
-		if n.Values["NhanLuc"] == nil && n.Values["DaRut"] != true {
-			changes = append(changes, engine.Change{Collection: News, Record: &n.ID, Values: map[string]any{"NhanLuc": o.Now().UnixMilli()}})
+		if !newsRecords.TookMS.Has(n.Values) && !newsRecords.Withdrawn.Get(n.Values) {
+			changes = append(changes, newsRecords.Update(n.ID, newsRecords.TookMS.Set(o.Now().UnixMilli())))
 		}
 	}
-	return o.save(ctx, keeper, changes)
+	return newsRecords.Save(ctx, o.Engine, keeper, changes...)
 }
 
 var errFound = errors.New("there is a record")
@@ -119,28 +122,17 @@ func (o *Office) was() (string, error) {
 
 // Tell says what is wrong with something that came in a wave. Without words it takes that back.
 func (o *Office) Tell(ctx context.Context, by, id, words string) error {
-	news, err := all(o.Engine, News)
+	news, err := newsRecords.List(o.Engine)
 	if err != nil {
 		return err
 	}
-	at := slices.IndexFunc(news, func(n engine.Placed) bool { return text(n, "Dot") == id })
+	at := slices.IndexFunc(news, func(n engine.Placed) bool { return newsRecords.Rollout.Get(n.Values) == id })
 	if at < 0 {
 		return errNoRollout
 	}
-	c, _ := o.Pack.Collection(News)
-	field, _ := c.Field("TrucTrac")
-	value, fault := field.Parse(words)
-	if fault != nil {
-		return &node.Error{Code: node.Invalid, Message: fault.Message}
+	values, err := newsRecords.Parse(o.Pack, newsRecords.Trouble.Set(words))
+	if err != nil {
+		return err
 	}
-	return o.save(ctx, by, []engine.Change{{Collection: News, Record: &news[at].ID, Values: map[string]any{"TrucTrac": value}}})
-}
-
-func (o *Office) save(ctx context.Context, by string, changes []engine.Change) error {
-	for some := range slices.Chunk(changes, crdt.MaxRecords) {
-		if _, err := o.Engine.Save(ctx, engine.Save{Officer: by, Keeper: keeper, Class: crdt.ClassRecords, Changes: some}); err != nil {
-			return err
-		}
-	}
-	return nil
+	return newsRecords.Save(ctx, o.Engine, by, newsRecords.Update(news[at].ID, values...))
 }

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"maps"
 	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // CommunePhase is where a commune stands.
@@ -36,7 +36,7 @@ type Lack struct {
 const readyKey = ""
 
 func daysOf(record engine.Placed) (days map[string]string) {
-	_ = json.Unmarshal([]byte(text(record, "ConThieu")), &days) // what can't be read begins today
+	_ = json.Unmarshal([]byte(phaseRecords.Lacks.Get(record.Values)), &days) // what can't be read begins today
 	return days
 }
 
@@ -44,9 +44,10 @@ func daysOf(record engine.Placed) (days map[string]string) {
 func (p *Province) stand(ctx context.Context, m *Map, change func(*CommunePhase)) (list []*CommunePhase, err error) {
 	communes, err := p.observe()
 	for _, o := range communes {
+		f, v := phaseRecords, o.record.Values
 		c := &CommunePhase{
-			Code: o.Code, Name: o.Name, Region: o.Region, Since: text(o.record, "TuNgay"), Trained: int(number(o.record, "TapHuan")),
-			Phase: min(len(m.Phases), max(1, int(number(o.record, "Buoc")))), Lacks: []Lack{}, observed: o,
+			Code: o.Code, Name: o.Name, Region: o.Region, Since: f.Since.Get(v), Trained: int(f.Trained.Get(v)),
+			Phase: min(len(m.Phases), max(1, int(f.Phase.Get(v)))), Lacks: []Lack{}, observed: o,
 		}
 		if list = append(list, c); !o.Joined {
 			continue
@@ -92,7 +93,7 @@ func (c *CommunePhase) judge(m *Map, values map[string]float64) {
 
 // changed returns the fields in which a commune's record is out of date. One that had joined before
 // it got a record keeps all its pages.
-func (c *CommunePhase) changed(m *Map) (map[string]any, error) {
+func (c *CommunePhase) changed(m *Map) ([]downlink.Value, error) {
 	days := map[string]string{}
 	for _, lack := range c.Lacks {
 		days[lack.Check] = lack.Since
@@ -101,14 +102,16 @@ func (c *CommunePhase) changed(m *Map) (map[string]any, error) {
 		days[readyKey] = c.Ready
 	}
 	lacks, err := json.Marshal(days)
-	values := map[string]any{"Buoc": int64(c.Phase), "TuNgay": orNil(c.Since), "TapHuan": int64(c.Trained), "ConThieu": string(lacks)}
-	if c.observed.record.Values == nil && c.observed.Joined {
-		values["GiuTrang"] = true
-	} else if c.observed.record.Values["GiuTrang"] != true {
-		values["TrangSau"] = orNil(m.pagesAfter(c.Phase))
+	f, stored := phaseRecords, c.observed.record.Values
+	values := []downlink.Value{
+		f.Phase.Set(int64(c.Phase)), f.Since.Set(c.Since), f.Trained.Set(int64(c.Trained)), f.Lacks.Set(string(lacks)),
 	}
-	maps.DeleteFunc(values, func(name string, v any) bool { return c.observed.record.Values[name] == v })
-	return values, err
+	if stored == nil && c.observed.Joined {
+		values = append(values, f.KeepsPages.Set(true))
+	} else if !f.KeepsPages.Get(stored) {
+		values = append(values, f.LaterPages.Set(m.pagesAfter(c.Phase)))
+	}
+	return slices.DeleteFunc(values, func(v downlink.Value) bool { return v.In(stored) }), err
 }
 
 // keepPhases measures all communes, and writes what has changed. Those that haven't joined get a
@@ -118,17 +121,17 @@ func (p *Province) keepPhases(ctx context.Context, m *Map, by string, change fun
 	if err != nil {
 		return nil, err
 	}
-	var saves []engine.Save
+	out := phaseRecords.Outbox(by)
 	for _, c := range list {
 		values, err := c.changed(m)
 		if err != nil {
 			return nil, err
 		}
 		if len(values) > 0 {
-			saves = append(saves, saveFor(by, c.Code, engine.Change{Collection: Phases, Key: "phase", Values: values}))
+			out.Add(downlink.ScopeOf(c.Code), phaseRecords.Put(phaseKey, values...))
 		}
 	}
-	return joined(list), p.save(ctx, saves...)
+	return joined(list), p.send(ctx, out)
 }
 
 func joined(list []*CommunePhase) []*CommunePhase {

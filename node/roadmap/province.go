@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/updates"
@@ -43,11 +44,12 @@ type Province struct {
 	revision uint64     // ... with these events
 }
 
-func (p *Province) save(ctx context.Context, saves ...engine.Save) (err error) {
-	if len(saves) > 0 {
-		_, err = p.SaveIn(ctx, saves)
+// send commits an outbox. Most rounds have nothing to write, and then it doesn't wait for the cluster.
+func (p *Province) send(ctx context.Context, out *downlink.Outbox) error {
+	if out.Empty() {
+		return nil
 	}
-	return err
+	return out.Send(ctx, p.SaveIn)
 }
 
 // followed is for how long offices are listened to after a rollout has ended.

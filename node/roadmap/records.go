@@ -1,10 +1,8 @@
 package roadmap
 
 import (
-	"strings"
-
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // The collections that offices get.
@@ -23,26 +21,50 @@ type Records interface {
 	EachPlaced(collection string, f func(engine.Placed) error) error
 }
 
-func all(r Records, collection string) (records []engine.Placed, err error) {
-	err = r.EachPlaced(collection, func(p engine.Placed) error {
-		records = append(records, p)
-		return nil
-	})
-	return records, err
+// phaseRecords has one record in each commune, with the key phaseKey.
+var phaseRecords = downlink.Declare[struct {
+	downlink.Collection
+	Phase      downlink.Number `field:"Buoc"`
+	Since      downlink.Text   `field:"TuNgay"`
+	LaterPages downlink.Text   `field:"TrangSau"` // rows of the menu, separated by spaces
+	Lacks      downlink.Text   `field:"ConThieu"` // the day since which each check has failed, as JSON
+	Trained    downlink.Number `field:"TapHuan"`
+	KeepsPages downlink.Flag   `field:"GiuTrang"`
+	Began      downlink.Text   `field:"BatDau"` // starting or working, as the office says
+}](Phases, keeper)
+
+const phaseKey = "phase"
+
+// newsRecords has one record for each rule or phase that came to a commune in a wave. The office answers in it.
+var newsRecords = downlink.Declare[struct {
+	downlink.Collection
+	Rollout   downlink.Text   `field:"Dot"`
+	Kind      downlink.Text   `field:"Loai"`
+	Title     downlink.Text   `field:"Ten"`
+	Withdrawn downlink.Flag   `field:"DaRut"`
+	TookMS    downlink.Number `field:"NhanLuc"`
+	Trouble   downlink.Text   `field:"TrucTrac"`
+}](News, keeper)
+
+// eventRecords has the history of each rollout. They are in the province's own scope, so no office gets them.
+var eventRecords = downlink.Declare[struct {
+	downlink.Collection
+	Rollout downlink.Text   `field:"Dot"`
+	First   downlink.Number `field:"So"`      // the number of the record's first event
+	Events  downlink.Text   `field:"Viec"`    // a line of JSON for each
+	Letter  downlink.Text   `field:"QuyDinh"` // a rules.Letter as JSON
+	Content downlink.Text   `field:"NoiDung"` // that letter's Content
+}](eventsCollection, keeper)
+
+// directiveFields are what the roadmap reads of the two collections of directives.
+type directiveFields struct {
+	downlink.Collection
+	Issued         downlink.Text   `field:"NgayGiao"`
+	AcknowledgedMS downlink.Number `field:"NgayNhan"`
+	WithdrawnOn    downlink.Text   `field:"NgayRut"`
 }
 
-func saveFor(by, commune string, changes ...engine.Change) engine.Save {
-	return engine.Save{Officer: by, Keeper: keeper, Class: crdt.ClassRecords, Scope: crdt.Scope("c/" + commune), Changes: changes}
-}
-
-// orNil is a text as a field has it.
-func orNil(s string) any {
-	if s == "" {
-		return nil
-	}
-	return s
-}
-
-func communeOf(p engine.Placed) string          { return strings.TrimPrefix(string(p.Scope), "c/") }
-func text(p engine.Placed, name string) string  { s, _ := p.Values[name].(string); return s }
-func number(p engine.Placed, name string) int64 { n, _ := p.Values[name].(int64); return n }
+var (
+	communeDirectives  = downlink.Declare[directiveFields]("directives", "directives")
+	provinceDirectives = downlink.Declare[directiveFields]("province_directives", "directives")
+)
