@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // Adapter speaks to one kind of authority. What it sends never changes under its ID: a change
@@ -65,7 +66,7 @@ type Dossier struct {
 }
 
 // Text is a field's text; "" where it has none.
-func (d Dossier) Text(field string) string { return text(d.Values, field) }
+func (d Dossier) Text(field string) string { return downlink.Text(field).Get(d.Values) }
 
 // Time is a moment as an officer saved it. Where there is none, nothing may stand in for it.
 func (d Dossier) Time(field string) (at time.Time, known bool) {

@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
 // Program is who saves, in a dossier's history.
@@ -61,7 +62,7 @@ func (e *errand) step(ctx context.Context) error {
 		return nil
 	}
 	if e.official != "" || e.state == Confirmed || !e.wanted() && !e.state.mayBeThere() {
-		return e.write(ctx, map[string]any{fieldWish: int64(0)}) // settled by hand, or a wish that is fulfilled already
+		return e.write(ctx, dossiers.Wanted.Set(0)) // settled by hand, or a wish that is fulfilled already
 	}
 	if e.wanted() && e.Now().Before(e.handFrom) {
 		return nil
@@ -88,7 +89,7 @@ func (e *errand) follow(ctx context.Context, over bool, asking error) error {
 	waits := !over || unreached && !e.over(2*e.set.wait())
 	switch {
 	case e.state == Undecided && e.over(askedFor):
-		return e.write(ctx, map[string]any{fieldWish: int64(0)})
+		return e.write(ctx, dossiers.Wanted.Set(0))
 	case e.state == Undecided: // a person may be typing it in by now
 		return nil
 	case e.state == Taken && errors.Is(asking, ErrCannotAsk): // accepted, so it is filed under our code
@@ -175,41 +176,41 @@ func (e *errand) claim(ctx context.Context) error {
 		return err
 	}
 	ticket := hex.EncodeToString(drawn)
-	err := e.write(ctx, map[string]any{
-		fieldState: string(Handed), fieldMade: e.made + 1, fieldAt: e.Now().UnixMilli(), fieldTicket: ticket, fieldAdapter: e.adapter.ID, fieldReason: nil,
-	})
-	if err == nil && (text(e.v.Values, fieldTicket) != ticket || len(e.v.Cells[fieldTicket].Siblings) != 1) {
+	err := e.write(ctx,
+		dossiers.State.Set(string(Handed)), dossiers.Begun.Set(e.made+1), dossiers.HandedMS.Set(e.Now().UnixMilli()),
+		dossiers.Ticket.Set(ticket), dossiers.Adapter.Set(e.adapter.ID), dossiers.Reason.Set(""))
+	if err != nil {
+		return err
+	}
+	if dossiers.Ticket.Get(e.v.Values) != ticket || len(e.v.Cells[dossiers.Ticket.Name()].Siblings) != 1 {
 		return errOvertaken
 	}
-	return err
+	return nil
 }
 
 func (e *errand) confirm(ctx context.Context, number string) error {
-	values := map[string]any{fieldState: string(Confirmed), fieldWish: int64(0), fieldReason: nil}
-	if number = cmp.Or(oneLine(number, maxNumber), Code(e.v)); e.official == "" {
-		values[fieldOfficial] = number
+	values := []downlink.Value{dossiers.State.Set(string(Confirmed)), dossiers.Wanted.Set(0), dossiers.Reason.Set("")}
+	if e.official == "" {
+		values = append(values, dossiers.Official.Set(cmp.Or(oneLine(number, maxNumber), Code(e.v))))
 	}
-	return e.write(ctx, values)
+	return e.write(ctx, values...)
 }
 
 func (e *errand) become(ctx context.Context, state State, reason string) error {
-	values := map[string]any{fieldState: string(state), fieldReason: nil}
-	if reason != "" {
-		values[fieldReason] = reason
-	}
+	values := []downlink.Value{dossiers.State.Set(string(state)), dossiers.Reason.Set(reason)}
 	if !state.mayBeThere() {
-		values[fieldWish] = int64(0)
+		values = append(values, dossiers.Wanted.Set(0))
 	}
-	return e.write(ctx, values)
+	return e.write(ctx, values...)
 }
 
 // write commits values over those that were read, and no others, and reads the dossier again.
-func (e *errand) write(ctx context.Context, values map[string]any) error {
-	_, err := e.SaveIn(ctx, []engine.Save{{
-		Officer: Program, Class: crdt.ClassRecords, Scope: e.v.Scope,
-		Changes: []engine.Change{{Collection: Collection, Record: &e.v.ID, Seen: e.v.Version, Values: values}},
-	}})
-	if err != nil {
+func (e *errand) write(ctx context.Context, values ...downlink.Value) error {
+	change := dossiers.Update(e.v.ID, values...)
+	change.Seen = e.v.Version
+	out := dossiers.Outbox(Program)
+	out.Add(e.v.Scope, change)
+	if err := out.Send(ctx, e.SaveIn); err != nil {
 		return err
 	}
 	return e.read(ctx, e.v.ID)

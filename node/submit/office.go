@@ -49,10 +49,10 @@ func (o Office) Standing(ctx context.Context, v *engine.View) (*Standing, error)
 	p := progressOf(v.Values)
 	s := &Standing{
 		State: state, On: offered != "", Code: Code(v), Number: p.official,
-		Adapter: text(v.Values, fieldAdapter), AtMS: p.atMS, Handovers: p.made,
+		Adapter: dossiers.Adapter.Get(v.Values), AtMS: p.atMS, Handovers: p.made,
 	}
 	if s.atRest() {
-		s.Reason, s.Lacks = text(v.Values, fieldReason), lacks(v, o.Adapters.Find(offered))
+		s.Reason, s.Lacks = dossiers.Reason.Get(v.Values), lacks(v, o.Adapters.Find(offered))
 	}
 	return s, nil
 }
@@ -61,7 +61,7 @@ func (o Office) Standing(ctx context.Context, v *engine.View) (*Standing, error)
 // With absent the officer says that she has looked for them at the authority and they aren't
 // there, which an undecided one needs.
 func (o Office) Prepare(ctx context.Context, officer string, ids []crdt.RecordID, absent bool) error {
-	save := engine.Save{Officer: officer, Class: crdt.ClassRecords}
+	save := dossiers.NewSave(officer)
 	for _, id := range ids {
 		v, err := o.Records.Get(ctx, Collection, id)
 		if err != nil {
@@ -75,9 +75,12 @@ func (o Office) Prepare(ctx context.Context, officer string, ids []crdt.RecordID
 			continue
 		}
 		if why, refused := s.refusal(absent); refused {
-			return node.Errorf(node.Conflict, "Chưa gửi được hồ sơ %[1]s. %[2]s.", "dossier %[1]s can't be sent. %[3]s", text(v.Values, "MaHoSo"), why.VI, why.EN)
+			return node.Errorf(node.Conflict, "Chưa gửi được hồ sơ %[1]s. %[2]s.", "dossier %[1]s can't be sent. %[3]s",
+				dossiers.Number.Get(v.Values), why.VI, why.EN)
 		}
-		save.Changes = append(save.Changes, engine.Change{Collection: Collection, Record: &id, Seen: v.Version, Values: map[string]any{fieldWish: s.Handovers + 1}})
+		change := dossiers.Update(id, dossiers.Wanted.Set(s.Handovers+1))
+		change.Seen = v.Version
+		save.Changes = append(save.Changes, change)
 	}
 	_, err := o.Save(ctx, save)
 	return err

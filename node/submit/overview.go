@@ -36,9 +36,9 @@ func (s *Sender) Overview(ctx context.Context) (o Overview, err error) {
 		o.Contact = slices.MaxFunc(append(s.Others(), o.Contact), func(a, b Contact) int { return cmp.Compare(a.AtMS, b.AtMS) })
 	}
 	for _, state := range Stored {
-		filters := []engine.Filter{{Field: fieldState, Op: engine.Equal, Value: string(state)}}
+		filters := []engine.Filter{{Field: dossiers.State.Name(), Op: engine.Equal, Value: string(state)}}
 		if state != Confirmed { // without those that an officer has settled by hand
-			filters = append(filters, engine.Filter{Field: fieldOfficial, Op: engine.Missing})
+			filters = append(filters, engine.Filter{Field: dossiers.Official.Name(), Op: engine.Missing})
 		}
 		page, err := s.Engine.Search(ctx, engine.Query{Collection: Collection, Limit: 1, Filters: filters})
 		if err != nil {

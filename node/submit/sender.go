@@ -122,7 +122,11 @@ func (s *Sender) Reconfigured() {
 
 // queue asks for the dossiers with which the province has something to do.
 func queue(limit int) engine.Query {
-	return engine.Query{Collection: Collection, SortField: fieldWish, Limit: limit, Filters: []engine.Filter{{Field: fieldWish, Op: engine.From, Value: int64(1)}}}
+	wanted := dossiers.Wanted.Name()
+	return engine.Query{
+		Collection: Collection, SortField: wanted, Limit: limit,
+		Filters: []engine.Filter{{Field: wanted, Op: engine.From, Value: int64(1)}},
+	}
 }
 
 // Pass takes each waiting dossier as far as it can go now. It returns how soon another pass has

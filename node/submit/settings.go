@@ -7,9 +7,7 @@ import (
 	"net/url"
 	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/engine"
 )
 
 // Settings say where dossiers go. None has a default. They are an item that the province's
@@ -92,7 +90,6 @@ func (s *Sender) Configure(ctx context.Context, officer string, set Settings) er
 	if err != nil {
 		return err
 	}
-	told := map[string]any{offerAdapter: nil}
 	if set.Adapter == "" {
 		set = before
 		set.Adapter = ""
@@ -103,7 +100,6 @@ func (s *Sender) Configure(ctx context.Context, officer string, set Settings) er
 		if err := set.check(s.Adapters); err != nil {
 			return err
 		}
-		told[offerAdapter] = set.Adapter
 	}
 	b, err := json.Marshal(set)
 	if err != nil {
@@ -113,27 +109,23 @@ func (s *Sender) Configure(ctx context.Context, officer string, set Settings) er
 		return err
 	}
 	defer s.Reconfigured()
-	return s.tell(ctx, officer, told)
+	return s.tell(ctx, officer, set.Adapter)
 }
 
-// tell writes the offer of each commune that has another one.
-func (s *Sender) tell(ctx context.Context, officer string, told map[string]any) error {
-	var saves []engine.Save
+// tell names the adapter to each commune that has been told another one.
+func (s *Sender) tell(ctx context.Context, officer, adapter string) error {
+	out := offers.Outbox(officer)
 	for _, scope := range s.Scopes {
-		has, err := offerIn(ctx, s.Engine, scope)
+		told, err := offerIn(ctx, s.Engine, scope)
 		if err != nil {
 			return err
 		}
-		if has != text(told, offerAdapter) {
-			saves = append(saves, engine.Save{
-				Officer: officer, Class: crdt.ClassRecords, Keeper: Keeper, Scope: scope,
-				Changes: []engine.Change{{Collection: Offers, Key: offerKey, Values: told}},
-			})
+		if told != adapter {
+			out.Add(scope, offers.Put(offerKey, offers.Adapter.Set(adapter)))
 		}
 	}
-	if saves == nil {
+	if out.Empty() {
 		return nil
 	}
-	_, err := s.SaveIn(ctx, saves)
-	return err
+	return out.Send(ctx, s.SaveIn)
 }

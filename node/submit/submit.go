@@ -7,31 +7,12 @@ package submit
 import (
 	"context"
 	"encoding/base32"
-	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/places"
-)
-
-// Names in the pack.
-const (
-	Collection = "dossiers"
-	Offers     = "submission_offer"
-	Keeper     = "submissions"
-
-	fieldOfficial = "MaTrenCong"
-	fieldWish     = "XinGuiLan" // which handover is wanted; 0: the province has nothing to do
-	fieldMade     = "DaGuiLan"  // how many were begun
-	fieldState    = "LienThong"
-	fieldAt       = "GuiLuc"
-	fieldTicket   = "VeGui"
-	fieldAdapter  = "GuiBang"
-	fieldReason   = "CongTraLoi"
-
-	offerKey     = "offer"
-	offerAdapter = "BoChuyen"
 )
 
 // State is how far a submission has got.
@@ -70,8 +51,10 @@ type progress struct {
 }
 
 func progressOf(values map[string]any) progress {
-	number := func(field string) int64 { n, _ := values[field].(int64); return n }
-	return progress{State(text(values, fieldState)), number(fieldWish), number(fieldMade), number(fieldAt), text(values, fieldOfficial)}
+	return progress{
+		state: State(dossiers.State.Get(values)), official: dossiers.Official.Get(values),
+		wish: dossiers.Wanted.Get(values), made: dossiers.Begun.Get(values), atMS: dossiers.HandedMS.Get(values),
+	}
 }
 
 // wanted reports whether an officer has asked for a handover that wasn't begun.
@@ -96,10 +79,10 @@ func StateOf(values map[string]any) State {
 
 // Step is the state that writing a value means, for a record's history; "" for bookkeeping.
 func Step(field string, value any) State {
-	if state, _ := value.(string); field == fieldState {
+	if state, _ := value.(string); field == dossiers.State.Name() {
 		return State(state)
 	}
-	if wish, _ := value.(int64); field == fieldWish && wish > 0 {
+	if wish, _ := value.(int64); field == dossiers.Wanted.Name() && wish > 0 {
 		return Prepared
 	}
 	return ""
@@ -108,13 +91,11 @@ func Step(field string, value any) State {
 // Code is what we call a dossier before the authority. It is made of the record's id, since an
 // office's own numbers can be edited and recur in other communes.
 func Code(v *engine.View) string {
-	return "VX" + communeOf(v) + "-" + base32.StdEncoding.EncodeToString(v.ID[:10])
+	return "VX" + downlink.CommuneOf(v.Scope) + "-" + base32.StdEncoding.EncodeToString(v.ID[:10])
 }
 
-func communeOf(v *engine.View) string { return strings.TrimPrefix(string(v.Scope), "c/") }
-
 func dossierOf(v *engine.View) Dossier {
-	commune, _ := places.Find(communeOf(v))
+	commune, _ := places.Find(downlink.CommuneOf(v.Scope))
 	return Dossier{Code: Code(v), Office: commune.Name, Values: v.Values}
 }
 
@@ -135,17 +116,12 @@ func lacks(v *engine.View, by *Adapter) (all []node.Text) {
 
 // offerIn is the adapter that the province has named to a commune; "": submissions are off.
 func offerIn(ctx context.Context, r Records, scope crdt.Scope) (string, error) {
-	v, err := r.Get(ctx, Offers, crdt.RefByKey(scope, Offers, offerKey).ID())
+	v, err := r.Get(ctx, Offers, offers.IDOf(scope, offerKey))
 	if node.CodeOf(err) == node.NotFound {
 		return "", nil
 	}
 	if err != nil {
 		return "", err
 	}
-	return text(v.Values, offerAdapter), nil
-}
-
-func text(values map[string]any, field string) string {
-	s, _ := values[field].(string)
-	return s
+	return offers.Adapter.Get(v.Values), nil
 }

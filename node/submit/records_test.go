@@ -1,0 +1,13 @@
+package submit
+
+import (
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+)
+
+func TestDeclaredFieldsMatchThePack(t *testing.T) {
+	pack := enginetest.Pack(t)
+	enginetest.Check(t, dossiers.Check(pack))
+	enginetest.Check(t, offers.Check(pack))
+}
