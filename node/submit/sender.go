@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/loop"
 )
 
 // Engine is what a province's server needs of its own.
@@ -38,7 +39,7 @@ type Config struct {
 // Sender is the province's side. What it holds in memory only spares the authority requests.
 type Sender struct {
 	Config
-	wake    chan struct{}
+	wake    loop.Signal
 	changed atomic.Bool // the settings have, since the last pass
 
 	// Only Pass uses these. After a failure the authority isn't asked, or is given no further
@@ -63,49 +64,41 @@ type Contact struct {
 }
 
 // NewSender returns one that sends nothing until it is configured.
-func NewSender(cfg Config) *Sender { return &Sender{Config: cfg, wake: make(chan struct{}, 1)} }
+func NewSender(cfg Config) *Sender { return &Sender{Config: cfg, wake: loop.NewSignal()} }
 
 const (
 	// Passes lie apart, the more so the longer the queue is: a busy province doesn't read it at
 	// each save.
 	passesApart, apartByDossier = 300 * time.Millisecond, 2 * time.Millisecond
-	// lookAgain is how soon a server tries again that couldn't read or save.
+	// lookAgain is the longest that a server waits after it couldn't read or save.
 	lookAgain = 10 * time.Second
 )
 
-// Run sends until ctx ends, on the server that leads. With nothing to do it waits for a change of dossiers or offers.
-func (s *Sender) Run(ctx context.Context) {
-	revision := func() uint64 { return s.Engine.Revision(Collection) + s.Engine.Revision(Offers) }
-	for ctx.Err() == nil {
-		seen := revision()
-		again, err := s.Pass(ctx)
-		if err != nil && ctx.Err() == nil {
-			s.Log.Warn("submissions go on later", "error", err)
-			again = lookAgain
-		}
-		var due <-chan time.Time
-		if again > 0 {
-			due = time.After(again)
-		}
-		select {
-		case <-time.After(passesApart + time.Duration(len(s.next))*apartByDossier):
-		case <-ctx.Done():
-		}
-		s.await(ctx, due, func() bool { return revision() != seen })
+// Loop returns the background work of the server that leads. A pass is due when a dossier, an offer or the settings
+// change, and when a dossier's wait is over.
+func (s *Sender) Loop() loop.Loop {
+	var next time.Duration // until the next pass; 0 if that waits for a change
+	return loop.Loop{
+		Name: "submissions.send", LeaderOnly: true, Watch: []string{Collection, Offers}, Wake: s.wake,
+		// The limit is low, because one dossier's failure fails the pass, and the others must not wait long.
+		Backoff: loop.Backoff{Max: lookAgain},
+		Next:    func() time.Duration { return next },
+		Run: func(ctx context.Context) (err error) {
+			next, err = s.Pass(ctx)
+			pause := passesApart + time.Duration(len(s.next))*apartByDossier
+			loop.Sleep(ctx, pause)
+			if next > 0 {
+				next = max(next-pause, time.Millisecond)
+			}
+			return err
+		},
 	}
 }
 
-func (s *Sender) await(ctx context.Context, due <-chan time.Time, differs func() bool) {
-	for changed := s.Engine.Changed(); !differs(); changed = s.Engine.Changed() {
-		select {
-		case <-changed:
-			continue
-		case <-due:
-		case <-s.wake:
-		case <-ctx.Done():
-		}
-		return
-	}
+// Run runs [Sender.Loop] until ctx ends, for a caller that has no runner of its own. Only one server may call it.
+func (s *Sender) Run(ctx context.Context) {
+	runner := loop.Runner{Log: s.Log, Now: s.Now, Records: s.Engine}
+	_ = runner.Run(ctx, s.Loop()) // It returns only fatal errors, and this loop has none.
 }
 
 // Reconfigured says that the settings have changed, here or at another server.
@@ -114,10 +107,7 @@ func (s *Sender) Reconfigured() {
 	s.contact = Contact{}
 	s.mu.Unlock()
 	s.changed.Store(true)
-	select {
-	case s.wake <- struct{}{}:
-	default:
-	}
+	s.wake.Notify()
 }
 
 // queue asks for the dossiers with which the province has something to do.

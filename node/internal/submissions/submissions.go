@@ -3,8 +3,6 @@
 package submissions
 
 import (
-	"context"
-
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
@@ -19,12 +17,9 @@ func Adapters() submit.Adapters { return submit.Adapters{dvcqg.Adapter()} }
 // Part returns what submissions add to a province.
 func Part(sender *submit.Sender) part.Part {
 	return part.Part{
-		Name: "submissions",
-		API:  func(cfg *api.Config) { cfg.Sender = sender },
-		Loops: []loop.Loop{{Name: "submissions.send", LeaderOnly: true, Run: func(ctx context.Context) error {
-			sender.Run(ctx)
-			return nil
-		}}},
+		Name:  "submissions",
+		API:   func(cfg *api.Config) { cfg.Sender = sender },
+		Loops: []loop.Loop{sender.Loop()},
 		Items: []part.Item{{Kind: submit.Kind, Apply: func(_ hub.Item, store func() error) error {
 			defer sender.Reconfigured()
 			return store()
