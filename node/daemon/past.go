@@ -100,6 +100,11 @@ func (p *Past) Trust(key ed25519.PublicKey) error {
 // Engine has the province's records, among them what its Device has written for offices.
 func (p *Past) Engine() *engine.Engine { return p.d.engine }
 
+// SaveIn writes for communes, as [Daemon.SaveIn] does.
+func (p *Past) SaveIn(ctx context.Context, saves []engine.Save) ([][]crdt.RecordID, error) {
+	return p.d.SaveIn(ctx, saves)
+}
+
 // Device is the province's server.
 func (p *Past) Device() crdt.Device { return p.d.self.Claims.Device }
 

@@ -23,6 +23,8 @@ type Order struct {
 	Communes int // that the province has, with the demo's own; 0 is 1
 	// Roadmap is the file of deploy/roadmap. With it the other communes get releases and a phase in waves.
 	Roadmap []byte
+	// Phases is the same file. With it and without Roadmap, the other communes are only placed in their phases.
+	Phases []byte
 }
 
 // Make makes a whole demo in a directory: the nodes, and on the office's box the half year
@@ -51,8 +53,8 @@ func Make(ctx context.Context, dir string, o Order, rand io.Reader, log *slog.Lo
 			return fmt.Errorf("make the sample province's other communes: %w", err)
 		}
 	}
-	if err := askForReports(ctx, dir, home, o.Communes, opts); err != nil {
-		return fmt.Errorf("ask for the sample reports: %w", err)
+	if err := lead(ctx, dir, home, o, opts); err != nil {
+		return fmt.Errorf("give the sample instructions: %w", err)
 	}
 	return finish(dir, o.Communes)
 }

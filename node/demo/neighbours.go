@@ -6,15 +6,11 @@ import (
 	"fmt"
 	"io"
 	"math/rand/v2"
-	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
-	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
@@ -34,7 +30,9 @@ type neighbour struct {
 	joined   time.Time
 	ends     time.Time
 	machines []*machine
-	segments []*wire.Segment // of the first machine
+	phase    int // the phase of the roadmap that its work is meant to prove
+	workload sample.Workload
+	sent     map[crdt.LogID]uint64 // how far the province has the first machine's logs
 }
 
 // daysKnown is for how long the first of them have been in the province.
@@ -87,11 +85,9 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 	if err != nil {
 		return err
 	}
-	clock := o.Now
-	if o.Roadmap != nil {
-		clock = o.Now.AddDate(0, 0, -daysKnown) // what the province writes is never dated before its last entry
-	} else if err := work(ctx, all, o, pack, opts); err != nil {
-		return fmt.Errorf("make the neighbours' saves: %w", err)
+	clock := o.Now.AddDate(0, 0, -daysKnown) // what the province writes is never dated before its last entry
+	if o.Roadmap == nil {
+		opts.Roadmap = o.Phases
 	}
 	opts.Now = func() time.Time { return clock }
 	p, err := daemon.OpenPast(ctx, filepath.Join(dir, Nodes[0].Name), Passphrase, opts)
@@ -106,13 +102,7 @@ func settle(ctx context.Context, dir string, home daemon.Commune, o Order, opts 
 	if o.Roadmap != nil {
 		return s.travel(ctx, all, o, pack, opts.Rand)
 	}
-	for _, n := range all {
-		if err := s.tell(ctx, n); err != nil {
-			return fmt.Errorf("tell what %s did: %w", n.office.Commune.Name, err)
-		}
-	}
-	clock = o.Now
-	return s.enter(all)
+	return s.populate(ctx, all, home, o.Seed, pack, opts.Rand)
 }
 
 // neighbourStream is the source of chance for them, apart from those of package sample.
@@ -164,36 +154,15 @@ func (n *neighbour) equip(draw *rand.Rand, random io.Reader) error {
 
 func among[T any](draw *rand.Rand, options ...T) T { return options[draw.IntN(len(options))] }
 
-// work has each office's first machine save its part of a sample office's records.
-func work(ctx context.Context, all []*neighbour, o Order, pack *schema.Pack, opts daemon.Options) (err error) {
-	records := slices.Collect(sample.Generate(o.Seed+1, o.Now, pack))
-	room, err := os.MkdirTemp("", "vungxa-demo-")
-	if err != nil {
-		return fmt.Errorf("make room for the neighbours' saves: %w", err)
+// lastContact returns the latest moment at which the office can have been in touch during office hours.
+func (n *neighbour) lastContact() time.Time {
+	const opens, closes = 8 * time.Hour, 16*time.Hour + 30*time.Minute
+	day := midnight(n.ends)
+	for !n.on(day) || n.ends.Before(day.Add(opens)) {
+		day = day.AddDate(0, 0, -1)
 	}
-	defer func() { err = errors.Join(err, os.RemoveAll(room)) }()
-	report, err := monthly(o.Now.In(pack.Zone()), 0)
-	if err != nil {
-		return err
-	}
-	workers, ctx := errgroup.WithContext(ctx)
-	workers.SetLimit(runtime.NumCPU())
-	step := max(len(all), len(records)/neighbourRecords)
-	for i, n := range all {
-		var own []sample.Record
-		for k := i; k < len(records); k += step {
-			if records[k].At.Before(n.ends) {
-				own = append(own, records[k])
-			}
-		}
-		own = append(own, report.answerOf(n, rand.New(rand.NewPCG(o.Seed, uint64(i))))...)
-		workers.Go(func() error { return n.save(ctx, filepath.Join(room, n.office.Commune.Code), own, pack, opts) })
-	}
-	return workers.Wait()
+	return slices.MinFunc([]time.Time{n.ends, day.Add(closes)}, time.Time.Compare)
 }
-
-// neighbourRecords is how many an office has at most.
-const neighbourRecords = 12
 
 // expected is what the administrator has noted of an office.
 func (n *neighbour) expected(draw *rand.Rand) api.Expected {

@@ -4,11 +4,15 @@ import (
 	"crypto/rand"
 	"flag"
 	"log/slog"
+	"os"
 	"path/filepath"
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/node/asks"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/rules"
 )
 
 var communes = flag.Int("communes", 20, "of the province that is made")
@@ -17,7 +21,11 @@ var communes = flag.Int("communes", 20, "of the province that is made")
 func TestNeighbours(t *testing.T) {
 	dir := t.TempDir()
 	now := time.Date(2026, 12, 23, 10, 0, 0, 0, time.UTC)
-	o := Order{Seed: 1, Now: now, Communes: *communes}
+	phases, err := os.ReadFile("../../deploy/roadmap/roadmap.yaml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	o := Order{Seed: 1, Now: now, Communes: *communes, Phases: phases}
 	opts := daemon.Options{Now: func() time.Time { return now }, Rand: rand.Reader, Log: slog.New(slog.DiscardHandler)}
 	home, err := homeOf(o.Communes)
 	if err == nil {
@@ -34,6 +42,7 @@ func TestNeighbours(t *testing.T) {
 		t.Fatal(err)
 	}
 	t.Log("the neighbours took", time.Since(began))
+	opts.Roadmap = phases
 	d, err := daemon.OpenDesk(filepath.Join(dir, Nodes[0].Name), opts)
 	if err != nil {
 		t.Fatal(err)
@@ -62,7 +71,61 @@ func TestNeighbours(t *testing.T) {
 			t.Errorf("no office is or has %q", kind)
 		}
 	}
+	checkPhases(t, d)
+	checkFigures(t, d, o.Communes)
+	checkReplies(t, d, now)
 	if _, err := homeOf(169); err == nil {
 		t.Error("there is a province of 169 communes")
+	}
+}
+
+func checkPhases(t *testing.T, d *daemon.Daemon) {
+	d.Engine().Figures().Wait()
+	page, err := d.Roadmap().Read(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	inPhase := map[int]int{}
+	for _, c := range page.Communes {
+		inPhase[c.Phase]++
+	}
+	if len(inPhase) != len(page.Phases) {
+		t.Errorf("the communes by phase are %v, want some in each of %d", inPhase, len(page.Phases))
+	}
+}
+
+func checkFigures(t *testing.T, d *daemon.Daemon, communes int) {
+	machines, err := d.Writers()
+	if err != nil {
+		t.Fatal(err)
+	}
+	desk, err := overview.Open(d.Engine(), d.Pack(), machines)
+	if err != nil {
+		t.Fatal(err)
+	}
+	offices, err := desk.Offices(t.Context(), desk.Clock.Today().Month(), []string{"dossiers.received"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	busy := 0
+	for _, o := range offices {
+		if n := o.Values[0].Value; n != nil && *n >= 10 {
+			busy++
+		}
+	}
+	if busy < communes*2/3 {
+		t.Errorf("only %d of %d communes have received ten dossiers this month", busy, communes)
+	}
+}
+
+// Offices that have been in touch have the rule and have replied. The silent ones haven't.
+func checkReplies(t *testing.T, d *daemon.Daemon, now time.Time) {
+	sent, err := (&rules.Book{Pack: d.Pack(), Engine: d.Engine()}).List()
+	if err != nil || len(sent) != 1 || len(sent[0].Applied) == 0 || len(sent[0].Queued) == 0 {
+		t.Errorf("the rules are %+v (%v), want one that some communes follow", sent, err)
+	}
+	asked, err := asks.Reader{Records: d.Engine(), Pack: d.Pack(), Now: func() time.Time { return now }}.Asks("")
+	if err != nil || len(asked) != 1 || asked[0].Counts["answered"] == 0 || !asked[0].Open {
+		t.Errorf("the questions are %+v (%v), want one that some communes have answered", asked, err)
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
-	"path/filepath"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -58,25 +57,22 @@ func (r sampleReport) invent(draw *rand.Rand) form.Values {
 
 // answerOf is what a neighbour has sent: most of those that were in touch after the period have.
 func (r sampleReport) answerOf(n *neighbour, draw *rand.Rand) []sample.Record {
-	if n.ends.Before(r.period.Until) || draw.IntN(8) == 0 {
+	if n.lastContact().Before(r.period.Until) || draw.IntN(8) == 0 {
 		return nil
 	}
 	c := reports.Answer(r.ID(), 1, r.invent(draw))
-	return []sample.Record{{Collection: c.Collection, Values: c.Values, Officer: Nodes[founder].Officer.Name, At: n.ends}}
+	return []sample.Record{{Collection: c.Collection, Values: c.Values, Officer: Nodes[founder].Officer.Name, At: n.lastContact()}}
 }
 
-// askForReports leaves this month's report waiting for the demo's office, which has sent last month's.
-func askForReports(ctx context.Context, dir string, home daemon.Commune, communes int, opts daemon.Options) (err error) {
-	hub, err := daemon.OpenDesk(filepath.Join(dir, Nodes[0].Name), opts)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, hub.Close()) }()
-	now := opts.Now().In(hub.Pack().Zone())
+// askForReports requests this month's report from all communes, and last month's from the demo's office. It returns
+// last month's.
+func askForReports(
+	ctx context.Context, hub *daemon.Daemon, home daemon.Commune, communes int, now time.Time,
+) (sampleReport, error) {
 	last, lastErr := monthly(now, 1)
 	this, thisErr := monthly(now, 0)
 	if err := errors.Join(lastErr, thisErr); err != nil {
-		return err
+		return last, err
 	}
 	last.Communes = []crdt.Scope{daemon.ScopeOf(home.Code)}
 	this.Communes = last.Communes
@@ -86,18 +82,14 @@ func askForReports(ctx context.Context, dir string, home daemon.Commune, commune
 	for _, r := range []sampleReport{last, this} {
 		desk := &reports.Desk{Engine: hub.Engine(), Pack: hub.Pack, Now: func() time.Time { return r.period.Until }, SaveIn: hub.SaveIn}
 		if _, err := desk.Request(ctx, Nodes[0].Officer.Name, r.Order); err != nil {
-			return err
+			return last, err
 		}
 	}
-	return last.sendFrom(ctx, filepath.Join(dir, Nodes[founder].Name), opts)
+	return last, nil
 }
 
-func (r sampleReport) sendFrom(ctx context.Context, dir string, opts daemon.Options) (err error) {
-	office, err := daemon.OpenOffice(dir, opts)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, office.Close()) }()
+// sendFrom fills the report in from an office's registers, and saves it as that office's answer.
+func (r sampleReport) sendFrom(ctx context.Context, office *daemon.Daemon) error {
 	plan, err := sources.Understand(r.form, office.Pack())
 	if err != nil {
 		return err

@@ -42,7 +42,7 @@ type road struct {
 	room    string
 }
 
-// travel is tell for all offices at once.
+// travel gives the province its neighbours' past day by day, with releases and a phase in waves.
 func (s *story) travel(ctx context.Context, all []*neighbour, o Order, pack *schema.Pack, random io.Reader) (err error) {
 	r, first := &road{story: s}, midnight(s.now).AddDate(0, 0, 1-daysKnown)
 	if r.room, err = os.MkdirTemp("", "vungxa-demo-"); err != nil {

@@ -2,21 +2,16 @@ package demo
 
 import (
 	"cmp"
-	"context"
 	"crypto/ed25519"
 	"errors"
 	"io"
 	"log/slog"
 	"math/rand/v2"
-	"os"
-	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/reports"
-	"github.com/vungxa/vungxa/node/sample"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -46,8 +41,8 @@ type story struct {
 	draw  *rand.Rand
 }
 
-// tell lets an office join, and plays its days.
-func (s *story) tell(ctx context.Context, n *neighbour) error {
+// join lets an office join the province.
+func (s *story) join(n *neighbour) error {
 	*s.clock = n.joined
 	var certificates [][]byte
 	for _, m := range n.machines {
@@ -56,13 +51,11 @@ func (s *story) tell(ctx context.Context, n *neighbour) error {
 	if err := s.past.Join(Nodes[0].Officer.Name, n.office, certificates); err != nil {
 		return err
 	}
-	if err := s.past.Expect(Nodes[0].Officer.Name, n.office.Commune.Code, n.expected(s.draw)); err != nil {
-		return err
-	}
-	*s.clock = s.now
-	if err := s.past.Take(ctx, n.segments); err != nil {
-		return err
-	}
+	return s.past.Expect(Nodes[0].Officer.Name, n.office.Commune.Code, n.expected(s.draw))
+}
+
+// playDays gives the province the heartbeats of an office's machines since it joined.
+func (s *story) playDays(n *neighbour) error {
 	return s.past.Together(func() error {
 		for i, m := range n.machines {
 			h := n.habit
@@ -202,42 +195,7 @@ func (s *story) ownPast(box string) error {
 	return nil
 }
 
-// save has the office's first machine save records at their times, and keeps what it would send.
-func (n *neighbour) save(ctx context.Context, dir string, records []sample.Record, pack *schema.Pack, opts daemon.Options) (err error) {
-	m := n.machines[0]
-	clock := n.ends
-	now := func() time.Time { return clock }
-	e, closeStore, err := n.open(dir, pack, now, opts.Rand)
-	if err != nil {
-		return err
-	}
-	defer func() { err = errors.Join(err, closeStore()) }()
-	scope := daemon.ScopeOf(n.office.Commune.Code)
-	for some := range slices.Chunk(records, neighbourSaves) {
-		save := engine.Save{Officer: some[0].Officer, Class: crdt.ClassRecords, Keeper: reports.Keeper}
-		for _, r := range some {
-			save.Changes = append(save.Changes, engine.Change{Collection: r.Collection, Values: r.Values})
-		}
-		clock = some[len(some)-1].At
-		if _, err := e.Save(ctx, save); err != nil {
-			return err
-		}
-		m.saved = append(m.saved, clock)
-	}
-	heads, err := e.Heads(scope)
-	for log := range heads {
-		segment, failed := e.Segment(log, 0, 0)
-		if err = errors.Join(err, failed); segment != nil {
-			n.segments = append(n.segments, segment)
-		}
-	}
-	return err
-}
-
-// neighbourSaves is how many records one save of a neighbour has.
-const neighbourSaves = 3
-
-// open gives the office's first machine a store, which is removed when it is closed. The only
+// open gives the office's first machine a store in dir, or opens it again. The only
 // other machine that it can meet is the province's.
 func (n *neighbour) open(dir string, pack *schema.Pack, now func() time.Time, random io.Reader) (*engine.Engine, func() error, error) {
 	m := n.machines[0]
@@ -253,5 +211,5 @@ func (n *neighbour) open(dir string, pack *schema.Pack, now func() time.Time, ra
 	if err != nil {
 		return nil, nil, errors.Join(err, s.Close())
 	}
-	return e, func() error { return errors.Join(e.Close(), s.Close(), os.RemoveAll(dir)) }, nil
+	return e, func() error { return errors.Join(e.Close(), s.Close()) }, nil
 }

@@ -49,7 +49,7 @@ func (r *road) set(n *neighbour, i int, records []sample.Record, pack *schema.Pa
 	return t, err
 }
 
-func (t *traveller) scope() crdt.Scope { return daemon.ScopeOf(t.office.Commune.Code) }
+func (n *neighbour) scope() crdt.Scope { return daemon.ScopeOf(n.office.Commune.Code) }
 
 // work saves the day's records, and measures the machine.
 func (t *traveller) work(ctx context.Context) (err error) {

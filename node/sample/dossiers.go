@@ -134,10 +134,10 @@ func (m *maker) process(v map[string]any, p procedure, received tick) []time.Tim
 // finish draws when a dossier is done: mostly before it is due, some of it late,
 // a little of it not at all.
 func (m *maker) finish(received, due tick) (at tick, ends bool) {
-	switch x := m.Float64(); {
-	case x < 0.015:
+	switch never, late := m.fate(0.015); {
+	case never:
 		return 0, false
-	case x < 0.115:
+	case late:
 		return m.later(due, 1.5*dayMinutes), true
 	}
 	u := m.Float64()

@@ -109,6 +109,10 @@ var kinds = map[string]string{
 	"Hát": "security", "Chó": "order", "Phải": "conduct", "Không": "other",
 }
 
+func kindOf(petition map[string]any) string {
+	return kinds[strings.Fields(petition["NoiDung"].(string))[0]]
+}
+
 // adopt puts a record of the counter into a hamlet, and a petition into a department. Some
 // open petitions get a task.
 func (o *office) adopt(r Record) {
@@ -120,7 +124,7 @@ func (o *office) adopt(r Record) {
 		o.records = append(o.records, r)
 		return
 	}
-	kind, d := kinds[strings.Fields(v["NoiDung"].(string))[0]], economy
+	kind, d := kindOf(v), economy
 	if slices.Contains([]string{"security", "order", "conduct"}, kind) {
 		d = chancery
 	}

@@ -94,10 +94,10 @@ func (m *maker) turnAway(v map[string]any, received tick, term int, status, answ
 // answer that may be public is published soon after.
 func (m *maker) resolve(v map[string]any, passed, due tick) []time.Time {
 	done := passed + 30 + tick(m.Float64()*float64(max(due-passed-31, 1)))
-	switch x := m.Float64(); {
-	case x < 0.01:
+	switch never, late := m.fate(0.01); {
+	case never:
 		return nil
-	case x < 0.11:
+	case late:
 		done = m.later(due, 3*dayMinutes)
 	}
 	if !m.been(done) {

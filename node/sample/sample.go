@@ -16,6 +16,7 @@
 package sample
 
 import (
+	"cmp"
 	"iter"
 	"math/rand/v2"
 	"slices"
@@ -84,7 +85,18 @@ func generate(seed uint64, now time.Time, pack *schema.Pack) []Record {
 type maker struct {
 	*rand.Rand
 	hours    *hours
-	official int // how many official codes were made up; no agency has them
+	late     float64 // the share of work that is finished late; 0 means [usualLate]
+	official int     // how many official codes were made up; no agency has them
+}
+
+// usualLate is the share of the sample office's work that is finished late.
+const usualLate = 0.1
+
+// fate draws whether a piece of work is never finished, or finished late. The share that is never finished is given
+// for the sample office, and grows or shrinks with the share that is late.
+func (m *maker) fate(unfinished float64) (never, late bool) {
+	x := m.Float64() * usualLate / cmp.Or(m.late, usualLate)
+	return x < unfinished, x < unfinished+usualLate
 }
 
 // chance is true with probability p.

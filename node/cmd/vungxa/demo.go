@@ -108,7 +108,7 @@ func (r demoCmd) prepare(ctx context.Context, c *console) error {
 }
 
 func (r demoCmd) order() demo.Order {
-	o := demo.Order{Seed: r.Seed, Now: time.Now(), Communes: r.Communes}
+	o := demo.Order{Seed: r.Seed, Now: time.Now(), Communes: r.Communes, Phases: roadmap.File}
 	if r.Roadmap {
 		o.Communes, o.Roadmap = cmp.Or(r.Communes, 60), roadmap.File
 	}
