@@ -96,6 +96,15 @@ func TestExtensionLeavesLateWorkLateInEveryRegister(t *testing.T) {
 		if got := b.listed("overdue"); len(got) != 1 || got[0] != r.ID {
 			t.Errorf("%s: the chairman's list has %v, want the extended record", c.register, got)
 		}
+		var overdue struct {
+			Rows []struct {
+				Task struct{ Due struct{ VI string } }
+			}
+		}
+		b.ask("GET", "/api/v0/overview/overdue", nil).is(200).read(&overdue)
+		if got := overdue.Rows[0].Task.Due.VI; got != "Quá 31 ngày" {
+			t.Errorf("%s: the chairman's list says %q, want the days since the first deadline", c.register, got)
+		}
 		b.press(r, c.finish, c.answer).is(200)
 		b.standing(r, "Đã xong, trễ 31 ngày")
 		o.counts("2026-10", of("$overdue=1 $extended=0"))

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/views/figures"
+	"github.com/vungxa/vungxa/sync/fleet"
 )
 
 func (s *server) registerFigures(api huma.API) {
@@ -39,7 +40,26 @@ func (s *server) overview() (desk *overview.Desk, err error) {
 			return nil, err
 		}
 	}
-	return overview.Open(s.Engine, s.Pack(), machines)
+	if desk, err = overview.Open(s.Engine, s.Pack(), machines); err != nil {
+		return nil, err
+	}
+	if s.Offices != nil && !desk.Figures.Summed() {
+		desk.Contacts, err = s.contacts()
+	}
+	return desk, err
+}
+
+// contacts returns how the page of offices judges each commune, so that the overview agrees with that page.
+func (s *server) contacts() (map[string]overview.Contact, error) {
+	all, err := s.Offices.Offices()
+	contacts := map[string]overview.Contact{}
+	for _, o := range all.Offices {
+		contacts[o.Code] = overview.Contact{
+			State: fleet.State(o.State), LastMS: o.LastMS,
+			MachineMissing: slices.ContainsFunc(o.Needs, func(n OfficeNeed) bool { return n.Kind == "missing" }),
+		}
+	}
+	return contacts, err
 }
 
 // question refuses a split by officer to whoever may see only figures, which name nobody.
@@ -143,7 +163,10 @@ func (s *server) rowBehind(ctx context.Context, hit figures.Hit) (leaderRow, err
 			row.Why = append(row.Why, labelOf(flag.Message))
 		}
 	}
-	row.Why = append(row.Why, s.firstDeadline(c, v)...)
+	if extended := s.firstDeadline(c, v); extended != nil {
+		row.Why = append(row.Why, extended...)
+		s.markLateness(&row.Task, c, v)
+	}
 	if fields := overview.Mend(hit); len(fields) > 0 && s.mayStep(ctx) {
 		mend := possibleMove{Label: label{"Sửa", "Mend"}, Offers: fields, Values: map[string]any{}}
 		for _, name := range fields {

@@ -49,6 +49,18 @@ func (s *server) firstDeadline(c *schema.Collection, v *engine.View) list[label]
 	return list[label]{{"đã gia hạn, hạn ban đầu " + day, "extended, first due on " + day}}
 }
 
+// markLateness says how far an open record is past its first deadline. In a list of late work, that replaces the
+// days left after an extension and the days spent waiting for papers.
+func (s *server) markLateness(t *task, c *schema.Collection, v *engine.View) {
+	first := c.FirstDeadline(v.Values)
+	if first == nil || t.Due.value == nil || t.Due.value.Done {
+		return
+	}
+	if m := s.desk().MarkOf(*first); m.Late {
+		t.Due.value = &mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}
+	}
+}
+
 func (s *server) longestOverdue(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
 	return s.leaderWork(ctx, engine.Work{Heap: engine.HeapFirstDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit})
 }
@@ -70,6 +82,9 @@ func (s *server) leaderWork(ctx context.Context, work engine.Work) (*answered[le
 		c, _ := s.Pack().Collection(v.Collection)
 		row := s.leaderRow(c, v)
 		row.Why = s.firstDeadline(c, v)
+		if work.Heap == engine.HeapFirstDue {
+			s.markLateness(&row.Task, c, v)
+		}
 		if row.Task.Holder == "" && c.AssignedField != "" && !v.Damaged && s.mayStep(ctx) {
 			row.Steps = list[possibleMove]{{Label: label{"Giao người", "Assign"}, Asks: list[string]{c.AssignedField}, Values: map[string]any{}}}
 		}

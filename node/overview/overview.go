@@ -23,9 +23,12 @@ type Records interface {
 
 // Desk answers one request.
 type Desk struct {
-	Figures  *figures.Figures
-	Pack     *schema.Pack
-	Clock    tally.Clock
+	Figures *figures.Figures
+	Pack    *schema.Pack
+	Clock   tally.Clock
+	// Contacts are a province's communes, by code. Without them, a [Reach] has no [Coverage].
+	Contacts map[string]Contact
+
 	machines []Machine
 	targets  []target
 	unread   uint64

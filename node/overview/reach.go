@@ -31,6 +31,7 @@ type Reach struct {
 	Unsent   int       `json:"unsent" doc:"Declared saves that aren't here. Nobody knows what was saved after the declarations."`
 	Unread   uint64    `json:"unread" doc:"Damaged records, which are in no figure."`
 	Cover    *Cover    `json:"cover,omitempty" doc:"Only at the centre, where the machines are provinces."`
+	Coverage *Coverage `json:"coverage,omitempty" doc:"Only at a province, where communes are counted."`
 }
 
 // Reach returns what a query's figures cover. A missing save may correct any period.
@@ -43,6 +44,7 @@ func (d *Desk) Reach(q figures.Query) Reach {
 		}
 	}
 	slices.SortStableFunc(r.Missing, func(a, b Machine) int { return cmp.Compare(orZero(a.HeardMS), orZero(b.HeardMS)) })
+	r.Coverage = d.coverageOf(machines)
 	return r
 }
 

@@ -84,8 +84,14 @@ func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
 	case until == nil:
 		return nil
 	}
-	late := time.Duration(now-*until) * time.Millisecond
-	switch n := d.days(now, *until); {
+	return d.MarkOf(*until)
+}
+
+// MarkOf returns how open work stands against a deadline, given in Unix milliseconds.
+func (d *Desk) MarkOf(deadline int64) *Mark {
+	now := d.Now().UnixMilli()
+	late := time.Duration(now-deadline) * time.Millisecond
+	switch n := d.days(now, deadline); {
 	case n < 0:
 		return &Mark{Says: node.Text{VI: fmt.Sprintf("Quá %d ngày", -n), EN: days(-n) + " late"}, Late: true}
 	case late >= time.Hour:
@@ -93,7 +99,7 @@ func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
 	case late > 0:
 		return &Mark{Says: node.Text{VI: fmt.Sprintf("Quá %d phút", late/time.Minute), EN: fmt.Sprintf("%d min late", late/time.Minute)}, Late: true}
 	case n == 0:
-		at := time.UnixMilli(*until).In(d.Pack().Zone()).Format("15:04")
+		at := time.UnixMilli(deadline).In(d.Pack().Zone()).Format("15:04")
 		if at == "23:59" {
 			return &Mark{Says: node.Text{VI: "Trong hôm nay", EN: "Today"}, Urgent: true}
 		}

@@ -71,7 +71,7 @@ func (v *verifier) figure(key string, d FigureDefinition, of string) {
 	c, found := v.pack.Collection(of)
 	v.want(found || of == "" || of == AllRegisters && len(d.Of) > 1, key+".of", "there is no collection %q", of)
 	if of != "" {
-		register := node.Text{VI: "Mọi sổ", EN: "All registers"}
+		register := node.Text{VI: "Công việc", EN: "Work"}
 		if found {
 			register = c.Label
 		}

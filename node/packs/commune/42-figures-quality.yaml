@@ -66,3 +66,6 @@ figure_sets:
   - id: morning
     label: {vi: Sáng nay, en: This morning}
     figures: [dossiers.on_time, dossiers.open, petitions.on_time, all.overdue, quality.score]
+  - id: province
+    label: {vi: Xếp hạng, en: Ranking}
+    figures: [dossiers.on_time, dossiers.received, dossiers.overdue, petitions.on_time]

@@ -1,0 +1,68 @@
+package overview
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// Contact is how a province judges a commune against that commune's own rhythm of contact.
+type Contact struct {
+	State          fleet.State
+	LastMS         *int64 // when it was last in touch; nil if never
+	MachineMissing bool   // the office is in touch, but one of its machines has long been absent
+}
+
+// Coverage counts the communes whose figures are complete up to their last expected contact. A commune that syncs
+// only on Fridays is complete on Thursday, although its machines are out of touch.
+type Coverage struct {
+	Communes int   `json:"communes" doc:"How many the figures are about."`
+	Gaps     []Gap `json:"gaps" nullable:"false" doc:"The incomplete ones, the longest silent first."`
+}
+
+// Gap is a commune whose figures are incomplete.
+type Gap struct {
+	Code   string `json:"code"`
+	Name   string `json:"name"`
+	Reason string `json:"reason" enum:"never,late,explained,silent,cut,machine,unsent"`
+	LastMS *int64 `json:"last_ms" doc:"When it was last in touch; null: never."`
+	Unsent int    `json:"unsent" doc:"Saves that its machines declared and that aren't here."`
+}
+
+// coverageOf returns nil except at a province.
+func (d *Desk) coverageOf(machines []Machine) *Coverage {
+	if d.Contacts == nil {
+		return nil
+	}
+	unsent := map[string]int{}
+	for _, m := range machines {
+		unsent[m.Commune] += orZero(m.Unsent)
+	}
+	c := &Coverage{Communes: len(unsent), Gaps: []Gap{}}
+	for code, saves := range unsent {
+		contact := d.Contacts[code]
+		if reason := contact.gapReason(saves); reason != "" {
+			c.Gaps = append(c.Gaps, Gap{code, CommuneName(code), reason, contact.LastMS, saves})
+		}
+	}
+	slices.SortFunc(c.Gaps, func(a, b Gap) int {
+		return cmp.Or(cmp.Compare(orZero(a.LastMS), orZero(b.LastMS)), cmp.Compare(a.Code, b.Code))
+	})
+	return c
+}
+
+// gapReason returns why a commune's figures are incomplete, or "" if they aren't.
+func (c Contact) gapReason(unsent int) string {
+	switch {
+	case c.LastMS == nil:
+		return "never"
+	case c.State != fleet.Well && c.State != fleet.Due && c.State != fleet.New:
+		return string(c.State)
+	case c.MachineMissing:
+		return "machine"
+	case unsent > 0:
+		return "unsent"
+	}
+	return ""
+}

@@ -1,0 +1,51 @@
+package overview_test
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/views/figures"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+func TestCoverageCountsCommunesByTheirOwnRhythm(t *testing.T) {
+	o := newOffice(t)
+	o.Figures().Wait()
+	heard := new(o.now.Load() - 72*hourMS)
+	contacts := map[string]overview.Contact{
+		"weekly":  {State: fleet.Well, LastMS: heard},
+		"due":     {State: fleet.Due, LastMS: heard},
+		"new":     {State: fleet.New, LastMS: heard},
+		"unheard": {State: fleet.New},
+		"late":    {State: fleet.Late, LastMS: heard},
+		"storm":   {State: fleet.Explained, LastMS: heard},
+		"laptop":  {State: fleet.Well, LastMS: heard, MachineMissing: true},
+		"sending": {State: fleet.Well, LastMS: heard},
+	}
+	machines := []overview.Machine{{Commune: "sending", HeardMS: heard, Unsent: new(3)}}
+	for code, c := range contacts {
+		machines = append(machines, overview.Machine{Commune: code, HeardMS: c.LastMS}) // none is connected
+	}
+	desk, err := overview.Open(o, o.pack, machines)
+	o.must(err)
+	if c := desk.Reach(figures.Query{}).Coverage; c != nil {
+		t.Errorf("an office has the coverage %+v, want none", c)
+	}
+
+	desk.Contacts = contacts
+	all, reasons := desk.Reach(figures.Query{}).Coverage, map[string]string{}
+	for _, gap := range all.Gaps {
+		reasons[gap.Code] = gap.Reason
+	}
+	want := map[string]string{
+		"unheard": "never", "late": "late", "storm": "explained", "laptop": "machine", "sending": "unsent",
+	}
+	if all.Communes != len(contacts) || !maps.Equal(reasons, want) {
+		t.Errorf("of %d communes, the incomplete ones are %v; want %v of %d", all.Communes, reasons, want, len(contacts))
+	}
+	one := desk.Reach(desk.Within(figures.Query{}, []string{"sending"})).Coverage
+	if one.Communes != 1 || len(one.Gaps) != 1 || one.Gaps[0].Unsent != 3 {
+		t.Errorf("one commune has the coverage %+v, want its three unsent saves", one)
+	}
+}
