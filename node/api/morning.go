@@ -53,11 +53,11 @@ func (s *server) firstDeadline(c *schema.Collection, v *engine.View) list[label]
 // days left after an extension and the days spent waiting for papers.
 func (s *server) markLateness(t *task, c *schema.Collection, v *engine.View) {
 	first := c.FirstDeadline(v.Values)
-	if first == nil || t.Due.value == nil || t.Due.value.Done {
+	if first == nil || t.Due.Value == nil || t.Due.Value.Done {
 		return
 	}
 	if m := s.desk().MarkOf(*first); m.Late {
-		t.Due.value = &mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}
+		t.Due.Value = &mark{m.Says.VI, m.Says.EN, m.Late, m.Urgent, m.Done}
 	}
 }
 

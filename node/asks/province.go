@@ -25,7 +25,7 @@ type Province struct {
 func (p *Province) Send(ctx context.Context, a Ask, to []places.Commune) (id string, err error) {
 	switch {
 	case len(to) == 0:
-		return "", node.Errorf(node.Invalid, "Chưa có xã nào vào tỉnh.", "no office has joined the province yet")
+		return "", node.Errorf(node.Invalid, "Chưa có xã nào kết nối với tỉnh.", "no office has joined the province yet")
 	case blank(a.Text) && (a.Kind == Question || a.Kind == Message):
 		return "", errNoText
 	case a.Due < p.today():

@@ -89,7 +89,7 @@ func (d *Desk) ask(ctx context.Context, officer string, r *report, due time.Time
 		return errOnlyProvince
 	}
 	if len(communes) == 0 {
-		return invalid("Chưa có xã nào vào tỉnh.", "no commune has joined the province yet")
+		return invalid("Chưa có xã nào kết nối với tỉnh.", "no commune has joined the province yet")
 	}
 	out := r.outbox(officer)
 	for _, scope := range communes {

@@ -139,7 +139,7 @@ func (r Report) Save(version string, round int64) engine.Save {
 }
 
 var states = map[State]node.Text{
-	Queued:   {VI: "chờ lần nối tới", EN: "waits for the next contact"},
+	Queued:   {VI: "chờ kết nối", EN: "waits for the next contact"},
 	Arrived:  {VI: "đã tới xã, chưa có trả lời", EN: "has arrived, without an answer yet"},
 	Fetching: {VI: "đang tải", EN: "is fetching it"},
 	Waiting:  {VI: "chưa cài", EN: "not installed yet"},

@@ -1,7 +1,7 @@
 // A province of 120 communes in a real browser: what its first page says, and how fast.
 //
 //   VUNGXA=bin/vungxa [PICTURES=DIR] [TIMES=100] node e2e/fleet.mjs
-import { equal } from 'node:assert/strict'
+import { equal, ok } from 'node:assert/strict'
 import { accessible } from './accessible.mjs'
 import { atProvince } from './browser.mjs'
 import * as as from './officer.mjs'
@@ -17,7 +17,7 @@ const scenes = [
     async (province) => {
       const { page } = province
       await rows(page, /Mất điện.* và 6 xã khác.*chung đường điện Lộ 371.*khá chắc/).waitFor()
-      await rows(page, /Bão lũ.* và 1 xã khác.*được báo tới.*chắc chắn/).waitFor()
+      await rows(page, /Bão lũ.* và 1 xã khác.*dự kiến đến.*chắc chắn/).waitFor()
       await rows(page, /Báo tắt máy/).waitFor()
       await accessible(page, 'communes')
     },
@@ -28,14 +28,14 @@ const scenes = [
       await rows(page, /Lộ 371/)
         .getByRole('button')
         .click()
-      await page.getByText('9 xã khớp').waitFor()
+      await page.getByText('Tìm thấy 9 xã').waitFor()
     },
   ],
   [
     'a version that breaks two offices',
-    async ({ page }) => equal(await rows(page, '2 xã im ngay sau khi lên v1.5.0').count(), 2),
+    async ({ page }) => equal(await rows(page, '2 xã mất liên lạc ngay sau khi cập nhật v1.5.0').count(), 2),
   ],
-  ['a disk that fills', ({ page }) => rows(page, /Đĩa đầy 9\d %, còn khoảng \d+ ngày/).waitFor()],
+  ['a disk that fills', ({ page }) => rows(page, /Ổ đĩa đầy 9\d %, còn khoảng \d+ ngày/).waitFor()],
   [
     'a clock in 1970 spoils no date',
     async ({ page }) => {
@@ -52,16 +52,41 @@ const scenes = [
     async ({ page, base }, { offices }) => {
       await page.goto(`${base}/offices/${offices.find(({ expected }) => expected.note.includes('thứ Sáu')).code}`)
       await page
-        .locator('main header')
-        .getByText(/bình thường|đang chờ nối/)
+        .locator('main b[data-heap]')
+        .getByText(/bình thường|chờ kết nối/)
         .waitFor()
       equal(await page.getByRole('checkbox', { checked: true }).getAttribute('aria-label'), 'thứ Sáu')
     },
   ],
   [
+    'the overview counts coverage as this page judges the communes, and ranks them',
+    async ({ page, base }, { offices }) => {
+      await page.getByRole('navigation').getByRole('link', { name: 'Tổng quan' }).click()
+      await page.getByRole('region', { name: 'Thấp nhất' }).locator('[data-commune]').nth(4).waitFor()
+      await accessible(page, 'ranking')
+      await page.getByRole('button', { name: /^xem \d+ xã/ }).click()
+      const links = page.getByRole('dialog').locator('a[data-row]')
+      await links.first().waitFor()
+      const gaps = await links.evaluateAll((all) => all.map((link) => link.dataset.row))
+      for (const { code, name, state, unsent, needs } of offices) {
+        if (['late', 'explained', 'silent'].includes(state)) ok(gaps.includes(code), `${name} is ${state}`)
+        if (state === 'well' && unsent + needs.length === 0) ok(!gaps.includes(code), `${name} is well`)
+      }
+      await page.keyboard.press('Escape')
+      await page.getByText(`Đủ số liệu của ${120 - gaps.length} trên 120 xã`).waitFor()
+      await page.goto(`${base}/roadmap`)
+      for (const phase of [1, 2, 3, 4])
+        await page
+          .getByRole('listitem')
+          .filter({ has: page.getByRole('heading', { name: `${phase} · ` }) })
+          .getByText(/^[1-9]\d* xã$/)
+          .waitFor()
+    },
+  ],
+  [
     'a stolen box is cut off by its one button',
     async ({ page }) => {
-      await rows(page, /Báo mất.*còn nối lúc/)
+      await rows(page, /Báo mất.*còn kết nối lúc/)
         .getByRole('button', { name: 'Cắt khỏi tỉnh' })
         .click()
       await page.locator('input[name="reason"]').fill('Bị trộm')
@@ -77,8 +102,8 @@ const scenes = [
   [
     'the office that runs is connected',
     async ({ page }) => {
-      await page.getByLabel('Tìm xã').fill('đang nối')
-      await page.getByText('1 xã khớp').waitFor()
+      await page.getByLabel('Tìm xã').fill('đang kết nối')
+      await page.getByText('Tìm thấy 1 xã').waitFor()
     },
   ],
   ['the page with 120 communes', ({ page }) => measure(page)],

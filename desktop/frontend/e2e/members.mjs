@@ -106,7 +106,7 @@ try {
   await sees(
     'one is away',
     'Có máy chủ không làm việc.',
-    'Không trả lời',
+    'Không phản hồi',
     'không có gì lên trung ương',
     /member remove/,
   )

@@ -24,7 +24,7 @@ const scenes = [
         .getByText(/^Tự dừng.*không khởi động được.*máy 1 GB bộ nhớ/)
         .first()
         .click()
-      await card(page, 'Bản 1.5.0').getByText('Cho quay về').scrollIntoViewIfNeeded()
+      await card(page, 'Bản 1.5.0').locator('[data-what="back"]').scrollIntoViewIfNeeded()
     },
   ],
   [
@@ -42,8 +42,8 @@ const scenes = [
       await button(page, 'Gửi bản 1.5.0 theo đợt').click()
       await button(page.getByRole('dialog'), 'Mở đợt 1').click()
       const again = card(page, 'Bản 1.5.0')
-      for (const name of ['Tạm dừng', 'Đi tiếp', 'Quay về như trước']) await button(again, name).click()
-      await button(page.getByRole('dialog'), 'Quay về như trước').click()
+      for (const name of ['Tạm dừng', 'Tiếp tục', 'Thu hồi']) await button(again, name).click()
+      await button(page.getByRole('dialog'), 'Thu hồi').click()
       await button(page, 'Gửi bản 1.5.0 theo đợt').waitFor()
     },
   ],

@@ -68,7 +68,7 @@ func CannotRevoke(province string) error {
 			province)
 	}
 	return node.Errorf(node.Conflict,
-		"Văn phòng chưa vào tỉnh thì chưa cắt được máy. Hãy vào tỉnh (vungxa join), rồi tỉnh cắt máy; "+
+		"Văn phòng chưa kết nối với tỉnh thì chưa cắt được máy. Hãy kết nối với tỉnh (vungxa join), rồi tỉnh cắt máy; "+
 			"trong lúc chờ, hãy đổi mật khẩu của những người đã đăng nhập ở máy đó.",
 		"an office that is in no province can't cut a machine off yet; join one (vungxa join), which then does it, "+
 			"and meanwhile change the passwords of who has signed in on that machine")

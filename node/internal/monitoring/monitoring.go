@@ -147,7 +147,7 @@ func (s *Service) Expect(by, commune string, e api.Expected) error {
 		return err
 	}
 	if !slices.ContainsFunc(communes, func(c province.Standing) bool { return c.Code == commune && c.JoinedMS != 0 }) {
-		return node.Errorf(node.NotFound, "Không có xã nào mang mã %q đã vào tỉnh.",
+		return node.Errorf(node.NotFound, "Không có xã nào mang mã %q đã kết nối với tỉnh.",
 			"no office with the code %q has joined the province", commune)
 	}
 	return s.Watch.Expect(by, commune, e)

@@ -14,10 +14,10 @@ import (
 var (
 	errCentre = node.Errorf(node.Conflict, "Đây là máy chủ trung ương; nó không vào nơi nào khác.",
 		"this is the centre's server; it joins nobody")
-	errProvinceServer = node.Errorf(node.Conflict, "Đây là máy chủ của tỉnh; chỉ văn phòng xã mới vào tỉnh.",
+	errProvinceServer = node.Errorf(node.Conflict, "Đây là máy chủ của tỉnh; chỉ văn phòng xã mới kết nối với tỉnh.",
 		"this is a province's server; only offices of communes join a province")
 	errOrganisation = node.Errorf(node.Conflict,
-		"Sổ của tổ chức này ở lại trên các máy của nó; chỉ văn phòng xã mới vào tỉnh.",
+		"Sổ của tổ chức này ở lại trên các máy của nó; chỉ văn phòng xã mới kết nối với tỉnh.",
 		"this organisation's registers stay on its own machines; only offices of communes join a province")
 	errNoOfficeKey = node.Errorf(node.Forbidden,
 		"Khóa của văn phòng không ở máy này. Hãy gõ mã trên máy đầu tiên của văn phòng. Nếu máy đó đã mất, "+
@@ -106,7 +106,7 @@ func textUnreachable(l level.Level, address string) node.Text {
 
 func textConfirm(province string) node.Text {
 	return node.Text{
-		VI: fmt.Sprintf("Vào %s? Hồ sơ của văn phòng này sẽ được gửi tới đó.", province),
+		VI: fmt.Sprintf("Kết nối với %s? Hồ sơ của văn phòng này sẽ được gửi tới đó.", province),
 		EN: fmt.Sprintf("Join %s? This office's records will go to it.", province),
 	}
 }

@@ -138,7 +138,7 @@ func (u *Uplink) ForCentre() (centre.List, error) {
 }
 
 var errNotJoined = node.Errorf(node.Conflict,
-	"Tỉnh chưa vào trung ương. Hãy gõ mã trên thư mời trước (vungxa join).",
+	"Tỉnh chưa kết nối với trung ương. Hãy gõ mã trên thư mời trước (vungxa join).",
 	"the province hasn't joined the centre; type the code of its letter first (vungxa join)")
 
 // SendToCentre sends the records that an administrator has approved, and audits that.

@@ -5,6 +5,10 @@ import * as as from '../officer.mjs'
 const press = (where, name) => where.getByRole('button', { name, exact: true }).click()
 const field = (where, name) => where.getByRole('textbox', { name, exact: true })
 
+// The demo starts with a rule and a question of its own.
+const ourRule = (page) => page.getByRole('row', { name: 'QĐ 12/UBND' })
+const question = 'Cầu treo còn đi được không?'
+
 async function call({ page, base }, path, data) {
   const headers = {
     'X-Vungxa-Session': await page.evaluate(
@@ -31,7 +35,7 @@ async function cutOff(machines, cut) {
 const termOfBirths = async (machine) => (await (await call(machine, 'procedures/1.001193')).json()).term.vi
 
 async function send(page, kind, text = '') {
-  await press(page, 'Hỏi, nhắn xã')
+  await press(page, 'Gửi câu hỏi, lời nhắn')
   const dialog = page.getByRole('dialog')
   await dialog.getByRole('radio', { name: kind }).check()
   await dialog.locator('textarea').fill(text)
@@ -45,10 +49,10 @@ export const scenes = [
     async ({ laptop, box, province }) => {
       await cutOff([box, laptop], true)
       await as.toSection(province, 'Hỏi đáp')
-      await send(province.page, 'Câu hỏi', 'Cầu treo còn đi được không?')
+      await send(province.page, 'Câu hỏi', question)
       await send(province.page, 'Sao lưu ngay')
       await send(province.page, 'Gửi nhật ký máy')
-      await province.page.locator('[data-ask="log"]').getByText('chờ lần nối tới').waitFor()
+      await province.page.locator('[data-ask="log"]').getByText('chờ kết nối').waitFor()
       const { page } = laptop
       await page.keyboard.press('F1')
       await field(page, 'Bạn đang vướng việc gì?').fill('In phiếu ra chữ bị <b>ô vuông</b>')
@@ -85,12 +89,14 @@ export const scenes = [
     async ({ laptop, box, province }) => {
       const { page } = province
       await press(page, 'Gửi cả tỉnh')
-      await page.getByRole('button', { name: /^0 trên \d+ xã$/ }).waitFor()
+      await ourRule(page)
+        .getByRole('button', { name: /^0 trên \d+ xã$/ })
+        .waitFor()
       await cutOff([box, laptop], false)
       await laptop.page.getByRole('dialog').getByText('tỉnh đã nhận').waitFor()
       await laptop.page.keyboard.press('Escape')
       await box.page.getByRole('link', { name: /^Tỉnh (hỏi|đề nghị sao lưu)$/ }).click()
-      await field(box.page, 'Trả lời').fill('Còn, chỉ xe máy')
+      await field(box.page.locator('[data-ask]', { hasText: question }), 'Trả lời').fill('Còn, chỉ xe máy')
       await box.page.keyboard.press('Control+Enter')
       await as.toSection(province, 'Hỏi đáp')
       await page.locator('[data-ask="log"]').getByText('1 đã gửi').waitFor()
@@ -98,7 +104,7 @@ export const scenes = [
         .locator('[data-ask="backup"]')
         .getByText(/1 (chưa làm được|đã làm)/)
         .waitFor()
-      await press(page, 'Câu hỏi')
+      await press(page.getByRole('row', { name: question }), 'Câu hỏi')
       await page.getByRole('dialog').getByText('Còn, chỉ xe máy').waitFor()
     },
   ],
@@ -115,7 +121,7 @@ export const scenes = [
       await press(page.getByRole('row', { name: '<b>ô vuông</b>' }), 'Trả lời')
       await page
         .getByRole('dialog')
-        .getByText(/đĩa đầy \d+ %/)
+        .getByText(/ổ đĩa đã dùng \d+ %/)
         .waitFor()
       await field(page, 'Trả lời').fill('Chọn in dạng ảnh trong hộp thoại in.')
       await page.keyboard.press('Control+Enter')
@@ -128,7 +134,9 @@ export const scenes = [
     async ({ laptop, box, province }) => {
       await press(laptop.page, 'Đã đọc')
       await as.toSection(province, 'Quy định')
-      await province.page.getByRole('button', { name: /^1 trên \d+ xã$/ }).waitFor()
+      await ourRule(province.page)
+        .getByRole('button', { name: /^1 trên \d+ xã$/ })
+        .waitFor()
       await box.page.getByRole('link', { name: /quy định mới/ }).click()
       await box.page.getByRole('row', { name: /QĐ 12\/UBND/ }).waitFor()
       await as.until(
@@ -143,8 +151,8 @@ export const scenes = [
     'what the province withdraws leaves the office',
     async ({ laptop, box, province }) => {
       const { page } = province
-      await press(page, 'Ngừng')
-      await press(page, 'Rút hẳn')
+      await press(ourRule(page), 'Ngừng')
+      await press(page, 'Thu hồi')
       await box.page.locator('[data-rule][data-state="withdrawn"]').waitFor()
       await press(box.page, 'Đã xem')
       await as.until(
@@ -155,9 +163,9 @@ export const scenes = [
       await as.toSection(province, 'Hỏi đáp')
       if ((await page.locator('[data-ask="backup"]').innerText()).includes('hạn')) {
         await press(page, 'Sao lưu ngay')
-        await press(page, 'Rút lại')
+        await press(page, 'Thu hồi')
         await page.keyboard.press('Enter')
-        await page.getByRole('dialog').getByText('đã rút').waitFor()
+        await page.getByRole('dialog').getByText('đã thu hồi').waitFor()
         await page.keyboard.press('Escape')
       }
       await box.page.getByRole('link', { name: 'Tỉnh đề nghị sao lưu' }).waitFor({ state: 'detached' })

@@ -47,7 +47,7 @@ export const scenes = [
       const { page } = chairman
       await as.signInByLink(chairman)
       await page.locator('[data-figure="dossiers.on_time"] canvas').waitFor()
-      await page.locator('[data-coverage="incomplete"]', { hasText: 'chưa có tin từ' }).waitFor()
+      await page.locator('[data-coverage="incomplete"]', { hasText: 'chưa gửi số liệu từ' }).waitFor()
       await panel(page, 'Trễ lâu nhất').locator('li').first().waitFor()
       const explained = JSON.parse(vungxa(box, 'kpi', 'explain', 'dossiers.open', '--records', '5000', '--json'))
       assert.equal(explained.records.length, await value(page, 'dossiers.open'))
@@ -70,7 +70,7 @@ export const scenes = [
       await press(page, 'Họp giao ban')
       await page.getByRole('navigation', { name: 'Các mục' }).waitFor({ state: 'hidden' })
       await picture(page, 'meeting')
-      await press(page, 'Thôi chiếu')
+      await press(page, 'Kết thúc họp')
     },
   ],
 
@@ -121,9 +121,12 @@ export const scenes = [
     async ({ box, laptop, province }) => {
       await as.setLines(laptop, 'cut')
       await as.toSection(province, 'Tổng quan')
-      await province.page.locator('[data-commune]', { hasText: 'chưa có tin từ' }).first().waitFor()
+      // A line that has just been cut is no gap: the commune is still within its rhythm of contact.
+      await province.page.getByText(/Đủ số liệu của [01] trên 1 xã/).waitFor()
+      await panel(province.page, 'Cao nhất').locator('[data-commune="01290"]').waitFor()
+      await accessible(province.page, 'ranking')
       await picture(province.page, 'province')
-      await province.page.locator('[data-figure="dossiers.on_time"] a').click()
+      await province.page.getByRole('link', { name: 'xem chi tiết' }).click()
       await issue(province.page, ofProvince)
       await province.page.getByText('sẽ tới ở lần liên lạc sau').first().waitFor()
       for (const office of [box, laptop]) await as.setLines(office, 'restore')

@@ -10,7 +10,7 @@ export const scenes = [
       const row = page.locator('[data-commune="01290"]')
       await row.getByText(/^Cán bộ đã tập huấn: 0/).waitFor()
       await accessible(page, 'roadmap')
-      await row.getByRole('button', { name: /^Ghi cho/ }).click()
+      await row.getByRole('button', { name: /^Sửa:/ }).click()
       await page.getByLabel('Số cán bộ đã tập huấn').fill('3')
       await page.keyboard.press('Enter')
       await row.getByText(/^Cán bộ đã tập huấn/).waitFor({ state: 'detached' })

@@ -4719,6 +4719,15 @@ export interface components {
              */
             unread: number;
         };
+        OverviewCoverage: {
+            /**
+             * Format: int64
+             * @description How many the figures are about.
+             */
+            communes: number;
+            /** @description The incomplete ones, the longest silent first. */
+            gaps: components["schemas"]["OverviewGap"][];
+        };
         OverviewExplanation: {
             /** @description The period before, cut to as many days as have passed of this one. */
             before: components["schemas"]["OverviewPeriod"];
@@ -4743,6 +4752,22 @@ export interface components {
             /** @description Of the set that it belongs to. */
             source: string;
             split: components["schemas"]["OverviewSlice"][];
+        };
+        OverviewGap: {
+            code: string;
+            /**
+             * Format: int64
+             * @description When it was last in touch; null: never.
+             */
+            last_ms: number | null;
+            name: string;
+            /** @enum {string} */
+            reason: "never" | "late" | "explained" | "silent" | "cut" | "machine" | "unsent";
+            /**
+             * Format: int64
+             * @description Saves that its machines declared and that aren't here.
+             */
+            unsent: number;
         };
         OverviewGroup: {
             cards: components["schemas"]["OverviewCard"][];
@@ -4800,6 +4825,8 @@ export interface components {
             as_of_ms: number;
             /** @description Only at the centre, where the machines are provinces. */
             cover?: components["schemas"]["OverviewCover"];
+            /** @description Only at a province, where communes are counted. */
+            coverage?: components["schemas"]["OverviewCoverage"];
             /** Format: int64 */
             machines: number;
             /** @description Out of touch, or with saves that aren't here; the longest silent first. */

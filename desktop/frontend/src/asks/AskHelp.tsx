@@ -5,11 +5,13 @@ import type { HelpRequest } from '../api/asks'
 import { useApi, useNode } from '../api/queries'
 import { isQuiet } from '../app/shortcuts'
 import { useWords } from '../i18n'
+import { Chip } from '../ui/Chip'
+import { Dialog } from '../ui/Dialog'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
 import css from './asks.module.css'
 import { MachineFacts } from './MachineFacts'
-import { Badge, Dialog, Said } from './parts'
+import { Said } from './parts'
 import { useOfficeAsks } from './queries'
 import { Write } from './Write'
 
@@ -29,7 +31,7 @@ export function AskHelp() {
       <button type="button" className={css.help} aria-keyshortcuts="F1" onClick={() => setOpened(true)}>
         <Icon name="info" /> {t('asks.help.title')} <kbd>F1</kbd>
       </button>
-      <Dialog opened={opened} onClose={() => setOpened(false)} title={t('asks.help.title')}>
+      <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={t('asks.help.title')}>
         {alone && <Note tone="wait">{t('asks.help.alone')}</Note>}
         <Write
           label={t('asks.help.what')}
@@ -56,7 +58,7 @@ export function OwnHelp({ help }: { help: HelpRequest }) {
       <div className={css.head}>
         <Said text={help.text} by={help.by} at={help.at_ms} />
         {help.answer === '' && (
-          <Badge tone="wait">{t(help.state === 'saved' ? 'asks.help.state.saved' : 'asks.help.state.asked')}</Badge>
+          <Chip tone="wait">{t(help.state === 'saved' ? 'asks.help.state.saved' : 'asks.help.state.asked')}</Chip>
         )}
       </div>
       {help.machine !== undefined && <MachineFacts machine={help.machine} />}

@@ -4,51 +4,55 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Ask } from '../api/asks'
 import { useApi } from '../api/queries'
-import { Link, paths } from '../app/router'
-import shell from '../app/shell.module.css'
+import { paths } from '../app/router'
 import { folded } from '../format/fold'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
-import offices from '../offices/offices.module.css'
 import { useCommuneName } from '../province/useJoined'
-import { ExportTable } from '../sheets/Export'
+import { Chip } from '../ui/Chip'
+import { Dialog } from '../ui/Dialog'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
+import { TableExport } from '../ui/TableExport'
 import css from './asks.module.css'
-import { Badge, Dialog, Due, Replies, Said } from './parts'
+import { Due, Replies, Said } from './parts'
 import { useSend } from './queries'
 import { brief, countsText, replyText, states, stateText } from './words'
 
 export function AskRows({ asks }: { asks: Ask[] }) {
   const { t } = useWords()
   const [shown, setShown] = useState<Ask | null>(null)
+  const columns: Column<Ask>[] = [
+    { id: 'kind', header: t('asks.kindOf'), width: '130px', value: ({ kind }) => t(`asks.kind.${kind}`) },
+    {
+      id: 'text',
+      header: t('asks.text'),
+      cell: (ask) => (
+        <div className={css.said}>
+          {brief(ask.text)}
+          <small>{ask.offices?.[0] === undefined ? countsText(ask, t) : stateText(ask, ask.offices[0].state, t)}</small>
+          <div className={css.replies}>
+            <Replies office={ask.offices?.[0]} />
+          </div>
+        </div>
+      ),
+    },
+    { id: 'due', header: t('asks.due'), kind: 'badge', width: 'fit', cell: (ask) => <Due ask={ask} /> },
+  ]
   return (
     <>
-      <table className={offices.needs}>
-        <tbody>
-          {asks.map((ask) => (
-            <tr key={ask.id} data-ask={ask.kind}>
-              <th scope="row">
-                <button type="button" className={shell.inNote} onClick={() => setShown(ask)}>
-                  {t(`asks.kind.${ask.kind}`)}
-                </button>
-              </th>
-              <td className={css.said}>
-                {brief(ask.text)}
-                <small>
-                  {ask.offices?.[0] === undefined ? countsText(ask, t) : stateText(ask, ask.offices[0].state, t)}
-                </small>
-                <div className={css.replies}>
-                  <Replies office={ask.offices?.[0]} />
-                </div>
-              </td>
-              <td>
-                <Due ask={ask} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      {asks.length > 0 && (
+        <Table
+          plain
+          hideHeader
+          label={t('asks.sent')}
+          columns={columns}
+          rows={asks}
+          rowKey={({ id }) => id}
+          onOpen={setShown}
+          rowProps={({ kind }) => ({ 'data-ask': kind })}
+        />
+      )}
       <Dialog
         size={900}
         opened={shown !== null}
@@ -84,14 +88,29 @@ function EachOffice({ id }: { id: string }) {
       folded(`${name} ${stateText(ask, state, t)} ${late}`).includes(folded(find.trim())),
     )
     .sort((a, b) => states.indexOf(a.state) - states.indexOf(b.state) || a.name.localeCompare(b.name, 'vi'))
-  const table = () => ({
-    columns: [t('asks.commune'), t('asks.standing'), t('asks.reply')].map((heading) => ({ heading })),
-    rows: rows.map(({ name, state, late, replies = [] }) => [
-      name,
-      `${stateText(ask, state, t)} ${late}`.trim(),
-      replies.map((reply) => replyText(reply, t)).join('\n'),
-    ]),
-  })
+  const columns: Column<(typeof rows)[number]>[] = [
+    { id: 'name', header: t('asks.commune'), width: 'fit', sortable: 'asc', value: ({ name }) => name },
+    {
+      id: 'state',
+      header: t('asks.standing'),
+      kind: 'badge',
+      width: 'fit',
+      sortable: 'asc',
+      value: ({ state, late }) => `${stateText(ask, state, t)} ${late}`.trim(),
+      cell: ({ state, late }) => (
+        <>
+          <Chip tone={tones[state]}>{stateText(ask, state, t)}</Chip> {late !== '' && <Chip tone="bad">{late}</Chip>}
+        </>
+      ),
+    },
+    {
+      id: 'reply',
+      header: t('asks.reply'),
+      value: ({ replies = [] }) => replies.map((reply) => replyText(reply, t)).join('\n'),
+      cell: (office) => <Replies office={office} />,
+    },
+  ]
+  const title = t(`asks.kind.${ask.kind}`)
   return (
     <>
       <div className={css.head}>
@@ -107,27 +126,17 @@ function EachOffice({ id }: { id: string }) {
           onChange={(e) => setFind(e.currentTarget.value)}
         />
         <span className={css.grow}>{countsText(ask, t)}</span>
-        <ExportTable title={t(`asks.kind.${ask.kind}`)} table={table} />
+        <TableExport title={title} columns={columns} rows={rows} />
         {ask.open && <Withdraw id={id} />}
       </div>
-      <table className={node.table}>
-        <tbody>
-          {rows.map((office) => (
-            <tr key={office.commune}>
-              <th scope="row" className={css.tight}>
-                <Link to={paths.office(office.commune)}>{office.name}</Link>
-              </th>
-              <td className={css.tight}>
-                <Badge tone={tones[office.state]}>{stateText(ask, office.state, t)}</Badge>{' '}
-                {office.late !== '' && <Badge tone="bad">{office.late}</Badge>}
-              </td>
-              <td>
-                <Replies office={office} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table
+        label={title}
+        columns={columns}
+        rows={rows}
+        rowKey={({ commune }) => commune}
+        href={({ commune }) => paths.office(commune)}
+        empty={t('offices.nothing')}
+      />
     </>
   )
 }

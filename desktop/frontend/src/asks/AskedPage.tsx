@@ -6,8 +6,7 @@ import { useNotice } from '../app/notices'
 import { Link, paths } from '../app/router'
 import shell from '../app/shell.module.css'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
-import { Heading } from '../ui/Heading'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { OwnHelp } from './AskHelp'
 import css from './asks.module.css'
@@ -19,22 +18,20 @@ export function AskedPage() {
   const { t } = useWords()
   const { data, error } = useOfficeAsks()
   return (
-    <div className={node.page}>
-      <Heading document={t('asks.titleOffice')}>{t('asks.titleOffice')}</Heading>
+    <Page title={t('asks.titleOffice')} width="narrow">
       {error !== null && <ProblemNote error={error} />}
       {data?.asks.length === 0 && <p>{t('asks.noneOffice')}</p>}
       {data?.asks.map((ask) => (
         <Asked key={ask.id} ask={ask} />
       ))}
       {data !== undefined && data.helps.length > 0 && (
-        <section className={node.card}>
-          <h2>{t('asks.help.title')}</h2>
+        <Card title={t('asks.help.title')}>
           {data.helps.map((help) => (
             <OwnHelp key={help.id} help={help} />
           ))}
-        </section>
+        </Card>
       )}
-    </div>
+    </Page>
   )
 }
 
@@ -43,11 +40,7 @@ function Asked({ ask }: { ask: Ask }) {
   const { may } = useRights()
   const office = ask.offices?.[0]
   return (
-    <section className={node.card} data-ask={ask.kind}>
-      <div className={css.head}>
-        <h2>{t(`asks.from.${ask.kind}`)}</h2>
-        <Due ask={ask} />
-      </div>
+    <Card title={t(`asks.from.${ask.kind}`)} aside={<Due ask={ask} />} data-ask={ask.kind}>
       <Said text={ask.text} by={ask.by} at={ask.at_ms} />
       <div className={css.replies}>
         <Replies office={office} />
@@ -56,7 +49,7 @@ function Asked({ ask }: { ask: Ask }) {
       {ask.open &&
         office?.state === 'failed' &&
         (may('manage') ? <Link to={paths.setting('backup')}>{t('asks.backUp')}</Link> : <p>{t('asks.tellAdmin')}</p>)}
-    </section>
+    </Card>
   )
 }
 

@@ -6,7 +6,7 @@ import { folded } from '../format/fold'
 import { useWords } from '../i18n'
 import offices from '../offices/offices.module.css'
 import { useCommuneName } from '../province/useJoined'
-import { Heading } from '../ui/Heading'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { AskedPage } from './AskedPage'
@@ -35,39 +35,30 @@ function AskingPage() {
     fits(t(`asks.kind.${ask.kind}`), ask.text, ask.overdue ? t('asks.overdue') : ''),
   )
   const helps = data.helps.filter((help) => fits(nameOf(help.commune), help.text, help.answer))
+  const actions = (
+    <>
+      <TextInput
+        size="xs"
+        aria-label={t('asks.find')}
+        placeholder={t('asks.find')}
+        value={find}
+        onChange={(e) => setFind(e.currentTarget.value)}
+      />
+      <NewAsk communes={address.getAll('commune')} first={kinds.find((kind) => kind === address.get('kind'))} />
+    </>
+  )
   return (
-    <div className={offices.page}>
-      <div className={css.head}>
-        <Heading document={t('asks.title')}>{t('asks.title')}</Heading>
-        <div className={css.buttons}>
-          <TextInput
-            size="xs"
-            aria-label={t('asks.find')}
-            placeholder={t('asks.find')}
-            value={find}
-            onChange={(e) => setFind(e.currentTarget.value)}
-          />
-          <NewAsk communes={address.getAll('commune')} first={kinds.find((kind) => kind === address.get('kind'))} />
-        </div>
-      </div>
+    <Page title={t('asks.title')} actions={actions} width="full">
       <div className={css.halves}>
-        <section className={offices.card}>
-          <h2>
-            {t('asks.sent')} <span>{t('asks.nextContact')}</span>
-          </h2>
+        <Card flush title={t('asks.sent')} aside={t('asks.nextContact')}>
           {asks.length === 0 && <p className={offices.empty}>{t('asks.none')}</p>}
           <AskRows asks={asks} />
-        </section>
-        <section className={offices.card}>
-          <h2>{t('asks.help.fromOffices')}</h2>
+        </Card>
+        <Card flush title={t('asks.help.fromOffices')}>
           {helps.length === 0 && <p className={offices.empty}>{t('asks.none')}</p>}
-          <table className={offices.needs}>
-            <tbody>
-              <HelpRows helps={helps} />
-            </tbody>
-          </table>
-        </section>
+          <HelpRows helps={helps} />
+        </Card>
       </div>
-    </div>
+    </Page>
   )
 }

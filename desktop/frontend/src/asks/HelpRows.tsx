@@ -1,25 +1,61 @@
-// Officers' requests for help, as rows of one of the province's tables.
+// Officers' requests for help, as the province sees them.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { HelpRequest } from '../api/asks'
 import { useApi } from '../api/queries'
 import { useNotice } from '../app/notices'
-import { Link, paths } from '../app/router'
+import { paths } from '../app/router'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useCommuneName } from '../province/useJoined'
-import css from './asks.module.css'
+import { Dialog } from '../ui/Dialog'
+import { Table, type Column } from '../ui/Table'
 import { MachineFacts } from './MachineFacts'
-import { Dialog, Said } from './parts'
+import { Said } from './parts'
 import { brief } from './words'
 import { Write } from './Write'
 
 export function HelpRows({ helps }: { helps: HelpRequest[] }) {
+  const { t } = useWords()
   const nameOf = useCommuneName()
-  return helps.map((help) => <HelpRow key={help.id} help={help} commune={nameOf(help.commune)} />)
+  const columns: Column<HelpRequest>[] = [
+    {
+      id: 'commune',
+      header: t('asks.commune'),
+      width: '200px',
+      value: (help) => nameOf(help.commune),
+      detail: () => t('asks.help.officer'),
+    },
+    {
+      id: 'text',
+      header: t('asks.text'),
+      value: ({ text }) => `“${brief(text)}”`,
+      detail: ({ answer, state, at_ms: at }) =>
+        `${answer === '' ? t('asks.help.withState') : t(`asks.help.state.${state}`)} · ${showMoment(at)}`,
+    },
+    {
+      id: 'answer',
+      header: '',
+      kind: 'actions',
+      cell: (help) => <Answer help={help} commune={nameOf(help.commune)} />,
+    },
+  ]
+  if (helps.length === 0) return null
+  return (
+    <Table
+      plain
+      hideHeader
+      label={t('asks.help.fromOffices')}
+      columns={columns}
+      rows={helps}
+      rowKey={({ id }) => id}
+      href={({ commune }) => paths.office(commune)}
+      rowProps={({ state }) => ({ 'data-help': state })}
+    />
+  )
 }
 
-function HelpRow({ help, commune }: { help: HelpRequest; commune: string }) {
+function Answer({ help, commune }: { help: HelpRequest; commune: string }) {
   const { t } = useWords()
   const api = useApi()
   const notice = useNotice()
@@ -35,25 +71,15 @@ function HelpRow({ help, commune }: { help: HelpRequest; commune: string }) {
     notice(t('asks.queued'))
   }
   return (
-    <tr data-help={help.state}>
-      <th scope="row">
-        <Link to={paths.office(help.commune)}>{commune}</Link>
-        <small>{t('asks.help.officer')}</small>
-      </th>
-      <td className={css.said}>
-        “{brief(help.text)}”
-        <small>{`${help.answer === '' ? t('asks.help.withState') : t(`asks.help.state.${help.state}`)} · ${showMoment(help.at_ms)}`}</small>
-      </td>
-      <td>
-        <Button variant="default" onClick={open}>
-          {t(help.answer === '' ? 'asks.reply' : 'asks.help.correct')}
-        </Button>
-        <Dialog opened={opened} onClose={() => setOpened(false)} title={`${t('asks.help.title')}: ${commune}`}>
-          <Said text={help.text} by={t('asks.help.onPage', { by: help.by, page: help.page })} at={help.at_ms} />
-          {help.machine !== undefined && <MachineFacts machine={help.machine} open />}
-          <Write label={t('asks.reply')} button={t('asks.sendReply')} text={text} onText={setText} send={send} />
-        </Dialog>
-      </td>
-    </tr>
+    <>
+      <Button variant="default" onClick={open}>
+        {t(help.answer === '' ? 'asks.reply' : 'asks.help.correct')}
+      </Button>
+      <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={`${t('asks.help.title')}: ${commune}`}>
+        <Said text={help.text} by={t('asks.help.onPage', { by: help.by, page: help.page })} at={help.at_ms} />
+        {help.machine !== undefined && <MachineFacts machine={help.machine} open />}
+        <Write label={t('asks.reply')} button={t('asks.sendReply')} text={text} onText={setText} send={send} />
+      </Dialog>
+    </>
   )
 }

@@ -5,13 +5,13 @@ import type { Ask } from '../api/asks'
 import { useApi } from '../api/queries'
 import { useNotice } from '../app/notices'
 import { useShortcuts } from '../app/shortcuts'
-import { DateInput } from '../fields/DateInput'
-import { inFull, officeDay, parseDate, showDate } from '../format/time'
+import { officeDay, readDay, showDate } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { CommunePicker } from '../province/CommunePicker'
 import { useJoined } from '../province/useJoined'
-import { Dialog } from './parts'
+import { DateField } from '../ui/DateField'
+import { Dialog } from '../ui/Dialog'
 import { kinds } from './words'
 import { Write } from './Write'
 
@@ -32,7 +32,7 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
   const [typedDue, setDue] = useState<string | null>(null)
   useShortcuts({ n: () => setOpened(true) })
   const shownDue = typedDue ?? showDate(officeDay(now + usualMs))
-  const due = parseDate(inFull(shownDue, false, now))
+  const due = readDay(shownDue, now)
   const byMachine = kind === 'backup' || kind === 'log'
   const send = async (key: string) => {
     await api.askOffices({ kind, text, due: due ?? '', communes: to }, key)
@@ -44,7 +44,7 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
       <Button aria-keyshortcuts="n" onClick={() => setOpened(true)}>
         {t('asks.new')}
       </Button>
-      <Dialog opened={opened} onClose={() => setOpened(false)} title={t('asks.new')}>
+      <Dialog size="lg" opened={opened} onClose={() => setOpened(false)} title={t('asks.new')}>
         <Group role="radiogroup" aria-label={t('asks.new')}>
           {kinds.map((one) => (
             <Radio
@@ -66,9 +66,8 @@ export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['k
           send={send}
         >
           <CommunePicker value={to} onChange={setTo} />
-          <DateInput
+          <DateField
             label={t('asks.due')}
-            moment={false}
             typed={shownDue}
             onType={setDue}
             error={due === null && t('form.dateHint')}

@@ -1,10 +1,8 @@
 // A few words and one button. Ctrl+Enter sends; what was typed stays until it is saved.
-import { Button, Textarea } from '@mantine/core'
-import { getHotkeyHandler } from '@mantine/hooks'
+import { Textarea } from '@mantine/core'
 import type { ReactNode } from 'react'
 import { useSendOnce } from '../api/idempotency'
-import { useWords } from '../i18n'
-import { ProblemNote } from '../ui/ProblemNote'
+import { Form } from '../ui/Form'
 import css from './asks.module.css'
 import { useSend } from './queries'
 
@@ -21,17 +19,25 @@ type Props = {
 }
 
 export function Write({ label, hint, button, text, onText, ready = text.trim() !== '', send, children }: Props) {
-  const { t } = useWords()
   const once = useSendOnce()
   const sending = useSend(
     () => once(text, send),
     () => onText(''),
   )
-  const submit = () => {
-    if (ready && !sending.isPending) sending.mutate()
-  }
+  const keys = (
+    <span className={css.keys}>
+      <kbd>Ctrl</kbd>+<kbd>Enter</kbd>
+    </span>
+  )
   return (
-    <div className={css.stack} onKeyDown={getHotkeyHandler([['mod+Enter', submit]])}>
+    <Form
+      mutation={sending}
+      disabled={!ready}
+      enterSubmits={false}
+      submitLabel={button}
+      actions={keys}
+      onSubmit={() => sending.mutate()}
+    >
       <Textarea
         label={label}
         description={hint}
@@ -42,15 +48,6 @@ export function Write({ label, hint, button, text, onText, ready = text.trim() !
         onChange={(e) => onText(e.currentTarget.value)}
       />
       {children}
-      {sending.isError && <ProblemNote error={sending.error} title={t('problem.notSaved')} />}
-      <div className={css.buttons}>
-        <Button disabled={!ready || sending.isPending} onClick={submit}>
-          {button}
-        </Button>
-        <span>
-          <kbd>Ctrl</kbd>+<kbd>Enter</kbd>
-        </span>
-      </div>
-    </div>
+    </Form>
   )
 }

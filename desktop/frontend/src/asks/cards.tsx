@@ -2,6 +2,7 @@
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
 import offices from '../offices/offices.module.css'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { AskRows } from './AskRows'
 import css from './asks.module.css'
@@ -13,17 +14,19 @@ export function Awaited() {
   const { t } = useWords()
   const { asks } = useWaitingAsks()
   return (
-    <section className={offices.card}>
-      <h2>
-        {t('asks.awaited')}
+    <Card
+      flush
+      title={t('asks.awaited')}
+      aside={
         <span className={css.buttons}>
           <Link to={paths.asks}>{t('asks.all')}</Link>
           <NewAsk communes={[]} />
         </span>
-      </h2>
+      }
+    >
       {asks.length === 0 && <p className={offices.empty}>{t('asks.noneAwaited')}</p>}
       <AskRows asks={asks} />
-    </section>
+    </Card>
   )
 }
 
@@ -34,24 +37,22 @@ export function OfficeAsks({ commune }: { commune: string }) {
   const asks = data?.asks.filter(({ open }, i) => open || i < 1) ?? []
   const helps = data?.helps.filter(({ state }) => state !== 'read') ?? []
   return (
-    <section className={offices.card}>
-      <h2>
-        {t('asks.title')}
+    <Card
+      flush
+      title={t('asks.title')}
+      aside={
         <span className={css.buttons}>
           <Link to={paths.asks}>{t('asks.all')}</Link>
           <NewAsk communes={[commune]} />
         </span>
-      </h2>
+      }
+    >
       {error !== null && <ProblemNote error={error} />}
       {data !== undefined && asks.length + helps.length === 0 && (
         <p className={offices.empty}>{t('asks.noneAwaited')}</p>
       )}
-      <table className={offices.needs}>
-        <tbody>
-          <HelpRows helps={helps} />
-        </tbody>
-      </table>
+      <HelpRows helps={helps} />
       <AskRows asks={asks} />
-    </section>
+    </Card>
   )
 }

@@ -6,12 +6,12 @@ import type { CentreList } from '../api/centre'
 import { useApi } from '../api/queries'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
 import { Join } from '../province/JoinPage'
 import css from '../province/province.module.css'
 import { Note } from '../ui/Note'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
-import own from './centre.module.css'
+import { Table, type Column } from '../ui/Table'
 
 const lookMs = 3_000
 
@@ -42,8 +42,7 @@ export function SendPage() {
 function Figures({ list }: { list: CentreList }) {
   const { t, label } = useWords()
   return (
-    <section className={node.card} data-figures={list.figures_ms > 0}>
-      <h2>{t('centre.figures')}</h2>
+    <Card title={t('centre.figures')} data-figures={list.figures_ms > 0}>
       <p>{t('centre.figuresHow')}</p>
       {list.figures_ms > 0 && (
         <p role="status">
@@ -55,7 +54,7 @@ function Figures({ list }: { list: CentreList }) {
         <summary>{t('centre.counts', { n: list.counts.length })}</summary>
         <p className={css.soft}>{list.counts.map(label).join('; ')}</p>
       </details>
-    </section>
+    </Card>
   )
 }
 
@@ -68,9 +67,26 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
   const marks = list.waiting.map(({ mark }) => mark)
   const going = marks.filter((mark) => chosen.includes(mark))
   const stayed = send.isSuccess ? send.variables.length - send.data.sent : 0
+  const columns: Column<CentreList['waiting'][number]>[] = [
+    {
+      id: 'commune',
+      header: t('asks.commune'),
+      width: 'fit',
+      cell: ({ mark, commune, register, again }) => (
+        <Checkbox
+          label={`${commune}, ${register}`}
+          description={again && t('centre.again')}
+          checked={chosen.includes(mark)}
+          onChange={(e) =>
+            setChosen(e.currentTarget.checked ? [...chosen, mark] : chosen.filter((other) => other !== mark))
+          }
+        />
+      ),
+    },
+    { id: 'text', header: t('asks.text'), value: ({ text }) => text.replaceAll('\n', ' · ') },
+  ]
   return (
-    <section className={node.card}>
-      <h2>{t('centre.waiting')}</h2>
+    <Card title={t('centre.waiting')}>
       <p>{t('centre.waitingHow')}</p>
       {list.marked.map((one) => (
         <p key={one.label.vi} className={css.soft}>
@@ -88,7 +104,7 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
       )}
       {marks.length > 0 && (
         <>
-          <div className={own.choice}>
+          <div className={css.bar}>
             <Checkbox
               label={t('centre.all', { n: marks.length })}
               checked={going.length === marks.length}
@@ -98,29 +114,16 @@ function Records({ list, renew }: { list: CentreList; renew: () => Promise<unkno
               {t('centre.send', { n: going.length })}
             </Button>
           </div>
-          <table className={`${node.table} ${own.list}`}>
-            <tbody>
-              {list.waiting.map(({ mark, commune, register, text, again }) => (
-                <tr key={mark} data-mark={mark}>
-                  <th scope="row">
-                    <Checkbox
-                      label={`${commune}, ${register}`}
-                      description={again && t('centre.again')}
-                      checked={chosen.includes(mark)}
-                      onChange={(e) =>
-                        setChosen(
-                          e.currentTarget.checked ? [...chosen, mark] : chosen.filter((other) => other !== mark),
-                        )
-                      }
-                    />
-                  </th>
-                  <td>{text.replaceAll('\n', ' · ')}</td>
-                </tr>
-              ))}
-            </tbody>
-          </table>
+          <Table
+            hideHeader
+            label={t('centre.waiting')}
+            columns={columns}
+            rows={list.waiting}
+            rowKey={({ mark }) => mark}
+            rowProps={({ mark }) => ({ 'data-mark': mark })}
+          />
         </>
       )}
-    </section>
+    </Card>
   )
 }

@@ -1,5 +1,5 @@
 // A directive: what was ordered, who has it, its tasks, and its figures before and after.
-import { Button, Modal } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Comparison, Directive, DirectiveStep, Effect } from '../api/figures'
@@ -16,8 +16,10 @@ import { ReachLine } from '../kpi/Reach'
 import { Awaited, Panel, Sheet } from '../kpi/Sheet'
 import { useFigureWords } from '../kpi/words'
 import { Links } from '../record/Links'
-import dialog from '../ui/dialog.module.css'
+import { Dialog } from '../ui/Dialog'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
+import { Table, type Column } from '../ui/Table'
 import { verdict } from './verdict'
 
 type Props = { directive: Directive }
@@ -28,11 +30,15 @@ export function DirectivePage({ schema, collection, id }: { schema: Schema; coll
   const directive = found.data
   const units = directive?.units.map((unit) => label(unit.label)).join(', ')
   return (
-    <Sheet title={label(collection.label)} tools={directive && <Steps directive={directive} />}>
+    <Sheet
+      title={label(collection.label)}
+      lead={directive && <ReachLine reach={directive.reach} />}
+      tools={directive && <Steps directive={directive} />}
+    >
       <Awaited query={found} />
       {directive && (
         <>
-          <div className={`${css.panel} ${css.prose}`}>
+          <Card flush className={css.prose}>
             <b>{directive.text}</b>
             <small>
               {t('directives.facts', {
@@ -46,8 +52,7 @@ export function DirectivePage({ schema, collection, id }: { schema: Schema; coll
             {directive.withdrawn !== '' && (
               <b data-tone="poor">{t('directives.withdrawn', { day: showDate(directive.withdrawn) })}</b>
             )}
-          </div>
-          <ReachLine reach={directive.reach} />
+          </Card>
           {directive.effects.map((effect) => (
             <EffectPanel key={effect.figure.id} directive={directive} effect={effect} />
           ))}
@@ -92,19 +97,14 @@ function Steps({ directive }: Props) {
           {t('directives.withdraw')}
         </Button>
       )}
-      <Modal
-        opened={asking}
-        onClose={() => setAsking(false)}
-        title={t('directives.withdrawAsk')}
-        withCloseButton={false}
-      >
-        <div className={dialog.buttons}>
+      <Dialog opened={asking} onClose={() => setAsking(false)} title={t('directives.withdrawAsk')}>
+        <div className={css.line}>
           {button('withdraw')}
           <Button variant="default" data-autofocus onClick={() => setAsking(false)}>
-            {t('app.close')}
+            {t('form.cancel')}
           </Button>
         </div>
-      </Modal>
+      </Dialog>
     </>
   )
 }
@@ -113,45 +113,35 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
   const words = useFigureWords()
   const { t, label, number } = words
   const { figure, baseline, directed, others } = effect
-  const row = (name: string, { before, after, until }: Comparison) => (
-    <tr>
-      <th scope="row">
-        {name}
-        {until !== directed.until && <small>{t('directives.sharedUntil', { day: showDate(until) })}</small>}
-      </th>
-      {[before, after].map((amount, i) => (
-        <td key={i} className={css.number}>
-          <Value of={figure} amount={amount} />
-        </td>
-      ))}
-    </tr>
-  )
+  const rows = [
+    { name: t('directives.directed', { n: directed.units }), ...directed },
+    ...(others ? [{ name: t('directives.others', { n: others.units }), ...others }] : []),
+  ]
+  const columns: Column<Comparison & { name: string }>[] = [
+    {
+      id: 'name',
+      header: t('directives.units'),
+      value: ({ name }) => name,
+      detail: ({ until }) => until !== directed.until && t('directives.sharedUntil', { day: showDate(until) }),
+    },
+    ...(['before', 'after'] as const).map((side) => ({
+      id: side,
+      header: t(`directives.${side}`, { period: showPeriod(directive[side]) }),
+      kind: 'number' as const,
+      cell: (row: Comparison) => (
+        <Link to={withQuery(paths.figure(figure.id), { period: periodText(directive[side]), by: directive.by })}>
+          <Value of={figure} amount={row[side]} />
+        </Link>
+      ),
+    })),
+  ]
   const aim = t('directives.aim', {
-    baseline: baseline === null ? t('kpi.none') : number(baseline, figure.unit),
+    baseline: baseline === null ? t('figures.unknown') : number(baseline, figure.unit),
     target: number(effect.target, figure.unit),
   })
   return (
     <Panel title={label(figure.label)} aside={<small>{aim}</small>}>
-      <table className={css.table}>
-        <thead>
-          <tr>
-            <th scope="col">{t('directives.units')}</th>
-            {(['before', 'after'] as const).map((side) => (
-              <th key={side} scope="col" className={css.number}>
-                <Link
-                  to={withQuery(paths.figure(figure.id), { period: periodText(directive[side]), by: directive.by })}
-                >
-                  {t(`directives.${side}`, { period: showPeriod(directive[side]) })}
-                </Link>
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {row(t('directives.directed', { n: directed.units }), directed)}
-          {others && row(t('directives.others', { n: others.units }), others)}
-        </tbody>
-      </table>
+      <Table plain label={label(figure.label)} columns={columns} rows={rows} rowKey={({ name }) => name} />
       <p className={css.prose} data-verdict>
         {verdict(directive, effect, words)}
       </p>
@@ -163,26 +153,38 @@ function EffectPanel({ directive, effect }: Props & { effect: Effect }) {
 function Copies({ directive, open }: Props & { open: string }) {
   const { t } = useFigureWords()
   const province = useAtProvince()
+  const columns: Column<Directive['copies'][number]>[] = [
+    { id: 'name', header: t('figures.commune'), value: ({ name }) => name, sortable: 'asc' },
+    {
+      id: 'state',
+      header: t('asks.standing'),
+      sortable: 'asc',
+      value: (copy) =>
+        copy.acknowledged_ms !== null
+          ? t('directives.acknowledged', { by: copy.acknowledged_by, at: showMoment(copy.acknowledged_ms) })
+          : t(copy.arrived || !province ? 'directives.arrived' : 'directives.onItsWay'),
+    },
+    {
+      id: 'tasks',
+      header: t('directives.assigned'),
+      value: (copy) => t('directives.tasks', { n: copy.tasks, done: copy.done }),
+    },
+  ]
+  const several = directive.copies.length > 1
   return (
     <Panel title={t('directives.copies')}>
       <div className={css.scrolls}>
-        <table className={css.table}>
-          <tbody>
-            {directive.copies.map((copy) => (
-              <tr key={copy.record} aria-current={directive.copies.length > 1 && copy.record === open}>
-                <th scope="row">
-                  <Link to={paths.record(directive.collection, copy.record)}>{copy.name}</Link>
-                </th>
-                <td>
-                  {copy.acknowledged_ms !== null
-                    ? t('directives.acknowledged', { by: copy.acknowledged_by, at: showMoment(copy.acknowledged_ms) })
-                    : t(copy.arrived || !province ? 'directives.arrived' : 'directives.onItsWay')}
-                </td>
-                <td className={css.number}>{t('directives.tasks', { n: copy.tasks, done: copy.done })}</td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table
+          plain
+          hideHeader={!several}
+          exportable={several}
+          label={t('directives.copies')}
+          columns={columns}
+          rows={directive.copies}
+          rowKey={({ record }) => record}
+          href={({ record }) => paths.record(directive.collection, record)}
+          rowProps={({ record }) => ({ tone: several && record === open ? 'current' : undefined })}
+        />
       </div>
     </Panel>
   )

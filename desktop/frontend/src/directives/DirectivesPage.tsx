@@ -54,7 +54,7 @@ function Row({ directive }: { directive: Directive }) {
       : 0
   const facts = [
     t('directives.issuedOn', { day: showDate(directive.issued) }),
-    t('directives.tasks', { n: sum('tasks'), done: sum('done') }),
+    sum('tasks') > 0 && t('directives.tasks', { n: sum('tasks'), done: sum('done') }),
     withdrawn && t('directives.withdrawn', { day: showDate(withdrawn) }),
   ]
   const moved = (of: NonNullable<typeof effect>['directed']) =>

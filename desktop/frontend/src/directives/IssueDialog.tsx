@@ -1,21 +1,19 @@
 // Words a directive. Opened from a figure, it starts with that figure and the unit in view.
-import { Autocomplete, Button, Modal, MultiSelect, NativeSelect, Textarea, TextInput } from '@mantine/core'
+import { Autocomplete, Button, MultiSelect, NativeSelect, Textarea, TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { dimensions, type Card, type DirectiveDraft, type Question } from '../api/figures'
 import { useSendOnce } from '../api/idempotency'
 import { useApi, useRights, useSchema } from '../api/queries'
 import { navigate, paths } from '../app/router'
-import { DateInput } from '../fields/DateInput'
-import { inFull, officeDay, parseDate, showDate } from '../format/time'
-import css from '../kpi/kpi.module.css'
+import { officeDay, readDay, showDate } from '../format/time'
 import { plusDays, showPeriod } from '../kpi/periods'
 import { useAtProvince, useDirectives, useFigures } from '../kpi/queries'
 import { useFigureWords } from '../kpi/words'
 import { useNow } from '../node/useNow'
 import { CommunePicker } from '../province/CommunePicker'
-import dialog from '../ui/dialog.module.css'
-import { ProblemNote } from '../ui/ProblemNote'
+import { DateField } from '../ui/DateField'
+import { FieldGrid, FormDialog } from '../ui/Form'
 
 type Typed = {
   text: string
@@ -28,7 +26,16 @@ type Typed = {
   targets: Record<string, string>
 }
 
-export function IssueButton({ figure, question }: { figure?: Card; question: Question }) {
+/** With `communes`, the directive is proposed for those. */
+export function IssueButton({
+  figure,
+  question,
+  communes,
+}: {
+  figure?: Card
+  question: Question
+  communes?: string[]
+}) {
   const { t } = useFigureWords()
   const now = useNow()
   const province = useAtProvince()
@@ -43,13 +50,15 @@ export function IssueButton({ figure, question }: { figure?: Card; question: Que
     issued: showDate(officeDay(now)),
     deadline: showDate(plusDays(officeDay(now), 30)),
     by: province || unit === undefined ? '' : (question.by ?? ''),
-    units: unit === undefined ? [] : [unit],
+    units: communes ?? (unit === undefined ? [] : [unit]),
     figures: figure ? [figure.id] : [],
     targets: figure ? { [figure.id]: String(figure.target ?? '') } : {},
   }
   return (
     <>
-      <Button onClick={() => setOpen(true)}>{t('directives.issue')}</Button>
+      <Button onClick={() => setOpen(true)}>
+        {communes ? t('directives.issueTo', { n: communes.length }) : t('directives.issue')}
+      </Button>
       {open && (
         <IssueDialog
           now={now}
@@ -63,7 +72,7 @@ export function IssueButton({ figure, question }: { figure?: Card; question: Que
 }
 
 function draftOf(typed: Typed, now: number): DirectiveDraft {
-  const day = (text: string) => parseDate(inFull(text, false, now)) ?? ''
+  const day = (text: string) => readDay(text, now) ?? ''
   const target = (text = '') => (/^\d+([.,]\d{1,2})?$/.test(text.trim()) ? Number(text.replace(',', '.')) : NaN)
   const by = dimensions.find((known) => known === typed.by)
   const aims = typed.figures.map((figure) => ({ figure, target: target(typed.targets[figure]) }))
@@ -117,7 +126,7 @@ function IssueDialog({
     const filled =
       [draft.text, draft.owner, draft.issued, draft.deadline, draft.aims.length].every(Boolean) &&
       draft.aims.every(({ target }) => !Number.isNaN(target))
-    if (filled && !issue.isPending) issue.mutate()
+    if (filled) issue.mutate()
   }
   const needs = (given: unknown, what: 'text' | 'day' | 'number') => tried && !given && t(`directives.needs.${what}`)
   const figures = (lists?.ChiSo?.items ?? []).map((item) => ({ value: item.code, label: label(item.label) }))
@@ -133,98 +142,87 @@ function IssueDialog({
   }
   const picking = { searchable: true, selectFirstOptionOnChange: true, hidePickedOptions: true, openOnFocus: false }
   return (
-    <Modal opened onClose={close} size="lg" title={t('directives.issue')} withCloseButton={false}>
-      <form
-        className={dialog.fields}
-        noValidate
-        onSubmit={(event) => {
-          event.preventDefault()
-          submit()
-        }}
-      >
-        <Textarea
-          data-autofocus
-          label={t('directives.text')}
-          maxLength={2000}
-          value={typed.text}
-          error={needs(draft.text, 'text')}
-          onChange={(event) => type({ text: event.currentTarget.value })}
+    <FormDialog
+      size="lg"
+      title={t('directives.issue')}
+      onClose={close}
+      mutation={issue}
+      submitLabel={t('directives.send')}
+      onSubmit={submit}
+    >
+      <Textarea
+        data-autofocus
+        label={t('directives.text')}
+        maxLength={2000}
+        value={typed.text}
+        error={needs(draft.text, 'text')}
+        onChange={(event) => type({ text: event.currentTarget.value })}
+      />
+      <FieldGrid>
+        <Autocomplete
+          label={t('directives.owner')}
+          maxLength={200}
+          openOnFocus={false}
+          data={[...new Set(lists?.CanBo?.items.map((item) => item.label.vi))]}
+          value={typed.owner}
+          error={needs(draft.owner, 'text')}
+          onChange={(owner) => type({ owner })}
         />
-        <div className={css.fields}>
-          <Autocomplete
-            label={t('directives.owner')}
-            maxLength={200}
-            openOnFocus={false}
-            data={[...new Set(lists?.CanBo?.items.map((item) => item.label.vi))]}
-            value={typed.owner}
-            error={needs(draft.owner, 'text')}
-            onChange={(owner) => type({ owner })}
-          />
-          <DateInput
-            label={t('directives.deadline')}
-            moment={false}
-            typed={typed.deadline}
-            error={needs(draft.deadline, 'day')}
-            onType={(deadline) => type({ deadline })}
-          />
-          <MultiSelect
-            {...picking}
-            label={t('directives.figures')}
-            maxValues={5}
-            data={figures}
-            value={typed.figures}
-            error={needs(draft.aims.length, 'text')}
-            onChange={(chosen) => type({ figures: chosen })}
-          />
-          <DateInput
-            label={t('directives.issued')}
-            moment={false}
-            typed={typed.issued}
-            error={needs(draft.issued, 'day')}
-            onType={(issued) => type({ issued })}
-          />
-        </div>
-        {province ? (
-          <CommunePicker value={typed.units} onChange={(units) => type({ units })} />
-        ) : (
-          <NativeSelect
-            label={t('directives.goesTo')}
-            data={[
-              { value: '', label: t('directives.wholeOffice') },
-              ...dimensions.map((value) => ({ value, label: t(`figures.by.${value}`) })),
-            ]}
-            value={typed.by}
-            onChange={(event) => type({ by: event.currentTarget.value, units: [] })}
-          />
-        )}
-        {draft.by && (
-          <MultiSelect
-            {...picking}
-            label={t('directives.units')}
-            data={preview?.units.map((unit) => ({ value: unit.key, label: label(unit.label) })) ?? []}
-            value={typed.units}
-            onChange={(units) => type({ units })}
-          />
-        )}
-        {draft.aims.map(({ figure, target }) => (
-          <TextInput
-            key={figure}
-            inputMode="decimal"
-            label={t('directives.targetOf', { figure: figures.find(({ value }) => value === figure)?.label ?? figure })}
-            description={baseline(figure)}
-            value={typed.targets[figure] ?? ''}
-            error={needs(!Number.isNaN(target), 'number')}
-            onChange={(event) => type({ targets: { ...typed.targets, [figure]: event.currentTarget.value } })}
-          />
-        ))}
-        {issue.isError && <ProblemNote error={issue.error} title={t('problem.notSaved')} />}
-        <div className={dialog.buttons}>
-          <Button type="submit">{t(issue.isPending ? 'record.saving' : 'directives.send')}</Button>
-          <Button variant="default" onClick={close}>
-            {t('app.close')}
-          </Button>
-        </div>
-      </form>
-    </Modal>
+        <DateField
+          label={t('directives.deadline')}
+          typed={typed.deadline}
+          error={needs(draft.deadline, 'day')}
+          onType={(deadline) => type({ deadline })}
+        />
+        <MultiSelect
+          {...picking}
+          label={t('directives.figures')}
+          maxValues={5}
+          data={figures}
+          value={typed.figures}
+          error={needs(draft.aims.length, 'text')}
+          onChange={(chosen) => type({ figures: chosen })}
+        />
+        <DateField
+          label={t('directives.issued')}
+          typed={typed.issued}
+          error={needs(draft.issued, 'day')}
+          onType={(issued) => type({ issued })}
+        />
+      </FieldGrid>
+      {province ? (
+        <CommunePicker value={typed.units} onChange={(units) => type({ units })} />
+      ) : (
+        <NativeSelect
+          label={t('directives.goesTo')}
+          data={[
+            { value: '', label: t('directives.wholeOffice') },
+            ...dimensions.map((value) => ({ value, label: t(`figures.by.${value}`) })),
+          ]}
+          value={typed.by}
+          onChange={(event) => type({ by: event.currentTarget.value, units: [] })}
+        />
+      )}
+      {draft.by && (
+        <MultiSelect
+          {...picking}
+          label={t('directives.units')}
+          data={preview?.units.map((unit) => ({ value: unit.key, label: label(unit.label) })) ?? []}
+          value={typed.units}
+          onChange={(units) => type({ units })}
+        />
+      )}
+      {draft.aims.map(({ figure, target }) => (
+        <TextInput
+          key={figure}
+          inputMode="decimal"
+          label={t('directives.targetOf', { figure: figures.find(({ value }) => value === figure)?.label ?? figure })}
+          description={baseline(figure)}
+          value={typed.targets[figure] ?? ''}
+          error={needs(!Number.isNaN(target), 'number')}
+          onChange={(event) => type({ targets: { ...typed.targets, [figure]: event.currentTarget.value } })}
+        />
+      ))}
+    </FormDialog>
   )
 }

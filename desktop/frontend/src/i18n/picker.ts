@@ -4,7 +4,7 @@ export const pickerVi = {
   all: 'Tất cả {{n}} xã, nếu không chọn riêng xã nào',
   some: '{{n}} trong {{of}} xã',
   type: 'Gõ tên xã',
-  nothing: 'Không có xã nào tên như vậy đã vào tỉnh',
+  nothing: 'Không tìm thấy xã này trong các xã đã tham gia',
 }
 
 export const pickerEn: typeof pickerVi = {

@@ -1,3 +1,4 @@
+import { Button } from '@mantine/core'
 import { useNode } from '../api/queries'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
@@ -18,6 +19,7 @@ export function Approvals({ limit }: { limit: number }) {
     ) ?? []
   return (
     <Panel
+      first
       title={t('figures.approvals')}
       aside={
         data?.more ? (
@@ -33,7 +35,9 @@ export function Approvals({ limit }: { limit: number }) {
         {reports.slice(0, limit).map(({ id, title }) => (
           <li key={id}>
             <span className={css.what}>{title}</span>
-            <Link to={paths.report(id)}>{t('figures.sendReport')}</Link>
+            <Button component={Link} to={paths.report(id)} variant="default" className={css.tools}>
+              {t('figures.sendReport')}
+            </Button>
           </li>
         ))}
       </ul>

@@ -1,14 +1,16 @@
 // A figure beside the period before and its target, as a tile or as a row. Each opens its list.
 import type { About, Amount, Card, Period, Question } from '../api/figures'
 import { Link, paths } from '../app/router'
+import { Table, type Column } from '../ui/Table'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
 import { withQuery } from './queries'
 import { capital, difference, useFigureWords } from './words'
 
-export function Value({ of, amount }: { of: About; amount: Amount }) {
+/** Without `bounds`, the caller shows them behind a mark. */
+export function Value({ of, amount, bounds: bounded = true }: { of: About; amount: Amount; bounds?: boolean }) {
   const words = useFigureWords()
-  const bounds = words.bounds(amount, of.unit)
+  const bounds = bounded ? words.bounds(amount, of.unit) : ''
   return (
     <>
       <span className={css.value} data-state={amount.state} data-value={amount.value ?? ''}>
@@ -24,6 +26,7 @@ function Change({ card }: { card: Card }) {
   const { t, plain, amount } = useFigureWords()
   const by = difference(card.before, card.now, card.unit)
   if (card.now.value === null && card.before.value === null) return null
+  if (card.before.state === 'unknown') return <small>{t('figures.noBefore')}</small>
   if (by === 0) return <small>{t('figures.same')}</small>
   return (
     <small>
@@ -40,14 +43,14 @@ function Change({ card }: { card: Card }) {
 export function Judged({ card }: { card: Card }) {
   const { t, number } = useFigureWords()
   return (
-    <>
+    <span className={css.judged}>
       <Change card={card} />
       <small>
         {card.band !== undefined && <b data-tone={card.band}>{t(`figures.band.${card.band}`)}</b>}
         {card.band !== undefined && card.target !== null && ' · '}
         {card.target !== null && t('figures.target', { value: number(card.target, card.unit) })}
       </small>
-    </>
+    </span>
   )
 }
 
@@ -69,28 +72,30 @@ export function Tiles({ cards, periods, question }: Props) {
   )
 }
 
-export function CardTable({ cards, periods, question }: Props) {
-  const { label } = useFigureWords()
+export function CardTable({ title, cards, periods, question }: Props & { title: string }) {
+  const { t, label } = useFigureWords()
+  const columns: Column<Card>[] = [
+    { id: 'name', header: t('figures.figure'), value: (card) => capital(label(card.name)) },
+    { id: 'now', header: t('figures.value'), kind: 'badge', cell: (card) => <Value of={card} amount={card.now} /> },
+    { id: 'judged', header: t('figures.earlier'), width: '32%', cell: (card) => <Judged card={card} /> },
+    {
+      id: 'trend',
+      header: t('figures.trend'),
+      width: '17%',
+      only: 'wide',
+      cell: (card) => <Graph card={card} periods={periods} />,
+    },
+  ]
   return (
-    <table className={css.table}>
-      <tbody>
-        {cards.map((card) => (
-          <tr key={card.id} data-figure={card.id}>
-            <th scope="row">
-              <Link to={withQuery(paths.figure(card.id), question)}>{capital(label(card.name))}</Link>
-            </th>
-            <td className={css.number}>
-              <Value of={card} amount={card.now} />
-            </td>
-            <td className={css.judged}>
-              <Judged card={card} />
-            </td>
-            <td className={css.spark}>
-              <Graph card={card} periods={periods} />
-            </td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <Table
+      plain
+      hideHeader
+      label={title}
+      columns={columns}
+      rows={cards}
+      rowKey={({ id }) => id}
+      href={({ id }) => withQuery(paths.figure(id), question)}
+      rowProps={({ id }) => ({ 'data-figure': id })}
+    />
   )
 }

@@ -1,19 +1,20 @@
 // A province's communes side by side, each with what is missing of it.
 import { Button, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import type { Card, CommuneFigures, Period, Reach } from '../api/figures'
+import type { Card, CommuneFigures, Period } from '../api/figures'
 import { Link, paths } from '../app/router'
 import { useCoverText } from '../centre/Cover'
+import { useAtCentre } from '../centre/level'
 import { folded } from '../format/fold'
 import { useWords } from '../i18n'
 import { useJoined } from '../province/useJoined'
-import { ExportTable } from '../sheets/Export'
+import { Table, type Column } from '../ui/Table'
 import { Value } from './Cards'
+import { GapMark, gapText } from './Coverage'
 import css from './kpi.module.css'
 import { periodText, showPeriod } from './periods'
 import { useFigures, withQuery, type Ask } from './queries'
-import { missingText } from './Reach'
-import { Awaited, Panel } from './Sheet'
+import { Panel } from './Sheet'
 import { useFigureWords } from './words'
 
 export function Communes({ cards, period, ask }: { cards: Card[]; period: Period; ask: Ask }) {
@@ -21,98 +22,78 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
   const ids = cards.map(({ id }) => id)
   const communes = useFigures(['communes', ids, period], (api) => api.figuresByCommune(ids, periodText(period)))
   const [words, setWords] = useState('')
-  const worstFirst = (column: number) => ({ column, up: cards[column]?.better === 'high' })
-  const [order, setOrder] = useState(
-    worstFirst(
-      Math.max(
-        0,
-        cards.findIndex((card) => card.better !== undefined),
-      ),
-    ),
-  )
-  const rank = ({ values }: CommuneFigures) => {
-    const value = values[order.column]?.value ?? null
-    return value === null ? Number.MAX_VALUE : order.up ? value : -value
-  }
-  const rows = (communes.data ?? [])
-    .filter(({ name }) => folded(name).includes(folded(words.trim())))
-    .sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, 'vi'))
+  const atCentre = useAtCentre()
   const covers = useCoverText()
-  const missing = (reach: Reach) =>
-    covers(reach) || reach.missing.map((machine) => missingText(machine, t)).join('; ') || t('figures.nothingMissing')
-  const table = () => ({
-    columns: [t('figures.commune'), ...cards.map((card) => label(card.label)), t('figures.missing')].map((heading) => ({
-      heading,
-    })),
-    rows: rows.map(({ name, values, reach }) => [
-      name,
-      ...values.map((one) => (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(2)))),
-      missing(reach),
-    ]),
+  const gapOf = ({ reach }: CommuneFigures) => reach.coverage?.gaps[0]
+  const missing = (commune: CommuneFigures) => {
+    const gap = gapOf(commune)
+    return gap === undefined ? covers(commune.reach) : gapText(gap, t)
+  }
+  const worstFirst = (card: Card) => (card.better === 'high' ? 'asc' : 'desc')
+  const figureColumn = (card: Card, i: number): Column<CommuneFigures> => ({
+    id: card.id,
+    header: label(card.label),
+    kind: 'number',
+    sortable: worstFirst(card),
+    sortValue: ({ values }) => values[i]?.value,
+    value: ({ values: { [i]: one } }) =>
+      one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(2))),
+    cell: ({ code, values }) => (
+      <Link
+        to={withQuery(paths.figure(card.id), { commune: code, period: periodText(period) })}
+        onClick={() => location.pathname === paths.figure(card.id) && ask({ commune: code })}
+      >
+        {values[i] && <Value of={card} amount={values[i]} bounds={atCentre} />}
+      </Link>
+    ),
   })
+  const columns: Column<CommuneFigures>[] = [
+    {
+      id: 'name',
+      header: t('figures.commune'),
+      sortable: 'asc',
+      value: ({ name }) => name,
+      cell: (commune) => (
+        <>
+          <button type="button" className={css.link} onClick={() => ask({ commune: commune.code })}>
+            {commune.name}
+          </button>
+          <GapMark
+            gap={gapOf(commune)}
+            values={cards.flatMap((figure, i) => (commune.values[i] ? [{ figure, amount: commune.values[i] }] : []))}
+          />
+        </>
+      ),
+    },
+    ...cards.map(figureColumn),
+    { id: 'missing', header: t('figures.missing'), value: missing, ...(!atCentre && { only: 'export' }) },
+  ]
+  const first = cards.find((card) => card.better !== undefined) ?? cards[0]
   const search = (
-    <div className={css.tools}>
-      <TextInput
-        size="xs"
-        aria-label={t('figures.findCommune')}
-        placeholder={t('figures.findCommune')}
-        value={words}
-        onChange={(event) => setWords(event.currentTarget.value)}
-      />
-      <ExportTable title={`${t('figures.communes')} ${showPeriod(period)}`} table={table} />
-    </div>
+    <TextInput
+      className={css.tools}
+      size="xs"
+      aria-label={t('figures.findCommune')}
+      placeholder={t('figures.findCommune')}
+      value={words}
+      onChange={(event) => setWords(event.currentTarget.value)}
+    />
   )
   return (
     <Panel title={t('figures.communes')} aside={search}>
-      <Awaited query={communes} />
       <div className={css.scrolls}>
-        <table className={css.table}>
-          <thead>
-            <tr>
-              <th scope="col">{t('figures.commune')}</th>
-              {cards.map((card, i) => (
-                <th
-                  key={card.id}
-                  scope="col"
-                  className={css.number}
-                  aria-sort={i !== order.column ? 'none' : order.up ? 'ascending' : 'descending'}
-                >
-                  <button
-                    type="button"
-                    onClick={() => setOrder(i === order.column ? { column: i, up: !order.up } : worstFirst(i))}
-                  >
-                    {label(card.name)} {i === order.column && (order.up ? '↑' : '↓')}
-                  </button>
-                </th>
-              ))}
-              <th scope="col">{t('figures.missing')}</th>
-            </tr>
-          </thead>
-          <tbody>
-            {rows.map(({ code, name, values, reach }) => (
-              <tr key={code} data-commune={code}>
-                <th scope="row">
-                  <button type="button" onClick={() => ask({ commune: code })}>
-                    {name}
-                  </button>
-                </th>
-                {cards.map((card, i) => (
-                  <td key={card.id} className={css.number}>
-                    <Link
-                      to={withQuery(paths.figure(card.id), { commune: code, period: periodText(period) })}
-                      onClick={() => location.pathname === paths.figure(card.id) && ask({ commune: code })}
-                    >
-                      {values[i] && <Value of={card} amount={values[i]} />}
-                    </Link>
-                  </td>
-                ))}
-                <td>
-                  <small>{missing(reach)}</small>
-                </td>
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <Table
+          plain
+          exportable
+          label={`${t('figures.communes')} ${showPeriod(period)}`}
+          columns={columns}
+          rows={communes.data?.filter(({ name }) => folded(name).includes(folded(words.trim())))}
+          error={communes.error}
+          empty={t('offices.nothing')}
+          sort={first && { column: first.id, desc: worstFirst(first) === 'desc' }}
+          rowKey={({ code }) => code}
+          rowProps={({ code }) => ({ 'data-commune': code })}
+        />
       </div>
     </Panel>
   )

@@ -4,9 +4,10 @@ import { useState } from 'react'
 import { dimensions, type Explanation, type Question } from '../api/figures'
 import { Problem } from '../api/problem'
 import { useApi, useRights } from '../api/queries'
-import { Link, paths } from '../app/router'
+import { paths } from '../app/router'
 import { IssueButton } from '../directives/IssueDialog'
 import { ExportTasks } from '../sheets/ExportTasks'
+import { Table, type Column } from '../ui/Table'
 import { Judged, Value } from './Cards'
 import { Communes, OneCommune } from './Communes'
 import { Graph } from './Graph'
@@ -51,13 +52,15 @@ export function FigurePage({ id }: { id: string }) {
       title={[capital(label(card.label)), only ? label(only.label) : question.key, showPeriod(figure.period)]
         .filter(Boolean)
         .join(' · ')}
+      lead={
+        <ReachLine reach={figure.reach} cards={[card]}>
+          {t('figures.compared', { period: showPeriod(figure.period), before: showPeriod(figure.before) })}
+        </ReachLine>
+      }
       tools={tools}
     >
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={explained} />
-      <ReachLine reach={figure.reach}>
-        {t('figures.compared', { period: showPeriod(figure.period), before: showPeriod(figure.before) })}
-      </ReachLine>
       <Source of={figure} />
       <div className={css.columns}>
         <div className={css.stack}>
@@ -102,59 +105,60 @@ function Split({ figure: { card, split, dimensions: possible }, question, ask }:
         {t(`figures.by.${by}`)}
       </Button>
     ))
+  const columns: Column<(typeof split)[number]>[] = [
+    { id: 'name', header: t('directives.units'), value: (slice) => label(slice.label) },
+    { id: 'now', header: t('figures.value'), kind: 'badge', cell: ({ now }) => <Value of={card} amount={now} /> },
+    {
+      id: 'bar',
+      header: t('figures.trend'),
+      width: '31%',
+      only: 'wide',
+      cell: ({ now }) => (
+        <span className={css.bar} style={{ width: `${(100 * Math.max(0, now.value ?? 0)) / (most || 1)}%` }} />
+      ),
+    },
+  ]
   return (
-    <Panel title={t('figures.split')} aside={<div className={css.line}>{buttons}</div>}>
-      <table className={css.table}>
-        <tbody>
-          {[...split]
-            .sort((a, b) => rank(a.now.value) - rank(b.now.value))
-            .map(({ key, label: name, now }) => (
-              <tr key={key} data-key={key} aria-current={key === question.key}>
-                <th scope="row">
-                  <button type="button" onClick={() => ask({ key: key === question.key ? '' : key })}>
-                    {label(name)}
-                  </button>
-                </th>
-                <td className={css.number}>
-                  <Value of={card} amount={now} />
-                </td>
-                <td className={css.judged}>
-                  <span
-                    className={css.bar}
-                    style={{ width: `${(100 * Math.max(0, now.value ?? 0)) / (most || 1)}%` }}
-                  />
-                </td>
-              </tr>
-            ))}
-        </tbody>
-      </table>
+    <Panel title={t('figures.split')} aside={<div className={css.sets}>{buttons}</div>}>
+      {question.by !== undefined && (
+        <Table
+          plain
+          hideHeader
+          label={t('figures.split')}
+          columns={columns}
+          rows={[...split].sort((a, b) => rank(a.now.value) - rank(b.now.value))}
+          rowKey={({ key }) => key}
+          rowProps={({ key }) => ({ 'data-key': key, tone: key === question.key ? 'current' : undefined })}
+          onOpen={({ key }) => ask({ key: key === question.key ? '' : key })}
+        />
+      )}
     </Panel>
   )
 }
 
 function Why({ figure, question }: Props) {
   const { t, label } = useFigureWords()
+  const parts = figure.parts.filter(({ direct }) => direct)
+  const columns: Column<(typeof parts)[number]>[] = [
+    { id: 'name', header: t('figures.figure'), value: (part) => capital(label(part.label)) },
+    { id: 'now', header: t('figures.value'), kind: 'badge', cell: (part) => <Value of={part} amount={part.now} /> },
+  ]
   return (
     <Panel title={t('figures.why')}>
-      <table className={css.table}>
-        <tbody>
-          {figure.parts
-            .filter(({ direct }) => direct)
-            .map((part) => (
-              <tr key={part.id}>
-                <th scope="row">
-                  <Link to={withQuery(paths.figure(part.id), question)}>{capital(label(part.label))}</Link>
-                </th>
-                <td className={css.number}>
-                  <Value of={part} amount={part.now} />
-                </td>
-              </tr>
-            ))}
-        </tbody>
-      </table>
+      {parts.length > 0 && (
+        <Table
+          plain
+          hideHeader
+          label={t('figures.why')}
+          columns={columns}
+          rows={parts}
+          rowKey={({ id }) => id}
+          href={({ id }) => withQuery(paths.figure(id), question)}
+        />
+      )}
       <details className={css.remark}>
         <summary>{t('figures.definition', { version: figure.pack })}</summary>
-        <pre>
+        <pre lang="en">
           {figure.parts.map((part) => [`${part.id} (${part.file})`, ...part.definition].join('\n  ')).join('\n')}
         </pre>
       </details>

@@ -1,6 +1,7 @@
 // Tổng quan: the pack's sets of figures, for any period.
 import { Button } from '@mantine/core'
-import { useRights } from '../api/queries'
+import { useNode, useRights } from '../api/queries'
+import { useAtCentre } from '../centre/level'
 import { useWords } from '../i18n'
 import { CardTable, Tiles } from './Cards'
 import { Communes, OneCommune } from './Communes'
@@ -9,59 +10,75 @@ import { Overdue } from './MorningPage'
 import { PeriodPicker } from './PeriodPicker'
 import { showPeriod } from './periods'
 import { useAtProvince, useFigures, useQuestion } from './queries'
+import { Ranking } from './Ranking'
 import { ReachLine } from './Reach'
 import { Awaited, Panel, Sheet } from './Sheet'
 import { Source } from './Source'
+
+/** The set of figures by which a province ranks its communes. */
+const rankingSet = 'province'
 
 export function KpiPage() {
   const { t, label } = useWords()
   const { may } = useRights()
   const province = useAtProvince()
-  const { question, set = 'operations', ask } = useQuestion()
-  const board = useFigures(['set', set, question], (api) => api.figureSet(set, question))
+  const atCentre = useAtCentre()
+  const { question, set: chosen, ask } = useQuestion()
+  const whole = province && question.commune === undefined
+  const ranks = whole && !atCentre
+  const set =
+    chosen !== undefined && chosen !== '' && chosen !== rankingSet ? chosen : ranks ? rankingSet : 'operations'
+  const board = useFigures(['set', set, question], (api) => api.figureSet(set, question), useNode().data !== undefined)
   const { data } = board
-  const sets = data?.sets.filter(({ key }) => key !== 'morning') ?? []
-  return (
-    <Sheet
-      title={data ? `${t('app.kpi')} ${showPeriod(data.period)}` : t('app.kpi')}
-      tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
-    >
-      <div className={css.line}>
-        {sets.map((one) => (
+  const ranking = set === rankingSet
+  const period = data ? showPeriod(data.period) : ''
+  const sets = (
+    <div className={css.sets}>
+      {data?.sets
+        .filter(({ key }) => key !== 'morning' && (ranks || key !== rankingSet))
+        .sort((a, b) => Number(b.key === rankingSet) - Number(a.key === rankingSet))
+        .map((one) => (
           <Button
             key={one.key}
             size="compact-sm"
-            variant={one.key === set ? 'filled' : 'default'}
+            variant={one.key === set ? 'light' : 'default'}
             aria-pressed={one.key === set}
             onClick={() => ask({ set: one.key })}
           >
             {label(one.label)}
           </Button>
         ))}
-      </div>
+    </div>
+  )
+  return (
+    <Sheet
+      title={`${t(ranks ? 'figures.province' : 'app.kpi')} ${period}`.trim()}
+      lead={
+        data && (
+          <ReachLine reach={data.reach} cards={data.cards}>
+            {t('figures.compared', { period, before: showPeriod(data.before) })}
+          </ReachLine>
+        )
+      }
+      tools={data && <PeriodPicker period={data.period} asOfMs={data.reach.as_of_ms} ask={ask} />}
+    >
+      {sets}
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={board} />
-      {data && (
+      {data && ranking && <Ranking board={data} ask={ask} />}
+      {data && !ranking && (
         <>
-          <ReachLine reach={data.reach}>
-            {t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}
-          </ReachLine>
           <Source of={data} />
           <Tiles cards={data.cards} periods={data.periods} question={question} />
-          {province && question.commune === undefined && (
-            <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />
-          )}
+          {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
           <div className={css.columns}>
             {data.groups.map((group) => (
               <Panel key={group.label.en} title={label(group.label)}>
-                <CardTable cards={group.cards} periods={data.periods} question={question} />
+                <CardTable title={label(group.label)} cards={group.cards} periods={data.periods} question={question} />
               </Panel>
             ))}
           </div>
-          {may('read') &&
-            data.reach.cover === undefined &&
-            set === 'operations' &&
-            Object.keys(question).length === 0 && <Overdue />}
+          {may('read') && !atCentre && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
         </>
       )}
     </Sheet>

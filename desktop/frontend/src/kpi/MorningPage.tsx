@@ -28,17 +28,19 @@ export function MorningPage() {
       timeZone: 'UTC',
     })
   return (
-    <Sheet title={day ?? t('figures.morning')}>
-      <Urgent />
-      <Awaited query={board} />
-      {data && (
-        <>
-          <ReachLine reach={data.reach}>
+    <Sheet
+      title={day ?? t('figures.morning')}
+      lead={
+        data && (
+          <ReachLine reach={data.reach} cards={data.cards}>
             {t('figures.compared', { period: showPeriod(data.period), before: showPeriod(data.before) })}
           </ReachLine>
-          <Tiles cards={data.cards} periods={data.periods} question={{}} />
-        </>
-      )}
+        )
+      }
+    >
+      <Urgent />
+      <Awaited query={board} />
+      {data && <Tiles cards={data.cards} periods={data.periods} question={{}} />}
       <div className={css.columns}>
         <Overdue />
         <div className={css.stack}>

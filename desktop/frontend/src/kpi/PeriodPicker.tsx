@@ -1,14 +1,16 @@
 import { Button, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
 import type { Period } from '../api/figures'
-import { DateInput } from '../fields/DateInput'
-import { officeDay, parseDate, showDate } from '../format/time'
+import { officeDay, readDay, showDate } from '../format/time'
 import { useWords } from '../i18n'
+import { useNow } from '../node/useNow'
+import { DateField } from '../ui/DateField'
 import { around, beside, lengthOf, lengths, periodText } from './periods'
 import type { Ask } from './queries'
 
 export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: number; ask: Ask }) {
   const { t } = useWords()
+  const now = useNow() ?? asOfMs
   const [typed, setTyped] = useState<Period | null>(null)
   const length = typed === null ? lengthOf(period) : undefined
   const ends = typed ?? { from: showDate(period.from), to: showDate(period.to) }
@@ -23,7 +25,7 @@ export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: 
   }
   const type = (next: Period) => {
     setTyped(next)
-    const range = read(next)
+    const range = read(next, now)
     if (range !== null) ask({ period: periodText(range) })
   }
   return (
@@ -39,13 +41,12 @@ export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: 
       />
       {length === undefined &&
         (['from', 'to'] as const).map((end) => (
-          <DateInput
+          <DateField
             key={end}
             w={135}
             aria-label={t(`figures.${end}`)}
-            moment={false}
             typed={ends[end]}
-            error={read(ends) === null}
+            error={read(ends, now) === null}
             onType={(text) => type({ ...ends, [end]: text })}
           />
         ))}
@@ -56,7 +57,7 @@ export function PeriodPicker({ period, asOfMs, ask }: { period: Period; asOfMs: 
   )
 }
 
-function read(typed: Period): Period | null {
-  const [from, to] = [parseDate(typed.from), parseDate(typed.to)]
+function read(typed: Period, now: number): Period | null {
+  const [from, to] = [readDay(typed.from, now), readDay(typed.to, now)]
   return from !== null && to !== null && from <= to ? { from, to } : null
 }

@@ -1,16 +1,12 @@
 // What figures cover: as of when, and which machines are missing since when.
-import { useState } from 'react'
-import type { Reach } from '../api/figures'
+import type { Card, Reach } from '../api/figures'
 import { CoverLine } from '../centre/Cover'
 import { showMoment } from '../format/time'
 import { useWords, type Translate } from '../i18n'
+import { CoverageLine } from './Coverage'
 import css from './kpi.module.css'
-import { useAtProvince } from './queries'
 
-export function missingText(
-  { name, connected, heard_ms: heard, unsent }: Reach['missing'][number],
-  t: Translate,
-): string {
+function missingText({ name, connected, heard_ms: heard, unsent }: Reach['missing'][number], t: Translate): string {
   const since = connected
     ? t('figures.reach.sending', { name })
     : heard === null
@@ -19,40 +15,39 @@ export function missingText(
   return unsent ? `${since} (${t('figures.reach.unsent', { n: unsent })})` : since
 }
 
-const named = 2
+type Props = { reach: Reach; cards?: Card[]; children?: string | undefined }
 
-export function ReachLine({ reach, children }: { reach: Reach; children?: string }) {
+/** A province counts communes, the centre provinces, and an office its own machines. */
+export function ReachLine({ reach, cards = [], children }: Props) {
   const { t } = useWords()
-  const province = useAtProvince()
-  const [all, setAll] = useState(false)
-  if (reach.cover !== undefined)
+  const { cover, coverage, missing, unread } = reach
+  if (cover !== undefined)
     return (
-      <CoverLine reach={reach} cover={reach.cover}>
+      <CoverLine reach={reach} cover={cover}>
         {children}
       </CoverLine>
     )
-  const missing = reach.missing.map((machine) => (province ? `${machine.office}: ` : '') + missingText(machine, t))
-  const shown = all || !province ? missing.length : named
+  const lacking = (coverage?.gaps ?? missing).length + unread
   return (
-    <p className={css.reach} data-coverage={missing.length + reach.unread === 0 ? 'complete' : 'incomplete'}>
-      {t('figures.reach.asOf', {
-        at: showMoment(reach.as_of_ms),
-        n: reach.machines - missing.length,
-        all: reach.machines,
-      })}{' '}
-      {children}{' '}
-      {missing.length > 0 && (
-        <>
-          <b className={css.doubt}>{missing.slice(0, shown).join('; ')}</b>
-          {missing.length > shown && (
-            <button type="button" onClick={() => setAll(true)}>
-              {t('figures.reach.others', { n: missing.length - shown })}
-            </button>
-          )}
-          . {reach.unsent > 0 && t('figures.reach.bounds', { n: reach.unsent })} {t('figures.reach.since')}{' '}
-        </>
-      )}
-      {reach.unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: reach.unread })}</b>}
+    <p className={css.reach} title={children} data-coverage={lacking === 0 ? 'complete' : 'incomplete'}>
+      {coverage === undefined ? <Machines reach={reach} /> : <CoverageLine coverage={coverage} cards={cards} />}{' '}
+      {unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: unread })}</b>}{' '}
+      <span className={css.onPaper}>{children}</span>
     </p>
+  )
+}
+
+function Machines({ reach: { as_of_ms: asOf, machines, missing, unsent } }: { reach: Reach }) {
+  const { t } = useWords()
+  return (
+    <>
+      {t('figures.reach.asOf', { at: showMoment(asOf), n: machines - missing.length, all: machines })}{' '}
+      {missing.length > 0 && (
+        <span className={css.warning}>
+          <b className={css.doubt}>{missing.map((machine) => missingText(machine, t)).join('; ')}</b>.{' '}
+          {unsent > 0 && t('figures.reach.bounds', { n: unsent })} {t('figures.reach.since')}
+        </span>
+      )}
+    </>
   )
 }

@@ -36,7 +36,11 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
   const holder = task.holder ?? (task.due?.done === false ? t('figures.nobody') : '')
   return (
     <li data-task={task.id} data-secret={task.secret}>
-      {task.due !== null && <Chip tone={task.due.late ? 'bad' : 'plain'}>{label(task.due)}</Chip>}
+      {task.due !== null && (
+        <span className={css.due}>
+          <Chip tone={task.due.late ? 'bad' : 'plain'}>{label(task.due)}</Chip>
+        </span>
+      )}
       <div className={css.what}>
         <Link to={paths.record(task.collection, task.id)}>
           {[task.about, task.who].filter(Boolean).join(', ') || task.code || task.id}

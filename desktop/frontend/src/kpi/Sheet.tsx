@@ -4,7 +4,7 @@ import { useEffect, useSyncExternalStore, type ReactNode } from 'react'
 import { useNode } from '../api/queries'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
-import { Heading } from '../ui/Heading'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import css from './kpi.module.css'
@@ -30,7 +30,9 @@ function endWithFullScreen() {
   if (!document.fullscreenElement) setMeeting(false)
 }
 
-export function Sheet({ title, tools, children }: { title: string; tools?: ReactNode; children: ReactNode }) {
+type Props = { title: string; lead?: ReactNode; tools?: ReactNode; children: ReactNode }
+
+export function Sheet({ title, lead, tools, children }: Props) {
   const { t } = useWords()
   const node = useNode().data
   const large = useSyncExternalStore(subscribe, () => meeting)
@@ -41,40 +43,38 @@ export function Sheet({ title, tools, children }: { title: string; tools?: React
     document.body.dataset.meeting = ''
     return () => document.body.removeAttribute('data-meeting')
   }, [large])
+  const actions = (
+    <>
+      {tools}
+      {large && (
+        <Button variant="default" onClick={() => history.back()}>
+          {t('figures.back')}
+        </Button>
+      )}
+      <Button variant="default" className={large ? '' : css.onDesk} onClick={() => setMeeting(!large)}>
+        {t(large ? 'figures.endMeeting' : 'figures.meeting')}
+      </Button>
+      <Button variant="default" className={css.onDesk} title={t('figures.printHint')} onClick={() => window.print()}>
+        {t('figures.print')}
+      </Button>
+    </>
+  )
   return (
-    <div className={css.page}>
-      <p className={css.onPaper}>{node?.commune?.name ?? node?.province}</p>
-      <div className={css.head}>
-        <Heading document={title}>{title}</Heading>
-        <div className={css.tools}>
-          {tools}
-          {large && (
-            <Button variant="default" onClick={() => history.back()}>
-              {t('figures.back')}
-            </Button>
-          )}
-          <Button variant="default" onClick={() => setMeeting(!large)}>
-            {t(large ? 'figures.endMeeting' : 'figures.meeting')}
-          </Button>
-          <Button variant="default" title={t('figures.printHint')} onClick={() => window.print()}>
-            {t('figures.print')}
-          </Button>
-        </div>
-      </div>
+    <Page title={title} lead={lead} actions={actions} width="full" className={css.page}>
+      <p className={css.letterhead}>{node?.commune?.name ?? node?.province}</p>
       {children}
-    </div>
+    </Page>
   )
 }
 
-export function Panel({ title, aside, children }: { title: string; aside?: ReactNode; children: ReactNode }) {
+type PanelProps = { title: string; aside?: ReactNode; first?: boolean; children: ReactNode }
+
+/** On a narrow screen, the panel that is `first` stands before the others of its columns. */
+export function Panel({ title, aside, first = false, children }: PanelProps) {
   return (
-    <section className={css.panel} aria-label={title}>
-      <header>
-        <h2>{title}</h2>
-        {aside}
-      </header>
+    <Card flush title={title} aside={aside} aria-label={title} className={css.panel} data-first={first || undefined}>
       {children}
-    </section>
+    </Card>
   )
 }
 

@@ -22,10 +22,10 @@ const none = (state: Amount['state']): Amount => ({ state, value: null, low: nul
 it.each([
   ['0 %', known(0)],
   ['chưa biết', none('unknown')],
-  ['không áp dụng', none('not_applicable')],
+  ['không phát sinh', none('not_applicable')],
   ['99,9 %', known(99.99)],
   ['84 %có thể từ 80 đến 88,1 %', known(84, 80.09, 88.01)],
-  ['84 %số thật có thể khác', known(84, null, null)],
+  ['84 %số thực tế có thể khác', known(84, null, null)],
 ])('shows %s', async (text, amount) => {
   await draw(
     <h1>

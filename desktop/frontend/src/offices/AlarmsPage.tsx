@@ -7,7 +7,9 @@ import type { Alarms, Channels } from '../api/watch'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
+import { FieldGrid, Form } from '../ui/Form'
 import { Note } from '../ui/Note'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import css from './offices.module.css'
@@ -46,16 +48,20 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
       setForm({ ...form, [name]: e.currentTarget.value }),
   })
   return (
-    <section className={css.card}>
-      <h2>{t('alarms.channels')}</h2>
-      <form
-        className={css.form}
-        onSubmit={(event) => {
-          event.preventDefault()
-          save.mutate(false)
-        }}
+    <Card title={t('alarms.channels')}>
+      <Form
+        mutation={save}
+        onSubmit={() => save.mutate(false)}
+        actions={
+          <>
+            <Button variant="default" disabled={save.isPending} onClick={() => save.mutate(true)}>
+              {t('alarms.test')}
+            </Button>
+            <span role="status">{save.isSuccess && t('offices.saved')}</span>
+          </>
+        }
       >
-        <div className={css.fields}>
+        <FieldGrid>
           <TextInput {...field('server')} placeholder={t('alarms.serverHint')} />
           <TextInput {...field('from')} />
           <TextInput {...field('to')} placeholder={t('alarms.toHint')} />
@@ -74,32 +80,22 @@ function ChannelsForm({ alarms }: { alarms: Alarms }) {
             autoComplete="new-password"
             placeholder={alarms.channels.user === '' ? '' : t('alarms.kept')}
           />
-        </div>
+        </FieldGrid>
         <TextInput {...field('webhook')} placeholder="https://" />
-        {save.isError && <ProblemNote error={save.error} />}
-        <div className={css.row}>
-          <Button type="submit" loading={save.isPending && !save.variables}>
-            {t('offices.save')}
-          </Button>
-          <Button variant="default" loading={save.isPending && save.variables} onClick={() => save.mutate(true)}>
-            {t('alarms.test')}
-          </Button>
-          <span role="status">{save.isSuccess && t('offices.saved')}</span>
-        </div>
-        {alarms.deliveries.map(({ channel, at_ms: at, error }) => (
-          <Note
-            key={channel}
-            tone={error === '' ? 'plain' : 'wait'}
-            title={t(error === '' ? 'alarms.sent' : 'alarms.failed', {
-              by: t(`alarms.by.${channel}`),
-              at: showMoment(at),
-            })}
-          >
-            {error}
-          </Note>
-        ))}
-      </form>
-    </section>
+      </Form>
+      {alarms.deliveries.map(({ channel, at_ms: at, error }) => (
+        <Note
+          key={channel}
+          tone={error === '' ? 'plain' : 'wait'}
+          title={t(error === '' ? 'alarms.sent' : 'alarms.failed', {
+            by: t(`alarms.by.${channel}`),
+            at: showMoment(at),
+          })}
+        >
+          {error}
+        </Note>
+      ))}
+    </Card>
   )
 }
 
@@ -108,30 +104,27 @@ function Metrics({ open }: { open: boolean }) {
   const api = useApi()
   const set = useChange(async (on: boolean) => (on ? api.openMetrics() : api.closeMetrics()))
   return (
-    <section className={css.card}>
-      <h2>Prometheus</h2>
-      <div className={css.form}>
-        <p>{t(open ? 'alarms.metricsOn' : 'alarms.metricsOff')}</p>
-        {set.data !== undefined && (
-          <TextInput
-            label={t('alarms.token')}
-            readOnly
-            value={set.data.token}
-            onFocus={(e) => e.currentTarget.select()}
-          />
-        )}
-        {set.isError && <ProblemNote error={set.error} />}
-        <div className={css.row}>
-          <Button variant="default" onClick={() => set.mutate(true)}>
-            {t(open ? 'alarms.renew' : 'alarms.open')}
+    <Card title="Prometheus">
+      <p>{t(open ? 'alarms.metricsOn' : 'alarms.metricsOff')}</p>
+      {set.data !== undefined && (
+        <TextInput
+          label={t('alarms.token')}
+          readOnly
+          value={set.data.token}
+          onFocus={(e) => e.currentTarget.select()}
+        />
+      )}
+      {set.isError && <ProblemNote error={set.error} />}
+      <div className={css.row}>
+        <Button variant="default" onClick={() => set.mutate(true)}>
+          {t(open ? 'alarms.renew' : 'alarms.open')}
+        </Button>
+        {open && (
+          <Button variant="subtle" onClick={() => set.mutate(false)}>
+            {t('alarms.close')}
           </Button>
-          {open && (
-            <Button variant="subtle" onClick={() => set.mutate(false)}>
-              {t('alarms.close')}
-            </Button>
-          )}
-        </div>
+        )}
       </div>
-    </section>
+    </Card>
   )
 }

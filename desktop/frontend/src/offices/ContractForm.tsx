@@ -4,7 +4,8 @@ import { useState } from 'react'
 import { useApi } from '../api/queries'
 import type { Expected, Office } from '../api/types'
 import { useWords } from '../i18n'
-import { ProblemNote } from '../ui/ProblemNote'
+import { Form } from '../ui/Form'
+import { Card } from '../ui/Page'
 import css from './offices.module.css'
 import { useChange } from './useOffices'
 import { expectedText, weekdays } from './words'
@@ -16,24 +17,34 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
   const save = useChange((body: Expected) => api.expectOffice(office.code, body))
   const set = (part: Partial<Expected>) => setForm((before) => ({ ...before, ...part }))
   const number = (value: string | number, otherwise: number) => (typeof value === 'number' ? value : otherwise)
+  const submit = () => {
+    // Entering only a telephone number must not stop the learning of habits.
+    const same = (['days', 'from', 'to', 'silent_hours'] as const).every((key) => form[key] === office.expected[key])
+    const noted = form.phone !== office.expected.phone || form.note !== office.expected.note
+    save.mutate(same && noted && !office.set ? { ...form, usual: true } : form)
+  }
+  const followHabit = () => {
+    const body = { ...form, ...proposed, phone: form.phone, note: form.note, usual: true }
+    save.mutate(body)
+    setForm({ ...body, usual: false })
+  }
+  const actions = (
+    <>
+      {office.set && (
+        <Button
+          variant="default"
+          title={proposed === null ? undefined : expectedText(proposed, t)}
+          onClick={followHabit}
+        >
+          {t('offices.habit')}
+        </Button>
+      )}
+      <span role="status">{save.isSuccess && t('offices.saved')}</span>
+    </>
+  )
   return (
-    <section className={css.card}>
-      <h2>{t('offices.contract')}</h2>
-      <form
-        className={css.form}
-        onSubmit={(event) => {
-          event.preventDefault()
-          // Entering only a telephone number must not stop the learning of habits.
-          const same = (['days', 'from', 'to', 'silent_hours'] as const).every(
-            (key) => form[key] === office.expected[key],
-          )
-          save.mutate(
-            same && !office.set && (form.phone !== office.expected.phone || form.note !== office.expected.note)
-              ? { ...form, usual: true }
-              : form,
-          )
-        }}
-      >
+    <Card title={t('offices.contract')}>
+      <Form mutation={save} actions={actions} onSubmit={submit}>
         <p className={css.soft}>
           {t(`offices.contractHow.${office.set ? 'set' : proposed === null ? 'usual' : 'habit'}`)}
         </p>
@@ -96,28 +107,7 @@ export function ContractForm({ office, proposed }: { office: Office; proposed: E
           value={form.note}
           onChange={(event) => set({ note: event.currentTarget.value })}
         />
-        {save.isError && <ProblemNote error={save.error} />}
-        <div className={css.row}>
-          <Button type="submit" size="compact-sm" loading={save.isPending}>
-            {t('offices.save')}
-          </Button>
-          {office.set && (
-            <Button
-              size="compact-sm"
-              variant="default"
-              title={proposed === null ? undefined : expectedText(proposed, t)}
-              onClick={() => {
-                const body = { ...form, ...proposed, phone: form.phone, note: form.note, usual: true }
-                save.mutate(body)
-                setForm({ ...body, usual: false })
-              }}
-            >
-              {t('offices.habit')}
-            </Button>
-          )}
-          <span role="status">{save.isSuccess && t('offices.saved')}</span>
-        </div>
-      </form>
-    </section>
+      </Form>
+    </Card>
   )
 }

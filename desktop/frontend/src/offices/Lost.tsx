@@ -1,11 +1,12 @@
 // A machine is reported lost, which can be taken back, and then cut off, which can't.
-import { Button, Modal } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../api/queries'
 import type { OfficeMachine, Revoked } from '../api/types'
 import { useWords } from '../i18n'
 import { CutForm } from '../province/LostPage'
+import { Dialog } from '../ui/Dialog'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { useChange } from './useOffices'
@@ -36,19 +37,14 @@ export function CutDialog({ machine, close }: { machine: Lost; close: () => void
     void client.invalidateQueries({ queryKey: ['offices'] })
   }
   return (
-    <Modal
-      opened
-      onClose={close}
-      title={t('lost.title', { name: machine.name })}
-      closeButtonProps={{ 'aria-label': t('app.close') }}
-    >
+    <Dialog onClose={close} title={t('lost.title', { name: machine.name })}>
       {done === null ? (
-        <CutForm machine={machine} done={cut} />
+        <CutForm machine={machine} done={cut} cancel={close} />
       ) : (
         <Note tone={done.office_key ? 'wait' : 'plain'} title={t('lost.done', done)} alert>
           {done.office_key && t('lost.key')}
         </Note>
       )}
-    </Modal>
+    </Dialog>
   )
 }

@@ -2,12 +2,14 @@
 import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { Office, OfficeNeed } from '../api/types'
-import { Link, navigate, paths } from '../app/router'
+import { navigate, paths } from '../app/router'
 import { HelpRows } from '../asks/HelpRows'
 import { useWaitingAsks } from '../asks/queries'
 import { showSince } from '../format/time'
-import { useWords } from '../i18n'
+import { useWords, type Translate } from '../i18n'
 import { OpenPage } from '../settings/OpenPage'
+import { Card } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
 import { CutDialog, type Lost } from './Lost'
 import css from './offices.module.css'
 import { needsHand } from './search'
@@ -28,63 +30,65 @@ export function Needs({ offices, now }: { offices: Office[]; now: number }) {
     .filter(needsHand)
     .sort((a, b) => urgent(a) - urgent(b) || (a.needs[0]?.since_ms ?? 0) - (b.needs[0]?.since_ms ?? 0))
   const { helps } = useWaitingAsks()
+  const rows = (whole ? all : all.slice(0, first)).flatMap((office) =>
+    office.needs[0] ? [{ office, need: office.needs[0] }] : [],
+  )
+  const columns: Column<(typeof rows)[number]>[] = [
+    {
+      id: 'name',
+      header: t('offices.column.name'),
+      width: '200px',
+      value: ({ office }) => office.name,
+      detail: ({ need }) => need.machine,
+    },
+    {
+      id: 'need',
+      header: t('offices.column.reason'),
+      value: ({ office, need }) => needText(need, office, now, t),
+      detail: ({ office, need }) => needDetail(need, office, now, t),
+    },
+    { id: 'button', header: '', kind: 'actions', cell: (row) => <NeedButton {...row} cut={setLost} /> },
+  ]
+  const more = !whole && all.length > first && (
+    <button type="button" className={css.link} onClick={() => setWhole(true)}>
+      {t('watch.showMore', { n: all.length - first })}
+    </button>
+  )
   return (
-    <section className={css.card}>
-      <h2>
-        {t('offices.needs')} {all.length > 0 && <span>{t('offices.needsCount', { n: all.length })}</span>}
-      </h2>
-      {all.length + helps.length === 0 && <p className={css.empty}>{t('offices.noNeeds')}</p>}
-      <table className={css.needs}>
-        <tbody>
-          {(whole ? all : all.slice(0, first)).map((office, n) => (
-            <NeedRow key={office.code} office={office} now={now} next={n === 0} cut={setLost} />
-          ))}
-          <HelpRows helps={helps} />
-        </tbody>
-      </table>
-      {!whole && all.length > first && (
-        <button type="button" className={css.more} onClick={() => setWhole(true)}>
-          {t('watch.showMore', { n: all.length - first })}
-        </button>
+    <Card flush title={t('offices.needs')} aside={all.length > 0 && t('offices.needsCount', { n: all.length })}>
+      <HelpRows helps={helps} />
+      {(all.length > 0 || helps.length === 0) && (
+        <Table
+          plain
+          hideHeader
+          label={t('offices.needs')}
+          columns={columns}
+          rows={rows}
+          empty={t('offices.noNeeds')}
+          footer={more}
+          rowKey={({ office }) => office.code}
+          href={({ office }) => paths.office(office.code)}
+          rowProps={({ office }) => ({ 'data-commune': office.code })}
+        />
       )}
       {lost !== null && <CutDialog machine={lost} close={() => setLost(null)} />}
-    </section>
+    </Card>
   )
 }
 
 type Cut = (machine: Lost) => void
 
-function NeedRow({ office, now, next, cut }: { office: Office; now: number; next: boolean; cut: Cut }) {
-  const { t } = useWords()
-  const [need, ...others] = office.needs
-  if (need === undefined) return null
-  const small = [
+function needDetail(need: OfficeNeed, office: Office, now: number, t: Translate): string {
+  return [
     ...(need.kind === 'silent'
       ? [t(need.value > 0 ? 'watch.neighbours' : 'watch.noReason'), office.expected.note]
       : []),
-    ['silent', 'lost', 'missing'].includes(need.kind)
-      ? ''
-      : t('offices.needSince', { at: showSince(need.since_ms, now) }),
-    office.unsent > 0 ? t('offices.waits', { n: office.unsent }) : '',
-    others.length > 0 ? t('offices.more', { n: others.length }) : '',
-  ].filter((text) => text !== '')
-  return (
-    <tr data-commune={office.code}>
-      <th scope="row">
-        <Link to={paths.office(office.code)} data-next={next || undefined}>
-          {office.name}
-        </Link>
-        {need.machine !== '' && <small>{need.machine}</small>}
-      </th>
-      <td>
-        {needText(need, office, now, t)}
-        {small.length > 0 && <small>{small.join(' · ')}</small>}
-      </td>
-      <td>
-        <NeedButton office={office} need={need} cut={cut} />
-      </td>
-    </tr>
-  )
+    !['silent', 'lost', 'missing'].includes(need.kind) && t('offices.needSince', { at: showSince(need.since_ms, now) }),
+    office.unsent > 0 && t('offices.waits', { n: office.unsent }),
+    office.needs.length > 1 && t('offices.more', { n: office.needs.length - 1 }),
+  ]
+    .filter(Boolean)
+    .join(' · ')
 }
 
 /** The one thing that helps most: the machine's own page while there is a line, else the telephone. */

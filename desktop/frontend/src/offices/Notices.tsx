@@ -1,15 +1,15 @@
 // Works and storms that the administrator knows of. While one lasts, its offices raise no alarm.
-import { Button, Modal, MultiSelect, NativeSelect, TextInput } from '@mantine/core'
-import { useState, type SyntheticEvent } from 'react'
+import { Button, MultiSelect, NativeSelect, TextInput } from '@mantine/core'
+import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import { useApi } from '../api/queries'
 import type { Office, ProvinceOffices } from '../api/types'
 import type { Notice } from '../api/watch'
-import { DateInput } from '../fields/DateInput'
-import { inFull, parseDateTime, showMoment, showSince } from '../format/time'
+import { readMoment, showMoment, showSince } from '../format/time'
 import { useWords } from '../i18n'
-import dialog from '../ui/dialog.module.css'
-import { ProblemNote } from '../ui/ProblemNote'
+import { DateField } from '../ui/DateField'
+import { FormDialog } from '../ui/Form'
+import { Card } from '../ui/Page'
 import css from './offices.module.css'
 import { useChange } from './useOffices'
 import { namesText, supplies } from './words'
@@ -35,9 +35,10 @@ export function Notices({ province }: { province: ProvinceOffices }) {
       until > now || province.silences.some(({ cause, name }) => cause === 'notice' && name === id),
   )
   return (
-    <section className={css.card}>
-      <h2>
-        {t('watch.notices')}
+    <Card
+      flush
+      title={t('watch.notices')}
+      aside={
         <Button
           size="compact-sm"
           variant="default"
@@ -45,7 +46,8 @@ export function Notices({ province }: { province: ProvinceOffices }) {
         >
           {t('watch.announce')}
         </Button>
-      </h2>
+      }
+    >
       <ul className={css.lines}>
         {shown.map((notice) => (
           <li key={notice.id}>
@@ -62,35 +64,22 @@ export function Notices({ province }: { province: ProvinceOffices }) {
         ))}
         {shown.length === 0 && <li className={css.soft}>{t('watch.noNotices')}</li>}
       </ul>
-      <Modal
-        opened={opened && draft !== null}
-        onClose={() => setOpened(false)}
-        title={t('watch.notices')}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
-      >
-        {draft !== null && <NoticeForm draft={draft} setDraft={setDraft} offices={offices} now={now} />}
-      </Modal>
-    </section>
+      {opened && draft !== null && (
+        <NoticeForm draft={draft} setDraft={setDraft} offices={offices} now={now} close={() => setOpened(false)} />
+      )}
+    </Card>
   )
 }
 
-/** A day without an hour is the whole day. */
-function momentOf(typed: string, hour: string, now: number): number {
-  const full = inFull(typed, true, now)
-  return Date.parse(parseDateTime(full) ?? parseDateTime(`${full} ${hour}`) ?? '')
-}
-
-function NoticeForm({
-  draft,
-  setDraft,
-  offices,
-  now,
-}: {
+type FormProps = {
   draft: Draft
   setDraft: (draft: Draft | null) => void
   offices: Office[]
   now: number
-}) {
+  close: () => void
+}
+
+function NoticeForm({ draft, setDraft, offices, now, close }: FormProps) {
   const { t } = useWords()
   const api = useApi()
   const once = useSendOnce()
@@ -100,10 +89,10 @@ function NoticeForm({
   const done = { onSuccess: () => setDraft(null) }
   const set = (part: Partial<Draft>) => setDraft({ ...draft, ...part })
   const { from, until, ...rest } = draft
-  const notice = { ...rest, from_ms: momentOf(from, '00:00', now), until_ms: momentOf(until, '23:59', now) }
+  const msOf = (typed: string, kind: 'moment' | 'deadline') => Date.parse(readMoment(typed, kind, now) ?? '')
+  const notice = { ...rest, from_ms: msOf(from, 'moment'), until_ms: msOf(until, 'deadline') }
   const unread = (ms: number) => tried && Number.isNaN(ms) && t('watch.badMoment')
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const submit = () => {
     setTried(true)
     if (!Number.isNaN(notice.from_ms + notice.until_ms)) save.mutate(notice, done)
   }
@@ -126,60 +115,58 @@ function NoticeForm({
         ),
       ],
     })
-  const error = save.error ?? withdraw.error
+  const remove = draft.id !== undefined && (
+    <Button variant="default" loading={withdraw.isPending} onClick={() => withdraw.mutate(draft.id ?? '', done)}>
+      {t('watch.withdraw')}
+    </Button>
+  )
   return (
-    <form onSubmit={submit}>
-      <div className={dialog.fields}>
-        <NativeSelect
-          label={t('watch.what')}
-          data={kinds.map((value) => ({ value, label: t(`watch.kind.${value}`) }))}
-          value={draft.kind}
-          onChange={(e) => set({ kind: e.currentTarget.value as Notice['kind'] })}
-          data-autofocus
-        />
-        <MultiSelect
-          label={t('watch.where')}
-          description={t('watch.whereHint')}
-          data={choices}
-          value={draft.communes}
-          onChange={choose}
-          searchable
-          selectFirstOptionOnChange
-          hidePickedOptions
-          openOnFocus={false}
-        />
-        <DateInput
-          moment
-          label={t('offices.from')}
-          typed={from}
-          onType={(typed) => set({ from: typed })}
-          error={unread(notice.from_ms)}
-        />
-        <DateInput
-          moment
-          label={t('offices.to')}
-          typed={until}
-          onType={(typed) => set({ until: typed })}
-          error={unread(notice.until_ms)}
-        />
-        <TextInput
-          label={t('watch.text')}
-          maxLength={200}
-          value={draft.text}
-          onChange={(e) => set({ text: e.currentTarget.value })}
-        />
-        {error !== null && <ProblemNote error={error} />}
-      </div>
-      <div className={dialog.buttons}>
-        {draft.id !== undefined && (
-          <Button variant="default" loading={withdraw.isPending} onClick={() => withdraw.mutate(draft.id ?? '', done)}>
-            {t('watch.withdraw')}
-          </Button>
-        )}
-        <Button type="submit" loading={save.isPending}>
-          {t('offices.save')}
-        </Button>
-      </div>
-    </form>
+    <FormDialog
+      title={t('watch.notices')}
+      onClose={close}
+      busy={save.isPending}
+      error={save.error ?? withdraw.error}
+      actions={remove}
+      onSubmit={submit}
+    >
+      <NativeSelect
+        label={t('watch.what')}
+        data={kinds.map((value) => ({ value, label: t(`watch.kind.${value}`) }))}
+        value={draft.kind}
+        onChange={(e) => set({ kind: e.currentTarget.value as Notice['kind'] })}
+        data-autofocus
+      />
+      <MultiSelect
+        label={t('watch.where')}
+        description={t('watch.whereHint')}
+        data={choices}
+        value={draft.communes}
+        onChange={choose}
+        searchable
+        selectFirstOptionOnChange
+        hidePickedOptions
+        openOnFocus={false}
+      />
+      <DateField
+        kind="moment"
+        label={t('offices.from')}
+        typed={from}
+        onType={(typed) => set({ from: typed })}
+        error={unread(notice.from_ms)}
+      />
+      <DateField
+        kind="deadline"
+        label={t('offices.to')}
+        typed={until}
+        onType={(typed) => set({ until: typed })}
+        error={unread(notice.until_ms)}
+      />
+      <TextInput
+        label={t('watch.text')}
+        maxLength={200}
+        value={draft.text}
+        onChange={(e) => set({ text: e.currentTarget.value })}
+      />
+    </FormDialog>
   )
 }

@@ -9,7 +9,7 @@ import { showBytes, showCount } from '../format/number'
 import { showDay, showSince } from '../format/time'
 import { useWords } from '../i18n'
 import { OpenPage } from '../settings/OpenPage'
-import { Heading } from '../ui/Heading'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { reasonText } from './columns'
@@ -40,47 +40,37 @@ export function OfficePage({ commune }: { commune: string }) {
     ...machines.flatMap(({ stretches }) => stretches.slice(0, 1).map(({ from_ms }) => from_ms)),
   )
   const from = Math.max(first, now - shownMs)
+  const lead = (
+    <>
+      <b data-heap={heapOf(office)} className={css.state}>
+        {reasonText(office, now, t)}
+      </b>
+      {' · '}
+      {office.connected ? t('offices.connectedNow') : t('offices.lastSeen', { at: lastText(office, now, t) })}
+    </>
+  )
   return (
-    <div className={css.page}>
-      <header>
-        <Link to={paths.home} className={css.back}>
-          ‹ {t('offices.back')}
-        </Link>
-        <Heading document={office.name}>{office.name}</Heading>
-        <p className={css.soft}>
-          <b data-heap={heapOf(office)} className={css.state}>
-            {reasonText(office, now, t)}
-          </b>
-          {' · '}
-          {office.connected ? t('offices.connectedNow') : t('offices.lastSeen', { at: lastText(office, now, t) })}
-        </p>
-        <Why commune={commune} />
-      </header>
+    <Page title={office.name} lead={lead} back={{ to: paths.home, label: t('offices.back') }} width="full">
+      <Why commune={commune} />
       <div className={css.columns}>
         <div className={css.left}>
           <Waiting office={office} now={now} />
           <OfficeAsks commune={commune} />
-          <section className={css.card}>
-            <h2>
-              {t('offices.machines')}
-              <Link to={paths.setting('lost')} className={css.back}>
-                {t('offices.lost')}
-              </Link>
-            </h2>
+          <Card flush title={t('offices.machines')} aside={<Link to={paths.setting('lost')}>{t('offices.lost')}</Link>}>
             {machines.map((machine) => (
               <Machine key={machine.device} machine={machine} from={from} now={now} />
             ))}
-          </section>
+          </Card>
         </div>
         <div className={css.right}>
           <ContractForm key={office.code} office={office} proposed={proposed} />
           <SiteForm office={office} />
-          <section className={css.card}>
+          <Card flush>
             <TouchedGraph hours={touched} now={now} />
-          </section>
+          </Card>
         </div>
       </div>
-    </div>
+    </Page>
   )
 }
 
@@ -105,15 +95,14 @@ function Waiting({ office, now }: { office: Office; now: number }) {
     ...(office.conflicts > 0 ? [t('offices.waitingConflicts', { n: showCount(office.conflicts, language) })] : []),
   ]
   return (
-    <section className={css.card}>
-      <h2>{t('offices.waiting')}</h2>
+    <Card flush title={t('offices.waiting')}>
       <ul className={css.lines}>
         {lines.map((line) => (
           <li key={line}>{line}</li>
         ))}
         {lines.length === 0 && <li>{t('offices.waitingNothing')}</li>}
       </ul>
-    </section>
+    </Card>
   )
 }
 

@@ -9,18 +9,19 @@ import { useShortcuts } from '../app/shortcuts'
 import find from '../find/find.module.css'
 import { useWords } from '../i18n'
 import { MembersNote } from '../province/MembersNote'
+import { sortRows } from '../ui/columns'
 import { whenUncovered } from '../ui/focus'
-import { ExportTable } from '../sheets/Export'
-import { Heading } from '../ui/Heading'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { Table } from '../ui/Table'
+import { TableExport } from '../ui/TableExport'
 import { useShown } from './address'
-import { sorted, tableOf } from './columns'
+import { byName, officeColumns } from './columns'
 import { UnsentGraph } from './graphs'
 import { Needs } from './Needs'
 import { Notices } from './Notices'
 import css from './offices.module.css'
-import { OfficeTable } from './OfficeTable'
 import { Quiet } from './Quiet'
 import { needsHand, readSearch } from './search'
 import { colourings, Tiles } from './Tiles'
@@ -34,8 +35,7 @@ export function OfficesPage() {
   if (offices.data === undefined) return <Reading />
   if (offices.data.offices.length > 0) return <Province province={offices.data} />
   return (
-    <div className={css.page}>
-      <Heading document={t('offices.title')}>{t('offices.none')}</Heading>
+    <Page title={t('offices.none')} tabTitle={t('offices.title')}>
       <MembersNote />
       <p className={css.soft}>{t('offices.noneHint')}</p>
       <div>
@@ -43,7 +43,7 @@ export function OfficesPage() {
           {t('offices.invite')}
         </Button>
       </div>
-    </div>
+    </Page>
   )
 }
 
@@ -54,28 +54,31 @@ function Province({ province }: { province: ProvinceOffices }) {
   useShortcuts({ '/': () => bar.current?.focus() })
   useEffect(() => whenUncovered(() => bar.current?.focus({ preventScroll: true })), [])
   const { offices, now_ms: now } = province
+  const columns = useMemo(() => officeColumns(now, t), [now, t])
   const found = useMemo(() => {
     const fits = readSearch(shown.q)
-    return sorted(
-      offices.filter((office) => fits(office, now)),
-      shown.sort,
-      shown.desc,
-    )
-  }, [offices, now, shown.q, shown.sort, shown.desc])
+    return sortRows(byName(offices.filter((office) => fits(office, now))), columns, {
+      column: shown.sort,
+      desc: shown.desc,
+    })
+  }, [offices, columns, now, shown.q, shown.sort, shown.desc])
   const onKey = (event: KeyboardEvent) => {
     if (event.nativeEvent.isComposing) return
     if (shown.q === '' && event.key === '/') event.preventDefault() // it only leads here
     if (event.key === 'Escape') change({ q: '' })
     if (event.key === 'ArrowDown') {
       event.preventDefault()
-      document.querySelector<HTMLElement>('[data-next]')?.focus()
+      document.querySelector<HTMLElement>('main [data-row]')?.focus()
     }
   }
   return (
-    <div className={css.page}>
-      <Heading document={t('offices.title')} focus={false}>
-        <span className={css.hidden}>{t('offices.title')}</span>
-      </Heading>
+    <Page
+      title={t('offices.title')}
+      lead={<Sentence offices={offices} />}
+      width="full"
+      focus={false}
+      className={css.page}
+    >
       <MembersNote />
       <div className={css.top}>
         <label className={find.bar}>
@@ -93,25 +96,33 @@ function Province({ province }: { province: ProvinceOffices }) {
             onKeyDown={onKey}
           />
         </label>
-        <Sentence offices={offices} />
       </div>
       {shown.q.trim() !== '' || shown.view === 'table' ? (
-        <section className={css.card}>
-          <h2>
-            <span role="status">{t('offices.found', { n: found.length })}</span>
+        <Card
+          flush
+          title={<span role="status">{t('offices.found', { n: found.length })}</span>}
+          aside={
             <span className={css.tools}>
-              {found.length > 0 && <ExportTable title={t('offices.title')} table={() => tableOf(found, now, t)} />}
+              {found.length > 0 && <TableExport title={t('offices.title')} columns={columns} rows={found} />}
               <Button size="compact-sm" variant="subtle" onClick={() => change({ q: '', view: 'tiles' })}>
                 {t('offices.clear')}
               </Button>
             </span>
-          </h2>
-          {found.length === 0 ? (
-            <p className={css.empty}>{t('offices.nothing')}</p>
-          ) : (
-            <OfficeTable offices={found} now={now} shown={shown} change={change} />
-          )}
-        </section>
+          }
+        >
+          <Table
+            plain
+            label={t('offices.title')}
+            columns={columns}
+            rows={found}
+            empty={t('offices.nothing')}
+            rowKey={({ code }) => code}
+            href={({ code }) => paths.office(code)}
+            rowProps={(office) => ({ 'data-heap': heapOf(office) })}
+            sort={{ column: shown.sort, desc: shown.desc }}
+            onSort={({ column, desc }) => change({ sort: column, desc })}
+          />
+        </Card>
       ) : (
         <div className={css.columns}>
           <div className={css.left}>
@@ -120,19 +131,19 @@ function Province({ province }: { province: ProvinceOffices }) {
             <Awaited />
           </div>
           <div className={css.right}>
-            <section className={css.card}>
-              <h2>
-                {t('offices.count', { n: offices.length })}
-                <span className={css.tools}>
-                  <NativeSelect
-                    size="xs"
-                    aria-label={t('offices.by')}
-                    value={shown.by}
-                    onChange={(event) => change({ by: event.currentTarget.value })}
-                    data={colourings.map((id) => ({ value: id, label: t(`offices.column.${id}`) }))}
-                  />
-                </span>
-              </h2>
+            <Card
+              flush
+              title={t('offices.count', { n: offices.length })}
+              aside={
+                <NativeSelect
+                  size="xs"
+                  aria-label={t('offices.by')}
+                  value={shown.by}
+                  onChange={(event) => change({ by: event.currentTarget.value })}
+                  data={colourings.map((id) => ({ value: id, label: t(`offices.column.${id}`) }))}
+                />
+              }
+            >
               <Tiles offices={offices} now={now} by={shown.by} />
               <p className={css.under}>
                 <button type="button" className={css.link} onClick={() => change({ view: 'table' })}>
@@ -140,13 +151,13 @@ function Province({ province }: { province: ProvinceOffices }) {
                 </button>
                 <Link to={paths.communes}>{t('offices.notJoined')}</Link>
               </p>
-            </section>
+            </Card>
             <UnsentGraph days={province.unsent} />
             <Notices province={province} />
           </div>
         </div>
       )}
-    </div>
+    </Page>
   )
 }
 

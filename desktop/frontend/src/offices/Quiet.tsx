@@ -1,7 +1,9 @@
 // Who is silent for a reason, late, or expected now: nothing to do yet, so one line for each reason.
 import type { Office, ProvinceOffices } from '../api/types'
 import { useWords } from '../i18n'
-import css from './offices.module.css'
+import { Chip } from '../ui/Chip'
+import { Card } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
 import { needsHand } from './search'
 import { namesText, silenceText } from './words'
 
@@ -38,35 +40,41 @@ export function Quiet({ province, show }: { province: ProvinceOffices; show: Sho
 function Lines({ title, lines, show }: { title: string; lines: Line[]; show: Show }) {
   const { t } = useWords()
   if (lines.length === 0) return null
+  const unsent = ({ all }: Line) => all.reduce((sum, office) => sum + office.unsent, 0)
+  const columns: Column<Line>[] = [
+    {
+      id: 'cause',
+      header: t('offices.column.reason'),
+      kind: 'badge',
+      width: 'fit',
+      cell: ({ chip }) => <Chip tone="wait">{chip}</Chip>,
+    },
+    {
+      id: 'names',
+      header: t('offices.column.name'),
+      primary: true,
+      value: ({ all }) => namesText(all, t),
+      detail: ({ why }) => why,
+    },
+    {
+      id: 'sure',
+      header: t('offices.column.state'),
+      kind: 'number',
+      value: ({ sure }) => sure,
+      detail: (line) => unsent(line) > 0 && t('offices.waits', { n: unsent(line) }),
+    },
+  ]
   return (
-    <section className={css.card}>
-      <h2>
-        {title} <span>{t('offices.count', { n: lines.flatMap(({ all }) => all).length })}</span>
-      </h2>
-      <table className={css.needs}>
-        <tbody>
-          {lines.map(({ key, chip, why, sure, all, find }) => {
-            const unsent = all.reduce((sum, office) => sum + office.unsent, 0)
-            return (
-              <tr key={key}>
-                <td className={css.chip}>
-                  <span>{chip}</span>
-                </td>
-                <td>
-                  <button type="button" className={css.link} onClick={() => show(find)}>
-                    {namesText(all, t)}
-                  </button>
-                  <small>{why}</small>
-                </td>
-                <td>
-                  {sure}
-                  {unsent > 0 && <small>{t('offices.waits', { n: unsent })}</small>}
-                </td>
-              </tr>
-            )
-          })}
-        </tbody>
-      </table>
-    </section>
+    <Card flush title={title} aside={t('offices.count', { n: lines.flatMap(({ all }) => all).length })}>
+      <Table
+        plain
+        hideHeader
+        label={title}
+        columns={columns}
+        rows={lines}
+        rowKey={({ key }) => key}
+        onOpen={({ find }) => show(find)}
+      />
+    </Card>
   )
 }

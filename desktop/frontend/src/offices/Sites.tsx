@@ -6,9 +6,12 @@ import type { Office } from '../api/types'
 import type { Site } from '../api/watch'
 import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { saveFile } from '../ui/saveFile'
+import { Table, type Column } from '../ui/Table'
 import { csv } from './columns'
 import css from './offices.module.css'
 import { useChange, useOffices } from './useOffices'
@@ -21,14 +24,12 @@ export function SiteForm({ office }: { office: Office }) {
   const [site, setSite] = useState(office.site)
   const save = useChange((body: Site) => api.setSite(office.code, body))
   return (
-    <section className={css.card}>
-      <h2>{t('settings.sites')}</h2>
-      <form
-        className={css.form}
-        onSubmit={(event) => {
-          event.preventDefault()
-          save.mutate(site)
-        }}
+    <Card title={t('settings.sites')}>
+      <Form
+        mutation={save}
+        onSubmit={() => save.mutate(site)}
+        submitProps={{ variant: 'default' }}
+        actions={<span role="status">{save.isSuccess && t('offices.saved')}</span>}
       >
         <div className={css.fields}>
           <NativeSelect
@@ -50,15 +51,8 @@ export function SiteForm({ office }: { office: Office }) {
             />
           ))}
         </div>
-        {save.isError && <ProblemNote error={save.error} />}
-        <div className={css.row}>
-          <Button type="submit" size="compact-sm" variant="default" loading={save.isPending}>
-            {t('watch.saveSite')}
-          </Button>
-          <span role="status">{save.isSuccess && t('offices.saved')}</span>
-        </div>
-      </form>
-    </section>
+      </Form>
+    </Card>
   )
 }
 
@@ -75,6 +69,13 @@ export function SitesPage() {
     t('watch.line'),
   ]
   const rows = offices.map(({ code, name, site }) => [code, name, regionText(site.region), site.feeder, site.line])
+  const columns = head.map((header, n): Column<string[]> => ({
+    id: header,
+    header,
+    primary: n === 1,
+    sortable: 'asc',
+    value: (row) => row[n],
+  }))
   const chosen = (file: File | null) => {
     if (file !== null) take.mutate(file)
     forget.current?.() // so that the same file can be chosen again after a correction
@@ -104,26 +105,7 @@ export function SitesPage() {
             {take.data.elsewhere > 0 && t('watch.elsewhere', { n: take.data.elsewhere })}
           </Note>
         )}
-        <div className={css.card}>
-          <table className={css.table}>
-            <thead>
-              <tr>
-                {head.map((text) => (
-                  <th key={text}>{text}</th>
-                ))}
-              </tr>
-            </thead>
-            <tbody>
-              {rows.map((row) => (
-                <tr key={row[0]}>
-                  {head.map((column, n) => (
-                    <td key={column}>{row[n]}</td>
-                  ))}
-                </tr>
-              ))}
-            </tbody>
-          </table>
-        </div>
+        <Table label={t('settings.sites')} columns={columns} rows={rows} rowKey={(row) => row[0] ?? ''} />
       </div>
     </Part>
   )

@@ -3,7 +3,8 @@ import type { CSSProperties } from 'react'
 import type { Office } from '../api/types'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
-import { columns, reasonText } from './columns'
+import { cellContent } from '../ui/columns'
+import { officeColumns, reasonText } from './columns'
 import css from './offices.module.css'
 import { heapOf, type Heap } from './words'
 
@@ -31,13 +32,14 @@ export function Tiles({ offices, now, by }: Props) {
   const { t } = useWords()
   const share = shares[by]
   const most = Math.max(0, ...offices.map(({ unsent, conflicts }) => (by === 'conflicts' ? conflicts : unsent)))
-  const column = columns.find(({ id }) => id === by)
+  const column = officeColumns(now, t).find(({ id }) => id === by)
   return (
     <>
       <ul className={css.tiles}>
         {offices.map((office) => {
           const part = share?.(office, most, now)
-          const says = `${office.name}: ${column?.id === 'state' || column === undefined ? reasonText(office, now, t) : column.text(office, now, t)}`
+          const shown = column && cellContent(column, office, 0)
+          const says = `${office.name}: ${typeof shown === 'string' || typeof shown === 'number' ? shown : reasonText(office, now, t)}`
           return (
             <li key={office.code}>
               <Link

@@ -1,75 +1,61 @@
 // The table of offices: what its columns show, how they sort, and the file that it becomes.
-import type { Table } from '../api/sheets'
 import type { Office } from '../api/types'
 import type { Translate } from '../i18n'
-import { compareVersions } from './search'
+import type { officesVi } from '../i18n/offices'
+import type { Column } from '../ui/columns'
 import { dayText, heapOf, lastText, needText, regionText } from './words'
-
-export type Column = {
-  id: 'name' | 'state' | 'last' | 'unsent' | 'full' | 'backup' | 'version' | 'machines' | 'conflicts' | 'region'
-  number?: boolean
-  text: (office: Office, now: number, t: Translate) => string
-  order: (a: Office, b: Office) => number
-}
 
 const heaps = ['bad', 'wait', 'quiet', 'well']
 const alphabet = new Intl.Collator('vi')
-const byName = (a: Office, b: Office) => alphabet.compare(a.name, b.name)
-const by = (value: (office: Office) => number) => (a: Office, b: Office) => value(a) - value(b)
 
-export const columns: Column[] = [
-  { id: 'name', text: ({ name }) => name, order: byName },
-  {
-    id: 'state',
-    text: (office, now, t) => reasonText(office, now, t),
-    order: by((office) => heaps.indexOf(heapOf(office))),
-  },
-  { id: 'last', text: lastText, order: by(({ connected, last_ms }) => (connected ? Infinity : (last_ms ?? 0))) },
-  { id: 'unsent', number: true, text: ({ unsent }) => String(unsent), order: by(({ unsent }) => unsent) },
-  { id: 'full', number: true, text: ({ full }) => `${full} %`, order: by(({ full }) => full) },
-  { id: 'backup', text: ({ backup_ms }, _, t) => dayText(backup_ms, t), order: by(({ backup_ms }) => backup_ms ?? 0) },
-  {
-    id: 'version',
-    text: ({ version }, _, t) => (version === '' ? t('offices.unknown') : version),
-    order: (a, b) => compareVersions(a.version, b.version),
-  },
-  { id: 'region', text: ({ site }) => regionText(site.region), order: by(({ site }) => site.region) },
-  {
-    id: 'conflicts',
-    number: true,
-    text: ({ conflicts }) => String(conflicts),
-    order: by(({ conflicts }) => conflicts),
-  },
-  { id: 'machines', number: true, text: ({ machines }) => String(machines), order: by(({ machines }) => machines) },
-]
+/** The order of offices that are equal in the sorted column. */
+export const byName = (offices: Office[]) => [...offices].sort((a, b) => alphabet.compare(a.name, b.name))
+
+export function officeColumns(now: number, t: Translate): Column<Office>[] {
+  const column = (
+    id: keyof typeof officesVi.offices.column,
+    rest: Omit<Column<Office>, 'id' | 'header'>,
+  ): Column<Office> => ({
+    id,
+    header: t(`offices.column.${id}`),
+    sortable: rest.kind === 'number' ? 'desc' : 'asc',
+    ...rest,
+  })
+  return [
+    column('name', { value: ({ name }) => name }),
+    column('state', {
+      value: (office) => reasonText(office, now, t),
+      sortValue: (office) => heaps.indexOf(heapOf(office)),
+    }),
+    column('last', {
+      kind: 'moment',
+      value: ({ connected, last_ms }) => (connected ? now : last_ms),
+      cell: (office) => lastText(office, now, t),
+    }),
+    column('unsent', { kind: 'number', value: ({ unsent }) => unsent }),
+    column('full', { kind: 'number', value: ({ full }) => full }),
+    column('backup', {
+      kind: 'moment',
+      only: 'wide',
+      value: ({ backup_ms }) => backup_ms,
+      cell: ({ backup_ms }) => dayText(backup_ms, t),
+    }),
+    column('version', {
+      only: 'wide',
+      value: ({ version }) => version,
+      cell: ({ version }) => version || t('offices.unknown'),
+    }),
+    column('region', { only: 'wide', value: ({ site }) => regionText(site.region) }),
+    column('conflicts', { kind: 'number', only: 'wide', value: ({ conflicts }) => conflicts }),
+    column('machines', { kind: 'number', only: 'wide', value: ({ machines }) => machines }),
+    column('phone', { only: 'export', value: ({ expected }) => expected.phone }),
+  ]
+}
 
 /** The state, or what needs a hand. */
 export function reasonText(office: Office, now: number, t: Translate): string {
   const [first] = office.needs
   return first === undefined ? t(`offices.state.${office.state}`) : needText(first, office, now, t)
-}
-
-export function sorted(offices: Office[], id: string, desc: boolean): Office[] {
-  const column = columns.find((known) => known.id === id)
-  if (column === undefined) return offices
-  return [...offices].sort((a, b) => (desc ? column.order(b, a) : column.order(a, b)) || byName(a, b))
-}
-
-/** The offices for Excel, with real numbers and moments. */
-export function tableOf(offices: Office[], now: number, t: Translate): Table {
-  const cell = ({ id, number, text }: Column, office: Office) => {
-    if (id === 'last') return office.connected ? now : office.last_ms
-    if (id === 'backup') return office.backup_ms
-    return number === true ? parseFloat(text(office, now, t)) : text(office, now, t)
-  }
-  const heads = columns.map(({ id }) => ({
-    heading: t(`offices.column.${id}`) + (id === 'full' ? ' (%)' : ''),
-    moment: id === 'last' || id === 'backup',
-  }))
-  return {
-    columns: [...heads, { heading: t('offices.column.phone') }],
-    rows: offices.map((office) => [...columns.map((column) => cell(column, office)), office.expected.phone]),
-  }
 }
 
 /** Text that Excel would take for a formula begins with an apostrophe there. */

@@ -3,6 +3,7 @@ import type { OfficeMachine } from '../api/types'
 import { showCount } from '../format/number'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { Card } from '../ui/Page'
 import css from './offices.module.css'
 
 const width = 340
@@ -26,10 +27,7 @@ export function UnsentGraph({ days }: { days: number[] }) {
   const most = Math.max(0, ...days)
   const today = days.at(-1) ?? 0
   return (
-    <section className={css.card}>
-      <h2>
-        {t('offices.unsentTitle')} <span>{t('offices.unsentDays')}</span>
-      </h2>
+    <Card flush title={t('offices.unsentTitle')} aside={t('offices.unsentDays')}>
       <figure className={css.graph}>
         {most > 0 && (
           <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
@@ -42,7 +40,7 @@ export function UnsentGraph({ days }: { days: number[] }) {
             : t('offices.unsentGraph', { most: showCount(most, language), today: showCount(today, language) })}
         </figcaption>
       </figure>
-    </section>
+    </Card>
   )
 }
 

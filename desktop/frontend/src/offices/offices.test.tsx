@@ -4,7 +4,8 @@ import { beforeEach, expect, it, vi } from 'vitest'
 import type { Expected, OfficeHistory, ProvinceOffices } from '../api/types'
 import { office } from '../testing/offices'
 import { draw, fakeApi } from '../testing/render'
-import { tableOf } from './columns'
+import { toExport } from '../ui/columns'
+import { officeColumns } from './columns'
 import { OfficePage } from './OfficePage'
 import { OfficesPage } from './OfficesPage'
 
@@ -30,7 +31,7 @@ beforeEach(() => history.replaceState(null, '', '/'))
 it('begins with what needs a hand, its reason and one button', async () => {
   await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve(province) }) })
   const row = await screen.findByRole('row', { name: /Xã Cô Ba/ })
-  expect(within(row).getByText('Im 8 ngày; thường nối thứ Sáu, 7–9 giờ')).toBeDefined()
+  expect(within(row).getByText('Mất liên lạc 8 ngày; thường kết nối thứ Sáu, 7–9 giờ')).toBeDefined()
   expect(within(row).getByRole('link', { name: 'Gọi 0206 000 512' }).getAttribute('href')).toBe('tel:0206000512')
   expect(screen.getByText('1 xã bình thường.')).toBeDefined()
 })
@@ -39,18 +40,15 @@ it('finds by a line that stays in the address, by the keyboard alone', async () 
   await draw(<OfficesPage />, { api: fakeApi({ offices: () => Promise.resolve(province) }) })
   await waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText('Tìm xã')))
   await userEvent.keyboard('/trễ')
-  expect(await screen.findByText('1 xã khớp')).toBeDefined()
+  expect(await screen.findByText('Tìm thấy 1 xã')).toBeDefined()
   expect(new URLSearchParams(location.search).get('q')).toBe('trễ')
   await userEvent.keyboard('{ArrowDown}')
   expect(document.activeElement?.textContent).toBe('Xã Bảo Lạc')
 })
 
 it('gives Excel numbers and moments, not their words', () => {
-  const { rows } = tableOf(
-    [{ ...office('Xã Thử'), full: 42, backup_ms: now - 1 }],
-    now,
-    ((key: string) => key) as never,
-  )
+  const columns = officeColumns(now, ((key: string) => key) as never)
+  const { rows } = toExport([{ ...office('Xã Thử'), full: 42, backup_ms: now - 1 }], columns)
   expect(rows[0]).toEqual(expect.arrayContaining(['Xã Thử', 42, now - 1]))
 })
 

@@ -36,6 +36,7 @@ it.each([
   ['late, version>1.2', 'Bảo Lạc'],
   ['phiên bản>1.1 trễ', 'Bảo Lạc'],
   ['chưa gửi>3 ngày phiên bản>1.1', 'Bảo Lạc'],
+  ['không mất liên lạc, có lý do', 'Bảo Lạc, Cô Ba, Thục Phán, Đức Hạnh'],
   ['không im, có lý do', 'Bảo Lạc, Cô Ba, Thục Phán, Đức Hạnh'],
   ['im lặng quá', ''],
 ])('“%s” finds %s', (line, want) => {

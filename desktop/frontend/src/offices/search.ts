@@ -15,11 +15,11 @@ const words: [string[], Test][] = [
   [['tot', 'binh thuong', 'well'], ({ state }) => state === 'well'],
   [['den hen', 'due'], ({ state }) => state === 'due'],
   [['tre', 'late'], ({ state }) => state === 'late'],
-  [['im co ly do', 'explained'], ({ state }) => state === 'explained'],
-  [['im', 'silent'], ({ state }) => state === 'silent' || state === 'explained'],
+  [['im co ly do', 'mat lien lac co ly do', 'explained'], ({ state }) => state === 'explained'],
+  [['im', 'mat lien lac', 'silent'], ({ state }) => state === 'silent' || state === 'explained'],
   [['da cat', 'cat', 'cut off'], ({ state }) => state === 'cut'],
   [['moi', 'new'], ({ state }) => state === 'new'],
-  [['dang noi', 'noi', 'connected'], ({ connected }) => connected],
+  [['dang ket noi', 'ket noi', 'dang noi', 'noi', 'connected'], ({ connected }) => connected],
   ...[1, 2, 3].map((n): [string[], Test] => [
     ['khu vuc', 'kv', 'region'].flatMap((word) => [`${word} ${n}`, `${word} ${'i'.repeat(n)}`]),
     ({ site }) => site.region === n,
@@ -48,7 +48,7 @@ export const figures: Figure[] = [
     value: ({ backup_ms }, now) => (since(backup_ms, now) ?? NaN) / 24,
     hours: ({ backup_ms }, now) => since(backup_ms, now),
   },
-  { names: ['im', 'silent'], value: (office, now) => silence(office, now) / 24, hours: silence },
+  { names: ['im', 'mat lien lac', 'silent'], value: (office, now) => silence(office, now) / 24, hours: silence },
   { names: ['dia', 'disk'], value: ({ full }) => full },
   { names: ['viec can xem', 'mau thuan', 'conflicts'], value: ({ conflicts }) => conflicts },
   { names: ['may', 'machines'], value: ({ machines }) => machines },
@@ -90,7 +90,7 @@ export function readSearch(line: string): Test {
   const tests = line
     .split(/[·;]/)
     .flatMap((part) =>
-      folded(part).replace(/\s+/g, ' ').replace('im, co ly do', 'im co ly do').replace(endOfBound, '$1,').split(','),
+      folded(part).replace(/\s+/g, ' ').replace(', co ly do', ' co ly do').replace(endOfBound, '$1,').split(','),
     )
     .flatMap((part) => readPart(part.trim()))
   return (office, now) => tests.every((test) => test(office, now))

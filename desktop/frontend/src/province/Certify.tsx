@@ -1,14 +1,14 @@
 // Who waits for the province's key: its passphrase, typed once, certifies all of them.
-import { Button, PasswordInput } from '@mantine/core'
+import { PasswordInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import { useApi } from '../api/queries'
 import type { Certifying, ProvinceCommunes } from '../api/types'
 import { showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
-import node from '../node/node.module.css'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
-import { ProblemNote } from '../ui/ProblemNote'
+import { Card } from '../ui/Page'
 import css from './province.module.css'
 
 export function Certify({ province, waits }: { province: ProvinceCommunes; waits: number }) {
@@ -21,23 +21,30 @@ export function Certify({ province, waits }: { province: ProvinceCommunes; waits
     onSuccess: () => setPassphrase(''),
     onSettled: () => client.invalidateQueries({ queryKey: ['province'] }),
   })
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
-    if (passphrase !== '' && !certify.isPending) certify.mutate()
-  }
   return (
     <>
       {certify.isSuccess && <Done done={certify.data} />}
-      {certify.isError && <ProblemNote error={certify.error} />}
       {province.open_ms !== null && (
         <Note tone="plain">{t('invite.open', { until: showMoment(province.open_ms) })}</Note>
       )}
       {(waits > 0 || province.requests > 0) && (
-        <form className={node.card} onSubmit={submit} data-waits={waits}>
-          {waits > 0 && <h2>{t('invite.waiting', { n: waits })}</h2>}
-          {province.requests > 0 && <h2>{t('invite.requests', { n: province.requests })}</h2>}
+        <Card
+          data-waits={waits}
+          title={[
+            waits > 0 && t('invite.waiting', { n: waits }),
+            province.requests > 0 && t('invite.requests', { n: province.requests }),
+          ]
+            .filter(Boolean)
+            .join(' · ')}
+        >
           <p>{t(province.key === 'here' ? 'invite.waitingHow' : 'invite.away')}</p>
-          <div className={css.form}>
+          <Form
+            inline
+            mutation={certify}
+            disabled={passphrase === ''}
+            submitLabel={t('invite.certify')}
+            onSubmit={() => certify.mutate()}
+          >
             <PasswordInput
               className={css.passphrase}
               label={t('invite.passphrase')}
@@ -46,11 +53,8 @@ export function Certify({ province, waits }: { province: ProvinceCommunes; waits
               value={passphrase}
               onChange={(e) => setPassphrase(e.currentTarget.value)}
             />
-            <Button type="submit" loading={certify.isPending}>
-              {t('invite.certify')}
-            </Button>
-          </div>
-        </form>
+          </Form>
+        </Card>
       )}
     </>
   )

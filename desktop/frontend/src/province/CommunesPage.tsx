@@ -1,5 +1,5 @@
 // Where a province invites its communes, sees who has joined, and certifies who waits.
-import { Button, Modal, NumberInput, TextInput } from '@mantine/core'
+import { Button, NumberInput, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../api/queries'
@@ -8,12 +8,12 @@ import { Link, paths } from '../app/router'
 import { folded } from '../format/fold'
 import { showDay } from '../format/time'
 import { useWords, type Translate } from '../i18n'
-import node from '../node/node.module.css'
 import { printHtml } from '../reception/print'
 import dialog from '../ui/dialog.module.css'
-import { Heading } from '../ui/Heading'
+import { FormDialog } from '../ui/Form'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
 import { Certify } from './Certify'
 import css from './province.module.css'
 
@@ -25,11 +25,9 @@ export function CommunesPage() {
   const api = useApi()
   const province = useQuery({ queryKey: ['province'], queryFn: api.province, refetchInterval: lookMs })
   return (
-    <div className={css.page}>
-      <Heading document={t('invite.title')}>{t('invite.title')}</Heading>
-      {province.isError && <ProblemNote error={province.error} />}
-      {province.data === undefined ? !province.isError && <Reading /> : <Communes province={province.data} />}
-    </div>
+    <Page title={t('invite.title')} lead={t('invite.about')} query={province}>
+      {(data) => <Communes province={data} />}
+    </Page>
   )
 }
 
@@ -71,12 +69,35 @@ function Communes({ province }: { province: ProvinceCommunes }) {
     (c) => (heap === 'all' || heapOf(c) === heap) && folded(c.name).includes(folded(typed.trim())),
   )
   const invite = (communes: string[]) => letters.mutate({ communes, invite: { days, address: address.trim() } })
+  const columns: Column<ProvinceCommune>[] = [
+    { id: 'name', header: t('figures.commune'), sortable: 'asc', value: ({ name }) => name },
+    {
+      id: 'state',
+      header: t('asks.standing'),
+      sortable: 'asc',
+      value: (commune) => stateText(commune, t),
+      detail: ({ others }) => others > 0 && <span className={css.copied}>{t('invite.copied', { n: others })}</span>,
+    },
+    {
+      id: 'buttons',
+      header: '',
+      kind: 'actions',
+      cell: (commune) => (
+        <Buttons
+          commune={commune}
+          busy={letters.isPending}
+          invite={() => invite([commune.code])}
+          print={() => letters.mutate({ communes: [commune.code] })}
+          lost={() => setLost(commune)}
+        />
+      ),
+    },
+  ]
   return (
     <>
-      <p className={css.soft}>{t('invite.about')}</p>
       <Certify province={province} waits={size('waits')} />
       {letters.isError && <ProblemNote error={letters.error} />}
-      <section className={node.card}>
+      <Card>
         <div className={css.form}>
           <TextInput
             className={css.address}
@@ -109,7 +130,7 @@ function Communes({ province }: { province: ProvinceCommunes }) {
           )}
         </div>
         <p className={css.soft}>{t('invite.firewall', { ports: province.ports.join(', ') })}</p>
-      </section>
+      </Card>
       <div className={css.bar}>
         <TextInput
           aria-label={t('invite.find')}
@@ -131,51 +152,37 @@ function Communes({ province }: { province: ProvinceCommunes }) {
             </Button>
           ))}
       </div>
-      {listed.length === 0 ? (
-        <p>{t('invite.nothing')}</p>
-      ) : (
-        <table className={node.table}>
-          <tbody>
-            {listed.map((commune) => (
-              <Row
-                key={commune.code}
-                commune={commune}
-                busy={letters.isPending}
-                invite={() => invite([commune.code])}
-                print={() => letters.mutate({ communes: [commune.code] })}
-                lost={() => setLost(commune)}
-              />
-            ))}
-          </tbody>
-        </table>
+      <Table
+        exportable
+        label={t('invite.title')}
+        columns={columns}
+        rows={listed}
+        empty={t('invite.nothing')}
+        rowKey={({ code }) => code}
+        rowProps={({ code, state }) => ({ 'data-commune': code, 'data-state': state })}
+      />
+      {lost !== null && (
+        <FormDialog
+          title={t('invite.lostTitle', { name: lost.name })}
+          onClose={() => setLost(null)}
+          submitLabel={t('invite.lostMake')}
+          onSubmit={() => {
+            invite([lost.code])
+            setLost(null)
+          }}
+        >
+          <div className={dialog.words}>
+            <p>
+              <Link to={paths.setting('lost')}>{t('lost.first')}</Link>. {t('invite.lostIntro')}
+            </p>
+            <ol>
+              <li>{t('invite.lostBackup')}</li>
+              <li>{t('invite.lostNew')}</li>
+            </ol>
+            <p>{t('invite.lostStill')}</p>
+          </div>
+        </FormDialog>
       )}
-      <Modal
-        opened={lost !== null}
-        onClose={() => setLost(null)}
-        title={t('invite.lostTitle', { name: lost?.name ?? '' })}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
-      >
-        <div className={dialog.words}>
-          <p>
-            <Link to={paths.setting('lost')}>{t('lost.first')}</Link>. {t('invite.lostIntro')}
-          </p>
-          <ol>
-            <li>{t('invite.lostBackup')}</li>
-            <li>{t('invite.lostNew')}</li>
-          </ol>
-          <p>{t('invite.lostStill')}</p>
-        </div>
-        <div className={dialog.buttons}>
-          <Button
-            onClick={() => {
-              if (lost !== null) invite([lost.code])
-              setLost(null)
-            }}
-          >
-            {t('invite.lostMake')}
-          </Button>
-        </div>
-      </Modal>
     </>
   )
 }
@@ -185,32 +192,23 @@ function stateText({ state, until_ms, joined_ms, machine }: ProvinceCommune, t: 
   return t(`invite.state.${state}`, { until: day(until_ms), joined: day(joined_ms), machine })
 }
 
-type RowProps = { commune: ProvinceCommune; busy: boolean; invite: () => void; print: () => void; lost: () => void }
+type ButtonsProps = { commune: ProvinceCommune; busy: boolean; invite: () => void; print: () => void; lost: () => void }
 
-function Row({ commune, busy, invite, print, lost }: RowProps) {
+function Buttons({ commune, busy, invite, print, lost }: ButtonsProps) {
   const { t } = useWords()
-  const { state, others, name } = commune
+  const { state, name } = commune
   const button = (words: string, onClick: () => void) => (
     <Button size="xs" variant="default" disabled={busy} onClick={onClick} aria-label={`${words}: ${name}`}>
       {words}
     </Button>
   )
   return (
-    <tr data-commune={commune.code} data-state={state}>
-      <th scope="row">{name}</th>
-      <td>
-        {stateText(commune, t)}
-        {others > 0 && <small className={css.copied}>{t('invite.copied', { n: others })}</small>}
-      </td>
-      <td>
-        <div className={css.row}>
-          {(state === 'invited' || state === 'invited-anew') && button(t('invite.letter'), print)}
-          {(state === 'invited' || state === 'invited-anew') && button(t('invite.again'), invite)}
-          {state === 'waits' && button(t('invite.refuse'), invite)}
-          {(state === 'uninvited' || state === 'old') && button(t('invite.one'), invite)}
-          {state === 'joined' && button(t('invite.lost'), lost)}
-        </div>
-      </td>
-    </tr>
+    <>
+      {(state === 'invited' || state === 'invited-anew') && button(t('invite.letter'), print)}
+      {(state === 'invited' || state === 'invited-anew') && button(t('invite.again'), invite)}
+      {state === 'waits' && button(t('invite.refuse'), invite)}
+      {(state === 'uninvited' || state === 'old') && button(t('invite.one'), invite)}
+      {state === 'joined' && button(t('invite.lost'), lost)}
+    </>
   )
 }

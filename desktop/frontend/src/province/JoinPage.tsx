@@ -1,15 +1,16 @@
 // How an office joins its province: by the code on its letter, over the line or by a stick.
 import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useState, type ReactNode, type SyntheticEvent } from 'react'
+import { useState, type ReactNode } from 'react'
 import { useApi, useSticks } from '../api/queries'
 import type { Joining } from '../api/types'
 import { showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
 import { useAtProvince } from '../kpi/queries'
-import node from '../node/node.module.css'
 import { Part } from '../settings/Part'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './province.module.css'
 
@@ -106,28 +107,29 @@ function CodeForm({ about, first = false, busy, submit }: CodeProps) {
   const of = useLevel()
   const { t } = useWords()
   const [code, setCode] = useState('')
-  const send = (event: SyntheticEvent) => {
-    event.preventDefault()
-    if (code.trim() !== '' && !busy) submit(code)
-  }
   return (
-    <form className={node.card} onSubmit={send}>
-      <p>{about}</p>
-      <TextInput
-        label={t('join.code')}
-        description={t('join.codeHint')}
-        placeholder="vungxa.tinh.gov.vn/XXXX-XXXX-XXXX-XXXX-XXXX"
-        name="code"
-        value={code}
-        onChange={(e) => setCode(e.currentTarget.value)}
-        autoComplete="off"
-        spellCheck={false}
-        autoFocus={first}
-      />
-      <Button type="submit" className={css.submit}>
-        {busy ? t(`${of}.working`) : t(`${of}.submit`)}
-      </Button>
-    </form>
+    <Card>
+      <Form
+        busy={busy}
+        disabled={code.trim() === ''}
+        submitLabel={t(`${of}.submit`)}
+        busyLabel={t(`${of}.working`)}
+        onSubmit={() => submit(code)}
+      >
+        <p>{about}</p>
+        <TextInput
+          label={t('join.code')}
+          description={t('join.codeHint')}
+          placeholder="vungxa.tinh.gov.vn/XXXX-XXXX-XXXX-XXXX-XXXX"
+          name="code"
+          value={code}
+          onChange={(e) => setCode(e.currentTarget.value)}
+          autoComplete="off"
+          spellCheck={false}
+          autoFocus={first}
+        />
+      </Form>
+    </Card>
   )
 }
 
@@ -138,8 +140,8 @@ function Offer({ state, busy, ask }: OfferProps) {
   const { t, language } = useWords()
   const api = useApi()
   return (
-    <section className={node.card} data-offer>
-      {state.why !== null && <h2 role="status">{pick(state.why, language)}</h2>}
+    <Card data-offer>
+      {state.why !== null && <b role="status">{pick(state.why, language)}</b>}
       <div className={css.form}>
         <Button disabled={busy} onClick={() => ask(() => api.enterProvince(state.offer))}>
           {t('join.agree', { province: state.offer })}
@@ -148,7 +150,7 @@ function Offer({ state, busy, ask }: OfferProps) {
           {t('join.decline')}
         </Button>
       </div>
-    </section>
+    </Card>
   )
 }
 
@@ -162,10 +164,9 @@ function Waiting({ state, written, busy, ask }: WaitingProps) {
   const byStick = of === 'join'
   const sticks = useSticks(byStick).data?.sticks ?? []
   return (
-    <section className={node.card} data-joining>
-      <h2>{t(`${of}.waiting`, { since: state.since_ms === null ? '' : showMoment(state.since_ms) })}</h2>
+    <Card data-joining title={t(`${of}.waiting`, { since: state.since_ms === null ? '' : showMoment(state.since_ms) })}>
       {state.why !== null && <p role="status">{pick(state.why, language)}</p>}
-      {byStick && <h2>{t('join.noLine')}</h2>}
+      {byStick && <b>{t('join.noLine')}</b>}
       {byStick && <p>{t('join.noLineHow')}</p>}
       <div className={css.form}>
         {byStick &&
@@ -197,6 +198,6 @@ function Waiting({ state, written, busy, ask }: WaitingProps) {
           <Note tone="plain">{t('join.written')}</Note>
         </div>
       )}
-    </section>
+    </Card>
   )
 }

@@ -1,27 +1,23 @@
 // The machines of a province's offices: a lost one is cut off here, and who has heard of that shows.
-import { Button, Modal, PasswordInput, TextInput } from '@mantine/core'
+import { Button, PasswordInput, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useState, type SyntheticEvent } from 'react'
+import { useState } from 'react'
 import { asProblem } from '../api/problem'
 import { useApi } from '../api/queries'
 import type { ProvinceMachine, Revoked } from '../api/types'
 import { folded } from '../format/fold'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
 import { byWhom } from '../settings/ActsPage'
 import { Part } from '../settings/Part'
-import dialog from '../ui/dialog.module.css'
+import { Dialog } from '../ui/Dialog'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
-import { ProblemNote } from '../ui/ProblemNote'
-import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
 import css from './province.module.css'
 
 /** Who hears of a cut while the page is open shows within seconds. */
 const lookMs = 3_000
-
-/** How many machines are listed at once: a province has a thousand. */
-const listed = 50
 
 export function LostPage() {
   const { t } = useWords()
@@ -41,10 +37,37 @@ export function LostPage() {
       a.name.localeCompare(b.name, 'vi'),
   )
   const found = all.filter(({ name, office }) => folded(`${name} ${office}`).includes(folded(typed.trim())))
+  const columns: Column<ProvinceMachine>[] = [
+    { id: 'name', header: t('lost.machine'), sortable: 'asc', value: ({ name }) => name },
+    { id: 'office', header: t('figures.commune'), sortable: 'asc', value: ({ office }) => office },
+    {
+      id: 'heard',
+      header: t('lost.heardFrom'),
+      kind: 'moment',
+      sortable: 'asc',
+      value: ({ last_heard_ms: heard }) => heard,
+      cell: ({ last_heard_ms: heard }) => (heard === null ? t('offices.never') : showMoment(heard)),
+    },
+    {
+      id: 'cut',
+      header: t('asks.standing'),
+      cell: (machine) =>
+        machine.cut === null ? (
+          <Button
+            size="xs"
+            variant="default"
+            onClick={() => setLost(machine)}
+            aria-label={`${t('lost.cut')} ${machine.name}, ${machine.office}`}
+          >
+            {t('lost.cut')}
+          </Button>
+        ) : (
+          <WhoHeard cut={machine.cut} />
+        ),
+    },
+  ]
   return (
     <Part title={t('settings.lost')} hint={t('settings.lostHint')}>
-      {machines.isError && <ProblemNote error={machines.error} />}
-      {machines.isPending && <Reading />}
       {done !== null && (
         <Note tone={done.office_key ? 'wait' : 'plain'} title={t('lost.done', done)} alert>
           {done.office_key && t('lost.key')}
@@ -59,64 +82,28 @@ export function LostPage() {
           onChange={(e) => setTyped(e.currentTarget.value)}
         />
       )}
-      {machines.isSuccess && found.length === 0 && <p>{t(all.length === 0 ? 'lost.none' : 'lost.nothing')}</p>}
-      {found.length > 0 && (
-        <table className={node.table}>
-          <thead>
-            <tr>
-              <th scope="col">{t('lost.machine')}</th>
-              <th scope="col">{t('lost.heardFrom')}</th>
-              <th />
-            </tr>
-          </thead>
-          <tbody>
-            {found.slice(0, listed).map((machine) => (
-              <Row key={machine.device} machine={machine} cut={() => setLost(machine)} />
-            ))}
-          </tbody>
-        </table>
-      )}
-      {found.length > listed && <p className={css.soft}>{t('lost.more', { n: found.length - listed })}</p>}
-      <Modal
-        opened={lost !== null}
-        onClose={() => setLost(null)}
-        title={t('lost.title', { name: lost === null ? '' : `${lost.name}, ${lost.office}` })}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
-      >
-        {lost !== null && (
+      <Table
+        label={t('settings.lost')}
+        columns={columns}
+        rows={machines.data && found}
+        error={machines.error}
+        empty={t(all.length === 0 ? 'lost.none' : 'lost.nothing')}
+        rowKey={({ device }) => device}
+        rowProps={({ device, cut }) => ({ 'data-machine': device, 'data-cut': cut !== null })}
+      />
+      {lost !== null && (
+        <Dialog onClose={() => setLost(null)} title={t('lost.title', { name: `${lost.name}, ${lost.office}` })}>
           <CutForm
+            cancel={() => setLost(null)}
             machine={lost}
             done={(revoked) => {
               setDone(revoked)
               setLost(null)
             }}
           />
-        )}
-      </Modal>
+        </Dialog>
+      )}
     </Part>
-  )
-}
-
-function Row({ machine, cut }: { machine: ProvinceMachine; cut: () => void }) {
-  const { t } = useWords()
-  const { name, office, last_heard_ms: heard } = machine
-  return (
-    <tr data-machine={machine.device} data-cut={machine.cut !== null}>
-      <th scope="row">
-        {name}
-        <small>{office}</small>
-      </th>
-      <td>{heard === null ? t('kpi.neverHeard') : showMoment(heard)}</td>
-      <td>
-        {machine.cut === null ? (
-          <Button size="xs" variant="default" onClick={cut} aria-label={`${t('lost.cut')} ${name}, ${office}`}>
-            {t('lost.cut')}
-          </Button>
-        ) : (
-          <WhoHeard cut={machine.cut} />
-        )}
-      </td>
-    </tr>
   )
 }
 
@@ -132,7 +119,9 @@ function WhoHeard({ cut }: { cut: NonNullable<ProvinceMachine['cut']> }) {
   )
 }
 
-export function CutForm({ machine, done }: { machine: { device: string }; done: (revoked: Revoked) => void }) {
+type CutProps = { machine: { device: string }; done: (revoked: Revoked) => void; cancel?: () => void }
+
+export function CutForm({ machine, done, cancel }: CutProps) {
   const { t } = useWords()
   const api = useApi()
   const client = useQueryClient()
@@ -146,42 +135,38 @@ export function CutForm({ machine, done }: { machine: { device: string }; done: 
   const wrong = revoke.isError
     ? asProblem(revoke.error).errors.find(({ location }) => location === 'password')?.message
     : undefined
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
-    if (reason.trim() !== '' && password !== '' && !revoke.isPending) revoke.mutate()
-  }
   return (
-    <form onSubmit={submit}>
-      <div className={dialog.fields}>
-        <p>{t('lost.effect')}</p>
-        <p>{t('lost.later')}</p>
-        <p>{t('lost.forGood')}</p>
-        {revoke.isError && wrong === undefined && <ProblemNote error={revoke.error} />}
-        <TextInput
-          label={t('lost.reason')}
-          description={t('lost.reasonHint')}
-          name="reason"
-          maxLength={300}
-          required
-          value={reason}
-          onChange={(e) => setReason(e.currentTarget.value)}
-          data-autofocus
-        />
-        <PasswordInput
-          label={t('lost.password')}
-          name="password"
-          autoComplete="current-password"
-          required
-          value={password}
-          error={wrong}
-          onChange={(e) => setPassword(e.currentTarget.value)}
-        />
-      </div>
-      <div className={dialog.buttons}>
-        <Button type="submit" color="red" loading={revoke.isPending}>
-          {t('lost.submit')}
-        </Button>
-      </div>
-    </form>
+    <Form
+      busy={revoke.isPending}
+      error={wrong === undefined ? revoke.error : null}
+      disabled={reason.trim() === '' || password === ''}
+      submitLabel={t('lost.submit')}
+      submitProps={{ color: 'red' }}
+      onCancel={cancel}
+      onSubmit={() => revoke.mutate()}
+    >
+      <p>{t('lost.effect')}</p>
+      <p>{t('lost.later')}</p>
+      <p>{t('lost.forGood')}</p>
+      <TextInput
+        label={t('lost.reason')}
+        description={t('lost.reasonHint')}
+        name="reason"
+        maxLength={300}
+        required
+        value={reason}
+        onChange={(e) => setReason(e.currentTarget.value)}
+        data-autofocus
+      />
+      <PasswordInput
+        label={t('lost.password')}
+        name="password"
+        autoComplete="current-password"
+        required
+        value={password}
+        error={wrong}
+        onChange={(e) => setPassword(e.currentTarget.value)}
+      />
+    </Form>
   )
 }

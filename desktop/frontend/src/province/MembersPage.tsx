@@ -5,12 +5,12 @@ import { useApi } from '../api/queries'
 import type { components } from '../api/schema'
 import { Link, paths } from '../app/router'
 import { pick, useWords, type Translate } from '../i18n'
-import node from '../node/node.module.css'
 import { Part } from '../settings/Part'
 import { Chip } from '../ui/Chip'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
 import css from './members.module.css'
 
 type Members = components['schemas']['ProvinceMembers']
@@ -52,6 +52,22 @@ export function MembersPage() {
 function Standing({ all }: { all: Members }) {
   const { t, language } = useWords()
   const programs = new Set(all.members.map(({ program }) => program).filter((program) => program !== ''))
+  const columns: Column<Members['members'][number]>[] = [
+    {
+      id: 'name',
+      header: t('members.machine'),
+      value: ({ name }) => name,
+      detail: ({ here, address }) => (here ? `${address}, ${t('members.here')}` : address),
+    },
+    {
+      id: 'state',
+      header: t('members.state'),
+      kind: 'badge',
+      cell: ({ state }) => <Chip tone={tones[state]}>{t(`members.states.${state}`)}</Chip>,
+    },
+    { id: 'lines', header: t('members.lines'), value: ({ state, lines }) => (state === 'away' ? null : lines) },
+    { id: 'program', header: t('members.program'), value: ({ program }) => program },
+  ]
   return (
     <>
       <Note tone={groupTones[all.state]} title={t(`members.group.${all.state}`)}>
@@ -65,32 +81,7 @@ function Standing({ all }: { all: Members }) {
           </span>
         </Note>
       )}
-      <table className={node.table}>
-        <thead>
-          <tr>
-            {(['machine', 'state', 'lines', 'program'] as const).map((column) => (
-              <th key={column} scope="col">
-                {t(`members.${column}`)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {all.members.map((m) => (
-            <tr key={m.device}>
-              <th scope="row">
-                {m.name}
-                <small>{m.here ? `${m.address}, ${t('members.here')}` : m.address}</small>
-              </th>
-              <td>
-                <Chip tone={tones[m.state]}>{t(`members.states.${m.state}`)}</Chip>
-              </td>
-              <td>{m.state !== 'away' && m.lines}</td>
-              <td>{m.program}</td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table label={t('settings.members')} columns={columns} rows={all.members} rowKey={({ device }) => device} />
       {guides(all, t).map(({ title, fits, steps }) => (
         <details key={title} className={css.guide} open={fits}>
           <summary>{title}</summary>

@@ -36,7 +36,9 @@ it('cuts a lost machine off by a reason and the password, and says who has heard
   await draw(<LostPage />, {
     api: fakeApi({ provinceMachines: () => Promise.resolve([machine('Máy hai'), stolen]), revoke }),
   })
-  expect(await screen.findByText('Chưa nghe tin: Máy hai. Đường truyền hoặc USB tới sẽ báo.')).toBeDefined()
+  expect(
+    await screen.findByText('Chưa nhận thông báo: Máy hai. Sẽ báo ở lần kết nối hoặc chuyến USB tới.'),
+  ).toBeDefined()
   await userEvent.type(screen.getByLabelText('Tìm máy hoặc xã'), 'may hai')
   await userEvent.click(screen.getByRole('button', { name: /^Cắt máy/ }))
   const dialog = await screen.findByRole('dialog')

@@ -63,7 +63,7 @@ it('names the province that has answered, and enters only when somebody agrees',
   )
   await draw(<JoinPage />, { api: fakeApi({ joining: () => Promise.resolve(offered), enterProvince }) })
   expect(await screen.findByText(asks.vi)).toBeDefined()
-  await userEvent.click(screen.getByRole('button', { name: 'Vào Tỉnh Cao Bằng' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Kết nối với Tỉnh Cao Bằng' }))
   expect(enterProvince).toHaveBeenCalledWith('Tỉnh Cao Bằng')
 })
 
@@ -78,5 +78,5 @@ it('joins by the code, and shows why the province refuses', async () => {
   await userEvent.type(await screen.findByLabelText('Mã trên thư mời'), '10.0.0.1/abcd{Enter}')
   expect(await screen.findByText('Thư mời này là của Xã Lý Bôn.')).toBeDefined()
   await userEvent.click(screen.getByRole('button', { name: 'Kết nối với tỉnh' }))
-  expect(await screen.findByText('Văn phòng đã vào Tỉnh Cao Bằng.')).toBeDefined()
+  expect(await screen.findByText('Văn phòng đã kết nối với Tỉnh Cao Bằng.')).toBeDefined()
 })

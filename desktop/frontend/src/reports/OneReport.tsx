@@ -7,8 +7,8 @@ import type { ReportPage, Which } from '../api/reports'
 import { useSeat } from '../app/menu'
 import { useNotice } from '../app/notices'
 import { useWords } from '../i18n'
-import { Heading } from '../ui/Heading'
 import { Note } from '../ui/Note'
+import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { saveFile } from '../ui/saveFile'
@@ -34,40 +34,37 @@ export function OneReport({ id }: { id: string }) {
   const current = Object.keys(which).length === 0
   const writes = useRights().may('write') && current
   if (page === undefined)
-    return <div className={css.page}>{error === null ? <Reading /> : <ProblemNote error={error} />}</div>
+    return <Page title={t('reports.title')}>{error === null ? <Reading /> : <ProblemNote error={error} />}</Page>
   const { report, editing } = page
   const counts = tally(page)
   const cells = cellsOf(page)
   const failure = download.error ?? error
   const types = editing && writes
+  const lead = (
+    <Facts report={report}>
+      {editing && counts.register > 0 && <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>}
+    </Facts>
+  )
+  const actions = (
+    <>
+      {!current && (
+        <Button variant="subtle" onClick={() => setWhich({})}>
+          {t(province ? 'reports.toTotal' : 'reports.current')}
+        </Button>
+      )}
+      <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
+        {t(province && current ? 'reports.totalExcel' : 'reports.excel')}
+      </Button>
+      {writes &&
+        (province ? (
+          <ProvinceActions id={id} page={page} change={change} />
+        ) : (
+          <OfficeActions id={id} page={page} change={change} />
+        ))}
+    </>
+  )
   return (
-    <div className={css.page}>
-      <header className={css.top}>
-        <div>
-          <Heading document={report.title}>{report.title}</Heading>
-          <Facts report={report}>
-            {editing && counts.register > 0 && (
-              <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>
-            )}
-          </Facts>
-        </div>
-        <div className={css.actions}>
-          {!current && (
-            <Button variant="subtle" onClick={() => setWhich({})}>
-              {t(province ? 'reports.toTotal' : 'reports.current')}
-            </Button>
-          )}
-          <Button variant="default" loading={download.isPending} onClick={() => download.mutate(report.title)}>
-            {t(province && current ? 'reports.totalExcel' : 'reports.excel')}
-          </Button>
-          {writes &&
-            (province ? (
-              <ProvinceActions id={id} page={page} change={change} />
-            ) : (
-              <OfficeActions id={id} page={page} change={change} />
-            ))}
-        </div>
-      </header>
+    <Page title={report.title} lead={lead} actions={actions} width="full" className={css.page}>
       {editing && (
         <ul className={css.legend}>
           {counts.register > 0 && <li data-look="register">{t('reports.keyRegister')}</li>}
@@ -100,7 +97,7 @@ export function OneReport({ id }: { id: string }) {
           <Communes page={page} onOpen={(commune) => setWhich({ commune })} />
         </aside>
       </div>
-    </div>
+    </Page>
   )
 }
 

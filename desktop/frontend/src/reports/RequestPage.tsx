@@ -1,18 +1,19 @@
 // The province's clerk drops a template, sees how it was understood, corrects that, and sends it.
 import { Button, Checkbox, FileButton, NativeSelect, Select, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useRef, useState, type DragEvent, type SyntheticEvent } from 'react'
+import { useRef, useState, type DragEvent } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import { useApi, useSchema } from '../api/queries'
 import type { ReportCell, ReportPage, ReportOrder } from '../api/reports'
 import { navigate, paths } from '../app/router'
-import { DateInput } from '../fields/DateInput'
-import { inFull, parseDate, parseDateTime, showDate, showDay, showMoment } from '../format/time'
+import { readDay, readMoment, showDate, showDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { CommunePicker } from '../province/CommunePicker'
-import { Heading } from '../ui/Heading'
+import { DateField } from '../ui/DateField'
+import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
+import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { cellsOf, encoded, tally } from './queries'
 import css from './reports.module.css'
@@ -45,40 +46,44 @@ export function RequestPage() {
   }
   const counts = template && tally(template.page)
   const cell = template && cellsOf(template.page).find(({ ref }) => ref === chosen)
-  return (
-    <div className={css.page} onDrop={drop} onDragOver={(event) => event.preventDefault()}>
-      <header className={css.top}>
-        <div>
-          <Heading document={t('reports.request')}>{t('reports.request')}</Heading>
-          {counts && <p className={css.facts}>{t('reports.willFill', { n: counts.register, of: counts.all })}</p>}
-        </div>
-        <FileButton accept=".xlsx,.xls" resetRef={forget} onChange={take}>
-          {(props) => (
-            <Button variant={template ? 'default' : 'filled'} loading={read.isPending} {...props}>
-              {t('reports.template')}
-            </Button>
-          )}
-        </FileButton>
-      </header>
-      {read.isError && <ProblemNote error={read.error} />}
-      {template?.page.computable === false && <Note tone="plain">{t('reports.notComputed')}</Note>}
-      {template === null || now === null ? (
-        <p className={css.drop}>{t('reports.drop')}</p>
-      ) : (
-        <div className={css.columns}>
-          <Sheets blocks={template.page.blocks} chosen={chosen} onChoose={setChosen} anyCell />
-          <aside className={css.side}>
-            {cell && (
-              <Correction
-                cell={cell}
-                marks={template.marks}
-                onChange={(marks) => read.mutate({ file: template.file, marks })}
-              />
-            )}
-            <Order key={template.workbook} template={template} now={now} />
-          </aside>
-        </div>
+  const choose = (
+    <FileButton accept=".xlsx,.xls" resetRef={forget} onChange={take}>
+      {(props) => (
+        <Button variant={template ? 'default' : 'filled'} loading={read.isPending} {...props}>
+          {t('reports.template')}
+        </Button>
       )}
+    </FileButton>
+  )
+  return (
+    <div className={css.dropArea} onDrop={drop} onDragOver={(event) => event.preventDefault()}>
+      <Page
+        title={t('reports.request')}
+        lead={counts && t('reports.willFill', { n: counts.register, of: counts.all })}
+        actions={choose}
+        width="full"
+        className={css.page}
+      >
+        {read.isError && <ProblemNote error={read.error} />}
+        {template?.page.computable === false && <Note tone="plain">{t('reports.notComputed')}</Note>}
+        {template === null || now === null ? (
+          <p className={css.drop}>{t('reports.drop')}</p>
+        ) : (
+          <div className={css.columns}>
+            <Sheets blocks={template.page.blocks} chosen={chosen} onChoose={setChosen} anyCell />
+            <aside className={css.side}>
+              {cell && (
+                <Correction
+                  cell={cell}
+                  marks={template.marks}
+                  onChange={(marks) => read.mutate({ file: template.file, marks })}
+                />
+              )}
+              <Order key={template.workbook} template={template} now={now} />
+            </aside>
+          </div>
+        )}
+      </Page>{' '}
     </div>
   )
 }
@@ -153,42 +158,37 @@ function Order({ template: { file, workbook, marks, page }, now }: { template: T
     mutationFn: (order: ReportOrder) => once(order, (key) => api.requestReport(order, key)),
     onSuccess: ({ id }) => navigate(paths.report(id)),
   })
-  const from = parseDate(inFull(typed.from, false, now))
-  const to = parseDate(inFull(typed.to, false, now))
-  const due = parseDateTime(inFull(typed.due, true, now)) ?? parseDateTime(`${inFull(typed.due, false, now)} 23:59`)
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
+  const from = readDay(typed.from, now)
+  const to = readDay(typed.to, now)
+  const due = readMoment(typed.due, 'deadline', now)
+  const submit = () => {
     setTried(true)
-    if (from !== null && to !== null && due !== null && !send.isPending)
+    if (from !== null && to !== null && due !== null)
       send.mutate({ workbook, marks, title, from, to, due, disaster, communes })
   }
   const date = (name: keyof typeof typed, value: string | null) => ({
-    moment: name === 'due',
+    kind: name === 'due' ? ('deadline' as const) : ('day' as const),
     typed: typed[name],
     onType: (text: string) => setTyped({ ...typed, [name]: text }),
     error: tried && value === null && t(name === 'due' ? 'reports.needMoment' : 'reports.needDay'),
   })
   return (
-    <form className={css.form} onSubmit={submit} noValidate>
+    <Form className={css.form} mutation={send} submitLabel={t('reports.requestDo')} onSubmit={submit}>
       <TextInput
         label={t('reports.name')}
         maxLength={300}
         value={title}
         onChange={(event) => setTitle(event.currentTarget.value)}
       />
-      <DateInput label={t('reports.from')} {...date('from', from)} />
-      <DateInput label={t('reports.to')} {...date('to', to)} />
-      <DateInput label={t('reports.deadline')} {...date('due', due)} />
+      <DateField label={t('reports.from')} {...date('from', from)} />
+      <DateField label={t('reports.to')} {...date('to', to)} />
+      <DateField label={t('reports.deadline')} {...date('due', due)} />
       <CommunePicker value={communes} onChange={setCommunes} />
       <Checkbox
         label={t('reports.daily')}
         checked={disaster}
         onChange={(event) => setDisaster(event.currentTarget.checked)}
       />
-      {send.isError && <ProblemNote error={send.error} title={t('problem.notSaved')} />}
-      <Button type="submit" loading={send.isPending}>
-        {t('reports.requestDo')}
-      </Button>
-    </form>
+    </Form>
   )
 }

@@ -1,14 +1,13 @@
 // Before a report goes, the officer is told what nobody has looked at.
-import { Button, Checkbox, Modal } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { useState } from 'react'
 import { useApi } from '../api/queries'
 import type { ReportPage } from '../api/reports'
 import { officeDay } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
-import dialog from '../ui/dialog.module.css'
+import { FormDialog } from '../ui/Form'
 import { Note } from '../ui/Note'
-import { ProblemNote } from '../ui/ProblemNote'
 import { cellsOf, tally, useReportChange } from './queries'
 
 export function SendButton({ id, page, saving }: { id: string; page: ReportPage; saving: boolean }) {
@@ -27,42 +26,32 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   return (
     <>
       <Button onClick={() => setOpened(true)}>{t('reports.send')}</Button>
-      <Modal
+      <FormDialog
         opened={opened}
         onClose={close}
         title={t('reports.send')}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
+        busy={saving || send.isPending}
+        error={send.error}
+        submitLabel={t('reports.sendNow')}
+        submitProps={{ 'data-autofocus': true, loading: saving }}
+        cancelLabel={t('reports.back')}
+        onSubmit={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
       >
-        <div className={dialog.fields}>
-          {send.isError && <ProblemNote error={send.error} title={t('problem.notSaved')} />}
-          <Warnings page={page} />
-          {last > 0 && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
-          {empty > 0 && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
-          {!disaster && register > 0 && now !== null && officeDay(now) <= to && (
-            <Note tone="plain">{t('reports.running')}</Note>
-          )}
-          <p>{t('reports.sendHint')}</p>
-          {disaster && (
-            <Checkbox
-              label={t('reports.final')}
-              checked={final}
-              onChange={(event) => setFinal(event.currentTarget.checked)}
-            />
-          )}
-          <div className={dialog.buttons}>
-            <Button variant="default" onClick={close}>
-              {t('reports.back')}
-            </Button>
-            <Button
-              data-autofocus
-              loading={saving || send.isPending}
-              onClick={() => send.mutate(() => api.sendReport(id, page.version ?? '', final))}
-            >
-              {t('reports.sendNow')}
-            </Button>
-          </div>
-        </div>
-      </Modal>
+        <Warnings page={page} />
+        {last > 0 && <Note tone="wait">{t('reports.stillLast', { n: last })}</Note>}
+        {empty > 0 && <Note tone="plain">{t('reports.stillEmpty', { n: empty })}</Note>}
+        {!disaster && register > 0 && now !== null && officeDay(now) <= to && (
+          <Note tone="plain">{t('reports.running')}</Note>
+        )}
+        <p>{t('reports.sendHint')}</p>
+        {disaster && (
+          <Checkbox
+            label={t('reports.final')}
+            checked={final}
+            onChange={(event) => setFinal(event.currentTarget.checked)}
+          />
+        )}
+      </FormDialog>
     </>
   )
 }

@@ -1,17 +1,16 @@
 // An office's own place on the roadmap, and its word on what has come in a wave.
-import { Button, TextInput } from '@mantine/core'
-import { useState, type SyntheticEvent } from 'react'
+import { TextInput } from '@mantine/core'
+import { useState } from 'react'
 import { useApi } from '../api/queries'
 import type { OfficeNews } from '../api/roadmap'
 import { useMenu } from '../app/menu'
 import { Link } from '../app/router'
-import asks from '../asks/asks.module.css'
 import { useOfficeAsks, useSend } from '../asks/queries'
 import { showDate } from '../format/time'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
 import offices from '../offices/offices.module.css'
-import { Heading } from '../ui/Heading'
+import { Form } from '../ui/Form'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import css from './roadmap.module.css'
@@ -28,8 +27,7 @@ export function OfficeRoadmap() {
     return check === undefined ? [] : [{ check, since: lack.since }]
   })
   return (
-    <div className={offices.page}>
-      <Heading document={t('roadmap.title')}>{t('roadmap.title')}</Heading>
+    <Page title={t('roadmap.title')}>
       {error !== null ? <ProblemNote error={error} /> : road === undefined && <p>{t('roadmap.unplaced')}</p>}
       <ol className={css.phases}>
         {road?.phases.map((phase, i) => (
@@ -46,24 +44,22 @@ export function OfficeRoadmap() {
         ))}
       </ol>
       {road !== undefined && road.news.length > 0 && (
-        <section className={node.card}>
-          <h2>{t('roadmap.news')}</h2>
+        <Card title={t('roadmap.news')}>
           <p className={offices.soft}>{t('roadmap.newsHint')}</p>
           {road.news.map((news) => (
             <News key={news.id} news={news} />
           ))}
-        </section>
+        </Card>
       )}
       {lacks.length > 0 && (
-        <section className={node.card}>
-          <h2>{t('roadmap.lacks')}</h2>
+        <Card title={t('roadmap.lacks')}>
           {lacks.map(({ check, since }) => (
             <p key={check.id}>
               {`${label(check.label)}: ${bounds(check, t)}`}{' '}
               <span className={offices.soft}>{t('roadmap.since', { day: showDate(since) })}</span>
             </p>
           ))}
-        </section>
+        </Card>
       )}
       {later.length > 0 && (
         <p className={css.later}>
@@ -75,7 +71,7 @@ export function OfficeRoadmap() {
           ))}
         </p>
       )}
-    </div>
+    </Page>
   )
 }
 
@@ -88,12 +84,15 @@ function News({ news }: { news: OfficeNews }) {
     () => setText(''),
   )
   const told = news.trouble !== ''
-  const submit = (event: SyntheticEvent) => {
-    event.preventDefault()
-    tell.mutate(told ? '' : text)
-  }
   return (
-    <form className={asks.buttons} onSubmit={submit}>
+    <Form
+      inline
+      mutation={tell}
+      disabled={!told && text.trim() === ''}
+      submitLabel={t(told ? 'roadmap.fine' : 'roadmap.tell')}
+      submitProps={{ variant: 'default' }}
+      onSubmit={() => tell.mutate(told ? '' : text)}
+    >
       <b>{titleOf(news, t)}</b>
       {told ? (
         t('roadmap.told', { text: news.trouble })
@@ -107,10 +106,6 @@ function News({ news }: { news: OfficeNews }) {
           onChange={(e) => setText(e.currentTarget.value)}
         />
       )}
-      <Button type="submit" variant="default" disabled={tell.isPending || (!told && text.trim() === '')}>
-        {t(told ? 'roadmap.fine' : 'roadmap.tell')}
-      </Button>
-      {tell.isError && <ProblemNote error={tell.error} />}
-    </form>
+    </Form>
   )
 }

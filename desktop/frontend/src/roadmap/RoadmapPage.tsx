@@ -4,8 +4,7 @@ import { useState, type CSSProperties } from 'react'
 import { flushSync } from 'react-dom'
 import type { Roadmap } from '../api/roadmap'
 import { useWords } from '../i18n'
-import offices from '../offices/offices.module.css'
-import { Heading } from '../ui/Heading'
+import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { Communes } from './Communes'
@@ -27,26 +26,32 @@ export function RoadmapPage() {
     flushSync(() => setAll(true))
     window.print()
   }
+  const lead = (
+    <>
+      {hardest.length > 0 &&
+        t('roadmap.hardest', { n: hardest.filter(({ phase }) => phase > 1).length, of: hardest.length })}{' '}
+      {dark > 0 && <b className={css.waiting}>{t('roadmap.power', { n: dark })}</b>}
+    </>
+  )
   return (
-    <div className={`${offices.page} ${css.page}`}>
-      <div className={css.top}>
-        <Heading document={t('roadmap.title')}>{t('roadmap.title')}</Heading>
-        <p className={offices.soft}>
-          {hardest.length > 0 &&
-            t('roadmap.hardest', { n: hardest.filter(({ phase }) => phase > 1).length, of: hardest.length })}{' '}
-          {dark > 0 && <b>{t('roadmap.power', { n: dark })}</b>}
-        </p>
+    <Page
+      title={t('roadmap.title')}
+      lead={lead}
+      width="full"
+      className={css.page}
+      actions={
         <Button variant="default" onClick={print}>
           {t('roadmap.print')}
         </Button>
-      </div>
+      }
+    >
       {error !== null && <ProblemNote error={error} />}
       <Phases page={data} />
       <div className={css.halves}>
         <Communes page={data} all={all} showAll={() => setAll(true)} />
         <Rollouts page={data} />
       </div>
-    </div>
+    </Page>
   )
 }
 

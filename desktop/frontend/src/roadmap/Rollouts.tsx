@@ -4,11 +4,14 @@ import { useState } from 'react'
 import type { Roadmap, RoadmapOrder, Rollout } from '../api/roadmap'
 import { Link, paths } from '../app/router'
 import asks from '../asks/asks.module.css'
-import { Badge, Dialog } from '../asks/parts'
 import { showDay } from '../format/time'
 import { useWords } from '../i18n'
 import offices from '../offices/offices.module.css'
+import { Chip } from '../ui/Chip'
+import { FormDialog } from '../ui/Form'
+import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
+import { Table, type Column } from '../ui/Table'
 import { useOrder } from './queries'
 import css from './roadmap.module.css'
 import { eventText, nameOf, titleOf } from './words'
@@ -44,11 +47,15 @@ export function Rollouts({ page }: { page: Roadmap }) {
   return (
     <section className={offices.right} aria-label={t('roadmap.waves')}>
       {order.isError && <ProblemNote error={order.error} />}
-      {rollouts.length === 0 && <p className={offices.soft}>{t('roadmap.none')}</p>}
+      {rollouts.length === 0 && (
+        <Card title={t('roadmap.waves')}>
+          <p className={offices.soft}>{t('roadmap.none')}</p>
+        </Card>
+      )}
       {[...rollouts]
         .sort((a, b) => Number(ended(a)) - Number(ended(b)))
         .map((r) => (
-          <Card key={r.id} page={page} r={r} />
+          <RolloutCard key={r.id} page={page} r={r} />
         ))}
       <div className={asks.buttons}>
         {starts.map((start) => (
@@ -57,54 +64,46 @@ export function Rollouts({ page }: { page: Roadmap }) {
           </Button>
         ))}
       </div>
-      <Dialog size="md" opened={asking !== null} onClose={() => setAsking(null)} title={asking?.text ?? ''}>
-        {asking !== null && (
-          <>
-            <p>{t('roadmap.beginAsk')}</p>
-            {asking.what.do === 'release' && <p>{t('roadmap.installs')}</p>}
-            <div className={asks.buttons}>
-              <Button
-                data-autofocus
-                disabled={order.isPending}
-                onClick={() => order.mutate(asking.what, { onSettled: () => setAsking(null) })}
-              >
-                {t('roadmap.begin')}
-              </Button>
-            </div>
-          </>
-        )}
-      </Dialog>
+      {asking !== null && (
+        <FormDialog
+          title={asking.text}
+          onClose={() => setAsking(null)}
+          busy={order.isPending}
+          submitLabel={t('roadmap.begin')}
+          submitProps={{ 'data-autofocus': true }}
+          onSubmit={() => order.mutate(asking.what, { onSettled: () => setAsking(null) })}
+        >
+          <p>{t('roadmap.beginAsk')}</p>
+          {asking.what.do === 'release' && <p>{t('roadmap.installs')}</p>}
+        </FormDialog>
+      )}
     </section>
   )
 }
 
-function Card({ page, r }: { page: Roadmap; r: Rollout }) {
+function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
   const { t, language } = useWords()
   const [open] = useState(!ended(r))
   const stop =
     r.state === 'stopped' || r.state === 'back' ? r.story.filter(({ what }) => what === 'stopped').at(-1) : undefined
+  const columns: Column<Rollout['waves'][number]>[] = [
+    {
+      id: 'wave',
+      header: t('roadmap.waves'),
+      width: '150px',
+      cell: (_, i) => t('roadmap.wave', { n: i + 1 }),
+      detail: ({ size, hard }) => t('roadmap.size', { n: size, hard }),
+    },
+    { id: 'state', header: t('asks.standing'), cell: (_, i) => <WaveCell page={page} r={r} n={i + 1} /> },
+  ]
   return (
-    <details className={`${offices.card} ${css.rollout}`} open={open} data-rollout={r.kind}>
+    <details className={css.rollout} open={open} data-rollout={r.kind}>
       <summary>
-        <b>{titleOf(r, t)}</b> <Badge tone={tones[r.state]}>{t(`roadmap.state.${r.state}`)}</Badge>
+        <b>{titleOf(r, t)}</b> <Chip tone={tones[r.state]}>{t(`roadmap.state.${r.state}`)}</Chip>
         <small>{t('roadmap.waveOf', { n: r.open, of: r.waves.length })}</small>
         {stop !== undefined && <span className={css.why}>{eventText(page, r, stop, t, language)}</span>}
       </summary>
-      <table className={css.rows}>
-        <tbody>
-          {r.waves.map((wave, i) => (
-            <tr key={i}>
-              <th scope="row">
-                {t('roadmap.wave', { n: i + 1 })}
-                <small>{t('roadmap.size', { n: wave.size, hard: wave.hard })}</small>
-              </th>
-              <td>
-                <WaveCell page={page} r={r} n={i + 1} />
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table plain hideHeader label={titleOf(r, t)} columns={columns} rows={r.waves} rowKey={(_, i) => i} />
       <p className={css.key}>
         <small>{t('roadmap.wellMeans', { n: r.policy.work_days })}</small>
       </p>
@@ -187,18 +186,18 @@ function Steering({ r }: { r: Rollout }) {
         </Button>
       )}
       {order.isError && <ProblemNote error={order.error} />}
-      <Dialog size="md" opened={asking !== null} onClose={() => setAsking(null)} title={titleOf(r, t)}>
-        {asking !== null && (
-          <>
-            <p>{t(`roadmap.${asking}Ask`)}</p>
-            <div className={asks.buttons}>
-              <Button data-autofocus disabled={order.isPending} onClick={() => give(asking)}>
-                {t(`roadmap.${asking}`)}
-              </Button>
-            </div>
-          </>
-        )}
-      </Dialog>
+      {asking !== null && (
+        <FormDialog
+          title={titleOf(r, t)}
+          onClose={() => setAsking(null)}
+          busy={order.isPending}
+          submitLabel={t(`roadmap.${asking}`)}
+          submitProps={{ 'data-autofocus': true }}
+          onSubmit={() => give(asking)}
+        >
+          <p>{t(`roadmap.${asking}Ask`)}</p>
+        </FormDialog>
+      )}
     </div>
   )
 }

@@ -3,13 +3,11 @@ import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { Rule } from '../api/asks'
 import { useApi } from '../api/queries'
-import css from '../asks/asks.module.css'
-import { Dialog } from '../asks/parts'
 import { useSend } from '../asks/queries'
-import { DateInput } from '../fields/DateInput'
-import { inFull, officeDay, parseDate, showDate } from '../format/time'
+import { officeDay, readDay, showDate } from '../format/time'
 import { useWords } from '../i18n'
-import { ProblemNote } from '../ui/ProblemNote'
+import { DateField } from '../ui/DateField'
+import { FormDialog } from '../ui/Form'
 
 export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string; dated: boolean; now: number }) {
   const { t } = useWords()
@@ -20,36 +18,39 @@ export function EndRule({ rule, title, dated, now }: { rule: Rule; title: string
     (until: string | null) => api.endRule(rule.id, until),
     () => setOpened(false),
   )
-  const last = parseDate(inFull(typed, false, now))
+  const last = readDay(typed, now)
   return (
     <>
       <Button variant="default" onClick={() => setOpened(true)}>
         {t('rules.end')}
       </Button>
-      <Dialog size="md" opened={opened} onClose={() => setOpened(false)} title={title}>
+      <FormDialog
+        opened={opened}
+        onClose={() => setOpened(false)}
+        title={title}
+        mutation={end}
+        disabled={dated && last === null}
+        submitLabel={t(dated ? 'rules.endAfter' : 'rules.withdraw')}
+        onSubmit={() => end.mutate(dated ? last : null)}
+        actions={
+          dated && (
+            <Button variant="default" disabled={end.isPending} onClick={() => end.mutate(null)}>
+              {t('rules.withdraw')}
+            </Button>
+          )
+        }
+      >
         <p>{t('rules.endHint')}</p>
         {dated && (
-          <DateInput
+          <DateField
             label={t('rules.until')}
             data-autofocus
-            moment={false}
             typed={typed}
             onType={setTyped}
             error={last === null && t('form.dateHint')}
           />
         )}
-        {end.isError && <ProblemNote error={end.error} title={t('problem.notSaved')} />}
-        <div className={css.buttons}>
-          {dated && (
-            <Button disabled={last === null || end.isPending} onClick={() => end.mutate(last)}>
-              {t('rules.endAfter')}
-            </Button>
-          )}
-          <Button variant={dated ? 'default' : 'filled'} disabled={end.isPending} onClick={() => end.mutate(null)}>
-            {t('rules.withdraw')}
-          </Button>
-        </div>
-      </Dialog>
+      </FormDialog>
     </>
   )
 }

@@ -9,17 +9,17 @@ import css from '../asks/asks.module.css'
 import { FieldInput, inputId } from '../fields/FieldInput'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
 import offices from '../offices/offices.module.css'
 import { CommunePicker } from '../province/CommunePicker'
 import { useJoined } from '../province/useJoined'
 import { ProcedureFinder, type Choice } from '../reception/ProcedureFinder'
 import { useSaveKeys } from '../reception/useSaveKeys'
 import { listOf } from '../schema/fields'
-import { Heading } from '../ui/Heading'
 import { LeaveDialog } from '../ui/LeaveDialog'
 import { Note } from '../ui/Note'
+import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
+import { Table, type Column } from '../ui/Table'
 import { kindName } from './describe'
 import { useRuleForm, type RuleFormProps } from './useRuleForm'
 
@@ -53,19 +53,17 @@ export function RuleForm(props: RuleFormProps) {
   }
   const title = `${t(form.replaces === '' ? 'rules.new' : 'rules.edit')}: ${kindName(kind.id, t)}`
   return (
-    <div className={offices.page}>
-      <Heading document={title}>{title}</Heading>
+    <Page title={title} width="full">
       <div className={css.halves}>
-        <section className={node.card}>
+        <Card>
           {form.replaces !== '' && <Note tone="plain">{t(kind.one_day ? 'rules.replacesDay' : 'rules.replaces')}</Note>}
           {kind.id === 'own_procedures' && old === null && (
             <FindProcedure label={t('rules.findProcedure')} hint={t('rules.blankStays')} onPick={fillIn} />
           )}
           <div className={css.fields}>{form.fields.rule.map(input)}</div>
           <CommunePicker value={form.communes} onChange={form.setCommunes} />
-        </section>
-        <section className={node.card}>
-          <h2>{t('rules.example')}</h2>
+        </Card>
+        <Card title={t('rules.example')}>
           <div className={css.fields}>
             <Select
               label={t('rules.at')}
@@ -102,7 +100,7 @@ export function RuleForm(props: RuleFormProps) {
               </Button>
             )}
             <Button variant="default" onClick={cancel}>
-              {t('record.cancel')}
+              {t('form.cancel')}
             </Button>
           </div>
           {form.problem !== null && <ProblemNote error={form.problem} />}
@@ -115,13 +113,13 @@ export function RuleForm(props: RuleFormProps) {
               <Trial trial={form.tried} />
             )}
           </div>
-        </section>
+        </Card>
       </div>
       <LeaveDialog
         guard={closing ? { asking: true, stay: () => setClosing(false), leave: close } : guard}
         onStay={() => document.getElementById(inputId('basis'))?.focus()}
       />
-    </div>
+    </Page>
   )
 }
 
@@ -139,6 +137,22 @@ function Trial({ trial }: { trial: RuleTrial }) {
   const example = (
     <p className={offices.soft}>{t('rules.visit', { commune: trial.commune, at: showMoment(trial.received_ms) })}</p>
   )
+  const columns: Column<RuleTrial['lines'][number]>[] = [
+    { id: 'what', header: t('asks.text'), value: (line) => label(line.label) },
+    {
+      id: 'before',
+      header: t('rules.before'),
+      width: '38%',
+      cell: ({ before }) => <span className={css.said}>{label(before) || '–'}</span>,
+    },
+    {
+      id: 'after',
+      header: t('rules.after'),
+      width: '38%',
+      cell: ({ before, after }) =>
+        before.vi === after.vi ? <small>{t('rules.same')}</small> : <b className={css.said}>{label(after) || '–'}</b>,
+    },
+  ]
   if (trial.slip !== '')
     return (
       <>
@@ -152,30 +166,13 @@ function Trial({ trial }: { trial: RuleTrial }) {
       {trial.lines.every(({ before, after }) => before.vi === after.vi) && (
         <Note tone="wait">{t('rules.noChange')}</Note>
       )}
-      <table className={node.table} data-trial>
-        <thead>
-          <tr>
-            <td />
-            <th scope="col">{t('rules.before')}</th>
-            <th scope="col">{t('rules.after')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {trial.lines.map((line) => (
-            <tr key={line.label.vi}>
-              <th scope="row">{label(line.label)}</th>
-              <td className={css.told}>{label(line.before) || '–'}</td>
-              <td className={css.told}>
-                {line.before.vi === line.after.vi ? (
-                  <small>{t('rules.same')}</small>
-                ) : (
-                  <b>{label(line.after) || '–'}</b>
-                )}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
+      <Table
+        data-trial
+        label={t('rules.example')}
+        columns={columns}
+        rows={trial.lines}
+        rowKey={(line) => line.label.vi}
+      />
       <ol className={offices.soft}>
         {trial.steps.map((step, i) => (
           <li key={i}>{label(step)}</li>

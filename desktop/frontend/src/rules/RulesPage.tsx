@@ -6,20 +6,17 @@ import type { Rule, RuleKind } from '../api/asks'
 import { useApi, useRights } from '../api/queries'
 import type { Schema } from '../api/types'
 import { Link, paths } from '../app/router'
-import css from '../asks/asks.module.css'
-import { Badge } from '../asks/parts'
 import { useInOffice, useSend } from '../asks/queries'
 import { folded } from '../format/fold'
 import { officeDay } from '../format/time'
 import { useWords } from '../i18n'
-import node from '../node/node.module.css'
 import { useNow } from '../node/useNow'
-import offices from '../offices/offices.module.css'
 import { PromisedDates } from '../settings/PromisedDates'
-import { ExportTable } from '../sheets/Export'
-import { Heading } from '../ui/Heading'
+import { Chip } from '../ui/Chip'
+import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
 import { days, describe, kindName, standing } from './describe'
 import { EndRule } from './EndRule'
 import { RuleForm } from './RuleForm'
@@ -69,85 +66,76 @@ export function RulesPage({ schema }: { schema: Schema }) {
     )
     .sort((a, b) => Number(a.past) - Number(b.past))
   const heading = t(inOffice ? 'rules.titleOffice' : 'rules.title')
-  const table = () => ({
-    columns: (['rules.title', 'asks.text', 'rules.basis', 'rules.when', 'asks.standing'] as const).map((key) => ({
-      heading: t(key),
-    })),
-    rows: rows.map(({ rule, kind, title, facts, state }) => [
-      title,
-      facts,
-      rule.basis,
-      days(kind, rule, t),
-      t(`rules.standing.${state}`),
-    ]),
-  })
+  type Row = (typeof rows)[number]
+  const buttons = ({ rule, kind, title, state, past }: Row) => (
+    <>
+      <Button variant="default" onClick={() => setForm({ kind, old: rule })}>
+        {t(past ? 'rules.again' : 'rules.edit')}
+      </Button>
+      {state !== 'withdrawn' && (
+        <EndRule rule={rule} title={title} dated={state === 'holds' && !kind.one_day} now={now} />
+      )}
+    </>
+  )
+  const columns: Column<Row>[] = [
+    {
+      id: 'title',
+      header: t('rules.title'),
+      value: ({ title }) => title,
+      detail: ({ kind, title, facts }) =>
+        [kindName(kind.id, t), facts].filter((text) => text !== '' && text !== title).join(' · '),
+    },
+    { id: 'facts', header: t('asks.text'), only: 'export', value: ({ facts }) => facts },
+    {
+      id: 'basis',
+      header: t('rules.basis'),
+      width: '24%',
+      value: ({ rule }) => rule.basis,
+      detail: ({ rule }) => rule.by,
+    },
+    { id: 'days', header: t('rules.when'), width: 'fit', value: ({ kind, rule }) => days(kind, rule, t) },
+    {
+      id: 'state',
+      header: t('asks.standing'),
+      kind: 'badge',
+      value: ({ state }) => t(`rules.standing.${state}`),
+      cell: ({ state }) => <Chip tone={tones[state]}>{t(`rules.standing.${state}`)}</Chip>,
+    },
+    {
+      id: 'who',
+      header: t(inOffice ? 'rules.here' : 'rules.who'),
+      width: 'fit',
+      cell: ({ rule, title }) => (inOffice ? <Here rule={rule} /> : <WhoHas rule={rule} title={title} />),
+    },
+    ...(writes ? [{ id: 'actions', header: '', kind: 'actions' as const, cell: buttons }] : []),
+  ]
+  const actions = (
+    <>
+      <TextInput
+        size="xs"
+        aria-label={t('asks.find')}
+        placeholder={t('asks.find')}
+        value={find}
+        onChange={(e) => setFind(e.currentTarget.value)}
+      />
+      {writes && <NewRule kinds={data.kinds} begin={(kind) => setForm({ kind, old: null })} />}
+      {inOffice && data.rules.some(({ unseen }) => unseen) && (
+        <Button onClick={() => see.mutate()}>{t('rules.seen')}</Button>
+      )}
+    </>
+  )
   return (
-    <div className={offices.page}>
-      <div className={css.head}>
-        <div>
-          <Heading document={heading}>{heading}</Heading>
-          <p className={offices.soft}>{t(inOffice ? 'rules.aboutOffice' : 'rules.about')}</p>
-        </div>
-        <div className={css.buttons}>
-          <TextInput
-            size="xs"
-            aria-label={t('asks.find')}
-            placeholder={t('asks.find')}
-            value={find}
-            onChange={(e) => setFind(e.currentTarget.value)}
-          />
-          {rows.length > 0 && <ExportTable title={heading} table={table} />}
-          {writes && <NewRule kinds={data.kinds} begin={(kind) => setForm({ kind, old: null })} />}
-          {inOffice && data.rules.some(({ unseen }) => unseen) && (
-            <Button onClick={() => see.mutate()}>{t('rules.seen')}</Button>
-          )}
-        </div>
-      </div>
-      {see.isError && <ProblemNote error={see.error} />}
-      {rows.length === 0 && <p>{t(data.rules.length === 0 ? 'rules.none' : 'asks.none')}</p>}
-      <table className={node.table} hidden={rows.length === 0}>
-        <thead>
-          <tr>
-            <th scope="col">{t('rules.title')}</th>
-            <th scope="col">{t('rules.basis')}</th>
-            <th scope="col">{t('rules.when')}</th>
-            <th scope="col" colSpan={writes ? 2 : 1}>
-              {t(inOffice ? 'rules.here' : 'rules.who')}
-            </th>
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map(({ rule, kind, title, facts, state, past }) => (
-            <tr key={rule.id} data-rule={rule.kind} data-state={state}>
-              <th scope="row" className={css.said}>
-                {title}
-                <small>
-                  {[kindName(kind.id, t), facts].filter((text) => text !== '' && text !== title).join(' · ')}
-                </small>
-              </th>
-              <td className={css.basis}>
-                {rule.basis} <small>{rule.by}</small>
-              </td>
-              <td className={css.tight}>
-                <Badge tone={tones[state]}>{t(`rules.standing.${state}`)}</Badge> <small>{days(kind, rule, t)}</small>
-              </td>
-              <td className={css.tight}>{inOffice ? <Here rule={rule} /> : <WhoHas rule={rule} title={title} />}</td>
-              {writes && (
-                <td className={css.tight}>
-                  <div className={css.buttons}>
-                    <Button variant="default" onClick={() => setForm({ kind, old: rule })}>
-                      {t(past ? 'rules.again' : 'rules.edit')}
-                    </Button>
-                    {state !== 'withdrawn' && (
-                      <EndRule rule={rule} title={title} dated={state === 'holds' && !kind.one_day} now={now} />
-                    )}
-                  </div>
-                </td>
-              )}
-            </tr>
-          ))}
-        </tbody>
-      </table>
+    <Page title={heading} lead={t(inOffice ? 'rules.aboutOffice' : 'rules.about')} actions={actions} width="full">
+      <Table
+        exportable
+        label={heading}
+        columns={columns}
+        rows={rows}
+        error={see.error}
+        empty={t(data.rules.length === 0 ? 'rules.none' : 'asks.none')}
+        rowKey={({ rule }) => rule.id}
+        rowProps={({ rule, state }) => ({ 'data-rule': rule.kind, 'data-state': state })}
+      />
       {inOffice &&
         rows
           .filter(({ kind, past }) => kind.one_day && !past)
@@ -158,7 +146,7 @@ export function RulesPage({ schema }: { schema: Schema }) {
               day={{ id: rule.record, version: rule.id, values: rule.values }}
             />
           ))}
-    </div>
+    </Page>
   )
 }
 
@@ -184,7 +172,7 @@ function Here({ rule }: { rule: Rule }) {
   const { t } = useWords()
   return (
     <>
-      {rule.unseen && <Badge tone="wait">{t('rules.fresh')}</Badge>}{' '}
+      {rule.unseen && <Chip tone="wait">{t('rules.fresh')}</Chip>}{' '}
       {rule.own.length > 0 && <Link to={paths.list(rule.kind)}>{t('rules.ownHere')}</Link>}
     </>
   )

@@ -4,9 +4,9 @@ import type { Rule } from '../api/asks'
 import { Link, paths } from '../app/router'
 import shell from '../app/shell.module.css'
 import css from '../asks/asks.module.css'
-import { Dialog } from '../asks/parts'
 import { useWords } from '../i18n'
 import { useJoined } from '../province/useJoined'
+import { Dialog } from '../ui/Dialog'
 
 const groups = ['queued', 'arrived', 'own', 'applied'] as const
 
