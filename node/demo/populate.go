@@ -142,7 +142,7 @@ func (p *population) instruct(ctx context.Context, home daemon.Commune) error {
 		if err == nil {
 			err = (&rules.Book{Pack: p.pack, Engine: o}).Confirm(ctx)
 		}
-		if err != nil || i%6 == 5 { // some officers haven't read their mail yet
+		if err != nil {
 			return err
 		}
 		return errors.Join(o.reply(ctx, p.pack, 1+i%3), o.acknowledge(ctx, p.pack))

@@ -1,6 +1,7 @@
 package overview
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -23,7 +24,10 @@ type About struct {
 }
 
 // AboutOf describes a figure.
-func AboutOf(f *schema.Figure) About { return About{f.ID, f.Label, f.Name, f.Unit, f.Better, f.Max} }
+func AboutOf(f *schema.Figure) About {
+	label := node.Text{VI: cmp.Or(f.Heading.VI, f.Label.VI), EN: cmp.Or(f.Heading.EN, f.Label.EN)}
+	return About{f.ID, label, f.Name, f.Unit, f.Better, f.Max}
+}
 
 // Card is a figure beside what it is judged by.
 type Card struct {

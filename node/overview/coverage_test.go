@@ -49,3 +49,17 @@ func TestCoverageCountsCommunesByTheirOwnRhythm(t *testing.T) {
 		t.Errorf("one commune has the coverage %+v, want its three unsent saves", one)
 	}
 }
+
+func TestFiguresAreNamedByTheirHeadings(t *testing.T) {
+	pack := newOffice(t).pack
+	for id, want := range map[string]string{
+		"dossiers.overdue": "Hồ sơ đang quá hạn / Overdue dossiers",
+		"all.received":     "Công việc đã tiếp nhận / Work received",
+		"dossiers.days":    "Hồ sơ: thời gian trung bình / Dossiers: average time",
+	} {
+		f, _ := pack.Figure(id)
+		if label := overview.AboutOf(f).Label; label.VI+" / "+label.EN != want {
+			t.Errorf("%s is called %v, want %s", id, label, want)
+		}
+	}
+}

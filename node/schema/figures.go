@@ -15,6 +15,8 @@ type FigureDefinition struct {
 	Of    []string  `yaml:"of"` // it is defined once for each of these collections, or AllRegisters
 	Label node.Text `yaml:"label"`
 	Note  node.Text `yaml:"note"`
+	// Heading is what the overview calls it instead of "Register: label". "{register}" stands for the register.
+	Heading node.Text `yaml:"heading"`
 
 	Where string   `yaml:"where"`
 	At    string   `yaml:"at"`

@@ -66,6 +66,15 @@ func (v *verifier) figures(key string, d FigureDefinition) {
 	}
 }
 
+// headingOf puts a register's name into a heading, in lower case unless it comes first.
+func headingOf(heading, register string) string {
+	const placeholder = "{register}"
+	if rest, ok := strings.CutPrefix(heading, placeholder); ok {
+		return register + rest
+	}
+	return strings.ReplaceAll(heading, placeholder, strings.ToLower(register))
+}
+
 func (v *verifier) figure(key string, d FigureDefinition, of string) {
 	f := &Figure{FigureDefinition: d, Name: d.Label, File: v.src.file.Name}
 	c, found := v.pack.Collection(of)
@@ -77,6 +86,7 @@ func (v *verifier) figure(key string, d FigureDefinition, of string) {
 		}
 		f.ID = figureID(of, d.ID)
 		f.Label = node.Text{VI: register.VI + ": " + d.Label.VI, EN: register.EN + ": " + d.Label.EN}
+		f.Heading = node.Text{VI: headingOf(d.Heading.VI, register.VI), EN: headingOf(d.Heading.EN, register.EN)}
 	}
 	_, taken := v.pack.Figure(f.ID)
 	v.want(!taken, key+".id", "the figure %s exists already; choose another id", f.ID)

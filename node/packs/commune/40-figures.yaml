@@ -2,27 +2,33 @@
 # explained in kpi/FORMAT.md. Targets are proposals, which an office replaces in its settings.
 
 figures:
-  - {id: received, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: tiếp nhận, en: received}, at: received}
-  - {id: resolved, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: đã giải quyết, en: resolved}, at: resolved}
+  - {id: received, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: tiếp nhận, en: received}, at: received,
+     heading: {vi: "{register} đã tiếp nhận", en: "{register} received"}}
+  - {id: resolved, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: đã giải quyết, en: resolved}, at: resolved,
+     heading: {vi: "{register} đã giải quyết", en: "{register} resolved"}}
   - id: in_time
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: xong trong hạn, en: resolved in time}
+    heading: {vi: "{register} xong trong hạn", en: "{register} resolved in time"}
     at: resolved
     where: resolved <= first_due
   - id: late
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: xong trễ hạn, en: resolved late}
+    heading: {vi: "{register} xong trễ hạn", en: "{register} resolved late"}
     at: resolved
     where: resolved > first_due
     better: low
   - id: open
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: đang giải quyết, en: open}
+    heading: {vi: "{register} đang giải quyết", en: "Open {register}"}
     where: has(received) && (has(resolved) || !closed)
     until: resolved
   - id: overdue
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: đang quá hạn, en: overdue}
+    heading: {vi: "{register} đang quá hạn", en: "Overdue {register}"}
     note:
       vi: Chưa xong và đã qua hạn ban đầu, kể cả việc đã gia hạn. Thời gian chờ bổ sung không tính.
       en: Open and past its first deadline, even if it was extended. A wait for papers doesn't count.
@@ -34,6 +40,7 @@ figures:
   - id: on_time
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: tỷ lệ đúng hạn, en: on time}
+    heading: {vi: "{register} đúng hạn", en: "{register} on time"}
     note:
       vi: Trong số việc có hạn và đã xong trong kỳ. Tính theo hạn ban đầu; việc đã trễ thì gia hạn rồi vẫn là trễ. Thời gian chờ bổ sung không tính.
       en: Of what had a deadline and was resolved in the period. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it.
@@ -57,6 +64,7 @@ figures:
   - id: extended
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: đã gia hạn, en: extended}
+    heading: {vi: "{register} đã gia hạn", en: "Extended {register}"}
     note:
       vi: Việc đã gia hạn, trong số việc xong trong kỳ hoặc chưa xong lúc cuối kỳ.
       en: Extended work, among what was resolved in the period or was open at its end.
