@@ -11,18 +11,18 @@
 # pages are rows of an office's menu. A row that no phase names is always there.
 
 phases:
-  - label: {vi: "Đã lắp, đã nối", en: Installed and connected}
+  - label: {vi: "Đã lắp, đã kết nối", en: Installed and connected}
     needs:
       - {id: machine, measure: machines, at_least: 1, label: {vi: Máy đã lắp, en: Machines installed}}
     proof:
-      - {id: contact, measure: contact_weeks, at_least: 3, label: {vi: Số tuần có nối trong bốn tuần, en: Weeks in touch out of four}}
+      - {id: contact, measure: contact_weeks, at_least: 3, label: {vi: Số tuần có kết nối trong bốn tuần, en: Weeks in touch out of four}}
       - {id: backup, measure: backup_days, at_most: 30, label: {vi: Số ngày từ lần sao lưu, en: Days since the last backup}}
 
   - label: {vi: Hồ sơ tiếp nhận ở đây, en: Dossiers registered here}
     pages: [c/dossiers, c/copies, reminders]
     needs:
       - {id: power, measure: power_cuts, at_most: 2, label: {vi: Số lần mất điện trong tuần, en: Power cuts in a week}}
-      - {id: disk, measure: disk_full, at_most: 89, label: {vi: Phần trăm đĩa đã dùng, en: Percent of the disk used}}
+      - {id: disk, measure: disk_full, at_most: 89, label: {vi: Phần trăm ổ đĩa đã dùng, en: Percent of the disk used}}
       - {id: trained-1, measure: trained, at_least: 1, label: {vi: Cán bộ đã tập huấn, en: Trained officers}}
     proof:
       - {id: dossiers, figure: dossiers.received, at_least: 10, label: {vi: Hồ sơ tiếp nhận trong 30 ngày, en: Dossiers received in 30 days}}

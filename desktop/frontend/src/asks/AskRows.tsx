@@ -23,7 +23,7 @@ export function AskRows({ asks }: { asks: Ask[] }) {
   const { t } = useWords()
   const [shown, setShown] = useState<Ask | null>(null)
   const columns: Column<Ask>[] = [
-    { id: 'kind', header: t('asks.kindOf'), width: '130px', value: ({ kind }) => t(`asks.kind.${kind}`) },
+    { id: 'kind', header: t('asks.kindOf'), width: '110px', value: ({ kind }) => t(`asks.kind.${kind}`) },
     {
       id: 'text',
       header: t('asks.text'),

@@ -22,7 +22,7 @@ export function HelpRows({ helps }: { helps: HelpRequest[] }) {
     {
       id: 'commune',
       header: t('asks.commune'),
-      width: '200px',
+      width: '170px',
       value: (help) => nameOf(help.commune),
       detail: () => t('asks.help.officer'),
     },

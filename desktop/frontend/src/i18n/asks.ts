@@ -55,7 +55,7 @@ export const asksVi = {
   },
   state: {
     queued: 'chờ kết nối',
-    arrived: 'đã nhận, chưa trả lời',
+    arrived: 'đã nhận nhưng chưa trả lời',
     failed: 'chưa làm được',
   },
   answered: {

@@ -3,6 +3,7 @@ export const figuresVi = {
   figures: {
     morning: 'Sáng nay',
     approvals: 'Chờ duyệt',
+    waiting: '{{n}} việc đang chờ',
     noApprovals: 'Không có gì chờ duyệt.',
     sendReport: 'Xem và gửi',
     firstOf: '{{n}} trên {{all}}',
@@ -56,7 +57,7 @@ export const figuresVi = {
       show: 'xem {{n}} xã',
       title: 'Các xã chưa đủ số liệu',
       incomplete: 'chưa đủ số liệu',
-      how: 'Xã được tính là đủ số liệu khi vẫn kết nối đúng lịch của mình, như ở trang Các xã, và không còn việc chờ gửi. Việc nhập sau lần kết nối cuối chưa được tính.',
+      how: 'Xã được tính là đủ số liệu khi vẫn kết nối đúng lịch của mình, như ở trang Các xã, và không còn việc chờ gửi, kể cả xã mới tham gia hay cần xử lý việc khác. Việc nhập sau lần kết nối cuối chưa được tính.',
       lastAt: 'kết nối lần cuối {{at}}',
       reason: {
         never: 'Chưa kết nối lần nào',
@@ -69,7 +70,7 @@ export const figuresVi = {
       },
     },
     ranking: {
-      title: '{{figure}}, ở {{n}} xã',
+      title: '{{figure}} ở {{n}} xã',
       unranked: '{{n}} xã không có số liệu',
       details: 'xem chi tiết',
       bars: 'mỗi cột một xã, theo thứ hạng',
@@ -194,6 +195,7 @@ export const figuresEn = {
   figures: {
     morning: 'This morning',
     approvals: 'To approve',
+    waiting: 'Waiting: {{n}}',
     noApprovals: 'Nothing waits for approval.',
     sendReport: 'Review and send',
     firstOf: '{{n}} of {{all}}',
@@ -247,7 +249,7 @@ export const figuresEn = {
       show: 'see the other {{n}}',
       title: 'Communes with incomplete figures',
       incomplete: 'incomplete figures',
-      how: 'A commune counts as complete while it keeps its own rhythm of contact, as on the page Communes, and has nothing waiting to be sent. What it has saved since its last contact isn’t counted.',
+      how: 'A commune counts as complete while it keeps its own rhythm of contact, as on the page Communes, and has nothing waiting to be sent, even if it is new or needs attention for another reason. What it has saved since its last contact isn’t counted.',
       lastAt: 'last in touch {{at}}',
       reason: {
         never: 'Never in touch',

@@ -57,6 +57,7 @@ export const watchVi = {
     code: 'Mã xã',
     feeder: 'Đường điện',
     line: 'Đường truyền',
+    saveSite: 'Lưu vị trí',
     tableHow:
       'Tải bảng về, điền trong Excel rồi nhập lại; ô trống không đổi gì. Khu vực lấy theo quyết định của tỉnh, chương trình không có sẵn. Nếu quyết định có thời hạn, thêm cột “Từ ngày” và “Đến ngày”.',
     import: 'Nhập từ Excel',
@@ -150,6 +151,7 @@ export const watchEn = {
     code: 'Code',
     feeder: 'Feeder',
     line: 'Line',
+    saveSite: 'Save the site',
     tableHow:
       'Download the table, fill it in with Excel and import it; an empty cell changes nothing. Take the regions from the province’s decision: none ship with the program. If it holds for a period, add the columns “From” and “Until”.',
     import: 'Import a table (Excel, CSV)',

@@ -8,7 +8,8 @@ import { useLeaderRows } from './queries'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
 
-export function Approvals({ limit }: { limit: number }) {
+/** On a page that already has the title, the panel is headed by how much waits. */
+export function Approvals({ limit, counted = false }: { limit: number; counted?: boolean }) {
   const { t } = useWords()
   const waiting = useLeaderRows('approvals', limit)
   const { data } = waiting
@@ -20,7 +21,7 @@ export function Approvals({ limit }: { limit: number }) {
   return (
     <Panel
       first
-      title={t('figures.approvals')}
+      title={counted && data ? t('figures.waiting', { n: (data.total ?? 0) + reports.length }) : t('figures.approvals')}
       aside={
         data?.more ? (
           <Link to={paths.approvals}>{t('figures.firstOf', { n: data.rows.length, all: data.total })}</Link>
@@ -49,7 +50,7 @@ export function ApprovalsPage() {
   const { t } = useWords()
   return (
     <Sheet title={t('figures.approvals')}>
-      <Approvals limit={200} />
+      <Approvals limit={200} counted />
     </Sheet>
   )
 }

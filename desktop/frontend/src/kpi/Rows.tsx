@@ -55,7 +55,12 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
       {task.secret && <span className={css.veiled}>{t('figures.secret')}</span>}
       <div className={css.tools}>
         {row.steps.map((step, i) => (
-          <Button key={step.id} variant={i === 0 ? 'filled' : 'default'} data-move={step.id} onClick={() => take(step)}>
+          <Button
+            key={step.id}
+            variant={i === 0 && (row.steps.length > 1 || task.urgent) ? 'filled' : 'default'}
+            data-move={step.id}
+            onClick={() => take(step)}
+          >
             {label(step.label)}
           </Button>
         ))}

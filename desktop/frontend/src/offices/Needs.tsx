@@ -37,7 +37,7 @@ export function Needs({ offices, now }: { offices: Office[]; now: number }) {
     {
       id: 'name',
       header: t('offices.column.name'),
-      width: '200px',
+      width: '170px',
       value: ({ office }) => office.name,
       detail: ({ need }) => need.machine,
     },

@@ -68,7 +68,7 @@ function Province({ province }: { province: ProvinceOffices }) {
     if (event.key === 'Escape') change({ q: '' })
     if (event.key === 'ArrowDown') {
       event.preventDefault()
-      document.querySelector<HTMLElement>('main [data-row]')?.focus()
+      document.querySelector<HTMLElement>('[data-row]')?.focus()
     }
   }
   return (

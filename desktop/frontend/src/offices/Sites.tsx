@@ -28,6 +28,7 @@ export function SiteForm({ office }: { office: Office }) {
       <Form
         mutation={save}
         onSubmit={() => save.mutate(site)}
+        submitLabel={t('watch.saveSite')}
         submitProps={{ variant: 'default' }}
         actions={<span role="status">{save.isSuccess && t('offices.saved')}</span>}
       >

@@ -1,6 +1,6 @@
 // A rule in words, by the fields of its kind.
 import type { Rule, RuleKind } from '../api/asks'
-import type { Schema } from '../api/types'
+import type { Field, Schema } from '../api/types'
 import { valueText } from '../fields/FieldValue'
 import { showDate } from '../format/time'
 import { pick, type Language, type Translate } from '../i18n'
@@ -28,9 +28,10 @@ export function describe(schema: Schema, kind: RuleKind, rule: Rule, language: L
     .map((field) => ({ field, text: valueText(schema, field, rule.values[field.name], language, t) }))
     .filter(({ text }) => text !== null)
   const title = said.find(({ field }) => field.name === collection?.title && kind.id !== 'office_hours')
+  const unit = ({ form }: Field) => (form === 'hours' ? ` ${t('rules.workingHours')}` : '')
   const facts = said
     .filter((one) => one !== title)
-    .map(({ field, text }) => `${pick(field.label, language)}: ${text ?? ''}`)
+    .map(({ field, text }) => `${pick(field.label, language)}: ${text ?? ''}${unit(field)}`)
   return { title: title?.text ?? kindName(kind.id, t), facts: facts.join(' · ') }
 }
 
