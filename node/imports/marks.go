@@ -39,7 +39,7 @@ func (v *converter) onlyMarksName() bool {
 // risks are the sentences for the ways in which a row might undo newer work. Their level depends on the outcome.
 var risks = map[rowmark.Risk]cause{
 	rowmark.BothChanged: {
-		vi: "ô này đã sửa trong tệp, nhưng bản ghi cũng đã được sửa ở đó sau lần xuất",
+		vi: "ô này đã sửa trong tệp, nhưng hồ sơ cũng đã được sửa ở đó sau lần xuất",
 		en: "this cell was changed in the file, but the record has changed there too since the export",
 	},
 	rowmark.WrongMark: {
@@ -57,18 +57,18 @@ var risks = map[rowmark.Risk]cause{
 		en: "the row takes the status back; the file may be out of date",
 	},
 	rowmark.Revives: {
-		vi: "bản ghi mang mã này đã bị xóa, và dòng này lập lại nó; có thể tệp đã cũ",
+		vi: "hồ sơ mang mã này đã bị xóa, và dòng này lập lại nó; có thể tệp đã cũ",
 		en: "the record with this number was deleted, and the row creates it again; the file may be out of date",
 	},
 	rowmark.NotHere: {
-		vi: "dòng này xuất từ một bản ghi mà máy này chưa có; nếu tệp do máy khác của xã xuất, " +
+		vi: "dòng này xuất từ một hồ sơ mà máy này chưa có; nếu tệp do máy khác của xã xuất, " +
 			"nên đồng bộ trước để khỏi trùng",
 		en: "the row was exported from a record that this machine lacks; if the file is from another machine of this " +
 			"office, syncing first avoids a duplicate",
 	},
 }
 
-var staysDeleted = cause{Noted, "stays-deleted", "bản ghi này đã bị xóa sau lần xuất, và không được lập lại",
+var staysDeleted = cause{Noted, "stays-deleted", "hồ sơ này đã bị xóa sau lần xuất, và không được lập lại",
 	"the record was deleted after the export, and stays deleted"}
 
 // concerned turns the concerns about a row into findings.

@@ -151,7 +151,7 @@ func NewReportFile(w io.Writer, format sheet.Format, english bool) (*ReportFile,
 		{Heading: l.say("Dòng", "Row"), Look: sheet.AsNumber, Width: 9}, {Heading: l.say("Cột", "Column"), Width: 20},
 		{Heading: l.say("Trong tệp", "In the file"), Width: 30}, {Heading: l.say("Đọc thành", "Read as"), Width: 30},
 		{Heading: l.say("Kết quả", "Outcome"), Width: 24}, {Heading: l.say("Vì sao", "Why"), Width: 80},
-		{Heading: l.say("Bản ghi", "Record"), Width: 22}, {Heading: l.say("Trong bản ghi", "In the record"), Width: 30},
+		{Heading: l.say("Hồ sơ", "Record"), Width: 22}, {Heading: l.say("Trong hồ sơ", "In the record"), Width: 30},
 	})
 	return &ReportFile{rows: rows, language: l}, err
 }

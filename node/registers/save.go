@@ -117,7 +117,7 @@ func (s *saving) inherit(ctx context.Context) (err error) {
 		return err
 	}
 	if s.from.View == nil {
-		return refuse(s.from.Field.Name, "không có bản ghi này trên máy này", "there is no such record on this device")
+		return refuse(s.from.Field.Name, "không có hồ sơ này trên máy này", "there is no such record on this device")
 	}
 	link := schema.Backlink{Collection: s.c, Field: s.from.Field}
 	values, err := s.Propose(link, s.from.View)

@@ -42,7 +42,7 @@ export function FindBar({ schema }: { schema: Schema }) {
   const asking = groups.length === 0 || (readings[0]?.suggested.score ?? 0) >= 0.5
   const firstKey = asking && readings[0] !== undefined ? readingKey(readings[0]) : choices[0]?.key
   const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
-  const showList = useShowList(schema)
+  const showList = useShowList()
   const openReading = useOpenReading(schema)
   useShortcuts({ '/': () => input.current?.focus() })
   useEffect(() => whenUncovered(() => input.current?.focus({ preventScroll: true })), [])
@@ -125,12 +125,9 @@ function choicesOf(group: FoundGroup): Choice[] {
 }
 
 /** The register's own list, searched for the same words. */
-function useShowList(schema: Schema) {
+function useShowList() {
   const { remember } = useListMemory()
-  return (id: string, text: string) => {
-    const collection = schema.collections.find((known) => known.id === id)
-    if (collection !== undefined) remember(id, { ...firstState(), text })
-  }
+  return (id: string, text: string) => remember(id, { ...firstState(), text })
 }
 
 function Group({ schema, group, first }: { schema: Schema; group: FoundGroup; first: string | undefined }) {
