@@ -40,7 +40,8 @@ func (d *Daemon) Dump(ctx context.Context, o DumpOrder, tell func(any) error) (d
 		err = dump.Entries(ctx, d.store, d.pack, func(e dump.Entry) error { done.Lines++; return tell(e) }, skip)
 		return done, err
 	}
-	err = dump.Records(ctx, d.store, d.pack, o.Collection, func(r dump.Record) error { done.Lines++; return tell(r) }, skip)
+	send := func(r dump.Record) error { done.Lines++; return tell(r) }
+	err = dump.Records(ctx, d.store, d.pack, o.Collection, send, skip)
 	return done, err
 }
 
@@ -64,7 +65,8 @@ func DumpSalvaged(ctx context.Context, dir string, opts Options, tell func(any) 
 	done.Skipped = int(disk.ValuesBad) + len(disk.Damaged())
 	err = disk.Pieces(func(p store.Piece) error {
 		for _, raw := range p.Entries {
-			err := dump.Raw(d.pack, raw, func(e dump.Entry) error { done.Lines++; return tell(e) }, func(error) { done.Skipped++ })
+			send := func(e dump.Entry) error { done.Lines++; return tell(e) }
+			err := dump.Raw(d.pack, raw, send, func(error) { done.Skipped++ })
 			if err != nil {
 				return err
 			}

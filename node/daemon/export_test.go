@@ -68,7 +68,7 @@ func (d *Daemon) Peer(address string) replica.Peer {
 
 // TakeIn takes segments in, as they come from a peer: on a hub through raft.
 func (d *Daemon) TakeIn(ctx context.Context, segments []*wire.Segment) error {
-	return d.takeIn(ctx, segments)
+	return d.commit(ctx, segments)
 }
 
 // WithRoom is what a node does four times a second, while there is room.

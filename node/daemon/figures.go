@@ -38,8 +38,8 @@ func (d *Daemon) Figures(ctx context.Context, o overview.Order, _ func(any) erro
 	return desk.Answer(ctx, o)
 }
 
-// Writers returns the offices' machines that haven't been cut off, each with the saves that its
-// last health beat declared and that aren't here.
+// Writers returns the offices' machines that aren't revoked, each with the saves that its last heartbeat announced
+// and that haven't arrived here.
 func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	if d.isCentre() {
 		return d.provinces()
@@ -52,12 +52,16 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	for _, c := range d.self.Directory.All() {
 		for _, scope := range c.Scopes {
 			code, ok := strings.CutPrefix(string(scope), "c/")
-			if !ok || packs.Organisation(code) != "" || c.Role == identity.RoleHub || !d.self.Claims.Covers(scope) || d.checkpoints.IsRevoked(c.Device) {
+			isOffice := ok && packs.Organisation(code) == "" && c.Role != identity.RoleHub
+			if !isOffice || !d.self.Claims.Covers(scope) || d.checkpoints.IsRevoked(c.Device) {
 				continue
 			}
-			m := overview.Machine{Name: c.Name, Commune: code, Office: overview.CommuneName(code), Connected: connected[c.Device]}
+			m := overview.Machine{
+				Name: c.Name, Commune: code, Office: overview.CommuneName(code), Connected: connected[c.Device],
+			}
 			m.Hear(held[c.Device], beats[c.Device], d.opts.Now())
-			m.Single = m.Single && d.self.Claims.Role == identity.RoleHub // an office may lack other saves than the province does
+			// Only a province can bound its figures, since an office may lack other saves than the province does.
+			m.Single = m.Single && d.self.Claims.Role == identity.RoleHub
 			all = append(all, m)
 		}
 	}

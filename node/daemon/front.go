@@ -12,64 +12,64 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 )
 
-// front serves the page at one address for as long as the program runs, while what is behind it
-// changes: the founding of an office, its node, the node opened anew. Who asks in between waits, and
-// no line is dropped: a browser would tell of that as an error, and a save could be lost.
+// front serves the page at one address for as long as the program runs, while the handler behind it changes: first
+// the setup wizard, then the node, then a reopened node. Requests wait in between, and no connection is dropped,
+// since a browser would show that as an error and a save could be lost.
 type front struct {
 	listener net.Listener
 	server   *http.Server
-	served   chan struct{} // closed when it serves no more; nil before it does
-	err      error         // why, once served is closed
+	stopped  chan struct{} // closed when the server has stopped; nil before it starts
+	err      error         // why it stopped, once stopped is closed
 
-	mu      sync.Mutex // guards what follows
+	mu      sync.Mutex // guards the fields below
 	handler http.Handler
-	shown   chan struct{} // closed when there is a handler
-	asking  int           // requests under way
-	quiet   chan struct{} // closed when there is none; nil unless somebody waits for that
+	ready   chan struct{} // closed while there is a handler
+	active  int           // requests under way
+	drained chan struct{} // closed when no request is under way; nil unless drain waits for that
 }
 
 func newFront(l net.Listener, log *slog.Logger) *front {
-	f := &front{listener: l, shown: make(chan struct{})}
+	f := &front{listener: l, ready: make(chan struct{})}
 	f.server = api.Server(f, log)
 	return f
 }
 
-// begin serves, if it doesn't yet.
-func (f *front) begin() {
-	if f.served != nil {
+// serve starts the server, unless it already runs.
+func (f *front) serve() {
+	if f.stopped != nil {
 		return
 	}
-	f.served = make(chan struct{})
+	f.stopped = make(chan struct{})
 	go func() {
-		defer close(f.served)
+		defer close(f.stopped)
 		if err := f.server.Serve(f.listener); !errors.Is(err, http.ErrServerClosed) {
 			f.err = fmt.Errorf("serve the page: %w", err)
 		}
 	}()
 }
 
-// show puts a handler behind the front.
-func (f *front) show(h http.Handler) {
+// setHandler puts a handler behind the front, and lets waiting requests through.
+func (f *front) setHandler(h http.Handler) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	f.handler = h
-	close(f.shown)
+	close(f.ready)
 }
 
-// hide takes the handler away, and waits until what it is answering is answered, or ctx ends.
-func (f *front) hide(ctx context.Context) {
+// drain removes the handler, and waits until its requests are answered or ctx ends.
+func (f *front) drain(ctx context.Context) {
 	f.mu.Lock()
 	if f.handler != nil {
-		f.handler, f.shown = nil, make(chan struct{})
+		f.handler, f.ready = nil, make(chan struct{})
 	}
-	quiet := make(chan struct{})
-	if f.quiet = quiet; f.asking == 0 {
-		close(quiet)
-		f.quiet = nil
+	drained := make(chan struct{})
+	if f.drained = drained; f.active == 0 {
+		close(drained)
+		f.drained = nil
 	}
 	f.mu.Unlock()
 	select {
-	case <-quiet:
+	case <-drained:
 	case <-ctx.Done():
 	}
 }
@@ -78,7 +78,7 @@ func (f *front) hide(ctx context.Context) {
 func (f *front) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h := f.enter(r.Context())
 	if h == nil {
-		return // who asked has gone
+		return // The client has gone.
 	}
 	defer f.leave()
 	h.ServeHTTP(w, r)
@@ -87,16 +87,16 @@ func (f *front) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func (f *front) enter(ctx context.Context) http.Handler {
 	for {
 		f.mu.Lock()
-		h, shown := f.handler, f.shown
+		h, ready := f.handler, f.ready
 		if h != nil {
-			f.asking++
+			f.active++
 		}
 		f.mu.Unlock()
 		if h != nil {
 			return h
 		}
 		select {
-		case <-shown:
+		case <-ready:
 		case <-ctx.Done():
 			return nil
 		}
@@ -106,17 +106,17 @@ func (f *front) enter(ctx context.Context) http.Handler {
 func (f *front) leave() {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.asking--; f.asking == 0 && f.quiet != nil {
-		close(f.quiet)
-		f.quiet = nil
+	if f.active--; f.active == 0 && f.drained != nil {
+		close(f.drained)
+		f.drained = nil
 	}
 }
 
-// end closes the listener, and every line that is left.
-func (f *front) end() error {
+// close closes the listener and all remaining connections.
+func (f *front) close() error {
 	err := errors.Join(ignoreClosed(f.server.Close()), ignoreClosed(f.listener.Close()))
-	if f.served != nil {
-		<-f.served
+	if f.stopped != nil {
+		<-f.stopped
 	}
 	return err
 }

@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/errands"
+	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
@@ -16,120 +17,96 @@ import (
 // This file lists what each kind of node consists of. Parts are constructed and opened in the order of their list,
 // and closed in reverse. A part that needs many dependencies gets them in a file wire_NAME.go.
 
-// officeParts are those of a commune's box or laptop.
-func (d *Daemon) officeParts() []part.Part {
+// commonParts are those of every node.
+func (d *Daemon) commonParts() []part.Part {
 	return []part.Part{
-		d.cluster.OfficePart(addressOf),
-		cluster.NoAdmin(authority.ErrNoProvince),
-		authority.NoDesk(),
-		authority.NoRevoker(d.provinceName),
-		d.officeUpdatesPart(),
-		d.usbDrivePart(),
-		d.provinceJoiner().Part(),
-		d.inviter().Part(),
-		d.firstSyncPart(),
+		{Name: "sync", Loops: []loop.Loop{loop.Service("sync", d.runSync)}},
 		d.signInPart(),
 		d.auditPart(),
+		d.usbDrivePart(),
+		d.inviter().Part(),
 		d.backups().Part(),
 		d.dataPart(),
-		d.numberingPart(),
-		d.heartbeats.OfficePart(),
+		d.newIntegrations().Part(),
 		d.newMaintenance().Part(),
 		d.stuckLogsPart(),
 		d.discoveryPart(),
 		d.remotePagePart(),
-		d.officeErrandsPart(),
-		d.newIntegrations().Part(),
-		uplink.Unavailable(),
 		d.loopStatusPart(),
 	}
+}
+
+// officeParts are those of a commune's box or laptop.
+func (d *Daemon) officeParts() []part.Part {
+	return slices.Concat(d.commonParts(), d.withoutAuthority(), []part.Part{
+		d.cluster.OfficePart(addressOf),
+		d.officeUpdatesPart(),
+		d.provinceJoiner().Part(),
+		d.firstSyncPart(),
+		d.numberingPart(),
+		d.heartbeats.OfficePart(),
+		d.officeErrandsPart(),
+		d.firewallPart(),
+		uplink.Unavailable(),
+	})
 }
 
 // provinceParts are those of each server of a province.
 func (d *Daemon) provinceParts() []part.Part {
-	return []part.Part{
-		d.cluster.MemberPart(),
-		d.signerPart(),
-		d.clusterAdminPart(),
-		d.desk.Part(),
-		d.revoker().Part(),
-		d.signInPart(),
-		d.auditPart(),
-		d.backups().Part(),
-		d.dataPart(),
-		d.serverHeartbeatsPart(),
-		d.monitoring.Part(),
-		d.newMaintenance().Part(),
-		d.stuckLogsPart(),
-		d.discoveryPart(),
-		d.remotePagePart(),
+	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
 		d.submissionsPart(),
-		d.provinceUpdatesPart(),
-		d.usbDrivePart(),
 		d.uplinkPart(),
-		d.inviter().Part(),
-		d.provinceErrands().Part(),
-		d.rolloutPart(),
-		d.newIntegrations().Part(),
-		d.loopStatusPart(),
-	}
+	})
 }
 
 // centreParts are those of each server of the centre.
 func (d *Daemon) centreParts() []part.Part {
-	return []part.Part{
-		d.cluster.MemberPart(),
-		d.signerPart(),
-		d.clusterAdminPart(),
-		d.desk.Part(),
-		d.revoker().Part(),
-		d.provinceUpdatesPart(),
-		d.usbDrivePart(),
+	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
 		d.provinceJoiner().Part(),
-		d.inviter().Part(),
-		d.signInPart(),
-		d.auditPart(),
-		d.backups().Part(),
-		d.dataPart(),
-		d.serverHeartbeatsPart(),
-		d.monitoring.Part(),
-		d.newMaintenance().Part(),
-		d.stuckLogsPart(),
-		d.discoveryPart(),
-		d.remotePagePart(),
-		d.provinceErrands().Part(),
-		d.rolloutPart(),
-		d.newIntegrations().Part(),
 		uplink.Unavailable(),
-		d.loopStatusPart(),
-	}
+	})
 }
 
 // plainHubParts are those of a hub whose node.json names no province. It only stores and orders what it is sent.
 func (d *Daemon) plainHubParts() []part.Part {
+	return slices.Concat(d.serverParts(), d.withoutAuthority(), d.commonParts(), []part.Part{
+		d.provinceJoiner().Part(),
+		d.firewallPart(),
+		errands.RulesOnly(d.errandsConfig()),
+		updater.Unavailable(),
+		uplink.Unavailable(),
+	})
+}
+
+// serverParts are those of every node that runs Raft.
+func (d *Daemon) serverParts() []part.Part {
 	return []part.Part{
+		{Name: "raft", Loops: []loop.Loop{loop.Service("raft", d.watchHub)}},
 		d.cluster.MemberPart(),
 		d.signerPart(),
+		d.serverHeartbeatsPart(),
+	}
+}
+
+// authorityParts are those with which a province leads its communes, and the centre its provinces.
+func (d *Daemon) authorityParts() []part.Part {
+	return []part.Part{
+		d.clusterAdminPart(),
+		d.desk.Part(),
+		d.revoker().Part(),
+		d.monitoring.Part(),
+		d.provinceUpdatesPart(),
+		d.provinceErrands().Part(),
+		d.rolloutPart(),
+	}
+}
+
+// withoutAuthority answers the commands of authorityParts with the reason why this node can't run them.
+func (d *Daemon) withoutAuthority() []part.Part {
+	return []part.Part{
 		cluster.NoAdmin(authority.ErrNoProvince),
 		authority.NoDesk(),
 		authority.NoRevoker(d.provinceName),
-		updater.Unavailable(),
-		d.usbDrivePart(),
-		d.provinceJoiner().Part(),
-		d.inviter().Part(),
-		d.signInPart(),
-		d.auditPart(),
-		d.backups().Part(),
-		d.dataPart(),
-		d.serverHeartbeatsPart(),
-		d.newMaintenance().Part(),
-		d.stuckLogsPart(),
-		d.discoveryPart(),
-		d.remotePagePart(),
-		errands.RulesOnly(d.errandsConfig()),
-		d.newIntegrations().Part(),
-		uplink.Unavailable(),
-		d.loopStatusPart(),
 	}
 }
 

@@ -11,46 +11,30 @@ import (
 	"github.com/vungxa/vungxa/node/store/durable"
 )
 
-// Run serves the page and keeps the lines until ctx ends, which is no error, or something
-// fails that the node can't go on with.
+// Reopen makes Run close the node, call change to write to its directory, and open it again behind the same page.
+// Requests under way are answered first, new ones wait, and officers stay signed in. Reopen returns when the
+// closing begins.
 //
-// After Reopen it goes on with another Daemon of the same directory, which it closes itself.
-func (d *Daemon) Run(ctx context.Context) error {
-	change, err := d.run(ctx)
-	for at := d; err == nil && change != nil; {
-		if at, err = at.anew(change); err == nil {
-			change, err = at.run(ctx)
-			if change == nil || err != nil {
-				err = errors.Join(err, at.Close())
-			}
-		}
-	}
-	return err
-}
-
-// Reopen has Run close the node, lets change write to its directory, and has it opened again on
-// the same page: what is being asked there is answered first, who calls meanwhile waits, and
-// officers stay signed in. It returns when the closing begins.
-//
-// Where the change fails, or the node doesn't open with it, node.json is put back and the node
-// goes on as it was; the log says why.
+// If the change fails, or the node doesn't open with it, node.json is put back and the node goes on as before. The
+// log says why.
 func (d *Daemon) Reopen(ctx context.Context, change func(dir string) error) error {
-	ctx, stop := context.WithTimeout(ctx, shutdown)
+	ctx, stop := context.WithTimeout(ctx, shutdownTimeout)
 	defer stop()
 	select {
 	case d.reopen <- change:
 		return nil
 	case <-ctx.Done():
-		return node.Errorf(node.Unavailable, "Chương trình đang dừng hoặc khởi động lại. Hãy thử lại sau vài giây.", "the program is stopping or being opened anew; try again in some seconds")
+		return node.Errorf(node.Unavailable, "Chương trình đang dừng hoặc khởi động lại. Hãy thử lại sau vài giây.",
+			"the program is stopping or restarting; try again in some seconds")
 	}
 }
 
-// anew closes the node and opens its successor.
-func (d *Daemon) anew(change func(dir string) error) (next *Daemon, err error) {
-	d.staying = true
+// restart closes the node, applies the change, and opens its successor.
+func (d *Daemon) restart(change func(dir string) error) (next *Daemon, err error) {
+	d.keepsFront = true
 	defer func() {
 		if err != nil {
-			err = errors.Join(err, d.front.end())
+			err = errors.Join(err, d.front.close())
 		}
 	}()
 	if err := d.Close(); err != nil {
@@ -74,22 +58,22 @@ func (d *Daemon) anew(change func(dir string) error) (next *Daemon, err error) {
 
 func (d *Daemon) successor() (*Daemon, error) {
 	next := unopened(d.dir, d.opts)
-	next.front, next.before, next.reopen = d.front, d.signIn.Auth, d.reopen
-	next.staying = true // also where it doesn't open
+	next.front, next.previousAuth, next.reopen = d.front, d.signIn.Auth, d.reopen
+	next.keepsFront = true // The front must also survive a failure to open.
 	if _, err := next.openAll(); err != nil {
 		if next.signIn != nil && next.signIn.Auth != nil {
-			d.signIn.Auth = next.signIn.Auth // who is signed in has gone there already
+			d.signIn.Auth = next.signIn.Auth // The sessions have already moved there.
 		}
 		return nil, err
 	}
-	next.staying = false
+	next.keepsFront = false
 	return next, nil
 }
 
-// closePage ends the page, unless another node goes on with it.
+// closePage closes the front, unless a successor takes it over.
 func (d *Daemon) closePage() error {
-	if d.staying {
+	if d.keepsFront {
 		return nil
 	}
-	return d.front.end()
+	return d.front.close()
 }

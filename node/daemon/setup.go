@@ -51,21 +51,21 @@ func (s *Setup) URL() string {
 
 // Run serves the wizard until the directory is a node, and then opens that node. It returns nil if ctx ends first.
 func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
-	s.front.begin()
-	s.front.show(api.New(api.Config{
+	s.front.serve()
+	s.front.setHandler(api.New(api.Config{
 		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log, Setup: s.wizard.API(s.secret),
 	}))
 	defer s.wizard.Close()
 	select {
-	case <-s.front.served:
-		return nil, errors.Join(s.front.err, s.front.end())
+	case <-s.front.stopped:
+		return nil, errors.Join(s.front.err, s.front.close())
 	case <-ctx.Done():
-		return nil, s.front.end()
+		return nil, s.front.close()
 	case <-s.wizard.Done():
 	}
-	ending, cancel := context.WithTimeout(ctx, shutdown)
+	ending, cancel := context.WithTimeout(ctx, shutdownTimeout)
 	defer cancel()
-	s.front.hide(ending)
+	s.front.drain(ending)
 	d, err := newAt(s.dir, s.opts, s.front)
 	if err == nil {
 		d.enrolment.firstSync.Drive = s.wizard.Drive()

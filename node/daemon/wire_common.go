@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/auditlog"
 	"github.com/vungxa/vungxa/node/internal/backups"
 	"github.com/vungxa/vungxa/node/internal/discovery"
+	"github.com/vungxa/vungxa/node/internal/firewall"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/maintenance"
@@ -32,7 +33,7 @@ func (d *Daemon) peerStates() []replica.State { return d.replica.Peers() }
 
 func (d *Daemon) newMaintenance() *maintenance.Service {
 	return maintenance.New(maintenance.Config{
-		Dir: d.dir, Store: d.store, Engine: d.engine, Attachments: d.attached,
+		Dir: d.dir, Store: d.store, Engine: d.engine, Attachments: d.attachments,
 		RetentionDays: int(d.self.Config.RetentionDays), ReturnMemory: d.limitsMemory(), Writable: d.writeLater,
 		Now: d.opts.Now, Log: d.opts.Log,
 	})
@@ -69,7 +70,7 @@ func (d *Daemon) serverHeartbeatsPart() part.Part {
 
 func (d *Daemon) signInPart() part.Part {
 	d.signIn = signin.New(signin.Config{
-		Self: d.self, Engine: d.engine, Pack: d.Pack, Previous: d.before, OrLater: d.orLater, PageURL: d.URL,
+		Self: d.self, Engine: d.engine, Pack: d.Pack, Previous: d.previousAuth, OrLater: d.orLater, PageURL: d.URL,
 		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
 	})
 	return d.signIn.Part()
@@ -110,7 +111,7 @@ func (d *Daemon) stuckLogsPart() part.Part {
 }
 
 func (d *Daemon) backups() backups.Service {
-	return backups.Service{Node: d.cared(), Version: d.opts.Program, Drives: usbdrive.Mounted}
+	return backups.Service{Node: d.careNode(), Version: d.opts.Program, Drives: usbdrive.Mounted}
 }
 
 // acts returns the audit log.
@@ -150,5 +151,12 @@ func (d *Daemon) dataPart() part.Part {
 		part.NewStreamingJob("code-lists", d.codeLists),
 		part.NewStreamingJob("dump", d.Dump),
 		part.NewStreamingJob("kpi", d.Figures),
+	}}
+}
+
+// firewallPart lets an administrator open the office's ports from the page.
+func (d *Daemon) firewallPart() part.Part {
+	return part.Part{Name: "firewall", API: func(cfg *api.Config) {
+		cfg.Firewall = firewall.New(d.dir, d.self.Config.Sync)
 	}}
 }

@@ -50,7 +50,8 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 	e := &d.enrolment
 	e.inviterOnce.Do(func() {
 		e.inviter = officejoin.NewInviter(officejoin.InviterConfig{
-			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note, Revoked: d.checkpoints.IsRevoked,
+			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note,
+			Revoked: d.checkpoints.IsRevoked,
 			Network: d.opts.Network, SyncAddress: func() string { return d.host.Addr() }, Reopen: d.Reopen,
 			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
 				return d.usb.Export(ctx, r)

@@ -27,7 +27,8 @@ func (d *Daemon) officeErrandsPart() part.Part {
 		return errands.RulesOnly(d.errandsConfig())
 	}
 	d.errands = errands.NewOffice(d.errandsConfig(), errands.Machine{
-		Device: d.self.Claims.Device, Name: d.self.Claims.Name, Version: d.opts.Program, Dir: d.dir, Journal: &d.journal,
+		Device: d.self.Claims.Device, Name: d.self.Claims.Name, Version: d.opts.Program, Dir: d.dir,
+		Journal: &d.journal,
 		Measure: d.heartbeats.Measure, Damaged: func() int { return d.damage().Count },
 		Recoverable: d.backups().HasRecoveryKey,
 		LastBackup: func() (api.BackupNote, error) {

@@ -9,7 +9,8 @@ import (
 func (d *Daemon) newMonitoring() *monitoring.Service {
 	return monitoring.New(monitoring.Config{
 		Device: d.self.Claims.Device, Directory: d.self.Directory, Engine: d.engine, Pack: d.Pack, Heartbeats: d.health,
-		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected, RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames,
+		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected,
+		RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames,
 		Communes: func() ([]province.Standing, error) { return d.desk.List() },
 		ClusterFacts: func(facts *watch.Facts) error {
 			silent, err := d.uplink.Outage()

@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/readonly"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
@@ -22,7 +23,7 @@ func (d *Daemon) newReleaseTransfer() *updater.Transfer {
 
 func (d *Daemon) updatesConsole() updater.Console {
 	return updater.Console{Name: d.atConsole(), Audit: func(ctx context.Context, event acts.Act) error {
-		return unlessReadOnly(d.acts().Note(ctx, event))
+		return readonly.Ignore(d.acts().Note(ctx, event))
 	}}
 }
 

@@ -12,14 +12,14 @@ import (
 
 // openAttachments opens the node's attachments; it makes nothing.
 func (d *Daemon) openAttachments() (err error) {
-	d.attached, err = d.attachmentsAt(d.dir)
+	d.attachments, err = d.attachmentsAt(d.dir)
 	d.files = d.newFiles()
 	return err
 }
 
 func (d *Daemon) newFiles() *attachsync.Files {
 	return &attachsync.Files{
-		Attachments: d.attached, Engine: d.Engine, Scopes: d.self.Config.Scopes, Log: d.opts.Log,
+		Attachments: d.attachments, Engine: d.Engine, Scopes: d.self.Config.Scopes, Log: d.opts.Log,
 		Server: d.self.Claims.Role == identity.RoleHub, Clustered: d.self.Config.Group != nil,
 		// The cluster is constructed later, with the engine.
 		AmongMembers: func(scopes []crdt.Scope) bool { return d.cluster.IsMemberSession(scopes) },
@@ -36,11 +36,10 @@ func (d *Daemon) attachmentsAt(dir string) (*attach.Store, error) {
 }
 
 // Attachments are the node's attachments. Put one before the save that points to it.
-func (d *Daemon) Attachments() *attach.Store { return d.attached }
+func (d *Daemon) Attachments() *attach.Store { return d.attachments }
 
-// forget has what lies beside the store's items obey an order to erase: attachments,
-// older copies in the store's files, copies of the store that were put aside. The log
-// names what it removed of those, for whoever kept them.
+// forget carries an erasure beyond the records: to attachments, to older copies in the store's files, and to copies
+// of the store that were set aside. The log names the copies that it removes.
 func (d *Daemon) forget(erased []attach.Hash) error {
 	for _, h := range erased {
 		if err := d.files.Erase(h); err != nil {
@@ -49,7 +48,8 @@ func (d *Daemon) forget(erased []attach.Hash) error {
 	}
 	removed, err := d.store.Purge()
 	for _, name := range removed {
-		d.opts.Log.Warn("an order to erase was obeyed: a copy put aside, which may have held what it names, was removed", "path", name)
+		d.opts.Log.Warn("an order to erase was obeyed: a copy put aside, which may have held what it names, "+
+			"was removed", "path", name)
 	}
 	return err
 }

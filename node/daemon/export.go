@@ -7,7 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// ExportList tells a list as the pieces of a file.
+// ExportList sends a list as the pieces of a file.
 func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any) error) (exports.Written, error) {
 	if err := d.engine.AwaitIndex(ctx); err != nil {
 		return exports.Written{}, err

@@ -13,29 +13,33 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// rotationStep is told of every step of a change of the data key; tests are killed in it.
+// rotationStep is called at each step of a change of the data key, so that tests can kill the process there.
 var rotationStep = func(string) {}
 
 func (o Options) forCare(busy func() bool) care.Options {
 	return care.Options{Secrets: o.Secrets, Now: o.Now, Rand: o.Rand, Log: o.Log, Busy: busy, OnRotation: rotationStep}
 }
 
-// cared hands the parts that are open to package care.
-func (d *Daemon) cared() *care.Node {
-	return &care.Node{Options: d.opts.forCare(d.memoryBusy), Dir: d.dir, Ring: d.ring, Self: d.self, Attached: d.attached, Store: d.store, Engine: d.engine}
+// careNode returns what is open of this node, for package care.
+func (d *Daemon) careNode() *care.Node {
+	return &care.Node{
+		Options: d.opts.forCare(d.memoryBusy), Dir: d.dir, Ring: d.ring, Self: d.self,
+		Attached: d.attachments, Store: d.store, Engine: d.engine,
+	}
 }
 
 // OpenStore opens only the store of a node that isn't running, for commands that treat it
 // as a whole. It never makes one.
 func OpenStore(dir string, opts Options) (*Daemon, error) {
 	d := unopened(dir, opts)
-	return d.open(d.lock, d.openKeys, d.readSelf, d.hasStored, d.limitMemory, d.openStoreAlone, d.openAttachments)
+	return d.open(d.lock, d.openKeys, d.readSelf, d.hasStored, d.limitMemory, d.openStoreOnly, d.openAttachments)
 }
 
 // OpenStored is OpenOffice for a node that has a store: it never makes one.
 func OpenStored(dir string, opts Options) (*Daemon, error) {
 	d := unopened(dir, opts)
-	return d.open(d.lock, d.openKeys, d.lookAtSelf, d.hasStored, d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine)
+	return d.open(d.lock, d.openKeys, d.readSelfLeniently, d.hasStored, d.limitMemory, d.loadPack, d.openStore,
+		d.openAttachments, d.openEngine)
 }
 
 func (d *Daemon) hasStored() error { return home.HasStored(d.dir) }
@@ -46,7 +50,7 @@ func (d *Daemon) storeOptions() store.Options {
 
 // Verify is [care.Node.Verify].
 func (d *Daemon) Verify(ctx context.Context, tell func(Finding) error) (Verified, error) {
-	return d.cared().Verify(ctx, tell)
+	return d.careNode().Verify(ctx, tell)
 }
 
 // Backup is [care.Node.Backup], and remembers the backup for the page.
@@ -61,12 +65,14 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (Res
 }
 
 // Rotate opens a stopped node for [care.Node.Rotate].
-func Rotate(ctx context.Context, dir string, opts Options, drop bool, started func()) (p keyring.Protection, err error) {
+func Rotate(
+	ctx context.Context, dir string, opts Options, drop bool, started func(),
+) (p keyring.Protection, err error) {
 	d := unopened(dir, opts)
 	if _, err := d.open(d.lock, d.openKeys, d.readSelf); err != nil {
 		return p, err
 	}
-	p, err = d.cared().Rotate(ctx, drop, started)
+	p, err = d.careNode().Rotate(ctx, drop, started)
 	return p, errors.Join(err, d.Close())
 }
 
@@ -75,19 +81,22 @@ func Repair(ctx context.Context, dir string, o RepairOrder, opts Options) (Repai
 	d := unopened(dir, opts)
 	var mended []string
 	mend := func() (err error) {
-		mended, err = d.cared().MendCertificates(ctx, o)
+		mended, err = d.careNode().MendCertificates(ctx, o)
 		return err
 	}
-	if _, err := d.open(d.lock, d.openKeys, mend, d.lookAtSelf, d.limitMemory, d.loadPack, d.openAttachments); err != nil {
+	_, err := d.open(d.lock, d.openKeys, mend, d.readSelfLeniently, d.limitMemory, d.loadPack, d.openAttachments)
+	if err != nil {
 		return Repaired{Certificates: mended}, err
 	}
-	r, err := d.cared().Repair(ctx, o, care.Openers{Engine: d.engineOn, Other: d.openOther})
+	r, err := d.careNode().Repair(ctx, o, care.Openers{Engine: d.engineOn, Other: d.openOther})
 	r.Certificates = mended
 	return r, errors.Join(err, d.Close())
 }
 
 func (d *Daemon) engineOn(s *store.Store) (*engine.Engine, error) {
-	fresh := &Daemon{dir: d.dir, opts: d.opts, self: d.self, ring: d.ring, pack: d.pack, store: s, attached: d.attached}
+	fresh := &Daemon{
+		dir: d.dir, opts: d.opts, self: d.self, ring: d.ring, pack: d.pack, store: s, attachments: d.attachments,
+	}
 	fresh.files = fresh.newFiles()
 	err := fresh.openEngine()
 	return fresh.engine, err
@@ -98,5 +107,5 @@ func (d *Daemon) openOther(dir string) (*care.Node, io.Closer, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	return other.cared(), other, nil
+	return other.careNode(), other, nil
 }

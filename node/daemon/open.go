@@ -1,0 +1,161 @@
+package daemon
+
+import (
+	"context"
+	"path/filepath"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/maintenance"
+	"github.com/vungxa/vungxa/node/internal/updater"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+const lockRetry = 200 * time.Millisecond
+
+func (d *Daemon) lock() error {
+	if _, err := ReadConfig(d.dir); err != nil {
+		return err // Checked first, so that locking creates no directory for a mistyped name.
+	}
+	unlock, err := Lock(d.dir)
+	for left := d.opts.AwaitLock; left > 0 && node.CodeOf(err) == node.Unavailable; left -= lockRetry {
+		<-time.After(lockRetry)
+		unlock, err = Lock(d.dir)
+	}
+	if err != nil {
+		return err
+	}
+	d.onClose(unlock)
+	return home.Finish(d.dir)
+}
+
+// readSelf reads the node's configuration, keys and certificates. A damaged certificate is an error.
+func (d *Daemon) readSelf() error {
+	if err := d.readSelfLeniently(); err != nil {
+		return err
+	}
+	for _, bad := range d.self.Bad {
+		return bad
+	}
+	for _, lacks := range d.self.Lacking {
+		d.opts.Log.Warn("the node goes on without a file that is gone or damaged; "+
+			"`vungxa repair --from BACKUP` brings it back",
+			"file", lacks.Name)
+	}
+	return nil
+}
+
+// readSelfLeniently accepts damaged certificates, for commands that report or repair them.
+func (d *Daemon) readSelfLeniently() (err error) {
+	d.self, err = home.ReadSelf(d.dir, d.ring.Keys())
+	return err
+}
+
+// limitsMemory reports whether this node shares a cheap machine with other programs, as an office's node does.
+func (d *Daemon) limitsMemory() bool {
+	return d.self.Claims.Role != identity.RoleHub && !d.isUplink
+}
+
+func (d *Daemon) memoryBusy() bool { return d.limitsMemory() && maintenance.OverMemoryLimit() }
+
+func (d *Daemon) limitMemory() error {
+	if d.limitsMemory() {
+		maintenance.LimitMemory()
+	}
+	return nil
+}
+
+// openStore opens the store, and adds the certificates that arrived by syncing to the directory of known machines.
+func (d *Daemon) openStore() error {
+	if err := d.openStoreOnly(); err != nil {
+		return err
+	}
+	return home.AddStored(d.store, d.self.Directory)
+}
+
+func (d *Daemon) openStoreOnly() (err error) {
+	refills := d.forRunning && d.self.Config.Group != nil // A wiped member gets its store from the other members.
+	if err := home.MayMake(d.dir); err != nil && !refills {
+		return err
+	}
+	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{
+		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy,
+		Room:        d.opts.Room,
+		Unconverted: updater.OnTrial(ShelfOf(d.dir, d.opts)),
+	})
+	if err != nil {
+		return err
+	}
+	d.onClose(d.store.Close)
+	return d.orLater(func() error { return home.MarkMade(d.dir) })
+}
+
+func (d *Daemon) openEngine() (err error) {
+	d.engine, err = engine.Open(engine.Config{
+		Store: d.store, Pack: d.pack, Device: d.self.Claims.Device, Role: d.self.Claims.Role,
+		Scopes: d.self.Config.Scopes, Sign: d.sign, RoleOf: d.roleOf, CheckSeal: d.self.Directory.VerifySeal,
+		Now: d.opts.Now, Rand: d.opts.Rand,
+		Elsewhere: func(kept []byte) ([]byte, bool, error) { return home.Elsewhere(d.dir, kept) },
+		Forget:    d.forget, Saved: func(ctx context.Context, entry crdt.Pos) { d.cluster.AwaitOwnCommit(ctx, entry) },
+		Series: func() (engine.Series, error) { return d.numbers.Series() },
+	})
+	code := node.CodeOf(err)
+	if err != nil && (code == node.Damaged || code == node.ReadOnly || code == node.Unavailable) {
+		return err // It already says what to do.
+	}
+	if err != nil {
+		return node.Errorf(node.Damaged,
+			"Dữ liệu trong %s không đọc được; có lẽ do một bản khác của chương trình ghi (định dạng 0 chưa hứa gì). "+
+				"Hãy dùng bản đó, hoặc --dir khác: %w",
+			"the data in %s can't be read; perhaps another version of the program wrote them: "+
+				"use that version, or another --dir: %w", d.dir, err)
+	}
+	d.onClose(d.engine.Close)
+	d.makeCluster()
+	d.transfer = d.newReleaseTransfer()
+	d.numbers = &reception.Numbers{
+		Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil,
+	}
+	if commune := d.self.Config.Commune; commune != nil {
+		d.numbers.Commune = commune.Name
+	}
+	return nil
+}
+
+// openNumbers lets this machine give numbers to dossiers, if it has a digit for them.
+func (d *Daemon) openNumbers() error { return d.orLater(d.takeDigit) }
+
+func (d *Daemon) takeDigit() error {
+	if d.self.Claims.Role == identity.RoleHub {
+		return nil
+	}
+	return d.numbers.Take(context.Background())
+}
+
+func (d *Daemon) sign(message []byte) []byte { return d.self.Sign(message) }
+
+func (d *Daemon) roleOf(device crdt.Device) (identity.Role, bool) {
+	c, ok := d.self.Directory.ByDevice(device)
+	return c.Role, ok
+}
+
+// openKeys opens the key file, without which nothing in the data directory can be read.
+func (d *Daemon) openKeys() (err error) {
+	d.ring, err = keyring.Open(d.dir, d.opts.Rand, d.opts.Secrets...)
+	if err != nil {
+		return err
+	}
+	p := d.ring.Protection()
+	d.opts.Log.Info("the key file is open", "protection", p.Class, "slots", len(p.Slots))
+	if p.Damaged {
+		d.opts.Log.Warn("the key file is damaged: `vungxa keys list` shows which slot; " +
+			"add a new one and keep a copy of the file")
+	}
+	return d.careNode().SettleRotation()
+}

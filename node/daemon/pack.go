@@ -1,0 +1,67 @@
+package daemon
+
+import (
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/rules"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+func (d *Daemon) loadPack() (err error) {
+	if d.self != nil && d.self.Config.Commune != nil {
+		d.pack, err = packs.Of(d.self.Config.Commune.Code, d.opts.Packs...)
+	} else {
+		d.pack, err = PackIn(d.dir, d.opts)
+	}
+	return err
+}
+
+// PackIn returns the pack of the node in a directory. If node.json can't be read it is the
+// commune's, so that a damaged node can still be dumped.
+func PackIn(dir string, opts Options) (*schema.Pack, error) {
+	if c, err := home.ReadConfig(dir); err == nil && c.Commune != nil {
+		return packs.Of(c.Commune.Code, opts.Packs...)
+	}
+	return packs.Commune(opts.Packs...)
+}
+
+// packCache holds the pack with the code items that the province and the office have added.
+type packCache struct {
+	sync.Mutex
+	pack     *schema.Pack
+	revision uint64 // the sum of the revisions of the collections with those items
+	day      string // the province's items are valid for a range of days
+}
+
+// Pack returns the pack, with the province's and the office's own items in its open code lists.
+func (d *Daemon) Pack() *schema.Pack {
+	d.packCache.Lock()
+	defer d.packCache.Unlock()
+	revision := d.engine.Revision(packs.CodeItems) + d.engine.Revision(rules.Collection)
+	ownUnits := d.self.Claims.Role != identity.RoleHub // A province holds the units of all its communes.
+	if ownUnits {
+		revision += registers.ItemsRevision(d.engine.Revision, d.pack)
+	}
+	day := d.opts.Now().In(d.pack.Zone()).Format(time.DateOnly)
+	if d.packCache.pack != nil && d.packCache.revision == revision && d.packCache.day == day {
+		return d.packCache.pack
+	}
+	items, err := rules.Items(d.engine, d.pack, day)
+	if err == nil && ownUnits {
+		var units []schema.ListItem
+		units, err = registers.Items(d.engine, d.pack, day)
+		items = append(items, units...)
+	}
+	if err != nil {
+		// The lists without the office's items still take its codes.
+		d.opts.Log.Error("code items can't be read", "error", err)
+		return d.pack
+	}
+	d.packCache.pack, d.packCache.revision, d.packCache.day = d.pack.WithItems(items), revision, day
+	return d.packCache.pack
+}

@@ -1,0 +1,108 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"net/http"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/sync/hub"
+)
+
+// Run serves the page, syncs and runs the background loops. It returns nil when ctx ends, or the error that the
+// node can't go on after.
+//
+// After [Daemon.Reopen] it continues with a new Daemon for the same directory, which it closes itself.
+func (d *Daemon) Run(ctx context.Context) error {
+	change, err := d.run(ctx)
+	for at := d; err == nil && change != nil; {
+		if at, err = at.restart(change); err == nil {
+			change, err = at.run(ctx)
+			if change == nil || err != nil {
+				err = errors.Join(err, at.Close())
+			}
+		}
+	}
+	return err
+}
+
+// shutdownTimeout is how long requests under way may take when the node stops.
+const shutdownTimeout = 5 * time.Second
+
+// run serves until ctx ends, a loop fails, or Reopen is called. In the last case it returns the requested change.
+func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err error) {
+	ctx, stop := d.heartbeats.UntilGoodbye(ctx)
+	defer stop()
+	group, ctx := errgroup.WithContext(ctx)
+	group.Go(func() error {
+		select {
+		case <-ctx.Done():
+		case change = <-d.reopen:
+			stop()
+		}
+		return nil
+	})
+	group.Go(func() error { return d.runner.Run(ctx, d.loops()...) })
+	d.front.serve()
+	d.front.setHandler(d.page)
+	group.Go(func() error {
+		select {
+		case <-d.front.stopped:
+			return d.front.err
+		case <-ctx.Done():
+			return nil
+		}
+	})
+	group.Go(func() error {
+		<-ctx.Done()
+		d.stopping.Do(func() { close(d.closing) }) // This ends the event streams.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownTimeout)
+		defer cancel()
+		d.front.drain(ctx)
+		return nil
+	})
+	err = group.Wait()
+	return change, err
+}
+
+// shutDownServer gives requests some time to finish, and then closes the remaining connections. A browser opens
+// connections before it needs them, so that is no failure.
+func (d *Daemon) shutDownServer(s *http.Server) error {
+	ctx, cancel := context.WithTimeout(context.Background(), shutdownTimeout)
+	defer cancel()
+	err := s.Shutdown(ctx)
+	if !errors.Is(err, context.DeadlineExceeded) {
+		return err
+	}
+	d.opts.Log.Debug("connections to the page were cut off")
+	return ignoreClosed(s.Close())
+}
+
+func (d *Daemon) watchHub(ctx context.Context) error {
+	select {
+	case <-ctx.Done():
+		return nil
+	case err := <-d.hub.Fatal():
+		if d.cluster.Clustered() && errors.Is(err, hub.ErrCommand) {
+			return cluster.ProgramTooOld(err)
+		}
+		return fmt.Errorf("the hub can't go on: %w", err)
+	}
+}
+
+// runSync syncs with the peers. A server first applies what Raft has already committed.
+func (d *Daemon) runSync(ctx context.Context) error {
+	if d.hub != nil {
+		if err := d.cluster.AwaitReady(ctx); err != nil {
+			if ctx.Err() != nil {
+				return nil
+			}
+			return fmt.Errorf("wait for raft: %w", err)
+		}
+	}
+	return d.replica.Run(ctx)
+}

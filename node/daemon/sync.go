@@ -1,0 +1,177 @@
+package daemon
+
+import (
+	"context"
+	"crypto/ecdh"
+	"errors"
+	"fmt"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/health"
+	"github.com/vungxa/vungxa/node/internal/carrier"
+	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/link"
+	"github.com/vungxa/vungxa/sync/link/thin"
+	"github.com/vungxa/vungxa/sync/reconcile"
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+// maxPeers bounds the connections. A province has up to 168 communes, each with a box and some laptops.
+const maxPeers = 4096
+
+// listenSync opens the port for other nodes. Only machines with a known certificate get past the handshake.
+func (d *Daemon) listenSync() (err error) {
+	address := d.self.Config.Sync
+	c := link.Config{
+		Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log,
+	}
+	if d.cluster.Clustered() {
+		c.Streams = cluster.Streams
+	}
+	d.host, err = link.New(c)
+	if errors.Is(err, link.ErrPortTaken) {
+		return PortTaken(address, "node.json: sync", err)
+	}
+	if err != nil {
+		return fmt.Errorf("listen for other nodes on %s: %w", address, err)
+	}
+	d.onClose(d.host.Close)
+	return nil
+}
+
+// openHub opens Raft on a server.
+func (d *Daemon) openHub() (err error) {
+	if d.self.Claims.Role != identity.RoleHub {
+		return nil
+	}
+	if d.hub, err = d.cluster.OpenRaft(d.host, d.sharedItems()); err != nil {
+		return err
+	}
+	d.onClose(d.hub.Close)
+	return nil
+}
+
+// retryMax is the longest wait before an unreachable peer is called again. It is short so that an officer sees a
+// restored connection being used.
+const retryMax = 15 * time.Second
+
+// openReplica prepares syncing with the peers that node.json names.
+func (d *Daemon) openReplica() error {
+	peers, err := d.peers()
+	if err != nil {
+		return err
+	}
+	d.replica, err = replica.New(d.replicaConfig(peers, d.cluster.WrapCarrier(d.carrier(peers))))
+	return err
+}
+
+func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {
+	return replica.Config{
+		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
+		Scopes: d.self.Config.Scopes, Peers: peers,
+		Log: d.cluster.SharingEngine(), Ingest: d.ingest, Sign: d.receipt,
+		Hear: contactRecorder{d.engine, d.health}, Asides: d.cluster.WrapAsides(d.health), Notes: d.engine,
+		Files: d.transfer.Beside(d.files), Checkpoints: d.checkpoints, Carrier: carrier, Meets: d.acceptPeer,
+		Incarnation: d.engine.Incarnation,
+
+		Cut: func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },
+		// A link's permitted hours are in office time.
+		Now:  func() time.Time { return d.opts.Now().In(d.Pack().Zone()) },
+		Rand: d.opts.Rand, Logger: d.opts.Log, RetryMax: retryMax,
+	}
+}
+
+// ingest stores verified segments from a peer. A fork of a known log becomes the protocol's refusal.
+func (d *Daemon) ingest(ctx context.Context, segments []*wire.Segment) error {
+	err := d.commit(ctx, segments)
+	if errors.Is(err, engine.ErrFork) {
+		return reconcile.Refuse(reconcile.Fork, "%v", err)
+	}
+	return err
+}
+
+// commit stores segments: through Raft on a server, and directly in an office.
+func (d *Daemon) commit(ctx context.Context, segments []*wire.Segment) (err error) {
+	if d.hub == nil {
+		return d.engine.Ingest(ctx, segments)
+	}
+	return d.cluster.Commit(ctx, segments)
+}
+
+// receipt signs what this node holds durably. A server adds the Raft index that it has applied.
+func (d *Daemon) receipt(_ context.Context, scope crdt.Scope, heads []identity.LogHead) (*identity.Receipt, error) {
+	r := &identity.Receipt{Signer: d.self.Claims.Device, Scope: scope, Heads: heads}
+	if d.hub != nil {
+		index, err := d.engine.Applied()
+		if err != nil {
+			return nil, err
+		}
+		r.HubEpoch, r.Index = d.hub.Epoch(), index
+	}
+	return r, r.Sign(d.sign)
+}
+
+// listenThin opens the thin link if node.json gives it a port or a peer.
+func (d *Daemon) listenThin() (err error) {
+	wanted := d.self.Config.Thin != ""
+	for _, p := range d.self.Config.Peers {
+		wanted = wanted || p.Thin != ""
+	}
+	if !wanted {
+		return nil
+	}
+	if d.self.Keys.Noise == nil {
+		d.opts.Log.Warn("no thin link: this device's certificate has no key for it; certify the device again")
+		return nil
+	}
+	keys := []*ecdh.PrivateKey{d.self.Keys.Noise}
+	if d.self.Keys.NoiseBefore != nil {
+		keys = append(keys, d.self.Keys.NoiseBefore)
+	}
+	d.thin, err = thin.NewHost(thin.HostConfig{
+		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
+		Now: d.opts.Now, Rand: d.opts.Rand,
+	})
+	if errors.Is(err, thin.ErrPortTaken) {
+		return PortTaken(d.self.Config.Thin, "node.json: thin", err)
+	}
+	if err != nil {
+		return node.Errorf(node.Invalid, "node.json: không mở được cổng cho đường truyền chậm (thin) %s: %w",
+			"node.json: the port for the thin link (thin) %s can't be opened: %w", d.self.Config.Thin, err)
+	}
+	d.onClose(d.thin.Close)
+	d.opts.Log.Info("the thin link is open", "address", d.thin.Addr())
+	return nil
+}
+
+// carrier returns libp2p, with the thin link as a fallback where there is one.
+func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
+	d.refusals = carrier.CountRefusals(replica.Over(d.host))
+	if d.thin == nil {
+		return d.refusals
+	}
+	thinAddresses := map[string]string{}
+	for i, p := range d.self.Config.Peers {
+		if p.Thin != "" {
+			thinAddresses[string(peers[i].PeerKey)] = p.Thin
+		}
+	}
+	return carrier.NewFallback(d.refusals, replica.Over(d.thin), thinAddresses, d.opts.Now, d.opts.Log)
+}
+
+// contactRecorder notes each contact with a peer, for the engine and for the province's list of machines.
+type contactRecorder struct {
+	engine *engine.Engine
+	health *health.Keeper
+}
+
+// Heard implements replica.Hear.
+func (c contactRecorder) Heard(device crdt.Device, atMS int64) {
+	c.engine.Heard(device, atMS)
+	c.health.Touch(device)
+}
