@@ -84,9 +84,9 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 	}
 	d := &Desk{cfg: cfg}
 	d.Desk = &province.Desk{
-		Province: own, Communes: communes, Root: cfg.Self.Authority, Hub: [][]byte{cfg.Self.Certificate}, Peers: d.peers,
+		Province: own, Communes: communes, Root: cfg.Self.Authority, Hub: [][]byte{cfg.Self.Certificate},
 		Items: invitationItems{cfg.Store, cfg.Cluster}, Believe: cfg.Cluster.Trust, IsCut: cfg.Checkpoints.IsRevoked,
-		Now: cfg.Now, Rand: cfg.Rand,
+		Peers: d.peers, Now: cfg.Now, Rand: cfg.Rand,
 	}
 	return d, nil
 }
@@ -112,7 +112,8 @@ func (d *Desk) Part() part.Part {
 
 // NoDesk returns the part of a node that admits no offices. It refuses the commands.
 func NoDesk() part.Part {
-	return part.Part{Name: "desk", Jobs: part.RefusedJobs(ErrNoProvince, jobCommunes, jobInvite, jobLetters, jobCertify)}
+	refused := part.RefusedJobs(ErrNoProvince, jobCommunes, jobInvite, jobLetters, jobCertify)
+	return part.Part{Name: "desk", Jobs: refused}
 }
 
 // newJob returns a job that can't be cancelled.
@@ -198,8 +199,10 @@ func (d *Desk) SetHost(host string) error {
 	}
 	if !ports.IsHost(host) {
 		return node.Errorf(node.Invalid,
-			"%q không phải là tên miền hay địa chỉ IP. Hãy viết không có cổng và dấu gạch chéo, ví dụ vungxa.tinh.gov.vn.",
-			"%q is neither a name nor an IP address; write it without a port or a slash, such as vungxa.example.vn", host)
+			"%q không phải là tên miền hay địa chỉ IP. "+
+				"Hãy viết không có cổng và dấu gạch chéo, ví dụ vungxa.tinh.gov.vn.",
+			"%q is neither a name nor an IP address; write it without a port or a slash, such as vungxa.example.vn",
+			host)
 	}
 	return d.cfg.Engine.StoreLocal(kindProvince, nameHost, []byte(host))
 }

@@ -7,7 +7,7 @@
 //   - A [Revoker] has the Signer revoke a lost machine, and tracks which other machines have heard of it.
 //   - A [Writer] commits the province's saves for its communes, such as questions and rules.
 //
-// The province's key is sealed by a passphrase, and is unsealed only when an administrator types that. Checkpoints don't
-// need it: servers sign them with their own keys, which a group certificate from the province's key lists.
+// The province's key is sealed by a passphrase, and is unsealed only when an administrator types that. Checkpoints
+// don't need it: servers sign them with their own keys, which a group certificate from the province's key lists.
 // sync/hub/DESIGN.md explains the invariants.
 package authority

@@ -16,9 +16,9 @@ import (
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
 
-// In a cluster, a majority of the members signs each checkpoint, and each signs only if it holds all that the checkpoint
-// names. The checkpoint then replaces its predecessor in a shared item, unless another has done so first. Until then
-// nobody obeys it or passes it on, so two checkpoints can never follow the same one.
+// In a cluster, a majority of the members signs each checkpoint, and each signs only if it holds all that the
+// checkpoint names. The checkpoint then replaces its predecessor in a shared item, unless another has done so first.
+// Until then nobody obeys it or passes it on, so two checkpoints can never follow the same one.
 
 // TopicSign is the topic of the requests between members that [Signer.Countersign] answers.
 const TopicSign = "sign"
@@ -109,7 +109,9 @@ func (s *Signer) gatherSignatures(
 		signature []byte
 		err       error
 	}
-	signers := slices.DeleteFunc(s.cfg.Cluster.Others(), func(p cluster.Peer) bool { return group.Member(p.Device) == nil })
+	signers := slices.DeleteFunc(s.cfg.Cluster.Others(), func(p cluster.Peer) bool {
+		return group.Member(p.Device) == nil
+	})
 	responses := make(chan response, len(signers))
 	for _, member := range signers {
 		go func() {
@@ -162,7 +164,7 @@ func (s *Signer) Countersign(ctx context.Context, request []byte) (signature []b
 	return signature, err
 }
 
-// checkSignable returns nil if a checkpoint is of this member's group and hub epoch, and all that it names is held here.
+// checkSignable returns nil if a checkpoint is of this member's group and hub epoch, and it holds all that is named.
 func (s *Signer) checkSignable(groupEpoch uint64, checkpoint *crdt.Checkpoint) error {
 	group, signs := s.groupFor(checkpoint.Scope)
 	if !signs || group.Epoch != groupEpoch || checkpoint.At.Epoch != s.cfg.Raft().Epoch() {

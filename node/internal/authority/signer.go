@@ -54,7 +54,7 @@ func NewSigner(cfg SignerConfig) *Signer { return &Signer{cfg: cfg} }
 func (s *Signer) Part() part.Part {
 	interval := s.interval()
 	atNextInterval := loop.Backoff{Min: interval, Max: interval}
-	retry := loop.NewSignal()
+	retry := loop.NewSignal() // A failed periodic pass hands over to the other loop, which retries sooner.
 
 	// This loop signs what can't wait: at the start of a term, and after a change of members.
 	due := loop.Loop{
@@ -155,7 +155,8 @@ func (s *Signer) Sign(ctx context.Context, scope crdt.Scope, revoke ...crdt.Devi
 	raft := s.cfg.Raft()
 	checkpoint := nextCheckpoint(signed, heads, crdt.Cite{Epoch: raft.Epoch(), Index: raft.Index()}, s.cfg.Now())
 	checkpoint.Scope, checkpoint.Cuts = scope, revocations(revoke, heads, signed.Epoch+1)
-	if len(checkpoint.Heads)+len(checkpoint.Cuts) == 0 && signed.Newest != (crdt.Cite{}) && !s.SignedByFormerGroup(scope) {
+	empty := len(checkpoint.Heads)+len(checkpoint.Cuts) == 0
+	if empty && signed.Newest != (crdt.Cite{}) && !s.SignedByFormerGroup(scope) {
 		return nil
 	}
 

@@ -35,8 +35,8 @@ func Explain(err error) error {
 	switch {
 	case errors.Is(err, hub.ErrAway):
 		away := level.Errorf(node.Unavailable,
-			"Máy này không liên lạc được với đa số máy chủ của {tỉnh}, nên chưa biết việc này đã được ghi hay chưa. "+
-				"Hãy xem: vungxa province member status.",
+			"Máy này không liên lạc được với đa số máy chủ của {tỉnh}, "+
+				"nên chưa biết việc này đã được ghi hay chưa. Hãy xem: vungxa province member status.",
 			"this machine reaches no majority of the {province}'s members, so it isn't known whether that was done; "+
 				"see vungxa province member status")
 		return level.WithCause(away, err)

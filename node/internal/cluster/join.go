@@ -64,7 +64,8 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 			return err
 		}
 		for name, sealed := range answer.Key {
-			if err := durable.WriteFile(filepath.Join(dir, province.KeyFolder, filepath.Base(name)), sealed); err != nil {
+			file := filepath.Join(dir, province.KeyFolder, filepath.Base(name))
+			if err := durable.WriteFile(file, sealed); err != nil {
 				return err
 			}
 		}

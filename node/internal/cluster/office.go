@@ -78,7 +78,9 @@ func (f *peerFollower) updatePeers(places []members.Place) error {
 		return err
 	}
 	before := config.Peers
-	first := slices.IndexFunc(before, func(p home.Peer) bool { return f.isServer(deviceOf(p)) && f.dialAddress(p) != "" })
+	first := slices.IndexFunc(before, func(p home.Peer) bool {
+		return f.isServer(deviceOf(p)) && f.dialAddress(p) != ""
+	})
 	if first < 0 {
 		return nil // This machine doesn't dial the province.
 	}
@@ -130,7 +132,9 @@ func (f *peerFollower) updateReplica(before, now []home.Peer) (err error) {
 		if !slices.Contains(before, p) {
 			claims, _ := f.self.Directory.ByDevice(deviceOf(p))
 			terms, parseErr := p.Terms.Parse()
-			peer := replica.Peer{Device: claims.Device, PeerKey: claims.PeerKey, Address: f.dialAddress(p), Terms: terms}
+			peer := replica.Peer{
+				Device: claims.Device, PeerKey: claims.PeerKey, Address: f.dialAddress(p), Terms: terms,
+			}
 			err = errors.Join(err, parseErr, f.cfg.Replica().Add(peer))
 		}
 	}

@@ -1,4 +1,7 @@
 // Package nodetest gives the tests of a part a real store, engine and identity, without a daemon around them.
+//
+// A test makes an [Authority], has it certify the machines that it needs, and opens an [Engine] for each. All machines
+// of one Authority share a directory of certificates. Nothing here uses the network or the machine's clock.
 package nodetest
 
 import (
@@ -6,6 +9,7 @@ import (
 	"crypto/ed25519"
 	"crypto/rand"
 	"encoding/json"
+	"errors"
 	"log/slog"
 	"slices"
 	"sync"
@@ -20,7 +24,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/link"
+	"github.com/vungxa/vungxa/sync/replica"
 )
 
 // Commune is the code of a commune in the province with the code Province.
@@ -135,3 +142,52 @@ func Run[Result any](t testing.TB, p part.Part, job string, request any) (result
 	result, _ = answer.(Result) // A refused job has no result.
 	return result, err
 }
+
+// Group returns the certificate of a group of servers that signs the checkpoints of the first one's scopes. No machine
+// knows it yet.
+func (a *Authority) Group(epoch uint64, servers ...*home.Self) []byte {
+	group := identity.Group{
+		Issuer: "Test", Name: "Test", ID: [16]byte{byte(epoch)}, Epoch: epoch, Scopes: servers[0].Claims.Scopes,
+	}
+	for _, server := range servers {
+		group.Members = append(group.Members, server.Claims.SealKey)
+	}
+	slices.SortFunc(group.Members, slices.Compare)
+	certificate, err := identity.IssueGroup(a.Key, group)
+	Must(a.t, err)
+	return certificate
+}
+
+// Replica returns a machine's replica, which has peers but doesn't run.
+func Replica(t testing.TB, self *home.Self, e *engine.Engine, peers ...replica.Peer) *replica.Replica {
+	r, err := replica.New(replica.Config{
+		Root: self.Authority, Certificate: self.Certificate, Directory: self.Directory, Scopes: self.Config.Scopes,
+		Peers: peers, Log: e, Ingest: e.Ingest, Hear: e, Notes: e, Carrier: replica.Over((*link.Host)(nil)),
+		Sign: func(context.Context, crdt.Scope, []identity.LogHead) (*identity.Receipt, error) {
+			return nil, errors.ErrUnsupported
+		},
+		Now: Now, Rand: rand.Reader,
+	})
+	Must(t, err)
+	return r
+}
+
+// Petition returns what a new machine sends when it syncs after saving one petition.
+func Petition(t testing.TB, self *home.Self) (segments []*wire.Segment) {
+	e := Engine(t, self)
+	_, err := e.Save(t.Context(), engine.Save{Officer: "a", Class: crdt.ClassRecords, Changes: []engine.Change{
+		{Collection: "petitions", Values: map[string]any{"NoiDung": "Đường hỏng"}},
+	}})
+	Must(t, err)
+	heads, err := e.Heads(self.Config.Scopes[0])
+	Must(t, err)
+	for log, head := range heads {
+		segment, err := e.Segment(log, 0, head.Seq)
+		Must(t, err)
+		segments = append(segments, segment)
+	}
+	return segments
+}
+
+// Sealer encrypts a test's Raft files.
+var Sealer = home.RaftSealer{Keys: keyring.Keys{Data: [32]byte{1}}}
