@@ -8,7 +8,6 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/directives"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
@@ -100,21 +99,18 @@ func (s *server) issueDirective(ctx context.Context, book *directives.Book, in *
 	if err != nil {
 		return d, err
 	}
-	if err := s.taskOwner(context.WithoutCancel(ctx), id, draft.Owner); err != nil {
-		return d, node.Errorf(node.CodeOf(err), "Chỉ đạo đã ban hành, nhưng chưa giao được việc: %w. Hãy mở chỉ đạo và bấm Giao việc.", "the directive was issued, but not its task: %w; open the directive and make one", err)
+	var officers []string
+	for _, o := range s.Auth.Officers() {
+		officers = append(officers, o.Name)
+	}
+	if collection, task, ok := book.OwnerTask(id, draft.Owner, officers); ok {
+		if _, err := s.save(context.WithoutCancel(ctx), collection, engine.Change{}, task); err != nil {
+			return d, node.Errorf(node.CodeOf(err),
+				"Chỉ đạo đã ban hành, nhưng chưa giao được việc: %w. Hãy mở chỉ đạo và bấm Giao việc.",
+				"the directive was issued, but not its task: %w; open the directive and make one", err)
+		}
 	}
 	return book.Get(ctx, id)
-}
-
-// taskOwner gives the owner of an office's own directive a task, if the owner is one of its
-// officers. The link supplies the text and the deadline.
-func (s *server) taskOwner(ctx context.Context, directive, owner string) error {
-	named := func(o auth.Officer) bool { return schema.Fold(o.Name) == schema.Fold(owner) }
-	if s.Communes != nil || !slices.ContainsFunc(s.Auth.Officers(), named) {
-		return nil
-	}
-	_, err := s.save(ctx, "tasks", engine.Change{}, map[string]any{"TuChiDao": directive, "NguoiLam": owner})
-	return err
 }
 
 type directiveStepInput struct {
