@@ -1,61 +1,53 @@
-// Package kpi keeps an office's figures (received, resolved, open, overdue,
-// share on time) true while records change and while time passes, without ever
-// scanning the records.
+// Package kpi defines an office's six fixed monthly figures, such as records received, resolved, open and overdue, and
+// the share on time. Its [Engine] keeps them current as records change and time passes, without scanning the records. A
+// running node doesn't use that Engine: node/views/figures computes the same figures with package kpi/tally.
 //
-// # Idea
+// # How it works
 //
-// To a figure, a record is only a [Fact]: a group and three dates. Every measure
-// is the size of a set of records, and a record belongs to such a set during one
-// span of time [from, until): it is open from its receipt until it is resolved,
-// overdue from the millisecond after its due date until it is resolved. So a fact
-// is a handful of steps: +1 at from, -1 at until. That is all the engine keeps:
+// For these figures, a record is reduced to a [Fact]: a group and three dates. Every measure is the size of a set of
+// records, and a record belongs to that set during one interval [from, until). For example, it is open from its receipt
+// until it is resolved, and overdue from the millisecond after its due date until it is resolved. A fact therefore
+// amounts to a few steps, +1 at from and -1 at until, and the engine keeps only those:
 //
-//   - steps at or before its clock are summed by (group, month);
-//   - steps after it wait in a queue ordered by time, summed by (group, moment).
+//   - Steps at or before the engine's clock are summed by (group, month).
+//   - Later steps wait in a queue ordered by time, summed by (group, instant).
 //
-// A change of a record takes the steps of the fact before it away and puts those
-// of the fact after it in ([Engine.Apply]); sums are whole numbers, so deletion is
-// exact. Time passing ([Engine.Advance]) moves the steps that fall due from the
-// queue into the sums: its cost depends on what falls due, never on what is
-// stored. A dossier is overdue the moment after its due date, though nobody wrote
-// anything. Nothing is kept per record, so the caller must hand in as before
-// exactly what it handed in as after the last time.
+// When a record changes, [Engine.Apply] subtracts the steps of the old fact and adds those of the new one. The sums are
+// integers, so subtraction is exact. When time passes, [Engine.Advance] moves the steps that have come due from the
+// queue into the sums, so a dossier becomes overdue without any write. The cost depends on what comes due, never on how
+// much is stored. Nothing is kept per record, so the old fact that the caller passes must be exactly the new fact that
+// it passed last time.
 //
-// # As of when
+// # Reporting time
 //
-// A figure of a past month is as of the last millisecond of that month; of the
-// current month, as of the engine's clock; of a month that has not begun nothing
-// is known, which is not 0. It is the state as the dates tell it: a receipt of
-// October that is entered in November changes October's figures.
+// A past month's figure is as of that month's last millisecond, and the current month's is as of the engine's clock. A
+// future month's figure is unknown, which is different from 0. Figures follow the records' dates, not the time of
+// entry: an October receipt that is entered in November changes October's figures.
 //
-// # Dates that are missing or odd
+// # Missing or inconsistent dates
 //
-// A missing date stays missing, and nothing is counted that would have to invent
-// it. A record is counted wherever its own dates suffice:
+// A missing date is never guessed. A record is counted wherever its own dates are enough:
 //
-//   - no received date: not in received, open or overdue; it is in [Undated], so
-//     that a page can say how many records those figures lack. If it has a resolved
-//     date it is in resolved, and in the share on time if it has a due date too.
-//   - no due date: never overdue, and in neither half of the share on time.
-//   - done, with no resolved date: in received, and never open, overdue or resolved.
-//   - resolved at or before it was received: received counts in its month, resolved
-//     in its own, and it was never open or overdue.
-//   - due before it was received: overdue from its receipt on.
-//   - a date after the engine's clock: counted when its time comes.
+//   - Without a received date, it isn't counted as received, open or overdue. It is counted in [Undated], so that a
+//     page can say how many records those figures leave out. If it has a resolved date it counts as resolved, and if it
+//     also has a due date it counts in the share on time.
+//   - Without a due date, it is never overdue, and is in neither the numerator nor the denominator of the share on
+//     time.
+//   - If it is done but has no resolved date, it counts as received, and never as open, overdue or resolved.
+//   - If it was resolved at or before its receipt, it counts as received and as resolved in the months of those dates,
+//     and was never open or overdue.
+//   - If it was due before its receipt, it is overdue from its receipt on.
+//   - A date after the engine's clock is counted when that time comes.
 //
-// A due date without an hour means the whole day: the caller passes the last
-// millisecond of that day in the office's zone ([Calendar.EndOfDay]), or a dossier
-// would be overdue on the morning of the day that its citizen was promised.
+// A due date without a time of day includes the whole day. The caller must pass the last millisecond of that day in the
+// office's time zone ([Calendar.EndOfDay]), or the dossier would be overdue on the morning of the promised day.
 //
 // # Sources
 //
-// The measures are the product's own operational set. No decree's definition is
-// implemented here and none is claimed: the texts that define official ones
-// (QĐ 766/QĐ-TTg is known from secondary sources only) subtract waiting for the
-// citizen and count a second supplement request as overdue, which needs a history
-// that a Fact does not have. The due date is the one stored with the record,
-// computed by nobody here.
+// These are the product's own operational measures. The package neither implements nor claims any decree's definition.
+// The official definitions (QĐ 766/QĐ-TTg, known from secondary sources only) subtract time spent waiting for the
+// citizen and count a second request for more papers as overdue, which needs a history that a Fact doesn't have. The
+// due date is the one stored with the record; this package never computes it.
 //
-// The package is pure: no clock, goroutine, chance or I/O. An Engine is not safe
-// for use by several goroutines at once.
+// The package is pure: it uses no clock, goroutines, randomness or I/O. An Engine is not safe for concurrent use.
 package kpi

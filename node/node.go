@@ -1,7 +1,6 @@
-// Package node is the vocabulary of the node: what its packages say to each
-// other about failures. An Error carries a code that the edges map (HTTP status,
-// exit code) and a sentence that tells a person what happened, where, and what
-// they can do about it.
+// Package node defines the errors and bilingual texts that a node's packages share. An [Error] carries a code, which
+// the API maps to an HTTP status and the command line to an exit code. It also carries a message that tells a person
+// what happened, where, and what to do about it.
 package node
 
 import (

@@ -1,12 +1,10 @@
-// Package normal says when two values read as one. Two officers who type the same
-// name on two keyboards have not disagreed: one writes "hòa" and the other "hoà",
-// one leaves a space behind, one writes 1.000.000 and the other 1 000 000. Such
-// siblings are shown as one and don't go to an inbox.
+// Package normal decides whether two values are the same after normalisation. Two officers who type the same name
+// haven't disagreed just because one writes "hòa" and the other "hoà", or one leaves a trailing space. The same goes
+// for 1.000.000 and 1 000 000. Such concurrent values are shown as one, and aren't reported as a conflict.
 //
-// It is applied when values are read and never written back, and it has a
-// version: another version may find other values equal, and changes nothing that
-// is stored. Where two readings of a text are possible ("1.234"), they stay
-// different: a conflict too many is settled by a person, one too few is lost.
+// Normalisation is applied when values are read, and is never written back. It is versioned: a later version may treat
+// other values as equal without changing stored data. An ambiguous text such as "1.234" stays different, because a
+// person can resolve a false conflict, while a missed one loses a value.
 package normal
 
 import (

@@ -1,22 +1,19 @@
-// Package wire is how the things of package crdt look as bytes: canonical CBOR
-// (RFC 8949, section 4.2.1, core deterministic encoding), of which exactly one
-// form exists for each value. Everything else is refused, so that what is
-// hashed and signed can't be written in two ways.
+// Package wire encodes the types of package crdt as canonical CBOR (RFC 8949, section 4.2.1, core deterministic
+// encoding). Each value has exactly one encoding and decoders reject all others, so hashes and signatures are
+// unambiguous.
 //
-// Every top-level item is an array that begins with its format number. FORMAT.md
-// lists the items, their fields and limits, well enough for a second program.
-// Nothing here does I/O; what a decoder allocates is bounded by the length of its
-// input and by the limits.
+// Every top-level item is an array that begins with its format number. FORMAT.md specifies the items, their fields and
+// their limits in enough detail for a second implementation. The package does no I/O, and a decoder's allocations are
+// bounded by the length of its input and by those limits.
 //
-// An entry has two forms. The carried form has its payloads and the key that opens
-// their commitments; stores keep it and nodes send it. The structure has
-// commitments in the place of payloads, and its hash is the chain hash. So what an
-// officer wrote can be erased by law (Erase), and the chain still verifies and
-// tells nothing.
+// An entry has two forms. The carried form, which nodes store and send, contains the payloads and the key that opens
+// their commitments. The structure contains commitments instead of payloads, and its hash is the chain hash. What an
+// officer wrote can therefore be erased when the law requires it ([Erase]): the hash chain still verifies, and reveals
+// nothing about the erased values.
 //
-// A segment is a run of a log's entries, to be sent: as columns, so that like
-// stands beside like, and compressed in whichever way is the smallest. What comes
-// out is byte for byte what went in.
+// A [Segment] is a range of consecutive entries of one log, packed for sending. It is laid out in columns, which puts
+// similar data together, and compressed by whichever method gives the smallest result. Unpacking restores the entries
+// byte for byte.
 package wire
 
 import (

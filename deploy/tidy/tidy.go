@@ -1,16 +1,13 @@
-// Package tidy holds the rules of this house as functions over its source.
+// Package tidy enforces the project's conventions, the house rules, as functions over its source.
 //
-// A Tree is what git knows of the project (tracked files, and new ones that
-// are not ignored), with every Go file parsed once. A Rule looks at a Tree and
-// returns findings; a finding names a file and a line, says what is wrong there
-// and what to do about it. Rules read text and syntax, never types: they see
-// files of every operating system and build tag alike, and take a second.
+// A [Tree] holds the files that git knows (tracked ones, and new ones that aren't ignored), with every Go file parsed
+// once. A [Rule] inspects a Tree and returns findings. Each finding names a file and a line, what is wrong there, and
+// how to fix it. Rules read text and syntax but never types, so they are fast and cover every operating system and
+// build tag alike.
 //
-// TestHouse runs every rule on the project itself. Beside each rule stands a
-// test that plants a violation in a small tree and sees it caught, because a
-// rule that cannot fail proves nothing. Exceptions are listed in house.go, each
-// with its reason, and an exception that no longer excuses anything is itself a
-// finding.
+// TestHouse runs every rule on the project itself. Each rule also has a test that puts a violation into a small tree
+// and checks that it is found, because a rule that can't fail proves nothing. Exceptions are listed in house.go with
+// their reasons, and an exception that is no longer needed is itself a finding.
 package tidy
 
 import (

@@ -1,6 +1,6 @@
-// Package workshop_test tries the scripts behind make as make calls them, each
-// in a tree of its own: a machine without tools, steps that pass, fail and
-// are skipped. The folder holds no Go program, only these tests.
+// Package workshop_test tests the build scripts behind make, calling them as make does. Each test has its own directory
+// tree. They cover a machine without tools, and steps that pass, fail or are skipped. These tests are the only Go code
+// in the folder.
 package workshop_test
 
 import (

@@ -1,9 +1,8 @@
-// Package frontend hands up the built web UI as a file system.
+// Package frontend provides the built web UI as a file system.
 //
-// The UI is one React program (src/), built by Vite into dist/. That build is
-// not committed: dist/ holds only .gitkeep in a fresh clone. Where it was not
-// built, as by `go install`, the page comes from page.zip, which the repository
-// keeps and `make page` renews.
+// The UI is one React application in src/, which Vite builds into dist/. The build output isn't committed, so in a
+// fresh clone dist/ holds only .gitkeep. If the UI wasn't built, as with `go install`, it is served from the committed
+// page.zip, which `make page` regenerates.
 package frontend
 
 import (

@@ -1,10 +1,10 @@
-// Command window is Vùng Xa on an officer's PC: the one page in a window of its own, with
-// the PC's own node inside.
+// Command window is the desktop application for an officer's PC. It shows the web page in a native window, and runs the
+// PC's own node.
 //
-// It starts the node as a child (package child), shows a page of its own until the node
-// has told its address, and then goes there. Where there is no office yet, the node's page
-// founds one. Where no window can be had, the page opens in the browser; the window itself
-// needs the build tags desktop and production, on Linux webkit2_41 and GTK's headers too.
+// It starts the node as a child process (package child), shows a waiting page until the node reports its address, and
+// then navigates there. If there is no office yet, the node's page offers to found one. If no window can be opened, the
+// page opens in the browser instead. The native window needs the build tags desktop and production, and on Linux also
+// the tag webkit2_41 and GTK's headers.
 package main
 
 import (

@@ -1,15 +1,15 @@
-// Package disk is the disk of an office's box: which disk may be installed on, and the two
-// slots that hold its system. README.md has the layout, make.sh builds the image, and
+// Package disk manages the disk of an office's box: it decides which disk the system may be installed on, and maintains
+// the two slots (A/B) that hold the system. README.md describes the layout, make.sh builds the image, and
 // firmware/cmd/boxinit is the program that runs on it.
 //
-// A slot is one file, with kernel and programs. systemd-boot starts the one with the highest
-// number that has tries left, and counts a try in the file's name before it does:
+// A slot is a single file that contains the kernel and the programs. systemd-boot starts the highest-numbered slot that
+// has tries left, after counting the try in the file's name:
 //
-//	0007.efi       has proved itself
+//	0007.efi       known to work
 //	0008+3-0.efi   on trial: three tries left, none made
-//	0008+0-3.efi   given up, unless its last try is running
+//	0008+0-3.efi   failed, unless its last try is still running
 //
-// At every moment one slot is whole and has proved itself.
+// At every moment, at least one slot is complete and known to work.
 package disk
 
 import (

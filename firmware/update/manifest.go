@@ -1,13 +1,13 @@
-// Package update renews the program of a machine that nobody can travel to.
+// Package update installs software updates on remote, unattended machines.
 //
-// A release is a signed [Manifest] and parts, each named by its hash: for every system the whole
-// file, and deltas from older ones. Whoever is in charge of the machines says by a [Grant] whose
-// releases they take. Parts need no trust, and may come by any way.
+// A release consists of a signed [Manifest] and parts, each named by its hash. For every platform, the parts are the
+// whole file and deltas from older versions. Whoever administers the machines signs a [Grant], which lists the keys
+// whose releases they accept. Parts are verified by their hashes, so they may come from any source.
 //
-// A machine keeps parts and programs on its [Shelf]: the former, the running and the next. The
-// program that was installed is never written to. It is the [Launcher] of the others, watches the
-// next one prove itself, and is what runs when nothing else does. A machine that boots whole
-// images has [Slots] instead. FORMAT.md has the files, and what a power cut leaves.
+// A machine keeps parts and programs (the previous, the running and the next) in an update directory, its [Shelf]. The
+// originally installed program is never overwritten. It acts as the [Launcher] of the others, supervises a new version
+// during its trial, and is the fallback when no other version runs. A machine that boots whole images uses [Slots]
+// instead. FORMAT.md specifies the files, and their state after a power cut.
 package update
 
 import (

@@ -1,9 +1,9 @@
-// Package formula compiles the expressions in the definition of a figure: filters on one
-// record's fields, and arithmetic between finished figures.
+// Package formula compiles the expressions in a figure's definition: filters on a record's fields, and arithmetic on
+// computed figures.
 //
-// The syntax is a subset of Go's expressions, read by go/parser. Types are checked when a
-// formula is compiled and there are no loops, so evaluating one can neither fail nor take long.
-// A comparison with a missing value is false. Numbers carry bounds through the arithmetic.
+// The syntax is a subset of Go's expressions, parsed by go/parser. Types are checked at compile time and there are no
+// loops, so evaluation can neither fail nor take long. A comparison with a missing value is false. Numbers carry lower
+// and upper bounds through the arithmetic.
 package formula
 
 import (

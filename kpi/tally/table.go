@@ -1,12 +1,12 @@
-// Package tally keeps the sums behind figures that are defined as data: by day, by scope and by
+// Package tally keeps the sums behind figures that are defined as data. Sums are broken down by day, by scope and by
 // one dimension at a time.
 //
-// A record adds to a measure during a span of time, so it is at most two steps: up where the
-// span begins, down where it ends. Steps up to the table's clock are summed by day, and later
-// ones wait until the clock passes them. Nothing is kept per record: the caller hands in what a
-// record was and what it is, and the cost doesn't depend on how many others there are.
+// A record contributes to a measure during one interval of time, so it amounts to at most two steps: up at the start
+// and down at the end. Steps up to the table's clock are summed by day, and later ones are queued until the clock
+// reaches them. Nothing is kept per record. The caller passes a record's old and new state, and the cost doesn't depend
+// on the number of records.
 //
-// The package is pure. A Table is not safe for concurrent use.
+// The package is pure. A [Table] is not safe for concurrent use.
 package tally
 
 import (

@@ -1,6 +1,6 @@
-// Package acts keeps what administrators do: records that nobody changes or deletes. They
-// lie in the logs, as everything does that is saved, chained and sealed by the machine where
-// it was done; and they go to the other machines of the office.
+// Package acts keeps the audit log. An [Act] is an audit event: a record of something that an administrator did, which
+// nobody can change or delete. Like all saved data, audit events are log entries, hash-chained and signed by the
+// machine where they happened. They sync to the office's other machines.
 package acts
 
 import (

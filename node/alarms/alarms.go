@@ -1,8 +1,8 @@
-// Package alarms sends alarms by e-mail and to a webhook, each once.
+// Package alarms sends alerts by e-mail and to a webhook, once each.
 //
-// The caller says again and again which alarms hold. Each channel gets the ones that are new to it
-// in one message, and remembers them across restarts until they end. A failed message is tried
-// again the next time. Only a crash between sending and remembering repeats one.
+// The caller periodically passes in all active alarms. Each channel gets one message with the alarms that are new to
+// it, and remembers them across restarts until they end. A failed message is retried on the next call. An alarm is
+// repeated only if the node crashes between sending it and recording that it was sent.
 package alarms
 
 import (

@@ -1,29 +1,26 @@
-// Package api serves the page and the command line over HTTP, version 0. It decides
-// nothing about records: it reads requests, asks the engine, and writes answers.
+// Package api serves version 0 of the HTTP API to the page, the command line and other programs. It makes no decisions
+// about records: it parses requests, calls the engine and writes responses.
 //
-// Who may ask:
+// Callers authenticate in one of these ways:
 //
-//   - The page. A session needs both a cookie and the header X-Vungxa-Session (package
-//     auth says why). The cookie's name contains the port and the session's tag, so that
-//     two nodes on one machine, or two tabs of one browser, don't share a session.
-//   - The command line, with a bearer secret that the daemon leaves in a file which only
-//     its user can read. A browser can't use it.
-//   - Another program, with a token, for some operations (tokens.go).
-//   - While there is no office yet, whoever has the link that the program prints, but only
-//     to found one (setup.go).
+//   - The page has a session, which needs both a cookie and the header X-Vungxa-Session (package auth explains why).
+//     The cookie's name contains the port and the session's tag, so that two nodes on one machine, or two tabs of one
+//     browser, don't share a session.
+//   - The command line sends a bearer secret, which the daemon writes to a file that only its user can read. Browsers
+//     can't use this secret.
+//   - Other programs send an API token, which allows only some operations (tokens.go).
+//   - Before an office exists, the setup link that the program prints gives access to setup only (setup.go).
 //
-// What is checked in every request (guard.go): its Host must be one on which this node
-// listens, so that no foreign name that points at 127.0.0.1 works; requests that another
-// site's page caused are refused; bodies, headers and times are bounded; a panic becomes
-// a problem without detail. There is no CORS: a page of another origin can't read an
-// answer.
+// Every request is checked in guard.go. Its Host must be one that this node listens on, which prevents DNS rebinding.
+// Cross-site requests are refused. Body sizes, header sizes and durations are limited, and a panic becomes an error
+// response without details. There is no CORS, so a page from another origin can't read a response.
 //
-// Failures are answered with a problem (RFC 9457): a code of package node, and a sentence
-// in the language asked for, Vietnamese by default. The log contains route templates and
-// codes, never a path, a value or a name.
+// Errors are returned as problem details (RFC 9457), with a code from package node and a message in the requested
+// language, Vietnamese by default. The log contains route templates and error codes, but never a path, a value or a
+// name.
 //
-// The OpenAPI document is made from the registrations that serve the requests (Spec), and
-// the page's types are made from it.
+// The OpenAPI document ([Spec]) is generated from the same registrations that serve requests, and the page's types are
+// generated from that document.
 package api
 
 import (

@@ -1,8 +1,9 @@
-// Package asks carries questions between a province and its offices.
+// Package asks carries requests and replies between a province and its offices.
 //
-// A [Province] sends a question, a message, or a request for a backup or a log. In an [Office], people reply to the
-// first two and machines to the others. An officer's request for help goes the other way. All of these are records in
-// the commune's scope, so they wait for as long as it takes, and travel by any connection or on a USB drive.
+// A [Province] sends an [Ask], which is a question, a message, or a request for a backup or a log. In an [Office],
+// people reply to the first two kinds and machines to the others. An officer's request for help goes in the other
+// direction. All of these are records in the commune's scope, so they wait as long as necessary and travel like any
+// other record: directly, through another machine of the office, or by USB drive.
 package asks
 
 import (

@@ -1,19 +1,17 @@
-// Package attach keeps attachments: files that records point to, named by their content.
-// Each is in a sealed file of its own (node/store/sealed), outside the logs and the
-// database, so that neither its name nor a byte on the disk tells what it is. FORMAT.md
-// describes these files.
+// Package attach stores attachments: content-addressed files that records refer to. Each one is a separate encrypted
+// file (node/store/sealed) outside the logs and the database. Neither its name nor its bytes on disk reveal its
+// content. FORMAT.md specifies these files.
 //
-//	Put     stream -> hash + seal -> incoming/ -> fsync -> rename -> fsync the directory
-//	Open    reads all of it and compares its hash, before it gives the first byte
-//	Append  keeps a piece that another device sends; the last one ends as Put does
-//	Collect removes what nothing points to, and what nobody has just put
-//	Erase   removes what the law says, whoever points to it
+//	Put      stream -> hash and encrypt -> incoming/ -> fsync -> rename -> fsync the directory
+//	Open     reads the whole file and checks its hash before returning the first byte
+//	Append   stores a chunk from another device; the last chunk completes the file as Put does
+//	Collect  removes files that nothing refers to, unless they were just put
+//	Erase    removes a file as the law requires, even if records refer to it
 //
-// A record points to an attachment by a field whose value holds a Reference. Put
-// comes before the Save that points: what was put in this run of the program is
-// collected by none, so that a form that is still open loses nothing; what was put
-// and never pointed to goes after the next start. What comes here was let in by the
-// edge: kinds of files, pictures' sizes and scripts are its business.
+// A record refers to an attachment through a field whose value holds a Reference. Put must come before the save that
+// refers to the file. Files put since the program started are never collected, so an open form loses nothing; a file
+// that was never referred to is removed after the next start. The package doesn't validate content. Its callers must
+// check file types, picture sizes and scripts.
 package attach
 
 import (

@@ -1,29 +1,24 @@
-// Package auth knows who sits at this device.
+// Package auth signs officers in on this device, and keeps their sessions.
 //
-// Officers have a handle, a name, roles (all given by Follow) and, once they chose
-// one, a password. Only its argon2id hash (64 MiB, 3 passes, 1 lane) is kept, through
-// Storage; it never enters a log. Everything else lives in memory and dies with
-// the process:
+// An officer has a handle (user name), a name and roles, all set by [Auth.Follow], and may have chosen a password. Only
+// the password's argon2id hash (64 MiB, 3 passes, 1 lane) is kept, in [Storage], and it never enters a log. Everything
+// else is in memory and is lost when the process ends:
 //
-//   - A one-time code is printed on the console, or made by an administrator, and
-//     signs one officer in, once, within CodeLifetime. Only its SHA-256 is kept.
-//     Another machine of the office can make one without a line (elsewhere.go).
-//     Who signed in by a code may set a password without the old one, once.
-//   - A session is two halves, neither enough alone: an id that travels in a
-//     cookie, and a secret that travels in a header and lives in one browser tab.
-//     Cookies ignore ports, so another program on this machine may receive or
-//     plant the first half; it has no way to the second. Both are random, kept
-//     as SHA-256 and compared in constant time. A session ends by sign-out, after
-//     Idle without a request, after Absolute in any case, when its officer changes
-//     the password, or when the officer opens more than MaxSessions.
+//   - A one-time code is printed on the console or created by an administrator. It signs one officer in, once, within
+//     [CodeLifetime]. Only its SHA-256 is kept. Another machine of the office can create one while offline
+//     (elsewhere.go). An officer who signed in with a code may set a password once without giving the old one.
+//   - A session has two parts, and both are required: an id in a cookie, and a secret that stays in one browser tab and
+//     is sent in a header. Cookies ignore ports, so another program on this machine could receive or set the id, but it
+//     can't get the secret. Both are random, stored as SHA-256 and compared in constant time. A session ends at
+//     sign-out, after [Idle] without a request, after [Absolute] at the latest, when its officer changes the password,
+//     or when the officer opens more than [MaxSessions].
 //
-// Guessing is answered in three steps: first a delay per source and per user,
-// which grows; then a queue of MaxQueue for one argon2 at a time, so that a
-// hundred sign-ins at once cost one core and 64 MiB; then a full hash for an
-// unknown user too, so that time tells nothing. A right one-time code is asked
-// for no delay: the console can't be locked out by someone who guesses.
+// There are three defences against password guessing. Failures cause a growing delay, per source and per user. Only one
+// argon2 hash runs at a time, with at most [MaxQueue] waiting, so a hundred simultaneous sign-ins cost one core and 64
+// MiB. An unknown user costs a full hash too, so timing reveals nothing. A correct one-time code is never delayed, so
+// guessing can't lock out someone at the console.
 //
-// No message and no log line of this package names an officer.
+// The package's error messages and log lines never name an officer.
 package auth
 
 import (

@@ -1,6 +1,5 @@
-// Package bench measures what the program promises, on the machine that it runs
-// on. Each figure names its unit and, where there is one, its budget; times are
-// told, never asserted.
+// Package bench runs the program's benchmarks on the current machine. Each result has a unit, and a budget if one is
+// set. Timings are reported, but never asserted.
 package bench
 
 import (

@@ -1,6 +1,6 @@
-// Package care looks after what a node has stored: it verifies, backs up, restores and
-// repairs it, and changes its data key. It knows nothing of lines or pages. The caller
-// opens as much of a node as the work needs, and hands it over as a [Node].
+// Package care does maintenance on a node's stored data: it verifies, backs up, restores and repairs it, and rotates
+// its data key. It knows nothing about connections or pages. The caller opens as much of a node as the task needs, and
+// passes it in as a [Node]. Types whose names end in Order, such as [BackupOrder], are requests.
 package care
 
 import (

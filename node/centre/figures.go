@@ -1,8 +1,8 @@
-// Package centre is what a province sends to the centre, and how the centre reads it.
+// Package centre defines what a province sends to the centre, and how the centre reads it.
 //
-// Nothing of a commune's scope ever goes there. A province has an envoy, a small office that has
-// joined the centre as an office joins a province, and the centre gets what is saved at the envoy.
-// A [Post] is the one thing that saves there. DESIGN.md has the reasons.
+// No record of a commune's scope ever goes to the centre. Instead, a province runs an uplink (`envoy` in identifiers):
+// a small separate node that has joined the centre the way an office joins a province. The centre receives whatever is
+// saved on the uplink, and only a [Post] saves there. DESIGN.md gives the reasons.
 package centre
 
 import (

@@ -1,8 +1,8 @@
-// Package decisions keeps what the province has decided: its checkpoints, who signed them, and
-// the evidence if it has said two things. Package erasure has its orders to erase.
+// Package decisions stores the province's decisions: its checkpoints, their signatures, and the evidence if it has
+// signed two conflicting ones. Package erasure defines its orders to erase data.
 //
-// A checkpoint takes three steps: Keep stores it, the engine rereads the records that Reached
-// lists, and Obeyed lets it count. Until then it is Pending, across a crash too.
+// A checkpoint is applied in three steps. Keep stores it, the engine re-evaluates the records that Reached lists, and
+// Obeyed puts it into effect. Until then it is [Pending], and stays so across a crash.
 package decisions
 
 import (

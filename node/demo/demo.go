@@ -1,9 +1,8 @@
-// Package demo makes an office to try the program on: an authority, a province,
-// and the box and the laptop of one commune, each in a directory of its own with
-// keys and certificates like any other node's, and an office's half year of
-// generated work. Nothing in it is of a real person or dossier.
+// Package demo creates a demonstration setup: a certificate authority, a province, and one commune's box and laptop,
+// with half a year of generated office work. Each node has its own data directory, keys and certificates. None of the
+// data is about a real person or dossier.
 //
-// The nodes it makes are ordinary nodes: each can be run by itself.
+// These are ordinary nodes, and each can be run on its own.
 package demo
 
 import (

@@ -1,8 +1,8 @@
-// Package directives keeps what leaders order, and shows what the figures did afterwards.
+// Package directives stores leaders' directives, and shows how the figures changed afterwards.
 //
-// A commune's directive is one record, for the whole office or for some of its departments,
-// hamlets, kinds of work or officers. A province's is one record in each commune's scope, so it
-// travels down, and its acknowledgement and tasks travel up, like any other record.
+// A commune's directive is one record, addressed to the whole office or to some of its departments, hamlets, kinds of
+// work or officers. A province's directive is one record in each commune's scope. It therefore syncs down to the
+// commune like any other record, and its acknowledgement and tasks sync back up.
 package directives
 
 import (

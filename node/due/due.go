@@ -1,13 +1,11 @@
-// Package due works out until when an office has to answer, and says why.
+// Package due computes the deadline by which an office must answer, and explains the result.
 //
-// A term is so many hours, working days, days or months, or the same day. It begins
-// with the receipt, or with the next working day where the dossier came after the
-// cut-off or while the office was closed; days are counted from the day after that.
-// Time in which the office waits for the citizen isn't counted. Every rule that was
-// applied is a step of the answer, so that a person can follow it.
+// A term is a number of hours, working days, days or months, or "the same day". It starts at receipt, or on the next
+// working day if the dossier arrived after the cut-off time or while the office was closed. Days are counted from the
+// day after that. Time spent waiting for the citizen doesn't count. The answer lists every rule that was applied as a
+// [Step], so that a person can check it.
 //
-// The package knows no law: terms, cut-offs, hours and days off are data of the pack
-// and of the office.
+// No law is hard-coded. Terms, cut-off times, office hours and days off are data from the pack and the office.
 package due
 
 import (

@@ -1,11 +1,11 @@
-// Package dump writes what a node has stored as lines of JSON: for a person who
-// wants to see everything, and as a last resort, since any program can read it.
+// Package dump writes a node's stored data as JSON lines. It is for people who want to see everything, and is the
+// export of last resort, since any program can read it.
 //
-//	Records  one line a record: every write that stands in each of its fields
-//	Entries  one line a log entry: who wrote what, when, in place of what
+//	Records  one line per record, with every surviving write of each field
+//	Entries  one line per log entry: who wrote what, when, and what it replaced
 //
-// Fields have the names of the pack where it knows them, and their numbers where it
-// doesn't. What a dump holds is not encrypted, and nothing of it is left out.
+// Fields are given by name if the pack defines them, and by number otherwise. A dump is not encrypted, and no values
+// are redacted.
 package dump
 
 import (

@@ -1,17 +1,16 @@
-// Package engine is the only write path of a node. What an officer saves here
-// and what arrives from elsewhere end in the same apply: the entry is appended
-// to its log, its operations are merged into the records, the views (figures, search)
-// follow, all in one durable transaction; then whoever waits for a change is told.
+// Package engine is a node's only write path. Local saves and entries from other nodes go through the same apply step,
+// which in one durable transaction appends the entry to its log, merges its operations into the records and updates the
+// stored views. The figures and anyone waiting for changes are then notified.
 //
 //	Save, Upsert -> schema -> operations -> entry \
 //	                                               apply -> store -> views
 //	Ingest, ApplySegments -> chain check -> entry /
 //
-// To follow a save, read save.go, apply.go and finish.go in this order. Logs, checkpoints,
-// ticks and the inbox are packages below this one; rooms.go passes calls on to them.
+// To follow a save, read save.go, apply.go and finish.go, in that order. Logs, checkpoints, delivery status and the
+// inbox are in lower-level packages (ledger, decisions, ticks and inbox), and rooms.go forwards calls to them.
 //
-// The engine satisfies the small interfaces that sync/replica and sync/hub
-// declare. DESIGN.md says what holds after a crash.
+// The engine implements the small interfaces that sync/replica and sync/hub declare. DESIGN.md states what is
+// guaranteed after a crash.
 package engine
 
 import (

@@ -1,6 +1,6 @@
-// Package exports writes a list of records as a workbook or as CSV, in a form that package
-// imports reads back unchanged. Records are fetched a page at a time and never kept. A workbook has a
-// hidden column of marks (package rowmark), by which an import tells the cells that were changed.
+// Package exports writes a list of records as a workbook or as CSV, in a form that package imports reads back
+// unchanged. Records are fetched one page at a time and never accumulate in memory. A workbook has a hidden column of
+// marks (package rowmark), from which an import can tell which cells were edited.
 package exports
 
 import (

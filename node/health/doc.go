@@ -1,9 +1,9 @@
-// Package health keeps how machines are: of this one what it measures, once an hour at most, and
-// of others what they said. It tells peers over lines and in bundles (replica.Asides), in the
-// words of package fleet.
+// Package health keeps heartbeats: this machine's own, measured at most once an hour, and those received from other
+// machines. Package fleet defines their format, and calls a heartbeat a Beat. They are exchanged with peers in sync
+// sessions and in USB bundles, as side messages (replica.Asides).
 //
-// The newest beat goes with the first word of a contact. The reader says what it holds, and
-// which gap it wants to have filled; that goes when nothing else is on its way. A machine tells
-// the province's hub of itself, and its colleagues only while it has no line to the hub: then
-// they carry it there. The members of a province merge what each of them has heard (members.go).
+// The newest heartbeat is sent with the first message of a sync session. The receiver replies with what it has and
+// which gap it wants filled, and those older heartbeats are sent when the connection is idle. A machine reports to the
+// province's hub. Only while it has no connection to the hub does it report to the office's other machines, which then
+// relay its heartbeats. A province's members merge what each of them has received (members.go).
 package health

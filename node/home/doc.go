@@ -1,7 +1,11 @@
-// Package home reads and writes a node's directory, apart from what is inside its store.
+// Package home reads and writes a node's data directory, except for the contents of its store.
 //
-// The directory has node.json (what the node is and whom it knows), the key file
-// (package keyring), the device's own keys, sealed with it, certificates, the store and a
-// mark that there is one, attachments, raft's log on a hub, and while the node runs
-// control.json, by which the command line finds it.
+// The directory contains:
+//
+//   - node.json, the node's configuration and its known peers;
+//   - the key file (package keyring), and the device's own keys, which are encrypted with it;
+//   - certificates and attachments;
+//   - the store, and a marker file that records that a store was created;
+//   - on a hub, the Raft log;
+//   - while the node runs, control.json, by which the command line finds it.
 package home

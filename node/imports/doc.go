@@ -1,20 +1,20 @@
-// Package imports turns the rows of a file into records (MAPPING.md). Package sheet reads the
-// file; which column is which field is either said by a mapping or proposed from the headings
-// and contents. Everything after that is the same.
+// Package imports turns the rows of a file into records (see MAPPING.md). Package sheet reads the file. Columns are
+// matched to fields either by a given mapping or by one that is proposed from the headings and contents; the rest of
+// the import is the same in both cases.
 //
-// A file is read twice. The first reading writes nothing: it refuses a broken file, counts the
-// rows and sees how each column writes its dates. The second converts rows while a [Sink] saves
-// the batch before. A batch is one save, so it is in wholly or not at all. A stopped import is
-// simply run again: rows are known by their keys, and what is there stays unchanged.
+// A file is read twice. The first pass writes nothing: it rejects a broken file, counts the rows and detects each
+// column's date format. The second pass converts rows while a [Sink] saves the previous batch. Each batch is a single,
+// atomic save. An interrupted import can simply be run again, because rows are identified by their keys and those
+// already imported stay unchanged.
 //
-// A row with a value that can't be read is left out, a doubtful one is taken, and both are
-// reported by row and column. Memory grows only by some 50 bytes a row, to find repeated keys.
+// A row with an unreadable value is skipped, and a row with a doubtful value is imported. Both are reported by row and
+// column. Memory use grows by only about 50 bytes per row, for detecting duplicate keys.
 //
-// Of a row that was exported as a workbook, only the cells that have changed since are applied
-// (package rowmark). A row that might undo newer work is held back or named in the report.
+// For a row that was exported to a workbook, only the cells edited since the export are applied (package rowmark). A
+// row that might overwrite newer work is held back or listed in the report.
 //
-// The values in a [Report] are for the person who imports. They are of a type that hides
-// itself from logs, JSON and %v.
+// The cell values in a [Report] are meant only for the person who imports. Their type, [Private], hides them from logs,
+// JSON and %v.
 package imports
 
 import (

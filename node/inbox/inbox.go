@@ -1,9 +1,10 @@
-// Package inbox lists what waits for a person. Everything in it is an Item, and each Kind is a
-// row of one table: a walk over its items from a cursor on. Paging and counting are written once.
+// Package inbox lists the things that need a person's attention. Each is an [Item] of some [Kind]. One table gives
+// every kind a function that iterates over its items from a cursor, so that all kinds share the code for paging and
+// counting.
 //
-// The inbox stores only what was dismissed and which numbers clash. The rest is read from the
-// logs, the records and the index, so an item leaves by itself once it is settled. Conflicts
-// are counted here and listed by the search.
+// The inbox stores only which items were dismissed and which numbers are duplicated. Everything else is derived from
+// the logs, the records and the index, so an item disappears by itself once it is resolved. Conflicts are counted here,
+// but listed by the search index.
 package inbox
 
 import (

@@ -1,9 +1,9 @@
-// Package infer is what the tasks of the on-device AI have in common. Each task is a
-// package below this one that takes one thing and returns a [Suggestion].
+// Package infer defines what the tasks of the on-device AI have in common. Each task is a subpackage that takes one
+// input and returns a [Suggestion].
 //
-// A task never saves anything: the page marks its suggestion until an officer accepts or
-// refuses it. An office can switch each task off, see [Task.On]. What the tasks have learned
-// ships in one file, see package models. DESIGN.md explains the methods and their limits.
+// A task never saves anything: the page marks a value as suggested until an officer accepts or rejects it. An office
+// can switch each task off (see [Task.On]). The trained models ship in one file (see package models). DESIGN.md
+// explains the methods and their limits.
 package infer
 
 import (

@@ -1,8 +1,8 @@
-// Package journal keeps the part of a machine's log that may leave the office.
+// Package journal keeps a redacted copy of the program's diagnostic log, which may be sent outside the office.
 //
-// It keeps what the program's authors wrote and drops what the program was handed: of a log record only the message,
-// the route, operation or task, and the class of its error remain. Error texts, paths, addresses and numbers could
-// name a person and are never kept.
+// It keeps only text that is fixed in the source code, and drops all run-time data. Of each log record, only the
+// message, the route, operation or task, and the error's class remain. Error texts, paths, addresses and numbers could
+// identify a person, and are never kept.
 package journal
 
 import (

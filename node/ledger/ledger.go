@@ -1,8 +1,8 @@
-// Package ledger keeps a node's logs: hash chains, seals and salts, the segments in which
-// entries travel, the holes that damage leaves, and entries that were set aside.
+// Package ledger maintains a node's logs: their hash chains, seals (signatures) and salts, the segments in which
+// entries are sent, the gaps left by damage, and the entries from the losing side of a fork ([Aside]).
 //
-// It never merges an entry or reads what a record says; package engine does. Functions work
-// inside the caller's transaction. Methods of Ledger open their own unless they are given one.
+// It never merges an entry or reads a record's values; package engine does that. Functions run inside the caller's
+// transaction. Methods of [Ledger] open their own transaction unless they are given one.
 package ledger
 
 import (

@@ -1,6 +1,6 @@
-// Package members is what a province knows of its own machines, and what an office does about there
-// being several: who belongs to the hub's group, the steps from one group to the next, and
-// calling one member at a time. Raft is package hub's.
+// Package members describes the membership of a province's cluster: which servers belong to the hub's group ([Roster]),
+// and the steps that change one group into the next. It also makes an office connect to only one member at a time
+// ([Turns]). Raft itself is in package hub.
 package members
 
 import (

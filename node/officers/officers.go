@@ -1,10 +1,10 @@
-// Package officers keeps the people who work at an office, as records of the commune, so
-// that every machine of the office knows them. Only this package writes these records.
-// Package auth learns from them who may sign in here, with which roles.
+// Package officers keeps an office's staff as records in the commune's scope, so that every machine of the office knows
+// them. Only this package writes these records. They determine who may sign in through package auth, and with which
+// roles.
 //
-// Whom node.json names is an officer with every role until there is a record of the same
-// handle: a commune's machine makes that record at its start (Take), a province's never
-// does. Where two machines gave one handle to two people at once, the older record counts.
+// An officer who is listed only in node.json has every role until a record with the same handle (user name) exists. A
+// commune's machine creates that record at startup (Take), while a province's never does. If two machines concurrently
+// give the same handle to two people, the older record wins.
 package officers
 
 import (

@@ -1,6 +1,5 @@
-// Package overview puts figures the way leaders read them: beside the period before and the
-// target, with what they are made of, and with what is known to be missing from them. The page
-// and `vungxa kpi` both ask here.
+// Package overview presents figures for leaders: compared with the previous period and the target, broken down into
+// their parts, and with any data that is known to be missing. Both the page and `vungxa kpi` use it.
 package overview
 
 import (

@@ -1,15 +1,13 @@
-// Package packs holds what a commune office is given, as data: its collections
-// (dossiers, petitions, items of code lists), their code lists, checks and KPI
-// dates. The folder commune is the pack; package schema explains its format.
+// Package packs embeds the built-in packs, which define an office's collections (such as dossiers, petitions and code
+// list items) with their code lists, checks and KPI dates. The main pack is the folder commune. Package schema explains
+// the format.
 //
-// Nothing in it is invented. A code list of which no official text was at hand
-// is open and has no source; what stands in it, if anything, are suggestions. An
-// office adds the items it has from elsewhere as records of the collection
-// code_items, by hand or by import, and [ListItem] reads them back for
-// schema.Pack.WithItems.
+// No official data is made up. A code list for which no official text was available is open and cites no source, and
+// its items, if any, are only suggestions. An office adds its own items as records of the collection code_items, by
+// hand or by import, and [ListItem] converts them for schema.Pack.WithItems.
 //
-// A pack's version goes up with every change, and the numbers, names, types and
-// merge kinds of its fields never change: a test holds them to a golden file.
+// Every change increases a pack's version. The numbers, names, types and merge kinds of its fields never change, which
+// a test checks against a golden file.
 package packs
 
 import (

@@ -1,5 +1,5 @@
-// Package places knows Vietnam's communes: the national list, and how a person finds
-// hers in it.
+// Package places holds the national list of Vietnam's communes, and searches it so that a user can find her own
+// commune. A search may be typed with or without accents.
 package places
 
 import (

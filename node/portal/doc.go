@@ -1,15 +1,14 @@
-// Package portal keeps an office's dossiers in step with the official system, into which an
-// officer has to type them a second time. It reads a list that the system exports, finds the
-// dossier behind each row, and says what differs. It writes nothing: what is taken over, an
-// officer chooses row by row.
+// Package portal reconciles an office's dossiers with the official system, in which officers have to enter them a
+// second time. It reads a list exported from that system, matches each row to a dossier, and reports the differences.
+// It writes nothing: an officer chooses, row by row, which values to accept.
 //
-// A row's dossier is the one that has its code. Where none has it, those come into question
-// that wait for a code: of the same person, who is known by number or by name, and the same
-// procedure, received on the same day or a little before, since the official system learns of
-// a dossier only when somebody types it in. Such a match is a proposal, and is sure only when
-// it is by number and neither the row nor the dossier has another: people share names.
+// A row matches the dossier that has its code. If there is none, the candidates are the dossiers that have no code yet
+// and are for the same person (by identity number or by name) and the same procedure. They must have been received on
+// the same day or shortly before, since the official system learns of a dossier only when somebody enters it. Such a
+// match is only a proposal. Because people share names, it counts as certain only if it is by identity number and
+// neither the row nor the dossier has another candidate.
 //
-// Package imports reads the file, by the mapping list.yaml.
+// Package imports reads the file, using the mapping in list.yaml.
 package portal
 
 import (

@@ -1,8 +1,8 @@
-// Package postgres keeps a PostgreSQL-compatible database in step with a node. The node makes
-// pages of rows (rows.go), and a command beside it writes them (export.go). README.md is the manual.
+// Package postgres keeps a PostgreSQL-compatible database in sync with a node. The node produces pages of rows
+// (rows.go), and a separate command writes them to the database (export.go). README.md is the manual.
 //
-// What must stay true: the tables and the position beside them change in one transaction, so
-// after a crash at any moment the export goes on from what the database itself says.
+// The tables and the export's position are always updated in the same transaction. After a crash at any moment, the
+// export therefore resumes from the position that is stored in the database itself.
 package postgres
 
 import (

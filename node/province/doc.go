@@ -1,13 +1,11 @@
-// Package province is what a province has besides its hub: the key that certifies offices,
-// the invitations by which they join, and what an office and the province say to each
-// other when one does.
+// Package province enrols offices in a province. It keeps the key that certifies offices and the invitations by which
+// they join, and defines the messages that are exchanged when one does.
 //
-// An office keeps its own key, its machines and all that it has saved. It joins by two
-// certificates: the province signs that the office's key certifies machines of that
-// commune, so that the hub believes them; and the office signs that the province's key
-// certifies, so that its machines believe the hub. Nothing else changes hands, and no
-// private key ever does.
+// A joining office keeps its own key, its machines and all its data. The two sides cross-certify. The province
+// certifies the office's key for that commune's machines, so that the hub trusts them. The office certifies the
+// province's key, so that its machines trust the hub. Only these two certificates are needed, and no private key is
+// ever transferred.
 //
-// A request and its answer are bytes. They are the same over a line and on a stick, since
-// each proves by the invitation's secret that it comes from who has the letter.
+// A [Request] and its [Answer] are the same bytes over the network and on a USB drive. Each uses the invitation's
+// secret to prove that its sender has the invitation letter.
 package province

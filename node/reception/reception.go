@@ -1,7 +1,6 @@
-// Package reception helps an officer at the counter. It computes due dates, finds people
-// who were here before and requests that are still open, and knows a dossier's next steps
-// and the slips for the citizen. The pack says which fields it uses, and the office's
-// settings are records.
+// Package reception supports an officer at the counter. It computes due dates, finds returning citizens and their open
+// applications, and determines a dossier's next steps and the slips to hand to the citizen. The pack defines which
+// fields it uses, and the office's settings are stored as records.
 package reception
 
 import (

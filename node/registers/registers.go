@@ -1,9 +1,9 @@
-// Package registers gives meaning to what a pack says about work: terms in working hours,
-// links between records, approval, and who is reminded of what.
+// Package registers applies a pack's workflow rules: deadlines in working hours, links between records, approvals and
+// reminders.
 //
-// It stores nothing of its own. Reminders and progress are computed from the records and the
-// clock whenever somebody looks, so they need no line and every machine with the same records
-// agrees. Only the settings that it reads are known by name.
+// It stores nothing of its own. Reminders and progress are computed on demand from the records and the clock, so they
+// work offline and are the same on every machine that has the same records. The only names that it hard-codes are those
+// of the settings that it reads.
 package registers
 
 import (

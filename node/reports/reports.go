@@ -1,6 +1,6 @@
-// Package reports is how a province asks its communes for a workbook of figures, and how they
-// answer. Templates, requests and answers are records in each commune's scope, so every carrier
-// brings them. Package form understands the workbook, and package sources fills it in.
+// Package reports lets a province request a workbook of figures from its communes, and lets them answer. Templates,
+// requests and answers are records in each commune's scope, so they travel over any connection or by USB drive. Package
+// form interprets the workbook, and package sources fills it in.
 package reports
 
 import (

@@ -1,10 +1,10 @@
-// Package roadmap takes a province's communes through the phases of deploy/roadmap, and sends
-// releases, rules and phases out in the waves that package waves decides on.
+// Package roadmap takes a province's communes through the phases defined in deploy/roadmap. It rolls out releases,
+// rules and phases in the waves that package waves plans.
 //
-// A [Province] measures each commune from what it holds anyway: beats, figures and records. It
-// keeps a commune's phase as a record in that commune's scope, so an [Office] learns by any line
-// or stick which pages to show. The events of rollouts are records in the province's own scope.
-// Everything is written through raft, and a round that was cut short is simply made again.
+// A [Province] assesses each commune from data that it already has: heartbeats, figures and records. It stores a
+// commune's phase as a record in that commune's scope, so the [Office] learns which pages to show over any connection
+// or by USB drive. Rollout events are records in the province's own scope. All writes go through Raft, and an
+// interrupted round is simply repeated.
 package roadmap
 
 import (

@@ -1,15 +1,14 @@
-// Package rules puts together what holds in an office: what the program ships, what the
-// province rules, and what the office says itself.
+// Package rules works out an office's effective settings from three layers: the built-in defaults, the province's
+// rules, and the office's own settings.
 //
-// An office's settings are records of some collections of its pack: procedures, days off,
-// hours, slips, items of code lists, fees ([Kinds]). A rule of the province speaks for one of
-// them and has the same fields, and so all of them are read alike, as a [Word].
+// An office's settings are records in certain collections of its pack: procedures, days off, office hours, slips, code
+// list items and fees ([Kinds]). A province's rule applies to one of these and has the same fields, so both are read as
+// the same type. That type is [Word]: one party's version of a setting.
 //
-// Words are in the order in which they count, and a reader lets each one say it over those
-// before it. The one with the later first day comes later. On the same day the office's comes
-// last: what it has added for itself stays.
+// Words are sorted by increasing precedence, and a reader lets each override those before it. The one with the later
+// start date takes precedence. If the dates are equal the office's does, so that its own additions are kept.
 //
-// A province writes each rule as one record in every commune that it is for, and these records
-// are all that its [Book] consists of. Package trial tries a rule before it is sent. A dossier
-// keeps the term that it was promised, whatever is ruled afterwards.
+// A province writes each rule as one record in every commune that it applies to, and its [Book] of rules consists of
+// these records alone. Package trial previews a rule before it is sent. A dossier keeps the term that the citizen was
+// promised, whatever rules come later.
 package rules

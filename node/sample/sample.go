@@ -1,18 +1,14 @@
-// Package sample makes up half a year of a commune office's work, to try the
-// program on: 2,000 dossiers and 300 petitions, as they stand at a given now,
-// and the certified copies of the last days.
+// Package sample generates half a year of a commune office's work, for trying out the program: 2,000 dossiers and 300
+// petitions as of a given time, and the certified copies of the last few days.
 //
-// Everything in it is generated. Names are put together from common parts and
-// addresses say that they are sample data; there are no identity numbers, no
-// e-mail addresses, and telephone numbers begin with 0000, as none does. The
-// same seed, now and pack give the same records.
+// All data is synthetic. Names are combined from common parts, and addresses say that they are sample data. There are
+// no identity numbers or e-mail addresses, and telephone numbers begin with 0000, which no real one does. The same
+// seed, time and pack give the same records.
 //
-// What is believable about it: certified copies are the heaviest procedure;
-// mornings and Mondays are busy and nights and week-ends idle; most work is done
-// before it is due, some late, some is open, some of that overdue or waiting for papers, and a few
-// records are odd in ways that the pack's checks flag. The proportions are
-// guesses, and so are the terms of the procedures for which no text was at hand.
-// Nothing may be concluded from them about any office.
+// The data is meant to be plausible. Certified copies are the most frequent procedure. Mornings and Mondays are busy,
+// and nights and weekends are idle. Most work is finished on time and some late, while some is still open, overdue or
+// waiting for papers. A few records have oddities that the pack's checks flag. The proportions are guesses, as are the
+// terms of procedures for which no official text was available, so the data says nothing about any real office.
 package sample
 
 import (

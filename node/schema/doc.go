@@ -1,42 +1,41 @@
-// Package schema reads collections from data: what fields a dossier has, what
-// may stand in them, how they are named in both languages, how they merge, and
-// which combinations are odd. Forms, lists, validation, search and sorting are
-// all derived from it, so a new collection is a YAML file and no program.
+// Package schema loads the definitions of collections: their fields, the allowed values, the labels in both languages,
+// how each field merges, and which combinations of values are suspicious. Forms, lists, validation, search and sorting
+// are all derived from them, so a new collection needs a YAML file and no code.
 //
-// # A pack
+// # Packs
 //
-// A pack is a directory of YAML files (FORMAT.md describes every key). [Load]
-// joins them with any number of overlay directories, which may add collections
-// and code lists but change none, and refuses the whole pack when anything in
-// it is wrong; the error names file, line and key, and says what to do.
+// A pack is a directory of YAML files (FORMAT.md describes every key). [Load] combines them with any number of overlay
+// directories, which may add collections and code lists but not change existing ones. Any mistake makes it reject the
+// whole pack, with an error that names the file, line and key, and says how to fix it.
 //
-// Fields are known by number (Field.ID) in logs and stores and by name
-// everywhere else. A number, its name, type and merge kind are fixed for ever;
-// labels, code lists, policies, limits and checks may change with the pack.
+// Fields are identified by number (Field.ID) in logs and stores, and by name everywhere else. A field's number, name,
+// type and merge kind never change. Labels, code lists, policies, limits and checks may change between versions of a
+// pack.
 //
 // # Values
 //
-// In Go a value is one of: nil (missing), string (text, multiline, code, and
-// date as "2006-01-02"), bool, int64 (integer, and datetime as milliseconds
-// since 1970-01-01T00:00:00Z), []string (list). [Field.Parse] makes them from
-// JSON, [Field.Present] turns them back, [Field.Encode] and [Field.Decode] are
-// their canonical CBOR. There is one form of nothing: an empty text or list is
-// missing.
+// In Go, a value is one of these:
 //
-// Text is brought to NFC and trimmed; nothing else in it is changed, so what
-// was typed is what is shown.
+//   - nil, if it is missing;
+//   - a string, for text, multiline, code and date (as "2006-01-02");
+//   - a bool;
+//   - an int64, for integer and datetime (as milliseconds since 1970-01-01T00:00:00Z);
+//   - a []string, for list.
 //
-// # Refused or flagged
+// [Field.Parse] converts from JSON and [Field.Present] converts back. [Field.Encode] and [Field.Decode] convert to and
+// from canonical CBOR. An empty text or list is always treated as missing.
 //
-// [Collection.Validate] names what refuses a save: a required field left empty,
-// or a check of severity refuse. [Collection.Flags] names what marks a record
-// and lets it in: data that come from elsewhere are odd, and a record that is
-// kept and marked can be mended, while one that was turned away is lost.
+// Text is normalised to NFC and trimmed. It is otherwise unchanged, so users see what they typed.
 //
-// # Code lists without a source
+// # Errors and warnings
 //
-// A closed list takes its own codes only. An open list is one of which no
-// official text was at hand: any code is taken and the items, if any, are
-// suggestions. Items that an office imports later are added with
-// [Pack.WithItems], to open lists only.
+// [Collection.Validate] returns the problems that prevent a save: an empty required field, or a failed check of
+// severity refuse. [Collection.Flags] returns warnings, which mark a record but let it be saved. Data from other
+// systems is often irregular, and a flagged record can be corrected later, while a rejected one is lost.
+//
+// # Open and closed code lists
+//
+// A closed list accepts only its own codes. An open list is one for which no official text was available: it accepts
+// any code, and its items, if any, are suggestions. [Pack.WithItems] adds the items that an office imports later, to
+// open lists only.
 package schema

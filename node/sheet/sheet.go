@@ -1,10 +1,10 @@
-// Package sheet reads and writes tables as offices keep them: workbooks (.xlsx), delimited
-// text in the encodings of Vietnam, and web pages that systems export under the name .xls.
-// A file is recognised by its content, never by its name. The package knows nothing of records.
+// Package sheet reads and writes tables in the formats that offices use: workbooks (.xlsx), delimited text in Vietnam's
+// encodings, and the HTML pages that some systems export with the extension .xls. A file's format is detected from its
+// content, never from its name. The package knows nothing about records.
 //
-// Rows are streamed both ways, so memory doesn't grow with their number. Excelize lays out the
-// workbooks that are written, but rows bypass it: it holds a large sheet either in memory or in
-// unencrypted temporary files, and its row reader tells neither fonts nor formulas.
+// Rows are streamed when reading and writing, so memory use doesn't grow with their number. Excelize lays out new
+// workbooks, but the rows bypass it, because it holds a large sheet in memory or in unencrypted temporary files, and
+// its row reader reports neither fonts nor formulas.
 package sheet
 
 import (

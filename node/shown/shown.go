@@ -1,5 +1,5 @@
-// Package shown has the shapes in which records and saves are shown to people. It is plain
-// data, which the engine and the inbox fill in.
+// Package shown defines the view models in which records and saves are presented to users. They are plain data, filled
+// in by the engine and the inbox.
 package shown
 
 import (

@@ -1,21 +1,18 @@
-// Package slips fills in what a citizen is handed: the receipt with its date, a list of
-// what is missing, an apology. A form is data, a template over plain text; which one
-// holds is decided by the day of receipt. What comes out is one HTML document of A5
-// that asks nobody for anything: a browser prints it, or saves it as PDF.
+// Package slips renders the slips that a citizen is handed, such as a receipt with its due date, a list of missing
+// papers, or an apology. Each form is a template that is filled with plain text, and the day of receipt determines
+// which version applies. The result is one self-contained A5 HTML document, which a browser prints or saves as PDF.
 //
-// The titles and lines are those of public descriptions of TT 13/2026/TT-BTP; of the text
-// before it (TT 03/2025/TT-VPCP, for what was received before 10 October 2026) the same titles
-// are known and no other lines. The official annexes weren't read, so no slip claims a number of
-// theirs ("Mẫu số"). A text that differs comes as forms/NAME-SINCE.html and holds for what is
-// received from that day on. A form on which anybody may have printed never changes, since
-// records keep what their slips said and not the paper (Keep).
+// The titles and lines follow public descriptions of TT 13/2026/TT-BTP. For its predecessor, TT 03/2025/TT-VPCP, which
+// applies to dossiers received before 10 October 2026, the same titles are known and no different lines. The official
+// annexes weren't read, so no slip claims an official form number ("Mẫu số"). A revised form is added as
+// forms/NAME-SINCE.html, and applies to dossiers received from that day on. A form that may have been used must never
+// change, because records store a slip's values ([Keep]) rather than the rendered document.
 //
-// # Forms of an office
+// # An office's own forms
 //
-// An office puts a form of its own in the place of any of these, by a record of the
-// collection slip_forms in its settings: which slip it is, the day of receipt from which on it
-// holds, and its text. The text is a template of Go's html/template and stands below heading,
-// date, title and number, which stay. This is a whole receipt:
+// An office can replace any of these forms with a record in its settings, in the collection slip_forms. The record
+// gives the kind of slip, the first day of receipt that it applies to, and an html/template text. That text appears
+// below the heading, date, title and number, which are fixed. This is a complete receipt:
 //
 //	{{line "Hồ sơ của" .V.name}}
 //	{{line "Về việc" .V.procedure}}
@@ -23,7 +20,8 @@
 //	<p class="big">Trả kết quả: <b>{{.V.due}}</b></p>
 //	<footer><div class="qr">{{.QR}}</div><div>{{.V.officer}}</div></footer>
 //
-// line writes a label with its value, or with dots to write on where there is none.
+// The function line writes a label with its value, or with a dotted line to write on if the value is empty. A template
+// can use these values:
 //
 //	.V       name, number, address, phone, email, procedure, procedure_code, term, received, due,
 //	         first_due, fee, reason, stopped; officer (who prints), contact, where

@@ -1,10 +1,8 @@
-// Package store keeps logs, records and their indexes in BadgerDB. It knows how they
-// are stored, and nothing of what they mean: node/engine decides what is written, and in
-// which transaction.
+// Package store keeps logs, records and their indexes in BadgerDB. It knows how they are stored, but not what they
+// mean: node/engine decides what is written, and in which transaction.
 //
-// A transaction is durable when Update returns: Badger runs with SyncWrites, and
-// nothing is ever in its value log. FORMAT.md lists the keys, DESIGN.md says what
-// damage each check answers.
+// A transaction is durable when Update returns, because Badger runs with SyncWrites and nothing is ever put in its
+// value log. FORMAT.md lists the keys, and DESIGN.md explains which kind of damage each check detects.
 package store
 
 import (

@@ -1,7 +1,7 @@
-// Package submit hands an office's dossiers to an authority (liên thông), each once. An officer
-// asks for it, with or without a line (office.go); the province's leading server sends
-// (sender.go, errand.go). How far a dossier has got is written in the dossier itself, so it goes
-// through raft and back to the office like any save. DESIGN.md says why it leaves only once.
+// Package submit submits an office's dossiers to an authority (liên thông), each exactly once. An officer requests the
+// submission, online or offline (office.go), and the leader of the province's servers sends it (sender.go, errand.go).
+// The submission's status is stored in the dossier itself, so it goes through Raft and back to the office like any
+// other save. DESIGN.md explains how duplicates are prevented, and the limits of that.
 package submit
 
 import (

@@ -1,5 +1,5 @@
-// Package suggest gives the tasks of package infer an office's own records: the petitions that
-// it has sorted, and the work that it has finished. It saves nothing.
+// Package suggest feeds an office's own records to the tasks of package infer: the petitions that it has classified,
+// and the work that it has finished. It saves nothing.
 package suggest
 
 import (

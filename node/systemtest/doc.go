@@ -1,16 +1,13 @@
-// Package systemtest tries the whole program as the world will: real processes
-// that are killed, real disks whose power is cut, real files that are imported,
-// real connections on which everything is wrong. It holds tests only.
+// Package systemtest contains only end-to-end tests of the whole program. They kill real processes, cut the power of
+// real disks, import real files and sync over faulty connections.
 //
-// Most tests run a commune: a province, an office's box and a laptop, each a
-// process of the program, built once, on a directory of its own, on free ports
-// of loopback. A hand works at a node: it imports files by the command line's
-// door and saves by hand over HTTP, and remembers what was acknowledged. A test
-// does something to the processes meanwhile, waits until everything is received
-// by the province, and counts: nothing acknowledged is missing, nothing is there
-// twice, and no tick that was shown has gone back.
+// Most tests run a province, an office's box and a laptop. The program is built once, and each node is a process with
+// its own data directory and free loopback ports. A simulated user (type hand) works at a node: it imports files
+// through the command line's control endpoint, saves records over HTTP, and remembers what was acknowledged. Meanwhile
+// the test disrupts the processes. It then waits until the province has received everything, and checks that nothing
+// acknowledged is missing, nothing is duplicated, and no delivery status has gone backwards.
 //
-// The tests need Linux. What a machine can't do (mount a loop device, say) is
-// skipped by name. -kills and -powercuts make campaigns of them: `make kill9`,
-// `make powercut`.
+// The tests need Linux. A test that the machine can't run, for example because it can't mount a loop device, is skipped
+// with the reason. The flags -kills and -powercuts turn the tests into long campaigns, which `make kill9` and
+// `make powercut` run.
 package systemtest

@@ -1,6 +1,6 @@
-// Package ticks knows how far each write has got: to the office, to the province, or into a
-// checkpoint. Only a signed receipt moves a tick. It also knows who is carrying what hasn't
-// arrived, and when each device was last heard from.
+// Package ticks tracks the delivery status of each write, which identifiers call a tick: whether it has reached the
+// office, the province or a checkpoint. Only a signed receipt advances the status. The package also tracks who is
+// carrying the writes that haven't arrived yet, and when each device was last heard from.
 package ticks
 
 import (

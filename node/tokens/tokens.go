@@ -1,7 +1,7 @@
-// Package tokens lets other programs use the HTTP interface of one machine, or of all members of a
-// province. A token is a name, a scope and a secret of 256 bits, of which only the SHA-256 is kept.
+// Package tokens keeps the API tokens with which other programs call one machine, or all members of a province. A token
+// has a name, a scope and a 256-bit secret, of which only the SHA-256 is stored.
 //
-// Tokens are in no log and in no backup, so a restore can't bring back one that was revoked.
+// Tokens are kept out of logs and backups, so a restore can't bring back a revoked one.
 package tokens
 
 import (

@@ -1,9 +1,9 @@
-// Package updates brings releases (package firmware/update) from a province to its offices' machines.
+// Package updates distributes releases (package firmware/update) from a province to its offices' machines.
 //
-// A [Province] offers a version to some communes, and each [Machine] reports what became of it.
-// Both are records in the commune's scope, so they travel by any line, colleague or stick. The
-// parts of a release travel as attachments do ([Carrier]), but no record points to them: a
-// machine fetches only the one that it needs, and a box also those that its laptops report.
+// A [Province] offers a version to some communes, and each [Machine] reports the outcome. Offers and reports are
+// records in the commune's scope, so they travel directly, through another machine of the office, or by USB drive. The
+// parts of a release are transferred like attachments ([Carrier]), but no record refers to them. A machine fetches only
+// the part that it needs, and a box also fetches those that its laptops report needing.
 package updates
 
 import (

@@ -1,6 +1,5 @@
-// Package verify reads all that the engine has stored and reports what contradicts itself:
-// chains and seals, records against their entries, and the index against the records. It
-// writes nothing.
+// Package verify reads everything that the engine has stored, and reports inconsistencies. It checks hash chains and
+// seals, records against their entries, and the index against the records. It writes nothing.
 package verify
 
 import (

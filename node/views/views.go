@@ -1,14 +1,14 @@
-// Package views says what a view of the records is: something that is computed from them
-// and can be computed anew at any time, as the figures and the search index are.
+// Package views defines a view: data that is derived from the records and can be rebuilt from them at any time, such as
+// the figures and the search index.
 //
-// The engine has a list of views. It tells each of them of every change and knows none by
-// name: what a record says before a transaction and after it is all that a view is told.
+// The engine has a list of views, and notifies each of every change without knowing which view it is. A view is told
+// only a record's values before and after the transaction.
 //
-//	save -> Write, in the transaction -> stored -> Publish
-//	other records are read from now on -> Renew
+//	save -> Write, inside the transaction -> commit -> Publish
+//	the records were replaced -> Renew, which rebuilds the view
 //
-// What must stay true: a view never decides what a record says, and nothing that can't be
-// computed again is kept in one. Read View first, then figures, which is the shorter one.
+// A view must never determine a record's values, or hold anything that can't be recomputed. Read [View] first, and then
+// package figures, which is the shorter implementation.
 package views
 
 import (

@@ -1,6 +1,6 @@
-// Package watch is how a province watches its offices. It applies the rules of package fleet to
-// what machines have said and the administrator has entered, and gives the result to the page, to
-// Prometheus and to package alarms. All three therefore agree.
+// Package watch monitors a province's offices. It applies the rules of package fleet to the machines' heartbeats and to
+// what the administrator has entered. The page, Prometheus and package alarms all get that one result, so they always
+// agree.
 package watch
 
 import (

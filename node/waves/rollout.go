@@ -1,10 +1,10 @@
-// Package waves decides how something new goes out to a province's communes.
+// Package waves plans and controls a staged rollout to a province's communes.
 //
-// [Plan] deals the communes into waves, each with easy and hard ones. A [Rollout] is the sum of
-// its events, which are also the story that people read. [Rollout.Hear] turns what offices have
-// said into events, and [Rollout.Next] decides whether a wave opens or everything stops.
+// [Plan] divides the communes into waves, each with a mix of easy and hard ones. A [Rollout] is computed from its
+// events, which are also the history that users read. [Rollout.Hear] turns the offices' reports into events, and
+// [Rollout.Next] decides whether to open the next wave or to halt.
 //
-// The package only computes: the caller brings the time and the evidence, and stores the events.
+// The package only computes. The caller supplies the time and the evidence, and stores the events.
 package waves
 
 import (

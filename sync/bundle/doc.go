@@ -1,19 +1,19 @@
-// Package bundle syncs by files on a USB stick, where there is no line. The people who
-// carry the stick can't read them.
+// Package bundle syncs through files on a USB drive, for places without a connection. The people who carry the drive
+// can't read the files.
 //
-// A bundle is a file with the messages that a session would send to a peer that never
-// answers (package reconcile, NewWriting), signed by the device that wrote it and
-// encrypted to its readers. It names nobody on the outside: a device finds out by trying
-// its key whether a bundle is for it. A long bundle is written in parts. Each part is
-// useful without the later ones, and may be read any number of times.
+// A bundle is a file with the messages that a sync session would send to a peer that never answers
+// (reconcile.NewWriting). It is signed by the device that wrote it, and encrypted to its recipients. Nothing on the
+// outside identifies anyone: a device tries its key to find out whether a bundle is meant for it. A long bundle is
+// written in parts. Each part is usable without the later ones, and may be imported any number of times.
 //
-//	export   what the readers lack -> parts -> temporary names -> sync -> rename
-//	import   fixed names, regular files -> open -> verify -> the checks of a session -> store
-//	answer   the receipt and what the writer lacks, on the same stick
+//	export   what the recipients lack -> parts -> temporary names -> fsync -> rename
+//	import   fixed names, regular files -> decrypt -> verify -> a sync session's checks -> store
+//	answer   the receipt and what the sender lacks, on the same drive
 //
-// What is on a stick counts as carried, not as arrived: it is written again until the
-// reader has confirmed it. A part that needs an earlier one is kept until that arrives.
+// Data on a drive counts as in transit rather than delivered, so it is exported again until the recipient confirms it.
+// A part that depends on an earlier one is kept until that one arrives.
 //
-// Seal and Open make and read a file, Stick is a directory of them, and Bundles is what a
-// node does with a stick. FORMAT.md specifies the bytes, DESIGN.md says why they are so.
+// [Seal] creates one file, and [Sealed.Open] decrypts and verifies it. A [Stick] is a directory of bundles, usually the
+// root of a USB drive, and [Bundles] runs a node's exports and imports. FORMAT.md specifies the format, and DESIGN.md
+// gives the reasons.
 package bundle

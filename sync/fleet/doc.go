@@ -1,13 +1,12 @@
-// Package fleet is what machines say of how they are, and what a province makes of it.
+// Package fleet defines machines' heartbeats, and how a province judges its offices' state from them.
 //
-// A Beat is how a machine was at a moment: what it hasn't sent, its disk, its power, its
-// backup. The machine numbers its beats and signs them in a Run, which anybody may carry.
-// Spans says which of them are held, so that gaps are asked for and filled.
+// A [Beat] is a heartbeat: a machine's state at one moment, including its unsent data, disk, power and backup. A
+// machine numbers its heartbeats and signs a sequence of them as a [Run], which any node may relay. [Spans] records
+// which heartbeats a node has, so that it can request the missing ones.
 //
-// Hours are those of the last 90 days in which a machine was in touch. From them comes a
-// Contract, which says when an office is expected and how long it may be silent, and from
-// that and the last contact its State. Explain finds the reasons for silences.
+// [Hours] records the hours of the last 90 days in which a machine was in contact. From them comes a [Contract], which
+// says when an office is expected to connect and how long it may stay silent. The contract and the last contact
+// determine the office's [State]. [Explain] infers why offices are silent.
 //
-// The package computes and does nothing else: times, keys and what is kept come from the
-// caller. FORMAT.md has the bytes.
+// The package only computes. The caller supplies times, keys and storage. FORMAT.md specifies the encoding.
 package fleet

@@ -1,22 +1,20 @@
-// Package hub gives a province one order of events: a raft group whose commands
-// carry segments, with a state machine so thin that it hardly exists. What the
-// segments mean, and whether they fit, the engine behind Store knows; raft's part
-// is that every member applies the same commands in the same order, and that a
-// command is answered only when it is committed and its effect is durable here.
+// Package hub puts a province's writes into a single order with Raft. Commands carry log segments, and the state
+// machine is minimal: the engine behind [Store] interprets and checks the segments. Raft guarantees that every member
+// applies the same commands in the same order. A command is answered only once it is committed and its effect is
+// durable on this member.
 //
-// A proposal goes: segments -> command (canonical CBOR), sealed -> raft's log on a
-// majority, fsynced -> opened -> Store.ApplySegments, durable together with the index ->
-// answer. Nothing is judged inside raft: what is proposed was verified before.
+// A proposal is verified beforehand, never inside Raft, and then takes this path:
 //
-// The state machine keeps its state itself, in the store. After a crash raft
-// repeats commands from its last snapshot on; those at or below the store's index
-// are passed over. Anything that would make the store and raft's log disagree (a
-// failing disk, bytes in the log that are no command, a raft directory older than
-// the store) ends the hub through Fatal instead of being passed over. DESIGN.md
-// goes through every crash.
+//	segments -> command (canonical CBOR), encrypted -> Raft log, fsynced on a majority
+//	-> decrypted -> Store.ApplySegments, durable together with the Raft index -> answer
 //
-// A hub begins as one member, which bootstraps itself in an empty directory. Opened with a
-// Group it speaks to others: then any member takes proposals, and passes them to the leader.
+// The state machine keeps its own state, in the store. After a crash, Raft replays the commands since its last
+// snapshot, and those at or below the store's index are skipped. Anything that would make the store and the Raft log
+// disagree is never skipped, but stops the hub through Fatal. Examples are a failing disk, a log entry that isn't a
+// valid command, and a Raft directory that is older than the store. DESIGN.md covers every crash scenario.
+//
+// A hub starts as a single member, which bootstraps itself in an empty directory. When opened with a [Group], it
+// connects to other members. Any member then accepts proposals, and forwards them to the leader.
 package hub
 
 import (

@@ -1,29 +1,26 @@
-// Package identity says who a device is and who says so.
+// Package identity defines devices' keys, and the certificates and receipts that are signed with them.
 //
-// A device holds two Ed25519 keys that are never the same: the seal key signs
-// what it wrote (seals of its logs, its receipts), the peer key authenticates its
-// connections. Two X25519 keys serve the carriers that have no room for signatures:
-// with the Noise key it proves itself on the thin link, and bundles are encrypted to the
-// HPKE key. Older certificates have neither. The device's name, crdt.Device, is the first
-// 16 bytes of the SHA-256 of the seal key, so a name can't be claimed without the key.
+// A device has two distinct Ed25519 keys. The seal key signs what the device writes (its logs' seals and its receipts),
+// and the peer key authenticates its connections. Two X25519 keys serve the transports that have no room for
+// signatures: the Noise key authenticates the device on the thin link, and bundles are encrypted to the HPKE key. Older
+// certificates have neither. The device's id, crdt.Device, is the first 16 bytes of the seal key's SHA-256, so nobody
+// can claim an id without the key.
 //
-// An authority binds the keys, a role and a list of scopes together in a
-// certificate: a COSE_Sign1 message (RFC 9052) whose payload is a CWT (RFC 8392).
-// It has no expiry date, because a device may be away for a year with no clock
-// that anyone trusts: it carries an epoch of its authority instead.
+// A certificate authority binds the keys to a role and a list of scopes. A certificate is a COSE_Sign1 message (RFC
+// 9052) whose payload is a CWT (RFC 8392). It has no expiry date, because a device may be offline for a year without a
+// trustworthy clock. It carries its authority's epoch instead.
 //
-// Certificates are by the authority whose key is pinned, or by one that it vouches for: an
-// Authority is another key that certifies, as an office's for its own machines.
+// Certificates are issued either by the root authority, whose key is pinned, or by an intermediate [Authority] that it
+// vouches for, such as an office that certifies its own machines.
 //
-// A Group names the members of a hub's cluster: what most of them have signed, a Chain of
-// checkpoints, is believed.
+// A [Group] lists the members of a hub's cluster. A [Chain] of checkpoints is trusted if a majority of them has signed
+// it.
 //
-// A Directory is what one node believes: the pinned authority key and the
-// certificates it has accepted under it. A Receipt is a device's signed statement
-// of the heads that it holds durably; a record's ticks come from receipts.
+// A [Directory] is a node's trust store: the pinned key, and the certificates accepted under it. A [Receipt] is a
+// device's signed statement of the log heads that it has stored durably. A record's delivery status is derived from
+// receipts.
 //
-// Everything here is a function of its arguments: no clock, no I/O, and chance
-// comes from the caller's reader. FORMAT.md specifies every byte.
+// The package uses no clock or I/O, and takes randomness from the caller's reader. FORMAT.md specifies every byte.
 package identity
 
 import (

@@ -1,10 +1,10 @@
-// Package join is the channel between two machines that don't know each other yet: one has
-// given an invitation out, as a code that people carry, and the other calls with that code.
+// Package join is the secure pairing channel between two machines that don't know each other yet. One issues an
+// invitation code, a person carries the code to the other, and that machine connects with it.
 //
-// It proves only that both know the code, and that nobody else reads what they say. A code that
-// is short enough to be typed quickly can be guessed by who listens, so there people compare
-// four words on both machines (Conn.Words) before anything is believed. No private key goes over
-// it: who joins makes its own. FORMAT.md has the bytes.
+// The channel guarantees only that both sides know the code, and that nobody else can read their messages. An
+// eavesdropper could guess a code that is short enough to type quickly, so with such a code people must compare four
+// words on both machines ([Conn.Words]) before anything is trusted. No private key is sent: the joining machine
+// generates its own. FORMAT.md specifies the messages.
 package join
 
 import (

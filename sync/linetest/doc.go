@@ -1,12 +1,11 @@
-// Package linetest puts whole programs at the two ends of a bad line.
+// Package linetest runs whole programs at the two ends of an emulated bad connection.
 //
-// Each end is a network namespace of Linux: an own loopback, an own TUN device with
-// an own address, and nothing else, so that what runs there speaks to the other end
-// or to nobody. What one end's kernel sends to its device comes out at the other's
-// when package line says so, TCP, UDP and multicast alike. Every packet is counted
-// with its IP header.
+// Each end is a Linux network namespace with only its own loopback and its own TUN device and address, so a program
+// there can reach nothing but the other end. Packets that one end sends to its device, whether TCP, UDP or multicast,
+// come out at the other end when the model in package line delivers them. Every packet is counted, including its IP
+// header.
 //
-// The moments are the machine's, so two runs differ by what the kernels do; which
-// packets are lost follows the seed. It needs root, /dev/net/tun, and the commands
-// ip and nsenter; where one is missing, New says which (ErrMissing).
+// The emulator runs in real time, so timing varies between runs, but the seed determines which packets are lost. It
+// needs root, /dev/net/tun, and the commands ip and nsenter. If one is missing, [New] returns an [ErrMissing] that
+// names it.
 package linetest

@@ -1,18 +1,15 @@
 // Package link carries frames between two devices that know each other's keys.
 //
-// A frame is a byte string of at most MaxFrame bytes, sent as its length (two
-// bytes, big endian) and itself. A Conn is a pair of frame streams, one each way,
-// between two authenticated devices; what the frames mean is reconcile's business.
+// A frame is a byte string of at most [MaxFrame] bytes, sent with a two-byte big-endian length prefix. A [Conn] is a
+// pair of frame streams, one in each direction, between two authenticated devices. Package reconcile defines what the
+// frames mean.
 //
-// The carrier here is libp2p over TCP: Noise authenticates both ends by their
-// peer keys, yamux carries several streams over one connection. A Host is put
-// together from the parts that are needed and no others: no identify, no DHT, no
-// relays, no shared secret. Who may connect is asked for every connection, both
-// ways, as soon as Noise has proved the key. Limits on connections, streams and
-// memory hold before and after that.
+// The transport is libp2p over TCP. Noise authenticates both ends by their peer keys, and yamux multiplexes streams
+// over one connection. A [Host] is assembled from only the necessary components, with no identify protocol, DHT, relays
+// or pre-shared key. Every connection, incoming or outgoing, is authorised as soon as Noise has verified the peer's
+// key. Limits on connections, streams and memory apply both before and after that.
 //
-// Nothing here decides how often to dial or what to do after a failure: replica
-// does.
+// Package replica, not this one, decides when to dial and when to retry.
 package link
 
 import (

@@ -1,30 +1,33 @@
-// Package reconcile is the protocol between two certified devices as a state
-// machine: frames in, frames out. It does no I/O, starts no goroutine, and reads
-// neither clock nor chance, so a run of it can be replayed byte by byte.
+// Package reconcile implements the sync protocol between two certified devices, as a state machine that consumes and
+// produces frames. It uses no I/O, goroutines, clock or randomness, so a run can be replayed byte for byte.
 //
-// Both sides speak at once. A side that remembers the peer resumes: it states a digest
-// of everything that it holds of what they share, and sends what the peer lacked when
-// they last met. Equal digests end it there. A side that doesn't remember says hello, and
-// both state their heads. What is sent are items: segments of logs, receipts, certificates,
-// each on the lane of its urgency, cut into frames of at most 1,200 bytes, counted
-// and acknowledged by count; what is unfinished when the line ends continues in
-// the next session. When nothing is left to send, levels say so; if digests differ then,
-// a memory was wrong, and heads correct it. The session stays open,
-// and whatever becomes newer on one side is sent at once.
+// # The protocol
 //
-// A Session is driven like this: give it what happens (Receive, Written, Changed),
-// then ask it Next until it has nothing, doing what each Action says and giving
-// back the answer (Segment, Hashes, Based, Stored, ...) before anything else happens.
-// After Stored, what is held is read again and given to it (Changed) before the driver
-// waits for anything, but not while frames wait. It decides from levels, not from
-// events: what to send is always what this side holds less what the other is known to
-// hold or to have been sent. So a slow line bundles by itself, and nothing that
-// happens while it is busy needs to be queued.
+// Both sides send at once. A side that remembers the peer resumes: it sends a digest of all the shared data that it
+// holds, followed by what the peer lacked at the end of their last session. If the digests are equal, they are in sync.
+// A side that doesn't remember the peer says hello, and both send their log heads.
 //
-// What it remembers (Memory, Staged) is plain data, which the driver keeps and hands
-// to the next session. It saves bytes and is never trusted.
+// Data is sent as items: log segments, receipts and certificates. Each item goes on a lane according to its priority,
+// and is split into frames of at most 1,200 bytes. Items are acknowledged by count, and one that is unfinished when the
+// connection ends is continued in the next session. A side with nothing left to send says so in a level message. If the
+// digests still differ then, one side's memory was wrong, and they exchange heads to correct it. The session stays
+// open, and new data on either side is sent immediately.
 //
-// An item that can't be accepted is refused alone, with a code, a reason and a place;
-// a breach of the protocol refuses the session, and the connection is to be closed.
-// ../PROTOCOL.md specifies the bytes; ../DESIGN.md says why it is so.
+// An unacceptable item is refused on its own, with a code, a reason and a position. A protocol violation refuses the
+// whole session, and the caller must close the connection.
+//
+// # Driving a session
+//
+// Tell a [Session] about each event (Receive, Written, Changed), and then call Next until it returns nothing. Carry out
+// each [Action] and report its result (Segment, Hashes, Based, Stored, ...) before passing in anything else. After
+// Stored, reread what the node holds and pass it to Changed before blocking, but not while frames are waiting.
+//
+// The session is level-triggered rather than edge-triggered: it always sends what this side holds, minus what the peer
+// is known to hold or was already sent. Changes are therefore batched naturally on a slow connection, and nothing needs
+// to be queued while it is busy.
+//
+// What a session remembers ([Memory], [Staged]) is plain data, which the driver stores and passes to the next session.
+// It saves bandwidth, and is never trusted.
+//
+// ../PROTOCOL.md specifies the messages, and ../DESIGN.md gives the reasons.
 package reconcile

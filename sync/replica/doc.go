@@ -1,17 +1,15 @@
-// Package replica keeps a node in touch with the peers that its operator named. It decides
-// whom to call and when to call again, and respects lines that were cut.
+// Package replica runs sync sessions with the peers that the node's operator has configured. It decides which peers to
+// dial and when to retry, and respects connections that the operator has switched off ([Replica.SetCut]).
 //
-// Each peer has one goroutine and at most one session. A reconcile.Session decides what
-// happens in it; this package sends its frames over a Conn, and reads from the Log or
-// stores there what the session asks for. After a failed call the next one waits longer,
-// with some jitter. A peer that calls is accepted if it is on the list. Its new connection
-// replaces the old one, because only the caller knows that the old one is dead.
+// Each peer has one goroutine and at most one session. A reconcile.Session makes the protocol's decisions. This package
+// sends its frames over a [Conn], and reads from or writes to the [Log] as the session asks. Failed dials are retried
+// with backoff and jitter. An incoming connection is accepted if the peer is on the list. It replaces any existing one,
+// because only the dialling side knows that the old connection is dead.
 //
-// What a session remembers of its peer, and the parts that have come of unfinished items,
-// are kept as Notes: when it begins (so that the count of contacts is durable before the
-// peer hears it), every ten seconds while something moves, and when it ends. Notes that
-// can't be read or kept are dropped.
+// What a session remembers about its peer, and any partly received items, are saved in [Notes]. This happens when the
+// session begins (so that the session counter is durable before the peer sees it), every ten seconds during a transfer,
+// and when it ends. Notes that can't be read or saved are discarded.
 //
-// The package declares what it needs of others (Log, Notes, Files, Carrier, Conn,
-// Hear, and the functions of Config); node/engine, sync/link and sync/hub provide it.
+// The package declares the interfaces that it needs (Log, Notes, Files, Carrier, Conn, Hear, and the functions in
+// [Config]). Packages node/engine, sync/link and sync/hub implement them.
 package replica

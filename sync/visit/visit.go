@@ -1,17 +1,17 @@
-// Package visit reaches the page of another device over the lines that there are: asked of
-// a device that holds a line, which is the one that is meant, or passes the call on to it.
+// Package visit opens a tunnel to another device's web page over existing connections. The caller asks a connected
+// device, which either is the target or relays the call towards it.
 //
-// Who passes it on reads nothing of it: both ends prove their keys to each other within the
-// call. A device lets those in that are certified for a scope that it has itself, or for a
-// province's or the country's own: what they may do there the page asks an officer's sign-in.
+// Relays can't read the traffic, because the two ends authenticate each other and encrypt inside the tunnel. A device
+// admits callers that are certified for one of its own scopes, or for a province's or the national scope. To do
+// anything on the page, an officer must still sign in.
 //
-// A call is one item each way, canonical CBOR behind its length (two bytes, big endian), and
-// then Noise:
+// A call begins with one message in each direction, in canonical CBOR with a two-byte big-endian length prefix. A Noise
+// handshake follows.
 //
-//	call:   [1, to: text, passes: how often it may still be passed on, certificates: of the caller and who certified it]
+//	call:   [1, to: text, passes: relay hops left, certificates: of the caller and its issuers]
 //	answer: [1, found: [[device, name, certificates], ...]]
 //
-// One found is the device that speaks from there on. None, or several, end the call.
+// If exactly one device is found, the call continues with that device. If none or several are found, it ends.
 package visit
 
 import (

@@ -1,8 +1,8 @@
-// Command licences prints the licence texts of all Go code that ends up in some programs:
-// most ask that their text goes wherever a program does.
+// Command licences prints the licence texts of all Go code that is linked into the given programs. Most licences
+// require their text to be distributed with the program.
 //
-// It asks the go tool, so GOOS, GOARCH, CGO_ENABLED and -tags in GOFLAGS count as in the build. A
-// module without a licence text is an error: nobody may pass it on.
+// It gets the dependencies from the go tool, so GOOS, GOARCH, CGO_ENABLED and -tags in GOFLAGS apply as they do in a
+// build. A module without a licence text is an error, because it may not be redistributed.
 package main
 
 import (

@@ -1,13 +1,11 @@
-// Command mutate shows which faults a package's tests would miss: it plants one small
-// fault at a time in its code, and runs its tests. All faults are compiled in at once,
-// each behind its number, so that the package is built once and a fault costs one run of
-// its tests. The tree isn't touched.
+// Command mutate does mutation testing: it injects one small fault at a time into a package and runs its tests, to find
+// the faults that they miss. All faults are compiled in together and selected by number, so the package is built once
+// and each fault costs one test run. The working tree isn't modified.
 //
 //	mutate [-list] [-only n,n...] directory [test flags]
 //
-// It prints the faults that no test noticed ("survived") and the counts. A
-// survivor is a missing test, or code that doesn't matter, or a change that means
-// the same; which of them, a person says.
+// It prints the faults that no test detected ("survived"), and the totals. A survivor points to a missing test, to code
+// that has no effect, or to an equivalent mutation. A person has to decide which.
 package main
 
 import (

@@ -1,20 +1,21 @@
-// Command planted plants faults in the product, one at a time, and says who notices:
+// Command planted injects known faults into the product, one at a time, and reports which tests detect each.
 //
 //	planted [-seeds 4] [-only WORD] [-quick] [-tests] LIST
 //
-// LIST has a fault on four lines, with an empty line between two:
+// The file LIST describes each fault in four lines, with an empty line between faults:
 //
-//	what it is
-//	file
-//	the text in it, which stands there once
-//	the text in its place
+//	a description
+//	the file to change
+//	the text to replace, which must occur exactly once in that file
+//	the replacement
 //
-// The product's own files stay as they are: each fault is a copy of one file, laid over
-// it (go test -overlay). With -tests the tests of the file's package are asked first, being
-// the quickest. Then the histories of sync/simtest are played, and at last those on engines.
-// Whoever is asked has to pass without a fault before, or his word would say nothing; and
-// rapid's fail files are not written, since the next fault would be tried on them first.
-// It fails if a fault can't be planted any more, or nobody notices one.
+// The working tree isn't modified: each fault is a changed copy of one file, passed to go test -overlay. With -tests,
+// the tests of the file's own package run first, since they are the quickest. Then come the simulations of
+// sync/simtest, and finally the same simulations on real engines. Each suite must first pass without a fault, or its
+// failure would prove nothing. The rapid library's fail files are turned off, because they would be replayed against
+// the next fault.
+//
+// The command fails if a fault no longer applies to the source, or if no test detects it.
 package main
 
 import (

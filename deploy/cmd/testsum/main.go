@@ -1,13 +1,12 @@
-// Testsum reads what a test runner reports and says it for people: failures
-// with their output, skips with their reasons, each package's share of the
-// time. It keeps the counts for the sum that `make test` ends with.
+// Command testsum summarises a test runner's report: failures with their output, skipped tests with their reasons, and
+// each package's share of the time. It also saves the counts for the total that `make test` prints at the end.
 //
 //	go test -json ./... | testsum -from go -o DIR/unit
 //	testsum -from vitest -o DIR/ui <report.json
 //	node e2e/story.mjs | testsum -from tap -o DIR/e2e
 //
-// It writes DIR/unit.count ("passed failed skipped") and DIR/unit.skips (a line
-// for each skip), and exits with 1 if anything failed or nothing ran at all.
+// It writes DIR/unit.count ("passed failed skipped") and DIR/unit.skips (one line for each skipped test). It exits with
+// status 1 if a test failed or none ran.
 package main
 
 import (

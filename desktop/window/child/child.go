@@ -1,11 +1,9 @@
-// Package child runs the PC's own node as a process of the window's, and keeps it
-// running.
+// Package child runs the PC's node as a child process of the desktop window, and keeps it running.
 //
-// What the two say to each other goes through the child's standard input and output,
-// which no other program can write to. So the address that a password is typed at is
-// that of the own node, whoever else listens on this machine. The child's messages go
-// to a file: a pipe would end with the window, and the node, which then closes its
-// store, with its first word.
+// The two talk through the child's standard input and output, which no other program can write to. The window can
+// therefore trust the address that it is given, and a password never goes to another program that listens on this
+// machine. The child logs to a file rather than a pipe. A pipe would close with the window, and the next log message
+// would then kill the node while it is closing its store.
 package child
 
 import (

@@ -1,7 +1,7 @@
-// Package download names the files that a window saves.
+// Package download chooses the names of the files that the desktop window saves.
 //
-// A browser asks its user, or keeps a list of what it saved. WebKitGTK leaves both to the
-// program around it, with the name that a page or a header has proposed.
+// A browser asks its user where to save, or keeps a list of downloads. WebKitGTK leaves both to the embedding program,
+// and gives it only the name that the page or a response header suggested.
 package download
 
 import (

@@ -1,9 +1,9 @@
 //go:build linux
 
-// Command boxinit is the first and only service of an office's box (firmware/disk). From a stick it
-// installs the system. From a disk it keeps the node running, judges a new system, feeds the
-// watchdog, and offers the node's commands on screen and serial line. It does nothing to the
-// office's data but through those commands.
+// Command boxinit is the first and only service on an office's box (see firmware/disk). When booted from a USB drive,
+// it installs the system. When booted from the disk, it keeps the node running, decides whether a newly installed
+// system works, feeds the watchdog, and offers the node's commands on the screen and the serial console. It touches the
+// office's data only through those commands.
 package main
 
 import (

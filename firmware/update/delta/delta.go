@@ -1,9 +1,9 @@
-// Package delta says a file by how it differs from an older one.
+// Package delta encodes a file as its binary difference from an older one.
 //
-// When a program is built anew, most of its code only moves, and the addresses inside it change.
-// So stretches are copied from the old file although they don't match exactly, and the few bytes
-// that differ are listed apart, where they compress well (C. Percival, "Naive differences of
-// executable code", 2003). A delta from nothing is the whole file, compressed. ../FORMAT.md has the bytes.
+// When a program is rebuilt, most of its code only moves, and the addresses inside it change. So ranges are copied from
+// the old file even if they don't match exactly, and the few differing bytes are stored separately, where they compress
+// well (C. Percival, "Naive differences of executable code", 2003). A delta against an empty file is the whole file,
+// compressed. ../FORMAT.md specifies the format.
 package delta
 
 import (

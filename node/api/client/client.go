@@ -1,7 +1,6 @@
-// Package client sends the rows of an import to a running node, through the
-// control door that package api keeps for the command line. The node's address
-// and the door's secret come from the file that its daemon writes; only
-// the user who runs the node can read that file.
+// Package client sends the rows of an import to a running node, through the control endpoint that package api provides
+// for the command line. A [Door] is that endpoint's address and secret. They come from a file that the daemon writes,
+// which only the user who runs the node can read.
 package client
 
 import (

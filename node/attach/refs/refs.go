@@ -1,5 +1,5 @@
-// Package refs knows which attachments a store's entries and records refer to, which of them
-// are missing here or at the province, and which can be removed.
+// Package refs tracks which attachments a store's entries and records refer to, which of them are missing here or at
+// the province, and which can be removed.
 package refs
 
 import (

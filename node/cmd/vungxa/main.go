@@ -1,5 +1,5 @@
-// Command vungxa is a node of Vùng Xa: commune, province and centre are roles of
-// this one program. README.md shows a session.
+// Command vungxa runs and administers a node of Vùng Xa. The same program serves as a commune's office, a province or
+// the centre. The project's README.md shows how to use it.
 package main
 
 import (

@@ -1,6 +1,6 @@
-// Package erasure has the orders to erase by law: which operations they name, how they are
-// stored, and what an entry or a record looks like without those payloads. The engine carries
-// them out.
+// Package erasure defines legal orders to erase data: which operations an [Order] covers, how it is stored, and what an
+// entry or a record looks like without the erased payloads. The engine carries orders out, but no command or route
+// issues one yet.
 package erasure
 
 import (

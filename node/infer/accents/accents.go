@@ -1,10 +1,9 @@
-// Package accents restores the accents of Vietnamese text that was typed without them, and
-// tells which of several decodings of an old file reads like Vietnamese.
+// Package accents restores the accents of Vietnamese text that was typed without them. It also picks, among several
+// decodings of an old file, the one that reads like Vietnamese.
 //
-// It only adds accents to words that have none. It lists the syllables that it is unsure of,
-// and leaves the names that it recognises as they were typed, with spellings to choose from:
-// no context tells Hùng from Hưng. The model is a mixture of Kneser-Ney trigrams of
-// syllables, which package train counts.
+// It adds accents only to words that have none, and lists the syllables that it is unsure of. Personal names that it
+// recognises are left as typed, with spellings to choose from, because context can't distinguish Hùng from Hưng. The
+// model is a mixture of Kneser-Ney syllable trigrams, built by package train.
 package accents
 
 import (

@@ -1,10 +1,9 @@
-// Package ask reads a question in Vietnamese, such as "hồ sơ khai sinh quá hạn tháng này của
-// thôn Nà Mẫu", as a list with conditions or as a figure.
+// Package ask interprets a question in Vietnamese, such as "hồ sơ khai sinh quá hạn tháng này của thôn Nà Mẫu", as a
+// query for a filtered list or for a figure.
 //
-// It is a phrase book, not a trained model: the office's own registers, lists and figures, and
-// fixed words for states (phrases.go) and periods (periods.go). The longest phrase counts. Where
-// a question can be read in several ways, or has words left over, each reading gets a low
-// score, and the page asks.
+// It matches phrases rather than using a trained model. The phrases are the names of the office's own registers, lists
+// and figures, and fixed words for states (phrases.go) and periods (periods.go). The longest match wins. If a question
+// is ambiguous or has unmatched words, each interpretation gets a low score and the page asks the user.
 package ask
 
 import (

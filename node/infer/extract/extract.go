@@ -1,9 +1,9 @@
-// Package extract finds a person's name, number, date of birth, address and telephone, and the
-// procedure asked for, in the text of a form, a letter or an identity card.
+// Package extract finds a person's name, identity number, date of birth, address and telephone number, and the
+// requested procedure, in the text of a form, a letter or an identity card.
 //
-// It is rules, not a trained model: forms name their fields, so it looks for those labels
-// (labels.go), allowing for a scanner's mistakes, and reads what follows (values.go). A value is
-// given as it stands on the paper, with its place there.
+// It uses rules rather than a trained model. Forms label their fields, so it looks for those labels (labels.go),
+// tolerating OCR errors, and reads what follows them (values.go). Each value is returned as written on the paper, with
+// its position.
 package extract
 
 import (

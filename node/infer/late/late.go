@@ -1,9 +1,9 @@
-// Package late estimates the chance that an open record will miss its deadline.
+// Package late estimates the probability that an open record will miss its deadline.
 //
-// Nothing ships: a logistic regression learns from the office's own records, each looked at
-// several times while it was open and using only what was known then (causes.go). It is first
-// tried on the newest quarter of them, having learned from those before. Unless it beats the
-// plain share of late ones by procedure there, it stays silent.
+// No trained model ships with the program. A logistic regression is trained on the office's own records, each sampled
+// at several times while it was open, using only what was known at that time (causes.go). The model is first trained on
+// the older records and validated on the newest quarter of them. It makes predictions only if it does better there than
+// the baseline, which is each procedure's share of late records.
 package late
 
 import (

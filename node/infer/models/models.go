@@ -1,9 +1,9 @@
-// Package models holds what the tasks of package infer have learned: one file, models.bin,
-// which `make models` writes together with its SHA-256.
+// Package models embeds the trained models of package infer's tasks. They are in one file, models.bin, which
+// `make models` writes together with its SHA-256.
 //
-// The file is linked into the program, so the system maps it read-only and tasks use it in
-// place. It begins with the line "vungxa models 1", a line "NAME BYTES" for each section in
-// the order of the names, and an empty line. The sections follow without padding.
+// The file is linked into the program, so the operating system maps it read-only and tasks use it without copying. It
+// begins with the line "vungxa models 1", then a line "NAME BYTES" for each section, sorted by name, and an empty line.
+// The sections follow without padding.
 package models
 
 import (

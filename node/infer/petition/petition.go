@@ -1,9 +1,8 @@
-// Package petition sorts what citizens report: its topic, who handles it, and whether it is
-// urgent.
+// Package petition classifies a citizen's petition by topic, by who should handle it, and by urgency.
 //
-// The shipped model is three softmaxes over words, pairs of words and notions, learned from
-// model-written petitions; package train makes it. An office's own petitions then outvote it
-// where they resemble the new one (office.go), and show who has reported the same before.
+// The built-in model consists of three softmax classifiers over words, word pairs and notions (groups of synonyms).
+// Package train trains it on model-written petitions. The office's own petitions outweigh the model when they resemble
+// the new one (office.go), and also show who has reported the same problem before.
 package petition
 
 import (

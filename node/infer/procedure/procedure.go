@@ -1,9 +1,9 @@
-// Package procedure suggests the procedure that a citizen's own words ask for, such as
-// "con tôi mới sinh" or "mat can cuoc".
+// Package procedure suggests an administrative procedure from a citizen's own words, such as "con tôi mới sinh" or "mat
+// can cuoc".
 //
-// It is a softmax over words, pairs of words and notions (groups of synonyms), learned from
-// the procedures' names and from model-written questions. A feature votes for units: a
-// procedure, or a trait that several share, such as "foreign". Package train makes the model.
+// It is a softmax classifier over words, word pairs and notions (groups of synonyms). Each feature has weights for
+// units, where a unit is a procedure or a trait that several procedures share, such as "foreign". Package train trains
+// the model on the procedures' names and on model-written questions.
 package procedure
 
 import (

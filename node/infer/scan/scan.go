@@ -1,7 +1,7 @@
-// Package scan turns a scan or photo into text: by its QR code if it is an identity card, else
-// by tesseract, where that is installed. Seals, shadows and slant are removed first (clean.go).
+// Package scan turns a scan or photo into text. It reads the QR code of an identity card, and otherwise runs OCR with
+// tesseract, if that is installed. Stamps, shadows and skew are removed first (clean.go).
 //
-// Neither the picture nor its text touches the disk.
+// Neither the picture nor its text is written to disk.
 package scan
 
 import (

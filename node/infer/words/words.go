@@ -1,5 +1,5 @@
-// Package words splits Vietnamese as people type it, with or without accents, for the tasks
-// of package infer.
+// Package words splits Vietnamese text into words for the tasks of package infer. It accepts text as people type it,
+// with or without accents.
 package words
 
 import (

@@ -1,6 +1,6 @@
-// Package form reads a report template the way a clerk does, fills it in, and adds filled ones
-// up. A template is an ordinary workbook with no markup of ours: borders, merged headings,
-// formulas, shading and protection say what is asked. The package knows nothing of registers.
+// Package form interprets a report template as a clerk would, fills it in, and adds up completed copies. A template is
+// an ordinary workbook with no special markup: its borders, merged headings, formulas, shading and cell protection show
+// what is to be filled in. The package knows nothing about registers.
 package form
 
 import (

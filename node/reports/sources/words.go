@@ -1,8 +1,8 @@
-// Package sources fills the cells of a report that an office's registers and figures know.
+// Package sources fills in those cells of a report that can be computed from an office's registers and figures.
 //
-// A cell is filled only if every word of its row's and column's headings is understood. "Đã giải
-// quyết, quá hạn" is counted; "Đã giải quyết, của người cao tuổi" is left to the officer, because
-// a wrong number that looks official is worse than an empty cell. The words are in words.yaml.
+// A cell is filled only if every word of its row and column headings is understood. For example, "Đã giải quyết, quá
+// hạn" is counted, but "Đã giải quyết, của người cao tuổi" is left to the officer, because a wrong number that looks
+// official is worse than an empty cell. The vocabulary is in words.yaml.
 package sources
 
 import (

@@ -1,6 +1,6 @@
-// Package stock has the report templates that come with the program, drawn from text: the disaster
-// form, which a commune needs when no line can bring one, and the demo's monthly report. A sketch
-// such as "!Cây|Diện tích\n|Lúa|" can be reviewed and compared, which a stored workbook can't.
+// Package stock holds the built-in report templates: the disaster form, which a commune needs just when it is cut off
+// and can't receive one, and the demo's monthly report. They are generated from text sketches such as "!Cây|Diện
+// tích\n|Lúa|", which can be reviewed and diffed, unlike a stored workbook.
 package stock
 
 import (

@@ -1,5 +1,5 @@
-// Package trial tries a rule on an example before the province sends it. It runs the code of an
-// office's counter twice over one commune's settings, without the rule and with it.
+// Package trial previews the effect of a rule on an example, before the province sends it. It runs an office's
+// reception code twice on one commune's settings, once without the rule and once with it.
 package trial
 
 import (

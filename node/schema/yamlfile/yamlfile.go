@@ -1,10 +1,8 @@
-// Package yamlfile reads YAML written by people, strictly, and tells them of
-// every mistake by file, line and key.
+// Package yamlfile reads handwritten YAML strictly, and reports every mistake by file, line and key.
 //
-// Strict means: UTF-8, one document, no unknown or repeated key; no anchors or
-// aliases, so that a file can't unfold into more than it shows; and no number
-// but a plain whole one, so that a code such as 1.10 or 010, written without
-// quotes, can't lose a digit. A file is at most MaxBytes long.
+// A file must be a single UTF-8 document of at most [MaxBytes], with no unknown or duplicate keys. Anchors and aliases
+// are forbidden, so that a file can't expand beyond its visible size. Numbers must be plain integers, so that an
+// unquoted code such as 1.10 or 010 can't silently lose a digit.
 package yamlfile
 
 import (

@@ -1,8 +1,8 @@
-// Package oldfont converts Vietnamese that was typed for the fonts used before Unicode.
+// Package oldfont converts Vietnamese text that was typed for pre-Unicode fonts to Unicode.
 //
-// Those fonts draw Vietnamese letters in the places of Western ones: "Nguyễn" is stored as
-// "NguyÔn" for TCVN3 (.VnTime) and as "Nguyeãn" for VNI (VNI-Times). A workbook names the font
-// of each cell; elsewhere only the spelling tells.
+// Those fonts draw Vietnamese letters in place of Western ones: "Nguyễn" is stored as "NguyÔn" in TCVN3 (.VnTime) and
+// as "Nguyeãn" in VNI (VNI-Times). A workbook records each cell's font. In other files, the encoding has to be guessed
+// from the spelling.
 package oldfont
 
 import (

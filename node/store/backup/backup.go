@@ -1,27 +1,23 @@
-// Package backup keeps copies of a node in a directory of their own: on a stick, on
-// another machine's disk.
+// Package backup writes and reads encrypted, incremental backups of a node, for example on a USB drive or on another
+// machine's disk.
 //
-// A directory holds a set of backups of one store. What is copied is a sorted list
-// of items (keys and values; files are items too). The list is cut into parts of
-// about 128 KiB, at places that depend on the items near them and on nothing else,
-// and every part is named by what is in it:
+// A directory holds one [Set] of backups of one store. A backup is a sorted list of items (key-value pairs; files are
+// items too). The list is split into parts of about 128 KiB by content-defined chunking, so a boundary depends only on
+// the items near it. Each part is named by its content:
 //
-//	items -> cut -> name (keyed BLAKE3) -> zstd -> XChaCha20-Poly1305 -> parts/ab/cdef...
+//	items -> split -> name (keyed BLAKE3) -> zstd -> XChaCha20-Poly1305 -> parts/ab/cdef...
 //	names of all parts, in order -> manifest -> 000017.backup
 //
-// So a second backup writes only the parts that are not there yet, an interrupted
-// one continues where it stopped, and every backup is whole by itself: nobody has to
-// keep a chain together, and old ones can expire. A manifest is written last,
-// when all that it names is durable; it names the one before it by digest.
+// A later backup therefore writes only the parts that don't exist yet, and an interrupted one resumes where it stopped.
+// Every backup is complete in itself, so there is no chain to preserve and old ones can expire. The manifest is written
+// last, once all its parts are durable. It identifies the previous manifest by digest.
 //
-// Everything is encrypted under a random key of the set, which lies in the file
-// set.key, wrapped for the store's own data key and for recovery keys (age, X25519);
-// a copy of it begins every manifest. A part that was changed, cut short, swapped or
-// taken away is noticed, since its name is computed anew from what it holds.
+// Everything is encrypted with the set's random key. That key is stored in the file set.key, wrapped for the store's
+// data key and for the recovery keys (age, X25519), and every manifest begins with a copy of it. A part that was
+// modified, truncated, swapped or removed is detected, because its name is recomputed from its content.
 //
-// Values come without the store's MACs: restoring computes them under the new
-// store's keys. Every number is big endian or a varint, so that a backup can be
-// restored on any machine. FORMAT.md specifies it for another implementation.
+// Values are backed up without the store's MACs, which a restore recomputes with the new store's keys. All numbers are
+// big-endian or varints, so a backup can be restored on any machine. FORMAT.md specifies the format.
 package backup
 
 import (

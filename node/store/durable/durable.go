@@ -1,9 +1,9 @@
-// Package durable replaces small files so that a crash or a power cut, whenever it
-// comes, leaves the old file or the new one, and never a part of either.
+// Package durable replaces small files atomically. A crash or a power cut at any moment leaves either the old file or
+// the new one, and never a partial file.
 //
-//	write beside it -> fsync -> rename over it -> fsync it and the directory
+//	write a temporary file -> fsync -> rename over the old file -> fsync the file and the directory
 //
-// What a crash leaves beside it ends in ".new-" and a number; Sweep takes it away.
+// A crash may leave a temporary file, whose name ends in ".new-" and a number. [Sweep] removes those.
 package durable
 
 import (

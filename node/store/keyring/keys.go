@@ -1,19 +1,17 @@
-// Package keyring holds the keys of a node's data at rest.
+// Package keyring holds the keys that encrypt a node's data at rest.
 //
-// A store has one random data key. Nothing is encrypted with it directly: each
-// purpose gets its own key by HKDF, so that no two purposes ever share a nonce
-// space and a key that leaks from one opens nothing of another.
+// A store has one random data key, which never encrypts anything directly. Each purpose derives its own key with HKDF,
+// so that no two purposes share a nonce space, and a leaked key exposes nothing of another purpose.
 //
 //	data key --HKDF(store id, purpose)--> "badger", "heads", "sealed: seal key", ...
 //
-// The data key lies on the disk only wrapped, in the slots of a small file
-// (keys, FORMAT.md): each slot wraps the same key under another secret - an
-// officer's password through argon2id, a key file on a token, an environment
-// variable, or a key beside the disk, which protects only what is copied without
-// the key file. Any one slot opens the store; a slot that is damaged closes no other.
+// The data key is stored only in wrapped form, in the slots of a small file named keys (see FORMAT.md). Each slot wraps
+// the same key under a different secret: an officer's password (through argon2id), a key file on a token, an
+// environment variable, or a key stored in the slot itself, which protects only data that is copied without the key
+// slots. Any one slot opens the store, and a damaged slot doesn't affect the others.
 //
-// A secret is changed by wrapping the same data key anew, in milliseconds. The data
-// key itself is changed together with the data: see Rotation.
+// Changing a secret only rewraps the data key, which takes milliseconds. Rotating the data key itself means
+// re-encrypting the data, which package care does.
 package keyring
 
 import (

@@ -1,19 +1,17 @@
-// Package sealed encrypts what a node keeps outside its database: backups,
-// attachments and exports as streams, device keys and the like as small items.
+// Package sealed encrypts what a node keeps outside its database. Attachments and a backup set's key file are encrypted
+// as streams. Device keys, the parts of backups and other small values are encrypted as items.
 //
-// A stream is an age file (age-encryption.org/v1) whose file key is wrapped for the
-// store's own data key by a stanza of ours,
+// A stream is an age file (age-encryption.org/v1). Its file key is wrapped for the store's data key in a custom stanza:
 //
 //	-> vungxa/1 <store id, hexadecimal> <key check, hexadecimal>
 //	nonce (24 bytes) || XChaCha20-Poly1305(file key)
 //
-// and, if wished, for further recipients: an escrow key of the province opens a
-// backup with the ordinary age program. An item is one byte 1, a nonce of 24 bytes
-// and an XChaCha20-Poly1305 box.
+// The file key may be wrapped for other recipients too, so that a province's escrow key can open it with the ordinary
+// age program. An item consists of the byte 1, a 24-byte nonce and an XChaCha20-Poly1305 box.
 //
-// In both the purpose is authenticated: a file that is put in the place of another
-// purpose's doesn't open. Nonces are random; 192 bits of them never collide. They
-// come from crypto/rand, as age's own do: nothing is decided by them.
+// Both forms authenticate their purpose, so a file that is substituted for one with another purpose fails to open.
+// Nonces are 192 random bits, enough to rule out collisions. They come straight from crypto/rand, like age's own,
+// rather than from injected randomness, because no behaviour depends on them.
 package sealed
 
 import (

@@ -1,6 +1,6 @@
-// Package dvcqg is the adapter for the national public service portal (Cổng Dịch vụ công quốc
-// gia) as a published client spoke to it in 2020. It has never met the real portal; assumes.go
-// lists what it takes for true.
+// Package dvcqg is the adapter for the national public service portal (Cổng Dịch vụ công quốc gia). It follows the
+// protocol that a published client used in 2020, and has never been tested against the real portal. The file assumes.go
+// lists its assumptions.
 package dvcqg
 
 import (

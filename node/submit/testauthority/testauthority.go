@@ -1,6 +1,6 @@
-// Package testauthority plays the authority that the adapter dvcqg-2020/1 assumes, on a bad day:
-// it loses, delays, repeats and refuses. It files a dossier as often as it is sent one, so a
-// sender that sends twice is found out. It holds everything in memory.
+// Package testauthority is an in-memory fake of the authority that the adapter dvcqg-2020/1 assumes. It can lose,
+// delay, repeat and refuse messages. It files a dossier every time that it receives one, which exposes a sender that
+// sends twice.
 package testauthority
 
 import (

@@ -1,12 +1,11 @@
-// Package changes tells other programs what has changed since a position.
+// Package changes provides the change feed, which tells other programs what has changed since a given position.
 //
-// Each transaction that changes records notes their ids in a journal, and no values. An answer
-// reads those records as they are now, so it never holds what was erased, and taking it twice
-// does no harm. Where the journal can't say what has changed, the answer begins anew and lists
-// all records: the position is too old, or of another store, another history of this one or
-// another pack, or a snapshot has replaced the records.
+// Each transaction that changes records adds their ids, without values, to a journal. A response contains the current
+// state of those records, so it never includes erased data, and applying it twice is harmless. If the journal can't
+// tell what has changed, the feed starts over and lists all records. That happens when the position is too old, when it
+// comes from another store, another history of this store or another pack, or when a snapshot has replaced the records.
 //
-// Restricted records don't exist here. One that becomes restricted is gone, like a deleted one.
+// The feed leaves out restricted records. A record that becomes restricted is reported as if it had been deleted.
 package changes
 
 import (

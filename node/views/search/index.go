@@ -1,15 +1,16 @@
-// Package search is the view that finds: rows by word, value, order and due date, from which
-// lists are read.
+// Package search is the view that indexes records by word, value, sort order and due date. Lists and searches are read
+// from it.
 //
-// The rows are written in the transaction that changes their record, so that a list never
-// lacks what was saved. Each condition of a query is a band of rows; the narrowest says how
-// much is read of the others, and the sort index is walked in order (search.go, band.go,
-// ordered.go). What a pack makes rows of is known part by part: another pack has a second
-// generation of rows built beside the one that is read, which answers meanwhile what both
-// packs make alike (parts.go, build.go).
+// Index rows are written in the same transaction as their record, so a list always includes what was saved. Each
+// condition of a query is a key range of rows, called a band. The narrowest band determines how much of the others is
+// read, and the sort index is scanned in order (search.go, band.go, ordered.go).
 //
-// The form of the rows (rows.go) is that of the disk, except that rows which many records
-// share are stored as bits (packed.go).
+// The index is divided into parts, each with a digest of its definition in the pack. When the pack changes, a second
+// generation of the index is built beside the current one. Meanwhile the current one keeps answering from the parts
+// that both packs define alike (parts.go, build.go).
+//
+// Rows are stored on disk as rows.go encodes them, except that rows shared by many records are packed into bitmaps
+// (packed.go).
 package search
 
 import (

@@ -1,15 +1,13 @@
-// Package line is a model of a bad line: packets go in at a moment, and the model
-// says when each comes out, or that it doesn't.
+// Package line models a bad network connection. Given a packet and the time at which it is sent, the model computes
+// when it arrives, or that it is lost.
 //
-// It is plain arithmetic over virtual time. There is no clock, goroutine or I/O in
-// it, and chance comes from the caller's seed, so one seed and the same packets give
-// the same deliveries. The simulator moves frames by it, the thin link's tests move
-// datagrams, and package linetest moves the IP packets of whole programs.
+// It is plain arithmetic on virtual time, with no clock, goroutines or I/O. Randomness comes from the caller's seed, so
+// the same seed and packets give the same deliveries. The simulator uses it for frames, the thin link's tests for
+// datagrams, and package linetest for the IP packets of whole programs.
 //
-// A Line is one direction. A packet waits in the queue for its turn, is sent at the
-// line's rate (or at the opportunities of a recorded Trace), may be lost, and arrives
-// after the delay and a share of the jitter. A queue that is full drops it, as modems
-// do.
+// A [Line] is one direction of a connection. A packet waits in a queue, is sent at the line's rate (or at the times
+// given by a recorded [Trace]), may be lost, and arrives after the delay plus some jitter. A full queue drops packets,
+// as a modem does.
 package line
 
 import (

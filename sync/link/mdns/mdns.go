@@ -1,19 +1,16 @@
-// Package mdns lets devices of one office find each other on its network, with no
-// Internet and nothing to configure: DNS-SD over multicast DNS (RFC 6762, 6763), the
-// service _vungxa._tcp in the domain local.
+// Package mdns lets an office's devices discover each other on its local network, without Internet access or
+// configuration. It uses DNS-SD over multicast DNS (RFC 6762, 6763), with the service _vungxa._tcp in the domain local.
 //
-// What is announced is a name, a port and the sender's address. The name is made anew
-// at each start: eight bytes of chance, and eight of the SHA-256 over these and the
-// device's peer key. Whoever has the device's certificate recognises it; others learn
-// that a node is here, but not whose, nor that it was here yesterday.
+// An announcement contains a name, a port and the sender's address. The name is regenerated at each start, from eight
+// random bytes and eight bytes of the SHA-256 of those and the device's peer key. Anyone who has the device's
+// certificate can recognise it. Others learn that a node is present, but not whose it is or whether it was there
+// yesterday.
 //
-// Nothing that is found is believed. It says where a peer of a known key may be called,
-// and the call proves the key or fails. Announcements are read from the local network
-// only, a limited number a second, and nothing is kept of them.
+// Announcements are never trusted. They only suggest an address for a peer whose key is known, and the connection then
+// verifies that key or fails. They are accepted only from the local network, are rate-limited, and aren't stored.
 //
-// A library that does all of mDNS was weighed and left: those at hand announce the
-// machine's name, keep what anyone announces for as long as he says, and don't notice
-// that a laptop has changed its network.
+// The package doesn't use a general mDNS library, because the available ones announce the machine's name, cache any
+// announcement for as long as its sender asks, and don't notice when a laptop changes networks.
 package mdns
 
 import (

@@ -1,19 +1,17 @@
-// Package thin carries frames over a line that is slow, far and lossy: 9.6 to 64
-// kbit/s, round trips of 0.6 to 1.5 s, a fifth of all datagrams lost.
+// Package thin carries frames over slow, high-latency, lossy connections: 9.6 to 64 kbit/s, round trips of 0.6 to 1.5
+// s, and 20% packet loss.
 //
-// It is Noise IK over UDP. The caller knows the other's X25519 key, from
-// that device's certificate, and sends its first frames sealed in the first
-// datagram; the answer comes in the second. Both have then proved their keys. What
-// travels in the first flight may be recorded and sent again by anyone, so only what
-// may arrive twice without harm may travel there: reconcile's first messages are such.
+// The protocol is Noise IK over UDP. The initiator knows the responder's X25519 key from its certificate, and sends its
+// first frames, encrypted, in the first datagram. The reply comes in the second, and both sides have then proved their
+// keys. Anyone can record and replay the first flight, so it may carry only messages that are harmless to receive
+// twice, as reconcile's first messages are.
 //
-// An Endpoint is all of it but the socket: datagrams in, datagrams out, the time
-// given, the next deadline told. It has no goroutine, and its chance is handed in, so
-// a test runs it in virtual time and a failing run replays. A Line is one connection
-// of an endpoint. A Host is the thin shell around an endpoint: a socket, a goroutine
-// that reads it, and Conns, which block as those of package link do.
+// An [Endpoint] is the whole protocol without the socket. It takes and returns datagrams, is given the time, and
+// reports its next deadline. It has no goroutines and its randomness is injected, so tests run it in virtual time and
+// can replay a failure. A [Line] is one connection of an endpoint. A [Host] wraps an endpoint with a socket, a
+// goroutine that reads it, and blocking Conns like those of package link.
 //
-// THIN.md specifies every byte; DESIGN.md says why.
+// THIN.md specifies every byte, and DESIGN.md gives the reasons.
 package thin
 
 import (

@@ -1,7 +1,6 @@
-// Package memlog is a node's logs in memory: real entries, seals, certificates
-// and receipts, held to the contract of replica.Log by the plainest means. The
-// tests of reconcile and replica run on it, and another engine can be compared
-// with it. It believes nobody: what a session hands over is verified once more.
+// Package memlog is the simplest implementation of replica.Log. It keeps a node's logs in memory, with real entries,
+// seals, certificates and receipts. The tests of reconcile and replica run on it, and it serves as a reference for
+// other engines. It trusts nothing, and verifies again whatever a session passes to it.
 package memlog
 
 import (

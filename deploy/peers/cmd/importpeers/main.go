@@ -1,7 +1,6 @@
-// Command importpeers imports the same dossiers into an office's store and into
-// SQLite, in turn and each in a process of its own, 32 rows to a durable transaction.
-// SQLite has the indexes that the pack asks for: one of each field that lists are
-// sorted or filtered by, and one of the words that are searched.
+// Command importpeers compares import speed with SQLite. It imports the same dossiers into an office's store and into
+// SQLite, one after the other in separate processes, with 32 rows in each durable transaction. SQLite gets the indexes
+// that the pack requires: one on each field that lists are sorted or filtered by, and one on the searchable words.
 package main
 
 import (

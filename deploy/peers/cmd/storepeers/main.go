@@ -1,11 +1,9 @@
-// Command storepeers does one piece of work on three stores, each in a process of
-// its own: the node's store as the product has it (encrypted, every value MACed,
-// heads outside), bbolt and SQLite. It is a module of its own, so that what it
-// compares with never becomes part of the product.
+// Command storepeers runs one benchmark on three stores, each in its own process: bbolt, SQLite, and the node's store
+// as it ships (encrypted, with a MAC on every value and the log heads kept outside the database). It is in a separate
+// module, so that the other stores never become dependencies of the product.
 //
-// The work: so many records of about 500 bytes, each with one row of an index by
-// time, 32 to a durable transaction; then single reads, pages of 100 by the index,
-// and single durable writes.
+// The benchmark writes a given number of records of about 500 bytes, each with one row in a time index, 32 to a durable
+// transaction. It then measures single reads, pages of 100 records by the index, and single durable writes.
 package main
 
 import (

@@ -1,8 +1,7 @@
-// Command syncpeers measures what meeting costs PouchDB and Automerge: on the lines,
-// with the records and edits, and counted as `vungxa bench sync` does it for the
-// program itself (package linetest: two network namespaces, every IP packet counted).
-// The ends are deploy/peers/sync; it fails unless both hold in the end what they
-// should.
+// Command syncpeers measures the cost of a sync session in PouchDB and Automerge. It uses the same emulated
+// connections, records and edits as `vungxa bench sync`, and counts the same way: every IP packet between two network
+// namespaces (package linetest). The programs at the two ends are in deploy/peers/sync. The command fails unless both
+// end up with the expected data.
 package main
 
 import (

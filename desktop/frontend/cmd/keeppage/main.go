@@ -1,8 +1,8 @@
-// Command keeppage packs the built page into page.zip, which the repository keeps:
-// so `go install`, which runs no npm, gives a program with its page.
+// Command keeppage packs the built page into page.zip. That file is committed so that `go install`, which doesn't run
+// npm, still produces a program with its page.
 //
-// The archive's comment is a digest of the sources that the page was built from. As
-// long as they stay the same, the file does too, and its history doesn't grow.
+// The archive's comment is a digest of the sources that the page was built from. The file is rewritten only when they
+// change, which keeps the repository's history small.
 package main
 
 import (

@@ -1,8 +1,8 @@
-// Package train makes the model of package accents by counting. Only `make models` links it.
+// Package train builds the model of package accents by counting n-grams. Only `make models` links it.
 //
-// It reads the corpus's texts, its model-written questions and petitions, its lists of names,
-// and speech.txt here, which is model-written too. Parts of the decrees, the procedures and
-// the petitions are held out for `vungxa bench ai`.
+// It reads the corpus's texts, model-written questions and petitions, and lists of names, as well as speech.txt in this
+// folder, which is also model-written. Some of the decrees, procedures and petitions are held out for
+// `vungxa bench ai`.
 package train
 
 import (

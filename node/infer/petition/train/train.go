@@ -1,7 +1,7 @@
-// Package train makes the model of package petition. Only `make models` links it.
+// Package train trains the model of package petition. Only `make models` links it.
 //
-// It learns from the corpus's petitions.jsonl, and from lexicon.txt and examples.txt here; all
-// are model-written. One in seven of the corpus's petitions is held out for `vungxa bench ai`.
+// It learns from the corpus's petitions.jsonl, and from lexicon.txt and examples.txt in this folder. All three are
+// model-written. One in seven of the corpus's petitions is held out for `vungxa bench ai`.
 package train
 
 import (

@@ -1,8 +1,8 @@
-// Package train makes the model of package procedure. Only `make models` links it.
+// Package train trains the model of package procedure. Only `make models` links it.
 //
-// It learns from the names of the procedures that ship, the corpus's questions.jsonl, and
-// phrases.txt and notions.txt here. All but the names are model-written. One question of
-// each procedure is held out for `vungxa bench ai`, as is everyday-heldout.txt.
+// It learns from the names of the built-in procedures, the corpus's questions.jsonl, and phrases.txt and notions.txt in
+// this folder. All but the names are model-written. One question for each procedure is held out for `vungxa bench ai`,
+// as is everyday-heldout.txt.
 package train
 
 import (
