@@ -41,6 +41,7 @@ func Rules(std []string) []Rule {
 		{"floors of a node", Floors},
 		{"purity", Purity},
 		{"package comments", PackageComments},
+		{"wording of package comments", PackageWording},
 		{"standard names", StandardNames(std)},
 		{"empty names", EmptyNames},
 		{"peers apart", Peers},
