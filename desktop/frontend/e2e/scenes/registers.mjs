@@ -137,6 +137,7 @@ export const scenes = [
       await page.locator('[data-paper]').getByText(letters[1]).waitFor({ state: 'attached' })
       await picture('register')
       await press('Theo trạng thái')
+      await press('Lọc (1)')
       await page.locator('[data-column="new"]').getByText(petition).hover()
       await page.mouse.down()
       await page.locator('[data-column="accepted"] h2').hover()

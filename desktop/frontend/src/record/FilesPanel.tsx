@@ -1,5 +1,5 @@
 // Scans, photos and other files of a record: dropped, pasted or chosen, and seen at once.
-import { Button, Modal } from '@mantine/core'
+import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useEffect, useMemo, useRef, useState } from 'react'
 import { useAcceptRecord, useApi } from '../api/queries'
@@ -9,6 +9,7 @@ import { showBytes } from '../format/number'
 import { useWords } from '../i18n'
 import dialog from '../ui/dialog.module.css'
 import { Note } from '../ui/Note'
+import { Dialog } from '../ui/Dialog'
 import { ProblemNote } from '../ui/ProblemNote'
 import { saveFile } from '../ui/saveFile'
 import css from './files.module.css'
@@ -80,17 +81,11 @@ export function FilesPanel({ record, readOnly }: { record: Rec; readOnly: boolea
           </li>
         ))}
       </ul>
-      <Modal
-        opened={opened !== undefined}
-        onClose={() => setOpen(null)}
-        size="xl"
-        title={opened?.name}
-        closeButtonProps={{ 'aria-label': t('app.close') }}
-      >
+      <Dialog opened={opened !== undefined} onClose={() => setOpen(null)} size="xl" title={opened?.name}>
         {opened !== undefined && (
           <Opened record={record} file={opened} readOnly={readOnly} close={() => setOpen(null)} />
         )}
-      </Modal>
+      </Dialog>
     </section>
   )
 }
