@@ -61,7 +61,8 @@ func (r sampleReport) answerOf(n *neighbour, draw *rand.Rand) []sample.Record {
 		return nil
 	}
 	c := reports.Answer(r.ID(), 1, r.invent(draw))
-	return []sample.Record{{Collection: c.Collection, Values: c.Values, Officer: Nodes[founder].Officer.Name, At: n.lastContact()}}
+	officer := Nodes[founder].Officer.Name
+	return []sample.Record{{Collection: c.Collection, Values: c.Values, Officer: officer, At: n.lastContact()}}
 }
 
 // askForReports requests this month's report from all communes, and last month's from the demo's office. It returns

@@ -407,7 +407,7 @@ const story = [
         () => as.figure(province, 'dossiers', 'received'),
         (n) => n === known.received + 5,
       )
-      await province.page.locator('[data-coverage]', { hasText: 'Số liệu tới' }).waitFor()
+      await province.page.locator('[data-coverage]', { hasText: 'Đủ số liệu của' }).waitFor()
     },
   ],
 

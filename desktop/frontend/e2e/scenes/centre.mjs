@@ -48,7 +48,7 @@ async function play(centre, { page, base }) {
   await look(centre.page, 'centre-records')
   await as.toSection(centre, 'Tổng quan')
   await centre.page.locator('tr[data-commune="04"]', { hasText: /\d+ trên 56 xã, tới/ }).waitFor()
-  await page.goto(`${base}/kpi`)
+  await page.goto(`${base}/kpi?set=operations`)
   await as.until(
     'the same figure at both',
     async () => [await received(centre.page), await received(page)],

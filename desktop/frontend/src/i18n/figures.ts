@@ -54,6 +54,7 @@ export const figuresVi = {
     noBefore: 'kỳ trước chưa có số liệu',
     coverage: {
       line: 'Đủ số liệu của {{n}} trên {{all}} xã',
+      asOf: 'Số liệu tới {{at}}.',
       show: 'xem {{n}} xã',
       title: 'Các xã chưa đủ số liệu',
       incomplete: 'chưa đủ số liệu',
@@ -246,6 +247,7 @@ export const figuresEn = {
     noBefore: 'no earlier figure',
     coverage: {
       line: 'Complete for {{n}} of {{all}} communes',
+      asOf: 'As of {{at}}.',
       show: 'see the other {{n}}',
       title: 'Communes with incomplete figures',
       incomplete: 'incomplete figures',

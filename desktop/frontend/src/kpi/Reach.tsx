@@ -28,11 +28,13 @@ export function ReachLine({ reach, cards = [], children }: Props) {
       </CoverLine>
     )
   const lacking = (coverage?.gaps ?? missing).length + unread
+  const asOf = coverage && t('figures.coverage.asOf', { at: showMoment(reach.as_of_ms) })
+  const note = [asOf, children].filter(Boolean).join(' ')
   return (
-    <p className={css.reach} title={children} data-coverage={lacking === 0 ? 'complete' : 'incomplete'}>
+    <p className={css.reach} title={note} data-coverage={lacking === 0 ? 'complete' : 'incomplete'}>
       {coverage === undefined ? <Machines reach={reach} /> : <CoverageLine coverage={coverage} cards={cards} />}{' '}
       {unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: unread })}</b>}{' '}
-      <span className={css.onPaper}>{children}</span>
+      <span className={css.onPaper}>{note}</span>
     </p>
   )
 }
