@@ -17,7 +17,7 @@ func (a *Auth) Confirm(ctx context.Context, s *Session, password string) error {
 		return err
 	case hash == "":
 		a.undo(user)
-		return fieldError("password", "Bạn chưa đặt mật khẩu. Hãy đặt trong phần Cài đặt rồi làm lại.", "You have no password yet. Set one in the settings, then try again.")
+		return fieldError("password", "Bạn chưa đặt mật khẩu. Hãy bấm vào tên mình, chọn Đặt mật khẩu rồi làm lại.", "You have no password yet. Set one in the settings, then try again.")
 	case !ok:
 		return fieldError("password", "Mật khẩu không đúng.", "The password is wrong.")
 	}

@@ -170,7 +170,7 @@ func (v *converter) notes() (notes []node.Text) {
 			"the file was saved in a Western encoding, which lacks ă, ơ, ư and many tones; compare the names with the original"))
 	}
 	if v.keyColumn() == "" && v.table.marks < 0 {
-		notes = append(notes, sentence("không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành hồ sơ mới khi nhập lại",
+		notes = append(notes, sentence("không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",
 			"no column has a code or number, so a row that is edited after this import will become a new record in the next"))
 	}
 	return notes

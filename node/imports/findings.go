@@ -30,7 +30,7 @@ var (
 	noKey       = cause{LeftOut, "no-key", "thiếu mã của nguồn, nên không nhận ra được dòng này lần sau", "the source's number is missing, so the row could not be recognised again"}
 	sameKey     = cause{LeftOut, "same-key", "trùng mã với dòng %d nhưng khác nội dung; hãy giữ một dòng", "has the same number as row %d but says something else; keep one of them"}
 	unknownCode = cause{LeftOut, "unknown-code", "mã này không có trong phần codes của tệp ánh xạ; hãy thêm vào", "the mapping has no such code; add it"}
-	notALink    = cause{LeftOut, "not-a-link", "trường này chỉ nhận mã nội bộ (ID); hãy bỏ cột này và liên kết trên trang", "this field takes a record's id; leave the column out and link on the page"}
+	notALink    = cause{LeftOut, "not-a-link", "ô này không nhập từ tệp được; hãy bỏ cột này và liên kết trên trang của hồ sơ", "this field takes a record's id; leave the column out and link on the page"}
 	failedCell  = cause{LeftOut, "failed-cell", "ô báo lỗi, hoặc công thức chưa có kết quả; hãy sửa trong Excel rồi lưu lại", "the cell shows an error, or its formula has no result; correct it in Excel and save again"}
 	lostLetters = cause{LeftOut, "lost-letters", "chữ có dấu đã bị mất hoặc hỏng khi lưu; hãy lưu lại từ bản gốc thành .xlsx hoặc “CSV UTF-8”",
 		"letters were lost or garbled when the file was saved; save the original again as .xlsx or “CSV UTF-8”"}

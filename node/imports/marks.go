@@ -57,7 +57,7 @@ var risks = map[rowmark.Risk]cause{
 		en: "the row takes the status back; the file may be out of date",
 	},
 	rowmark.Revives: {
-		vi: "hồ sơ mang mã này đã bị xóa, và dòng này lập lại nó; có thể tệp đã cũ",
+		vi: "hồ sơ mang mã này đã bị xóa, và dòng này sẽ tạo lại hồ sơ đó; có thể tệp đã cũ",
 		en: "the record with this number was deleted, and the row creates it again; the file may be out of date",
 	},
 	rowmark.NotHere: {
@@ -68,7 +68,7 @@ var risks = map[rowmark.Risk]cause{
 	},
 }
 
-var staysDeleted = cause{Noted, "stays-deleted", "hồ sơ này đã bị xóa sau lần xuất, và không được lập lại",
+var staysDeleted = cause{Noted, "stays-deleted", "hồ sơ này đã bị xóa sau lần xuất nên không được tạo lại",
 	"the record was deleted after the export, and stays deleted"}
 
 // concerned turns the concerns about a row into findings.

@@ -14,11 +14,11 @@ func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) er
 			return node.Errorf(node.Forbidden, "bạn không có quyền sửa hồ sơ mang mã này", "you may not change the record with this number")
 		}
 		if c.IsSecret(stored) != c.IsSecret(after) {
-			return refuse("dòng này đổi việc ai được xem hồ sơ; hãy sửa trên trang của hồ sơ", "the row changes who may see the record; do that on its page")
+			return refuse("dòng này thay đổi người được xem hồ sơ; hãy sửa trên trang của hồ sơ", "the row changes who may see the record; do that on its page")
 		}
 		for _, name := range ruled {
 			if f, ok := c.Field(name); ok && stored[name] != after[name] {
-				return refuse("“%[1]s” của hồ sơ đã có chỉ sửa được trên trang của nó; hãy để như cũ hoặc bỏ cột này",
+				return refuse("“%[1]s” của hồ sơ đã có chỉ sửa được trên trang của hồ sơ; hãy để như cũ hoặc bỏ cột này",
 					"“%[2]s” of an existing record is changed on its page only; leave it as it was, or leave the column out", f.Label.VI, f.Label.EN)
 			}
 		}

@@ -121,7 +121,7 @@ func (n *Numbers) Give(ctx context.Context, officer, device string, digit int) e
 	}
 	for other, d := range digits {
 		if digit != 0 && d == digit && other != device {
-			return node.Errorf(node.Conflict, "Chữ số %d đang là của máy khác; hãy chọn số khác.", "the digit %d is another machine's; choose another one", digit)
+			return node.Errorf(node.Conflict, "Đầu số %d đang là của máy khác; hãy chọn số khác.", "the digit %d is another machine's; choose another one", digit)
 		}
 	}
 	n.mu.Lock()

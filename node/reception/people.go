@@ -91,7 +91,7 @@ func (d *Desk) PersonOf(ctx context.Context, v *engine.View) (p Person, views []
 		p = personOf(c, v)
 	}
 	if p.Name == "" {
-		return p, nil, node.Errorf(node.NotFound, "Hồ sơ này không ghi là của ai.", "this record doesn't say whom it is about")
+		return p, nil, node.Errorf(node.NotFound, "Hồ sơ này không ghi tên người dân.", "this record doesn't say whom it is about")
 	}
 	views, err = d.Records(ctx, p)
 	for _, other := range views {

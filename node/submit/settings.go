@@ -52,7 +52,7 @@ func (s Settings) check(adapters Adapters) error {
 		broken bool
 		vi, en string
 	}{
-		{adapters.Find(s.Adapter) == nil, "Chương trình này không có bộ chuyển đó.", "this program has no such adapter"},
+		{adapters.Find(s.Adapter) == nil, "Chương trình này không có kiểu kết nối đó.", "this program has no such adapter"},
 		{!goodSignIn || !goodAddress, "Hai địa chỉ cần bắt đầu bằng https:// và không chứa mật khẩu; http:// chỉ dùng trên chính máy này.", "both addresses begin with https:// and hold no password; http:// is only for this machine"},
 		{s.User == "" || s.Unit == "", "Hãy nhập tài khoản và mã đơn vị mà Cổng cấp.", "enter the user and the unit's code that the authority gave"},
 		{s.Password == "", "Hãy nhập mật khẩu cho địa chỉ này.", "enter the password for this address"},

@@ -20,7 +20,7 @@ import (
 // OwnDisk warns that a path isn't on a USB drive but on the node's own disk. What is written there goes nowhere,
 // although it counts as on its way.
 var OwnDisk = node.Text{
-	VI: "Chú ý: đường dẫn này nằm cùng ổ đĩa với nút (hoặc USB chưa được gắn vào đó). Những gì ghi ở đó vẫn còn trên " +
+	VI: "Chú ý: đường dẫn này nằm cùng ổ đĩa với dữ liệu (hoặc USB chưa được gắn vào đó). Những gì ghi ở đó vẫn còn trên " +
 		"máy này: hãy chọn đúng USB, hoặc tự chép các tệp đi.",
 	EN: "Note: this path is on the node's own disk (or the stick is not mounted there). What is written there is " +
 		"still on this machine: choose the stick, or copy the files from there yourself.",
@@ -73,7 +73,7 @@ var explanations = []struct {
 		EN: "The certificate of this device or of the other is too old for sticks. Have it issued again.",
 	}},
 	{isOutOfScope, node.Forbidden, node.Text{
-		VI: "Máy kia không được phép đọc phạm vi dữ liệu nào của máy này.",
+		VI: "Máy kia không có quyền đọc dữ liệu của máy này.",
 		EN: "The other device isn't allowed to read anything that this one holds.",
 	}},
 	{isOneOf(bundle.ErrNotDirectory), node.Invalid, node.Text{
@@ -155,9 +155,9 @@ var stateTexts = map[bundle.State]node.Text{
 		EN: "An earlier part is missing, and too many parts are waiting here already; bring this file again later.",
 	},
 	bundle.Refused: {VI: "Không nhận được.", EN: "Not accepted."},
-	bundle.Ours:    {VI: "Máy này ghi; đang trên đường đi.", EN: "Written by this device; on its way."},
+	bundle.Ours:    {VI: "Do máy này ghi, chưa có biên nhận.", EN: "Written by this device; on its way."},
 	bundle.Arrived: {
-		VI: "Máy này ghi; không còn cần mang đi, nên đã xóa khỏi USB.",
+		VI: "Do máy này ghi; không cần mang đi nữa, nên đã xóa khỏi USB.",
 		EN: "Written by this device; it no longer has to be carried, so it was removed from the stick.",
 	},
 	bundle.Foreign: {

@@ -15,7 +15,7 @@ func guessed(vi, en string) submit.Assumption {
 }
 
 var assumes = []submit.Assumption{
-	guessed("Cổng hiện nay (từ 7/2025) vẫn có giao diện của năm 2020. Bộ chuyển này chưa từng chạy với Cổng thật.",
+	guessed("Cổng hiện nay (từ 7/2025) vẫn có giao diện của năm 2020. Kiểu kết nối này chưa từng chạy với Cổng thật.",
 		"Today's portal (since July 2025) still has the interface of 2020. This adapter has never run against the real one."),
 	seen("Đăng nhập bằng username và password để lấy session. Mỗi yêu cầu là một POST có service, session, madonvi; error_code 0 là đã nhận.",
 		"Signing in with username and password gives a session. Each request is one POST with service, session and madonvi; error_code 0 means accepted."),
@@ -27,7 +27,7 @@ var assumes = []submit.Assumption{
 		"Moments are yyyyMMddHHmmss in Vietnam's time, and empty where there is none. The date of receipt and the due date are required."),
 	seen("LoaiDoiTuong 1 là công dân, 2 là doanh nghiệp. Tệp, lệ phí và giấy tờ không bắt buộc, và không được gửi.",
 		"LoaiDoiTuong is 1 for a citizen and 2 for an enterprise. Files, fees and papers are optional, and aren't sent."),
-	guessed("Sau khi nhận, hồ sơ được xử lý tiếp trên Cổng. Bộ chuyển không gửi cập nhật (isUpdating True, CapNhatTienDoHoSoMC), không dùng các dịch vụ danh mục và hỏi đáp.",
+	guessed("Sau khi nhận, hồ sơ được xử lý tiếp trên Cổng. Kiểu kết nối này không gửi cập nhật (isUpdating True, CapNhatTienDoHoSoMC), không dùng các dịch vụ danh mục và hỏi đáp.",
 		"Once filed, a dossier is worked on in the portal. The adapter sends no updates (isUpdating True, CapNhatTienDoHoSoMC), and uses neither the catalogues nor questions and answers."),
 	guessed("Cổng nhận mã dạng VX01290-…, và nhận hồ sơ không có TenLinhVuc, TrichYeuHoSo, HinhThuc. Số của xã đi trong SoBienNhan.",
 		"The portal takes codes such as VX01290-…, and dossiers without TenLinhVuc, TrichYeuHoSo and HinhThuc. The office's number goes in SoBienNhan."),
