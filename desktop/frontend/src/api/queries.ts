@@ -125,9 +125,9 @@ export function useDeletedPage(collection: string, cursor: string | undefined, e
   })
 }
 
-export function useInboxCounts() {
+export function useInboxCounts(enabled = true) {
   const api = useApi()
-  return useQuery({ queryKey: ['inbox', 'counts'], queryFn: api.inboxCounts })
+  return useQuery({ queryKey: ['inbox', 'counts'], queryFn: api.inboxCounts, enabled })
 }
 
 export function useInbox(kind: InboxKind | null, cursor: string | undefined) {

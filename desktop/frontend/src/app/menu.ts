@@ -78,7 +78,7 @@ function useRows(route: Route): Row[] {
   const hasReports = may('read') && node !== undefined && node.province !== ''
   const owed = (useReports(hasReports && seat !== 'province').data ?? []).filter(({ missing }) => missing > 0).length
   const atCentre = useAtCentre()
-  const inbox = useInboxCounts().data
+  const inbox = useInboxCounts(may('read')).data
   const road = useOfficeAsks().data?.roadmap
   const leads = useRights().roles.includes('lanh-dao')
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0

@@ -34,12 +34,11 @@ export const cuttingVi = {
     nothing: 'Không có việc nào như vậy.',
     at: 'Lúc',
     act: 'Việc',
-    about: 'Về',
-    by: 'Người làm',
+    about: 'Nội dung',
+    by: 'Người thực hiện',
     program: 'chương trình tự ghi',
     more: 'Trang này có {{n}} việc mới nhất trong số {{total}}. Lệnh vungxa audit liệt kê tất cả.',
-    verify:
-      'Mỗi việc được niêm phong khi ghi. Việc của văn phòng có ở mọi máy của nó và ở tỉnh. Lệnh vungxa audit kiểm lại các niêm phong.',
+    verify: 'Có thể dùng lệnh vungxa audit để kiểm tra nhật ký không bị sửa.',
     console: 'dòng lệnh ({{user}})',
   },
 }
@@ -82,8 +81,7 @@ export const cuttingEn: typeof cuttingVi = {
     by: 'By',
     program: 'noted by the program',
     more: 'These are the newest {{n}} of {{total}}. The command vungxa audit lists them all.',
-    verify:
-      'Each act is sealed when it is written. Those of an office are on all its machines, and at the province. The command vungxa audit verifies the seals.',
+    verify: 'The command vungxa audit checks that the log has not been altered.',
     console: 'command line ({{user}})',
   },
 }

@@ -54,9 +54,9 @@ export const vi = {
   role: { box: 'Hộp cơ quan', laptop: 'Máy cán bộ', province: 'Tỉnh' },
   header: {
     unsent: 'Chưa tới tỉnh',
-    unsentNoneHint: 'Không lần lưu nào có ở máy này còn chờ: đều có biên nhận do tỉnh ký sau khi ghi chắc chắn.',
+    unsentNoneHint: 'Tỉnh đã ký nhận mọi việc lưu ở máy này.',
     unsentHint:
-      'Số lần lưu có ở máy này, của nó hay nhận từ máy khác, mà chưa thấy biên nhận của tỉnh. Dữ liệu vẫn an toàn trên máy và tự gửi khi có đường truyền.',
+      'Những việc này chưa có biên nhận của tỉnh, kể cả việc nhận từ máy khác. Dữ liệu vẫn nằm trên máy này và sẽ tự gửi khi có mạng.',
     oldest: 'chưa gửi lâu nhất: {{age}}',
     carriedBy: 'Đang mang đi, chưa tới nơi: {{who}}.',
     officer: 'Cán bộ',

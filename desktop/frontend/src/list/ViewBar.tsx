@@ -1,6 +1,4 @@
 // A choice among a few ways to show a list, as a row of buttons.
-import type { Whose } from '../api/types'
-import { useWords } from '../i18n'
 import css from './list.module.css'
 
 type SwitchProps<T> = {
@@ -20,18 +18,5 @@ export function Switch<T>({ name, options, chosen, words, choose }: SwitchProps<
         </button>
       ))}
     </div>
-  )
-}
-
-export function WhoseSwitch({ whose, choose }: { whose: Whose | null; choose: (whose: Whose | null) => void }) {
-  const { t } = useWords()
-  return (
-    <Switch<Whose | null>
-      name={t('whose.label')}
-      options={[null, 'mine', 'concerning']}
-      chosen={whose}
-      words={(option) => t(`whose.${option ?? 'all'}`)}
-      choose={choose}
-    />
   )
 }

@@ -35,7 +35,7 @@ export function ActsPage() {
     />
   )
   return (
-    <Part title={t('settings.acts')} hint={t('acts.verify')} action={search}>
+    <Part title={t('settings.acts')} hint={t('settings.actsHint')} action={search}>
       <Table
         label={t('settings.acts')}
         columns={columns}
@@ -43,7 +43,7 @@ export function ActsPage() {
         error={log.error}
         empty={t(acts.length === 0 ? 'acts.none' : 'acts.nothing')}
         rowKey={(_, index) => index}
-        footer={total > acts.length && t('acts.more', { n: acts.length, total })}
+        footer={total > acts.length ? t('acts.more', { n: acts.length, total }) : t('acts.verify')}
         exportable
       />
     </Part>

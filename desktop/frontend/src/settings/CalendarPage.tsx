@@ -88,7 +88,10 @@ function Origin({ from, confidence }: Day) {
   if (from === 'province') return <Link to={paths.rules}>{t('rules.ofProvince')}</Link>
   return (
     <>
-      {t('care.country')} <SourceMark source={null} confidence={confidence} />
+      {t('care.country')}
+      <small>
+        <SourceMark source={null} confidence={confidence} />
+      </small>
     </>
   )
 }

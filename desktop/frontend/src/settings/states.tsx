@@ -52,6 +52,7 @@ export function RegisterState({ collection }: { collection: Collection }) {
   const ruled = useRuleCount(collection.id) ?? 0
   if (page === undefined) return null
   if (collection.single === true) return page.items[0]?.title ?? t('settings.state.notSet')
+  if (collection.id === 'departments') return t('settings.state.departments', { count: page.total })
   const said = [
     ...(page.total > 0 ? [t('settings.state.own', { count: page.total })] : []),
     ...(ruled > 0 ? [t('settings.state.ruled', { count: ruled })] : []),

@@ -48,7 +48,7 @@ export function ReminderLine() {
   const others = groupsOf(data).flatMap(({ reason, count }) =>
     reason === 'urgent' || reason === 'overdue' || reason === 'soon'
       ? []
-      : `${count} ${t(`remind.${reason}`).toLowerCase()}`,
+      : t('remind.some', { n: count, reason: t(`remind.${reason}`).toLowerCase() }),
   )
   return (
     <section className={css.reminders} aria-label={t('remind.title')}>

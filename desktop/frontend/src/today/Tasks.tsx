@@ -8,6 +8,7 @@ import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
 import { useTakeStep } from '../record/NextSteps'
+import { findField, isTemporary } from '../schema/fields'
 import { StateChip } from '../submit/state'
 import { Chip } from '../ui/Chip'
 import { Card } from '../ui/Page'
@@ -50,7 +51,8 @@ export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne
           {nameOf(row)}
         </Link>
       ),
-      detail: ({ task, collection }) => (ofOne ? label(collection.label) : task.code),
+      detail: (row) =>
+        ofOne || (row.task.who !== '' && hasTemporaryCode(row)) ? label(row.collection.label) : row.task.code,
     },
     {
       id: 'what',
@@ -85,6 +87,12 @@ export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne
       />
     </Card>
   )
+}
+
+/** A temporary code tells an officer nothing, so the row names its register instead. */
+function hasTemporaryCode({ task, collection }: Row): boolean {
+  const field = findField(collection, collection.code ?? '')
+  return field !== undefined && isTemporary(field, task.code)
 }
 
 function focusBeside(id: string) {

@@ -57,7 +57,7 @@ it('shows a reminded record once, and gives no second count of what is overdue',
   const api = fakeApi({ today: answer({ overdue: 19, mine: 2 }, [task('a')]), reminders })
   await draw(<TodayPage schema={schema} heap={null} />, { api })
   expect((await screen.findByRole('region', { name: 'Nhắc việc' })).textContent).toContain(
-    'Nhắc bạn: 3 chưa phân công.',
+    'Nhắc bạn: 3 việc chưa phân công.',
   )
   for (const once of [/Chủ a/, /quá hạn/i, /Giao cho tôi/]) expect(screen.getAllByText(once)).toHaveLength(1)
 })
