@@ -36,7 +36,8 @@ func TestCentreSpeaksOfProvincesAndLeavesWhatWasTypedAlone(t *testing.T) {
 
 func TestHelpHasNoUnfilledPlaceholders(t *testing.T) {
 	for _, english := range []bool{false, true} {
-		err := kong.Visit(newParser(&console{english: english}).Model.Node, func(v kong.Visitable, next kong.Next) error {
+		root := newParser(&console{english: english}).Model.Node
+		err := kong.Visit(root, func(v kong.Visitable, next kong.Next) error {
 			help := ""
 			switch v := v.(type) {
 			case *kong.Node:

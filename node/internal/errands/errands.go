@@ -98,8 +98,9 @@ func (o *Office) Part() part.Part {
 		API:  func(cfg *api.Config) { cfg.Asked, cfg.Rules, cfg.OnRoad = o.Asks, o.cfg.Rules(), o.roadmap },
 		Loops: []loop.Loop{
 			{
-				// It doesn't only watch its own collections, because a backup that a person makes settles an errand too.
-				Name: "errands.run", Run: o.run, Every: interval, Changed: []func() <-chan struct{}{o.cfg.Engine.Changed},
+				// Any change counts, because a backup that a person makes settles an errand too.
+				Name: "errands.run", Run: o.run, Every: interval,
+				Changed: []func() <-chan struct{}{o.cfg.Engine.Changed},
 				Backoff: loop.Backoff{Min: time.Minute, Max: interval},
 			},
 			{

@@ -19,7 +19,9 @@ func newService(t *testing.T) *Service {
 	e := nodetest.Engine(t, nodetest.NewAuthority(t).Certify("Box", identity.RoleBox, nodetest.CommuneScope))
 	pack := nodetest.Pack(t)
 	return &Service{
-		Tokens:  &tokens.Book{Store: e.Store, Pack: pack, Acts: &acts.Log{Engine: e}, Now: nodetest.Now, Rand: rand.Reader},
+		Tokens: &tokens.Book{
+			Store: e.Store, Pack: pack, Acts: &acts.Log{Engine: e}, Now: nodetest.Now, Rand: rand.Reader,
+		},
 		Records: postgres.Records{Source: string(nodetest.CommuneScope), Pack: pack, Changes: e.Changes},
 		Console: "console:lan", Serves: func() error { return nil },
 	}

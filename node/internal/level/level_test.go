@@ -55,7 +55,8 @@ func TestSelectKeepsTheCodeAndTheCauses(t *testing.T) {
 }
 
 func TestEveryPlaceholderInTheSourceIsInTheVocabulary(t *testing.T) {
-	placeholder := regexp.MustCompile(`(?i)[ "]\{(?:an? |the |another )?(?:tỉnh|xã|văn phòng|province|office|commune)s?\}`)
+	placeholder := regexp.MustCompile(
+		`(?i)[ "]\{(?:an? |the |another )?(?:tỉnh|xã|văn phòng|province|office|commune)s?\}`)
 	found := 0
 	err := filepath.WalkDir("../..", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, ".go") {

@@ -18,7 +18,9 @@ func TestOwnRoadmapReplacesTheShippedOneWithoutARestart(t *testing.T) {
 	nodetest.Must(t, err)
 	var own roadmap.Override
 	var errOwn error
-	current := rollout.Current(file, nodetest.Pack(t), func() (roadmap.Override, bool, error) { return own, false, errOwn })
+	current := rollout.Current(file, nodetest.Pack(t), func() (roadmap.Override, bool, error) {
+		return own, false, errOwn
+	})
 	shipped, err := current()
 	nodetest.Must(t, err)
 

@@ -120,7 +120,8 @@ func TestOfferGoesToTheJoinedCommunesAndOnlyChangesAreAudited(t *testing.T) {
 	add, _ := newRelease(t)
 	s.do(trust)
 	s.do(add)
-	if _, err := s.try(Request{Do: "offer", Version: version, Communes: []string{"99999"}}); node.CodeOf(err) != node.NotFound {
+	foreign := Request{Do: "offer", Version: version, Communes: []string{"99999"}}
+	if _, err := s.try(foreign); node.CodeOf(err) != node.NotFound {
 		t.Errorf("an offer to another province's commune gives %v", err)
 	}
 	s.do(Request{Do: "offer", Version: version})

@@ -71,7 +71,8 @@ func newFixture(t *testing.T) *fixture {
 	inner := nodetest.Engine(t, authority.Certify("Uplink", identity.RoleBox, "c/"+nodetest.Province))
 	f := &fixture{T: t, inner: &scriptedNode{engine: inner.Engine}, other: other.String()}
 	f.Uplink = New(Config{
-		Dir: t.TempDir(), Self: self, Engine: e.Engine, Audit: &acts.Log{Engine: e}, Rand: rand.Reader, Now: nodetest.Now,
+		Dir: t.TempDir(), Self: self, Engine: e.Engine, Audit: &acts.Log{Engine: e},
+		Rand: rand.Reader, Now: nodetest.Now,
 		Pack:          func() *schema.Pack { return nodetest.Pack(t) },
 		Open:          func(string, keyring.Secret) (Node, error) { return f.inner, nil },
 		Machines:      func() ([]overview.Machine, error) { return nil, nil },
@@ -106,7 +107,8 @@ func (f *fixture) holds() bool {
 }
 
 func (f *fixture) moveTo(device string) {
-	nodetest.Must(f.T, f.cfg.Audit.Note(f.Context(), acts.Act{Kind: acts.Join, About: places.Country.Name, Device: device}))
+	joined := acts.Act{Kind: acts.Join, About: places.Country.Name, Device: device}
+	nodetest.Must(f.T, f.cfg.Audit.Note(f.Context(), joined))
 }
 
 func TestOnlyAWellFormedCodeCreatesTheNode(t *testing.T) {

@@ -221,7 +221,8 @@ func (s *Service) Import(ctx context.Context, r Request) (result api.StickSwappe
 			return Explain(err)
 		}
 		result = api.StickSwapped{
-			Path: r.Path, Entries: imported.Entries, Receipts: imported.Receipts, Files: s.describeFiles(imported.Files),
+			Path: r.Path, Entries: imported.Entries, Receipts: imported.Receipts,
+			Files: s.describeFiles(imported.Files),
 		}
 		return nil
 	})

@@ -35,7 +35,8 @@ func newBox(t *testing.T) (*Service, *connections, map[string]crdt.Device) {
 	authority, devices, syncer := nodetest.NewAuthority(t), map[string]crdt.Device{}, &connections{}
 	self := authority.Certify("Box", identity.RoleBox, nodetest.CommuneScope)
 	for name, role := range map[string]identity.Role{
-		"Server 1": identity.RoleHub, "Server 2": identity.RoleHub, "Laptop": identity.RoleLaptop, "Lost": identity.RoleLaptop,
+		"Server 1": identity.RoleHub, "Server 2": identity.RoleHub,
+		"Laptop": identity.RoleLaptop, "Lost": identity.RoleLaptop,
 	} {
 		devices[name] = authority.Certify(name, role, nodetest.CommuneScope).Claims.Device
 	}
@@ -64,7 +65,8 @@ func TestRecipientsWithoutAConnectionAreProposed(t *testing.T) {
 	} {
 		syncer.peers = nil
 		for _, name := range c.connected {
-			syncer.peers = append(syncer.peers, replica.State{Peer: replica.Peer{Device: devices[name]}, Connected: true})
+			peer := replica.Peer{Device: devices[name]}
+			syncer.peers = append(syncer.peers, replica.State{Peer: peer, Connected: true})
 		}
 		proposed, err := s.resolve(nil)
 		if got := s.names(proposed); err != nil || !slices.Equal(got, c.want) {
@@ -115,7 +117,8 @@ func TestRecipientsAreFoundByAUniqueNameOrByID(t *testing.T) {
 
 func TestOpenRefusesWhatIsNoDrive(t *testing.T) {
 	parent := t.TempDir()
-	dataDir, sibling, file := filepath.Join(parent, "node"), filepath.Join(parent, "node2"), filepath.Join(parent, "file")
+	dataDir, sibling := filepath.Join(parent, "node"), filepath.Join(parent, "node2")
+	file := filepath.Join(parent, "file")
 	nodetest.Must(t, errors.Join(os.Mkdir(dataDir, 0o700), os.Mkdir(sibling, 0o700), os.WriteFile(file, nil, 0o600)))
 	for path, want := range map[string]node.Code{
 		"usb": node.Invalid, dataDir: node.Invalid, filepath.Join(dataDir, "log"): node.Invalid, file: node.Invalid,
