@@ -157,8 +157,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
     </p>
   )
   const title = t('reception.title')
+  const heading = draft.what === '' ? title : `${title}: ${procedure?.short || draft.what}`
   return (
-    <Page title={title} lead={procedure?.short || draft.what} actions={remarks} focus={false}>
+    <Page title={heading} tabTitle={title} actions={remarks} focus={false}>
       {saving.isError && (
         <div ref={bringIntoView}>
           <ProblemNote error={saving.error} title={t('problem.notSaved')} />
