@@ -58,18 +58,14 @@ function RankedBy({ card, board, all, setAll }: Props) {
   const behind = worst.filter((row) => missesTarget(row, card)).map(({ commune }) => commune.code)
   const unranked = communes.data.length - ranked.length
   const list = { card, period, most: card.unit === 'percent' ? 100 : Math.max(1, ...ranked.map(({ value }) => value)) }
+  const title = t('figures.ranking.title', { figure: label(card.label), n: ranked.length })
   const low = card.better === 'low'
   return (
     <>
       <Awaited query={communes} />
       <Panel
-        title={t('figures.ranking.title', { figure: label(card.label), n: ranked.length })}
-        aside={
-          <span>
-            {unranked > 0 && `${t('figures.ranking.unranked', { n: unranked })} · `}
-            <Link to={withQuery(paths.figure(card.id), { period })}>{t('figures.ranking.details')}</Link>
-          </span>
-        }
+        title={unranked > 0 ? `${title} (${t('figures.ranking.unranked', { n: unranked })})` : title}
+        aside={<Link to={withQuery(paths.figure(card.id), { period })}>{t('figures.ranking.details')}</Link>}
       >
         {ranked.length > 1 && <Spread card={card} ranked={ranked} />}
       </Panel>
