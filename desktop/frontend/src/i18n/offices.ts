@@ -15,7 +15,7 @@ export const officesVi = {
     none: 'Chưa có xã nào tham gia',
     noneHint: 'Mỗi xã nhận một thư mời có mã riêng. Xã đã tham gia sẽ hiện ở đây.',
     invite: 'Mời các xã',
-    notJoined: 'Mời thêm xã',
+    notJoined: 'Mời các xã',
     needs: 'Cần xử lý',
     needsCount: '{{n}} xã, mỗi xã một lý do',
     noNeeds: 'Không có việc gì cần xử lý.',
