@@ -7,6 +7,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
@@ -83,7 +84,12 @@ func (l *Log) Note(ctx context.Context, a Act) error {
 			values[name] = text
 		}
 	}
-	_, err := l.Engine.Save(ctx, engine.Save{Officer: a.By, Class: crdt.ClassRecords, Keeper: Collection, Changes: []engine.Change{{Collection: Collection, Values: values}}})
+	// An entry has less room for a name than the record does, and a console user's name can be longer.
+	officer := strings.ToValidUTF8(a.By[:min(len(a.By), crdt.MaxOfficer)], "")
+	_, err := l.Engine.Save(ctx, engine.Save{
+		Officer: officer, Class: crdt.ClassRecords, Keeper: Collection,
+		Changes: []engine.Change{{Collection: Collection, Values: values}},
+	})
 	return err
 }
 
