@@ -45,11 +45,15 @@ func SaidBy(c *schema.Collection, op *crdt.Op) Said {
 // SaidIn reads a write that stands in a field by the pack.
 func SaidIn(c *schema.Collection, field uint32, elem string, w crdt.Write) Said {
 	op := crdt.Op{Field: field, Value: w.Value}
-	if f, ok := c.FieldByID(field); ok && f.IsSet() {
-		op.Kind, op.Elem = crdt.Set, []byte(elem)
+	erased := Said{FieldID: field, Erased: true}
+	if f, ok := c.FieldByID(field); ok {
+		erased.Field = f.Name
+		if f.IsSet() {
+			op.Kind, op.Elem = crdt.Set, []byte(elem)
+		}
 	}
 	if len(w.Value) == 0 {
-		return Said{FieldID: field, Erased: true}
+		return erased
 	}
 	return SaidBy(c, &op)
 }
