@@ -127,14 +127,18 @@ func TestAnInterruptedAskIsCompletedByARetryAfterARestart(t *testing.T) {
 
 func TestTheSameAskIsNewOnlyOnceTheEarlierOneIsOver(t *testing.T) {
 	f := newFixture(t)
-	question, log := enginetest.Must(f.send(asks.Question, "Ổn không?", both...)), enginetest.Must(f.send(asks.Log, "", both...))
+	question, log := enginetest.Must(f.send(asks.Question, "Ổn không?", both...)), enginetest.Must(f.send(asks.Log, "",
+		both...))
 	f.sync()
 	enginetest.Check(t, f.office.Reply(t.Context(), "Hoa", question, "Ổn"))
 	f.sync()
-	enginetest.Equal(t, "a question that one office still owes", enginetest.Must(f.send(asks.Question, " Ổn không? ", both...)), question)
-	enginetest.Equal(t, "a second request for a log is new", enginetest.Must(f.send(asks.Log, "", both...)) != log, true)
+	enginetest.Equal(t, "a question that one office still owes",
+		enginetest.Must(f.send(asks.Question, " Ổn không? ", both...)), question)
+	enginetest.Equal(t, "a second request for a log is new", enginetest.Must(f.send(asks.Log, "", both...)) != log,
+		true)
 	enginetest.Check(t, f.province.Withdraw(t.Context(), "Lan", question))
-	enginetest.Equal(t, "a withdrawn question is new", enginetest.Must(f.send(asks.Question, "Ổn không?", both...)) != question, true)
+	enginetest.Equal(t, "a withdrawn question is new",
+		enginetest.Must(f.send(asks.Question, "Ổn không?", both...)) != question, true)
 }
 
 func TestAMachineSendsItsLogOnceAndIgnoresAWithdrawnRequest(t *testing.T) {

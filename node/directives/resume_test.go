@@ -76,7 +76,8 @@ func TestAHalfWithdrawnDirectiveStandsUntilTheWithdrawalIsRepeated(t *testing.T)
 	id := enginetest.Must(bookAt(t, province, "Lan").Issue(t.Context(), draftFor(threeCommunes)))
 	get := func() directives.Directive { return enginetest.Must(bookAt(t, province, "Lan").Get(t.Context(), id)) }
 	province.FailAfter(1)
-	enginetest.Equal(t, "the first attempt", bookAt(t, province, "Lan").Withdraw(t.Context(), get()), enginetest.ErrInterrupted)
+	enginetest.Equal(t, "the first attempt", bookAt(t, province, "Lan").Withdraw(t.Context(), get()),
+		enginetest.ErrInterrupted)
 	enginetest.Equal(t, "withdrawn half way", get().Withdrawn, "")
 
 	w.Advance(24 * time.Hour)

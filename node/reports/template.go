@@ -42,7 +42,8 @@ func (d *Desk) content(ctx context.Context, r *report) (content []byte, err erro
 		if err != nil {
 			return nil, err
 		}
-		if content, err = base64.StdEncoding.AppendDecode(content, []byte(joined(forms.Piece.Get(v.Values)))); err != nil {
+		piece := joined(forms.Piece.Get(v.Values))
+		if content, err = base64.StdEncoding.AppendDecode(content, []byte(piece)); err != nil {
 			return nil, fmt.Errorf("read a report's template: %w", err)
 		}
 	}

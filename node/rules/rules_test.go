@@ -177,7 +177,8 @@ func TestAReplacedRuleEndsTheDayBeforeButAMovedDayOffIsWithdrawn(t *testing.T) {
 	next.Replaces, moved.Replaces = f.send(fee(1111, "2026-12-01")), f.send(dayOff("2027-01-04"))
 	f.send(next)
 	f.send(moved)
-	enginetest.Equal(t, "rules", f.listed(), "[2026-12-01..2026-12-09/3 2026-12-10../3 2027-01-04..2027-01-03/3 2027-01-08../3]")
+	enginetest.Equal(t, "rules", f.listed(),
+		"[2026-12-01..2026-12-09/3 2026-12-10../3 2027-01-04..2027-01-03/3 2027-01-08../3]")
 
 	next.Values["TrangDau"] = int64(4444)
 	_, err := f.province.Send(t.Context(), "Minh", next)

@@ -191,7 +191,8 @@ func (p *Province) Offer(ctx context.Context, by, version string, communes []str
 		f := offerRecords
 		out.Add(downlink.ScopeOf(code), f.Put(version,
 			f.Version.Set(version), f.Manifest.Set(string(signed)), f.Grant.Set(string(grant)),
-			f.Round.Set(max(p.Now().UnixMilli(), o.round+1)), f.AtOnce.Set(atOnce), f.Withdrawn.Set(false), f.By.Set(by)))
+			f.Round.Set(max(p.Now().UnixMilli(), o.round+1)), f.AtOnce.Set(atOnce),
+			f.Withdrawn.Set(false), f.By.Set(by)))
 	}
 	return out.Send(ctx, p.SaveIn)
 }

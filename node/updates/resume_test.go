@@ -17,7 +17,8 @@ func TestAnInterruptedOfferAndItsWithdrawalAreCompletedByRetriesAfterRestarts(t 
 	outcomes := func() []updates.Outcome { return enginetest.Must(province.Outcomes("1.0.0")) }
 
 	hub.FailAfter(1)
-	enginetest.Equal(t, "the first offer", province.Offer(ctx, "Lan", "1.0.0", communes, false), enginetest.ErrInterrupted)
+	enginetest.Equal(t, "the first offer", province.Offer(ctx, "Lan", "1.0.0", communes, false),
+		enginetest.ErrInterrupted)
 	round := outcomes()[0].OfferedMS
 	hub.Restart()
 	w.now = w.now.Add(time.Hour)

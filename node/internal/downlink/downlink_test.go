@@ -74,7 +74,8 @@ func TestEmptyTextsAndListsClearAFieldButZeroAndFalseAreValues(t *testing.T) {
 	list := downlink.List("items")
 	values := downlink.Values(
 		notices.Title.Set(""), list.Set([]string{}), notices.TakenMS.Set(0), notices.Withdrawn.Set(false))
-	has := []bool{notices.Title.Has(values), list.Has(values), notices.TakenMS.Has(values), notices.Withdrawn.Has(values)}
+	has := []bool{notices.Title.Has(values), list.Has(values), notices.TakenMS.Has(values),
+		notices.Withdrawn.Has(values)}
 	enginetest.Equal(t, "fields with a value", has, "[false false true true]")
 	enginetest.Equal(t, "fields written", len(values), 4)
 }
@@ -172,6 +173,7 @@ func TestACopyArrivesWithItsReceiptAndIsQueuedAgainWhenAmended(t *testing.T) {
 	enginetest.Equal(t, "with an answer but no receipt", downlink.StatusOf(record(), true), downlink.Answered)
 	w.Sync(province, box)
 	enginetest.Equal(t, "with a receipt", downlink.StatusOf(record(), false), downlink.Arrived)
-	enginetest.Check(t, notices.Amend(t.Context(), province.SaveIn, "lan", []engine.Placed{record()}, notices.Title.Set("B")))
+	enginetest.Check(t, notices.Amend(t.Context(), province.SaveIn, "lan", []engine.Placed{record()},
+		notices.Title.Set("B")))
 	enginetest.Equal(t, "amended", downlink.StatusOf(record(), false), downlink.Queued)
 }

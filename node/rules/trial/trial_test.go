@@ -21,7 +21,8 @@ func newBook(t *testing.T) (*enginetest.World, *enginetest.Node, *rules.Book) {
 	t.Parallel()
 	w := enginetest.New(t)
 	hub := w.Province("00001", "00002")
-	return w, hub, &rules.Book{Pack: enginetest.Pack(t), Engine: hub, SaveIn: hub.SaveIn, Communes: []places.Commune{commune}}
+	return w, hub, &rules.Book{Pack: enginetest.Pack(t), Engine: hub, SaveIn: hub.SaveIn,
+		Communes: []places.Commune{commune}}
 }
 
 func draft(kind string, values map[string]any) rules.Draft {
@@ -80,7 +81,8 @@ func TestTheFeeOfACopyIsCappedAndTheExampleUsesItsCommunesOwnSettings(t *testing
 		enginetest.Equal(t, label, change(result, label), reception.Money(want[0])+" -> "+reception.Money(want[1]))
 	}
 	elsewhere := enginetest.Must(trial.Try(book, rule, trial.Example{Commune: places.Commune{Code: "00002"}}))
-	enginetest.Equal(t, "another commune sees that setting", strings.Contains(change(elsewhere, "Basis"), "Của xã"), false)
+	enginetest.Equal(t, "another commune sees that setting", strings.Contains(change(elsewhere, "Basis"), "Của xã"),
+		false)
 }
 
 func TestARuleThatACounterCouldNotWorkWithIsRefused(t *testing.T) {
