@@ -237,6 +237,33 @@ func (n *Node) All(collection string) (all []engine.Placed) {
 	return all
 }
 
+// Log returns the log in which the node's officers write. They must have saved something.
+func (n *Node) Log() crdt.LogID {
+	n.world.t.Helper()
+	for log := range Must(n.Heads(n.config.Scopes[0])) {
+		if log.Device == n.ID && log.Class == crdt.ClassRecords {
+			return log
+		}
+	}
+	n.world.t.Fatal("the node has saved nothing")
+	return crdt.LogID{}
+}
+
+// Obey applies a checkpoint at an office, as the next one of its scope. It fills in the place and the time.
+func (n *Node) Obey(c crdt.Checkpoint) {
+	n.world.t.Helper()
+	c.Scope, c.At, c.TimeMS = n.config.Scopes[0], crdt.Cite{Epoch: 1, Index: 1}, n.world.Now().UnixMilli()
+	if held := n.Authority(c.Scope); held != nil {
+		c.At.Index, c.Prev = held.Newest.Index+1, held.Hash()
+	}
+	Check(n.world.t, n.ApplyCheckpoint(&c, wire.CheckpointHash(Must(wire.EncodeCheckpoint(&c)))))
+}
+
+// Revocation returns a checkpoint that hides everything that the node has written.
+func (n *Node) Revocation() crdt.Checkpoint {
+	return crdt.Checkpoint{Cuts: []crdt.Cut{{Subject: crdt.Subject{Kind: crdt.SubjectDevice, Device: n.ID}, Epoch: 1}}}
+}
+
 // FailAfter makes SaveIn fail once, as soon as it has committed the given number of further saves. If that is the
 // last save of a call, everything is committed and the caller still gets an error, as when an answer is lost.
 func (n *Node) FailAfter(saves int) { n.savesLeft = saves }

@@ -1,0 +1,110 @@
+package portal_test
+
+import (
+	"fmt"
+	"maps"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/portal"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const (
+	code     = "H04.1-261123-0001"
+	headings = "Mã hồ sơ,Chủ hồ sơ,Số định danh,Thủ tục,Ngày tiếp nhận,Trạng thái\n"
+)
+
+type office struct {
+	*enginetest.Node
+	t    *testing.T
+	desk *reception.Desk
+}
+
+func newOffice(t *testing.T) office {
+	t.Parallel()
+	w := enginetest.New(t)
+	box := w.Box("00001")
+	return office{box, t, &reception.Desk{Engine: box, Pack: func() *schema.Pack { return enginetest.Pack(t) },
+		Now: w.Now}}
+}
+
+// receive saves a dossier of 23 November 2026.
+func (o office) receive(more map[string]any) {
+	values := map[string]any{
+		"ChuHoSo": "Nông Văn Mẫu", "MaDoiTuong": "004090000001", "MaTTHC": "1.001193", "TenTTHC": "Đăng ký khai sinh",
+		"NgayTiepNhan": enginetest.Start.UnixMilli(), "TrangThaiHoSo": "2",
+	}
+	maps.Copy(values, more)
+	o.Create("dossiers", values)
+}
+
+func (o office) compare(rows ...string) *portal.Comparison {
+	return enginetest.Must(portal.Compare(o.t.Context(), o.desk, []byte(headings+strings.Join(rows, "\n"))))
+}
+
+// proposed says for each line how its dossier was found, what is in doubt, and whether the first change is proposed.
+func proposed(c *portal.Comparison) (lines []string) {
+	for _, line := range c.Lines {
+		lines = append(lines, fmt.Sprintf("%s/%s/%t", line.By, line.Doubt, line.Changes[0].Take))
+	}
+	return lines
+}
+
+func TestAMatchIsSureOnlyByNumberProcedureAndDay(t *testing.T) {
+	o := newOffice(t)
+	o.receive(nil)
+	for row, want := range map[string]string{
+		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,23/11/2026":       "[number//true]",
+		"NONG VAN MAU,4090000001,Thủ tục đăng ký khai sinh,23/11/2026": "[number//true]", // Excel drops zeros.
+		"Nông Văn Mẫu,,Đăng ký khai sinh,23/11/2026":                   "[name/name/false]",
+		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,25/11/2026":       "[number/day/false]",
+		"Nông Văn Mẫu,004090000001,,23/11/2026":                        "[number/unsaid/false]",
+		"Nông Văn Mẫu,004090000002,Đăng ký khai sinh,23/11/2026":       "[]", // a namesake
+		"Nông Văn Mẫu,004090000001,Đăng ký kết hôn,23/11/2026":         "[]",
+		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,22/11/2026":       "[]", // before the citizen came
+		"Nông Văn Mẫu,004090000001,Đăng ký khai sinh,25/12/2026":       "[]", // more than 30 days later
+	} {
+		c := o.compare(code + "," + row + ",")
+		enginetest.Equal(t, row, proposed(c), want)
+		enginetest.Equal(t, row+" is missing", len(c.Missing) == 1, want == "[]")
+	}
+}
+
+func TestTwoRowsForOneDossierAreBothInDoubt(t *testing.T) {
+	o := newOffice(t)
+	o.receive(nil)
+	const twin = ",Nông Văn Mẫu,004090000001,Đăng ký khai sinh,23/11/2026,"
+	c := o.compare(code+twin, "H04.1-261123-0002"+twin)
+	enginetest.Equal(t, "lines", proposed(c), "[number/several/false number/several/false]")
+}
+
+func TestSpellingIsNoDifferenceAndAnotherValueIsNotTakenUnasked(t *testing.T) {
+	o := newOffice(t)
+	o.receive(map[string]any{"MaTrenCong": code})
+	same := o.compare(strings.ToLower(code) + ",NONG VAN MAU,4090000001,Khai sinh,24/11/2026,Đã tiếp nhận")
+	enginetest.Equal(t, "rows that agree", same.Same, 1)
+	other := o.compare(code + ",Nông Văn Khác,,,,")
+	enginetest.Equal(t, "changes", other.Lines[0].Changes, "[{ChuHoSo Nông Văn Khác false}]")
+}
+
+func TestAStatusIsProposedOnlyIfItLeadsOn(t *testing.T) {
+	o := newOffice(t)
+	const finished = "H04.1-261123-0002"
+	o.receive(map[string]any{"MaTrenCong": code})
+	o.receive(map[string]any{"MaTrenCong": finished, "TrangThaiHoSo": "10"})
+	c := o.compare(code+",,,,,Đã giải quyết", finished+",,,,,Đang giải quyết")
+	enginetest.Equal(t, "lines", proposed(c), "[code//true code//false]")
+}
+
+func TestAnUnknownWordForAStatusChangesNothingUntilTheOfficeDefinesIt(t *testing.T) {
+	o := newOffice(t)
+	o.receive(map[string]any{"MaTrenCong": code})
+	before := o.compare(code + ",,,,,Xong rồi")
+	enginetest.Equal(t, "words", before.Words, []portal.Word{{Text: "Xong rồi", Rows: 1}})
+	enginetest.Equal(t, "lines", len(before.Lines), 0)
+	o.Create("portal_words", map[string]any{"Chu": "xong roi", "TrangThai": "9"})
+	enginetest.Equal(t, "changes", o.compare(code + ",,,,,Xong rồi").Lines[0].Changes, "[{TrangThaiHoSo 9 true}]")
+}
