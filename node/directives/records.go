@@ -41,3 +41,12 @@ var ofProvince = downlink.Declare[struct {
 
 // fields reads and writes the common fields in either collection.
 var fields = ofCommune.commonFields
+
+const tasksCollection = "tasks"
+
+// tasks are an office's ordinary records. These fields give a directive to its owner.
+var tasks = downlink.Declare[struct {
+	downlink.Collection
+	Directive downlink.Text `field:"TuChiDao"`
+	Assignee  downlink.Text `field:"NguoiLam"`
+}](tasksCollection, "")

@@ -3,6 +3,7 @@ package directives
 import (
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -14,5 +15,5 @@ func (b *Book) OwnerTask(id, owner string, officers []string) (collection string
 	if b.SaveIn != nil || !slices.ContainsFunc(officers, isOwner) {
 		return "", nil, false
 	}
-	return "tasks", map[string]any{"TuChiDao": id, "NguoiLam": owner}, true
+	return tasksCollection, downlink.Values(tasks.Directive.Set(id), tasks.Assignee.Set(owner)), true
 }
