@@ -120,7 +120,7 @@ function useDrag({ schema, collection }: CollectionProps) {
       accept(event)
       take(move)
     }
-    return { 'data-target': true, onDragOver: accept, onDrop }
+    return { 'data-target': true, onDragEnter: accept, onDragOver: accept, onDrop }
   }
   return { of, onto, asking }
 }
