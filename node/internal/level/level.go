@@ -65,7 +65,8 @@ func (l Level) Textf(vi, en string, args ...any) node.Text {
 // centre, which a caller that knows the level selects with [Level.Select].
 func Errorf(code node.Code, vi, en string, args ...any) *node.Error {
 	err := node.Errorf(code, Province.Fill(vi), Province.Fill(en), args...)
-	err.Err = &wordings{centre: node.Errorf(code, Centre.Fill(vi), Centre.Fill(en), args...).Message, cause: err.Err}
+	centre := node.Errorf(code, Centre.Fill(vi), Centre.Fill(en), args...)
+	err.Err = &wordings{province: err.Message, centre: centre.Message, cause: err.Err}
 	return err
 }
 
@@ -77,11 +78,18 @@ func WithCause(err *node.Error, cause error) *node.Error {
 
 // wordings stands between an error from Errorf and its cause, if it has one.
 type wordings struct {
-	centre node.Text
-	cause  error
+	province, centre node.Text
+	cause            error
 }
 
-func (w *wordings) Error() string { return w.centre.EN }
+// Error gives the cause's text if there is one, because a caller that unwraps an error is looking for its cause.
+func (w *wordings) Error() string {
+	if w.cause != nil {
+		return w.cause.Error()
+	}
+	return w.province.EN
+}
+
 func (w *wordings) Unwrap() error { return w.cause }
 
 // Select returns an error from [Errorf] in the wording of this level, and any other error unchanged. The result still

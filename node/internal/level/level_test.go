@@ -54,6 +54,16 @@ func TestSelectKeepsTheCodeAndTheCauses(t *testing.T) {
 	}
 }
 
+func TestUnwrappingGivesTheCauseAndNeverTheOtherWording(t *testing.T) {
+	err := Errorf(node.Unavailable, "{Tỉnh} không trả lời.", "the {province} doesn't answer")
+	if got := errors.Unwrap(err).Error(); got != "the province doesn't answer" {
+		t.Errorf("without a cause: %q", got)
+	}
+	if got := errors.Unwrap(WithCause(err, fs.ErrClosed)).Error(); got != fs.ErrClosed.Error() {
+		t.Errorf("with a cause: %q", got)
+	}
+}
+
 func TestEveryPlaceholderInTheSourceIsInTheVocabulary(t *testing.T) {
 	placeholder := regexp.MustCompile(
 		`(?i)[ "]\{(?:an? |the |another )?(?:tỉnh|xã|văn phòng|province|office|commune)s?\}`)
