@@ -13,14 +13,14 @@ import (
 )
 
 // declarations returns a package's exported declarations as Go source without function bodies. An unexported type is
-// included if they mention it.
-func declarations(pkg *types.Package) string {
-	w := sourceWriter{pkg: pkg, imports: map[string]string{}}
+// included if they mention it. An internal type that has an alias is written as if the alias declared it.
+func declarations(pkg *types.Package, aliases aliases) string {
+	w := sourceWriter{pkg: pkg, imports: map[string]string{}, aliases: aliases}
 	written := map[string]string{}
 	queue := slices.DeleteFunc(pkg.Scope().Names(), func(name string) bool { return !token.IsExported(name) })
 	for ; len(queue) > 0; queue = queue[1:] {
 		if name := queue[0]; written[name] == "" {
-			written[name] = w.object(pkg.Scope().Lookup(name))
+			written[name] = w.resolve(w.object(pkg.Scope().Lookup(name)))
 			queue = append(queue, w.typesIn(written[name])...)
 		}
 	}
@@ -41,6 +41,58 @@ var generatedName = regexp.MustCompile(`#rv\d+`)
 type sourceWriter struct {
 	pkg     *types.Package
 	imports map[string]string // paths by local name
+	aliases aliases
+}
+
+// aliases has the alias under which other modules know an internal type, by that type's text from [markPackage].
+type aliases map[string]*types.TypeName
+
+// add records a package's aliases of internal types. Of two aliases of one type, the first counts.
+func (a aliases) add(pkg *types.Package) {
+	for _, name := range pkg.Scope().Names() {
+		alias, isType := pkg.Scope().Lookup(name).(*types.TypeName)
+		if !isType {
+			continue
+		}
+		if t := aliasedType(alias); t != nil && isInternal(t.Obj().Pkg()) && a[markedName(t)] == nil {
+			a[markedName(t)] = alias
+		}
+	}
+}
+
+// aliasedType returns the named type that an alias renames. It returns nil for any other object.
+func aliasedType(object types.Object) *types.Named {
+	alias, isAlias := object.Type().(*types.Alias)
+	if !isAlias || alias.Obj() != object {
+		return nil
+	}
+	t, isNamed := alias.Rhs().(*types.Named)
+	if !isNamed || t.TypeArgs().Len() != alias.TypeParams().Len() {
+		return nil
+	}
+	return t.Origin()
+}
+
+func isInternal(pkg *types.Package) bool {
+	return pkg != nil && strings.Contains(pkg.Path()+"/", "/internal/")
+}
+
+// markPackage is a types.Qualifier whose output [sourceWriter.resolve] replaces.
+func markPackage(pkg *types.Package) string { return "«" + pkg.Name() + " " + pkg.Path() + "»" }
+
+func markedName(t *types.Named) string { return markPackage(t.Obj().Pkg()) + "." + t.Obj().Name() }
+
+var marked = regexp.MustCompile(`«(\w+) (\S+?)»\.(\w+)`)
+
+// resolve replaces the marked names in a declaration by those that this package's file can use.
+func (w sourceWriter) resolve(declaration string) string {
+	return marked.ReplaceAllStringFunc(declaration, func(text string) string {
+		if alias := w.aliases[text]; alias != nil && (alias.Exported() || alias.Pkg() == w.pkg) {
+			return w.qualify(alias.Pkg().Name(), alias.Pkg().Path()) + alias.Name()
+		}
+		parts := marked.FindStringSubmatch(text)
+		return w.qualify(parts[1], parts[2]) + parts[3]
+	})
 }
 
 var identifier = regexp.MustCompile(`\w+`)
@@ -53,20 +105,19 @@ func (w sourceWriter) typesIn(declaration string) []string {
 	})
 }
 
-// qualify returns a name for an imported package that nothing else in the file has.
-func (w sourceWriter) qualify(pkg *types.Package) string {
-	if pkg == w.pkg {
+// qualify returns the prefix for a package's names. It imports the package under a name that nothing else has.
+func (w sourceWriter) qualify(name, path string) string {
+	if path == w.pkg.Path() {
 		return ""
 	}
-	name := pkg.Name()
-	for w.pkg.Scope().Lookup(name) != nil || w.imports[name] != "" && w.imports[name] != pkg.Path() {
+	for w.pkg.Scope().Lookup(name) != nil || w.imports[name] != "" && w.imports[name] != path {
 		name += "_"
 	}
-	w.imports[name] = pkg.Path()
-	return name
+	w.imports[name] = path
+	return name + "."
 }
 
-func (w sourceWriter) typ(t types.Type) string { return types.TypeString(t, w.qualify) }
+func (w sourceWriter) typ(t types.Type) string { return types.TypeString(t, markPackage) }
 
 func (w sourceWriter) object(object types.Object) string {
 	if c, ok := object.(*types.Const); ok {
@@ -75,10 +126,13 @@ func (w sourceWriter) object(object types.Object) string {
 	if t, ok := object.Type().(*types.Named); ok && t.Obj() == object {
 		return w.namedType(t)
 	}
-	if f, ok := object.(*types.Func); ok && f.Signature().TypeParams() != nil {
-		return types.ObjectString(f, w.qualify) + " {}" // the type checker insists on a body here
+	if t := aliasedType(object); t != nil && isInternal(t.Obj().Pkg()) && w.aliases[markedName(t)] == object {
+		return w.namedType(t)
 	}
-	return types.ObjectString(object, w.qualify)
+	if f, ok := object.(*types.Func); ok && f.Signature().TypeParams() != nil {
+		return types.ObjectString(f, markPackage) + " {}" // the type checker insists on a body here
+	}
+	return types.ObjectString(object, markPackage)
 }
 
 func (w sourceWriter) constant(c *types.Const) string {

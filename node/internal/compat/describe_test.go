@@ -26,7 +26,7 @@ func wantBreak(t *testing.T, text string, compare func(edited string) []string, 
 func compile(t *testing.T, source string) map[string]*types.Package {
 	t.Helper()
 	const path = module + "/p"
-	r := releasedPackages{sources: map[string][]byte{path: []byte(source)}, checked: map[string]*types.Package{}}
+	r := describedPackages{sources: map[string][]byte{path: []byte(source)}, checked: map[string]*types.Package{}}
 	if _, err := r.Import(path); err != nil {
 		t.Fatal(err)
 	}
@@ -64,6 +64,41 @@ func TestGoBreaksAreFound(t *testing.T) {
 	if breaks, err := goBreaks(archive, nil); err != nil || len(breaks) != 1 || breaks[0] != "p: removed" {
 		t.Errorf("without the package: %q, %v", breaks, err)
 	}
+}
+
+func TestMovedTypesAreFollowed(t *testing.T) {
+	archive := describeGo(compile(t, `package p
+		type Key struct { ID int; Parts list[string] }
+		func (Key) Valid() bool
+		type list[T any] []T
+		func (list[T]) Len() int
+		func Find() *Key`))
+	const public = `package p
+		import "` + module + `/internal/moved"
+		type Key = moved.Renamed
+		type list[T any] = moved.List[T]
+		func Find() *moved.Renamed`
+	const internal = `package moved
+		type Renamed struct { ID int; Parts List[string] }
+		func (Renamed) Valid() bool
+		type List[T any] []T
+		func (List[T]) Len() int`
+	wantBreak(t, internal, func(edited string) []string {
+		r := readArchive("-- "+module+"/p --\n"+public+"\n-- "+module+"/internal/moved --\n"+edited, nil)
+		if _, err := r.Import(module + "/p"); err != nil {
+			t.Fatal(err)
+		}
+		breaks, err := goBreaks(archive, r.checked)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return breaks
+	}, [][3]string{
+		{"ID int", "ID, New int", ""},
+		{"ID int", "ID string", "Key.ID: changed"},
+		{"Valid", "valid", "Key.Valid: removed"},
+		{"Len", "Size", "Len: removed"},
+	})
 }
 
 func TestRouteBreaksAreFound(t *testing.T) {

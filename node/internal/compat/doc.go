@@ -10,6 +10,7 @@
 //
 // Package [outline] explains the format of all but the first. `make compat-renew` rewrites the files at a release.
 //
-// apidiff reports a type that has moved to another package as changed, even if it left an alias. In that case,
-// replace its declaration in go.txt with the alias.
+// A type may move to an internal package if it leaves an alias: the check follows the alias, and still protects the
+// type's fields and methods. A type that moves to another public package is reported as changed, even if it left an
+// alias. In that case, replace its declaration in go.txt with the alias.
 package compat

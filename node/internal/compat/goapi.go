@@ -18,23 +18,26 @@ const module = "github.com/vungxa/vungxa"
 
 // describeGo returns a txtar archive of the declarations of the packages that other modules can import.
 func describeGo(current map[string]*types.Package) string {
-	var archive txtar.Archive
+	var public []*types.Package
+	aliases := aliases{}
 	for _, path := range slices.Sorted(maps.Keys(current)) {
-		pkg := current[path]
-		if strings.HasPrefix(path, module+"/") && pkg.Name() != "main" && !strings.Contains(path+"/", "/internal/") {
-			archive.Files = append(archive.Files, txtar.File{Name: path, Data: []byte(declarations(pkg))})
+		if pkg := current[path]; strings.HasPrefix(path, module+"/") && pkg.Name() != "main" && !isInternal(pkg) {
+			public = append(public, pkg)
+			aliases.add(pkg)
 		}
+	}
+	var archive txtar.Archive
+	for _, pkg := range public {
+		archive.Files = append(archive.Files, txtar.File{Name: pkg.Path(), Data: []byte(declarations(pkg, aliases))})
 	}
 	return string(txtar.Format(&archive))
 }
 
 // goBreaks returns the incompatible changes since an archive of describeGo. current holds the module's packages
-// and their imports, by path.
+// and their imports, by path. They are described in the same way before they are compared, because apidiff would
+// report a type that has moved to an internal package as changed, although it left an alias.
 func goBreaks(archive string, current map[string]*types.Package) ([]string, error) {
-	released := releasedPackages{sources: map[string][]byte{}, checked: map[string]*types.Package{}, current: current}
-	for _, file := range txtar.Parse([]byte(archive)).Files {
-		released.sources[file.Name] = file.Data
-	}
+	released, described := readArchive(archive, current), readArchive(describeGo(current), current)
 	var breaks []string
 	for _, path := range slices.Sorted(maps.Keys(released.sources)) {
 		was, err := released.Import(path)
@@ -46,7 +49,11 @@ func goBreaks(archive string, current map[string]*types.Package) ([]string, erro
 			breaks = append(breaks, name+": removed")
 			continue
 		}
-		for _, change := range apidiff.Changes(was, current[path]).Changes {
+		is, err := described.Import(path)
+		if err != nil {
+			return nil, fmt.Errorf("read today's declarations: %w", err)
+		}
+		for _, change := range apidiff.Changes(was, is).Changes {
 			if !change.Compatible {
 				breaks = append(breaks, name+": "+change.Message)
 			}
@@ -55,14 +62,22 @@ func goBreaks(archive string, current map[string]*types.Package) ([]string, erro
 	return breaks, nil
 }
 
-// releasedPackages is a types.Importer of stored declarations. Packages that have none are taken as they are now.
-type releasedPackages struct {
+// describedPackages is a types.Importer of declarations. Packages that have none are taken as they are now.
+type describedPackages struct {
 	sources          map[string][]byte
 	checked, current map[string]*types.Package
 }
 
+func readArchive(archive string, current map[string]*types.Package) describedPackages {
+	r := describedPackages{sources: map[string][]byte{}, checked: map[string]*types.Package{}, current: current}
+	for _, file := range txtar.Parse([]byte(archive)).Files {
+		r.sources[file.Name] = file.Data
+	}
+	return r
+}
+
 // Import returns the package at a path.
-func (r releasedPackages) Import(path string) (*types.Package, error) {
+func (r describedPackages) Import(path string) (*types.Package, error) {
 	switch {
 	case r.checked[path] != nil:
 		return r.checked[path], nil
