@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest'
 import type { Collection, Field } from '../api/types'
 import { deadlineOf } from '../reception/state'
-import { completeDraft } from './draft'
-import { toTyped } from './fields'
+import { changedFields, completeDraft } from './draft'
+import { showMomentOf, toTyped } from './fields'
 
 const due = { name: 'due', type: 'datetime', deadline: true } as Field
 const received = { name: 'received', type: 'datetime' } as Field
@@ -25,6 +25,11 @@ describe('a deadline without an hour', () => {
 
   it('is shown as the end of its day where it is stored as 00:00', () => {
     expect(toTyped(due, '2026-11-24T17:00:00Z')).toBe('25/11/2026 23:59')
-    expect(toTyped(received, '2026-11-24T17:00:00Z')).toBe('25/11/2026')
+    expect(showMomentOf(received, '2026-11-24T17:00:00Z')).toBe('25/11/2026')
   })
+})
+
+it('leaves a stored moment at the start of today alone when other fields are edited', () => {
+  const opened = { received: toTyped(received, '2026-11-22T17:00:00Z') }
+  expect(changedFields(opened, completeDraft({ fields: [received] } as Collection, opened, now))).toEqual([])
 })

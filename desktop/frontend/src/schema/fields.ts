@@ -37,6 +37,8 @@ export function toTyped(field: Field, value: Value | undefined): string {
   if (value === null || value === undefined) return ''
   if (Array.isArray(value)) return value.join('\n')
   if (field.type === 'date') return showDate(String(value))
+  // A moment keeps its 00:00. Without it, one of today would be read back as now.
+  if (field.type === 'datetime' && field.deadline !== true) return showDateTime(String(value))
   if (field.type === 'datetime') return showMomentOf(field, String(value))
   return String(value)
 }
