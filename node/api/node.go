@@ -382,7 +382,7 @@ type field struct {
 	Confidence confidence      `json:"confidence"`
 	Hint       optional[label] `json:"hint"`
 	Form       string          `json:"form,omitempty" enum:"time,hours" doc:"time: an hour of the day, as 07:30; hours: a number of working hours."`
-	Deadline   bool            `json:"deadline,omitempty" doc:"It holds a deadline. One given as a day alone, or at 00:00 office time, ends with that day."`
+	Deadline   bool            `json:"deadline,omitempty" doc:"It holds a deadline, or what becomes one in a linked record. At 00:00 office time it ends with that day. The record's own deadline may also be given as a day alone."`
 	Link       *fieldLink      `json:"link,omitempty" doc:"It holds the id of the record that this one came from."`
 	Max        int             `json:"max" doc:"Longest text in characters; 0 where it doesn't apply."`
 }
@@ -409,7 +409,7 @@ func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer
 	}
 	for _, c := range p.Collections {
 		if may(rights, schema.Read, c) {
-			out.Collections = append(out.Collections, collectionOf(c))
+			out.Collections = append(out.Collections, collectionOf(p, c))
 		}
 	}
 	for _, r := range p.RolesAt(province) {
@@ -421,7 +421,19 @@ func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer
 	return out
 }
 
-func collectionOf(c *schema.Collection) collection {
+// becomesDeadline reports whether a link copies a field into a deadline, as a task takes that of a conclusion.
+func becomesDeadline(p *schema.Pack, origin *schema.Collection, field string) bool {
+	for _, c := range p.Collections {
+		for _, f := range c.Fields {
+			if c.KPI != nil && f.Link != nil && f.Link.To == origin.ID && f.Link.Copies[c.KPI.Due] == field {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 	out := collection{
 		ID: c.ID, Label: labelOf(c.Label), Title: c.TitleField, Code: orNull(c.CodeField), Status: orNull(c.StatusField),
 		Columns: c.Columns, Sort: sort(c.Sort), Source: orNull(c.Source), Confidence: confidence(c.Confidence),
@@ -435,7 +447,7 @@ func collectionOf(c *schema.Collection) collection {
 	for _, f := range c.Fields {
 		if f.KeptBy == "" {
 			described := fieldOf(f)
-			described.Deadline = c.IsDeadline(f.Name)
+			described.Deadline = c.IsDeadline(f.Name) || becomesDeadline(p, c, f.Name)
 			out.Fields = append(out.Fields, described)
 		}
 	}

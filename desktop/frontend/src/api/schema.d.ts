@@ -3546,7 +3546,7 @@ export interface components {
         Field: {
             /** @enum {string|null} */
             confidence: "V" | "S" | "?" | null;
-            /** @description It holds a deadline. One given as a day alone, or at 00:00 office time, ends with that day. */
+            /** @description It holds a deadline, or what becomes one in a linked record. At 00:00 office time it ends with that day. The record's own deadline may also be given as a day alone. */
             deadline?: boolean;
             filter: boolean;
             /**
