@@ -39,7 +39,6 @@ import type {
   Joining,
   Invitation,
   Keys,
-  Kpis,
   Links,
   NextCopy,
   NodeState,
@@ -326,8 +325,6 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     dismiss: (id: string) => run<undefined>(client.POST('/api/v0/inbox/{id}/dismiss', { params: { path: { id } } })),
     ...figureCalls(client, run),
     ...centreCalls(client, run),
-    kpis: (month: string, signal?: AbortSignal) =>
-      run<Kpis>(client.GET('/api/v0/kpis', { params: { query: { month } }, ...until(signal) })),
     sticks: () => run<StickPlaces>(client.GET('/api/v0/sticks')),
     stick: (path: string) => run<StickContents>(client.POST('/api/v0/sticks/inspect', { body: { path } })),
     swapStick: (body: StickOrder) => run<StickSwapped>(client.POST('/api/v0/sticks/swap', { body })),

@@ -185,18 +185,6 @@ export function useExistence(onDone: (record: Rec) => void) {
   })
 }
 
-/** Time alone moves figures (a dossier becomes overdue), so they are asked for again each minute. */
-export function useKpis(month: string | null) {
-  const api = useApi()
-  return useQuery({
-    queryKey: ['kpis', month],
-    queryFn: ({ signal }) => api.kpis(month ?? '', signal),
-    enabled: month !== null,
-    placeholderData: keepPreviousData,
-    refetchInterval: minuteMs,
-  })
-}
-
 /** After a save: the answer is the record's new state, and everything else is read again. */
 export function useAcceptRecord() {
   const client = useQueryClient()

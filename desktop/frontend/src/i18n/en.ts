@@ -348,7 +348,6 @@ export const en: typeof vi = {
       'The Vùng Xa program on this device does not answer. What you see was read before; the page reconnects by itself.',
   },
   kpi: {
-    none: 'no figure yet',
     lastHeard: 'Last heard from',
     neverHeard: 'never heard from',
     self: 'this device',

@@ -338,7 +338,6 @@ export const vi = {
       'Chương trình Vùng Xa trên máy này không trả lời. Những gì đang thấy là của lần đọc trước; trang tự nối lại.',
   },
   kpi: {
-    none: 'chưa có số',
     lastHeard: 'Liên lạc lần cuối',
     neverHeard: 'chưa liên lạc lần nào',
     self: 'chính máy này',

@@ -24,7 +24,7 @@ export function Sheets({ blocks, ...handlers }: Handlers & { blocks: ReportBlock
           {i > 0 && sheet !== blocks[i - 1]?.sheet && <h2>{sheet}</h2>}
           {boxed ? <Table rows={rows} {...handlers} /> : <Lines rows={rows} {...handlers} />}
           {onType !== undefined && next !== undefined && (
-            <div className={css.actions}>
+            <div className={css.addRow}>
               <Button variant="subtle" onClick={() => void onType({ [next]: '' }).catch(shownAbove)}>
                 {t('reports.addRow')}
               </Button>

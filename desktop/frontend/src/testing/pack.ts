@@ -1,5 +1,5 @@
 // A pack that no product has: whatever a page can do with it, it does from the schema alone.
-import type { Collection, Field, Kpis, NodeState, Rec, Schema, Values } from '../api/types'
+import type { Collection, Field, NodeState, Rec, Schema, Values } from '../api/types'
 
 const both = (vi: string, en: string) => ({ vi, en })
 
@@ -138,15 +138,4 @@ export const nodeState: NodeState = {
   damage: { count: 0, read_only: false, since_ms: null },
   checking: { left: 0, total: 0 },
   views: [],
-}
-
-export const kpis: Kpis = {
-  state: 'ready',
-  position: 1,
-  unread: 0,
-  as_of_ms: Date.UTC(2026, 10, 23, 3),
-  month: '2026-11',
-  months: ['2026-11'],
-  sets: [],
-  coverage: { complete: true, devices: [] },
 }

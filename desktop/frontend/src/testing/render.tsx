@@ -12,7 +12,7 @@ import { Notices } from '../app/notices'
 import { startI18n, type Language } from '../i18n'
 import { ListMemory } from '../list/memory'
 import { fakeAsks } from './asks'
-import { boat, kpis, nodeState, schema } from './pack'
+import { boat, nodeState, schema } from './pack'
 
 /** An API that knows one node, one schema, one boat; anything else is replaced by the test. */
 export function fakeApi(answers: Partial<Api> = {}): Api {
@@ -162,7 +162,6 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     previewDirective: vi.fn(refuse),
     issueDirective: vi.fn(refuse),
     stepDirective: vi.fn(refuse),
-    kpis: vi.fn(() => Promise.resolve(kpis)),
     sticks: vi.fn(() => Promise.resolve({ sticks: [], readers: [], ready: true })),
     stick: vi.fn(refuse),
     swapStick: vi.fn(refuse),
