@@ -33,10 +33,10 @@ func (t *Tx) Record(collection string, id crdt.RecordID) (*crdt.Record, error) {
 func decodeRecord(id crdt.RecordID, b []byte) (*crdt.Record, error) {
 	r, err := wire.DecodeRecord(b)
 	if err != nil {
-		return nil, node.Errorf(node.Damaged, "Bản ghi %v bị hỏng: %w", "record %v is damaged: %w", id, err)
+		return nil, node.Errorf(node.Damaged, "Hồ sơ %v bị hỏng: %w", "record %v is damaged: %w", id, err)
 	}
 	if r.Ref.ID() != id {
-		return nil, node.Errorf(node.Damaged, "Bản ghi %v bị hỏng: nó mang tên khác.", "record %v is damaged: it names another record", id)
+		return nil, node.Errorf(node.Damaged, "Hồ sơ %v bị hỏng: nó mang tên khác.", "record %v is damaged: it names another record", id)
 	}
 	return r, nil
 }

@@ -115,7 +115,7 @@ func (p provinceSend) Run(ctx context.Context, c *console) error {
 	if err != nil || p.JSON {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(done) })
 	}
-	c.say("%d bản ghi sẽ tới trung ương khi máy chủ chạy và có đường truyền.", "Records that go to the centre while the server runs and has a line: %d.", done.Sent)
+	c.say("%d hồ sơ sẽ tới trung ương khi máy chủ chạy và có đường truyền.", "Records that go to the centre while the server runs and has a line: %d.", done.Sent)
 	return nil
 }
 
@@ -124,7 +124,7 @@ func (p provinceSend) print(c *console, list centre.List, code string) {
 	if list.FiguresMS == 0 {
 		c.say("Chưa gửi số liệu lần nào: tỉnh chưa vào trung ương (vungxa join cho biết còn chờ gì), hoặc máy chủ chưa chạy từ đó.", "No figures were sent yet: the province hasn't joined the centre (vungxa join says what it waits for), or the server hasn't run since.")
 	} else {
-		c.say("Số liệu tới %s. Bản ghi đã gửi: %d. Lần lưu trung ương chưa ký nhận: %d.", "Figures as of %s. Records sent: %d. Saves that the centre hasn't signed for: %d.", c.when(list.FiguresMS), list.Sent, list.Unsent)
+		c.say("Số liệu tới %s. Hồ sơ đã gửi: %d. Lần lưu trung ương chưa ký nhận: %d.", "Figures as of %s. Records sent: %d. Saves that the centre hasn't signed for: %d.", c.when(list.FiguresMS), list.Sent, list.Unsent)
 	}
 	for _, m := range list.Marked {
 		var fields []string
@@ -137,8 +137,8 @@ func (p provinceSend) print(c *console, list centre.List, code string) {
 		c.say("\n%s, %s\n  %s", "\n%s, %s\n  %s", item.Commune, item.Register, strings.ReplaceAll(item.Text, "\n", "\n  "))
 	}
 	if len(list.Waiting) == 0 {
-		c.say("Không có bản ghi nào đang chờ.", "No record waits.")
+		c.say("Không có hồ sơ nào đang chờ.", "No record waits.")
 		return
 	}
-	c.say("\nGửi %d bản ghi trên (còn %d nữa): vungxa province send --list %s --dir %s", "\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More, code, shell.Quote(p.Dir))
+	c.say("\nGửi %d hồ sơ trên (còn %d nữa): vungxa province send --list %s --dir %s", "\nTo send these %d (%d more wait): vungxa province send --list %s --dir %s", len(list.Waiting), list.More, code, shell.Quote(p.Dir))
 }

@@ -19,11 +19,11 @@ import (
 type exportCmd struct {
 	Dir        string   `default:"./var/box" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
 	Collection string   `required:"" help:"The collection, such as petitions." vi:"Loại hồ sơ, ví dụ petitions."`
-	Search     string   `placeholder:"WORDS" help:"Only records with these words." vi:"Chỉ các bản ghi có những chữ này."`
-	Where      []string `sep:"none" placeholder:"FIELD=VALUE" help:"Only records with this value; also with >= and <=. May be repeated." vi:"Chỉ các bản ghi có giá trị này; dùng được cả >= và <=. Có thể lặp lại."`
+	Search     string   `placeholder:"WORDS" help:"Only records with these words." vi:"Chỉ các hồ sơ có những chữ này."`
+	Where      []string `sep:"none" placeholder:"FIELD=VALUE" help:"Only records with this value; also with >= and <=. May be repeated." vi:"Chỉ các hồ sơ có giá trị này; dùng được cả >= và <=. Có thể lặp lại."`
 	Open       bool     `help:"Only what isn't finished." vi:"Chỉ việc chưa xong."`
 	Overdue    bool     `help:"Only what is overdue." vi:"Chỉ việc quá hạn."`
-	Restricted bool     `help:"Include restricted records, such as denunciations." vi:"Xuất cả các bản ghi hạn chế người xem, như đơn tố cáo."`
+	Restricted bool     `help:"Include restricted records, such as denunciations." vi:"Xuất cả các hồ sơ hạn chế người xem, như đơn tố cáo."`
 	Sort       string   `placeholder:"FIELD" help:"The field to sort by; by default as on the page." vi:"Trường để sắp xếp; không có thì như trên trang."`
 	Desc       bool     `help:"With --sort: the largest first." vi:"Cùng với --sort: lớn trước."`
 	Columns    []string `placeholder:"FIELD" help:"The fields in their order; or list (as on the page), or printed (as the register prints). By default all." vi:"Các trường theo thứ tự; hoặc list (như trên trang), printed (như sổ in). Không có thì tất cả."`
@@ -43,10 +43,10 @@ func (r exportCmd) Run(ctx context.Context, c *console) error {
 	}
 	c.say("Đã ghi %d dòng vào %s. Tệp không được mã hóa: hãy giữ như hồ sơ giấy.", "%d rows were written to %s. The file isn't encrypted: keep it as you keep the files on paper.", written.Rows, r.File)
 	if written.Secret > 0 {
-		c.warn("Đã bỏ qua %d bản ghi hạn chế người xem; thêm --restricted nếu cần xuất cả.", "%d restricted records were left out; add --restricted to include them.", written.Secret)
+		c.warn("Đã bỏ qua %d hồ sơ hạn chế người xem; thêm --restricted nếu cần xuất cả.", "%d restricted records were left out; add --restricted to include them.", written.Secret)
 	}
 	if written.Damaged > 0 {
-		c.warn("Thiếu %d bản ghi không đọc được; hãy chạy vungxa verify.", "%d records can't be read and are missing; run vungxa verify.", written.Damaged)
+		c.warn("Thiếu %d hồ sơ không đọc được; hãy chạy vungxa verify.", "%d records can't be read and are missing; run vungxa verify.", written.Damaged)
 		return errDamage
 	}
 	return nil

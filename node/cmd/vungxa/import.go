@@ -29,7 +29,7 @@ type importCmd struct {
 	Dates      string            `placeholder:"dmy|mdy" help:"Whether day or month comes first; by default each column decides." vi:"Ngày hay tháng viết trước; không có thì xét theo từng cột."`
 	Report     string            `type:"path" placeholder:"FILE" help:"Write every finding to a new .xlsx or .csv file. It has values, and is not encrypted." vi:"Ghi mọi lỗi và lưu ý ra một tệp .xlsx hoặc .csv mới. Tệp có dữ liệu và không được mã hóa."`
 	DryRun     bool              `help:"Say what would happen, and change nothing." vi:"Chỉ nói sẽ làm gì, không ghi gì."`
-	Overwrite  bool              `help:"Also apply rows of an export whose records have changed in the same cells since." vi:"Vẫn ghi cả những dòng của tệp đã xuất mà bản ghi cũng đã được sửa ở cùng ô."`
+	Overwrite  bool              `help:"Also apply rows of an export whose records have changed in the same cells since." vi:"Vẫn ghi cả những dòng của tệp đã xuất mà hồ sơ cũng đã được sửa ở cùng ô."`
 	Packs      []string          `type:"existingdir" help:"Directories of further collections (YAML), beside the program's own." vi:"Các thư mục loại hồ sơ thêm (YAML)."`
 	unlock
 	File string `arg:"" type:"path" help:"The file: .xlsx, CSV or Unicode text." vi:"Tệp .xlsx, CSV hoặc Unicode Text."`
@@ -94,7 +94,7 @@ func showColumns(c *console, job imports.Job, p *imports.Preview) {
 	}
 	for _, field := range p.Lacking {
 		if job.Choices.Values[field] == "" {
-			c.say("  Bản ghi mới cần %[1]s mà không cột nào có: hãy dùng --column, hoặc --set %[1]s=GIÁ_TRỊ", "  New records need %[1]s, which no column has: use --column, or --set %[1]s=VALUE", field)
+			c.say("  Hồ sơ mới cần %[1]s mà không cột nào có: hãy dùng --column, hoặc --set %[1]s=GIÁ_TRỊ", "  New records need %[1]s, which no column has: use --column, or --set %[1]s=VALUE", field)
 		}
 	}
 }

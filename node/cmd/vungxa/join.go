@@ -19,7 +19,7 @@ type joinCmd struct {
 	Code  string `arg:"" optional:"" help:"What stands on the province's letter: the address, a slash, the letters." vi:"Dòng mã trên thư mời của tỉnh: địa chỉ, dấu gạch chéo, các chữ."`
 	Stick string `type:"existingdir" help:"Where there is no line: a stick that takes the request to the province and brings the answer." vi:"Nơi không có mạng: USB mang yêu cầu lên tỉnh và mang câu trả lời về."`
 	Dir   string `required:"" type:"path" help:"The directory of the office's first machine, or of the province's server; it may be running or not." vi:"Thư mục của máy đầu tiên của văn phòng, hoặc của máy chủ tỉnh; nút có thể đang chạy hoặc không."`
-	Yes   bool   `help:"Join whichever province the code leads to, without a question: for scripts." vi:"Vào tỉnh mà mã dẫn tới, không hỏi lại: dùng cho kịch bản."`
+	Yes   bool   `help:"Join whichever province the code leads to, without a question: for scripts." vi:"Kết nối với tỉnh mà mã dẫn tới, không hỏi lại: dùng cho kịch bản."`
 	JSON  bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
 }
@@ -62,11 +62,11 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 		return nil
 	}
 	if c.level == level.Centre {
-		c.say("Tỉnh đã vào %s. Số liệu tự gửi lên khi máy chủ chạy. Xem các bản ghi chờ gửi: vungxa province send --dir %s",
+		c.say("Tỉnh đã kết nối với %s. Số liệu tự gửi lên khi máy chủ chạy. Xem các hồ sơ chờ gửi: vungxa province send --dir %s",
 			"The province has joined %s. Its figures go up while the server runs. See the records that wait: vungxa province send --dir %s", state.Province, shell.Quote(j.Dir))
 		return nil
 	}
-	c.say("Văn phòng đã vào %s. Những gì đã lưu được gửi lên khi nút chạy; nơi không có mạng thì mang bằng USB (vungxa bundle export).",
+	c.say("Văn phòng đã kết nối với %s. Những gì đã lưu được gửi lên khi nút chạy; nơi không có mạng thì mang bằng USB (vungxa bundle export).",
 		"The office has joined %s. What it has saved goes up while the node runs; where there is no line, a stick carries it (vungxa bundle export).", state.Province)
 	return nil
 }

@@ -50,7 +50,7 @@ type cli struct {
 	Province provinceCmd `cmd:"" help:"A province's server: found it, invite communes, certify their offices." vi:"Máy chủ tỉnh: lập, mời các xã, chứng nhận văn phòng."`
 	Centre   centreCmd   `cmd:"" help:"The centre's server: found it, invite provinces, certify them." vi:"Máy chủ trung ương: lập, mời và chứng nhận các tỉnh."`
 	Revoke   revokeCmd   `cmd:"" help:"Cut a lost machine off, for good." vi:"Cắt một máy bị mất, vĩnh viễn."`
-	Join     joinCmd     `cmd:"" help:"Let an office join its province, or a province the centre, by the code on its letter." vi:"Đưa văn phòng vào tỉnh, hoặc tỉnh vào trung ương, bằng mã trên thư mời."`
+	Join     joinCmd     `cmd:"" help:"Let an office join its province, or a province the centre, by the code on its letter." vi:"Kết nối văn phòng với tỉnh, hoặc tỉnh với trung ương, bằng mã trên thư mời."`
 	Update   updateCmd   `cmd:"" help:"Signed updates: make a release, give it to a province, see what became of it." vi:"Cập nhật có chữ ký: tạo bản phát hành, đưa cho tỉnh, xem kết quả."`
 	Verify   verifyCmd   `cmd:"" help:"Read everything that a node has stored, or a directory of backups, and say what is wrong." vi:"Đọc mọi thứ nút đã lưu, hoặc một thư mục sao lưu, và nói chỗ nào hỏng."`
 	Repair   repairCmd   `cmd:"" help:"Rebuild a damaged store from what can be read of it, a backup, or another node." vi:"Dựng lại kho hỏng từ phần còn đọc được, bản sao lưu, hoặc một nút khác."`

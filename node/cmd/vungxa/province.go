@@ -24,7 +24,7 @@ type provinceCmd struct {
 	Invite  provinceInvite  `cmd:"" help:"Invite communes, each by a printed letter with a code of its own." vi:"Mời các xã, mỗi xã một thư in có mã riêng."`
 	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Xã nào đã vào, xã nào đang chờ, thư mời nào đã cũ."`
 	Certify provinceCertify `cmd:"" help:"Certify the offices that wait, by the passphrase of the province's key." vi:"Chứng nhận các văn phòng đang chờ, bằng câu mật khẩu của khóa tỉnh."`
-	Send    provinceSend    `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các bản ghi đang chờ."`
+	Send    provinceSend    `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các hồ sơ đang chờ."`
 	Member  memberCmd       `cmd:"" help:"Several machines for one province, so that one may fail." vi:"Nhiều máy chủ cho một tỉnh, để hỏng một máy vẫn làm việc."`
 	Key     provinceKey     `cmd:"" help:"The province's key: on this machine, a stick, or paper." vi:"Khóa của tỉnh: ở máy này, trên USB, hay trên giấy."`
 }

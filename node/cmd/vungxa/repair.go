@@ -48,7 +48,7 @@ func (r repairCmd) Run(ctx context.Context, c *console) error {
 }
 
 func (r repairCmd) tell(c *console, done daemon.Repaired) {
-	c.say("Đã đọc lại từ các tệp trên đĩa %d mẩu dữ liệu còn nguyên (kể cả mục lục và các bản ghi trước); %d mẩu không tin được.", "Read %d sound pieces of data from the files on the disk (indexes and earlier versions too); %d could not be trusted.", done.Values, done.ValuesBad)
+	c.say("Đã đọc lại từ các tệp trên đĩa %d mẩu dữ liệu còn nguyên (kể cả mục lục và các phiên bản cũ); %d mẩu không tin được.", "Read %d sound pieces of data from the files on the disk (indexes and earlier versions too); %d could not be trusted.", done.Values, done.ValuesBad)
 	if len(done.Damaged) > 0 {
 		c.say("Tệp hỏng: %s", "Damaged files: %s", strings.Join(done.Damaged, ", "))
 	}

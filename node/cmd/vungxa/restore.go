@@ -78,7 +78,7 @@ func adviseAfterRestore(c *console, dir string) {
 		return
 	}
 	c.say("Nếu máy cũ bị mất cắp, hãy chờ máy này gửi hết dữ liệu lên tỉnh, rồi đề nghị tỉnh cắt máy cũ và gửi mã mới. "+
-		"Máy này cũng sẽ bị cắt, nên sau đó hãy lập lại văn phòng trong thư mục khác (vungxa new) và vào tỉnh bằng mã mới.",
+		"Máy này cũng sẽ bị cắt, nên sau đó hãy lập lại văn phòng trong thư mục khác (vungxa new) và kết nối với tỉnh bằng mã mới.",
 		"If the old machine was stolen, let this one send its saves, and then ask the province to revoke the old one "+
 			"and to send a new code. That revokes this copy too, so found the office again in another directory "+
 			"(vungxa new) and join with the new code.")

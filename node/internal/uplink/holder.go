@@ -115,7 +115,7 @@ var (
 		EN: "Nothing goes to the centre while %s doesn't answer. If that machine is gone for good, ",
 	}
 	holderSends = node.Text{
-		VI: "Tỉnh gửi lên trung ương từ máy chủ %s. Hãy xem và duyệt bản ghi ở máy đó. Muốn chuyển sang máy này thì ",
+		VI: "Tỉnh gửi lên trung ương từ máy chủ %s. Hãy xem và duyệt hồ sơ ở máy đó. Muốn chuyển sang máy này thì ",
 		EN: "The province sends to the centre from the member %s. See and agree to records there. To move that here, ",
 	}
 	joinAgain = node.Text{

@@ -247,7 +247,7 @@ collections:
       - {id: 72, name: LienThong, label: {vi: Liên thông, en: Submission}, type: text, max: 32, filter: true, kept_by: submissions, from: province}
       - {id: 73, name: GuiLuc, label: {vi: Gửi lúc, en: Handed over at}, type: datetime, kept_by: submissions, from: province}
       - {id: 74, name: VeGui, label: {vi: Mã lần gửi, en: Ticket of the handover}, type: text, max: 32, kept_by: submissions, from: province}
-      - {id: 75, name: GuiBang, label: {vi: Gửi bằng bộ chuyển, en: Adapter used}, type: text, max: 64, kept_by: submissions, from: province}
+      - {id: 75, name: GuiBang, label: {vi: Kiểu kết nối đã dùng, en: Adapter used}, type: text, max: 64, kept_by: submissions, from: province}
       - {id: 76, name: CongTraLoi, label: {vi: Cổng trả lời, en: The authority's reason}, type: text, max: 500, kept_by: submissions, from: province}
 
     sections:

@@ -12,7 +12,7 @@ collections:
     columns: [BoChuyen]
     sort: {field: BoChuyen}
     fields:
-      - {id: 1, name: BoChuyen, label: {vi: Bộ chuyển, en: Adapter}, type: text, max: 64, sortable: true}
+      - {id: 1, name: BoChuyen, label: {vi: Kiểu kết nối, en: Adapter}, type: text, max: 64, sortable: true}
     sections:
       - label: {vi: Liên thông, en: Submissions}
         fields: [BoChuyen]
