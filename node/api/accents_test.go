@@ -38,6 +38,32 @@ func TestAProcedureIsGuessedFromACitizensWords(t *testing.T) {
 	}
 }
 
+func TestOnlyASureProcedureMayBePreselected(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	for words, want := range map[string]string{
+		"khai sinh":                "1.001193",
+		"bố tôi vừa qua đời":       "1.000656",
+		"1.001776":                 "1.116909",
+		"trâu chết rét xin hỗ trợ": "",
+		"hỗ trợ thiên tai":         "", // these words are scattered over the names of other procedures
+	} {
+		var found []FoundProcedure
+		b.ask("GET", "/api/v0/procedures?q="+url.QueryEscape(words), nil).is(200).read(&found)
+		var inForm, inBar string
+		if len(found) > 0 && !found[0].Unsure {
+			inForm = found[0].Code
+		}
+		var bar findAnswer
+		b.ask("GET", "/api/v0/find?q="+url.QueryEscape(words), nil).is(200).read(&bar)
+		if len(bar.Groups) > 0 && !bar.Groups[0].Items[0].Unsure {
+			inBar = bar.Groups[0].Items[0].ID
+		}
+		if inForm != want || inBar != want {
+			t.Errorf("%q preselects %q in the form and %q in the search bar; want %q", words, inForm, inBar, want)
+		}
+	}
+}
+
 func TestAccentsAreSuggestedUnlessSwitchedOff(t *testing.T) {
 	b := newOffice(t).signIn("lan")
 	ask := func(name bool) *answer {

@@ -44,6 +44,7 @@ type findItem struct {
 	Detail     string         `json:"detail"`
 	Due        optional[mark] `json:"due"`
 	Suggested  *sureness      `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
+	Unsure     bool           `json:"unsure,omitempty" doc:"It may well not be what was meant: don't preselect it."`
 }
 
 type findOutput struct{ Body findAnswer }
@@ -62,7 +63,10 @@ func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) 
 	}
 	asked := findGroup{Kind: groupProcedures, Collection: s.receives(), Total: len(found.Procedures)}
 	for _, p := range found.Procedures {
-		asked.Items = append(asked.Items, findItem{ID: p.Code, Title: p.Name, Detail: joined(p.Short, p.Field, p.Code), Suggested: surenessOf(p.Guess)})
+		asked.Items = append(asked.Items, findItem{
+			ID: p.Code, Title: p.Name, Detail: joined(p.Short, p.Field, p.Code, replacedCode(p.Replaces)),
+			Suggested: surenessOf(p.Guess), Unsure: p.Unsure,
+		})
 	}
 	groups := []findGroup{people}
 	for _, r := range found.Records {
@@ -81,6 +85,14 @@ func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) 
 	groups = slices.DeleteFunc(groups, func(g findGroup) bool { return len(g.Items) == 0 })
 	readings, err := s.readings(ctx, in.Q)
 	return &findOutput{findAnswer{groups, readings}}, err
+}
+
+// replacedCode says which old code a procedure was found by, if any.
+func replacedCode(old string) string {
+	if old == "" {
+		return ""
+	}
+	return "thay cho mã " + old
 }
 
 // receives is the collection in which procedures are asked for.

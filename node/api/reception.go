@@ -54,6 +54,7 @@ type FoundProcedure struct {
 	Province  bool      `json:"province" doc:"The province has ruled something of it."`
 	Suggested *sureness `json:"suggested,omitempty" doc:"Present if the machine has guessed it from the words."`
 	Replaces  string    `json:"replaces,omitempty" doc:"The old code that was searched for, if this is its successor."`
+	Unsure    bool      `json:"unsure,omitempty" doc:"It may well not be what was meant: don't preselect it."`
 }
 
 type proceduresOutput struct{ Body list[FoundProcedure] }
@@ -63,7 +64,7 @@ func (s *server) procedures(_ context.Context, in *wordsInput) (*proceduresOutpu
 	out := &proceduresOutput{}
 	for _, f := range found {
 		out.Body = append(out.Body, FoundProcedure{
-			f.Code, f.Name, f.Short, f.Field, f.MostUsed, f.Own, f.Province, surenessOf(f.Guess), f.Replaces,
+			f.Code, f.Name, f.Short, f.Field, f.MostUsed, f.Own, f.Province, surenessOf(f.Guess), f.Replaces, f.Unsure,
 		})
 	}
 	return out, err

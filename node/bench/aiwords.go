@@ -28,27 +28,54 @@ func percentOf(name string, part, whole int, aim *float64) Figure {
 	return Figure{Name: name, Value: 100 * float64(part) / float64(max(whole, 1)), Unit: "%", Budget: aim, AtLeast: true}
 }
 
+// suggestionCount counts questions by where the right procedure came, and the suggestions that were sure.
+type suggestionCount struct{ questions, first, amongThree, sure, sureRight int }
+
+// countSuggestions asks the model about lines of a code, a tab and a question.
+func countSuggestions(m *procedure.Model, lines []string) suggestionCount {
+	n := suggestionCount{questions: len(lines)}
+	for _, line := range lines {
+		code, question, _ := strings.Cut(line, "\t")
+		for rank, s := range m.Suggest(question, 3) {
+			right, sure := s.Value == code, s.Score >= procedure.Sure
+			if right {
+				n.amongThree++
+			}
+			if right && rank == 0 {
+				n.first++
+			}
+			if sure {
+				n.sure++
+			}
+			if sure && right {
+				n.sureRight++
+			}
+		}
+	}
+	return n
+}
+
 func aiProcedure(now func() time.Time, report Report) error {
 	m, err := procedure.Shipped()
 	if err != nil {
 		return err
 	}
-	aims := map[string]*float64{"everyday": budget(85), "all": budget(50)}
-	for _, set := range []string{"everyday", "common", "all"} {
-		lines := heldOutSet(procedure.HeldOutSection, set)
-		var ranks [3]int
-		for _, line := range lines {
-			code, question, _ := strings.Cut(line, "\t")
-			for rank, s := range m.Suggest(question, len(ranks)) {
-				if s.Value == code {
-					ranks[rank]++
-				}
-			}
+	aims := map[string]*float64{"everyday": budget(85), "all": budget(50), "social": budget(85)}
+	var sure, sureRight int
+	for _, set := range []string{"everyday", "common", "all", "social", "named", "lacking"} {
+		name, n := "procedure_"+set, countSuggestions(m, heldOutSet(procedure.HeldOutSection, set))
+		report(Figure{Name: name, Value: float64(n.questions), Unit: "model-written questions"})
+		if set != "lacking" { // these have no right answer
+			report(percentOf(name+"_first", n.first, n.questions, aims[set]))
+			report(percentOf(name+"_among_three", n.amongThree, n.questions, nil))
 		}
-		report(Figure{Name: "procedure_" + set, Value: float64(len(lines)), Unit: "model-written questions"})
-		report(percentOf("procedure_"+set+"_first", ranks[0], len(lines), aims[set]))
-		report(percentOf("procedure_"+set+"_among_three", ranks[0]+ranks[1]+ranks[2], len(lines), nil))
+		report(percentOf(name+"_preselected", n.sure, n.questions, nil))
+		if set != "common" { // it is a part of "all"
+			sure, sureRight = sure+n.sure, sureRight+n.sureRight
+		}
 	}
+	report(Figure{Name: "procedure_sure", Value: float64(sure), Unit: "suggestions scored 0.8 or more"})
+	report(percentOf("procedure_sure_right", sureRight, sure, budget(95)))
 	var times []time.Duration
 	for _, line := range heldOutSet(procedure.HeldOutSection, "common")[:10] {
 		_, question, _ := strings.Cut(line, "\t")

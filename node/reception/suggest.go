@@ -14,6 +14,10 @@ import (
 type Asked struct {
 	procedures.Found
 	Guess *infer.Suggestion[string] // nil if it has the words in its name or in what people call it
+
+	// Unsure reports that it must not be preselected: it is a guess with a low score, or the words are only scattered
+	// over its name.
+	Unsure bool
 }
 
 const (
@@ -21,7 +25,7 @@ const (
 	minBest    = 0.15 // below this score, the words are about something else
 	minGuess   = 0.03
 
-	minBesideRecords = 0.8 // words that find records are probably meant to
+	minBesideRecords = procedure.Sure // words that find records are probably meant to
 )
 
 // Procedures finds procedures by any words of them, and guesses more from a citizen's own words.
@@ -34,13 +38,13 @@ func (d *Desk) Procedures(words string, limit int) ([]Asked, error) {
 	if err != nil {
 		return nil, err
 	}
+	guessed, err := d.guess(words, list, own)
 	var found, all []Asked
 	for _, f := range list.Find(words, own, limit) {
-		found = append(found, Asked{Found: f})
+		found = append(found, Asked{Found: f, Unsure: byAccident(words, f, guessed, list)})
 	}
-	guessed, err := d.guess(words, list, own)
 	order := slices.Concat(found, guessed)
-	if len(found) > 0 && byAccident(words, found[0].Found, guessed, list) {
+	if len(found) > 0 && found[0].Unsure {
 		order = slices.Concat(guessed, found)
 	}
 	for _, a := range order {
@@ -91,10 +95,9 @@ func (d *Desk) guess(words string, list *procedures.List, own []procedures.Own) 
 		if best[0].Score < minBest || s.Score < minGuess {
 			break
 		}
-		s.Value = list.Current(s.Value)
 		for _, f := range list.Find(s.Value, own, 1) {
 			if f.Code == s.Value {
-				guessed = append(guessed, Asked{f, &s})
+				guessed = append(guessed, Asked{Found: f, Guess: &s, Unsure: s.Score < procedure.Sure})
 			}
 		}
 	}

@@ -4,6 +4,8 @@
 // It is a softmax classifier over words, word pairs and notions (groups of synonyms). Each feature has weights for
 // units, where a unit is a procedure or a trait that several procedures share, such as "foreign". Package train trains
 // the model on the procedures' names and on model-written questions.
+//
+// A logistic regression then judges how likely the best procedure is to be right: see [Evidence] and [Calibration].
 package procedure
 
 import (
@@ -38,6 +40,8 @@ type Head struct {
 	Bias    []float64 // of each unit
 	Step    float64   // what 1 in a stored weight stands for
 	Notions Notions
+
+	Calibration *Calibration // without one, scores are the softmax's own
 }
 
 // Model suggests procedures. It is safe for concurrent use.
@@ -69,27 +73,51 @@ const minLength = 70
 
 // Suggest returns the codes of the likeliest procedures, the best first. It returns none if
 // it knows no word of the text. The last word may be unfinished.
+//
+// Only a suggestion with a score of at least [Sure] may be preselected.
 func (m *Model) Suggest(text string, limit int) []infer.Suggestion[string] {
-	words := Words(text)
-	m.finish(words)
-	features := m.head.Notions.Features(words)
-	votes := make([]float64, len(m.head.Bias))
-	length := m.vote(features, func(_ Feature, unit int, weight float64) { votes[unit] += weight })
-	if length == 0 {
+	r, known := m.classify(text)
+	if !known {
 		return nil
+	}
+	scale := 1.0
+	if m.head.Calibration != nil {
+		scale = m.head.Calibration.Score(m.evidence(r)) / r.chances[r.order[0]]
+	}
+	var best []infer.Suggestion[string]
+	for _, i := range r.order[:min(limit, len(r.order))] {
+		best = append(best, infer.Suggestion[string]{
+			Value: m.head.Codes[i], Score: infer.Round(scale * r.chances[i]), Why: m.why(i, r.words, r.features),
+		})
+	}
+	return best
+}
+
+// ranking is the softmax's answer to a text.
+type ranking struct {
+	words    []Word
+	features []Feature
+	chances  []float64 // of each class
+	order    []int     // the classes except None, the likeliest first
+}
+
+// classify ranks the procedures, and reports whether the model knows any word of the text.
+func (m *Model) classify(text string) (r ranking, known bool) {
+	r.words = Words(text)
+	m.finish(r.words)
+	r.features = m.head.Notions.Features(r.words)
+	votes := make([]float64, len(m.head.Bias))
+	length := m.vote(r.features, func(_ Feature, unit int, weight float64) { votes[unit] += weight })
+	if length == 0 {
+		return r, false
 	}
 	for unit, bias := range m.head.Bias {
 		votes[unit] = votes[unit]/max(length, minLength) + bias
 	}
-	chances := m.head.Chances(votes)
-	if none := slices.Index(m.head.Codes, None); none >= 0 {
-		chances[none] = -1
-	}
-	var best []infer.Suggestion[string]
-	for _, i := range largest(chances, limit) {
-		best = append(best, infer.Suggestion[string]{Value: m.head.Codes[i], Score: infer.Round(chances[i]), Why: m.why(i, words, features)})
-	}
-	return best
+	r.chances = m.head.Chances(votes)
+	r.order = largest(r.chances, len(r.chances))
+	r.order = slices.DeleteFunc(r.order, func(class int) bool { return m.head.Codes[class] == None })
+	return r, true
 }
 
 // finish completes a last word that makes no known pair with the one before it, to the most

@@ -25,6 +25,9 @@ func TestSuggest(t *testing.T) {
 	if got := m.Suggest("tôi muốn làm hộ chiếu", 1); got[0].Score > 0.15 {
 		t.Errorf("no commune makes passports, but got %+v", got)
 	}
+	if got := m.Suggest("trâu chết rét xin hỗ trợ", 1); got[0].Score >= Sure {
+		t.Errorf("no procedure gives aid for cattle that froze, but got %+v", got)
+	}
 	for _, words := range []string{"", " ?", "qwxz zzxw"} {
 		if got := m.Suggest(words, 3); got != nil {
 			t.Errorf("%q: got %+v", words, got)

@@ -18,6 +18,7 @@ export function ProcedureFacts({ code, suggested }: { code: string; suggested: S
     staleTime: freshMs,
   })
   const papers = data?.cases[0]?.papers.map(({ name }) => name) ?? []
+  if (data?.papers_incomplete === true) papers.unshift(t('ai.incomplete'))
   const unknown = t('ai.unknown')
   return (
     <span className={css.facts}>

@@ -3654,6 +3654,8 @@ export interface components {
             /** @description Present if the machine has guessed it from the words. */
             suggested?: components["schemas"]["Sureness"];
             title: string;
+            /** @description It may well not be what was meant: don't preselect it. */
+            unsure?: boolean;
         };
         FirewallStatus: {
             /** @description Those that the office's other machines call, as tcp/8790. */
@@ -3684,6 +3686,8 @@ export interface components {
             short: string;
             /** @description Present if the machine has guessed it from the words. */
             suggested?: components["schemas"]["Sureness"];
+            /** @description It may well not be what was meant: don't preselect it. */
+            unsure?: boolean;
         };
         Founded: {
             /** @description The handle by which the first officer signs in, with the password, as soon as needed is false. */
@@ -5115,6 +5119,8 @@ export interface components {
             term: components["schemas"]["Label"] | null;
             /** @description What the term includes, or from when it counts. */
             term_note?: string;
+            /** @description It may well not be what was meant: don't preselect it. */
+            unsure?: boolean;
             /** @description Who may ask for it. */
             who: string[];
         };

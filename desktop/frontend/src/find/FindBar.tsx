@@ -1,5 +1,5 @@
 // One bar that finds people, records and procedures by any words or digits, answers questions, and begins a reception.
-// What is found stands below in groups; Enter takes the first.
+// What is found stands below in groups; Enter takes the first, unless that is an unsure guess.
 import { Combobox, useCombobox } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useRef, useState, type KeyboardEvent } from 'react'
@@ -40,7 +40,8 @@ export function FindBar({ schema }: { schema: Schema }) {
   const choices = groups.flatMap(choicesOf)
   // Words that were only partly understood as a question yield to what they find.
   const asking = groups.length === 0 || (readings[0]?.suggested.score ?? 0) >= 0.5
-  const firstKey = asking && readings[0] !== undefined ? readingKey(readings[0]) : choices[0]?.key
+  const sureKey = choices[0]?.item?.unsure === true ? undefined : choices[0]?.key
+  const firstKey = asking && readings[0] !== undefined ? readingKey(readings[0]) : sureKey
   const understood = readings.length > 0 && <Readings readings={readings} first={firstKey} />
   const showList = useShowList()
   const openReading = useOpenReading(schema)
@@ -94,6 +95,9 @@ export function FindBar({ schema }: { schema: Schema }) {
         </label>
       </Combobox.DropdownTarget>
       <Combobox.Dropdown hidden={!ready || found.data === undefined}>
+        {firstKey === undefined && choices.length > 0 && (
+          <Combobox.Header role="status">{t('ai.chooseProcedure')}</Combobox.Header>
+        )}
         <Combobox.Options mah={520} style={{ overflowY: 'auto' }} aria-label={t('find.label')}>
           {asking && understood}
           {groups.map((group) => (

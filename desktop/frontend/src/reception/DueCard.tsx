@@ -41,6 +41,7 @@ export function DueCard({ procedure, draft, set, due }: Props) {
         </p>
       )}
       {due?.provisional === true && <p className={css.small}>{t('reception.provisional')}</p>}
+      {procedure?.term_note !== undefined && <p className={css.small}>{procedure.term_note}</p>}
       {why && (
         <ol className={css.steps}>
           {due?.steps.map((step, i) => (

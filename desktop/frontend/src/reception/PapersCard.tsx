@@ -26,7 +26,6 @@ export function PapersCard({
         ? draft.missing.filter((other) => other !== name)
         : [...draft.missing, name],
     })
-  if (papers.length === 0) return null
   return (
     <Card
       title={t('reception.papers')}
@@ -61,6 +60,8 @@ export function PapersCard({
           onChange={() => toggle(name)}
         />
       ))}
+      {papers.length === 0 && <p className={css.small}>{t('reception.papersUnknown')}</p>}
+      {procedure.papers_incomplete === true && <p className={css.small}>{t('reception.papersIncomplete')}</p>}
       {notes.length > 0 && (
         <details className={css.notes}>
           <summary>{t('reception.notes', { count: notes.length })}</summary>

@@ -34,6 +34,7 @@ export function ProcedureFinder(props: Props) {
       find={find}
       eager
       scope="procedures"
+      unsure={{ is: (choice) => 'unsure' in choice && choice.unsure, hint: t('ai.chooseProcedure') }}
       keyOf={({ code, name }) => `${code} ${name}`}
       show={(choice, index) =>
         choice.code === '' ? (
@@ -41,6 +42,7 @@ export function ProcedureFinder(props: Props) {
         ) : (
           <>
             {choice.name} <small>{`${choice.code} · ${'field' in choice ? choice.field : ''}`}</small>
+            {'replaces' in choice && <small>{t('reception.replaces', { code: choice.replaces ?? '' })}</small>}
             {'field' in choice && (index === 0 || choice.suggested !== undefined) && (
               <ProcedureFacts code={choice.code} suggested={choice.suggested} />
             )}

@@ -256,8 +256,11 @@ const chosen = { variant: 0, missing: [], said: {}, term: null }
 function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: () => void) {
   const api = useApi()
   const found = useQuery({
-    queryKey: ['procedure', asked],
-    queryFn: () => api.procedure(asked),
+    queryKey: ['current procedure', asked],
+    queryFn: async () => {
+      const procedure = await api.procedure(asked)
+      return procedure.replaced_by === null ? procedure : api.procedure(procedure.replaced_by.code)
+    },
     enabled: asked !== '',
     staleTime: Infinity,
   }).data

@@ -123,3 +123,21 @@ it('prints nothing where one only saves and leaves questions for later', async (
   await screen.findByText(/^Đã lưu/)
   expect(printSlip).not.toHaveBeenCalled()
 })
+
+it('takes an unsure procedure only when the officer chooses it', async () => {
+  await open(() => Promise.resolve(due), whole, {
+    procedures: () => Promise.resolve([{ ...births, unsure: true }]),
+  })
+  await screen.findByText(/^Máy không chắc/)
+  await userEvent.keyboard('{Enter}')
+  expect(screen.getByLabelText('Người dân cần gì?', { selector: 'input' })).toHaveProperty('value', 'khai sinh')
+  expect(document.querySelector('[data-first]')).toBeNull()
+  await userEvent.keyboard('{ArrowDown}{Enter}')
+  expect(await screen.findByRole('heading', { name: /: Khai sinh$/ })).toBeDefined()
+})
+
+it('says that the term and the papers of a procedure are unknown', async () => {
+  await open(() => Promise.resolve({ ...due, due_ms: null, values: {} }))
+  expect(await screen.findByText(/^Chưa rõ thủ tục này cần giấy tờ gì/)).toBeDefined()
+  expect(screen.getByText(/chưa có thời hạn/i)).toBeDefined()
+})

@@ -1,4 +1,4 @@
-// One field that finds something by any words: what is found stands below, Enter takes the first.
+// One field that finds something by any words: what is found stands below, Enter takes the first if that is sure.
 // What was typed stays what it is until something is chosen.
 import { Combobox, InputBase, useCombobox } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
@@ -24,6 +24,8 @@ type Props<T> = {
   keyOf: (item: T) => string
   show: (item: T, index: number) => ReactNode
   onPick: (item: T) => void
+  /** Tells which finds may be wrong. If the first is one, nothing is preselected and the hint is shown. */
+  unsure?: { is: (item: T) => boolean; hint: string }
   /** Said when nothing is found. */
   nothing?: string
   autoFocus?: boolean
@@ -41,6 +43,7 @@ export function Finder<T>({
   keyOf,
   show,
   onPick,
+  unsure,
   nothing,
   autoFocus = false,
   eager = false,
@@ -58,6 +61,7 @@ export function Finder<T>({
     placeholderData: (last) => (eager ? last : undefined),
   })
   const items = asked === '' ? [] : (found.data ?? [])
+  const isSure = (item: T | undefined) => item === undefined || unsure?.is(item) !== true
   const take = (item: T | undefined) => {
     if (item === undefined) return
     onPick(item)
@@ -86,7 +90,7 @@ export function Finder<T>({
     })
     first.then(
       ([item]) => {
-        if (latest.current === wanted) take(item)
+        if (latest.current === wanted && isSure(item)) take(item)
       },
       () => undefined, // the list says that nothing came
     )
@@ -117,13 +121,14 @@ export function Finder<T>({
       <Combobox.Dropdown
         hidden={items.length === 0 && (nothing === undefined || asked === '' || found.data === undefined)}
       >
+        {!isSure(items[0]) && <Combobox.Header role="status">{unsure?.hint}</Combobox.Header>}
         <Combobox.Options mah={400} style={{ overflowY: 'auto' }} aria-label={label}>
           {items.map((item, i) => (
             <Combobox.Option
               key={keyOf(item)}
               value={keyOf(item)}
               className={css.option}
-              data-first={i === 0 || undefined}
+              data-first={(i === 0 && isSure(item)) || undefined}
             >
               {show(item, i)}
             </Combobox.Option>

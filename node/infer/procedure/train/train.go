@@ -1,13 +1,19 @@
 // Package train trains the model of package procedure. Only `make models` links it.
 //
-// It learns from the names of the built-in procedures, the corpus's questions.jsonl, and phrases.txt and notions.txt in
-// this folder. All but the names are model-written. One question for each procedure is held out for `vungxa bench ai`,
-// as is everyday-heldout.txt.
+// Its texts are in three splits. All but the procedures' names are model-written and model-labelled.
+//
+//   - Training: the names of the procedures that ship and what people call them, the corpus's questions.jsonl, and
+//     phrases.txt, social.txt, events.txt, lacking.txt and notions.txt here.
+//   - Calibration: calibration.txt, and two of the corpus's questions for each procedure. A first model is trained
+//     without them, and its answers to them calibrate the scores. The shipped model then learns from those two
+//     questions as well. Use this split to tune.
+//   - Test: one more of the corpus's questions for each procedure, and the files *-heldout.txt. They are only stored
+//     in the model, for `vungxa bench ai`.
 package train
 
 import (
 	"bytes"
-	_ "embed"
+	"embed"
 	"encoding/json"
 	"fmt"
 	"hash/crc32"
@@ -26,13 +32,27 @@ var (
 	notionsFile string
 	//go:embed phrases.txt
 	phrasesFile string
-	//go:embed everyday-heldout.txt
-	everydayFile string
+	//go:embed social.txt
+	socialFile string
+	//go:embed events.txt
+	eventsFile string
+	//go:embed lacking.txt
+	lackingFile string
+	//go:embed calibration.txt
+	calibrationFile string
+	//go:embed *-heldout.txt
+	heldOutFiles embed.FS
 )
+
+// heldOutSets name the files SET-heldout.txt.
+var heldOutSets = []string{"everyday", "social", "named", "lacking"}
+
+// question is a text and the code of the procedure that it asks for, or procedure.None.
+type question struct{ code, text string }
 
 // Train returns the sections of the model.
 func Train(corpus fs.FS) (models.Sections, error) {
-	questions, err := readQuestions(corpus)
+	byCode, err := readQuestions(corpus)
 	if err != nil {
 		return nil, err
 	}
@@ -40,23 +60,48 @@ func Train(corpus fs.FS) (models.Sections, error) {
 	if err != nil {
 		return nil, err
 	}
-	heldOut := holdOut(questions, list)
-	for code, phrase := range Phrases() {
-		questions[code] = append(questions[code], phrase)
+	heldOut, err := holdOut(byCode, list)
+	if err != nil {
+		return nil, err
+	}
+	var training, withheld []question
+	for p := range list.Each {
+		for i, text := range byCode[p.Code] {
+			if i%4 == int(crc32.ChecksumIEEE([]byte(p.Name))%4) {
+				withheld = append(withheld, question{p.Code, text})
+			} else {
+				training = append(training, question{p.Code, text})
+			}
+		}
+	}
+	training = slices.Concat(training, questionsIn(phrasesFile+socialFile+eventsFile+lackingFile))
+	first, err := fit(list, training, nil)
+	if err != nil {
+		return nil, err
+	}
+	calibration, err := calibrate(first, slices.Concat(withheld, questionsIn(calibrationFile)))
+	if err != nil {
+		return nil, err
+	}
+	final, err := fit(list, slices.Concat(training, withheld), calibration)
+	if err != nil {
+		return nil, err
+	}
+	final[procedure.HeldOutSection] = heldOut
+	return final, nil
+}
+
+// fit trains a classifier on the questions and on the list's own words.
+func fit(list *procedures.List, questions []question, calibration *procedure.Calibration) (models.Sections, error) {
+	texts := map[string][]string{}
+	for _, q := range questions {
+		texts[q.code] = append(texts[q.code], q.text)
 	}
 	var all []class
 	for p := range list.Each {
-		c := class{Found: p}
-		for _, text := range slices.Concat(questions[p.Code], list.Said(p.Code), []string{p.Name}) {
-			c.texts = append(c.texts, procedure.Words(text))
-		}
-		all = append(all, c)
+		all = append(all, newClass(p, slices.Concat(texts[p.Code], list.Said(p.Code), []string{p.Name})))
 	}
-	none := class{Found: procedures.Found{Code: procedure.None, Field: procedure.None}}
-	for _, text := range questions[procedure.None] {
-		none.texts = append(none.texts, procedure.Words(text))
-	}
-	all = append(all, none)
+	all = append(all, newClass(procedures.Found{Code: procedure.None, Field: procedure.None}, texts[procedure.None]))
 	l := newLearner(all, readNotions(all))
 	l.learn()
 	for i, c := range all {
@@ -65,17 +110,33 @@ func Train(corpus fs.FS) (models.Sections, error) {
 		}
 	}
 	features := l.encode()
+	l.head.Calibration = calibration
 	head, err := json.Marshal(l.head)
-	return models.Sections{procedure.HeadSection: string(head), procedure.FeaturesSection: string(features), procedure.HeldOutSection: heldOut}, err
+	return models.Sections{procedure.HeadSection: string(head), procedure.FeaturesSection: string(features)}, err
 }
 
-// Phrases yields the model-written phrases, each with the code of its procedure or procedure.None.
+func questionsIn(file string) (all []question) {
+	for code, text := range entries(file) {
+		all = append(all, question{code, text})
+	}
+	return all
+}
+
+// Phrases yields the texts of phrases.txt, each with the code of its procedure or procedure.None.
 func Phrases() iter.Seq2[string, string] { return entries(phrasesFile) }
 
 // class is a procedure and the texts that mean it.
 type class struct {
 	procedures.Found
 	texts [][]procedure.Word
+}
+
+func newClass(p procedures.Found, texts []string) class {
+	c := class{Found: p}
+	for _, text := range texts {
+		c.texts = append(c.texts, procedure.Words(text))
+	}
+	return c
 }
 
 func readQuestions(corpus fs.FS) (map[string][]string, error) {
@@ -92,7 +153,7 @@ func readQuestions(corpus fs.FS) (map[string][]string, error) {
 }
 
 // holdOut removes one question of each procedure, and returns the held-out section.
-func holdOut(questions map[string][]string, list *procedures.List) string {
+func holdOut(questions map[string][]string, list *procedures.List) (string, error) {
 	var out strings.Builder
 	for p := range list.Each {
 		asked := questions[p.Code]
@@ -106,10 +167,16 @@ func holdOut(questions map[string][]string, list *procedures.List) string {
 		}
 		questions[p.Code] = slices.Delete(asked, i, i+1)
 	}
-	for code, question := range entries(everydayFile) {
-		fmt.Fprintf(&out, "everyday\t%s\t%s\n", code, question)
+	for _, set := range heldOutSets {
+		file, err := heldOutFiles.ReadFile(set + "-heldout.txt")
+		if err != nil {
+			return "", err
+		}
+		for code, text := range entries(string(file)) {
+			fmt.Fprintf(&out, "%s\t%s\t%s\n", set, code, text)
+		}
 	}
-	return out.String()
+	return out.String(), nil
 }
 
 // entries reads lines like "name: one|two".
