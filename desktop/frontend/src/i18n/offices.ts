@@ -245,7 +245,7 @@ export const officesEn = {
     kind: { on: 'on', 'on-late': 'on, known later', off: 'off', nothing: 'no data' },
     timeline: 'On or off',
     graphUnsent: 'Unsent saves',
-    graphFull: 'Disk (%)',
+    graphFull: 'Disk',
     graphMost: '{{n}} at most',
     touched: 'Hours in touch, 90 days',
     touchedHint: 'In touch on {{n}} of the last 90 days.',

@@ -9,7 +9,9 @@ export function Source({ of: { note, source, confidence } }: { of: Pick<Board, '
   return (
     <p className={css.reach}>
       {label(note)} {confidence === 'S' && <b>{t('figures.secondary')} </b>}
-      {source}
+      <span lang="vi" className={css.source}>
+        {source}
+      </span>
     </p>
   )
 }
