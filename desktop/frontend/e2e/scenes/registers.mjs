@@ -142,7 +142,6 @@ export const scenes = [
       await page.mouse.down()
       await page.locator('[data-column="accepted"] h2').hover()
       await page.locator('[data-column="accepted"][data-target] h2').hover({ position: { x: 3, y: 3 } })
-      await page.locator('[data-column="accepted"][data-target] h2').hover({ position: { x: 5, y: 5 } })
       await page.mouse.up()
       await page.locator('[data-column="accepted"]').getByText(petition).waitFor()
       await picture('board')
