@@ -99,8 +99,8 @@ func TestPathsOfSticks(t *testing.T) {
 			{filepath.Join(file, "in"), "Không thấy USB", node.NotFound},
 			{filepath.Join(dir, "none"), "Không thấy USB", node.NotFound},
 			{"usb", "đường dẫn đầy đủ", node.Invalid},
-			{filepath.Join(c.dir, "box", "log"), "thư mục của chính nút này", node.Invalid},
-			{own, "thư mục của chính nút này", node.Invalid},
+			{filepath.Join(c.dir, "box", "log"), "thư mục dữ liệu của máy này", node.Invalid},
+			{own, "thư mục dữ liệu của máy này", node.Invalid},
 		} {
 			_, err := d.InspectStick(context.Background(), m.path)
 			if said := node.Reason(err); err == nil || node.CodeOf(err) != m.code || !strings.Contains(said.VI, m.says) || strings.Contains(said.EN, "open") {
@@ -116,7 +116,7 @@ func TestAStickThatIsTheOwnDisk(t *testing.T) {
 	c := newCarried(t)
 	c.at("box", func(d *daemon.Daemon) {
 		found, err := d.InspectStick(t.Context(), filepath.Dir(c.dir))
-		if err != nil || found.Note == nil || !strings.Contains(found.Note.VI, "cùng ổ đĩa với nút") {
+		if err != nil || found.Note == nil || !strings.Contains(found.Note.VI, "cùng ổ đĩa với dữ liệu") {
 			t.Errorf("beside the node's directory: note %v, %v", found.Note, err)
 		}
 	})

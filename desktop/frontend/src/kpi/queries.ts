@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
+import { navigate, useSearch } from 'wouter/use-browser-location'
 import type { Api } from '../api/client'
 import { dimensions, type Question } from '../api/figures'
 import { asProblem } from '../api/problem'
@@ -39,16 +39,11 @@ export function withQuery(path: string, parts: Record<string, string | undefined
 
 /** The page's question lives in its address, so that Back returns to it. */
 export function useQuestion(): { question: Question; set: string | undefined; ask: Ask } {
-  const [parts, setParts] = useState<Record<string, string | undefined>>(() =>
-    Object.fromEntries(new URLSearchParams(location.search)),
-  )
+  const parts: Record<string, string | undefined> = Object.fromEntries(new URLSearchParams(useSearch()))
   const by = dimensions.find((known) => known === parts.by)
   return {
     question: Object.fromEntries(given({ period: parts.period, commune: parts.commune, by, key: by && parts.key })),
     set: parts.set,
-    ask: (change) => {
-      history.replaceState(null, '', withQuery(location.pathname, { ...parts, ...change }))
-      setParts({ ...parts, ...change })
-    },
+    ask: (change) => navigate(withQuery(location.pathname, { ...parts, ...change }), { replace: true }),
   }
 }
