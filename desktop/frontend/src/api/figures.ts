@@ -1,10 +1,8 @@
 // Figures, the records behind them, and directives.
-import type { Client } from 'openapi-fetch'
+import { at, type Http, type Run, type Schemas } from './calls'
 import { keyed } from './idempotency'
-import type { components, paths } from './schema'
 import type { Move, Task } from './types'
 
-type Schemas = components['schemas']
 export type About = Schemas['OverviewAbout']
 export type Amount = Schemas['OverviewAmount']
 export type Board = Schemas['OverviewBoard']
@@ -27,28 +25,22 @@ export const dimensions = ['hamlet', 'department', 'kind', 'officer'] as const
 export type Dimension = (typeof dimensions)[number]
 export type Question = { period?: string; commune?: string; by?: Dimension; key?: string }
 
-export type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
-
-export const figureCalls = (client: Client<paths>, run: Run) => ({
+export const figureCalls = (client: Http, run: Run) => ({
   figureSet: (id: string, query: Question) =>
-    run<Board>(client.GET('/api/v0/overview/sets/{id}', { params: { path: { id }, query } })),
+    run(client.GET('/api/v0/overview/sets/{id}', { params: { path: { id }, query } })),
   explainFigure: (id: string, query: Question) =>
-    run<Explanation>(client.GET('/api/v0/figures/{id}', { params: { path: { id }, query } })),
+    run(client.GET('/api/v0/figures/{id}', { params: { path: { id }, query } })),
   figureRows: (id: string, query: Question & { skip: number; limit: number }) =>
     run<LeaderRows>(client.GET('/api/v0/figures/{id}/rows', { params: { path: { id }, query } })),
   figuresByCommune: (figures: string[], period: string) =>
-    run<CommuneFigures[]>(
-      client.GET('/api/v0/overview/communes', { params: { query: { figures: [figures.join(',')], period } } }),
-    ),
+    run(client.GET('/api/v0/overview/communes', { params: { query: { figures: [figures.join(',')], period } } })),
   leaderRows: (of: 'overdue' | 'urgent' | 'approvals', limit: number) =>
     run<LeaderRows>(client.GET(`/api/v0/overview/${of}`, { params: { query: { limit } } })),
-  directives: (limit: number) =>
-    run<Schemas['DirectiveList']>(client.GET('/api/v0/directives', { params: { query: { limit } } })),
-  directive: (id: string) => run<Directive>(client.GET('/api/v0/directives/{id}', { params: { path: { id } } })),
-  previewDirective: (body: DirectiveDraft) =>
-    run<Schemas['DirectivesPreview']>(client.POST('/api/v0/directives/preview', { body })),
+  directives: (limit: number) => run(client.GET('/api/v0/directives', { params: { query: { limit } } })),
+  directive: (id: string) => run(client.GET('/api/v0/directives/{id}', at({ id }))),
+  previewDirective: (body: DirectiveDraft) => run(client.POST('/api/v0/directives/preview', { body })),
   issueDirective: (body: DirectiveDraft, key: string) =>
-    run<Directive>(client.POST('/api/v0/directives', { body, ...keyed(key) })),
+    run(client.POST('/api/v0/directives', { body, ...keyed(key) })),
   stepDirective: (id: string, step: DirectiveStep) =>
-    run<Directive>(client.PATCH('/api/v0/directives/{id}', { params: { path: { id } }, body: { step } })),
+    run(client.PATCH('/api/v0/directives/{id}', { ...at({ id }), body: { step } })),
 })

@@ -1,12 +1,9 @@
 // Windows Firewall on the node's machine.
-import type { Client } from 'openapi-fetch'
-import type { components, paths } from './schema'
+import type { Http, Run, Schemas } from './calls'
 
-export type FirewallStatus = components['schemas']['FirewallStatus']
+export type FirewallStatus = Schemas['FirewallStatus']
 
-type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
-
-export const firewallCalls = (client: Client<paths>, run: Run) => ({
-  firewall: () => run<FirewallStatus>(client.GET('/api/v0/office/firewall')),
-  openFirewall: () => run<FirewallStatus>(client.POST('/api/v0/office/firewall')),
+export const firewallCalls = (client: Http, run: Run) => ({
+  firewall: () => run(client.GET('/api/v0/office/firewall')),
+  openFirewall: () => run(client.POST('/api/v0/office/firewall')),
 })

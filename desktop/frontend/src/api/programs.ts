@@ -1,10 +1,9 @@
 // Tokens for other programs, and the description of what they can ask.
-import type { Client } from 'openapi-fetch'
+import { at, type Http, type Run, type Schemas } from './calls'
 import { keyed } from './idempotency'
-import type { components, paths } from './schema'
 
-export type Token = components['schemas']['Token']
-export type TokenScope = components['schemas']['Scope']
+export type Token = Schemas['Token']
+export type TokenScope = Schemas['Scope']
 
 /** As much of JSON Schema and OpenAPI as the node's description uses. */
 export type Shape = {
@@ -33,14 +32,10 @@ export type Description = {
 
 export const descriptionPath = '/api/v0/openapi.json'
 
-type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
-
-export const programCalls = (client: Client<paths>, run: Run) => ({
-  tokens: () => run<components['schemas']['Tokens']>(client.GET('/api/v0/office/tokens')),
-  makeToken: (body: TokenScope, key: string) =>
-    run<{ secret: string }>(client.POST('/api/v0/office/tokens', { body, ...keyed(key) })),
-  revokeToken: (name: string) =>
-    run<undefined>(client.DELETE('/api/v0/office/tokens/{name}', { params: { path: { name } } })),
+export const programCalls = (client: Http, run: Run) => ({
+  tokens: () => run(client.GET('/api/v0/office/tokens')),
+  makeToken: (body: TokenScope, key: string) => run(client.POST('/api/v0/office/tokens', { body, ...keyed(key) })),
+  revokeToken: (name: string) => run(client.DELETE('/api/v0/office/tokens/{name}', at({ name }))),
   // The description doesn't list itself, so it borrows the type of a path without parameters.
   description: () => run<Description>(client.GET(descriptionPath as '/api/v0/node')),
 })

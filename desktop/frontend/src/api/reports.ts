@@ -1,9 +1,7 @@
 // Calls for the reports that a province asks for and its offices fill in.
-import type { Client } from 'openapi-fetch'
+import { at, type Http, type Run, type Schemas } from './calls'
 import { keyed } from './idempotency'
-import type { components, paths } from './schema'
 
-type Schemas = components['schemas']
 export type Report = Schemas['Report']
 export type ReportPage = Schemas['ReportPage']
 export type ReportBlock = Schemas['ReportBlock']
@@ -15,34 +13,21 @@ export type ReportChange = Schemas['FillReportInputBody']
 /** One commune's answer instead of the total; an earlier answer instead of the latest. */
 export type Which = { commune?: string; sending?: number }
 
-type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
-
-export function reportCalls(client: Client<paths>, run: Run) {
-  const at = (id: string) => ({ params: { path: { id } } })
-  return {
-    reports: () => run<Report[]>(client.GET('/api/v0/reports')),
-    report: (id: string, query: Which) =>
-      run<ReportPage>(client.GET('/api/v0/reports/{id}', { params: { path: { id }, query } })),
-    reportWorkbook: (id: string, query: Which) =>
-      run<Blob>(client.GET('/api/v0/reports/{id}/workbook', { params: { path: { id }, query }, parseAs: 'blob' })),
-    reportRows: (id: string, cell: string, from: number) =>
-      run<Schemas['ReportRows']>(
-        client.GET('/api/v0/reports/{id}/rows', { params: { path: { id }, query: { cell, from } } }),
-      ),
-    fillReport: (id: string, body: ReportChange) =>
-      run<ReportPage>(client.PATCH('/api/v0/reports/{id}', { ...at(id), body })),
-    sendReport: (id: string, version: string, final: boolean) =>
-      run<ReportPage>(client.POST('/api/v0/reports/{id}/send', { ...at(id), body: { version, final } })),
-    remindReport: (id: string) => run<ReportPage>(client.POST('/api/v0/reports/{id}/remind', at(id))),
-    closeReport: (id: string, closed: boolean) =>
-      run<ReportPage>(client.PUT('/api/v0/reports/{id}/closed', { ...at(id), body: { closed } })),
-    previewReport: (body: Schemas['ReportTemplate']) =>
-      run<ReportPage>(client.POST('/api/v0/reports/preview', { body })),
-    requestReport: (body: ReportOrder, key: string) =>
-      run<Schemas['ReportBegun']>(client.POST('/api/v0/reports', { body, ...keyed(key) })),
-    beginDisaster: (began: string, communes: string[], key: string) =>
-      run<Schemas['ReportBegun']>(
-        client.POST('/api/v0/reports/disaster', { body: { began, communes }, ...keyed(key) }),
-      ),
-  }
-}
+export const reportCalls = (client: Http, run: Run) => ({
+  reports: () => run(client.GET('/api/v0/reports')),
+  report: (id: string, query: Which) => run(client.GET('/api/v0/reports/{id}', { params: { path: { id }, query } })),
+  reportWorkbook: (id: string, query: Which) =>
+    run<Blob>(client.GET('/api/v0/reports/{id}/workbook', { params: { path: { id }, query }, parseAs: 'blob' })),
+  reportRows: (id: string, cell: string, from: number) =>
+    run(client.GET('/api/v0/reports/{id}/rows', { params: { path: { id }, query: { cell, from } } })),
+  fillReport: (id: string, body: ReportChange) => run(client.PATCH('/api/v0/reports/{id}', { ...at({ id }), body })),
+  sendReport: (id: string, version: string, final: boolean) =>
+    run(client.POST('/api/v0/reports/{id}/send', { ...at({ id }), body: { version, final } })),
+  remindReport: (id: string) => run(client.POST('/api/v0/reports/{id}/remind', at({ id }))),
+  closeReport: (id: string, closed: boolean) =>
+    run(client.PUT('/api/v0/reports/{id}/closed', { ...at({ id }), body: { closed } })),
+  previewReport: (body: Schemas['ReportTemplate']) => run(client.POST('/api/v0/reports/preview', { body })),
+  requestReport: (body: ReportOrder, key: string) => run(client.POST('/api/v0/reports', { body, ...keyed(key) })),
+  beginDisaster: (began: string, communes: string[], key: string) =>
+    run(client.POST('/api/v0/reports/disaster', { body: { began, communes }, ...keyed(key) })),
+})

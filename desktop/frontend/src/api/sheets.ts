@@ -1,10 +1,8 @@
 // Files in and out. Long work answers in lines: progress, pieces of a file, and at last a result.
-import type { Client } from 'openapi-fetch'
+import { at, fileBody, type Answer, type Http, type Run, type Schemas } from './calls'
 import { Problem, problemFrom } from './problem'
-import type { components, paths } from './schema'
 import type { Search } from './types'
 
-type Schemas = components['schemas']
 export type Preview = Schemas['ImportPreview']
 export type PreviewColumn = Schemas['ImportColumn']
 export type ImportReport = Schemas['ImportReport']
@@ -32,7 +30,6 @@ export type Watch = { signal: AbortSignal; onProgress: (progress: Progress) => v
 export type Made<Result> = { result: Result; file: Blob }
 
 type Line<Result> = { line?: Schemas['Piece']; result?: Result; problem?: { status: number } }
-type Run = <T>(call: Promise<{ data?: unknown; error?: unknown; response: Response }>) => Promise<T>
 
 /** An answer that ends without a result is a failure: half a file must not be saved. */
 export async function readLines<Result>(
@@ -56,39 +53,30 @@ export async function readLines<Result>(
   throw new Problem('unreachable', 0, '')
 }
 
-export function sheetCalls(client: Client<paths>, run: Run) {
+const streamed = ({ signal }: Watch) => ({ parseAs: 'stream' as const, signal })
+
+export function sheetCalls(client: Http, run: Run) {
   const upload = (c: string, file: File, choices: Choices, mode: ImportMode) => ({
     params: { path: { c }, query: { choices: JSON.stringify(choices), cautious: true, ...mode } },
-    body: file as unknown as string, // binary in the contract
-    bodySerializer: (body: unknown) => body,
-    headers: { 'Content-Type': 'application/octet-stream' },
+    ...fileBody(file),
   })
+  const follow = async <Result>(call: Promise<Answer>, { onProgress }: Watch) =>
+    readLines<Result>(await run<ReadableStream<Uint8Array>>(call), onProgress)
   return {
     lookAtFile: (c: string, file: File, choices: Choices) =>
-      run<Preview>(client.POST('/api/v0/collections/{c}/import/look', upload(c, file, choices, { dry: true }))),
-    importFile: async (c: string, file: File, choices: Choices, mode: ImportMode, { signal, onProgress }: Watch) =>
-      readLines<ImportReport>(
-        await run(
-          client.POST('/api/v0/collections/{c}/import', {
-            ...upload(c, file, choices, mode),
-            parseAs: 'stream',
-            signal,
-          }),
-        ),
-        onProgress,
+      run(client.POST('/api/v0/collections/{c}/import/look', upload(c, file, choices, { dry: true }))),
+    importFile: (c: string, file: File, choices: Choices, mode: ImportMode, watch: Watch) =>
+      follow<ImportReport>(
+        client.POST('/api/v0/collections/{c}/import', { ...upload(c, file, choices, mode), ...streamed(watch) }),
+        watch,
       ),
-    exportList: async (
+    exportList: (
       c: string,
       body: { search: Search; columns: string[]; format: Format; english: boolean },
-      { signal, onProgress }: Watch,
+      watch: Watch,
     ) =>
-      readLines<Written>(
-        await run(
-          client.POST('/api/v0/collections/{c}/export', { params: { path: { c } }, body, parseAs: 'stream', signal }),
-        ),
-        onProgress,
-      ),
-    exportTable: async (body: Table & { title: string; format: Format }, { signal, onProgress }: Watch) =>
-      readLines<Written>(await run(client.POST('/api/v0/export', { body, parseAs: 'stream', signal })), onProgress),
+      follow<Written>(client.POST('/api/v0/collections/{c}/export', { ...at({ c }), body, ...streamed(watch) }), watch),
+    exportTable: (body: Table & { title: string; format: Format }, watch: Watch) =>
+      follow<Written>(client.POST('/api/v0/export', { body, ...streamed(watch) }), watch),
   }
 }

@@ -1,9 +1,7 @@
 // The one place where the UI's words meet the generated types of the HTTP API.
 // schema.d.ts comes from openapi.json (`npm run gen:api`); what JSON Schema
 // leaves open (a field's value depends on the pack) is narrowed here.
-import type { components } from './schema'
-
-type Schemas = components['schemas']
+import type { Schemas } from './calls'
 
 /** A field's value as it travels. Dates are "2026-11-23", moments are UTC text, missing is null. */
 export type Value = string | number | boolean | string[] | null
@@ -14,12 +12,10 @@ export type Officer = Schemas['OfficerBody']
 export type SignedIn = Schemas['SignedIn']
 export type Session = Schemas['Session']
 export type Right = Session['rights'][number]
-export type Role = Schemas['Role']
 export type OfficeOfficer = Schemas['OfficeOfficer']
 export type OfficerFields = Schemas['OfficerFields']
 export type Keys = Schemas['Keys']
 export type OfficeUpdate = Schemas['OfficeUpdate']
-export type Backups = Schemas['Backups']
 export type BackupMade = Schemas['BackupMade']
 export type ProvinceCommunes = Schemas['ProvinceCommunes']
 export type ProvinceMachine = Schemas['ProvinceMachine']
@@ -59,10 +55,7 @@ export type Field = Schemas['Field']
 export type CodeList = Schemas['CodeList']
 export type NextCopy = Schemas['Next']
 export type Confidence = Field['confidence']
-export type KpiSet = Schemas['KpiSet']
-export type Figure = Schemas['Figure']
 export type CoveredDevice = Schemas['CoveredDevice']
-export type Flag = Schemas['Flag']
 export type RecordFile = Schemas['RecordFile']
 export type Tick = Schemas['Record']['tick']
 /** The ticks that are searched by; a record that a checkpoint covers is among those that the province has. */
@@ -87,7 +80,6 @@ export type Found = Schemas['Find']
 export type FoundGroup = Schemas['FindGroup']
 export type FoundItem = Schemas['FindItem']
 export type PersonOf = Omit<Schemas['PersonOf'], 'tasks'> & { tasks: Task[] }
-export type Deletion = Schemas['Deletion']
 export type DeletedPage = Omit<Schemas['Deleted'], 'items'> & { items: Rec[] }
 export type Said = Omit<Schemas['Said'], 'value'> & { value?: Value }
 export type Past = Omit<Schemas['Past'], 'value'> & { value?: Value }
@@ -106,8 +98,6 @@ export type Promised = Schemas['Promise']
 export type DueAnswer = Schemas['Due']
 export type Person = Schemas['Person']
 export type Move = Omit<Schemas['PossibleMove'], 'values'> & { values: Values }
-export type PrintedSlip = Schemas['PrintedSlip']
-export type PrintedHtml = Schemas['Slip']
 export type ListChange = Omit<Schemas['ListChange'], 'ours' | 'theirs'> & { ours: Value; theirs: Value }
 export type ListLine = Omit<Schemas['ListLine'], 'changes'> & { changes: ListChange[] }
 /** What a list of the official system says beside the dossiers here. */

@@ -1,10 +1,10 @@
 import { vi } from 'vitest'
-import type { asksApi } from '../api/asks'
+import type { askCalls } from '../api/asks'
 
 const nothing = () => Promise.resolve({ asks: [], helps: [], unseen_rules: 0 })
 
 /** Nobody has asked anything. */
-export const fakeAsks = (refuse: () => Promise<never>): ReturnType<typeof asksApi> => ({
+export const fakeAsks = (refuse: () => Promise<never>): ReturnType<typeof askCalls> => ({
   provinceAsks: vi.fn(nothing),
   officeAsks: vi.fn(nothing),
   provinceAsk: refuse,
