@@ -61,7 +61,7 @@ function Broken({ error }: { error: Error }) {
       <h1>{t('app.broken')}</h1>
       <p>{t('app.brokenHint')}</p>
       <pre style={{ whiteSpace: 'pre-wrap' }}>{error.message}</pre>
-      <button type="button" onClick={() => location.reload()}>
+      <button type="button" style={{ all: 'revert', font: 'inherit' }} onClick={() => location.reload()}>
         {t('app.reload')}
       </button>
     </main>
