@@ -1,8 +1,8 @@
 // How a petition would be sorted, and who has reported the same before.
 import { useDebouncedValue } from '@mantine/hooks'
-import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useAcceptRecord, useApi } from '../api/queries'
+import { useApi, useSaveValues } from '../api/queries'
 import type { Sorting } from '../api/suggestions'
 import type { Rec, Value, Values } from '../api/types'
 import { Link, paths } from '../app/router'
@@ -120,12 +120,7 @@ function Earlier({ sorting: { people, earlier } }: { sorting: Sorting }) {
 /** On the page of an open petition, accepting saves. */
 export function SavedSorting({ record, ...pack }: CollectionProps & { record: Rec }) {
   const { t } = useWords()
-  const api = useApi()
-  const accept = useAcceptRecord()
-  const save = useMutation({
-    mutationFn: (values: Values) => api.change(record.collection, record.id, { version: record.version, values }),
-    onSuccess: accept,
-  })
+  const save = useSaveValues(record)
   return (
     <>
       <SortingSuggestion

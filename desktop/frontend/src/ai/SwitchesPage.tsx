@@ -1,8 +1,7 @@
 // The settings' switch for each kind of suggestion. They hold for the whole office.
 import { Checkbox } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useSendOnce } from '../api/idempotency'
-import { useApi } from '../api/queries'
+import { useApi, useWrite } from '../api/queries'
 import { useWords } from '../i18n'
 import { Part } from '../settings/Part'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -14,15 +13,12 @@ export function SwitchesPage() {
   const { t, label } = useWords()
   const api = useApi()
   const once = useSendOnce()
-  const client = useQueryClient()
   const { register, record, error, known, isOn } = useSwitches()
-  const turn = useMutation({
-    mutationFn: (values: Record<string, boolean>) =>
-      record === undefined
-        ? once(values, (key) => api.create(switchesRegister, values, key))
-        : api.change(switchesRegister, record.id, { version: record.version, values }),
-    onSettled: () => client.invalidateQueries(),
-  })
+  const turn = useWrite([], (values: Record<string, boolean>) =>
+    record === undefined
+      ? once(values, (key) => api.create(switchesRegister, values, key))
+      : api.change(switchesRegister, record.id, { version: record.version, values }),
+  )
   const delays = useDelays([])
   const problem = turn.error ?? error
   return (

@@ -4,7 +4,7 @@ import { keepPreviousData, QueryClient, useMutation, useQuery, useQueryClient } 
 import { createContext, useContext } from 'react'
 import type { Api } from './client'
 import { asProblem } from './problem'
-import type { Collection, Heap, InboxKind, Rec, Right, Search, StickOrder, Whose } from './types'
+import type { Collection, Heap, InboxKind, Rec, Right, Search, Values, Whose } from './types'
 
 const ApiContext = createContext<Api | null>(null)
 export const ApiProvider = ApiContext.Provider
@@ -34,6 +34,20 @@ export function createQueryClient(): QueryClient {
   })
 }
 
+/** Sends a change. Whether it succeeds or not, the queries under `queryKey` are read again; `[]` means all of them. */
+export function useWrite<Input = void, Output = unknown>(
+  queryKey: string[],
+  send: (input: Input) => Promise<Output>,
+  options: { onSuccess?: (answer: Output) => void; gcTime?: number } = {},
+) {
+  const client = useQueryClient()
+  return useMutation({
+    ...options,
+    mutationFn: (input: Input) => send(input),
+    onSettled: () => client.invalidateQueries({ queryKey }),
+  })
+}
+
 const minuteMs = 60_000
 
 export function useNode() {
@@ -60,12 +74,7 @@ export function useStick(path: string, enabled = true) {
 }
 
 export function useSwapStick() {
-  const api = useApi()
-  const client = useQueryClient()
-  return useMutation({
-    mutationFn: (order: StickOrder) => api.swapStick(order),
-    onSettled: () => client.invalidateQueries(),
-  })
+  return useWrite([], useApi().swapStick)
 }
 
 /** What the signed-in officer may do; nothing until the node has said it. */
@@ -171,6 +180,19 @@ export function usePersonOf(collection: string, id: string) {
   return useQuery({ queryKey: ['records', 'person', collection, id], queryFn: () => api.personOf(collection, id) })
 }
 
+/** Saves some of a record's values, on the version that was seen. */
+export function useSaveValues(record: Rec, onSaved?: (saved: Rec) => void) {
+  const api = useApi()
+  const accept = useAcceptRecord()
+  return useMutation({
+    mutationFn: (values: Values) => api.change(record.collection, record.id, { version: record.version, values }),
+    onSuccess: (saved) => {
+      accept(saved)
+      onSaved?.(saved)
+    },
+  })
+}
+
 /** Deletes a record or takes its deletion back, on the version that was seen. */
 export function useExistence(onDone: (record: Rec) => void) {
   const api = useApi()
@@ -190,10 +212,7 @@ export function useAcceptRecord() {
   const client = useQueryClient()
   return (record: Rec) => {
     if (record.cells !== undefined) client.setQueryData(['records', record.collection, 'one', record.id], record)
-    void client.invalidateQueries({ queryKey: ['records'] })
-    void client.invalidateQueries({ queryKey: ['kpis'] })
-    void client.invalidateQueries({ queryKey: ['node'] })
-    void client.invalidateQueries({ queryKey: ['inbox'] })
+    for (const key of ['records', 'kpis', 'node', 'inbox']) void client.invalidateQueries({ queryKey: [key] })
   }
 }
 

@@ -5,7 +5,7 @@ import type { Ask } from '../api/asks'
 import { useApi } from '../api/queries'
 import { useNotice } from '../app/notices'
 import { useShortcuts } from '../app/shortcuts'
-import { officeDay, readDay, showDate } from '../format/time'
+import { dayMs, officeDay, readDay, showDate } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { CommunePicker } from '../province/CommunePicker'
@@ -16,7 +16,7 @@ import { kinds } from './words'
 import { Write } from './Write'
 
 /** Long enough for an office that is in touch once a week. */
-const usualMs = 7 * 86_400_000
+const usualMs = 7 * dayMs
 
 /** With a kind to begin with, the form is open at once. */
 export function NewAsk({ communes, first }: { communes: string[]; first?: Ask['kind'] | undefined }) {

@@ -3,9 +3,9 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { Api } from '../api/client'
 import type { Collection, Rec } from '../api/types'
+import { dayMs } from '../format/time'
 import type { CopiesFields } from './count'
 
-const dayMs = 86_400_000
 const pageLimit = 200
 
 /** Days of the office's calendar, "2026-12-23", both with their whole day. */

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import {
   age,
   inFull,
-  officeMonth,
+  officeDay,
   parseDate,
   parseDateTime,
   readDay,
@@ -26,7 +26,7 @@ describe('showing', () => {
   })
 
   it('takes the month of the office, not of UTC', () => {
-    expect(officeMonth(Date.UTC(2026, 9, 31, 18))).toBe('2026-11')
+    expect(officeDay(Date.UTC(2026, 9, 31, 18))).toBe('2026-11-01')
     expect(showMonth('2026-11')).toBe('11/2026')
   })
 })

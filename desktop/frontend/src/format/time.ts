@@ -5,7 +5,8 @@
 
 import { folded } from './fold'
 
-const officeOffsetMs = 7 * 3_600_000
+export const dayMs = 86_400_000
+export const officeOffsetMs = 7 * 3_600_000
 
 const two = (n: number) => String(n).padStart(2, '0')
 const four = (n: number) => String(n).padStart(4, '0')
@@ -43,12 +44,6 @@ export function showDay(ms: number): string {
 /** "2026-11-23" of the office's calendar. */
 export function officeDay(ms: number): string {
   return new Date(ms + officeOffsetMs).toISOString().slice(0, 10)
-}
-
-/** "2026-11" of the office's calendar. */
-export function officeMonth(ms: number): string {
-  const p = officeParts(ms)
-  return `${four(p.year)}-${two(p.month)}`
 }
 
 /** "2026-11" as "11/2026". */
@@ -125,8 +120,6 @@ const nearDays: Record<string, number> = {
   kia: 2,
   'ngay kia': 2,
 }
-
-const dayMs = 86_400_000
 
 function nearDay(text: string, nowMs: number): string | null {
   const word = nearDays[folded(text).replace(/\s+/g, ' ').trim()]

@@ -1,7 +1,6 @@
 // Cutting and restoring lines, on nodes that were started as a demo.
 import { Button } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useApi, useNode } from '../api/queries'
+import { useApi, useNode, useWrite } from '../api/queries'
 import type { Peer } from '../api/types'
 import { useWords } from '../i18n'
 import { Page } from '../ui/Page'
@@ -12,11 +11,7 @@ export function DemoPage() {
   const { t } = useWords()
   const node = useNode()
   const api = useApi()
-  const client = useQueryClient()
-  const line = useMutation({
-    mutationFn: ({ device, cut }: { device: string; cut: boolean }) => api.cutLine(device, cut),
-    onSettled: () => client.invalidateQueries({ queryKey: ['node'] }),
-  })
+  const line = useWrite(['node'], ({ device, cut }: { device: string; cut: boolean }) => api.cutLine(device, cut))
   const columns: Column<Peer>[] = [
     { id: 'name', header: t('demo.line'), value: ({ name }) => name },
     {

@@ -6,7 +6,7 @@ import type { Office, OfficeMachine } from '../api/types'
 import { Link, paths } from '../app/router'
 import { OfficeAsks } from '../asks/cards'
 import { showBytes, showCount } from '../format/number'
-import { showDay, showSince } from '../format/time'
+import { dayMs, showDay, showSince } from '../format/time'
 import { useWords } from '../i18n'
 import { OpenPage } from '../settings/OpenPage'
 import { Card, Page } from '../ui/Page'
@@ -22,7 +22,7 @@ import { useOffices } from './useOffices'
 import { heapOf, lastText, needText, oldestText, silenceText } from './words'
 
 const lookMs = 20_000
-const shownMs = 90 * 86_400_000
+const shownMs = 90 * dayMs
 
 export function OfficePage({ commune }: { commune: string }) {
   const { t } = useWords()

@@ -2,6 +2,7 @@
 import type { CSSProperties } from 'react'
 import type { Office } from '../api/types'
 import { Link, paths } from '../app/router'
+import { dayMs } from '../format/time'
 import { useWords } from '../i18n'
 import { cellContent } from '../ui/columns'
 import { officeColumns, reasonText } from './columns'
@@ -11,7 +12,6 @@ import { heapOf, type Heap } from './words'
 export const colourings = ['state', 'unsent', 'full', 'backup', 'last', 'conflicts', 'region'] as const
 
 const heaps: Heap[] = ['well', 'wait', 'bad', 'quiet']
-const dayMs = 86_400_000
 
 /** How much of a figure an office has, from 0 to 1; null: unknown. */
 const shares: Record<string, (office: Office, most: number, now: number) => number | null> = {

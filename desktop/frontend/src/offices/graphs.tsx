@@ -1,7 +1,7 @@
 // The few graphs of a province: lines without axes, with their figures in words beside them.
 import type { OfficeMachine } from '../api/types'
 import { showCount } from '../format/number'
-import { showMoment } from '../format/time'
+import { dayMs, officeOffsetMs, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { Card } from '../ui/Page'
 import css from './offices.module.css'
@@ -111,9 +111,6 @@ export function PointGraphs({ points }: { points: OfficeMachine['points'] }) {
     </div>
   )
 }
-
-const dayMs = 86_400_000
-const officeOffsetMs = 7 * 3_600_000
 
 /** The hours of the last 90 days with a contact: a column a day, from midnight down. */
 export function TouchedGraph({ hours, now }: { hours: number[]; now: number }) {

@@ -1,9 +1,8 @@
 // Where the code goes that the official system gave: pasting it is all, and the next dossier comes.
 import { TextInput } from '@mantine/core'
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { asProblem, errorsByField } from '../api/problem'
-import { useAcceptRecord, useApi } from '../api/queries'
+import { useSaveValues } from '../api/queries'
 import type { Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { useWords } from '../i18n'
@@ -25,21 +24,14 @@ export function CodeBox({
   done: () => void
 }) {
   const { t } = useWords()
-  const api = useApi()
-  const accept = useAcceptRecord()
   const notice = useNotice()
   const [typed, setTyped] = useState('')
-  const save = useMutation({
-    mutationFn: (code: string) =>
-      api.change(record.collection, record.id, { version: record.version, values: { [officialField]: code } }),
-    onSuccess: (saved) => {
-      accept(saved)
-      notice(t('portal.closed', { name: saved.title }), String(saved.values[officialField] ?? ''))
-      done()
-    },
+  const save = useSaveValues(record, (saved) => {
+    notice(t('portal.closed', { name: saved.title }), String(saved.values[officialField] ?? ''))
+    done()
   })
   const send = (code: string) => {
-    if (code.trim() !== '' && !save.isPending) save.mutate(code)
+    if (code.trim() !== '' && !save.isPending) save.mutate({ [officialField]: code })
   }
   const has = record.values[officialField]
   const problem = save.error === null ? null : asProblem(save.error)

@@ -1,10 +1,9 @@
 // Which programs may use this machine. A token's secret is shown once.
 import { Button, Checkbox, TextInput } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import type { Token, TokenScope } from '../api/programs'
-import { useApi, useNode } from '../api/queries'
+import { useApi, useNode, useWrite } from '../api/queries'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { byWhom } from '../settings/ActsPage'
@@ -103,12 +102,7 @@ function Tokens({ tokens, error, offered, revoke }: TokensProps) {
 }
 
 function useChange<T>(change: () => Promise<T>) {
-  const client = useQueryClient()
-  return useMutation({
-    mutationFn: change,
-    gcTime: 0,
-    onSettled: () => client.invalidateQueries({ queryKey: ['office'] }),
-  })
+  return useWrite(['office'], change, { gcTime: 0 })
 }
 
 function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void }) {

@@ -1,8 +1,7 @@
 // Who waits for the province's key: its passphrase, typed once, certifies all of them.
 import { PasswordInput } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi } from '../api/queries'
+import { useApi, useWrite } from '../api/queries'
 import type { Certifying, ProvinceCommunes } from '../api/types'
 import { showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
@@ -14,13 +13,8 @@ import css from './province.module.css'
 export function Certify({ province, waits }: { province: ProvinceCommunes; waits: number }) {
   const { t } = useWords()
   const api = useApi()
-  const client = useQueryClient()
   const [passphrase, setPassphrase] = useState('')
-  const certify = useMutation({
-    mutationFn: () => api.certify({ passphrase }),
-    onSuccess: () => setPassphrase(''),
-    onSettled: () => client.invalidateQueries({ queryKey: ['province'] }),
-  })
+  const certify = useWrite(['province'], () => api.certify({ passphrase }), { onSuccess: () => setPassphrase('') })
   return (
     <>
       {certify.isSuccess && <Done done={certify.data} />}

@@ -1,8 +1,8 @@
 // Where a province invites its communes, sees who has joined, and certifies who waits.
 import { Button, NumberInput, TextInput } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi } from '../api/queries'
+import { useApi, useWrite } from '../api/queries'
 import type { ProvinceCommune, ProvinceCommunes } from '../api/types'
 import { Link, paths } from '../app/router'
 import { folded } from '../format/fold'
@@ -34,15 +34,14 @@ export function CommunesPage() {
 /** Makes invitations and prints their letters; without `days` it prints those that there are. */
 function useLetters() {
   const api = useApi()
-  const client = useQueryClient()
-  return useMutation({
-    mutationFn: async ({ communes, invite }: { communes: string[]; invite?: { days: number; address: string } }) => {
+  return useWrite(
+    ['province'],
+    async ({ communes, invite }: { communes: string[]; invite?: { days: number; address: string } }) => {
       const invited = invite === undefined ? communes : (await api.invite({ communes, ...invite })).communes
       return api.letters(invited)
     },
-    onSuccess: ({ html }) => printHtml(html),
-    onSettled: () => client.invalidateQueries({ queryKey: ['province'] }),
-  })
+    { onSuccess: ({ html }) => printHtml(html) },
+  )
 }
 
 /** How long codes last unless the province says otherwise, in days. */

@@ -1,9 +1,9 @@
 // The machines of a province's offices: a lost one is cut off here, and who has heard of that shows.
 import { Button, PasswordInput, TextInput } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { asProblem } from '../api/problem'
-import { useApi } from '../api/queries'
+import { useApi, useWrite } from '../api/queries'
 import type { ProvinceMachine, Revoked } from '../api/types'
 import { folded } from '../format/fold'
 import { showMoment } from '../format/time'
@@ -124,14 +124,13 @@ type CutProps = { machine: { device: string }; done: (revoked: Revoked) => void;
 export function CutForm({ machine, done, cancel }: CutProps) {
   const { t } = useWords()
   const api = useApi()
-  const client = useQueryClient()
   const [reason, setReason] = useState('')
   const [password, setPassword] = useState('')
-  const revoke = useMutation({
-    mutationFn: () => api.revoke({ machine: machine.device, reason: reason.trim(), password }),
-    onSuccess: done,
-    onSettled: () => client.invalidateQueries({ queryKey: ['province', 'machines'] }),
-  })
+  const revoke = useWrite(
+    ['province', 'machines'],
+    () => api.revoke({ machine: machine.device, reason: reason.trim(), password }),
+    { onSuccess: done },
+  )
   const wrong = revoke.isError
     ? asProblem(revoke.error).errors.find(({ location }) => location === 'password')?.message
     : undefined

@@ -2,7 +2,7 @@
 import { Select } from '@mantine/core'
 import { useState } from 'react'
 import type { DueAnswer, Procedure } from '../api/types'
-import { showMoment, showSince } from '../format/time'
+import { dayMs, showDay, showMoment, showSince } from '../format/time'
 import { pick, useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { DateField } from '../ui/DateField'
@@ -90,11 +90,9 @@ export function DueCard({ procedure, draft, set, due }: Props) {
 
 type T = ReturnType<typeof useWords>['t']
 
-const dayMs = 86_400_000
-
 function whenText(at: number, now: number, t: T): string {
-  const day = showMoment(at).slice(0, 10)
-  if (day === showMoment(now).slice(0, 10)) return t('reception.today', { at: showSince(at, at) })
-  if (day === showMoment(now + dayMs).slice(0, 10)) return t('reception.tomorrow', { at: showSince(at, at) })
+  const day = showDay(at)
+  if (day === showDay(now)) return t('reception.today', { at: showSince(at, at) })
+  if (day === showDay(now + dayMs)) return t('reception.tomorrow', { at: showSince(at, at) })
   return showMoment(at)
 }

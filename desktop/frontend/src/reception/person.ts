@@ -1,5 +1,5 @@
 // What is known of a person at the counter: read from an identity card, and looked at for slips of the finger.
-import { officeDay, parseDate, showDate } from '../format/time'
+import { dayMs, officeDay, parseDate, showDate } from '../format/time'
 
 export type PersonDraft = { name: string; number: string; phone: string; address: string; born: string }
 
@@ -32,8 +32,6 @@ export function isToCome(typed: string, nowMs: number | null): boolean {
   const day = parseDate(typed)
   return day !== null && nowMs !== null && day > officeDay(nowMs)
 }
-
-const dayMs = 86_400_000
 
 /** What looks like a slip of the finger. It is pointed out once, and then taken as it is. */
 export function slipsOf(person: PersonDraft, receivedMs: number | null, nowMs: number): Slip[] {

@@ -1,7 +1,6 @@
 // The conflicts of a record: every surviving value with who wrote it, where and when, and the choice.
 import { Button } from '@mantine/core'
-import { useMutation } from '@tanstack/react-query'
-import { useAcceptRecord, useApi } from '../api/queries'
+import { useSaveValues } from '../api/queries'
 import type { Field, Rec, Schema, Sibling, Value } from '../api/types'
 import { useNotice } from '../app/notices'
 import { valueText } from '../fields/FieldValue'
@@ -19,7 +18,12 @@ type Props = CollectionProps & { record: Rec; readOnly: boolean }
 
 export function ConflictPanel({ schema, collection, record, readOnly }: Props) {
   const { t } = useWords()
-  const settle = useSettle(record)
+  const notice = useNotice()
+  // Settling is a save like any other, on the newest version that was seen, with the chosen value.
+  const settle = useSaveValues(record, () => {
+    notice(t('conflict.settled'))
+    document.querySelector<HTMLElement>('h1')?.focus()
+  })
   const fields = collection.fields.filter((field) => isConflicted(record, field.name))
   if (fields.length === 0) return null
   const waits = record.conflicts.length > 0
@@ -37,28 +41,11 @@ export function ConflictPanel({ schema, collection, record, readOnly }: Props) {
           schema={schema}
           field={field}
           siblings={record.cells?.[field.name]?.siblings ?? []}
-          keep={readOnly ? null : (value) => !settle.isPending && settle.mutate({ name: field.name, value })}
+          keep={readOnly ? null : (value) => !settle.isPending && settle.mutate({ [field.name]: value })}
         />
       ))}
     </section>
   )
-}
-
-/** Settling is a save like any other, on the newest version that was seen, with the chosen value. */
-function useSettle(record: Rec) {
-  const { t } = useWords()
-  const api = useApi()
-  const accept = useAcceptRecord()
-  const notice = useNotice()
-  return useMutation({
-    mutationFn: ({ name, value }: { name: string; value: Value }) =>
-      api.change(record.collection, record.id, { version: record.version, values: { [name]: value } }),
-    onSuccess: (saved) => {
-      accept(saved)
-      notice(t('conflict.settled'))
-      document.querySelector<HTMLElement>('h1')?.focus()
-    },
-  })
 }
 
 type SiblingsProps = { schema: Schema; field: Field; siblings: Sibling[]; keep: ((value: Value) => void) | null }

@@ -1,10 +1,9 @@
 // Moving a record through its statuses: one button per step that the pack allows next,
 // or the whole list where the pack names no order.
 import { Button, Select } from '@mantine/core'
-import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { RecordDelay } from '../ai/Delay'
-import { useAcceptRecord, useApi } from '../api/queries'
+import { useSaveValues } from '../api/queries'
 import type { CodeList, Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { codeText, FieldValue } from '../fields/FieldValue'
@@ -18,7 +17,8 @@ import css from './record.module.css'
 export function StatusMoves({ schema, collection, record }: CollectionProps & { record: Rec }) {
   const { t } = useWords()
   const field = collection.status === null ? undefined : findField(collection, collection.status)
-  const move = useMove(record)
+  const notice = useNotice()
+  const move = useSaveValues(record, () => notice(t('status.moved'), t('record.saved')))
   if (field === undefined) return null
   const list = listOf(schema, field)
   const next = nextStatuses(collection, record.values[field.name])
@@ -41,21 +41,6 @@ export function StatusMoves({ schema, collection, record }: CollectionProps & { 
       {move.isError && <ProblemNote error={move.error} title={t('problem.notSaved')} />}
     </section>
   )
-}
-
-function useMove(record: Rec) {
-  const { t } = useWords()
-  const api = useApi()
-  const accept = useAcceptRecord()
-  const notice = useNotice()
-  return useMutation({
-    mutationFn: (values: Record<string, string>) =>
-      api.change(record.collection, record.id, { version: record.version, values }),
-    onSuccess: (saved) => {
-      accept(saved)
-      notice(t('status.moved'), t('record.saved'))
-    },
-  })
 }
 
 type MovesProps = { list: CodeList | null; go: (code: string) => void }

@@ -6,7 +6,7 @@ import { useSendOnce } from '../api/idempotency'
 import { useApi, useSchema } from '../api/queries'
 import type { ReportCell, ReportPage, ReportOrder } from '../api/reports'
 import { navigate, paths } from '../app/router'
-import { readDay, readMoment, showDate, showDay, showMoment } from '../format/time'
+import { dayMs, readDay, readMoment, showDate, showDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { CommunePicker } from '../province/CommunePicker'
@@ -136,8 +136,6 @@ function Correction({
     </div>
   )
 }
-
-const dayMs = 86_400_000
 
 function Order({ template: { file, workbook, marks, page }, now }: { template: Template; now: number }) {
   const { t } = useWords()

@@ -1,5 +1,5 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
-import { useApi } from '../api/queries'
+import { useQuery } from '@tanstack/react-query'
+import { useApi, useWrite } from '../api/queries'
 
 /** The roadmap moves by days. */
 const lookMs = 60_000
@@ -11,9 +11,5 @@ export function useRoadmap(enabled = true) {
 
 export function useOrder() {
   const api = useApi()
-  const client = useQueryClient()
-  return useMutation({
-    mutationFn: api.steerRoadmap,
-    onSettled: () => client.invalidateQueries({ queryKey: ['roadmap'] }),
-  })
+  return useWrite(['roadmap'], api.steerRoadmap)
 }

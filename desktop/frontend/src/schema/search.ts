@@ -1,6 +1,6 @@
 // A list's conditions as a person sets them, and as the node is asked.
 import type { Collection, Field, Filter, Label, Schema, Search, SearchedTick, Whose } from '../api/types'
-import { parseDate } from '../format/time'
+import { dayMs, parseDate } from '../format/time'
 import { findField, isClosed, listOf } from './fields'
 
 export const pageSize = 50
@@ -128,6 +128,6 @@ function eqValue(field: Field, typed: string): string | number | boolean {
 /** First or last millisecond of an office day as UTC text, for fields that hold moments. */
 function edgeOfDay(day: string, edge: 'from' | 'to'): string {
   const startMs = Date.parse(`${day}T00:00:00+07:00`)
-  const ms = edge === 'from' ? startMs : startMs + 86_400_000 - 1
+  const ms = edge === 'from' ? startMs : startMs + dayMs - 1
   return new Date(ms).toISOString().replace('.000Z', 'Z')
 }

@@ -1,7 +1,6 @@
 // One button for each USB drive that is plugged in. The recovery key is shown once, to be printed.
 import { Button } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useApi } from '../api/queries'
+import { useApi, useWrite } from '../api/queries'
 import type { BackupMade } from '../api/types'
 import { showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
@@ -17,12 +16,8 @@ const plugMs = 3_000
 export function BackupPage() {
   const { t } = useWords()
   const api = useApi()
-  const client = useQueryClient()
   const backups = useSetting('backups', plugMs)
-  const make = useMutation({
-    mutationFn: (to: string) => api.backUp(to),
-    onSettled: () => client.invalidateQueries({ queryKey: ['office'] }),
-  })
+  const make = useWrite(['office'], api.backUp)
   const { last, places } = backups.data ?? { last: null, places: [] }
   return (
     <Part title={t('settings.backup')} hint={t('settings.backupHint')} narrow>

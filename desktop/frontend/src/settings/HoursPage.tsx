@@ -3,7 +3,7 @@ import { Button, Checkbox, Input, TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
-import { useApi, useSearchPage } from '../api/queries'
+import { useApi, useSearchPage, useWrite } from '../api/queries'
 import type { OfficeWeek, Values } from '../api/types'
 import { useNotice } from '../app/notices'
 import { readDay, showDate } from '../format/time'
@@ -63,14 +63,12 @@ function Week({ week }: { week: OfficeWeek }) {
 function ComingWeek({ week }: { week: OfficeWeek }) {
   const { t } = useWords()
   const api = useApi()
-  const client = useQueryClient()
   const day = showDate(week.since)
   const newest = useSearchPage(collection, { sort: { field: 'TuNgay', desc: true }, limit: 200 }).data?.items ?? []
   const own = newest.filter(({ values }) => values['TuNgay'] === week.since)
-  const remove = useMutation({
-    mutationFn: () => Promise.all(own.map(({ id, version }) => api.remove(collection, id, version))),
-    onSettled: () => client.invalidateQueries({ queryKey: ['records'] }),
-  })
+  const remove = useWrite(['records'], () =>
+    Promise.all(own.map(({ id, version }) => api.remove(collection, id, version))),
+  )
   const button = (
     <Button
       variant="default"

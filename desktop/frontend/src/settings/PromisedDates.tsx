@@ -1,8 +1,8 @@
 // What was promised to citizens for a day that turns out to be off: each with its new date, moved by one button.
 import { Button } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useRights } from '../api/queries'
+import { useApi, useRights, useWrite } from '../api/queries'
 import type { Promised, Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { paths } from '../app/router'
@@ -17,7 +17,6 @@ export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' |
   const { t } = useWords()
   const { may } = useRights()
   const api = useApi()
-  const client = useQueryClient()
   const notice = useNotice()
   const promised = useQuery({
     queryKey: ['records', 'promised', day.id, day.version],
@@ -26,13 +25,11 @@ export function PromisedDates({ day, name }: { day: Pick<Rec, 'id' | 'version' |
   })
   // Their list stays: the citizens are still to be called.
   const [moved, setMoved] = useState<Promised[] | null>(null)
-  const move = useMutation({
-    mutationFn: () => api.redate(day.id),
+  const move = useWrite(['records'], () => api.redate(day.id), {
     onSuccess: () => {
       setMoved(promised.data ?? null)
       notice(t('care.redated'))
     },
-    onSettled: () => client.invalidateQueries({ queryKey: ['records'] }),
   })
   if (promised.isError) return <ProblemNote error={promised.error} />
   const all = moved ?? promised.data

@@ -1,6 +1,5 @@
 // What the pages share about a dossier's way to the authority.
-import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useApi } from '../api/queries'
+import { useApi, useWrite } from '../api/queries'
 import type { Submission } from '../api/submissions'
 import { useWords } from '../i18n'
 import { Chip } from '../ui/Chip'
@@ -35,10 +34,9 @@ export const underWay = (submission: Submission | undefined) =>
 
 export function usePrepare(done: () => void) {
   const api = useApi()
-  const cache = useQueryClient()
-  return useMutation({
-    mutationFn: ({ ids, absent = false }: { ids: string[]; absent?: boolean }) => api.prepareSubmissions(ids, absent),
-    onSuccess: done,
-    onSettled: () => cache.invalidateQueries({ queryKey: ['records'] }),
-  })
+  return useWrite(
+    ['records'],
+    ({ ids, absent = false }: { ids: string[]; absent?: boolean }) => api.prepareSubmissions(ids, absent),
+    { onSuccess: done },
+  )
 }
