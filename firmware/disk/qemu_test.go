@@ -126,7 +126,7 @@ func foundsAnOffice(t *testing.T) {
 		return m.expect("Đúng là tỉnh|chọn lại mục này") == "Đúng là tỉnh"
 	})
 	m.typeIn("co")
-	m.expect("Văn phòng đã vào")
+	m.expect("Văn phòng đã kết nối với")
 	holds(t, "province", citizen)
 
 	m.plug("backup", emptyStick(t, "backup.img"))

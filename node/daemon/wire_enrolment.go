@@ -56,7 +56,7 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
 				return d.usb.Export(ctx, r)
 			},
-			ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+			ConsoleUser: d.atConsole(), Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 		})
 	})
 	return e.inviter

@@ -4,6 +4,7 @@ import (
 	"bytes"
 	_ "embed" // the letter
 	"html/template"
+	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node/places"
@@ -35,7 +36,11 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 			return nil, err
 		}
 		until := time.UnixMilli(i.UntilMS).In(vietnam).Format("02/01/2006")
-		all = append(all, printed{Commune: nameOf(i.Commune), Address: address, Code: i.Code, Until: until, By: i.By, QR: qr})
+		letter := printed{Commune: nameOf(i.Commune), Address: address, Code: i.Code, Until: until, QR: qr}
+		if !strings.HasPrefix(i.By, "console:") { // an account on the server means nothing to the commune
+			letter.By = i.By
+		}
+		all = append(all, letter)
 	}
 	var out bytes.Buffer
 	err := lettersForm.Execute(&out, map[string]any{"Province": d.Province.Name, "Letters": all, "Centre": d.Province == places.Country})

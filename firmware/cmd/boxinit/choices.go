@@ -80,7 +80,7 @@ func (b *box) joinProvince() {
 			return
 		}
 		if state.Why == nil {
-			b.say("Văn phòng đã vào %s.", "The office has joined %s.", state.Province)
+			b.say("Văn phòng đã kết nối với %s.", "The office has joined %s.", state.Province)
 			return
 		}
 		fmt.Fprintln(b, b.text(state.Why.VI, state.Why.EN))

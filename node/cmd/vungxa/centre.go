@@ -22,7 +22,7 @@ import (
 type centreCmd struct {
 	New     centreNew       `cmd:"" help:"Found the centre's server in a new directory, with the key that certifies provinces." vi:"Lập máy chủ trung ương trong một thư mục mới, cùng khóa chứng nhận các tỉnh."`
 	Invite  provinceInvite  `cmd:"" help:"Invite provinces, each by a printed letter with a code of its own." vi:"Mời các tỉnh, mỗi tỉnh một thư in có mã riêng."`
-	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Tỉnh nào đã vào, tỉnh nào đang chờ, thư mời nào đã cũ."`
+	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Tỉnh nào đã tham gia, tỉnh nào đang chờ, thư mời nào đã cũ."`
 	Certify provinceCertify `cmd:"" help:"Certify the provinces that wait, by the passphrase of the centre's key." vi:"Chứng nhận các tỉnh đang chờ, bằng câu mật khẩu của khóa trung ương."`
 	Key     provinceKey     `cmd:"" help:"The centre's key: on this machine, a stick, or paper." vi:"Khóa của trung ương: ở máy này, trên USB, hay trên giấy."`
 }
@@ -122,7 +122,7 @@ func (p provinceSend) Run(ctx context.Context, c *console) error {
 func (p provinceSend) print(c *console, list centre.List, code string) {
 	c.say("Tự gửi: %d số đếm, theo ngày, cộng cho cả tỉnh.", "Sent by themselves: %d counts, by day, over the whole province.", len(list.Counts))
 	if list.FiguresMS == 0 {
-		c.say("Chưa gửi số liệu lần nào: tỉnh chưa vào trung ương (vungxa join cho biết còn chờ gì), hoặc máy chủ chưa chạy từ đó.", "No figures were sent yet: the province hasn't joined the centre (vungxa join says what it waits for), or the server hasn't run since.")
+		c.say("Chưa gửi số liệu lần nào: tỉnh chưa kết nối với trung ương (vungxa join cho biết còn chờ gì), hoặc máy chủ chưa chạy từ đó.", "No figures were sent yet: the province hasn't joined the centre (vungxa join says what it waits for), or the server hasn't run since.")
 	} else {
 		c.say("Số liệu tới %s. Hồ sơ đã gửi: %d. Lần lưu trung ương chưa ký nhận: %d.", "Figures as of %s. Records sent: %d. Saves that the centre hasn't signed for: %d.", c.when(list.FiguresMS), list.Sent, list.Unsent)
 	}

@@ -22,7 +22,7 @@ import (
 type provinceCmd struct {
 	New     provinceNew     `cmd:"" help:"Found a province's server in a new directory, with the key that certifies its offices." vi:"Lập máy chủ tỉnh trong một thư mục mới, cùng khóa chứng nhận các văn phòng."`
 	Invite  provinceInvite  `cmd:"" help:"Invite communes, each by a printed letter with a code of its own." vi:"Mời các xã, mỗi xã một thư in có mã riêng."`
-	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Xã nào đã vào, xã nào đang chờ, thư mời nào đã cũ."`
+	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Xã nào đã tham gia, xã nào đang chờ, thư mời nào đã cũ."`
 	Certify provinceCertify `cmd:"" help:"Certify the offices that wait, by the passphrase of the province's key." vi:"Chứng nhận các văn phòng đang chờ, bằng câu mật khẩu của khóa tỉnh."`
 	Send    provinceSend    `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các hồ sơ đang chờ."`
 	Member  memberCmd       `cmd:"" help:"Several machines for one province, so that one may fail." vi:"Nhiều máy chủ cho một tỉnh, để hỏng một máy vẫn làm việc."`
@@ -140,7 +140,7 @@ func askProvince[R any](ctx context.Context, c *console, a atProvince, job strin
 
 type provinceInvite struct {
 	Communes []string `arg:"" optional:"" help:"{Communes} to invite, each by its code or by a name that no other has." vi:"Các {xã} cần mời: mã, hoặc tên chỉ một nơi có."`
-	All      bool     `help:"All {communes} that have neither joined nor an invitation that still holds." vi:"Mọi {xã} chưa vào và không còn thư mời nào dùng được."`
+	All      bool     `help:"All {communes} that have neither joined nor an invitation that still holds." vi:"Mọi {xã} chưa tham gia và không còn thư mời nào dùng được."`
 	To       string   `required:"" type:"path" placeholder:"FILE.html" help:"Where the letters go, one sheet each: open the file in a browser and print it, or save it as PDF." vi:"Nơi ghi thư, mỗi {xã} một trang: mở bằng trình duyệt rồi in hoặc lưu thành PDF."`
 	Days     int      `default:"30" help:"How many days the codes last." vi:"Mã dùng được bao nhiêu ngày."`
 	Address  string   `placeholder:"HOST" help:"The name or IP address at which {offices} reach this server; remembered." vi:"Tên miền hoặc địa chỉ IP để các {xã} gọi tới máy chủ này; được nhớ lại."`
@@ -176,7 +176,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 	}
 	if len(made.Communes) == 0 {
 		return level.Errorf(node.Conflict,
-			"{Xã} nào cũng đã vào hoặc còn thư mời dùng được. Muốn gửi mã mới cho {xã} nào, hãy nêu tên {xã} đó.",
+			"{Xã} nào cũng đã tham gia hoặc còn thư mời dùng được. Muốn gửi mã mới cho {xã} nào, hãy nêu tên {xã} đó.",
 			"every {commune} has joined or has an invitation that still holds; to send one a new code, name it")
 	}
 	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at api.Province) (string, error) { return at.Letters(made.Communes) })
@@ -189,7 +189,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 	if p.JSON {
 		return json.NewEncoder(c.out).Encode(made)
 	}
-	c.say("Đã mời %d {xã}. Hãy mở %s bằng trình duyệt để in; ai có mã trong thư thì vào được thay cho {xã}.",
+	c.say("Đã mời %d {xã}. Hãy mở %s bằng trình duyệt để in; ai có mã trong thư thì kết nối được thay cho {xã}.",
 		"{Communes} invited: %d. Open %s in a browser to print it; whoever has a code can join in that {commune}'s "+
 			"place.", len(made.Communes), p.To)
 	return nil
@@ -203,8 +203,8 @@ var states = map[province.State]node.Text{
 	province.Invited:   {VI: "đã mời", EN: "invited"},
 	province.Old:       {VI: "thư mời đã hết hạn", EN: "its invitation has ended"},
 	province.Waits:     {VI: "chờ chứng nhận", EN: "waits to be certified"},
-	province.Joined:    {VI: "đã vào", EN: "has joined"},
-	province.Anew:      {VI: "đã vào, được mời lại", EN: "has joined, invited again"},
+	province.Joined:    {VI: "đã tham gia", EN: "has joined"},
+	province.Anew:      {VI: "đã tham gia, được mời lại", EN: "has joined, invited again"},
 }
 
 // Run lists the communes.

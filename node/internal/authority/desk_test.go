@@ -32,6 +32,13 @@ func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 	if code, err := s.Desk.Code(nodetest.Commune); err != nil || !strings.HasPrefix(code, "tinh.example:9001/") {
 		t.Errorf("with another port: %q, %v", code, err)
 	}
+	for by, named := range map[string]bool{"Trần Văn Thử": true, "console:root": false} {
+		_, err := s.Desk.Invite(by, api.InviteOrder{Communes: []string{nodetest.Commune}, Days: province.DaysDefault})
+		must(t, err)
+		if letter, err := s.Desk.Letters(nil); err != nil || strings.Contains(letter, by) != named {
+			t.Errorf("the letter names %s: want %v (%v)", by, named, err)
+		}
+	}
 	s.now = s.now.AddDate(0, 0, province.DaysDefault+1)
 	if _, err := s.Desk.Letters(nil); node.CodeOf(err) != node.NotFound {
 		t.Errorf("letters after the invitation has expired: %v", err)

@@ -4,7 +4,7 @@
 // Such a sentence is a template. It is written for a province and its offices, with braces around each word that is
 // different at the centre:
 //
-//	level.Errorf(node.Conflict, "{Văn phòng} này đã vào %s rồi.", "this {office} has joined %s already", name)
+//	level.Errorf(node.Conflict, "{Văn phòng} này đã kết nối với %s rồi.", "this {office} has joined %s already", name)
 //
 // A template is filled before its arguments are inserted, so a name or a user's text is never changed.
 package level
