@@ -47,6 +47,18 @@ it.each([
   expect(reachable).toEqual(expect.arrayContaining(['/machine', ...collections.map(({ id }) => `/c/${id}`)]))
 })
 
+it('counts the reports that are owed among what waits for a leader', async () => {
+  function Count() {
+    return <p>{useMenu({ page: 'kpi' }).menu.find(({ id }) => id === 'approvals')?.count}</p>
+  }
+  const answers = {
+    leaderRows: () => Promise.resolve({ rows: [], total: 2 }),
+    reports: () => Promise.resolve([{ missing: 1 }, { missing: 0 }]),
+  } as unknown as Partial<Api>
+  await draw(<Count />, { api: fakeApi({ ...as(['lanh-dao'], 'read', 'write', 'figures'), ...answers }) })
+  expect(await screen.findByText('3')).toBeDefined()
+})
+
 it('leaves out the pages that a later phase brings', async () => {
   const roadmap = {
     phases: [],

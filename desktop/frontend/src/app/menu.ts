@@ -168,7 +168,7 @@ function useRows(route: Route): Row[] {
       to: paths.approvals,
       label: t('figures.approvals'),
       current: at('approvals'),
-      ...counted(approvals),
+      ...counted(approvals + owed), // its page also lists the reports that are owed
     },
     {
       id: 'directives',

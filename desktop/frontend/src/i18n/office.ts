@@ -32,7 +32,7 @@ export const officeVi = {
     members: 'Các máy chủ của tỉnh',
     membersHint: 'Có ba máy chủ thì hỏng một máy các xã vẫn gửi được. Trang này có các bước xử lý khi mất máy chủ.',
     lost: 'Máy của các xã',
-    lostHint: 'Cắt máy bị mất, và xem văn phòng nào đã nghe tin.',
+    lostHint: 'Cắt máy bị mất, và xem máy nào đã nhận thông báo.',
     tokens: 'Phần mềm khác',
     tokensHint: 'Mã truy cập để phần mềm khác đọc hoặc ghi các sổ trên máy này.',
     api: 'Giao diện lập trình (API)',

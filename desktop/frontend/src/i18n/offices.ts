@@ -31,6 +31,7 @@ export const officesVi = {
     table: 'Xem dạng bảng',
     unsentTitle: 'Việc chưa tới tỉnh',
     unsentDays: '30 ngày',
+    noneUnsent: 'Không xã nào báo còn việc chưa gửi. Xã chưa kết nối lại có thể đã lưu thêm.',
     unsentGraph: 'Trong 30 ngày, nhiều nhất {{most}}; hôm nay {{today}}.',
     found: 'Tìm thấy {{n}} xã',
     nothing: 'Không tìm thấy xã nào.',
@@ -44,7 +45,7 @@ export const officesVi = {
       cut: 'đã cắt',
       new: 'mới',
     },
-    heap: { well: 'bình thường', wait: 'trễ, có lý do', bad: 'cần xử lý', quiet: 'mới, đã cắt' },
+    heap: { well: 'bình thường', wait: 'trễ, có lý do', bad: 'cần xử lý', quiet: 'mới hoặc đã cắt' },
     scale: { low: 'ít', high: 'nhiều' },
     column: {
       name: 'Xã',
@@ -163,6 +164,7 @@ export const officesEn = {
     table: 'Show as a table',
     unsentTitle: 'Not yet at the province',
     unsentDays: '30 days',
+    noneUnsent: 'No commune has reported unsent work. Those out of touch may have saved more since.',
     unsentGraph: 'In 30 days {{most}} at most; {{today}} today.',
     found: '{{n}} communes fit',
     nothing: 'No commune fits.',
@@ -176,7 +178,7 @@ export const officesEn = {
       cut: 'cut off',
       new: 'new',
     },
-    heap: { well: 'well', wait: 'late, explained', bad: 'needs a hand', quiet: 'new, cut off' },
+    heap: { well: 'well', wait: 'late, explained', bad: 'needs a hand', quiet: 'new or cut off' },
     scale: { low: 'little', high: 'much' },
     column: {
       name: 'Commune',

@@ -11,6 +11,9 @@ export type Line = { values: (number | null)[]; target: number | null; axes?: { 
 const ink = '#3f7fbd'
 const grey = '#76838f'
 
+/** What the vertical axis and the padding take of a large graph's width. */
+const marginsPx = 86
+
 /** The figure is a solid line with points and its target a dashed one, so colour tells nothing. */
 function draw(into: HTMLElement, width: number, height: number, { values, target, axes }: Line) {
   const axis = {
@@ -21,6 +24,11 @@ function draw(into: HTMLElement, width: number, height: number, { values, target
     grid: { stroke: `${grey}33`, width: 1 },
   }
   const xs = values.map((_, i) => i)
+  // Where the labels would overlap, only some are written, always with the latest.
+  const labels = axes?.labels ?? []
+  const labelPx = 7 * Math.max(0, ...labels.map((label) => label.length)) + 8
+  const every = Math.max(1, Math.ceil((labelPx * (xs.length - 1)) / Math.max(1, width - marginsPx)))
+  const written = labels.map((label, i) => ((labels.length - 1 - i) % every === 0 ? label : ''))
   const options: UPlot.Options = {
     width,
     height,
@@ -29,7 +37,7 @@ function draw(into: HTMLElement, width: number, height: number, { values, target
     cursor: { show: false },
     scales: { x: { time: false } },
     axes: [
-      { ...axis, size: 28, splits: xs, values: () => axes?.labels ?? [] },
+      { ...axis, size: 28, splits: xs, values: () => written },
       {
         ...axis,
         values: (_, marks) =>

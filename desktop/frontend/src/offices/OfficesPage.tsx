@@ -9,6 +9,7 @@ import { useShortcuts } from '../app/shortcuts'
 import find from '../find/find.module.css'
 import { useWords } from '../i18n'
 import { MembersNote } from '../province/MembersNote'
+import { WaitingNote } from '../province/WaitingNote'
 import { sortRows } from '../ui/columns'
 import { whenUncovered } from '../ui/focus'
 import { Card, Page } from '../ui/Page'
@@ -37,6 +38,7 @@ export function OfficesPage() {
   return (
     <Page title={t('offices.none')} tabTitle={t('offices.title')}>
       <MembersNote />
+      <WaitingNote />
       <p className={css.soft}>{t('offices.noneHint')}</p>
       <div>
         <Button component={Link} to={paths.communes}>
@@ -80,6 +82,7 @@ function Province({ province }: { province: ProvinceOffices }) {
       className={css.page}
     >
       <MembersNote />
+      <WaitingNote />
       <div className={css.top}>
         <label className={find.bar}>
           <kbd aria-hidden="true">/</kbd>

@@ -36,7 +36,7 @@ export function UnsentGraph({ days }: { days: number[] }) {
         )}
         <figcaption>
           {most === 0
-            ? t('standing.arrived')
+            ? t('offices.noneUnsent')
             : t('offices.unsentGraph', { most: showCount(most, language), today: showCount(today, language) })}
         </figcaption>
       </figure>

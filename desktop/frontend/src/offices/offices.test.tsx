@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { beforeEach, expect, it, vi } from 'vitest'
-import type { Expected, OfficeHistory, ProvinceOffices } from '../api/types'
+import type { Expected, OfficeHistory, ProvinceCommunes, ProvinceOffices } from '../api/types'
 import { office } from '../testing/offices'
 import { draw, fakeApi } from '../testing/render'
 import { toExport } from '../ui/columns'
@@ -34,6 +34,17 @@ it('begins with what needs a hand, its reason and one button', async () => {
   expect(within(row).getByText('Mất liên lạc 8 ngày; thường kết nối thứ Sáu, 7–9 giờ')).toBeDefined()
   expect(within(row).getByRole('link', { name: 'Gọi 0206 000 512' }).getAttribute('href')).toBe('tel:0206000512')
   expect(screen.getByText('1 xã bình thường.')).toBeDefined()
+})
+
+it('leads to the offices that wait to be certified', async () => {
+  const invited = { communes: [{ state: 'waits' }, { state: 'invited' }] } as ProvinceCommunes
+  const api = fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [] }),
+    province: () => Promise.resolve(invited),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByText('1 văn phòng đang chờ chứng nhận')
+  expect(screen.getByRole('link', { name: 'Chứng nhận' }).getAttribute('href')).toBe('/communes')
 })
 
 it('finds by a line that stays in the address, by the keyboard alone', async () => {

@@ -37,7 +37,7 @@ it('cuts a lost machine off by a reason and the password, and says who has heard
     api: fakeApi({ provinceMachines: () => Promise.resolve([machine('Máy hai'), stolen]), revoke }),
   })
   expect(
-    await screen.findByText('Chưa nhận thông báo: Máy hai. Sẽ báo ở lần kết nối hoặc chuyến USB tới.'),
+    await screen.findByText('Chưa xác nhận đã biết: Máy hai. Thông báo và xác nhận đi qua mạng hoặc USB.'),
   ).toBeDefined()
   await userEvent.type(screen.getByLabelText('Tìm máy hoặc xã'), 'may hai')
   await userEvent.click(screen.getByRole('button', { name: /^Cắt máy/ }))
