@@ -5,6 +5,7 @@ import { showSince } from '../format/time'
 import { useWords, type Translate } from '../i18n'
 import { lineState } from '../node/line'
 import { ageText } from '../node/age'
+import { hasProvince } from '../node/hasProvince'
 import { useNow } from '../node/useNow'
 import { Link, paths } from './router'
 
@@ -37,10 +38,7 @@ export function Standing({ node }: { node: NodeState }) {
       : ''
   const onTheWay =
     carried.length === 0 ? '' : ` ${t('header.carriedBy', { who: carried.map(({ name }) => name).join(', ') })}`
-  const alone =
-    line === 'none' ||
-    node.role === 'province' ||
-    (node.province === '' && !node.peers.some(({ role }) => role === 'province'))
+  const alone = line === 'none' || node.role === 'province' || !hasProvince(node)
   return (
     <Link to={paths.machine} data-line={line} data-unsent={alone ? undefined : count} title={t('standing.more')}>
       {refusal !== null && <b>{refusal}</b>}

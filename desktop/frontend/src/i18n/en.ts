@@ -143,7 +143,7 @@ export const en: typeof vi = {
   list: {
     total: 'Records: {{total}}',
     new: 'New',
-    search: 'Search by content, name or number…',
+    search: 'Text, name or number…',
     searchShort: 'Search',
     filters: 'Filter',
     clear: 'Clear filters',

@@ -140,7 +140,7 @@ export const vi = {
   list: {
     total: 'Có {{total}} mục',
     new: 'Thêm mới',
-    search: 'Tìm theo nội dung, tên người hoặc số…',
+    search: 'Tìm nội dung, tên, số…',
     searchShort: 'Tìm kiếm',
     filters: 'Lọc',
     clear: 'Bỏ lọc',

@@ -149,7 +149,11 @@ function Fields({ filled, ...props }: FieldsProps & { filled: string[] }) {
       .map(({ label, fields }) => ({ label, fields: fields.filter(editable).filter(wanted) }))
       .filter(({ fields }) => fields.length > 0)
   const draw = (parts: Layout) => parts.map((part, i) => <Section key={i} {...props} section={part} />)
-  if (record !== null || collection.asks === undefined) return draw(sections(() => true))
+  if (record !== null || collection.asks === undefined) {
+    const all = sections(() => true)
+    // The heading of an only section would repeat the page's title.
+    return draw(all.length === 1 ? all.map((part) => ({ ...part, label: null })) : all)
+  }
 
   const needed = collection.fields.filter((field) => field.required || filled.includes(field.name))
   const first = [...new Set([...collection.asks, ...needed.map(({ name }) => name)])]

@@ -2,12 +2,13 @@
 import { Button } from '@mantine/core'
 import { useState, type ReactNode } from 'react'
 import { asProblem } from '../api/problem'
-import { useApart, useApi, useReadOnly, useRecord, useSearchPage } from '../api/queries'
+import { useApi, useNode, useReadOnly, useRecord, useSearchPage } from '../api/queries'
 import type { Collection, Rec, Schema, Values } from '../api/types'
 import { useNotice } from '../app/notices'
 import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
+import { hasProvince } from '../node/hasProvince'
 import { ReceptionPage } from '../reception/ReceptionPage'
 import { receives } from '../reception/state'
 import { shownCode } from '../schema/fields'
@@ -26,11 +27,12 @@ export type CollectionProps = { schema: Schema; collection: Collection }
 function useSaved() {
   const { t } = useWords()
   const notice = useNotice()
-  const apart = useApart()
+  const node = useNode().data
+  const joined = node !== undefined && hasProvince(node)
   return (record: Rec) => {
     notice(
       t('record.saved'),
-      apart || record.tick === 'province' || record.tick === 'covered' ? undefined : t('record.savedLater'),
+      !joined || record.tick === 'province' || record.tick === 'covered' ? undefined : t('record.savedLater'),
     )
     navigate(paths.record(record.collection, record.id), { replace: true, unguarded: true })
   }
