@@ -109,6 +109,7 @@ func TestChecks(t *testing.T) {
 		"resolved, not marked":       {"petitions", map[string]any{"TrangThai": "Assigned", "NgayTiepNhan": int64(1), "NgayGiaiQuyet": int64(2)}, []string{"resolved-not-marked"}},
 		"marked, no date":            {"petitions", map[string]any{"TrangThai": "published", "NgayTiepNhan": int64(1)}, []string{"marked-not-resolved"}},
 		"due and transferred first":  {"petitions", map[string]any{"NgayTiepNhan": int64(5), "HanGiaiQuyet": int64(1), "NgayChuyen": int64(2)}, []string{"transferred-before-received", "due-before-received"}},
+		"a document dated later":     {"documents", map[string]any{"NgayVanBan": "2062-12-24", "NgayDen": int64(1)}, []string{"dated-after-received"}},
 		"an item that ends first":    {"code_items", map[string]any{"TuNgay": "2026-01-02", "DenNgay": "2026-01-01"}, []string{"ends-before-it-begins"}},
 	} {
 		col, _ := p.Collection(c.collection)

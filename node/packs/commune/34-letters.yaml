@@ -99,4 +99,4 @@ collections:
       - id: due-before-received
         order: [NgayNhan, Han]
         severity: flag
-        message: {vi: "Hạn trước ngày bắt đầu; hãy xem lại hạn", en: "Due before it began; look at the deadline"}
+        message: {vi: "Hạn trước ngày nhận đơn; hãy xem lại hạn", en: "Due before it arrived; check the deadline"}

@@ -103,4 +103,8 @@ collections:
       - id: due-before-received
         order: [NgayDen, Han]
         severity: flag
-        message: {vi: "Hạn trước ngày bắt đầu; hãy xem lại hạn", en: "Due before it began; look at the deadline"}
+        message: {vi: "Hạn trước ngày đến; hãy xem lại hạn", en: "Due before it arrived; check the deadline"}
+      - id: dated-after-received
+        order: [NgayVanBan, NgayDen]
+        severity: flag
+        message: {vi: "Ngày văn bản sau ngày đến; hãy xem lại ngày", en: "Dated after it arrived; check the dates"}

@@ -59,7 +59,7 @@ collections:
       - {id: 6, name: ChucVuNguoiKy, label: {vi: Chức vụ người ký, en: Their position}, type: text, max: 100}
       - {id: 7, name: KyHieu, label: {vi: Chữ đầu của mã hồ sơ, en: Letters of the numbers}, type: text, max: 6,
          hint: {vi: "Ví dụ BL cho xã Bảo Lâm; để trống thì lấy chữ đầu của tên xã", en: "Such as BL; left empty, the initials of the commune"}}
-      - {id: 8, name: CoQuanCapTren, label: {vi: Cơ quan cấp trên trên giấy tờ, en: The office above it on paper}, type: text, max: 200}
+      - {id: 8, name: CoQuanCapTren, label: {vi: Cơ quan chủ quản, en: Parent authority}, type: text, max: 200}
       - {id: 9, name: DiaDanh, label: {vi: Địa danh trước ngày tháng, en: Place beside the date}, type: text, max: 100}
     sections:
       - label: {vi: Văn phòng, en: Office}
@@ -132,7 +132,7 @@ collections:
     fields:
       - {id: 1, name: Ngay, label: {vi: Ngày, en: Day}, type: date, required: true, filter: true, sortable: true}
       - {id: 2, name: LamViec, label: {vi: Làm việc, en: Worked}, type: bool, filter: true, sortable: true,
-         hint: {vi: "Có: ngày làm bù. Không: ngày nghỉ", en: "Yes: a day worked in exchange. No: a day off"}}
+         hint: {vi: "Ngày nghỉ thì để trống; ngày làm bù thì chọn có", en: "Leave empty for a day off; yes for a day worked"}}
       - {id: 3, name: Ten, label: {vi: Tên gọi, en: Name}, type: text, max: 200, required: true, sortable: true, search: true}
       - {id: 4, name: CanCu, label: {vi: Căn cứ, en: Basis}, type: text, max: 300,
          hint: {vi: "Số, ngày và cơ quan ban hành", en: "Its number, date and issuer"}}
