@@ -54,8 +54,9 @@ func TestProvinceListsAndExportsByCommune(t *testing.T) {
 	}
 
 	csv := b.exported("petitions", "csv", own, "NoiDung", "MaPhanAnh")
-	if want := "\ufeffThuộc xã,Nội dung,Mã phản ánh\r\n" + found[0].Commune + ",Cống tràn,"; !strings.HasPrefix(csv, want) {
-		t.Errorf("the export is %q; want it to begin with %q", csv, want)
+	start, end := "\ufeffNội dung,Mã phản ánh,", ","+found[0].Commune+"\r\n"
+	if !strings.HasPrefix(csv, start) || !strings.Contains(csv, ",Thuộc xã\r\n") || !strings.HasSuffix(csv, end) {
+		t.Errorf("the export is %q; want the commune after the other columns", csv)
 	}
 	for _, format := range []string{"csv", "xlsx"} {
 		before := o.allValues("petitions")

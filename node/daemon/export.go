@@ -11,7 +11,7 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// ExportList sends a list as the pieces of a file. At a province, the commune comes first unless columns are chosen.
+// ExportList sends a list as the pieces of a file. At a province, the commune is added unless columns are chosen.
 func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any) error) (exports.Written, error) {
 	if err := d.engine.AwaitIndex(ctx); err != nil {
 		return exports.Written{}, err

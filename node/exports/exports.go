@@ -6,7 +6,6 @@ package exports
 import (
 	"context"
 	"io"
-	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
@@ -30,7 +29,8 @@ type List struct {
 	Format     sheet.Format
 	English    bool
 	SkipSecret bool
-	// CommuneOf names a record's commune, for a first column in a province's list. Nil leaves that column out.
+	// CommuneOf names a record's commune, for a province's list. Nil leaves that column out. It follows the other
+	// columns, so that programs which read them by position keep working.
 	CommuneOf func(*engine.View) string
 }
 
@@ -47,11 +47,10 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 	if err != nil {
 		return n, err
 	}
-	firstField := 0
+	fields := len(values)
 	if l.CommuneOf != nil {
-		columns = slices.Insert(columns, 0, sheet.Column{Heading: l.say(imports.CommuneColumn), Width: 24})
-		values = slices.Insert(values, 0, func(record *engine.View) any { return l.CommuneOf(record) })
-		firstField = 1
+		columns = append(columns, sheet.Column{Heading: l.say(imports.CommuneColumn), Width: 24})
+		values = append(values, func(record *engine.View) any { return l.CommuneOf(record) })
 	}
 	var marks func(*engine.View, []any) (string, error)
 	if l.Format == sheet.XLSX {
@@ -79,7 +78,7 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 				row[i] = value(record)
 			}
 			if marks != nil {
-				if row[len(values)], err = marks(record, row[firstField:]); err != nil {
+				if row[len(values)], err = marks(record, row[:fields]); err != nil {
 					return err
 				}
 			}

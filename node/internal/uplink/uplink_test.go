@@ -137,7 +137,8 @@ func TestNothingIsSentUntilTheCentreAcceptsTheCode(t *testing.T) {
 		t.Fatalf("while the code waits: %v", err)
 	}
 	f.inner.accept()
-	if !f.sends() || !f.sends() || !f.holds() {
+	first, second := f.sends(), f.sends() // The second pass must not record the joining again.
+	if !first || !second || !f.holds() {
 		t.Error("the server that has joined doesn't send")
 	}
 	if events, err := f.cfg.Audit.List(); err != nil || len(events) != 1 {
