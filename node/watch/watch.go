@@ -94,7 +94,8 @@ func New(cfg Config) *Watch {
 // every is the time between rounds. The first waits too, so offices can reconnect after a start.
 const every = 5 * time.Minute
 
-// Loop returns the background loop that makes the rounds. Only a cluster's leader runs it, so that an alarm is sent once.
+// Loop returns the background loop that makes the rounds. Only a cluster's leader runs it, so that each alarm is
+// sent once.
 func (w *Watch) Loop() loop.Loop {
 	return loop.Loop{
 		Name: "monitoring.alarms", Run: w.round, LeaderOnly: true,

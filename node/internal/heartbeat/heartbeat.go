@@ -75,7 +75,8 @@ func (s *Sender) ServerPart(connected func() []crdt.Device) part.Part {
 
 func (s *Sender) sendLoop(afterwards func() error) loop.Loop {
 	return loop.Loop{
-		Name: "heartbeats.send", Delay: s.cfg.Keeper.Due(), Every: health.Every, Backoff: loop.Backoff{Min: health.Every},
+		Name: "heartbeats.send", Delay: s.cfg.Keeper.Due(), Every: health.Every,
+		Backoff: loop.Backoff{Min: health.Every},
 		Run: func(context.Context) error {
 			if err := s.send(false); err != nil {
 				return err

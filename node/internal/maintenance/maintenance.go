@@ -67,7 +67,10 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 // Part returns what maintenance adds to a node.
 func (s *Service) Part() part.Part {
 	return part.Part{Name: "maintenance", Loops: []loop.Loop{
-		{Name: "maintenance.daily", Run: s.daily, Every: checkEvery, Backoff: loop.Backoff{Min: checkEvery, Max: cleanUpEvery}},
+		{
+			Name: "maintenance.daily", Run: s.daily, Every: checkEvery,
+			Backoff: loop.Backoff{Min: checkEvery, Max: cleanUpEvery},
+		},
 		s.diskLoop(),
 	}}
 }
@@ -101,7 +104,8 @@ func (s *Service) scrub(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("check the whole store: %w", err)
 	}
-	s.cfg.Log.Info("the whole store was checked", "keys", done.Keys, "entries", done.Entries, "damaged", len(done.Damage))
+	s.cfg.Log.Info("the whole store was checked",
+		"keys", done.Keys, "entries", done.Entries, "damaged", len(done.Damage))
 	if err = s.cfg.Engine.Mend(); err != nil {
 		err = fmt.Errorf("repair what is damaged: %w", err)
 	}

@@ -91,7 +91,8 @@ func (s *Service) open() (err error) {
 		cfg.Proxy, cfg.Control, cfg.Visit = "", api.Control{}, nil
 		return api.New(cfg)
 	})
-	s.own = api.Server(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { page().ServeHTTP(w, r) }), s.cfg.Log)
+	handler := func(w http.ResponseWriter, r *http.Request) { page().ServeHTTP(w, r) }
+	s.own = api.Server(http.HandlerFunc(handler), s.cfg.Log)
 	return nil
 }
 
@@ -187,16 +188,19 @@ func explain(err error, name string, found []visit.Found) error {
 		e := node.Errorf(node.Invalid, "%q là tên của nhiều máy. Hãy dùng mã của máy:",
 			"%q is the name of several machines; use the number of the one that you mean:", name)
 		for _, f := range found {
-			e.Fields = append(e.Fields, node.FieldError{Field: f.Device.String(), Message: node.Text{VI: f.Name, EN: f.Name}})
+			machine := node.Text{VI: f.Name, EN: f.Name}
+			e.Fields = append(e.Fields, node.FieldError{Field: f.Device.String(), Message: machine})
 		}
 		return e
 	case errors.Is(err, visit.ErrRefused):
 		return node.Errorf(node.Forbidden,
 			"Máy đó không nhận máy này: hai máy không cùng văn phòng, và máy này không phải của tỉnh: %w",
-			"that machine doesn't let this one in: they aren't of one office, and this one isn't the province's: %w", err)
+			"that machine doesn't let this one in: they aren't of one office, and this one isn't the province's: %w",
+			err)
 	}
 	return node.Errorf(node.Unavailable,
-		"Chưa tới được máy nào tên là “%[1]s”. Máy đó phải đang chạy và có đường truyền nhanh tới máy này hoặc tới tỉnh.",
+		"Chưa tới được máy nào tên là “%[1]s”. "+
+			"Máy đó phải đang chạy và có đường truyền nhanh tới máy này hoặc tới tỉnh.",
 		"no machine called %q can be reached: it has to run, with a fast line to this one or to the province; "+
 			"the settings list the machines' names: %w", name, err)
 }

@@ -42,7 +42,8 @@ type Config struct {
 func Part(cfg Config) part.Part {
 	s := &switcher{Config: cfg}
 	return part.Part{Name: "stuck logs", Loops: []loop.Loop{{
-		Name: "logs.unstick", Run: s.switchIfStuck, Every: switchEvery, Changed: []func() <-chan struct{}{cfg.PeersChanged},
+		Name: "logs.unstick", Run: s.switchIfStuck, Every: switchEvery,
+		Changed: []func() <-chan struct{}{cfg.PeersChanged},
 	}}}
 }
 

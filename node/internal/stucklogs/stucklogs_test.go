@@ -21,13 +21,13 @@ func TestOnlyLogsThatANewOneMayHelpAreReplaced(t *testing.T) {
 		refused        refusals
 		accepted, want logs
 	}{
-		"the first entry is refused":       {refusals{first: seal}, nil, logs{first}},
-		"a later entry is refused":         {refusals{first: seal, second: seal, third: seal}, logs{third}, logs{third}},
-		"one log partly, the next wholly":  {refusals{first: seal, second: seal}, logs{first}, logs{first, second}},
-		"everything is refused":            {refusals{first: seal, second: seal}, nil, nil},
-		"another device's log is refused":  {refusals{others: seal}, nil, nil},
-		"the device is revoked":            {refusals{first: revoked}, nil, nil},
-		"another device's log beside ours": {refusals{first: seal, others: seal}, nil, logs{first}},
+		"the first entry is refused":  {refusals{first: seal}, nil, logs{first}},
+		"a later entry is refused":    {refusals{first: seal, second: seal, third: seal}, logs{third}, logs{third}},
+		"one partly, the next wholly": {refusals{first: seal, second: seal}, logs{first}, logs{first, second}},
+		"everything is refused":       {refusals{first: seal, second: seal}, nil, nil},
+		"another's log is refused":    {refusals{others: seal}, nil, nil},
+		"the device is revoked":       {refusals{first: revoked}, nil, nil},
+		"another's log beside ours":   {refusals{first: seal, others: seal}, nil, logs{first}},
 	} {
 		accepted := map[crdt.LogID]bool{}
 		for _, log := range c.accepted {

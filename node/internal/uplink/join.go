@@ -12,7 +12,8 @@ import (
 )
 
 var errNoDrives = node.Errorf(node.Conflict,
-	"Tỉnh kết nối với trung ương bằng đường truyền, không bằng USB.", "a province joins the centre over a line, not by stick")
+	"Tỉnh kết nối với trung ương bằng đường truyền, không bằng USB.",
+	"a province joins the centre over a line, not by stick")
 
 // Do carries out a request of `vungxa join`. The first code creates the uplink's node.
 func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state api.JoiningState, err error) {
@@ -47,7 +48,8 @@ func (u *Uplink) Do(ctx context.Context, r provincejoin.Request) (state api.Join
 	}
 	if state.Offer != "" {
 		state.Why = api.Trouble(node.Errorf(node.Conflict,
-			"Kết nối với %s? Số liệu của cả tỉnh sẽ tự gửi tới đó; hồ sơ thì chỉ gửi khi quản trị viên đã xem danh sách.",
+			"Kết nối với %s? Số liệu của cả tỉnh sẽ tự gửi tới đó; "+
+				"hồ sơ thì chỉ gửi khi quản trị viên đã xem danh sách.",
 			"Join %s? The province's figures will go to it by themselves; "+
 				"records only once an administrator has seen the list.", state.Offer))
 	}

@@ -20,7 +20,8 @@ import (
 // OwnDisk warns that a path isn't on a USB drive but on the node's own disk. What is written there goes nowhere,
 // although it counts as on its way.
 var OwnDisk = node.Text{
-	VI: "Chú ý: đường dẫn này nằm cùng ổ đĩa với dữ liệu (hoặc USB chưa được gắn vào đó). Những gì ghi ở đó vẫn còn trên " +
+	VI: "Chú ý: đường dẫn này nằm cùng ổ đĩa với dữ liệu (hoặc USB chưa được gắn vào đó). " +
+		"Những gì ghi ở đó vẫn còn trên " +
 		"máy này: hãy chọn đúng USB, hoặc tự chép các tệp đi.",
 	EN: "Note: this path is on the node's own disk (or the stick is not mounted there). What is written there is " +
 		"still on this machine: choose the stick, or copy the files from there yourself.",

@@ -29,7 +29,8 @@ func monthlyRegisters(pack *schema.Pack) map[string]*tally.Register {
 		if c.KPI == nil {
 			continue
 		}
-		register := &tally.Register{ID: "monthly " + c.ID, Measures: monthlyMeasures()} // No collection's ID has a space.
+		// The ID can't be that of a pack's register, since no collection's ID has a space.
+		register := &tally.Register{ID: "monthly " + c.ID, Measures: monthlyMeasures()}
 		for i, measure := range register.Measures {
 			measure.Register, measure.Index = register, i
 		}
