@@ -1,7 +1,7 @@
 // The providers around the pages.
-import { MantineProvider } from '@mantine/core'
+import { MantineProvider, mergeThemeOverrides } from '@mantine/core'
 import { QueryClientProvider } from '@tanstack/react-query'
-import { Component, useState, type ReactNode } from 'react'
+import { Component, useMemo, useState, type ReactNode } from 'react'
 import { createApi } from '../api/client'
 import { ApiProvider, createQueryClient } from '../api/queries'
 import { currentLanguage, useWords } from '../i18n'
@@ -13,8 +13,9 @@ import { Shell } from './Shell'
 
 export function App({ first, code }: { first: Phase; code: string | null }) {
   const [{ api, client, onSignedOut }] = useState(wire)
+  const translated = useTranslatedTheme()
   return (
-    <MantineProvider theme={theme} defaultColorScheme="auto">
+    <MantineProvider theme={translated} defaultColorScheme="auto">
       <Catch>
         <QueryClientProvider client={client}>
           <ApiProvider value={api}>
@@ -30,6 +31,15 @@ export function App({ first, code }: { first: Phase; code: string | null }) {
       </Catch>
     </MantineProvider>
   )
+}
+
+/** The theme, with the labels that Mantine would otherwise give in English. */
+function useTranslatedTheme() {
+  const toggle = useWords().t('signIn.reveal')
+  return useMemo(() => {
+    const defaultProps = { visibilityToggleButtonProps: { 'aria-label': toggle } }
+    return mergeThemeOverrides(theme, { components: { PasswordInput: { defaultProps } } })
+  }, [toggle])
 }
 
 function wire() {

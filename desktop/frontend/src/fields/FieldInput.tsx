@@ -3,7 +3,7 @@ import { Autocomplete, MultiSelect, Select, TagsInput, Textarea, TextInput } fro
 import { memo } from 'react'
 import type { CodeList, Collection, Field } from '../api/types'
 import { pick, useWords } from '../i18n'
-import { dateKind, splitLines } from '../schema/fields'
+import { dateKind, isDayKind, splitLines } from '../schema/fields'
 import { DateField } from '../ui/DateField'
 import { useSuggestions } from './suggestions'
 
@@ -26,6 +26,7 @@ export const FieldInput = memo(function FieldInput({ onType, ...rest }: FieldInp
   const { field, list } = rest
   const props: InputProps = { ...rest, onType: (typed) => onType(field.name, typed) }
   if (field.type === 'date' || field.type === 'datetime') return <DayInput {...props} />
+  if (isDayKind(rest.collection, field)) return <DayKindInput {...props} />
   if (field.type === 'bool') return <BoolInput {...props} />
   if (field.type === 'list') return <ListInput {...props} />
   if (list === null) return <PlainInput {...props} />
@@ -106,6 +107,27 @@ function BoolInput(props: InputProps) {
       clearable
       placeholder={t('form.choose')}
       value={props.typed || null}
+      onChange={(v) => props.onType(v ?? '')}
+    />
+  )
+}
+
+/** An empty value means a day off, so it shows as one. */
+function DayKindInput(props: InputProps) {
+  const { t } = useWords()
+  const label = t('record.dayKind.label')
+  return (
+    <Select
+      {...useCommon(props)}
+      label={label}
+      aria-label={label}
+      description={undefined}
+      data={[
+        { value: 'false', label: t('record.dayKind.off') },
+        { value: 'true', label: t('record.dayKind.worked') },
+      ]}
+      allowDeselect={false}
+      value={props.typed || 'false'}
       onChange={(v) => props.onType(v ?? '')}
     />
   )

@@ -2,6 +2,7 @@
 export const signInVi = {
   signIn: {
     title: 'Đăng nhập',
+    reveal: 'Hiện hoặc ẩn ký tự đã gõ',
     officer: 'Cán bộ',
     password: 'Mật khẩu',
     submit: 'Đăng nhập',
@@ -40,6 +41,7 @@ export const signInVi = {
 export const signInEn: typeof signInVi = {
   signIn: {
     title: 'Sign in',
+    reveal: 'Show or hide what is typed',
     officer: 'Officer',
     password: 'Password',
     submit: 'Sign in',

@@ -11,7 +11,8 @@ export const updateVi = {
   nowHow:
     'Chương trình dừng vài giây, rồi mọi người ở máy này đăng nhập lại. Nếu bản mới không chạy được, bản cũ chạy tiếp.',
   asked: 'Máy đang cập nhật. Khi trang hỏi, hãy đăng nhập lại.',
-  how: 'Mỗi máy tự cập nhật ngoài giờ làm việc, kể cả giờ nghỉ trưa. Danh sách chỉ có những máy đã báo kết quả.',
+  how: 'Mỗi máy tự cập nhật ngoài giờ làm việc, kể cả giờ nghỉ trưa.',
+  listed: 'Danh sách chỉ có những máy đã báo kết quả.',
 }
 
 export const updateEn: typeof updateVi = {
@@ -26,5 +27,6 @@ export const updateEn: typeof updateVi = {
   nowHow:
     'The program stops for some seconds, and everybody at this machine signs in again. If the new one doesn’t work, the old one goes on.',
   asked: 'The machine is updating. Sign in again when the page asks.',
-  how: 'Each machine updates itself outside office hours, also in the lunch break. One that hasn’t answered isn’t listed yet.',
+  how: 'Each machine updates itself outside office hours, also in the lunch break.',
+  listed: 'A machine that hasn’t answered isn’t listed yet.',
 }

@@ -58,7 +58,8 @@ function RankedBy({ card, board, all, setAll }: Props) {
   const behind = worst.filter((row) => missesTarget(row, card)).map(({ commune }) => commune.code)
   const unranked = communes.data.length - ranked.length
   const list = { card, period, most: card.unit === 'percent' ? 100 : Math.max(1, ...ranked.map(({ value }) => value)) }
-  const title = t('figures.ranking.title', { figure: label(card.label), n: ranked.length })
+  const figure = label(card.label)
+  const title = ranked.length === 0 ? figure : t('figures.ranking.title', { figure, n: ranked.length })
   const low = card.better === 'low'
   return (
     <>

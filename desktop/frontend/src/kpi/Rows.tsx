@@ -31,7 +31,7 @@ export function Rows({ rows, empty }: { rows: LeaderRow[]; empty: string }) {
 function Row({ schema, collection, row }: { schema: Schema; collection: Collection; row: LeaderRow }) {
   const { t, label } = useWords()
   const { task } = row
-  const { take, asking } = useTakeStep({ schema, collection, record: task, whose: task.code })
+  const { take, asking } = useTakeStep({ schema, collection, record: task, task })
   const day = row.date_ms === null ? '' : showDate(officeDay(row.date_ms))
   const holder = task.holder ?? (task.due?.done === false ? t('figures.nobody') : '')
   return (

@@ -94,14 +94,18 @@ export function Board({ schema, collection, state, set, total, onOpen }: Props) 
 function useDrag({ schema, collection }: CollectionProps) {
   const api = useApi()
   const readOnly = useReadOnly(collection)
-  const [record, setRecord] = useState({ collection: collection.id, id: '', version: '' })
+  const [record, setRecord] = useState<Pick<Rec, 'collection' | 'id' | 'version' | 'task'>>({
+    collection: collection.id,
+    id: '',
+    version: '',
+  })
   const [dragging, setDragging] = useState(false)
   const read = useQuery({
     queryKey: ['records', collection.id, 'one', record.id],
     queryFn: () => api.record(collection.id, record.id),
     enabled: dragging,
   })
-  const { take, asking } = useTakeStep({ schema, collection, record })
+  const { take, asking } = useTakeStep({ schema, collection, record, task: record.task })
   const of = (card: Rec) => ({
     draggable: !readOnly,
     onDragStart: () => {

@@ -1,5 +1,5 @@
 // What applies in a register of settings until the office has set its own.
-import type { Values } from '../api/types'
+import type { Field, Values } from '../api/types'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
@@ -19,6 +19,8 @@ export function Defaults({ schema, collection, hasOwn }: CollectionProps & { has
       (field) =>
         fromTyped(field, listOf(schema, field), toTyped(field, row[field.name])).complaint?.kind !== 'notInList',
     )
+  // A term that names no register or category applies to all of them.
+  const blank = ({ type }: Field) => (collection.id === 'terms' && type === 'code' ? t('list.tab.all') : '–')
   return (
     <Card flush title={t('list.defaults')} aside={language === 'vi' && collection.source}>
       <Table
@@ -29,7 +31,7 @@ export function Defaults({ schema, collection, hasOwn }: CollectionProps & { has
         columns={fields.map((field) => ({
           id: field.name,
           header: label(field.label),
-          value: (row: Values) => valueText(schema, field, row[field.name], language, t) ?? '–',
+          value: (row: Values) => valueText(schema, field, row[field.name], language, t) ?? blank(field),
         }))}
       />
     </Card>

@@ -4,7 +4,7 @@ import { useApi, useReadOnly } from '../api/queries'
 import { navigate, paths } from '../app/router'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
-import { toSearch, type ListState } from '../schema/search'
+import { isNarrowed, tabOf, toSearch, type ListState } from '../schema/search'
 import { ExportMenu, type Offer } from '../ui/ExportMenu'
 import { usePrintRegister } from './Register'
 
@@ -23,12 +23,15 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
         watch,
       ),
   })
+  const tab = tabOf(collection, state)
+  const ofTab = tab === 'all' ? undefined : t('sheets.onlyTab', { tab: t(`list.tab.${tab}`) })
   return (
     <>
       {printing}
       <ExportMenu
         title={label(collection.label)}
         offers={[offer(t('sheets.shown'), printed ?? collection.columns), offer(t('sheets.all'), [])]}
+        scope={isNarrowed(state) ? t('sheets.onlyFound') : ofTab}
         onPrint={print}
       >
         {mayImport && (

@@ -1,7 +1,7 @@
 // A register's rows. Work with deadlines shows when it is due, what it is, who has it and its next step. Any other
 // register shows the pack's columns. Either way the content comes first, and the number last.
 import { Button } from '@mantine/core'
-import { useRef, type ReactNode } from 'react'
+import { Fragment, useRef, type ReactNode } from 'react'
 import type { Field, Move, Rec } from '../api/types'
 import { paths } from '../app/router'
 import { valueText } from '../fields/FieldValue'
@@ -84,7 +84,13 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
           {record.damaged === true ? t('list.damaged') : (text(record, title) ?? t('record.untitled'))}
         </span>
       ),
-      detail: (record) => <Facts record={record} facts={facts.map((field) => brief(record, field))} />,
+      detail: (record) => (
+        <Facts
+          record={record}
+          facts={facts.map((field) => brief(record, field))}
+          code={shownCode(collection, record)}
+        />
+      ),
     }))
   const commune: Column<Rec> = { id: '_commune', header: t('list.commune'), value: (record) => record.commune }
   const progress: Column<Rec> = {
@@ -119,7 +125,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
 }
 
 /** The line below a record's content: its other columns, and whatever is amiss with it. */
-function Facts({ record, facts }: { record: Rec; facts: (string | null)[] }) {
+function Facts({ record, facts, code }: { record: Rec; facts: (string | null)[]; code: string | null }) {
   const { t, label } = useWords()
   const undelivered = useUndelivered()
   const amiss = [
@@ -130,7 +136,12 @@ function Facts({ record, facts }: { record: Rec; facts: (string | null)[] }) {
   const plain = facts.filter(Boolean)
   return (
     <>
-      {plain.join(' · ')}
+      {plain.map((fact, i) => (
+        <Fragment key={i}>
+          {i > 0 && ' · '}
+          {fact === code ? <span data-code>{fact}</span> : fact}
+        </Fragment>
+      ))}
       {plain.length > 0 && amiss.length > 0 && ' · '}
       {amiss.length > 0 && <span className={css.amiss}>{amiss.join(' · ')}</span>}
     </>
@@ -172,7 +183,7 @@ function NextStep({ schema, collection, record }: CollectionProps & { record: Re
     schema,
     collection,
     record,
-    whose: record.task?.who || record.task?.code || record.title,
+    task: record.task,
     // The row may leave the list, so the keyboard goes on from the next one.
     onDone: () => setTimeout(() => rowBelow.current?.focus()),
   })

@@ -4,7 +4,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useState, type ComponentProps } from 'react'
 import { asProblem } from '../api/problem'
 import { useAcceptRecord, useApi, useRecord } from '../api/queries'
-import type { Collection, Field, Move, Rec, Schema, Values } from '../api/types'
+import type { Collection, Field, Move, Rec, Schema, Task, Values } from '../api/types'
 import { useNotice } from '../app/notices'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
@@ -12,7 +12,7 @@ import { useNow } from '../node/useNow'
 import { printHtml } from '../reception/print'
 import { fields as known, receives } from '../reception/state'
 import { completeDraft, typeIn, type Draft } from '../schema/draft'
-import { findField, fromTyped, listOf, toTyped } from '../schema/fields'
+import { findField, fromTyped, isTemporary, listOf, toTyped } from '../schema/fields'
 import { FormDialog } from '../ui/Form'
 import { ProblemNote } from '../ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
@@ -48,14 +48,17 @@ export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
   )
 }
 
+/** What a dialog opened from a list says about its record. */
+type Subject = Pick<Task, 'who' | 'code' | 'about'>
+
 /** Takes a step: at once, or after asking for what it needs. `asking` is the question, or why it wasn't done. */
 export function useTakeStep({
   schema,
   collection,
   record,
-  whose,
+  task,
   onDone,
-}: Props & { whose?: string; onDone?: () => void }) {
+}: Props & { task?: Subject | undefined; onDone?: () => void }) {
   const { t } = useWords()
   const [chosen, setChosen] = useState<Move | null>(null)
   const step = useStep(record, () => {
@@ -78,7 +81,7 @@ export function useTakeStep({
           schema={schema}
           collection={collection}
           move={chosen}
-          whose={whose}
+          task={task}
           error={step.error}
           saving={step.isPending}
           go={(values) => step.mutate({ move: chosen, values })}
@@ -117,14 +120,14 @@ function useStep(record: Stepping, done: () => void) {
 
 type DialogProps = Props & {
   move: Move
-  whose: string | undefined
+  task: Subject | undefined
   error: unknown
   saving: boolean
   go: (values: Values) => void
   close: () => void
 }
 
-function StepDialog({ schema, collection, record, move, whose, error, saving, go, close }: DialogProps) {
+function StepDialog({ schema, collection, record, move, task, error, saving, go, close }: DialogProps) {
   const { t, label } = useWords()
   const now = useNow()
   const fields = [...move.asks, ...move.offers]
@@ -152,9 +155,11 @@ function StepDialog({ schema, collection, record, move, whose, error, saving, go
       go(Object.fromEntries(read.map(([{ name }, { value }]) => [name, value ?? null])))
   }
   const errors: Record<string, string> = { ...said.fields, ...wrong }
+  const codeField = findField(collection, collection.code ?? '')
+  const code = codeField !== undefined && isTemporary(codeField, task?.code) ? '' : task?.code
   return (
     <FormDialog
-      title={whose === undefined ? label(move.label) : `${label(move.label)} · ${whose}`}
+      title={[label(move.label), task?.who || code].filter(Boolean).join(' · ')}
       onClose={close}
       data-step={move.id}
       onSubmit={submit}
@@ -165,6 +170,7 @@ function StepDialog({ schema, collection, record, move, whose, error, saving, go
       busyLabel={t('record.saving')}
       submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
     >
+      {task !== undefined && task.about !== '' && <p>{task.about}</p>}
       {fields.map((field) => {
         const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }
         if (receives(collection) && field.name === known.missing)

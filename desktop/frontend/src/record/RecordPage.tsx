@@ -73,11 +73,19 @@ function useWhatHolds(collection: Collection): Values | null {
   // Several rows of defaults are about different things, and a new record changes only what it names.
   const [defaults] = (collection.defaults?.length === 1 ? collection.defaults : []) as Values[]
   const newest = useSearchPage(collection.id, { limit: 1, sort: collection.sort }, defaults !== undefined)
+  const node = useNode()
+  if (collection.id === 'office')
+    return node.isPending ? null : { TenCoQuan: officeName(node.data?.commune?.name ?? '') }
   if (defaults === undefined) return {}
   if (newest.isPending) return null
   const values = newest.data?.items[0]?.values ?? defaults
   const days = collection.fields.filter(({ type }) => type === 'date').map(({ name }) => name)
   return Object.fromEntries(Object.entries(values).filter(([name, value]) => value !== null && !days.includes(name)))
+}
+
+/** On paper a commune's office is its People's Committee. Any other organisation goes by its own name. */
+function officeName(name: string): string {
+  return (/^(xã|phường|đặc khu) /i.test(name) ? `Ủy ban nhân dân ${name}` : name).toUpperCase()
 }
 
 type RecordPageProps = CollectionProps & { id: string; editing: boolean }

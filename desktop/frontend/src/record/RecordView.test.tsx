@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Rec, Sibling } from '../api/types'
-import { boat, boats, schema } from '../testing/pack'
+import { boat, boats, nodeState, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { RecordView } from './RecordView'
 
@@ -93,4 +93,22 @@ it.each([
       .map((step) => step.textContent),
   ).toEqual(states)
   expect(card.textContent).toContain(sentence)
+})
+
+it('shows a warning once, and leaves the title to the heading', async () => {
+  const flags = [
+    { check: 'c', message: { vi: 'Đến sau khi rời', en: 'Came after it left' }, fields: ['NgayDen', 'GioRoi'] },
+    { check: 'd', message: { vi: 'Cần xem lại', en: 'Look again' }, fields: [] },
+  ]
+  await draw(view(boat({}, { flags, title: 'Sao Mai' })))
+  expect(screen.getAllByText('Đến sau khi rời').length).toBe(1)
+  expect(screen.getAllByText('Cần xem lại').length).toBe(1)
+  expect(screen.queryByText('Sao Mai')).toBeNull()
+})
+
+it('awaits no province in an office that has joined none', async () => {
+  const node = () => Promise.resolve({ ...nodeState, province: '' })
+  await draw(view(boat({}, { tick: 'office' })), { api: fakeApi({ node }) })
+  await screen.findByText(/chưa kết nối với tỉnh/)
+  expect(screen.queryByText('Tỉnh đã nhận')).toBeNull()
 })

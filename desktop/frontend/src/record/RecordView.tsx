@@ -1,12 +1,12 @@
 // A record as it stands: fields by section on the left, what is known about it on the right.
 import { useState } from 'react'
 import { petitions, SavedSorting } from '../ai/Sorting'
-import type { Field, Rec, Schema, Value } from '../api/types'
+import type { Collection, Field, Rec, Schema, Value } from '../api/types'
 import { Link, paths } from '../app/router'
 import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
-import { isConflicted, layout } from '../schema/fields'
+import { isConflicted, isDayKind, layout } from '../schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
@@ -36,9 +36,16 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
     isConflicted(record, field.name) ||
     record.flags.some((flag) => flag.fields.includes(field.name))
   const sections = all
-    .map(({ label, fields }) => ({ label, fields: fields.filter(shown) }))
+    .map(({ label, fields }) => ({
+      label,
+      fields: fields.filter((field) => shown(field) && !repeatsTitle(collection, record, field)),
+    }))
     .filter(({ fields }) => fields.length > 0)
   const empty = all.flatMap(({ fields }) => fields).filter((field) => !shown(field)).length
+  // A warning stands once: beside the first of its fields, or in a card if it names none.
+  const names = sections.flatMap(({ fields }) => fields.map(({ name }) => name))
+  const flagsAt = (place: string | undefined) =>
+    record.flags.filter((flag) => names.find((name) => flag.fields.includes(name)) === place)
   return (
     <div className={css.view}>
       <div className={css.main}>
@@ -77,7 +84,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
             )}
             <dl className={css.facts}>
               {section.fields.map((field) => (
-                <Fact key={field.name} schema={schema} field={field} record={record} />
+                <Fact key={field.name} schema={schema} field={field} record={record} flags={flagsAt(field.name)} />
               ))}
             </dl>
           </section>
@@ -96,7 +103,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         )}
         {!deleted && <SlipsCard collection={collection} record={record} readOnly={readOnly} />}
         <Ticks record={record} />
-        <Flags record={record} />
+        <Flags flags={flagsAt(undefined)} />
         <About record={record} />
       </aside>
     </div>
@@ -106,18 +113,36 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
 const isEmpty = (value: Value | undefined) =>
   value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
 
-function Fact({ schema, field, record }: { schema: Schema; field: Field; record: Rec }) {
+/** Whether the page's heading says all that the field would. A person's name and a number keep their labels. */
+function repeatsTitle(collection: Collection, record: Rec, { name }: Field): boolean {
+  return (
+    name === collection.title &&
+    name !== collection.person?.name &&
+    name !== collection.code &&
+    record.values[name] === record.title &&
+    !record.title.includes('\n') &&
+    !isConflicted(record, name) &&
+    !record.flags.some((flag) => flag.fields.includes(name))
+  )
+}
+
+function Fact({ schema, field, record, flags }: { schema: Schema; field: Field; record: Rec; flags: Rec['flags'] }) {
   const { t, label } = useWords()
-  const flags = record.flags.filter((flag) => flag.fields.includes(field.name))
+  const dayKind = isDayKind({ id: record.collection }, field)
+  const value = record.values[field.name]
   return (
     <div
       data-field={field.name}
       data-wide={field.type === 'multiline' || field.type === 'list'}
       data-conflict={record.conflicts.includes(field.name)}
     >
-      <dt>{label(field.label)}</dt>
+      <dt>{dayKind ? t('record.dayKind.label') : label(field.label)}</dt>
       <dd>
-        <FieldValue schema={schema} field={field} value={record.values[field.name]} />
+        {dayKind ? (
+          t(value === true ? 'record.dayKind.worked' : 'record.dayKind.off')
+        ) : (
+          <FieldValue schema={schema} field={field} value={value} />
+        )}
         {record.conflicts.includes(field.name) && (
           <span className={css.conflictMark}>
             <Icon name="conflict" /> {t('conflict.mark')}
@@ -143,14 +168,14 @@ function Ticks({ record }: { record: Rec }) {
   )
 }
 
-function Flags({ record }: { record: Rec }) {
+function Flags({ flags }: Pick<Rec, 'flags'>) {
   const { t, label } = useWords()
-  if (record.flags.length === 0) return null
+  if (flags.length === 0) return null
   return (
     <section className={css.card} aria-label={t('record.flags')}>
       <h2>{t('record.flags')}</h2>
       <ul className={css.flags}>
-        {record.flags.map((flag) => (
+        {flags.map((flag) => (
           <li key={flag.check}>
             <Icon name="warning" /> {label(flag.message)}
           </li>

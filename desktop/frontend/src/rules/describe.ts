@@ -4,6 +4,7 @@ import type { Field, Schema } from '../api/types'
 import { valueText } from '../fields/FieldValue'
 import { showDate } from '../format/time'
 import { pick, type Language, type Translate } from '../i18n'
+import { isDayKind } from '../schema/fields'
 
 /** The collections are named for an office's own settings, so rules have names of their own. */
 const named = [
@@ -31,7 +32,11 @@ export function describe(schema: Schema, kind: RuleKind, rule: Rule, language: L
   const unit = ({ form }: Field) => (form === 'hours' ? ` ${t('rules.workingHours')}` : '')
   const facts = said
     .filter((one) => one !== title)
-    .map(({ field, text }) => `${pick(field.label, language)}: ${text ?? ''}${unit(field)}`)
+    .map(({ field, text }) =>
+      isDayKind(kind, field)
+        ? t(rule.values[field.name] === true ? 'record.dayKind.worked' : 'record.dayKind.off')
+        : `${pick(field.label, language)}: ${text ?? ''}${unit(field)}`,
+    )
   return { title: title?.text ?? kindName(kind.id, t), facts: facts.join(' · ') }
 }
 

@@ -130,6 +130,11 @@ export function shownCode(collection: Collection, record: Rec): string | null {
   return collection.code_prefix !== undefined && yearlyNumber.test(code) ? `${collection.code_prefix} ${code}` : code
 }
 
+/** The calendar stores whether a day is worked. People are asked whether it is a day off or a make-up day. */
+export function isDayKind(collection: Pick<Collection, 'id'>, field: Field): boolean {
+  return collection.id === 'office_days' && field.name === 'LamViec'
+}
+
 /** A field is marked when the record says so, or when its cell does. */
 export function isConflicted(record: Rec, name: string): boolean {
   return record.conflicts.includes(name) || record.cells?.[name]?.conflict === true

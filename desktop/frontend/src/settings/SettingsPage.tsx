@@ -44,6 +44,9 @@ function Index({ schema, kind }: { schema: Schema; kind: NodeKind }) {
   const registers = schema.collections.filter(
     ({ id, place, kept_by }) => atOffice && place === 'settings' && kept_by === undefined && !(id in partOfRegister),
   )
+  // Hamlets are an ordinary register, but people look for them here too.
+  const mayRead = useRights().may('read')
+  const hamlets = schema.collections.filter(({ id }) => atOffice && mayRead && id === 'hamlets')
   const hasOffice = registers.some(({ id }) => id === 'office')
   const office = useSearchPage('office', { limit: 1 }, hasOffice).data
   const addressOf = ({ id }: Collection) => {
@@ -64,6 +67,7 @@ function Index({ schema, kind }: { schema: Schema; kind: NodeKind }) {
   }
   const rowsOf = (id: string): DirectoryRow[] => {
     if (id === '*') return registers.filter((collection) => !named.includes(collection.id)).map(registerRow)
+    if (id === 'hamlets') return hamlets.map(registerRow)
     if (id === 'rules') return kind === 'province' ? [rulesRow] : []
     if (!isPart(id)) return registers.filter((collection) => collection.id === id).map(registerRow)
     const { State, at } = parts[id]

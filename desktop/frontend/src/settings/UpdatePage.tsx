@@ -89,6 +89,7 @@ function Offered({ update }: { update: OfficeUpdate }) {
         rowKey={({ device }) => device}
         rowProps={({ state }) => ({ 'data-state': state })}
       />
+      <p className={css.gone}>{t('update.listed')}</p>
     </>
   )
 }

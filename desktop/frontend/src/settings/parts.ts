@@ -63,7 +63,7 @@ export const isPart = (id: string | undefined): id is PartId => id !== undefined
  * rules, and "*" stands for every register that isn't named here, such as those that a province's pack adds.
  */
 export const groups = {
-  office: ['office', 'officers', 'departments', 'hours', 'calendar', 'code_items'],
+  office: ['office', 'officers', 'departments', 'hamlets', 'hours', 'calendar', 'code_items'],
   work: ['own_procedures', 'terms', 'copy_fees', 'slip_forms', 'targets', '*'],
   communes: ['rules', 'lost', 'sites', 'alarms'],
   safety: ['keys', 'backup', 'acts', 'update'],

@@ -195,3 +195,12 @@ it('backs up onto a stick that is plugged in, and shows the recovery key once', 
   expect(await screen.findByText('AGE-SECRET-KEY-1XYZ')).toBeDefined()
   expect(backUp).toHaveBeenCalledWith('/media/hoa/USB')
 })
+
+it('leads to the hamlets', async () => {
+  const hamlets = { ...boats, id: 'hamlets', label: both('Thôn, tổ dân phố') }
+  await draw(<SettingsPage schema={{ ...office, collections: [hamlets] }} part={undefined} />, {
+    api: fakeApi({ calendar }),
+  })
+  await userEvent.type(await screen.findByRole('searchbox'), 'thôn')
+  expect(addresses()).toEqual(['/c/hamlets'])
+})

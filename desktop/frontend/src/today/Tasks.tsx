@@ -39,6 +39,9 @@ export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne
   })
   const nameOf = ({ task, collection }: Row) =>
     ofOne ? task.code : task.who || (collection.person === null ? label(collection.label) : t('today.nobody'))
+  // A task made from a document or a letter has the same text as its origin, so both rows lead with their register.
+  const hasTwin = ({ task }: Row) =>
+    task.about !== '' && tasks.some((other) => other.about === task.about && other.collection !== task.collection)
   const columns: Column<Row>[] = [
     { id: 'due', header: t('today.table.due'), kind: 'badge', width: '142px', cell: ({ task }) => <Due {...task} /> },
     {
@@ -52,12 +55,22 @@ export function Tasks({ schema, title, aside, tools, tasks, delays, empty, ofOne
         </Link>
       ),
       detail: (row) =>
-        ofOne || (row.task.who !== '' && hasTemporaryCode(row)) ? label(row.collection.label) : row.task.code,
+        ofOne || (row.task.who !== '' && hasTemporaryCode(row)) ? (
+          label(row.collection.label)
+        ) : (
+          <span data-code>{row.task.code}</span>
+        ),
     },
     {
       id: 'what',
       header: t('today.table.what'),
-      cell: ({ task }) => <About task={task} delay={delays?.find(({ id }) => id === task.id)} />,
+      cell: (row) => (
+        <About
+          task={row.task}
+          register={hasTwin(row) ? label(row.collection.label) : undefined}
+          delay={delays?.find(({ id }) => id === row.task.id)}
+        />
+      ),
     },
     {
       id: 'next',
@@ -116,7 +129,7 @@ function Due({ due }: Task) {
   return due && <Chip tone={due.late ? 'bad' : due.urgent ? 'wait' : 'plain'}>{label(due)}</Chip>
 }
 
-function About({ task, delay }: { task: Task; delay: Delay | undefined }) {
+function About({ task, register, delay }: { task: Task; register: string | undefined; delay: Delay | undefined }) {
   const { t, label } = useWords()
   const { missing, phone, status, submission } = task
   const state =
@@ -132,7 +145,9 @@ function About({ task, delay }: { task: Task; delay: Delay | undefined }) {
   return (
     <>
       <div className={css.about}>
-        {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>} {task.about}{' '}
+        {task.urgent === true && <Chip tone="bad">{t('ai.urgent')}</Chip>}{' '}
+        {register !== undefined && <b>{register}: </b>}
+        {task.about}{' '}
         {submission !== undefined && submission.state !== 'unsent' && <StateChip state={submission.state} />}
       </div>
       <small>{details.filter(Boolean).join(' · ')}</small>
@@ -148,7 +163,7 @@ function NextStep({ schema, collection, task }: Row & { schema: Schema }) {
     schema,
     collection,
     record: task,
-    whose: task.who === '' ? task.code : task.who,
+    task,
     onDone: () => focusBeside(task.id),
   })
   const { next } = task

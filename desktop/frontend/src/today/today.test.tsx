@@ -4,7 +4,7 @@ import { expect, it, vi } from 'vitest'
 import type { Heap, Task } from '../api/types'
 import { paths } from '../app/router'
 import { draw, fakeApi } from '../testing/render'
-import { nodeState, schema } from '../testing/pack'
+import { boats, nodeState, schema } from '../testing/pack'
 import { TodayPage } from './TodayPage'
 
 const task = (id: string, more: Partial<Task> = {}): Task => ({
@@ -92,4 +92,28 @@ it('finds by one bar: Enter takes the first, arrows any other', async () => {
   await screen.findByText('Sao Mai')
   await userEvent.keyboard('{ArrowDown}{ArrowDown}{Enter}')
   expect(location.pathname).toBe(paths.record('boats', 'r1'))
+})
+
+it('tells apart rows of two registers that have the same text', async () => {
+  const jobs = { ...boats, id: 'jobs', label: { vi: 'Nhiệm vụ', en: 'Tasks' } }
+  const tasks = [task('a'), task('b', { collection: 'jobs' }), task('c', { collection: 'jobs', about: 'Nạo vét' })]
+  await draw(<TodayPage schema={{ ...schema, collections: [boats, jobs] }} heap={null} />, {
+    api: fakeApi({ today: answer({ today: 3 }, tasks) }),
+  })
+  const rows = await screen.findAllByText(/^(Neo đậu|Nạo vét)$/)
+  expect(rows.map((row) => row.textContent.trim())).toEqual([
+    `${boats.label.vi}: Neo đậu`,
+    'Nhiệm vụ: Neo đậu',
+    'Nạo vét',
+  ])
+})
+
+it('names the subject in a step’s dialog, and no temporary code', async () => {
+  const next = { id: 'give', label: { vi: 'Giao', en: 'Assign' }, asks: ['GhiChu'], offers: [], values: {}, slip: '' }
+  const api = fakeApi({ today: answer({ today: 1 }, [task('a', { who: '', code: 'TẠM-AAAA', next })]) })
+  await draw(<TodayPage schema={schema} heap={null} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Giao' }))
+  const dialog = await screen.findByRole('dialog')
+  expect(dialog.textContent).toContain('Neo đậu')
+  expect(dialog.textContent).not.toContain('TẠM')
 })

@@ -19,6 +19,8 @@ export type Offer = { name: string; make: (format: Format, watch: Watch) => Prom
 type Props = {
   title: string
   offers: Offer[]
+  /** Says which rows go out, where they aren't all. */
+  scope?: string | undefined
   onPrint?: (() => void) | undefined
   /** Further items of the menu. */
   children?: ReactNode
@@ -26,7 +28,7 @@ type Props = {
 
 const formats: Format[] = ['xlsx', 'csv']
 
-export function ExportMenu({ title, offers, onPrint, children }: Props) {
+export function ExportMenu({ title, offers, scope, onPrint, children }: Props) {
   const { t, language } = useWords()
   const notice = useNotice()
   const work = useWork(async ({ offer, format }: { offer: Offer; format: Format }, watch) => {
@@ -50,6 +52,11 @@ export function ExportMenu({ title, offers, onPrint, children }: Props) {
           </Button>
         </Menu.Target>
         <Menu.Dropdown>
+          {scope !== undefined && (
+            <Menu.Label c="var(--ink)" maw={260}>
+              {scope}
+            </Menu.Label>
+          )}
           {onPrint !== undefined && <Menu.Item onClick={onPrint}>{t('table.print')}</Menu.Item>}
           {offers.map((offer) => (
             <div key={offer.name} role="group" aria-label={offer.name}>

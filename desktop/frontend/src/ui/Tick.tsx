@@ -5,12 +5,20 @@ import { useApart, useNode } from '../api/queries'
 import type { Load, SearchedTick, Tick } from '../api/types'
 import { showCount } from '../format/number'
 import { useWords, type Language } from '../i18n'
+import { hasProvince } from '../node/hasProvince'
 import { Icon } from './icons'
 import css from './tick.module.css'
 
+/** Whether this is an office that hasn't joined a province yet. */
+function useUnjoined(): boolean {
+  const node = useNode().data
+  return node !== undefined && node.role !== 'province' && !hasProvince(node)
+}
+
 /** The stages that a record can reach from this machine. */
 export function useTicks(): readonly SearchedTick[] {
-  return useApart() ? ['here', 'office'] : ['here', 'office', 'province']
+  const unjoined = useUnjoined()
+  return useApart() || unjoined ? ['here', 'office'] : ['here', 'office', 'province']
 }
 
 const hints = {
@@ -31,7 +39,9 @@ export function useTickHint(): (tick: Tick) => string {
   const { t } = useWords()
   const isBox = useNode().data?.role === 'box'
   const apart = useApart()
-  const office = apart ? 'tick.apartHint' : isBox ? 'tick.boxHint' : hints.office
+  const unjoined = useUnjoined()
+  const awaited = isBox ? 'tick.boxHint' : hints.office
+  const office = apart ? 'tick.apartHint' : unjoined ? 'tick.unjoinedHint' : awaited
   return (tick) => t(tick === 'office' ? office : hints[tick])
 }
 
@@ -42,8 +52,7 @@ export function useUndelivered(): (record: { tick: Tick; carried: readonly Load[
   const apart = useApart()
   return ({ tick, carried }) => {
     if (node === undefined || node.role === 'province' || tick === 'province' || tick === 'covered') return null
-    const hasProvince = !apart && (node.province !== '' || node.peers.some(({ role }) => role === 'province'))
-    if (hasProvince) return t(carried.length > 0 ? 'tick.onTheWay' : 'tick.notAtProvince')
+    if (!apart && hasProvince(node)) return t(carried.length > 0 ? 'tick.onTheWay' : 'tick.notAtProvince')
     return tick === 'here' && node.role !== 'box' && node.peers.length > 0 ? t('tick.notAtOffice') : null
   }
 }
@@ -71,7 +80,7 @@ export function TickSteps({ tick, carried }: { tick: Tick; carried: readonly Loa
   const { t } = useWords()
   const hint = useTickHint()
   const ticks = useTicks()
-  const shown: readonly Tick[] = tick === 'covered' ? [...ticks, tick] : ticks
+  const shown: readonly Tick[] = ticks.some((step) => step === tick) ? ticks : [...ticks, tick]
   const reached = shown.indexOf(tick)
   const names = carried.map(({ name }) => name).join(', ')
   return (
