@@ -133,7 +133,7 @@ func (r *rollout) runs(p *place, version string) {
 	inTheEnd(r.t, version+" at "+p.name, func() error {
 		a, err := r.status(p)
 		if state, _ := daemon.ShelfOf(p.dir, restOptions()).State(); err == nil && (a.Office.Running != version || state.Trial) {
-			err = fmt.Errorf("it runs %s, and has fetched %d bytes", a.Office.Running, a.Office.Fetched)
+			err = fmt.Errorf("it runs %s, and has fetched %d bytes: %+v", a.Office.Running, a.Office.Fetched, *a.Office)
 		}
 		return errors.Join(err, p.process.running())
 	})
