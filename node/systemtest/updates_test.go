@@ -283,7 +283,12 @@ func (r *rollout) bySlowLine(thin bool) {
 	size, began := a.Releases[0].DeltaBytes, time.Now()
 	_, before := e.Counts()
 	r.do(r.province, "", "update", "offer", "1.1.0", "--all")
-	if thin {
+	// A delta that the line carries within a few seconds can't be caught half way. The kill would hit the new program's
+	// trial instead, and an interrupted trial is repeated only much later.
+	const slowEnough = 20_000
+	if thin && size < slowEnough {
+		t.Logf("the box isn't killed, since the delta has only %d bytes; give OLDER to try that", size)
+	} else if thin {
 		inTheEnd(t, "half of the delta", func() error {
 			a, err := r.status(r.box)
 			if err == nil && a.Office.Fetched < size/2 && a.Office.Running == "1.0.0" {
