@@ -1,10 +1,11 @@
 // Ctrl+Enter and Ctrl+S save wherever the focus is.
-import { useEffect, useRef } from 'react'
+import { useEffect, useLayoutEffect, useRef } from 'react'
 import { isKeyTaken } from '../app/shortcuts'
 
 export function useSaveKeys(save: () => void): void {
   const latest = useRef(save)
-  useEffect(() => {
+  // An ordinary effect runs after the paint, so a quick second key would still act on the state before it.
+  useLayoutEffect(() => {
     latest.current = save
   })
   useEffect(() => {
