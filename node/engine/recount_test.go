@@ -39,6 +39,9 @@ func (p *peer) recount() map[kpi.Measure]int64 {
 		open := past(v["received"]) && !past(v["resolved"])
 		count(kpi.Open, open)
 		due, promised := v["due"].(int64)
+		if at := time.UnixMilli(due).In(p.now.Location()); promised && at.Format(time.TimeOnly) == "00:00:00" {
+			due = at.AddDate(0, 0, 1).UnixMilli() - 1 // A deadline without an hour ends with its day.
+		}
 		count(kpi.Overdue, open && promised && due < now)
 		resolved, _ := v["resolved"].(int64)
 		count(kpi.OnTime, month(v["resolved"]) && promised && resolved <= due)
