@@ -53,6 +53,9 @@ type Config struct {
 	// CheckpointMinutes is how often a province's server signs what it holds at most; without
 	// it, once an hour.
 	CheckpointMinutes uint16 `json:"checkpoint_minutes,omitempty"`
+	// Protected is set once the machine has been made fit for real data: its key isn't stored beside the data, and
+	// the stricter rules for signing in apply.
+	Protected bool `json:"protected,omitempty"`
 }
 
 // Group is what a member of a hub needs to find the others, also when its store is gone. A program
