@@ -283,9 +283,9 @@ func TestOversizedBodies(t *testing.T) {
 		{o.stranger(), "POST", "/api/v0/session", maxSignIn},
 		{o.commandLine(), "POST", "/api/v0/import/petitions", maxImport},
 	} {
-		body := `{"code":"` + long[:c.max-11] + `"}`
-		if a := c.b.ask(c.method, c.path, strings.NewReader(body[:c.max-1])); a.StatusCode == 413 {
-			t.Errorf("%s %s: %d bytes are too large", c.method, c.path, c.max-1)
+		body := `{"code":"` + long[:c.max-10] + `"}` // one byte more than the limit
+		if a := c.b.ask(c.method, c.path, strings.NewReader(body[:c.max])); a.StatusCode == 413 {
+			t.Errorf("%s %s: %d bytes are too large", c.method, c.path, c.max)
 		}
 		c.b.ask(c.method, c.path, strings.NewReader(body)).is(413).problem(node.TooLarge)
 		// In chunks, without saying how long it will be.
