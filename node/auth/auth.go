@@ -74,6 +74,8 @@ type Auth struct {
 	// Neighbours are the office's other machines, whose codes are taken here; nil: none.
 	// It is set before the first sign-in.
 	Neighbours func() []Pair
+	// Observer follows the passwords, or is nil. It is set before the first sign-in.
+	Observer Observer
 
 	mu       sync.Mutex // guards all below
 	rand     io.Reader
@@ -219,6 +221,7 @@ func (a *Auth) store(next []account) error {
 	if err := a.storage.StoreOfficers(b); err != nil {
 		return err
 	}
+	a.observeRemovals(next)
 	a.accounts, a.unstored = next, false
 	return nil
 }

@@ -167,7 +167,11 @@ func (a *Auth) verify(ctx context.Context, hash, password string) (bool, error) 
 		return false, err
 	}
 	defer a.gate.leave()
-	return a.gate.matches(hash, norm.NFC.String(password))
+	ok, err := a.gate.matches(hash, norm.NFC.String(password))
+	if ok {
+		a.observeEntered(hash, password)
+	}
+	return ok, err
 }
 
 // SetPassword gives the session's officer a password. Who has one must know it
@@ -203,11 +207,16 @@ func (a *Auth) undo(m mark) {
 	a.pace.undo(m)
 }
 
-func (a *Auth) replace(ctx context.Context, s *Session, old, password string) error {
+func (a *Auth) replace(ctx context.Context, s *Session, old, password string) (err error) {
 	hash, err := a.newHash(ctx, password)
 	if err != nil {
 		return err
 	}
+	defer func() { // This runs after the lock is released.
+		if err == nil {
+			a.observeEntered(hash, password)
+		}
+	}()
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	i, ok := a.find(s.Officer.ID)
