@@ -169,8 +169,8 @@ func (v *converter) locate() error {
 
 // findByCodes knows a column with an unknown heading by the national system's codes in it.
 func (t *table) findByCodes(name string) {
-	for i := range t.headings {
-		if _, found := t.columns[name]; !found && mostly(t.values(i), isOfficialCode) {
+	for i, cells := range t.samples() {
+		if _, found := t.columns[name]; !found && mostly(cells, isOfficialCode) {
 			t.columns[name] = i
 		}
 	}

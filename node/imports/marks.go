@@ -11,8 +11,9 @@ import (
 
 // findMarks returns the hidden column of an exported workbook, or -1. Its heading may have been lost or garbled.
 func (t *table) findMarks() int {
+	samples := t.samples()
 	for i, heading := range t.headings {
-		if heading == rowmark.Heading || mostly(t.values(i), rowmark.Looks) {
+		if heading == rowmark.Heading || mostly(samples[i], rowmark.Looks) {
 			return i
 		}
 	}

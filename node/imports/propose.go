@@ -105,8 +105,9 @@ func isSerial(heading string) bool {
 // propose finds a field for each column: by its heading, then by its content.
 func (v *converter) propose() {
 	t := v.table
+	samples := t.samples()
 	for i, heading := range t.headings {
-		v.proposed = append(v.proposed, Proposal{Letter: sheet.Letter(i), Heading: heading, Samples: t.values(i), serial: isSerial(heading)})
+		v.proposed = append(v.proposed, Proposal{Letter: sheet.Letter(i), Heading: heading, Samples: samples[i], serial: isSerial(heading)})
 	}
 	for name, i := range t.columns {
 		p := &v.proposed[i]

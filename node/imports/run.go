@@ -23,6 +23,9 @@ type Job struct {
 	Sparse  bool                           // the file may lack any column of the mapping but the key
 	Rewrite map[string]func(string) string // changes a mapping's column before it is read
 
+	// MaxCells, unless it is 0, refuses a larger table before any row is converted.
+	MaxCells int
+
 	Progress func(Progress)
 	Found    func(RowError) error // is told of every finding, in the order of rows
 }

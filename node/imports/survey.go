@@ -37,7 +37,12 @@ const progressEvery = 1000
 
 // survey is the first reading. It returns the number of rows and their checksum.
 func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum uint64, err error) {
+	cells := 0
 	sum, err = v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {
+		if cells += len(row.Cells); v.MaxCells > 0 && cells > v.MaxCells {
+			return node.Errorf(node.TooLarge, "Danh sách có hơn %d ô. Hãy xuất từng khoảng thời gian ngắn hơn.",
+				"the list has more than %d cells; export a shorter period at a time", v.MaxCells)
+		}
 		if rows++; rows%progressEvery == 0 {
 			v.tell(Progress{Done: rows})
 		}

@@ -188,15 +188,21 @@ func (t *table) fits(row sheet.Row) bool {
 	return t.widths == nil || slices.Contains(t.widths, len(row.Cells)) && len(beyond.Filled()) == 0
 }
 
-// values are the first filled cells of a column.
-func (t *table) values(column int) (cells []sheet.Cell) {
+// samples returns the filled cells among the first rows of data, for each heading.
+func (t *table) samples() [][]sheet.Cell {
+	columns := make([][]sheet.Cell, len(t.headings))
 	frame := framing{table: t}
 	for _, row := range t.sample {
-		if !frame.isFrame(row) && row.At(column).Text != "" {
-			cells = append(cells, row.At(column))
+		if frame.isFrame(row) {
+			continue
+		}
+		for i := range columns {
+			if cell := row.At(i); cell.Text != "" {
+				columns[i] = append(columns[i], cell)
+			}
 		}
 	}
-	return cells
+	return columns
 }
 
 // mostly reports whether more than half of some cells pass a test.

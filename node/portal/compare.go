@@ -20,6 +20,9 @@ const wordsCollection = "portal_words"
 // statusColumn is the list's column that the words stand in, as list.yaml calls it.
 const statusColumn = "Trạng thái"
 
+// maxCells bounds a list, all of which is held in memory. It is a busy commune's year: 20,000 rows of 20 columns.
+const maxCells = 400_000
+
 // Compare reads a list that the official system exported, and says what it means for the
 // dossiers here. The error of a file that can't be read says why.
 func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Comparison, error) {
@@ -40,6 +43,7 @@ func Compare(ctx context.Context, d *reception.Desk, content []byte) (*Compariso
 		statusColumn:  func(text string) string { return out.read(text, known) },
 		m.Key.From[0]: func(text string) string { return cmp.Or(schema.TypedOfficialCode(text), text) },
 	}}
+	job.MaxCells = maxCells
 	rows := &reader{}
 	report, err := job.Run(ctx, rows)
 	if err != nil {

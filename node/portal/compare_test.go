@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
@@ -107,4 +108,12 @@ func TestAnUnknownWordForAStatusChangesNothingUntilTheOfficeDefinesIt(t *testing
 	enginetest.Equal(t, "lines", len(before.Lines), 0)
 	o.Create("portal_words", map[string]any{"Chu": "xong roi", "TrangThai": "9"})
 	enginetest.Equal(t, "changes", o.compare(code + ",,,,,Xong rồi").Lines[0].Changes, "[{TrangThaiHoSo 9 true}]")
+}
+
+func TestAListOfTooManyCellsIsRefused(t *testing.T) {
+	o := newOffice(t)
+	list := headings + strings.Repeat(code+",a,b,c,d,e\n", 70_000)
+	if _, err := portal.Compare(t.Context(), o.desk, []byte(list)); node.CodeOf(err) != node.TooLarge {
+		t.Errorf("420,000 cells: %v", err)
+	}
 }

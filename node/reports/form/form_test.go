@@ -1,6 +1,7 @@
 package form
 
 import (
+	"archive/zip"
 	"bytes"
 	"fmt"
 	"maps"
@@ -179,6 +180,19 @@ func TestPeriods(t *testing.T) {
 	for text, want := range map[string]string{"Từ 7/12 đến 13/12/2026": "07/12 13/12", "Quý III/2026": "01/07 30/09", "tháng 2 năm 2026": "01/02 28/02", "6 tháng đầu năm 2026": "01/01 30/06"} {
 		if from, to := period(Plain(text)); from.Format("02/01 ")+to.Format("02/01") != want {
 			t.Errorf("%s: %v to %v", text, from, to)
+		}
+	}
+}
+
+// The check must come before the library parses the workbook, which would take gigabytes.
+func TestCellsThatStateNoPlaceAreCounted(t *testing.T) {
+	for _, row := range []string{"<row/>", "<row>" + strings.Repeat("<x:c/>", 20) + "</row>", "<c><v>1</v></c>"} {
+		var content bytes.Buffer
+		z := zip.NewWriter(&content)
+		must(fmt.Fprint(must(z.Create("sheet.xml")), "<sheetData>", strings.Repeat(row, 90_000), "</sheetData>"))
+		check(z.Close())
+		if err := checkSize(content.Bytes()); node.CodeOf(err) != node.TooLarge {
+			t.Errorf("90,000 times %s: %v", row, err)
 		}
 	}
 }

@@ -98,7 +98,7 @@ func checkSize(content []byte) error {
 	if err != nil {
 		return unreadable()
 	}
-	room := uint64(maxUnzipped)
+	room, tags := uint64(maxUnzipped), tagCounts{}
 	for _, part := range z.File {
 		if part.UncompressedSize64 > room {
 			return tooLarge()
@@ -107,6 +107,10 @@ func checkSize(content []byte) error {
 		xml, err := readPart(part)
 		if err != nil || strings.HasSuffix(part.Name, "vbaProject.bin") {
 			return unreadable()
+		}
+		// Cells need not state their place, so they are counted too.
+		if tags.add(xml); tags.rows > 10*MaxRows || tags.cells > 10*maxCells || tags.values > 2*maxCells {
+			return tooLarge()
 		}
 		rows, cols := 0, 0
 		for _, m := range farthest.FindAllSubmatch(xml, -1) {
@@ -117,6 +121,27 @@ func checkSize(content []byte) error {
 		}
 	}
 	return nil
+}
+
+// tagCounts counts the rows, cells and values of worksheets without parsing them.
+type tagCounts struct{ rows, cells, values int }
+
+func (t *tagCounts) add(xml []byte) {
+	if !bytes.Contains(xml, []byte("sheetData>")) {
+		return
+	}
+	for tag := range bytes.SplitSeq(xml, []byte("<")) {
+		end := bytes.IndexAny(tag, " \t\r\n/>")
+		name := tag[:max(end, 0)]
+		switch string(name[bytes.IndexByte(name, ':')+1:]) {
+		case "row":
+			t.rows++
+		case "c":
+			t.cells++
+		case "v", "is":
+			t.values++
+		}
+	}
 }
 
 func readPart(part *zip.File) ([]byte, error) {
