@@ -302,6 +302,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerToday(api)
 	s.registerRegisters(api)
 	s.registerFind(api)
+	s.registerSearchesByBody(api)
 	s.registerPortal(api)
 	s.registerSubmissions(api)
 	s.registerSuggestions(api)

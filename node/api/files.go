@@ -1,13 +1,14 @@
 package api
 
 import (
-	"bufio"
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"mime"
 	"net/http"
+	"net/url"
 	"slices"
 	"strings"
 	"time"
@@ -19,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/upload"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -62,9 +64,6 @@ type RecordFile struct {
 	There   bool   `json:"at_province" doc:"The province is known to have its content."`
 }
 
-// pictures are the media types that every browser shows and that hold no script.
-var pictures = []string{"image/jpeg", "image/png", "image/webp", "image/gif"}
-
 // kept are the files of a record, and their field; nil where its collection has none.
 func kept(c *schema.Collection, values map[string]any) (f *schema.Field, files []schema.File) {
 	f, ok := c.Kept(schema.KeeperFiles)
@@ -96,17 +95,21 @@ func (s *server) filesOf(c *schema.Collection, values map[string]any) (*list[Rec
 		if err != nil {
 			return nil, err
 		}
-		*out = append(*out, RecordFile{attach.Hash(file.Hash).String(), file.Name, file.Size, slices.Contains(pictures, file.Type), here, there})
+		*out = append(*out, RecordFile{
+			Hash: attach.Hash(file.Hash).String(), Name: upload.SafeName(file.Name), Size: file.Size,
+			Picture: upload.IsPicture(file.Type), Here: here, There: there,
+		})
 	}
 	return out, nil
 }
 
 type attachInput struct {
-	C       string `path:"c" maxLength:"48"`
-	ID      string `path:"id" maxLength:"64"`
-	Name    string `query:"name" maxLength:"1000" doc:"As the file is called."`
-	content io.Reader
-	length  int64
+	C           string `path:"c" maxLength:"48"`
+	ID          string `path:"id" maxLength:"64"`
+	Name        string `query:"name" maxLength:"1000" doc:"As the file is called."`
+	EncodedName string `header:"X-File-Name" maxLength:"2000" doc:"The name, percent-encoded, outside the address."`
+	content     io.Reader
+	length      int64
 }
 
 // Resolve implements huma.Resolver: the content is read as it comes, and never held whole.
@@ -148,27 +151,31 @@ func (s *server) attach(ctx context.Context, in *attachInput) (*recordOutput, er
 	return s.read(ctx, c, id)
 }
 
-// take keeps what comes, and sees what it is.
+// take checks an upload's name and content, and stores the content.
 func (s *server) take(ctx context.Context, in *attachInput) (file schema.File, err error) {
-	name, fault := (&schema.Field{Name: "name", Type: schema.Text, Max: 200}).Parse(in.Name)
+	encoded, err := url.PathUnescape(in.EncodedName)
+	if err != nil {
+		return file, node.Errorf(node.Invalid, "X-File-Name phải được mã hóa như trong địa chỉ web.",
+			"X-File-Name must be percent-encoded")
+	}
+	parsed, fault := (&schema.Field{Name: "name", Type: schema.Text, Max: 200}).Parse(cmp.Or(encoded, in.Name))
 	if fault != nil {
 		return file, wrong(*fault)
 	}
-	file.Name, _ = name.(string)
-	file.Name = cmp.Or(file.Name, "tệp")
-	content := bufio.NewReaderSize(in.content, sniffed)
-	file.Type = typeOf(content)
+	name, _ := parsed.(string)
+	if file.Name, err = upload.CheckName(name); err != nil {
+		return file, err
+	}
+	content, err := upload.Inspect(in.content)
+	if err != nil {
+		return file, err
+	}
+	if content.TooManyPixels {
+		return file, upload.ErrTooManyPixels
+	}
+	file.Type = content.Type
 	file.Hash, file.Size, err = s.Files.Put(ctx, content)
 	return file, err
-}
-
-const sniffed = 512
-
-// typeOf is what the first bytes look like; its name counts for nothing.
-func typeOf(r *bufio.Reader) string {
-	begin, _ := r.Peek(sniffed) // who reads on meets the same error
-	kind, _, _ := strings.Cut(http.DetectContentType(begin), ";")
-	return kind
 }
 
 func (s *server) keep(ctx context.Context, c *schema.Collection, id crdt.RecordID, seen *engine.View, f *schema.Field, files []schema.File) error {
@@ -225,13 +232,16 @@ func (s *server) content(ctx context.Context, in *fileInput) (*huma.StreamRespon
 	if err != nil {
 		return nil, err
 	}
+	inspected, err := upload.Inspect(content)
+	if err != nil {
+		return nil, errors.Join(err, content.Close())
+	}
 	return &huma.StreamResponse{Body: func(ctx huma.Context) {
 		defer func() { _ = content.Close() }() // it was read
 		_, w := humago.Unwrap(ctx)
-		r := bufio.NewReaderSize(content, sniffed)
-		alone(w.Header(), files[i].Name, typeOf(r))
+		alone(w.Header(), upload.SafeName(files[i].Name), inspected.Type)
 		w.Header().Set("Content-Length", fmt.Sprint(content.Size))
-		if _, err := io.Copy(w, r); err != nil {
+		if _, err := io.Copy(w, inspected); err != nil {
 			panic(http.ErrAbortHandler) // half a file must not look like a whole one
 		}
 	}}, nil
@@ -241,8 +251,8 @@ func (s *server) content(ctx context.Context, in *fileInput) (*huma.StreamRespon
 // something to save. Whatever it is, it runs no script and belongs to no page.
 func alone(h http.Header, name, kind string) {
 	how := "inline"
-	if !slices.Contains(pictures, kind) {
-		how, kind = "attachment", "application/octet-stream"
+	if !upload.IsPicture(kind) {
+		how, kind = "attachment", upload.Binary
 	}
 	h.Set("Content-Type", kind)
 	h.Set("Content-Disposition", mime.FormatMediaType(how, map[string]string{"filename": name}))

@@ -111,3 +111,14 @@ func (c *counted) Read(p []byte) (int, error) {
 	c.n += n
 	return n, err
 }
+
+func TestProgramsAndHugePicturesAreNotAttached(t *testing.T) {
+	b := newOffice(t).signIn("lan")
+	r := b.received(map[string]any{"ChuHoSo": "Hoàng Thị Hồng"})
+	b.attach(r, "don.pdf.exe", []byte("MZ")).problem(node.Invalid)
+	b.attach(r, "scan.gif", []byte("GIF89a\xff\xff\xff\xff\x00\x00\x00")).is(413).problem(node.TooLarge)
+	files := filesIn(b.attach(r, "don%E2%80%AEgnp.pdf", []byte("%PDF-1.7")).is(201))
+	if len(files) != 1 || files[0]["name"] != "dongnp.pdf" {
+		t.Errorf("the record has the files %v", files)
+	}
+}

@@ -57,6 +57,11 @@ var needs = map[string]schema.Right{
 	"GET /api/v0/find":              schema.Read,
 	"GET /api/v0/today":             schema.Read,
 
+	"POST /api/v0/procedures/search": schema.Read,
+	"POST /api/v0/people/search":     schema.Read,
+	"POST /api/v0/people/one":        schema.Read,
+	"POST /api/v0/find":              schema.Read,
+
 	"GET /api/v0/collections/{c}/records/{id}/person": schema.Read,
 
 	"POST /api/v0/collections/{c}/records":                   schema.Write,

@@ -210,13 +210,13 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
         )
       ).records,
     procedures: (q: string, signal?: AbortSignal) =>
-      run(client.GET('/api/v0/procedures', { params: { query: { q } }, ...until(signal) })),
+      run(client.POST('/api/v0/procedures/search', { body: { q }, ...until(signal) })),
     ...suggestionCalls(client, run),
     accents: (text: string, name: boolean) => run(client.POST('/api/v0/suggestions/accents', { body: { text, name } })),
     procedure: (code: string) => run(client.GET('/api/v0/procedures/{code}', at({ code }))),
     due: (body: { procedure: string; received_ms: number; term?: number }) => run(client.POST('/api/v0/due', { body })),
     people: (q: string, signal?: AbortSignal) =>
-      run(client.GET('/api/v0/people', { params: { query: { q } }, ...until(signal) })),
+      run(client.POST('/api/v0/people/search', { body: { q }, ...until(signal) })),
     /** What this officer has typed into a form and not saved. */
     draft: async (key: string) =>
       (await run<{ form: object | null }>(client.GET('/api/v0/drafts/{key}', at({ key })))).form,
@@ -226,7 +226,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     attachFile: (c: string, id: string, file: File) =>
       run<Rec>(
         client.POST('/api/v0/collections/{c}/records/{id}/files', {
-          params: { path: { c, id }, query: { name: file.name } },
+          params: { path: { c, id }, header: { 'X-File-Name': encodeURIComponent(file.name) } },
           ...fileBody(file),
         }),
       ),
@@ -270,7 +270,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
         }),
       ),
     find: (q: string, signal?: AbortSignal) =>
-      run(client.GET('/api/v0/find', { params: { query: { q, limit: 4 } }, ...until(signal) })),
+      run(client.POST('/api/v0/find', { body: { q, limit: 4 }, ...until(signal) })),
     personOf: (c: string, id: string) =>
       run<PersonOf>(client.GET('/api/v0/collections/{c}/records/{id}/person', at({ c, id }))),
     /** Reads a list that the official system exported; nothing is changed by it. */

@@ -647,7 +647,11 @@ export interface paths {
          */
         get: operations["find"];
         put?: never;
-        post?: never;
+        /**
+         * Like GET /find, with the words in the body.
+         * @description Needs the right read.
+         */
+        post: operations["find-by-body"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1390,7 +1394,31 @@ export interface paths {
          */
         get: operations["person"];
         put?: never;
-        post?: never;
+        /**
+         * Like GET /people/one, with the words in the body.
+         * @description Needs the right read.
+         */
+        post: operations["person-by-body"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/people/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Like GET /people, with the words in the body.
+         * @description Needs the right read.
+         */
+        post: operations["people-by-body"];
         delete?: never;
         options?: never;
         head?: never;
@@ -1451,6 +1479,26 @@ export interface paths {
         get: operations["procedures"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/procedures/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Like GET /procedures, with the words in the body.
+         * @description Needs the right read.
+         */
+        post: operations["procedures-by-body"];
         delete?: never;
         options?: never;
         head?: never;
@@ -5912,6 +5960,21 @@ export interface components {
              */
             whose?: "mine" | "concerning";
         };
+        SearchWords: {
+            /**
+             * Format: int64
+             * @description 10 if absent.
+             */
+            limit?: number;
+            /** @description Words, with or without accents. The last may be incomplete. */
+            q: string;
+        };
+        SearchedPerson: {
+            address?: string;
+            name?: string;
+            number?: string;
+            phone?: string;
+        };
         Section: {
             fields: string[];
             label: components["schemas"]["Label"];
@@ -7062,7 +7125,10 @@ export interface operations {
                 /** @description As the file is called. */
                 name?: string;
             };
-            header?: never;
+            header?: {
+                /** @description The name, percent-encoded, outside the address. */
+                "X-File-Name"?: string;
+            };
             path: {
                 c: string;
                 id: string;
@@ -7931,6 +7997,39 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Find"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "find-by-body": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SearchWords"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {
@@ -9427,6 +9526,72 @@ export interface operations {
             };
         };
     };
+    "person-by-body": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SearchedPerson"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Record"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "people-by-body": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SearchWords"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Person"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "compare-list": {
         parameters: {
             query?: never;
@@ -9506,6 +9671,39 @@ export interface operations {
             cookie?: never;
         };
         requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FoundProcedure"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "procedures-by-body": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SearchWords"];
+            };
+        };
         responses: {
             /** @description OK */
             200: {

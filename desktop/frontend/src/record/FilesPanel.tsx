@@ -113,7 +113,8 @@ function Picture({ record, file }: { record: Rec; file: RecordFile }) {
 function Shown({ blob, name }: { blob: Blob; name: string }) {
   const url = useMemo(() => URL.createObjectURL(blob), [blob])
   useEffect(() => () => URL.revokeObjectURL(url), [url])
-  return <img src={url} alt={name} />
+  // The node sends a picture that is too large to decode as a plain file.
+  return blob.type.startsWith('image/') ? <img src={url} alt={name} /> : <Sheet name={name} />
 }
 
 function Opened({

@@ -1,0 +1,52 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// What an officer searches for is often a name or an identity number, and addresses end up in the logs of proxies. So
+// each search that takes its words from the address has a twin that takes them from the body. The page uses the twins.
+
+func (s *server) registerSearchesByBody(api huma.API) {
+	post := func(path, id, twin string) huma.Operation {
+		return s.signedIn(schema.Read, http.MethodPost, path, id, "Like GET "+twin+", with the words in the body.")
+	}
+	add(s, api, post("/find", "find-by-body", "/find"), withWordsInBody(s.find))
+	add(s, api, post("/people/search", "people-by-body", "/people"), withWordsInBody(s.people))
+	add(s, api, post("/procedures/search", "procedures-by-body", "/procedures"), withWordsInBody(s.procedures))
+	add(s, api, post("/people/one", "person-by-body", "/people/one"), s.personByBody)
+}
+
+type searchWords struct {
+	Q     string `json:"q" maxLength:"200" doc:"Words, with or without accents. The last may be incomplete."`
+	Limit int    `json:"limit,omitempty" minimum:"1" maximum:"100" doc:"10 if absent."`
+}
+
+type searchWordsInput struct{ Body searchWords }
+
+func withWordsInBody[O any](
+	search func(context.Context, *wordsInput) (*O, error),
+) func(context.Context, *searchWordsInput) (*O, error) {
+	return func(ctx context.Context, in *searchWordsInput) (*O, error) {
+		return search(ctx, &wordsInput{Q: in.Body.Q, Limit: in.Body.Limit})
+	}
+}
+
+type searchedPerson struct {
+	Name    string `json:"name,omitempty" maxLength:"200"`
+	Number  string `json:"number,omitempty" maxLength:"32"`
+	Phone   string `json:"phone,omitempty" maxLength:"32"`
+	Address string `json:"address,omitempty" maxLength:"300"`
+}
+
+type searchedPersonInput struct{ Body searchedPerson }
+
+func (s *server) personByBody(ctx context.Context, in *searchedPersonInput) (*recordsOutput, error) {
+	person := personInput(in.Body)
+	return s.person(ctx, &person)
+}
