@@ -50,6 +50,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/access"
 	"github.com/vungxa/vungxa/node/internal/idempotency"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/officers"
@@ -184,6 +185,8 @@ type Config struct {
 	Now      func() time.Time
 	Log      *slog.Logger
 	Visit    func(ctx context.Context, to string) (Visited, error) // nil: this page is seen from another machine
+	// Access receives the events of the access log. It must not block. If it is nil, nothing is logged.
+	Access func(access.Event)
 	// Routes are served beside those that this package declares.
 	Routes []route.Route
 	// Done ends the event streams when it is closed, so that a shutdown need not
@@ -216,6 +219,7 @@ type server struct {
 	uploads atomic.Int32 // files that are being read
 	delays  suggest.Delays
 	answers idempotency.Cache
+	holders sessionHolders
 
 	pageFiles sync.Map // the UI's files that have been served, each a *pageFile by its name
 }
@@ -294,6 +298,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	if s.Setup != nil {
 		return api.OpenAPI()
 	}
+	api.UseMiddleware(s.beginTrail)
 	s.registerSession(api)
 	s.registerNode(api)
 	s.registerRecords(api)
@@ -392,6 +397,7 @@ func serve[O any](
 		return out, err
 	})
 	if err != nil {
+		trailOf(ctx).failed(err)
 		return nil, s.refuse(operation, err)
 	}
 	return out, nil

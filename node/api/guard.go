@@ -1,6 +1,7 @@
 package api
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"log/slog"
@@ -19,6 +20,9 @@ import (
 func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	rec := &recorder{ResponseWriter: w}
 	begun := s.Now()
+	trail := &trail{}
+	r = r.WithContext(context.WithValue(r.Context(), trailKey{}, trail))
+	defer s.logAccess(trail, rec)
 	defer func() {
 		if fault := recover(); fault != nil {
 			s.fault(rec, r, fault)

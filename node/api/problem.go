@@ -154,6 +154,7 @@ func tellProblem(ctx huma.Context, _ string, v any) (any, error) {
 
 // writeProblem answers outside of huma.
 func writeProblem(w http.ResponseWriter, r *http.Request, err error) {
+	trailOf(r.Context()).failed(err)
 	p := problemOf(err, tongueOf(r.Header.Get("Accept-Language")))
 	b, err2 := json.Marshal(p)
 	if err2 != nil {

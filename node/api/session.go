@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/access"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -52,6 +53,7 @@ func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
 	}
 	session, err := s.Auth.Check(p)
 	if err != nil {
+		s.noteEndedSession(ctx.Context(), tag)
 		writeProblem(w, r, err)
 		return
 	}
@@ -72,7 +74,9 @@ func (s *server) rightsOf(ctx context.Context) []schema.Right {
 func (s *server) require(right schema.Right) func(huma.Context, func(huma.Context)) {
 	return func(ctx huma.Context, next func(huma.Context)) {
 		c, _ := s.Pack().Collection(ctx.Param("c"))
+		trailOf(ctx.Context()).admitted(sessionOf(ctx.Context()).Officer, right)
 		if right != anyone && !may(s.rightsOf(ctx.Context()), right, c) {
+			trailOf(ctx.Context()).refused(string(right))
 			r, w := humago.Unwrap(ctx)
 			if programOf(ctx.Context()) != nil {
 				writeProblem(w, r, errNotForToken)
@@ -91,6 +95,9 @@ var errNoRight = node.Errorf(node.Forbidden, "Vai trò của bạn không có qu
 // may says whether rights are enough for what needs one, of a collection if c isn't nil.
 // In the settings, who manages the office sees everything, and alone writes.
 func may(rights []schema.Right, right schema.Right, c *schema.Collection) bool {
+	if c != nil && c.ID == access.Digests {
+		return false
+	}
 	manages := slices.Contains(rights, schema.Manage)
 	if c != nil && c.Place == schema.PlaceSettings && (manages || right == schema.Write) {
 		return manages
@@ -207,6 +214,7 @@ func (s *server) registerSession(api huma.API) {
 
 func (s *server) signIn(ctx context.Context, in *signInInput) (*signInOutput, error) {
 	session, proof, err := s.open(ctx, in)
+	s.noteSignIn(ctx, in.Body.Officer, session)
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/access"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -29,7 +30,8 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 }
 
 // guarded is the engine as every route has it: a record that the request's officer may not see
-// doesn't exist. Whatever reads records by other methods has to ask Viewer.Sees itself.
+// doesn't exist, and what it returns is noted for the access log. Whatever reads records by other methods has to ask
+// Viewer.Sees itself.
 type guarded struct {
 	Engine
 	s *server
@@ -40,6 +42,16 @@ var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên má
 func (g guarded) sees(ctx context.Context, collection string, values map[string]any) bool {
 	c, ok := g.s.Pack().Collection(collection)
 	return !ok || !beyondToken(ctx, c) && (!c.IsSecret(values) || g.s.viewer(ctx).Sees(c, values))
+}
+
+// admit returns errNoRecord for a record that is kept from the officer, and notes the outcome for the access log.
+func (g guarded) admit(ctx context.Context, v *engine.View) error {
+	if !g.sees(ctx, v.Collection, v.Values) {
+		trailOf(ctx).hid(v.ID, access.ReasonRestricted)
+		return errNoRecord
+	}
+	trailOf(ctx).saw(g.s.Pack(), false, v)
+	return nil
 }
 
 // check returns errNoRecord for a record, deleted or not, that is kept from the officer. One
@@ -57,20 +69,20 @@ func (g guarded) check(ctx context.Context, collection string, id crdt.RecordID)
 		}
 	}
 	if node.CodeOf(err) == node.Damaged {
-		v, err = &engine.View{Values: map[string]any{c.Secret.Flag: true}}, nil
+		v, err = &engine.View{ID: id, Collection: collection, Values: map[string]any{c.Secret.Flag: true}}, nil
 	}
 	switch {
 	case node.CodeOf(err) == node.NotFound:
 		return nil
-	case err == nil && !g.sees(ctx, collection, v.Values):
-		return errNoRecord
+	case err == nil:
+		return g.admit(ctx, v)
 	}
 	return err
 }
 
 func (g guarded) Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
 	v, err := g.Engine.Get(ctx, collection, id)
-	if err == nil && !g.sees(ctx, collection, v.Values) {
+	if err == nil && g.admit(ctx, v) != nil {
 		return nil, errNoRecord
 	}
 	return v, err
@@ -78,12 +90,16 @@ func (g guarded) Get(ctx context.Context, collection string, id crdt.RecordID) (
 
 func (g guarded) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
 	q.Viewer = g.s.viewer(ctx)
-	return g.Engine.Search(ctx, q)
+	page, err := g.Engine.Search(ctx, q)
+	trailOf(ctx).saw(g.s.Pack(), true, page.Items...)
+	return page, err
 }
 
 func (g guarded) Work(ctx context.Context, w engine.Work) (engine.Page, error) {
 	w.Viewer = g.s.viewer(ctx)
-	return g.Engine.Work(ctx, w)
+	page, err := g.Engine.Work(ctx, w)
+	trailOf(ctx).saw(g.s.Pack(), true, page.Items...)
+	return page, err
 }
 
 func (g guarded) History(ctx context.Context, collection string, id crdt.RecordID, cursor string, limit int) (engine.History, error) {
@@ -96,14 +112,14 @@ func (g guarded) History(ctx context.Context, collection string, id crdt.RecordI
 func (g guarded) Deleted(ctx context.Context, collection, cursor string, limit int) (engine.DeletedPage, error) {
 	page, err := g.Engine.Deleted(ctx, collection, cursor, limit)
 	found := len(page.Items)
-	page.Items = slices.DeleteFunc(page.Items, func(d engine.Deleted) bool { return !g.sees(ctx, collection, d.Values) })
+	page.Items = slices.DeleteFunc(page.Items, func(d engine.Deleted) bool { return g.admit(ctx, &d.View) != nil })
 	page.Total -= found - len(page.Items)
 	return page, err
 }
 
 func (g guarded) DeletedRecord(ctx context.Context, collection string, id crdt.RecordID) (*engine.Deleted, error) {
 	d, err := g.Engine.DeletedRecord(ctx, collection, id)
-	if err == nil && !g.sees(ctx, collection, d.Values) {
+	if err == nil && g.admit(ctx, &d.View) != nil {
 		return nil, errNoRecord
 	}
 	return d, err

@@ -57,6 +57,7 @@ func (s *server) orToken(ctx huma.Context, next func(huma.Context)) {
 		err = errNotForToken
 	}
 	if err != nil {
+		s.noteRefusedToken(ctx.Context(), secret, err)
 		writeProblem(w, r, err)
 		return
 	}

@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/accesslog"
 	"github.com/vungxa/vungxa/node/internal/attachsync"
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/carrier"
@@ -134,6 +135,7 @@ type Daemon struct {
 type services struct {
 	// On every node.
 	signIn      *signin.Service
+	access      *accesslog.Log // see accessLog
 	heartbeats  *heartbeat.Sender
 	usb         *usbdrive.Service
 	remotePages *remotepage.Service

@@ -3,6 +3,7 @@ package daemon
 import (
 	"slices"
 
+	"github.com/vungxa/vungxa/node/internal/accesslog"
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/errands"
@@ -23,6 +24,7 @@ func (d *Daemon) commonParts() []part.Part {
 		{Name: "sync", Loops: []loop.Loop{loop.Service("sync", d.runSync)}},
 		d.signInPart(),
 		d.auditPart(),
+		d.accessLog().Part(),
 		d.usbDrivePart(),
 		d.inviter().Part(),
 		d.backups().Part(),
@@ -114,6 +116,7 @@ func (d *Daemon) withoutAuthority() []part.Part {
 func describedRoutes() []route.Route {
 	return slices.Concat(
 		loopstatus.Routes(nil),
+		accesslog.Routes(nil),
 	)
 }
 

@@ -58,6 +58,14 @@ func (t *Tx) Locals(kind string, f func(name string, value []byte) error) error 
 	})
 }
 
+// ScanLocals is like Locals, but can go backward, and stops when f returns false.
+func (t *Tx) ScanLocals(kind string, reverse bool, f func(name string, value []byte) (bool, error)) error {
+	prefix := localKey(kind, "")
+	return t.Scan(Scan{Prefix: prefix, Reverse: reverse, Values: true}, func(k, v []byte) (bool, error) {
+		return f(string(k[len(prefix):]), v)
+	})
+}
+
 func logNameKey(l crdt.LogID) []byte {
 	k := append([]byte{keyLogName}, l.Scope...)
 	k = append(k, 0, byte(l.Class))

@@ -79,6 +79,10 @@ var localKinds = map[string]LocalKind{
 	"beat":    {true, Dropped, NoValues},
 	"beats/":  {true, Dropped, NoValues},
 
+	// The access log.
+	"access":      {true, Kept, NoValues},
+	"access-ends": {true, Kept, NoValues},
+
 	// What people have entered on this machine.
 	"officers":   {true, Newest, NoValues},
 	"cut":        {true, Newest, NoValues},

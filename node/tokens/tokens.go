@@ -240,3 +240,19 @@ func (b *Book) put(ctx context.Context, key string, t Token) error {
 	}
 	return b.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(Kind, key, kept) })
 }
+
+// AuthorOf returns the program whose token a secret is or was, or "" if this machine never had that token.
+func (b *Book) AuthorOf(secret string) string {
+	var t Token
+	err := b.Store.View(func(tx *store.Tx) error {
+		kept, err := tx.Local(Kind, keyOf(secret))
+		if err != nil {
+			return err
+		}
+		return json.Unmarshal(kept, &t)
+	})
+	if err != nil {
+		return ""
+	}
+	return t.Author()
+}

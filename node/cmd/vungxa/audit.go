@@ -10,18 +10,23 @@ import (
 )
 
 type auditCmd struct {
-	Dir  string `required:"" type:"path" help:"The directory of the node; it may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
-	JSON bool   `help:"Print one JSON object a line: each act, then what was found." vi:"In mỗi dòng một đối tượng JSON: từng việc, rồi kết quả kiểm."`
+	Dir    string `required:"" type:"path" help:"The directory of the node; it may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
+	JSON   bool   `help:"Print one JSON object a line: each act, then what was found." vi:"In mỗi dòng một đối tượng JSON: từng việc, rồi kết quả kiểm."`
+	Access bool   `help:"List this machine's access log instead: sign-ins, records opened, searches, exports and refusals." vi:"In nhật ký truy cập của máy này: đăng nhập, mở hồ sơ, tìm, xuất dữ liệu và các lần bị từ chối."`
+	Days   int    `help:"With --access, list only the last so many days. The whole log is checked all the same." vi:"Dùng với --access: chỉ in chừng này ngày gần nhất. Cả nhật ký vẫn được kiểm."`
 	unlock
 }
 
 // Run lists what administrators have done, and verifies that nobody has changed it.
 func (a auditCmd) Run(ctx context.Context, c *console) error {
+	if a.Access {
+		return a.runAccess(ctx, c)
+	}
 	tell := func(n daemon.Noted) error {
 		if a.JSON {
 			return json.NewEncoder(c.out).Encode(n)
 		}
-		words := []string{time.UnixMilli(n.AtMS).Format("2006-01-02 15:04"), c.text(n.Words)}
+		words := []string{time.UnixMilli(n.AtMS).In(vietnam).Format("2006-01-02 15:04"), c.text(n.Words)}
 		for _, more := range []string{n.About, n.Why, n.By, n.Where} {
 			if more != "" {
 				words = append(words, more)

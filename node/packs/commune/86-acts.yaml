@@ -43,3 +43,20 @@ collections:
     sections:
       - label: {vi: Nhật ký quản trị, en: Log of administration}
         fields: [Viec, VeGi, NguoiLam, Noi, LyDo, May]
+
+  # What each machine sends to the province of its access log. Package accesslog explains the rows.
+  - id: access
+    label: {vi: Tóm tắt nhật ký truy cập, en: Digests of the access log}
+    place: settings
+    kept_by: access
+    title: Moc
+    columns: [Tu, Den]
+    sort: {field: Den, desc: true}
+    fields:
+      - {id: 1, name: Tu, label: {vi: Từ, en: From}, type: datetime, filter: true, sortable: true}
+      - {id: 2, name: Den, label: {vi: Đến, en: To}, type: datetime, filter: true, sortable: true}
+      - {id: 3, name: NoiDung, label: {vi: Các lượt truy cập, en: Events}, type: multiline, max: 8000}
+      - {id: 4, name: Moc, label: {vi: Dòng cuối, en: Last line}, type: text, max: 64}
+    sections:
+      - label: {vi: Tóm tắt, en: Digest}
+        fields: [Tu, Den, NoiDung, Moc]

@@ -4,6 +4,40 @@
  */
 
 export interface paths {
+    "/api/v0/access": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The access log, the newest first. For leaders and administrators. */
+        get: operations["access-log"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/access/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether this machine's access log is as it was written. For leaders and administrators. */
+        get: operations["check-access-log"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/asks": {
         parameters: {
             query?: never;
@@ -342,6 +376,26 @@ export interface paths {
          * @description Needs the right read.
          */
         get: operations["person-of"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/records/{id}/readers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Who has opened a record on this machine. For leaders and administrators.
+         * @description Needs the right read.
+         */
+        get: operations["readers"];
         put?: never;
         post?: never;
         delete?: never;
@@ -2754,6 +2808,56 @@ export interface components {
             /** @description All of it is a name: nothing is changed, and each syllable is asked for. */
             name?: boolean;
             text: string;
+        };
+        AccessCheck: {
+            /** @description Empty: nothing was changed or removed. */
+            findings: components["schemas"]["AccessWords"][];
+            /**
+             * Format: int64
+             * @description How many were checked.
+             */
+            lines: number;
+        };
+        AccessLine: {
+            /** @description The register's name; empty: none. */
+            about: components["schemas"]["AccessWords"];
+            /**
+             * Format: int64
+             * @description By the clock of the machine where it happened.
+             */
+            at_ms: number;
+            collection?: string;
+            /** @enum {string} */
+            kind: "sign-in" | "sign-in-failed" | "open" | "search" | "listed" | "export" | "download" | "refused" | "lost";
+            /** @description Of an event from a digest: its machine and office. */
+            machine?: string;
+            /** @description The officer's full name. */
+            name?: string;
+            /** @description A sign-in name, program:NAME or console:USER; absent: unknown. */
+            officer?: string;
+            /** @description The id of the API's operation, or the command. */
+            operation?: string;
+            /** @description Of a refusal: the missing right, restricted, field or ended. */
+            reason?: string;
+            record?: string;
+            /**
+             * Format: int64
+             * @description How many further events like it this one stands for.
+             */
+            repeats?: number;
+            /** @description Only a few officers may see the record. */
+            restricted?: boolean;
+            what: components["schemas"]["AccessWords"];
+        };
+        AccessLines: {
+            /** @description The newest first. */
+            lines: components["schemas"]["AccessLine"][];
+            /** @description There are older ones: narrow the request. */
+            more: boolean;
+        };
+        AccessWords: {
+            en: string;
+            vi: string;
         };
         Act: {
             about: string;
@@ -6642,6 +6746,76 @@ export interface components {
 }
 export type $defs = Record<string, never>;
 export interface operations {
+    "access-log": {
+        parameters: {
+            query?: {
+                /** @description Read the digests of other machines, instead of this machine's log. */
+                elsewhere?: boolean;
+                /** @description With elsewhere: only the commune with this code. */
+                commune?: string;
+                /** @description The first day, in office time. */
+                from?: string;
+                /** @description The last day, in office time. */
+                to?: string;
+                /** @description A sign-in name. */
+                officer?: string;
+                only?: "sign-ins" | "records" | "restricted" | "exports" | "refusals";
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccessLines"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "check-access-log": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccessCheck"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "office-asks": {
         parameters: {
             query?: never;
@@ -7351,6 +7525,38 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["PersonOf"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    readers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["AccessLines"];
                 };
             };
             /** @description A problem */

@@ -1,0 +1,122 @@
+package api
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"sync"
+	"testing"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/internal/access"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// accessEvents collects what an office hands to the access log.
+type accessEvents struct {
+	mu     sync.Mutex
+	events []access.Event
+}
+
+func loggedOffice(t *testing.T) (*office, *accessEvents) {
+	log := &accessEvents{}
+	return newOffice(t, func(cfg *Config) {
+		cfg.Access = func(event access.Event) {
+			log.mu.Lock()
+			defer log.mu.Unlock()
+			log.events = append(log.events, event)
+		}
+	}), log
+}
+
+// take returns the events so far, and forgets them. The answers of these tests are short enough to leave the server
+// only after their events are noted.
+func (l *accessEvents) take() (events []access.Event) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	events, l.events = l.events, nil
+	return events
+}
+
+// Every route of the OpenAPI document is tried, so a new one is covered without a change here.
+func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
+	o, log := loggedOffice(t)
+	o.must(o.auth.Follow(o.staff("tinh-xem")))
+	viewer := o.signIn("thu")
+	fill := strings.NewReplacer("{c}", "petitions", "{", "", "}", "")
+	known := map[string]bool{}
+	for operation, right := range needs {
+		method, path, _ := strings.Cut(operation, " ")
+		item := o.doc.Paths[path]
+		op := map[string]*huma.Operation{
+			"GET": item.Get, "POST": item.Post, "PUT": item.Put, "PATCH": item.Patch, "DELETE": item.Delete,
+		}[method]
+		known[op.OperationID] = true
+		if right != schema.Read && right != schema.Write && right != schema.Manage {
+			continue
+		}
+		log.take()
+		viewer.ask(method, fill.Replace(path), nil).is(403)
+		if got := log.take(); len(got) != 1 || got[0].Kind != access.Refused || got[0].Officer != "thu" ||
+			got[0].Reason != string(right) || got[0].Operation != op.OperationID {
+			t.Errorf("the refusal of %s is logged as %+v", operation, got)
+		}
+		answered := &trail{operation: op.OperationID, right: right, officer: o.auth.Officers()[0]}
+		if right == schema.Read && len(answered.events(200, nil)) == 0 && strings.Contains(path, "{id}") {
+			t.Errorf("%s reads something by its id, and isn't logged", operation)
+		}
+		if ok := op.Responses["200"]; right == schema.Read && ok != nil && ok.Content["application/json"] == nil {
+			if kind := operationKinds[op.OperationID]; kind != access.Export && kind != access.Download {
+				t.Errorf("%s hands out a file; add it to operationKinds", operation)
+			}
+		}
+	}
+	for id := range operationKinds {
+		if !known[id] {
+			t.Errorf("operationKinds names the unknown operation %s", id)
+		}
+	}
+	for _, id := range impersonalOperations {
+		if !known[id] {
+			t.Errorf("impersonalOperations names the unknown operation %s", id)
+		}
+	}
+}
+
+func TestTheAccessLogHasNoSearchTextAndNoCitizensData(t *testing.T) {
+	o, log := loggedOffice(t)
+	o.stranger().ask("POST", "/api/v0/session", fieldValues{"officer": "lan", "password": "secret-1"}).is(401)
+	o.stranger().ask("POST", "/api/v0/session", fieldValues{"officer": "secret-2", "password": "x"}).is(401)
+	b := o.signIn("lan")
+	complaint := b.put("petitions", fieldValues{"NoiDung": "secret-3", "NguoiGui": "secret-4", "HanChe": true})
+	b.ask("GET", complaint.path(), nil).is(200)
+	b.ask("GET", "/api/v0/collections/secret-5/records/secret-6", nil).is(404)
+	b.ask("GET", "/api/v0/find?q=secret", nil).is(200)
+	b.ask("POST", "/api/v0/collections/petitions/search", fieldValues{"text": "secret"}).is(200)
+	b.ask("GET", "/api/v0/procedures?q=secret", nil).is(200)
+	b.exported("petitions", "csv", fieldValues{"text": "secret"})
+
+	events := log.take()
+	var got []string
+	for _, e := range events {
+		got = append(got, strings.Join(strings.Fields(fmt.Sprint(e.Kind, " ", e.Officer, " ", e.Operation, " ",
+			map[bool]string{true: "restricted"}[e.Restricted && e.Record == complaint.ID])), " "))
+	}
+	got = slices.DeleteFunc(got, func(line string) bool { return strings.Contains(line, "create") })
+	want := []string{
+		"sign-in-failed lan sign-in", "sign-in-failed sign-in", "sign-in lan sign-in", "open lan record restricted",
+		"search lan find", "listed lan find restricted", "search lan search", "listed lan search restricted",
+		"export lan export-list", "listed lan export-list restricted",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+	}
+	if text := fmt.Sprint(events); strings.Contains(text, "secret") {
+		t.Errorf("the log holds what was typed: %s", text)
+	}
+}
+
+func TestDigestsAreNotServedAsRecords(t *testing.T) {
+	newOffice(t).signIn("lan").ask("POST", "/api/v0/collections/access/search", fieldValues{}).is(403)
+}
