@@ -3,6 +3,7 @@ package train
 import (
 	"cmp"
 	"errors"
+	"math"
 	"slices"
 
 	"github.com/vungxa/vungxa/node/infer"
@@ -10,9 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/infer/procedure"
 )
 
-// surePrecision is the share of sure suggestions that must be right in the calibration split. It is above the aim of
-// 95 %, because the split is small and the notions were written with the corpus's questions in view.
-const surePrecision = 0.97
+// surePrecision is the share of sure suggestions that must be right.
+const surePrecision = 0.95
 
 // outcome is the evidence for a model's best procedure, and whether that was right.
 type outcome struct {
@@ -64,7 +64,8 @@ func regress(outcomes []outcome) []float64 {
 	return weights
 }
 
-// lowestSure returns the lowest chance from which on the outcomes reach surePrecision, or the highest if none does.
+// lowestSure returns the lowest chance from which on the outcomes show that surePrecision is reached, or the highest if
+// there is none. The split is small, so the share that happens to be right in it isn't enough: its lower bound counts.
 func lowestSure(outcomes []outcome, weights []float64) float64 {
 	sorted := slices.SortedStableFunc(slices.Values(outcomes), func(a, b outcome) int {
 		return cmp.Compare(b.evidence.Chance(weights), a.evidence.Chance(weights))
@@ -74,9 +75,17 @@ func lowestSure(outcomes []outcome, weights []float64) float64 {
 		if o.right {
 			right++
 		}
-		if o.right && float64(right) >= surePrecision*float64(i+1) {
+		if o.right && lowerBound(right, i+1) >= surePrecision {
 			lowest = o
 		}
 	}
 	return lowest.evidence.Chance(weights)
+}
+
+// lowerBound returns the lower end of Wilson's 95 % confidence interval for a share of right answers.
+func lowerBound(right, all int) float64 {
+	const z = 1.96
+	n := float64(all)
+	share := float64(right) / n
+	return (share + z*z/(2*n) - z*math.Sqrt(share*(1-share)/n+z*z/(4*n*n))) / (1 + z*z/n)
 }

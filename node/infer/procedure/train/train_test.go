@@ -64,3 +64,14 @@ func TestCalibrationFindsTheShareOfRightAnswers(t *testing.T) {
 		t.Errorf("sure from %.2f on; want only the strong evidence, at %.2f", lowest, strong)
 	}
 }
+
+func TestAFewRightAnswersDoNotShowThePrecision(t *testing.T) {
+	for _, c := range []struct {
+		right, all int
+		want       float64
+	}{{20, 20, 0.839}, {194, 200, 0.936}, {970, 1000, 0.957}} {
+		if got := lowerBound(c.right, c.all); math.Abs(got-c.want) > 0.001 {
+			t.Errorf("%d of %d: got a lower bound of %.3f; want %.3f", c.right, c.all, got, c.want)
+		}
+	}
+}
