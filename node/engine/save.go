@@ -127,6 +127,8 @@ type writer struct {
 	created *createdBy // nil unless the save has an idempotency key
 
 	deletedKeys *deletedKeys // nil until an imported row would create a record
+
+	titles map[title]crdt.RecordID // the unique titles that this entry gives
 }
 
 func (b *batch) begin(officer string, log crdt.LogID) (*writer, error) {
@@ -277,7 +279,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		return crdt.RecordID{}, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", c.Collection)
 	}
 	if c.Delete || c.Restore {
-		return w.existence(c)
+		return w.existence(collection, c)
 	}
 	t, creating, err := w.target(c)
 	if err != nil {
@@ -289,6 +291,9 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		return id, err
 	}
 	if err := check(collection, t, values, creating); err != nil {
+		return id, err
+	}
+	if err := w.refuseNamesake(collection, t, values); err != nil {
 		return id, err
 	}
 	seen, err := parseVersion(c.Seen)
@@ -362,7 +367,7 @@ func (w *writer) put(t *touched, f *schema.Field, value any, seen []crdt.Pos, an
 }
 
 // existence deletes a record or takes its deletion back.
-func (w *writer) existence(c Change) (crdt.RecordID, error) {
+func (w *writer) existence(collection *schema.Collection, c Change) (crdt.RecordID, error) {
 	if c.Record == nil {
 		return crdt.RecordID{}, notFound()
 	}
@@ -387,6 +392,9 @@ func (w *writer) existence(c Change) (crdt.RecordID, error) {
 	case c.Restore && !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()):
 		return *c.Record, closed()
 	case c.Restore && !t.before.Shown() && t.before.Existence != crdt.Unknown:
+		if err := w.refuseNamesake(collection, t, nil); err != nil {
+			return *c.Record, err
+		}
 		w.add(t.record.Create(seen))
 	case c.Delete:
 		return *c.Record, notFound()

@@ -156,7 +156,9 @@ type Collection struct {
 
 	Database []string `yaml:"database"` // what goes into a database, as DatabaseColumns says; empty: nothing
 
-	Copies *CopiesFields `yaml:"copies"` // nil: these are no certified copies
+	Copies *CopiesFields `yaml:"copies"` // nil: this is no book of certification
+
+	UniqueTitle bool `yaml:"unique_title"` // a machine refuses to give two records the same title
 
 	// Slips names the field behind each value that the forms of package slips ask for; nil:
 	// none is printed of the records. What was printed is in the field kept by KeeperSlips.
@@ -220,7 +222,7 @@ type ClockFields struct {
 }
 
 // CopiesFields names the fields of certified copies, which are taken down one after the
-// other on a page of their own.
+// other on a page of their own. A book of signatures or transactions has no Pages and no Copies.
 type CopiesFields struct {
 	Name    string `yaml:"name"`    // who asks for them
 	Paper   string `yaml:"paper"`   // what is copied

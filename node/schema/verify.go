@@ -251,8 +251,10 @@ func (v *verifier) roles(key string, c *Collection, fields map[string]*Field) {
 		v.named(fields, p.Name, key+".copies.name", Text)
 		v.named(fields, p.Paper, key+".copies.paper", Text, Code)
 		v.named(fields, p.At, key+".copies.at", Datetime)
-		for part, name := range map[string]string{"pages": p.Pages, "copies": p.Copies, "fee": p.Fee} {
-			v.named(fields, name, key+".copies."+part, Integer)
+		v.named(fields, p.Fee, key+".copies.fee", Integer)
+		if p.Pages != "" || p.Copies != "" {
+			v.named(fields, p.Pages, key+".copies.pages", Integer)
+			v.named(fields, p.Copies, key+".copies.copies", Integer)
 		}
 		for part, name := range map[string]string{"officer": p.Officer, "signer": p.Signer, "note": p.Note} {
 			v.named(fields, name, key+".copies."+part, Text)

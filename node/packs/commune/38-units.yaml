@@ -9,6 +9,7 @@ collections:
   - id: hamlets
     label: {vi: "Thôn, tổ dân phố", en: Hamlets}
     title: Ten
+    unique_title: true
     code: Ma
     columns: [Ten, TruongThon, SoDienThoai, SoHo, SoKhau, PhuTrach]
     sort: {field: Ten}
@@ -32,6 +33,7 @@ collections:
     label: {vi: Bộ phận, en: Departments}
     place: settings
     title: Ten
+    unique_title: true
     code: Ma
     columns: [Ten, Thuoc, Truong, ThanhVien]
     sort: {field: Ten}
