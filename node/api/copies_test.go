@@ -26,5 +26,21 @@ func TestTheNextCopy(t *testing.T) {
 	if saved["SoChungThuc"] != "3118-1/2026" || saved["NgayChungThuc"] != "2026-11-23T02:00:00Z" {
 		t.Errorf("saved %v", saved)
 	}
-	b.ask("GET", "/api/v0/collections/petitions/next", nil).is(404).problem(node.NotFound)
+	b.ask("GET", "/api/v0/collections/hamlets/next", nil).is(404).problem(node.NotFound)
+}
+
+func TestEachBookAndThePetitionsHaveNumbersOfTheirOwn(t *testing.T) {
+	o := newOffice(t)
+	b := o.signIn("lan")
+	o.must(o.numbers.Give(t.Context(), "a", o.numbers.Device, 2))
+	for book, name := range map[string]string{"signatures": "NguoiYeuCau", "transactions": "BenA"} {
+		saved := b.saved(book, map[string]any{name: "Lục Thị Sen", "GiayTo": "Giấy mẫu"})["values"].(map[string]any)
+		if saved["SoChungThuc"] != "1-2/2026" || saved["NgayChungThuc"] != "2026-11-23T02:00:00Z" {
+			t.Errorf("%s: saved %v", book, saved)
+		}
+	}
+	petition := b.saved("petitions", map[string]any{"NoiDung": "Đường hỏng"})["values"].(map[string]any)
+	if petition["MaPhanAnh"] != "1-2/2026" {
+		t.Errorf("the petition's number is %v", petition["MaPhanAnh"])
+	}
 }

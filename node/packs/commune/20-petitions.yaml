@@ -66,6 +66,7 @@ collections:
     confidence: S
     title: NoiDung
     code: MaPhanAnh
+    code_prefix: PA
     status: TrangThai
     # The number that a petition has at its source, with the source's name before
     # it. An import knows a petition again by it, and two offices that import one
@@ -139,8 +140,8 @@ collections:
     database: [MaPhanAnh, Kenh, LinhVuc, TrangThai, BoPhan, Thon, CongKhai, HaiLong, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, HanDau, NgayGiaiQuyet,
       _received, _resolved, _due, _first_due, _closed, _extended]
     fields:
-      - {id: 1, name: MaPhanAnh, label: {vi: Mã phản ánh, en: Petition code}, type: text, max: 64, generated: temporary, sortable: true, search: true, policy: review,
-         hint: {vi: "Mã tạm, được cấp tự động", en: "A temporary code made by this machine"}}
+      - {id: 1, name: MaPhanAnh, label: {vi: Mã phản ánh, en: Petition code}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: review,
+         hint: {vi: "Được cấp tự động; 12-1/2026 là số 12, quyển số 1/2026", en: "12-1/2026 is number 12 of book 1/2026"}}
       - {id: 2, name: MaNguon, label: {vi: Mã tại nguồn, en: Number at the source}, type: text, max: 120, sortable: true, search: true, policy: review,
          hint: {vi: "Mã ở hệ thống đã chuyển phản ánh này đến; để trống nếu nhận tại xã", en: "The petition's number in the system that it comes from; empty if received here"}}
       - {id: 3, name: Kenh, label: {vi: Kênh, en: Channel}, type: code, list: KenhPhanAnh, filter: true, sortable: true, policy: lww}
