@@ -174,6 +174,7 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 		if c.plan, err = sources.Understand(f, d.Pack()); err != nil {
 			return c, err
 		}
+		c.plan.CountUnused = r.isPeriodic()
 		if c.found, err = c.plan.Count(d.Engine, period, d.Office, rows); err != nil {
 			return c, err
 		}
@@ -217,8 +218,10 @@ func rowsOf(found sources.Found) (rows []Row) {
 	for _, id := range found.Records {
 		rows = append(rows, Row{found.Collection, id})
 	}
-	for _, id := range found.BookRecords {
-		rows = append(rows, Row{found.Book, id})
+	for _, book := range found.Books {
+		for _, id := range book.Records {
+			rows = append(rows, Row{book.Collection, id})
+		}
 	}
 	return rows
 }

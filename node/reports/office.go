@@ -136,6 +136,10 @@ func (w *filling) take(typed form.Values) (n int) {
 // disaster's daily reports.
 func (d *Desk) Send(ctx context.Context, officer, id, seen string, final bool) error {
 	return d.edit(ctx, id, func(w *filling) error {
+		if w.isPeriodic() {
+			return invalid("Báo cáo này không do tỉnh giao nên không gửi qua đây. Hãy in hoặc xuất Excel.",
+				"the province didn't ask for this report, so it can't be sent; print or export it")
+		}
 		if !w.editing || seen != w.version() {
 			return node.Errorf(node.Conflict, "Số liệu vừa thay đổi hoặc đã được gửi. Hãy xem lại.", "the figures have just changed or were already sent; look at them again")
 		}

@@ -56,6 +56,7 @@ type report struct {
 	closed          bool
 	aliases         []string
 	parts           map[crdt.Scope]*part
+	draw            func() ([]byte, error) // makes the template of a periodic report; nil for all others
 }
 
 // part is one commune's side of a report.
@@ -157,6 +158,9 @@ func (d *Desk) all() ([]*report, error) {
 var errNoReport = node.Errorf(node.NotFound, "Không có báo cáo này trên máy này.", "there is no such report on this machine")
 
 func (d *Desk) find(id string) (*report, error) {
+	if r, err := d.periodic(id); r != nil || err != nil {
+		return r, err
+	}
 	all, err := d.all()
 	if err != nil {
 		return nil, err

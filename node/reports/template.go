@@ -31,6 +31,9 @@ func pieces(content []byte) (all []engine.Change) {
 var errTemplateComing = node.Errorf(node.Unavailable, "Biểu mẫu chưa về đủ; phần còn lại tới ở lần kết nối sau.", "the template hasn't arrived whole; the rest comes with the next contact")
 
 func (d *Desk) content(ctx context.Context, r *report) (content []byte, err error) {
+	if r.isPeriodic() {
+		return r.draw()
+	}
 	if r.template == stock.DisasterName {
 		return stock.Disaster()
 	}

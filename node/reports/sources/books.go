@@ -6,14 +6,13 @@ import (
 	"github.com/vungxa/vungxa/node/reports/form"
 )
 
-// book is a register in which a sector's work is entered without a dossier, as certified
-// copies are.
-type book struct {
-	*register
-	sector string
+// books are the registers in which a sector's work is entered without a dossier, as certified copies are.
+type books struct {
+	registers []*register
+	sector    string
 }
 
-// addBooks makes the cells of a sector count its book too. So do the totals in the same part of
+// addBooks makes the cells of a sector count its books too. So do the totals in the same part of
 // their table, which would otherwise be smaller than their rows.
 func (p *Plan) addBooks() {
 	type part struct {
@@ -21,28 +20,38 @@ func (p *Plan) addBooks() {
 		section  string
 		register *register
 	}
-	books, cells := map[part]book{}, map[part][]*Source{}
+	found, cells := map[part]books{}, map[part][]*Source{}
 	for _, in := range p.form.Inputs(nil) {
 		s := p.sources[in.Ref]
 		if s == nil || s.register == nil {
 			continue
 		}
 		at := part{in.Table, in.Section, s.register}
-		for name, id := range s.register.Books {
-			if r := p.register(id); r != nil && s.namesSector(name) {
-				s.book = book{r, name}
-				books[at] = s.book
+		for name, ids := range s.register.Books {
+			if s.namesSector(name) {
+				s.books = books{p.known(ids), name}
+				found[at] = s.books
 			}
 		}
 		if in.Table != nil && !slices.ContainsFunc(s.where, isByProcedure) {
 			cells[at] = append(cells[at], s)
 		}
 	}
-	for at, b := range books {
+	for at, b := range found {
 		for _, s := range cells[at] {
-			s.book = b
+			s.books = b
 		}
 	}
+}
+
+// known returns those of some registers that the pack has.
+func (p *Plan) known(ids []string) (all []*register) {
+	for _, id := range ids {
+		if r := p.register(id); r != nil {
+			all = append(all, r)
+		}
+	}
+	return all
 }
 
 func (s *Source) namesSector(name string) bool {

@@ -28,9 +28,18 @@ type Found struct {
 	Collection string
 	Records    []crdt.RecordID
 
-	// Book is a second collection that the cell counts, as that of certified copies; mostly empty.
+	// Books are further collections that the cell counts, such as those of certification. Most cells have none.
+	Books []BookEntries
+
+	// Book and BookRecords repeat the first of Books.
 	Book        string
 	BookRecords []crdt.RecordID
+}
+
+// BookEntries are the records of one book that a cell counts.
+type BookEntries struct {
+	Collection string
+	Records    []crdt.RecordID
 }
 
 type record struct {
@@ -97,7 +106,7 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 			}
 		}
 		tallies[t.register] = append(tallies[t.register], t)
-		if b := t.book.register; b != nil {
+		for _, b := range t.books.registers {
 			tallies[b] = append(tallies[b], t)
 		}
 	}
@@ -144,7 +153,7 @@ func (c *counter) count(r *register, cells []*tally) error {
 		c.used[r] = true
 		for _, t := range cells {
 			if x.sector = ""; r != t.register {
-				x.sector = t.book.sector
+				x.sector = t.books.sector
 			}
 			if !c.counts(t.Source, x) || t.hamlet != "" && t.hamlet != form.Plain(c.text(r, cmp.Or(r.collection.Working().Hamlet, hamletName), x.values)) {
 				continue
@@ -161,7 +170,8 @@ func (c *counter) count(r *register, cells []*tally) error {
 
 // finish fills a cell, if the office keeps what it counts.
 func (c *counter) finish(t *tally) {
-	kept := c.used[t.register] || c.used[t.book.register] && t.namesSector(t.book.sector)
+	inBooks := slices.ContainsFunc(t.books.registers, func(r *register) bool { return c.used[r] })
+	kept := c.CountUnused || c.used[t.register] || inBooks && t.namesSector(t.books.sector)
 	if !kept || t.register.ID == hamlets && (t.gaps || len(t.records) == 0) {
 		return
 	}
@@ -169,8 +179,11 @@ func (c *counter) finish(t *tally) {
 		slices.SortStableFunc(ids, func(a, b crdt.RecordID) int { return cmp.Compare(c.since[a], c.since[b]) })
 	}
 	found := Found{Value: fmt.Sprint(t.total), Collection: t.register.ID, Records: t.records[t.register]}
-	if t.book.register != nil {
-		found.Book, found.BookRecords = t.book.ID, t.records[t.book.register]
+	for _, b := range t.books.registers {
+		found.Books = append(found.Books, BookEntries{b.ID, t.records[b]})
+	}
+	if len(found.Books) > 0 {
+		found.Book, found.BookRecords = found.Books[0].Collection, found.Books[0].Records
 	}
 	c.found[t.ref] = found
 }

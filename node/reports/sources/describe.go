@@ -45,8 +45,8 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 		return in(terms[word])
 	}
 	parts := []string{in(c.Label)}
-	if s.book.register != nil {
-		parts[0] += in(node.Text{VI: " và sổ ", EN: " and the register "}) + in(s.book.collection.Label)
+	for _, b := range s.books.registers {
+		parts[0] += in(node.Text{VI: ", sổ ", EN: ", the register "}) + in(b.collection.Label)
 	}
 	for _, word := range []string{s.shows, s.sum, s.stage} {
 		if word != "" {

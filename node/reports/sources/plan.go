@@ -20,7 +20,7 @@ type Source struct {
 	timing   []string
 	where    []condition
 	sum      string // the field that is added up; empty: records are counted
-	book     book   // counted together with the register, if any
+	books    books  // counted together with the register
 	shows    string // in a list: the field that the column shows
 
 	year, within, rest, named bool
@@ -36,6 +36,10 @@ type condition struct {
 
 // Plan is the sources of a template's cells.
 type Plan struct {
+	// CountUnused makes a register without any record count as 0. Otherwise its cells are left to the officer, who
+	// may keep that register on paper.
+	CountUnused bool
+
 	form      *form.Form
 	pack      *schema.Pack
 	registers []*register

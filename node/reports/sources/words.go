@@ -70,7 +70,7 @@ type register struct {
 	Sectors   []string            `yaml:"sectors"`
 	Elsewhere []string            `yaml:"elsewhere"`
 	Columns   map[string][]string `yaml:"columns"`
-	Books     map[string]string   `yaml:"books"` // by sector, a register that holds more of its work
+	Books     map[string][]string `yaml:"books"` // by sector, registers that hold more of its work
 
 	collection *schema.Collection
 	known      map[string]phrase

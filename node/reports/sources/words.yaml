@@ -39,6 +39,7 @@ registers:
       - {say: [bưu chính, dịch vụ bưu chính, bưu chính công ích, dịch vụ bưu chính công ích], field: KenhThucHien, codes: ["3"]}
       - {say: [xin rút, rút hồ sơ], stage: done, field: TrangThaiHoSo, codes: ["7"]}
       - {say: [trả lại, từ chối], stage: done, field: TrangThaiHoSo, codes: ["3"]}
+      - {say: [dừng xử lý, dừng giải quyết], stage: done, field: TrangThaiHoSo, codes: ["8"]}
       - {say: [chờ bổ sung], stage: open, field: TrangThaiHoSo, codes: ["5"]}
       - {say: [khai sinh, đăng ký khai sinh], field: procedure, codes: [đăng ký khai sinh], names: true}
       - {say: [khai tử, đăng ký khai tử], field: procedure, codes: [đăng ký khai tử], names: true}
@@ -46,7 +47,8 @@ registers:
     # A row under "Lĩnh vực" counts the procedures whose sector has the same of these words.
     sectors: [hộ tịch, chứng thực, đất đai, bảo trợ, người có công, hộ kinh doanh, hợp tác, xây dựng, quy hoạch, nhà ở, giáo dục, cư trú, con nuôi, môi trường, thủy lợi,
               thủy sản, lâm nghiệp, nông nghiệp, chăn nuôi, trồng trọt, thú y, giảm nghèo, trẻ em, y tế, văn hóa, tôn giáo, hòa giải, đường bộ, quân sự, thi đua, căn cước]
-    books: {chứng thực: copies} # a row of this sector also counts that register, one request a record
+    # A row of this sector also counts these registers, one request a record.
+    books: {chứng thực: [copies, signatures, transactions]}
     elsewhere: [căn cước] # the police keep these dossiers
 
   - id: petitions
@@ -56,6 +58,7 @@ registers:
       - {say: [cổng dịch vụ công, cổng dịch vụ công quốc gia, cổng DVC quốc gia], field: Kenh, codes: [Trực tuyến]}
       - {say: [đường dây nóng], field: Kenh, codes: [Điện thoại]}
       - {say: [chuyển nơi khác, chuyển cơ quan khác, chuyển cơ quan có thẩm quyền], stage: done, field: TrangThai, codes: [forwarded]}
+      - {say: [từ chối, từ chối tiếp nhận], stage: done, field: TrangThai, codes: [refused]}
       - {say: [công khai, đã công khai, đã công khai trả lời], stage: done, field: CongKhai, codes: ["true"], or_status: published}
 
   - id: letters
@@ -91,6 +94,16 @@ registers:
     titles: [chứng thực bản sao, chứng thực bản sao từ bản chính]
     phrases:
       - {say: [bản, bản sao], sum: SoBan}
+      - {say: [phí, lệ phí, phí đã thu, đồng], sum: Phi}
+
+  - id: signatures
+    titles: [chứng thực chữ ký, chứng thực chữ ký điểm chỉ]
+    phrases:
+      - {say: [phí, lệ phí, phí đã thu, đồng], sum: Phi}
+
+  - id: transactions
+    titles: [chứng thực giao dịch, chứng thực hợp đồng, chứng thực hợp đồng giao dịch]
+    phrases:
       - {say: [phí, lệ phí, phí đã thu, đồng], sum: Phi}
 
   - id: hamlets

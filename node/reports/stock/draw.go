@@ -1,6 +1,7 @@
 // Package stock holds the built-in report templates: the disaster form, which a commune needs just when it is cut off
-// and can't receive one, and the demo's monthly report. They are generated from text sketches such as "!Cây|Diện
-// tích\n|Lúa|", which can be reviewed and diffed, unlike a stored workbook.
+// and can't receive one, the periodic reports that an office draws up by itself, and the demo's monthly report. They
+// are generated from text sketches such as "!Cây|Diện tích\n|Lúa|", which can be reviewed and diffed, unlike a stored
+// workbook.
 package stock
 
 import (
@@ -16,6 +17,7 @@ import (
 // A line that begins with "|" has borders, and one that begins with "!" is bold too. A line
 // without "|" spans the page. Within a cell, "<" merges it with the one to its left and "^" with
 // the one above, "=" begins a formula in which "#" is the row, and "{0.0}" at its end is a format.
+// A "~" before its text hides the cell's column.
 func Draw(sketch string) (*excelize.File, error) {
 	d := &drawing{file: excelize.NewFile(), merged: map[string]string{}, owner: map[[2]int]string{}, widths: map[int]int{}}
 	d.try(d.file.SetSheetName("Sheet1", Sheet))
@@ -62,6 +64,10 @@ func (d *drawing) try(err error) { d.err = errors.Join(d.err, err) }
 func (d *drawing) cell(row, col int, text string, style excelize.Style) {
 	at, err := excelize.CoordinatesToCellName(col, row)
 	d.try(err)
+	text, hidden := strings.CutPrefix(text, "~")
+	if hidden {
+		d.try(d.file.SetColVisible(Sheet, strings.TrimRight(at, "0123456789"), false))
+	}
 	text, format, formatted := strings.Cut(text, "{")
 	if formatted {
 		style.CustomNumFmt = new(strings.TrimSuffix(format, "}"))
@@ -99,7 +105,11 @@ func (d *drawing) finish(columns int) {
 		d.try(errors.Join(err, d.file.SetColWidth(Sheet, name, name, float64(min(max(d.widths[col]+3, 13), 60)))))
 	}
 	d.try(d.file.SetSheetProps(Sheet, &excelize.SheetPropsOptions{FitToPage: new(true)}))
-	d.try(d.file.SetPageLayout(Sheet, &excelize.PageLayoutOptions{Size: new(9), FitToHeight: new(0)})) // A4
+	layout := &excelize.PageLayoutOptions{Size: new(9), FitToHeight: new(0)} // A4
+	if columns > 10 {
+		layout.Orientation = new("landscape")
+	}
+	d.try(d.file.SetPageLayout(Sheet, layout))
 }
 
 // Bytes is the file of a sketch.
