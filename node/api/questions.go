@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/ask"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -66,7 +67,8 @@ func (s *server) countOf(ctx context.Context, r ask.Reading) (_ *int, err error)
 	c, _ := s.Pack().Collection(r.Collection)
 	q := engine.Query{Collection: c.ID, Text: r.Text, Open: r.Open, Overdue: r.Overdue, Limit: 1}
 	for field, value := range r.Equal {
-		q.Filters = append(q.Filters, engine.Filter{Field: field, Op: engine.Equal, Value: value})
+		asked := engine.Filter{Field: field, Op: engine.Equal, Value: value}
+		q.Filters = append(q.Filters, reception.WithFormerCodes(c, asked))
 	}
 	if f, dated := c.Field(r.Dated); dated {
 		var from, to any = r.Period.From.String(), r.Period.To.String()

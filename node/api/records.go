@@ -228,7 +228,8 @@ func queryOf(c *schema.Collection, b searchBody) (engine.Query, error) {
 		if err != nil {
 			return q, at(fmt.Sprintf("filters[%d].", i), err)
 		}
-		q.Filters = append(q.Filters, engine.Filter{Field: f.Field, Op: engine.Op(f.Op), Value: value})
+		asked := engine.Filter{Field: f.Field, Op: engine.Op(f.Op), Value: value}
+		q.Filters = append(q.Filters, reception.WithFormerCodes(c, asked))
 	}
 	return q, nil
 }

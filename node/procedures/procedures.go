@@ -223,6 +223,17 @@ func (l *List) Said(code string) []string { return l.said[code] }
 // Current returns the code of the procedure that has replaced the given one, or else the given code.
 func (l *List) Current(code string) string { return cmp.Or(l.successors[code].Code, code) }
 
+// Former returns the codes of the procedures that the given one has replaced, in ascending order.
+func (l *List) Former(code string) (codes []string) {
+	for old, next := range l.successors {
+		if next.Code == code {
+			codes = append(codes, old)
+		}
+	}
+	slices.Sort(codes)
+	return codes
+}
+
 // Get returns a procedure by its code. Stored dossiers keep their codes, so a replaced procedure is returned too, with
 // Replaced set. If only its code is known, it has its successor's name and field.
 func (l *List) Get(code string) (*Procedure, bool, error) {

@@ -43,9 +43,10 @@ const (
 	From    Op = "from" // at or after the value
 	To      Op = "to"   // at or before the value
 	Missing Op = "empty"
+	AnyOf   Op = "any" // equal to one of the values, which are a []string
 )
 
-// Filter asks something of one field: Equal and Missing of fields marked filter,
+// Filter asks something of one field: Equal, AnyOf and Missing of fields marked filter,
 // From and To of fields marked sortable.
 type Filter struct {
 	Field string
@@ -210,6 +211,16 @@ func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err er
 		}
 		sets = append(sets, sorted(slices.Concat(written, grouped)))
 	}
+	for _, f := range s.q.Filters {
+		if f.Op != AnyOf {
+			continue
+		}
+		ids, err := s.anyOf(f)
+		if err != nil {
+			return nil, nil, err
+		}
+		sets = append(sets, ids)
+	}
 	if s.q.Tick == nil {
 		return sets, nil, nil
 	}
@@ -289,6 +300,7 @@ func (s *search) filter(f Filter, ranges map[*schema.Field]*band, all *[]band) e
 		*all = append(*all, s.equalRows(field, f.Value))
 	case Missing:
 		*all = append(*all, s.equalRows(field, nil))
+	case AnyOf: // its rows aren't one band, so sets reads them
 	case From:
 		r.narrow(field.SortKey(f.Value), []byte{schema.SortMissing})
 	case To:
@@ -297,6 +309,25 @@ func (s *search) filter(f Filter, ranges map[*schema.Field]*band, all *[]band) e
 		return node.Errorf(node.Invalid, "Không có phép lọc %q.", "there is no filter operation %q", string(f.Op))
 	}
 	return nil
+}
+
+// anyOf returns the records that have one of a filter's values.
+func (s *search) anyOf(f Filter) (ids []crdt.RecordID, err error) {
+	field, _ := s.c.Field(f.Field) // filter has checked it
+	values, _ := f.Value.([]string)
+	for _, value := range values {
+		rows := s.equalRows(field, value)
+		if err := s.current(rows.prefix); err != nil {
+			return nil, err
+		}
+		rows.every = nil // so that the answer lists the records that fit, and never those that don't
+		some, _, err := s.all([]band{rows})
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, some...)
+	}
+	return sorted(ids), nil
 }
 
 func (s *search) cursor() ([]byte, error) {
