@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/sample"
 )
 
@@ -70,6 +71,9 @@ func fill(ctx context.Context, dir string, scope crdt.Scope, seed uint64, now ti
 		return err
 	}
 	defer func() { err = errors.Join(err, office.Close()) }()
+	if err := numberLaptop(ctx, office, filepath.Dir(dir)); err != nil {
+		return fmt.Errorf("give the laptop a digit: %w", err)
+	}
 	var waiting []sample.Record
 	save := func() error {
 		s := engine.Save{Officer: waiting[0].Officer, Class: crdt.ClassRecords, Keeper: officers.Collection}
@@ -93,4 +97,17 @@ func fill(ctx context.Context, dir string, scope crdt.Scope, seed uint64, now ti
 		return nil
 	}
 	return save()
+}
+
+// laptopDigit begins the laptop's numbers. The box, on which the office is founded, has 1.
+const laptopDigit = 2
+
+// numberLaptop gives the laptop its digit, as the box does for a machine that joins by an invitation.
+func numberLaptop(ctx context.Context, box *daemon.Daemon, demoDir string) error {
+	laptop, err := daemon.ReadDevice(filepath.Join(demoDir, "laptop"))
+	if err != nil {
+		return err
+	}
+	numbers := &reception.Numbers{Engine: box.Engine()}
+	return numbers.Give(ctx, Nodes[founder].Officer.Name, laptop.String(), laptopDigit)
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -203,13 +204,19 @@ func (n *neighbour) open(dir string, pack *schema.Pack, now func() time.Time, ra
 	if err != nil {
 		return nil, nil, err
 	}
+	numbers := &reception.Numbers{Commune: n.office.Commune.Name}
 	e, err := engine.Open(engine.Config{
 		Store: s, Pack: pack, Device: m.keys.Device(), Role: identity.RoleBox, Scopes: []crdt.Scope{daemon.ScopeOf(n.office.Commune.Code)}, Now: now, Rand: random,
 		Sign:   func(message []byte) []byte { return ed25519.Sign(m.keys.Seal, message) },
 		RoleOf: func(d crdt.Device) (identity.Role, bool) { return identity.RoleHub, d != m.keys.Device() },
+		Series: func() (engine.Series, error) {
+			series, err := numbers.Series()
+			return engine.Series{Letters: series.Letters, Digit: 1}, err // It is the office's first machine.
+		},
 	})
 	if err != nil {
 		return nil, nil, errors.Join(err, s.Close())
 	}
+	numbers.Engine = e
 	return e, func() error { return errors.Join(e.Close(), s.Close()) }, nil
 }

@@ -102,13 +102,11 @@ const story = [
   ],
 
   [
-    'the laptop gets a digit for its numbers',
+    'the laptop has a digit for its numbers',
     async ({ box, laptop }) => {
       const { page } = box
       await as.toSection(box, 'Cài đặt')
       await page.getByRole('link', { name: /^Các máy/ }).click()
-      await page.getByLabel(`Đầu số của ${laptop.node.name}`).and(page.locator('input')).click()
-      await page.getByRole('option', { name: 'Số hồ sơ bắt đầu bằng 2' }).click()
       await page.locator('input[value="Số hồ sơ bắt đầu bằng 2"]').waitFor()
       await accessible(page, 'machines')
       await as.until(
