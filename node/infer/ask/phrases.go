@@ -135,6 +135,9 @@ func (o Office) book() map[string][]meaning {
 			if list := o.Pack.CodeLists[f.List]; f.Filter && list != nil && !listed[f.List] {
 				listed[f.List] = true
 				for _, item := range list.Items {
+					if f.List == fieldsOfWork && item.Code == item.Label.VI {
+						continue
+					}
 					for _, phrase := range waysToSay(item.Label.VI, f.List == listOf(c, c.AssignedField), f.Name == c.Working().Hamlet) {
 						add(phrase, meaning{f.List, item.Code, item.Label})
 					}
@@ -154,6 +157,10 @@ func (o Office) book() map[string][]meaning {
 	}
 	return book
 }
+
+// fieldsOfWork is the list that officers and dossiers share. An item without a code of its own was made for officers.
+// The counter doesn't write it into dossiers, so filtering by it would find none.
+const fieldsOfWork = "LinhVuc"
 
 var (
 	hamletWords = []string{"thon", "ban", "xom", "ap", "buon", "lang", "to dan pho", "to", "khu pho"}

@@ -18,7 +18,7 @@ const groupOfEntry: Record<string, (typeof groups)[number]> = {
   approvals: 'work',
   overview: 'work',
   directives: 'work',
-  reports: 'province',
+  reports: 'work',
   rules: 'province',
   roadmap: 'province',
   asks: 'province',

@@ -8,6 +8,7 @@ import { useWords } from '../i18n'
 import { useLeaderRows } from '../kpi/queries'
 import { needsHand } from '../offices/search'
 import { useOffices } from '../offices/useOffices'
+import { hasPeriodicReport } from '../reports/periodic'
 import { useReports } from '../reports/queries'
 import { paths, type Route } from './router'
 
@@ -75,8 +76,10 @@ function useRows(route: Route): Row[] {
     (useOffices(hasOffices).data?.offices ?? []).filter(needsHand).length + useWaitingAsks(hasOffices).helps.length
   const inProvince = node !== undefined && node.province !== ''
   const plugged = (useSticks(may('write')).data?.sticks ?? []).length > 0
-  const hasReports = may('read') && node !== undefined && node.province !== ''
-  const owed = (useReports(hasReports && seat !== 'province').data ?? []).filter(({ missing }) => missing > 0).length
+  const hasReports = may('read') && (inProvince || (seat !== 'province' && registers.some(hasPeriodicReport)))
+  const owed = (useReports(hasReports && inProvince && seat !== 'province').data ?? []).filter(
+    ({ missing }) => missing > 0,
+  ).length
   const atCentre = useAtCentre()
   const inbox = useInboxCounts(may('read')).data
   const road = useOfficeAsks().data?.roadmap
@@ -93,12 +96,15 @@ function useRows(route: Route): Row[] {
   })
   const open =
     'collection' in route ? route.collection : at('home') && !hasToday && !hasOffices ? registers[0]?.id : undefined
+  // The books of certification share the entry of the first, and their page switches between them.
+  const [firstBook, ...otherBooks] = registers.filter((c) => c.copies !== null).map(({ id }) => id)
+  const entryOfOpen = otherBooks.includes(open ?? '') ? firstBook : open
   const register = ({ id, label: name }: Collection) => ({
     id: `c/${id}`,
     collection: id,
     to: paths.list(id),
     label: seat === 'leader' && id === 'tasks' ? t('other.given') : label(name),
-    current: !at('person') && id === open,
+    current: !at('person') && id === entryOfOpen,
   })
   const rows: Row[] = [
     {
@@ -131,7 +137,7 @@ function useRows(route: Route): Row[] {
       hint: t('remind.hint'),
       current: at('reminders'),
     },
-    ...registers.map((c) => ({ ...register(c), shown: true })),
+    ...registers.map((c) => ({ ...register(c), shown: !otherBooks.includes(c.id) })),
     {
       id: 'overview',
       shown: may('figures'),

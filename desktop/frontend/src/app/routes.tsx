@@ -71,7 +71,7 @@ const routes = [
   route('kpi', '/kpi', () => <KpiPage />),
   route('figure', '/figures/:id', ({ id }) => <FigurePage key={id} id={id} />),
   route('directives', '/directives', () => <DirectivesPage />),
-  route('reports', '/reports/:id?', ({ id }) => <ReportsPage key={id} id={id} />),
+  route('reports', '/reports/:id?', ({ id }) => <ReportsPage id={id} />),
 
   route('communes', '/communes', () => <CommunesPage />),
   route('office', '/offices/:commune', ({ commune }) => <OfficePage key={commune} commune={commune} />),

@@ -1,14 +1,16 @@
-// Certified copies, one after the other: the row that is being taken down, and under it the day.
+// A book of certification (copies, signatures or transactions): the row that is being taken down, and under it the day.
 import { Button, Menu } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useReadOnly } from '../api/queries'
 import type { NextCopy, Rec } from '../api/types'
 import { useNotice } from '../app/notices'
+import { navigate, paths } from '../app/router'
 import { showCount } from '../format/number'
 import { officeDay } from '../format/time'
 import { useWords } from '../i18n'
 import { ListPage } from '../list/ListPage'
+import { Switch } from '../list/ViewBar'
 import { useNow } from '../node/useNow'
 import type { CollectionProps } from '../record/RecordPage'
 import { Icon } from '../ui/icons'
@@ -16,10 +18,11 @@ import { Note } from '../ui/Note'
 import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './copies.module.css'
-import { readNumber, type CopiesFields } from './count'
+import { holdsCopies, readNumber, type CopiesFields } from './count'
 import { CountDialog } from './CountDialog'
 import { dayBeside, monthOf, readSpan, useDay, type Span } from './day'
 import { DayTable } from './DayTable'
+import { NewAttestation } from './NewAttestation'
 import { NewCopy } from './NewCopy'
 import { PrintedRegister } from './PrintedRegister'
 import { SignDialog } from './SignDialog'
@@ -41,7 +44,7 @@ export function CopiesPage(props: Props) {
 }
 
 function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole: () => void }) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const api = useApi()
   const now = useNow()
   const today = now === null ? null : officeDay(now)
@@ -63,6 +66,7 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
   }
   const actions = (
     <>
+      <BookSwitch schema={schema} collection={collection} />
       {!readOnly && (
         <Button variant="default" onClick={() => setSigning(true)} disabled={waiting.length === 0}>
           {t('copies.sign')}
@@ -74,10 +78,10 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
   )
   return (
     <Page
-      title={t('copies.title')}
+      title={holdsCopies(fields) ? t('copies.title') : label(collection.label)}
       lead={next !== undefined && !readOnly && <NextNumber collection={collection.id} next={next} />}
       actions={actions}
-      focus={readOnly}
+      focus={readOnly || !holdsCopies(fields)}
     >
       {next?.number === '' && !readOnly && (
         <Note tone="wait" title={t('copies.noNumber')}>
@@ -85,7 +89,10 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
         </Note>
       )}
       {print.error !== null && <ProblemNote error={print.error} />}
-      {next !== undefined && !readOnly && (
+      {today !== null && !readOnly && !holdsCopies(fields) && (
+        <NewAttestation schema={schema} collection={collection} fields={fields} today={today} onSaved={saved} />
+      )}
+      {next !== undefined && !readOnly && holdsCopies(fields) && (
         <NewCopy
           schema={schema}
           collection={collection}
@@ -131,6 +138,25 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
         />
       )}
     </Page>
+  )
+}
+
+function BookSwitch({ schema, collection }: CollectionProps) {
+  const { t, label } = useWords()
+  const all = schema.collections.filter(({ copies }) => copies !== null)
+  const words = (book: CollectionProps['collection']) => {
+    const known = (['copies', 'signatures', 'transactions'] as const).find((id) => id === book.id)
+    return known === undefined ? label(book.label) : t(`copies.books.${known}`)
+  }
+  if (all.length < 2) return null
+  return (
+    <Switch
+      name={t('copies.books.name')}
+      options={all.map(({ id }) => id)}
+      chosen={collection.id}
+      words={(id) => words(all.find((book) => book.id === id) ?? collection)}
+      choose={(id) => navigate(paths.list(id))}
+    />
   )
 }
 

@@ -11,7 +11,7 @@ import { Icon } from '../ui/icons'
 import { Card } from '../ui/Page'
 import { Table, type Column } from '../ui/Table'
 import css from './copies.module.css'
-import { readNumber, shortNumber, sum, sumByOfficer, type CopiesFields } from './count'
+import { holdsCopies, readNumber, shortNumber, sum, sumByOfficer, type CopiesFields } from './count'
 import { useMoney } from './money'
 
 type Props = CollectionProps & {
@@ -27,7 +27,7 @@ type Props = CollectionProps & {
 }
 
 export function DayTable({ schema, collection, fields, rows, day, today, book, last, turn, openWhole }: Props) {
-  const { t, language } = useWords()
+  const { t, label, language } = useWords()
   const { money, bare } = useMoney()
   const all = sum(fields, rows)
   const officers = sumByOfficer(fields, rows)
@@ -94,7 +94,12 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
           {t('copies.whole')}
         </button>
         <p className={css.sum} data-sum={all.fee}>
-          {rows.length > 0 && t('copies.sum', { papers: all.papers, copies: all.copies, money: money(all.fee) })}
+          {rows.length > 0 &&
+            t(holdsCopies(fields) ? 'copies.sum' : 'copies.sumOfEntries', {
+              papers: all.papers,
+              copies: all.copies,
+              money: money(all.fee),
+            })}
           {officers.length > 1 && (
             <small>
               {officers
@@ -105,8 +110,8 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
         </p>
       </div>
       <Table
-        label={t('copies.title')}
-        columns={columns}
+        label={holdsCopies(fields) ? t('copies.title') : label(collection.label)}
+        columns={columns.filter(({ id }) => holdsCopies(fields) || (id !== 'pages' && id !== 'copies'))}
         rows={rows}
         empty={t('copies.none')}
         rowKey={({ id }) => id}

@@ -1,8 +1,8 @@
-// The register on paper, in the columns of the form SCT/BS: a day to sign, a month to bind. Paper
+// A book on paper, in the columns that the pack gives it: a day to sign, a month to bind. Paper
 // is in Vietnamese, whatever the page speaks.
 import { useEffect } from 'react'
 import { createPortal } from 'react-dom'
-import type { Rec } from '../api/types'
+import type { Field, Rec } from '../api/types'
 import { valueText } from '../fields/FieldValue'
 import { showCount } from '../format/number'
 import { showDate, showMoment, showMonth } from '../format/time'
@@ -10,19 +10,9 @@ import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
 import css from './register.module.css'
-import { readNumber, sum, sumByOfficer, type CopiesFields } from './count'
+import { holdsCopies, readNumber, sum, sumByOfficer, type CopiesFields } from './count'
 import type { Span } from './day'
-
-const heads = [
-  'Số chứng thực',
-  'Ngày, tháng, năm chứng thực',
-  'Họ tên của người yêu cầu chứng thực',
-  'Tên của bản chính giấy tờ, văn bản',
-  'Họ tên, chức danh người ký chứng thực',
-  'Số bản sao đã được chứng thực',
-  'Lệ phí/phí chứng thực',
-  'Ghi chú',
-]
+import { books as knownBooks } from './wording'
 
 const inDong = (amount: number) => `${showCount(amount, 'vi')} đồng`
 
@@ -66,23 +56,43 @@ function booksOf(code: string, rows: Rec[]): [string, Rec[]][] {
 
 function Book({ schema, collection, fields, rows, span, office, book }: Omit<Props, 'done'> & { book: string }) {
   const { t } = useWords()
-  const paper = findField(collection, fields.paper)
+  const columns = (collection.printed?.columns ?? []).flatMap(({ field: name, label }) => {
+    const field = findField(collection, name)
+    return field === undefined ? [] : [{ ...field, label }]
+  })
+  const symbol = knownBooks[collection.id]?.symbol
   const all = sum(fields, rows)
   const when = span.from === span.to ? `Ngày ${showDate(span.from)}` : `Tháng ${showMonth(span.from.slice(0, 7))}`
-  const text = (name: string, { values }: Rec) => String(values[name] ?? '')
+  const text = (field: Field, { values }: Rec) => {
+    const value = values[field.name]
+    if (field.name === collection.code) return readNumber(value)?.count ?? String(value ?? '')
+    if (field.name === fields.at) return showMoment(Date.parse(String(value))).slice(0, 10)
+    if (field.name === fields.fee) return showCount(Number(value ?? 0), 'vi')
+    return valueText(schema, field, value, 'vi', t)
+  }
+  const totals = [
+    `${showCount(all.papers, 'vi')} số chứng thực`,
+    ...(holdsCopies(fields) ? [`${showCount(all.copies, 'vi')} bản sao`] : []),
+    inDong(all.fee),
+  ]
   return (
     <section>
       <p className={css.office}>{office}</p>
-      <h1>SỔ CHỨNG THỰC BẢN SAO TỪ BẢN CHÍNH</h1>
+      <h1>{(collection.printed?.title ?? collection.label).vi.toUpperCase()}</h1>
       <p className={css.when}>
-        {book === '' ? 'Chưa có số' : `Quyển số ${book} - SCT/BS`} · {when}
+        {book === '' ? 'Chưa có số' : [`Quyển số ${book}`, symbol].filter(Boolean).join(' - ')} · {when}
       </p>
       <table>
         <thead>
           <tr>
-            {heads.map((head) => (
-              <th key={head} scope="col">
-                {head}
+            {columns.map(({ name, type, label }) => (
+              <th
+                key={name}
+                scope="col"
+                data-figure={type === 'integer' || undefined}
+                data-note={name === fields.note || undefined}
+              >
+                {label.vi}
               </th>
             ))}
           </tr>
@@ -90,20 +100,17 @@ function Book({ schema, collection, fields, rows, span, office, book }: Omit<Pro
         <tbody>
           {rows.map((row) => (
             <tr key={row.id}>
-              <td>{readNumber(row.values[collection.code ?? ''])?.count ?? text(collection.code ?? '', row)}</td>
-              <td>{showMoment(Date.parse(text(fields.at, row))).slice(0, 10)}</td>
-              <td>{text(fields.name, row)}</td>
-              <td>{paper === undefined ? '' : valueText(schema, paper, row.values[fields.paper], 'vi', t)}</td>
-              <td>{text(fields.signer, row)}</td>
-              <td data-figure>{text(fields.copies, row)}</td>
-              <td data-figure>{showCount(Number(row.values[fields.fee] ?? 0), 'vi')}</td>
-              <td>{text(fields.note, row)}</td>
+              {columns.map((field) => (
+                <td key={field.name} data-figure={field.type === 'integer' || undefined}>
+                  {text(field, row)}
+                </td>
+              ))}
             </tr>
           ))}
         </tbody>
       </table>
       <p>
-        <b>{`Cộng: ${showCount(all.papers, 'vi')} số chứng thực, ${showCount(all.copies, 'vi')} bản sao, ${inDong(all.fee)}.`}</b>
+        <b>{`Cộng: ${totals.join(', ')}.`}</b>
       </p>
       {sumByOfficer(fields, rows).map(({ officer, fee }) => (
         <p key={officer}>{`${officer === '' ? 'Chưa ghi ai thu' : officer} thu ${inDong(fee)}.`}</p>

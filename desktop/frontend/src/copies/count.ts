@@ -6,6 +6,9 @@ import { pick, type Language } from '../i18n'
 
 export type CopiesFields = NonNullable<Collection['copies']>
 
+/** False for the books of signatures and transactions, which count neither pages nor copies. */
+export const holdsCopies = (fields: CopiesFields) => fields.copies !== ''
+
 /** What copies cost by the pages of the original, in đồng. */
 export function feeOf(rule: NextCopy['fee'], pages: number, copies: number): number {
   const one = rule.first * Math.min(pages, 2) + rule.more * Math.max(pages - 2, 0)

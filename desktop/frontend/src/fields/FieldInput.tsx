@@ -5,6 +5,7 @@ import type { CodeList, Collection, Field } from '../api/types'
 import { pick, useWords } from '../i18n'
 import { dateKind, isDayKind, splitLines } from '../schema/fields'
 import { DateField } from '../ui/DateField'
+import { EmptyListOffer } from './FillList'
 import { useSuggestions } from './suggestions'
 
 type FieldInputProps = {
@@ -148,7 +149,7 @@ function ChoiceInput(props: WithList) {
   const { t } = useWords()
   const common = useCommon(props)
   const data = useChoices(props.list, props.typed === '' ? [] : [props.typed])
-  return (
+  const select = (
     <Select
       {...common}
       data={data}
@@ -161,6 +162,13 @@ function ChoiceInput(props: WithList) {
       value={props.typed || null}
       onChange={(v) => props.onType(v ?? '')}
     />
+  )
+  if (props.list.records === undefined) return select
+  return (
+    <div>
+      {select}
+      <EmptyListOffer list={props.field.list} />
+    </div>
   )
 }
 

@@ -2,6 +2,7 @@
 import { addMachineEn } from './addmachine'
 import { aiEn } from './ai'
 import { copiesEn } from './copies'
+import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
 import { updateEn } from './update'
 import { figuresEn } from './figures'
@@ -382,6 +383,7 @@ export const en: typeof vi = {
   ...todayEn,
   ...figuresEn,
   copies: copiesEn,
+  firstSteps: firstStepsEn,
   reception: receptionEn,
   files: filesEn,
   reports: reportsEn,

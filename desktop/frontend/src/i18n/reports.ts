@@ -1,6 +1,21 @@
 // The words of reports, in both languages.
 export const reportsVi = {
   title: 'Báo cáo',
+  periodic: {
+    title: 'Báo cáo định kỳ của xã',
+    about: 'Nội dung',
+    none: 'Chưa có báo cáo định kỳ cho các sổ của cơ quan này.',
+    dossiers: 'Giải quyết thủ tục hành chính (II.06a)',
+    dossiersAbout: 'Hồ sơ tiếp nhận, đã và đang giải quyết, theo lĩnh vực',
+    petitions: 'Phản ánh, kiến nghị',
+    petitionsAbout: 'Tiếp nhận, đã và đang xử lý, theo lĩnh vực',
+    certification: 'Chứng thực',
+    certificationAbout: 'Số việc và phí của các sổ bản sao, chữ ký, giao dịch',
+    running: 'kỳ chưa hết, tính đến lúc này',
+    compare: 'hãy đối chiếu các cột với biểu II.06a đang áp dụng',
+    excel: 'Xuất Excel',
+    print: 'In',
+  },
   none: 'Tỉnh chưa giao báo cáo nào.',
   noneAsked: 'Chưa giao báo cáo nào. Hãy dùng ngay tệp Excel vẫn gửi cho các xã.',
   asked: 'Tỉnh giao ngày {{day}}',
@@ -90,6 +105,21 @@ export const reportsVi = {
 
 export const reportsEn: typeof reportsVi = {
   title: 'Reports',
+  periodic: {
+    title: 'The office’s periodic reports',
+    about: 'Content',
+    none: 'There is no periodic report on this office’s registers.',
+    dossiers: 'Administrative procedures (II.06a)',
+    dossiersAbout: 'Dossiers received, resolved and pending, by field',
+    petitions: 'Petitions',
+    petitionsAbout: 'Received, resolved and pending, by topic',
+    certification: 'Certification',
+    certificationAbout: 'Entries and fees in the books of copies, signatures and transactions',
+    running: 'the period hasn’t ended, and is counted up to now',
+    compare: 'compare the columns with the form II.06a that is in force',
+    excel: 'Export to Excel',
+    print: 'Print',
+  },
   none: "The province hasn't asked for any report.",
   noneAsked: 'No report has been requested. Use the Excel file that you already send to communes.',
   asked: 'Requested on {{day}}',

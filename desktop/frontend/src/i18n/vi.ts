@@ -2,6 +2,7 @@
 import { addMachineVi } from './addmachine'
 import { aiVi } from './ai'
 import { copiesVi } from './copies'
+import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
 import { updateVi } from './update'
 import { figuresVi } from './figures'
@@ -371,6 +372,7 @@ export const vi = {
   ...todayVi,
   ...figuresVi,
   copies: copiesVi,
+  firstSteps: firstStepsVi,
   reception: receptionVi,
   files: filesVi,
   reports: reportsVi,

@@ -5,6 +5,7 @@ import { useDeletedPage, useReadOnly, useSearchPage } from '../api/queries'
 import type { Collection, DeletedPage, Page as Found, Rec, Search } from '../api/types'
 import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
+import { EmptyListOffer, listFilledBy } from '../fields/FillList'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
@@ -91,6 +92,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       }
     >
       <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
+      <EmptyListOffer list={listFilledBy(collection.id) ?? null} />
       <div ref={rows} className={css.rows} data-total={query.data?.total}>
         <Loaded<Found | DeletedPage> query={query}>{draw}</Loaded>
       </div>

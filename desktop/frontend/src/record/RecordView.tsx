@@ -3,6 +3,7 @@ import { useState } from 'react'
 import { petitions, SavedSorting } from '../ai/Sorting'
 import type { Collection, Field, Rec, Schema, Value } from '../api/types'
 import { Link, paths } from '../app/router'
+import { WordingButton } from '../copies/WordingDialog'
 import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
@@ -102,6 +103,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
           <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
         )}
         {!deleted && <SlipsCard collection={collection} record={record} readOnly={readOnly} />}
+        {!deleted && <WordingButton schema={schema} collection={collection} record={record} />}
         <Ticks record={record} />
         <Flags flags={flagsAt(undefined)} />
         <About record={record} />

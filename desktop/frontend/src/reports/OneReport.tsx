@@ -1,12 +1,17 @@
-// One report: an office checks and sends it; the province sees the total and who is missing.
+// One report: an office checks it, and sends or prints it; the province sees the total and who is missing.
 import { Button, FileButton } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useRef, useState } from 'react'
 import { useApi, useRights } from '../api/queries'
-import type { ReportPage, Which } from '../api/reports'
+import type { Report, ReportPage, Which } from '../api/reports'
 import { useSeat } from '../app/menu'
 import { useNotice } from '../app/notices'
+import { navigate, paths } from '../app/router'
+import { officeDay } from '../format/time'
 import { useWords } from '../i18n'
+import { PeriodPicker } from '../kpi/PeriodPicker'
+import { showPeriod } from '../kpi/periods'
+import { useNow } from '../node/useNow'
 import { Note } from '../ui/Note'
 import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -14,6 +19,7 @@ import { Reading } from '../ui/Reading'
 import { saveFile } from '../ui/saveFile'
 import { CellCard, Communes, Sendings } from './cards'
 import { Facts } from './Facts'
+import { periodicId, periodicKindOf, type PeriodicKind } from './periodic'
 import { cellsOf, encoded, tally, useReport, useReportChange } from './queries'
 import css from './reports.module.css'
 import { SendButton, Warnings } from './SendButton'
@@ -40,12 +46,27 @@ export function OneReport({ id }: { id: string }) {
   const cells = cellsOf(page)
   const failure = download.error ?? error
   const types = editing && writes
-  const lead = (
+  const kind = periodicKindOf(id)
+  const lead = kind ? (
+    <PeriodicFacts kind={kind} report={report} />
+  ) : (
     <Facts report={report}>
       {editing && counts.register > 0 && <span>{t('reports.filled', { n: counts.register, of: counts.all })}</span>}
     </Facts>
   )
-  const actions = (
+  const actions = kind ? (
+    <>
+      <ChoosePeriod kind={kind} report={report} />
+      <Button
+        variant="default"
+        loading={download.isPending}
+        onClick={() => download.mutate(`${report.title} ${report.from} ${report.to}`)}
+      >
+        {t('reports.periodic.excel')}
+      </Button>
+      <Button onClick={() => window.print()}>{t('reports.periodic.print')}</Button>
+    </>
+  ) : (
     <>
       {!current && (
         <Button variant="subtle" onClick={() => setWhich({})}>
@@ -64,11 +85,19 @@ export function OneReport({ id }: { id: string }) {
     </>
   )
   return (
-    <Page title={report.title} lead={lead} actions={actions} width="full" className={css.page}>
+    <Page
+      title={report.title}
+      lead={lead}
+      actions={actions}
+      back={kind && { to: paths.reports, label: t('reports.title') }}
+      width="full"
+      className={css.page}
+      data-periodic={kind}
+    >
       {editing && (
         <ul className={css.legend}>
           {counts.register > 0 && <li data-look="register">{t('reports.keyRegister')}</li>}
-          <li data-look="last">{t(counts.last > 0 ? 'reports.keyLast' : 'reports.keyHand')}</li>
+          {!kind && <li data-look="last">{t(counts.last > 0 ? 'reports.keyLast' : 'reports.keyHand')}</li>}
           <li data-look="typed">{t('reports.keyTyped')}</li>
           <li data-look="sum">{t('reports.keySum')}</li>
         </ul>
@@ -99,6 +128,29 @@ export function OneReport({ id }: { id: string }) {
       </div>
     </Page>
   )
+}
+
+type PeriodicProps = { kind: PeriodicKind; report: Report }
+
+function PeriodicFacts({ kind, report }: PeriodicProps) {
+  const { t } = useWords()
+  const now = useNow()
+  return (
+    <p className={css.facts}>
+      <span>{showPeriod(report)}</span>
+      {now !== null && report.to >= officeDay(now) && <b>{t('reports.periodic.running')}</b>}
+      {kind === 'dossiers' && <span>{t('reports.periodic.compare')}</span>}
+    </p>
+  )
+}
+
+function ChoosePeriod({ kind, report }: PeriodicProps) {
+  const now = useNow()
+  const open = ({ period = '' }) => {
+    const [from = '', to = ''] = period.split('..')
+    navigate(paths.report(periodicId(kind, { from, to })), { replace: true })
+  }
+  return now !== null && <PeriodPicker period={report} asOfMs={now} ask={open} />
 }
 
 type Actions = { id: string; page: ReportPage; change: ReturnType<typeof useReportChange> }

@@ -3,31 +3,35 @@ import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
-import { useApi, useRights } from '../api/queries'
+import { useApi, useNode, useRights, useSchema } from '../api/queries'
 import { useSeat } from '../app/menu'
 import { navigate, paths } from '../app/router'
-import { readMoment, showMoment } from '../format/time'
+import { officeDay, readMoment, showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { around } from '../kpi/periods'
 import { useNow } from '../node/useNow'
 import { CommunePicker } from '../province/CommunePicker'
 import { DateField } from '../ui/DateField'
 import { FormDialog } from '../ui/Form'
-import { Page } from '../ui/Page'
+import { Card, Page } from '../ui/Page'
 import { Table, type Column } from '../ui/Table'
 import { Facts } from './Facts'
 import { OneReport } from './OneReport'
+import { periodicId, periodicKindOf, periodicKinds } from './periodic'
 import { useReports } from './queries'
 import { RequestPage } from './RequestPage'
 
 export function ReportsPage({ id }: { id: string | undefined }) {
   if (id === undefined) return <List />
-  return id === 'new' ? <RequestPage /> : <OneReport id={id} />
+  // A periodic report keeps its page from one period to the next, so that typing a day doesn't lose the focus.
+  return id === 'new' ? <RequestPage /> : <OneReport key={periodicKindOf(id) ?? id} id={id} />
 }
 
 function List() {
   const { t } = useWords()
   const { may } = useRights()
   const province = useSeat() === 'province'
+  const joined = Boolean(useNode().data?.province)
   const reports = useReports()
   const now = useNow()
   const [disaster, setDisaster] = useState(false)
@@ -35,7 +39,7 @@ function List() {
     { id: 'title', header: t('reports.name'), cell: ({ title, missing }) => (missing > 0 ? <b>{title}</b> : title) },
     { id: 'facts', header: t('asks.standing'), cell: (report) => <Facts report={report} /> },
   ]
-  const actions = may('write') && (
+  const actions = may('write') && joined && (
     <>
       <Button variant="default" onClick={() => setDisaster(true)}>
         {t('reports.disaster')}
@@ -45,19 +49,45 @@ function List() {
   )
   return (
     <Page title={t('reports.title')} actions={actions}>
-      <Table
-        pageKeys
-        hideHeader
-        label={t('reports.title')}
-        columns={columns}
-        rows={reports.data}
-        error={reports.error}
-        empty={t(province ? 'reports.noneAsked' : 'reports.none')}
-        rowKey={({ id }) => id}
-        href={({ id }) => paths.report(id)}
-      />
+      {(joined || Boolean(reports.data?.length)) && (
+        <Table
+          pageKeys
+          hideHeader
+          label={t('reports.title')}
+          columns={columns}
+          rows={reports.data}
+          error={reports.error}
+          empty={t(province ? 'reports.noneAsked' : 'reports.none')}
+          rowKey={({ id }) => id}
+          href={({ id }) => paths.report(id)}
+        />
+      )}
+      {!province && now !== null && <Periodic today={officeDay(now)} />}
       {disaster && now !== null && <BeginDisaster now={now} province={province} close={() => setDisaster(false)} />}
     </Page>
+  )
+}
+
+function Periodic({ today }: { today: string }) {
+  const { t } = useWords()
+  const collections = useSchema().data?.collections ?? []
+  const kinds = periodicKinds.filter(({ register }) => collections.some(({ id }) => id === register))
+  return (
+    <Card flush title={t('reports.periodic.title')}>
+      <Table
+        plain
+        hideHeader
+        label={t('reports.periodic.title')}
+        columns={[
+          { id: 'title', header: t('reports.name'), value: ({ kind }) => t(`reports.periodic.${kind}`) },
+          { id: 'about', header: t('reports.periodic.about'), value: ({ kind }) => t(`reports.periodic.${kind}About`) },
+        ]}
+        rows={kinds}
+        empty={t('reports.periodic.none')}
+        rowKey={({ kind }) => kind}
+        href={({ kind }) => paths.report(periodicId(kind, around(today, 'month')))}
+      />
+    </Card>
   )
 }
 

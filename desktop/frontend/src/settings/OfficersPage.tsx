@@ -6,6 +6,7 @@ import { useSendOnce } from '../api/idempotency'
 import { useApi, useNode } from '../api/queries'
 import type { OfficeOfficer, OfficerFields, Schema, SignInCode } from '../api/types'
 import { useNotice } from '../app/notices'
+import { EmptyListOffer } from '../fields/FillList'
 import { byFolded } from '../format/fold'
 import { officeDay, showDate, showMoment } from '../format/time'
 import { pick, useWords } from '../i18n'
@@ -208,6 +209,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
         searchable
         filter={byFolded}
       />
+      <EmptyListOffer list="LinhVuc" />
       <Select
         label={t('officers.standIn')}
         placeholder={t('officers.nobody')}

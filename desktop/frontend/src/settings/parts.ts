@@ -64,7 +64,16 @@ export const isPart = (id: string | undefined): id is PartId => id !== undefined
  */
 export const groups = {
   office: ['office', 'officers', 'departments', 'hamlets', 'hours', 'calendar', 'code_items'],
-  work: ['own_procedures', 'terms', 'copy_fees', 'slip_forms', 'targets', '*'],
+  work: [
+    'own_procedures',
+    'terms',
+    'copy_fees',
+    'attestation_fees',
+    'attestation_wordings',
+    'slip_forms',
+    'targets',
+    '*',
+  ],
   communes: ['rules', 'lost', 'sites', 'alarms'],
   safety: ['keys', 'backup', 'acts', 'update'],
   connections: ['machines', 'members', 'province', 'centre', 'portal', 'submissions', 'suggestions', 'tokens', 'api'],

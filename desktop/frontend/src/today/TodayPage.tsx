@@ -19,6 +19,7 @@ import { ExportTasks } from '../sheets/ExportTasks'
 import { maxRows } from '../sheets/gather'
 import { SendReady } from '../submit/SendReady'
 import { Loaded, Page } from '../ui/Page'
+import { FirstSteps } from './FirstSteps'
 import { ReminderLine } from './Reminders'
 import { Tasks } from './Tasks'
 import css from './today.module.css'
@@ -91,6 +92,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
           <>
             <Heaps heaps={heaps} shown={heap} />
             {heap === null && <ReminderLine />}
+            {heap === null && <FirstSteps schema={schema} />}
             {heap === 'official' && mayReceive && (
               <PortalButtons waiting={total > 0}>
                 <SendReady tasks={tasks} />
