@@ -47,6 +47,9 @@ const (
 	Update         = "update"
 	Token          = "token"
 	TokenRevoked   = "token-revoked"
+	Command        = "command" // one that has no kind of its own
+	CommandRefused = "command-refused"
+	SignInRules    = "sign-in-rules"
 	Failed         = "failed" // a command that was logged when it began
 )
 

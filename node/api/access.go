@@ -186,6 +186,7 @@ func (s *server) noteSignIn(ctx context.Context, typed string, session *auth.Ses
 		s.holders.add(session)
 	} else if s.Office != nil {
 		all, _ := s.Office.List() // Without the list, the failure is logged without a name.
+		typed = s.Auth.HandleOf(typed)
 		for _, known := range all {
 			if known.ID == typed {
 				officer = auth.Officer{ID: known.ID, Name: known.Name}

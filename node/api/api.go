@@ -128,6 +128,9 @@ type Control struct {
 	Secret  string // the bearer token; the door is shut if it is empty
 	Officer string // who imports, as entries name them: "import:" and a user
 	Jobs    map[string]Job
+	// Authorize checks the grant that a command has sent for a job or for "import". It returns the job's context, and
+	// who runs the command if that is known. If it is nil, the Secret is enough.
+	Authorize func(ctx context.Context, job, grant string) (_ context.Context, name string, err error)
 }
 
 // Config configures the handler. Only Lines, Control, Done and KeepAlive may be left out.

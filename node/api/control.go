@@ -73,11 +73,27 @@ func (s *server) registerControl(api huma.API) {
 // requireControl lets the command line in.
 func (s *server) requireControl(ctx huma.Context, next func(huma.Context)) {
 	r, w := humago.Unwrap(ctx)
-	if err := s.fromCommandLine(r); err != nil {
+	_, name, err := s.authorizeCommand(r, "import")
+	if err != nil {
 		writeProblem(w, r, err)
 		return
 	}
-	next(ctx)
+	next(huma.WithValue(ctx, importerKey{}, name))
+}
+
+// GrantHeader carries the grant that a protected node gives a command for an administrator's password or a token.
+const GrantHeader = "X-Vungxa-Grant"
+
+// importerKey is the context's key for the name under which imported rows are saved.
+type importerKey struct{}
+
+// authorizeCommand admits the command line to a job. It returns the job's context, and who runs the command.
+func (s *server) authorizeCommand(r *http.Request, job string) (context.Context, string, error) {
+	if err := s.fromCommandLine(r); err != nil || s.Control.Authorize == nil {
+		return r.Context(), s.Control.Officer, err
+	}
+	ctx, name, err := s.Control.Authorize(r.Context(), job, r.Header.Get(GrantHeader))
+	return ctx, cmp.Or(name, s.Control.Officer), err
 }
 
 // fromCommandLine says what is against a request at the control door. Whatever says
@@ -121,7 +137,8 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 		})
 		places = append(places, i)
 	}
-	outcomes, err := s.Engine.Upsert(ctx, s.Control.Officer, c.ID, rows, in.Body.DryRun)
+	importer, _ := ctx.Value(importerKey{}).(string)
+	outcomes, err := s.Engine.Upsert(ctx, importer, c.ID, rows, in.Body.DryRun)
 	if err != nil {
 		return nil, err
 	}

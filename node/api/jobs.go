@@ -37,10 +37,12 @@ type JobLine struct {
 const jobPatience = 30 * time.Second
 
 func (s *server) job(w http.ResponseWriter, r *http.Request) {
-	if err := s.fromCommandLine(r); err != nil {
+	authorized, _, err := s.authorizeCommand(r, r.PathValue("job"))
+	if err != nil {
 		writeProblem(w, r, err)
 		return
 	}
+	r = r.WithContext(authorized)
 	job, ok := s.Control.Jobs[r.PathValue("job")]
 	if !ok {
 		s.noSuchRoute(w, r)

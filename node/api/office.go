@@ -229,7 +229,7 @@ func (s *server) addOfficer(ctx context.Context, in *addOfficerInput) (*addOffic
 func (s *server) changeOfficer(ctx context.Context, in *changeOfficerInput) (*officerOutput, error) {
 	o := in.Body.officer(in.ID)
 	o.Left = in.Body.Left
-	o, err := s.Office.Change(ctx, sessionOf(ctx).Officer.Name, o)
+	o, err := s.Office.ChangeAs(ctx, s.Auth.Officer(sessionOf(ctx)), o)
 	if err != nil {
 		return nil, err
 	}

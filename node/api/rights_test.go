@@ -24,6 +24,8 @@ var needs = map[string]schema.Right{
 	"GET /api/v0/setup/provinces": openDoor, "POST /api/v0/setup/province": openDoor,
 
 	"GET /api/v0/session": anyone, "DELETE /api/v0/session": anyone, "PUT /api/v0/session/password": anyone,
+	"POST /api/v0/session/activity": anyone, "POST /api/v0/session/second-factor": anyone,
+	"POST /api/v0/session/second-factor/key": anyone, "PUT /api/v0/session/second-factor/key": anyone,
 	"GET /api/v0/node": anyone, "GET /api/v0/schema": anyone, "GET /api/v0/events": anyone, "GET /api/v0/office/calendar": anyone,
 	"GET /api/v0/drafts/{key}": anyone, "PUT /api/v0/drafts/{key}": anyone, "DELETE /api/v0/drafts/{key}": anyone,
 

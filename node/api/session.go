@@ -52,6 +52,9 @@ func (s *server) requireSession(ctx huma.Context, next func(huma.Context)) {
 		p.Cookie = c.Value
 	}
 	session, err := s.Auth.Check(p)
+	if err == nil {
+		err = s.checkStep(session, ctx.Operation().OperationID)
+	}
 	if err != nil {
 		s.noteEndedSession(ctx.Context(), tag)
 		writeProblem(w, r, err)
@@ -117,12 +120,25 @@ type SessionAnswer struct {
 	ByCode      bool               `json:"by_code" doc:"A code has just signed them in: a password can be set without the old one."`
 	Roles       list[string]       `json:"roles"`
 	Rights      list[schema.Right] `json:"rights" enum:"read,write,figures,manage" doc:"What needs another one is refused, and needn't be shown."`
+
+	NextStep     string `json:"next_step,omitempty" enum:"second_factor,password,enrol" doc:"To be done before any work."`
+	IdleSeconds  int    `json:"idle_seconds,omitempty" doc:"The session ends after this long without reported activity."`
+	PrintedCodes *int   `json:"printed_codes,omitempty" doc:"How many are unused. Absent without a second factor."`
 }
 
 // as says who is signed in, as of now.
 func (s *server) as(session *auth.Session) SessionAnswer {
 	o := s.Auth.Officer(session)
-	return SessionAnswer{officerBody{o.ID, o.Name}, o.PasswordSet, s.Auth.ByCode(session), o.Roles, s.Pack().Rights(o.Roles)}
+	policy, _ := s.Auth.Policy()
+	answer := SessionAnswer{
+		Officer: officerBody{o.ID, o.Name}, PasswordSet: o.PasswordSet, ByCode: s.Auth.ByCode(session),
+		Roles: o.Roles, Rights: s.Pack().Rights(o.Roles),
+		NextStep: string(s.Auth.NextStep(session)), IdleSeconds: int(policy.Idle.Seconds()),
+	}
+	if o.SecondFactorSet {
+		answer.PrintedCodes = &o.PrintedCodes
+	}
+	return answer
 }
 
 type signInBody struct {
@@ -189,6 +205,7 @@ type passwordInput struct{ Body passwordBody }
 type officersOutput struct{ Body list[officerBody] }
 
 func (s *server) registerSession(api huma.API) {
+	s.registerSessionSteps(api)
 	op := open(http.MethodPost, "/session", "sign-in", "Sign in by a one-time code or by a password.")
 	op.MaxBodyBytes = maxSignIn
 	add(s, api, op, s.signIn)
@@ -202,9 +219,12 @@ func (s *server) registerSession(api huma.API) {
 	add(s, api, op, func(ctx context.Context, in *passwordInput) (*struct{}, error) {
 		return nil, s.Auth.SetPassword(ctx, sessionOf(ctx), in.Body.Password, in.Body.Current)
 	})
-	add(s, api, open(http.MethodGet, "/officers", "officers", "Who may sign in here."),
+	add(s, api, open(http.MethodGet, "/officers", "officers", "Who may sign in here. A protected machine lists nobody."),
 		func(context.Context, *struct{}) (*officersOutput, error) {
 			out := &officersOutput{}
+			if s.hidesNames() {
+				return out, nil
+			}
 			for _, o := range s.Auth.Officers() {
 				out.Body = append(out.Body, officerBody{o.ID, o.Name})
 			}

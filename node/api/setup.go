@@ -46,6 +46,8 @@ type setupAnswer struct {
 	Office   string    `json:"office,omitempty"`
 	Needed   bool      `json:"needed" doc:"There is no office here yet: found one."`
 	Arriving *Arriving `json:"arriving,omitempty" doc:"The machine has joined an office, and its records are coming."`
+
+	NamesHidden bool `json:"names_hidden,omitempty" doc:"The officers aren't listed, so each types her name to sign in."`
 }
 
 // Arriving is how far the records have come of an office that this machine has joined.
@@ -82,7 +84,7 @@ const communesShown = 20
 func (s *server) registerSetup(api huma.API) {
 	add(s, api, open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
 		func(context.Context, *struct{}) (*setupOutput, error) {
-			out := &setupOutput{setupAnswer{Needed: s.Setup != nil}}
+			out := &setupOutput{setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames()}}
 			if s.Setup == nil {
 				i := s.Node.Info()
 				out.Body.Machine = i.Name

@@ -93,7 +93,8 @@ func (s *server) registerTokens(api huma.API) {
 	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/tokens", "tokens", "The tokens of this machine, the revoked ones last."), s.listTokens)
 	add(s, api, s.signedIn(schema.Manage, http.MethodPost, "/office/tokens", "make-token", "Let a program use this machine."),
 		func(ctx context.Context, in *answered[tokens.Scope]) (*answered[tokenMade], error) {
-			secret, err := s.Tokens.Make(ctx, sessionOf(ctx).Officer.Name, in.Body)
+			maker := sessionOf(ctx).Officer
+			secret, err := s.Tokens.MakeAs(ctx, maker.ID, maker.Name, in.Body)
 			return answerWith(tokenMade{secret}, err)
 		})
 	add(s, api, s.signedIn(schema.Manage, http.MethodDelete, "/office/tokens/{name}", "revoke-token", "End a program's token, at once."),

@@ -18,6 +18,8 @@
 // MiB. An unknown user costs a full hash too, so timing reveals nothing. A correct one-time code is never delayed, so
 // guessing can't lock out someone at the console.
 //
+// A machine that holds real data adds the rules of a [Policy], among them a second factor.
+//
 // The package's error messages and log lines never name an officer.
 package auth
 
@@ -55,6 +57,9 @@ type Officer struct {
 	Roles       []string
 	PasswordSet bool
 	SeenMS      int64 // when they last signed in at this device; 0: never
+
+	SecondFactorSet bool
+	PrintedCodes    int // how many of the second factor's printed codes are unused
 }
 
 // Storage keeps the officers of the device, in one piece.
@@ -76,6 +81,9 @@ type Auth struct {
 	Neighbours func() []Pair
 	// Observer follows the passwords, or is nil. It is set before the first sign-in.
 	Observer Observer
+	// BeforeReset is called under a policy, before a one-time code signs an officer in. An error refuses the sign-in.
+	// It may be nil, and is set before the first sign-in.
+	BeforeReset func(o Officer, source string) error
 
 	mu       sync.Mutex // guards all below
 	rand     io.Reader
@@ -85,6 +93,7 @@ type Auth struct {
 	codes    map[digest]code
 	sessions map[string]*Session // by tag
 	pace     pacer
+	policy   *Policy // nil: none is enforced
 }
 
 type account struct {
@@ -93,6 +102,7 @@ type account struct {
 	Roles  []string `json:"roles,omitempty"`
 	Hash   string   `json:"hash,omitempty"` // as hashPassword writes it; "" until one is chosen
 	SeenMS int64    `json:"seen_ms,omitempty"`
+	Factor *factor  `json:"factor,omitempty"`
 }
 
 type stored struct {
@@ -164,6 +174,7 @@ func (a *Auth) follow(officers func() []Officer) error {
 	for i, c := range next {
 		if at, ok := a.find(c.ID); ok {
 			next[i].Hash, next[i].SeenMS = a.accounts[at].Hash, a.accounts[at].SeenMS
+			next[i].Factor = a.accounts[at].Factor
 		}
 	}
 	if slices.EqualFunc(next, a.accounts, account.equal) {
@@ -232,7 +243,11 @@ func (a *Auth) find(id string) (int, bool) {
 }
 
 func (c account) officer() Officer {
-	return Officer{ID: c.ID, Name: c.Name, Roles: c.Roles, PasswordSet: c.Hash != "", SeenMS: c.SeenMS}
+	o := Officer{ID: c.ID, Name: c.Name, Roles: c.Roles, PasswordSet: c.Hash != "", SeenMS: c.SeenMS}
+	if c.Factor != nil {
+		o.SecondFactorSet, o.PrintedCodes = true, len(c.Factor.Printed)
+	}
+	return o
 }
 
 // draw reads n random bytes. a.mu is held.

@@ -22,6 +22,9 @@ const (
 	bySource = "source"
 	byUser   = "user"
 	byCode   = "code"
+
+	byFactor  = "second factor"
+	byConsole = "command line"
 )
 
 // A step says how many tries are free, and how long the delay may grow. The
@@ -37,6 +40,9 @@ var steps = map[string]step{
 	bySource: {free: 10, most: time.Minute},
 	byUser:   {free: 3, most: 5 * time.Minute},
 	byCode:   {free: 10, most: time.Minute},
+
+	byFactor:  {free: 3, most: 15 * time.Minute},
+	byConsole: {free: 3, most: 5 * time.Minute},
 }
 
 type tries struct {

@@ -41,6 +41,11 @@ type Session struct {
 	used           time.Time // guarded by Auth.mu
 	byCode         bool      // a password may be set without the old one; guarded by Auth.mu
 	done           chan struct{}
+
+	// These matter only under a policy, and are guarded by Auth.mu.
+	weakPassword bool   // she signed in with a common password, and may replace it without typing it again
+	verified     bool   // she has given her second factor
+	enrolling    []byte // the key of the second factor that she is setting up
 }
 
 // Succeed takes over who is signed in, and the codes that are given out, from the Auth of the
@@ -106,7 +111,7 @@ func (a *Auth) bound(officer string) {
 	}
 }
 
-// Check is the session that both halves prove, and counts as its use.
+// Check is the session that both halves prove, and counts as its use unless a policy is enforced.
 func (a *Auth) Check(p Proof) (*Session, error) {
 	cookie, secret := sha256.Sum256([]byte(p.Cookie)), sha256.Sum256([]byte(p.Secret))
 	a.mu.Lock()
@@ -119,7 +124,9 @@ func (a *Auth) Check(p Proof) (*Session, error) {
 		a.end(s)
 		return nil, noSession()
 	}
-	s.used = a.now()
+	if a.policy == nil {
+		s.used = a.now()
+	}
 	return s, nil
 }
 
@@ -175,8 +182,11 @@ func (a *Auth) end(s *Session) {
 }
 
 func (a *Auth) lives(s *Session) bool {
-	now := a.now()
-	return elapsed(now, s.used) <= Idle && elapsed(now, s.begun) <= Absolute
+	now, idle := a.now(), Idle
+	if a.policy != nil {
+		idle = a.policy.Idle
+	}
+	return elapsed(now, s.used) <= idle && elapsed(now, s.begun) <= Absolute
 }
 
 // elapsed is the longer of what the monotonic and the wall clock say: the first

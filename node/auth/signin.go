@@ -84,34 +84,56 @@ var asMeant = strings.NewReplacer("-", "", " ", "", "O", "0", "I", "1", "L", "1"
 // SignInByCode uses up a code. A right code of this machine is never delayed; source is
 // where the request came from.
 func (a *Auth) SignInByCode(source, typed string) (*Session, Proof, error) {
-	symbols := asMeant.Replace(strings.ToUpper(typed))
+	c, err := a.redeem(source, symbolsOf(typed))
+	if _, enforced := a.Policy(); err == nil && enforced && a.BeforeReset != nil {
+		err = a.BeforeReset(c.officer(), source)
+	}
+	if err != nil {
+		return nil, Proof{}, err
+	}
+	return a.openByCode(c.ID)
+}
+
+// redeem uses up a code, and returns whose it was.
+func (a *Auth) redeem(source, symbols string) (account, error) {
 	d := digest(sha256.Sum256([]byte(symbols)))
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	c, ok := a.codes[d]
 	delete(a.codes, d)
 	if i, known := a.find(c.officer); ok && known && elapsed(a.now(), c.made) <= CodeLifetime {
-		return a.openByCode(a.accounts[i])
+		return a.accounts[i], nil
 	}
 	from := mark{byCode, source}
 	if wait := a.pace.enter(a.now(), from); wait > 0 {
-		return nil, Proof{}, &Delayed{wait}
+		return account{}, &Delayed{wait}
 	}
-	account, known, err := a.fromElsewhere(symbols)
+	owner, known, err := a.fromElsewhere(symbols)
 	if err != nil {
-		return nil, Proof{}, err
+		return account{}, err
 	}
 	if known {
 		a.pace.undo(from)
-		return a.openByCode(account)
+		return owner, nil
 	}
-	return nil, Proof{}, node.Errorf(node.Unauthenticated,
+	return account{}, node.Errorf(node.Unauthenticated,
 		"Mã đăng nhập không đúng, đã dùng, đã hết hạn, hoặc là của máy khác. Hãy xem ngày giờ của máy này có đúng không, rồi xin người quản trị mã mới, hoặc lấy ở máy đang chạy chương trình: `vungxa signin --dir THƯ_MỤC`.",
 		"the sign-in code is wrong, used up, too old or for another machine; see whether this machine's date is right, and ask an administrator for a new one, or get it at the machine that runs the program: `vungxa signin --dir DIR`")
 }
 
-func (a *Auth) openByCode(c account) (*Session, Proof, error) {
-	s, p, err := a.open(c)
+func (a *Auth) openByCode(officer string) (*Session, Proof, error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	i, known := a.find(officer)
+	if !known { // She was disabled a moment ago.
+		return nil, Proof{}, noSession()
+	}
+	if a.policy != nil {
+		if err := a.resetAccount(i); err != nil {
+			return nil, Proof{}, err
+		}
+	}
+	s, p, err := a.open(a.accounts[i])
 	if err == nil {
 		s.byCode = true
 	}
@@ -122,6 +144,7 @@ func (a *Auth) openByCode(c account) (*Session, Proof, error) {
 // unknown officer, and one without a password, are refused in the same words
 // and at the same cost as a wrong password.
 func (a *Auth) SignInByPassword(ctx context.Context, source, officer, password string) (*Session, Proof, error) {
+	officer = a.HandleOf(officer)
 	marks := []mark{{bySource, source}}
 	if len(officer) <= MaxHandle {
 		marks = append(marks, mark{byUser, officer})
@@ -143,7 +166,11 @@ func (a *Auth) SignInByPassword(ctx context.Context, source, officer, password s
 	}
 	a.pace.undo(marks...)
 	delete(a.pace, mark{byUser, officer})
-	return a.open(a.accounts[i])
+	s, p, err := a.open(a.accounts[i])
+	if err == nil && a.policy != nil { // The password may be older than the policy.
+		s.weakPassword = RefuseCommon(password, s.Officer.Name, s.Officer.ID) != nil
+	}
+	return s, p, err
 }
 
 // tryPassword counts a try and gives the hash to compare with, "" if there is none.
@@ -182,12 +209,17 @@ func (a *Auth) SetPassword(ctx context.Context, s *Session, password, current st
 	if err != nil {
 		return err
 	}
+	if _, enforced := a.Policy(); enforced {
+		if err := RefuseCommon(password, s.Officer.Name, s.Officer.ID); err != nil {
+			return err
+		}
+	}
 	user := mark{byUser, s.Officer.ID}
 	old, err := a.tryPassword([]mark{user}, s.Officer.ID)
 	if err != nil {
 		return err
 	}
-	if old != "" && !a.ByCode(s) {
+	if old != "" && !a.ByCode(s) && a.NextStep(s) != StepPassword {
 		ok, err := a.verify(ctx, old, current)
 		if err == nil && !ok {
 			return fieldError("current", "Mật khẩu hiện tại không đúng.", "The current password is wrong.")
@@ -228,7 +260,7 @@ func (a *Auth) replace(ctx context.Context, s *Session, old, password string) (e
 	if err := a.store(next); err != nil {
 		return err
 	}
-	s.byCode = false
+	s.byCode, s.weakPassword = false, false
 	for _, other := range a.sessions {
 		if other.Officer.ID == s.Officer.ID && other != s {
 			a.end(other)

@@ -32,10 +32,12 @@ import (
 	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/monitoring"
+	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/node/internal/signin"
@@ -86,8 +88,9 @@ type Options struct {
 type Daemon struct {
 	dir        string
 	opts       Options
-	forRunning bool // it is opened to run, and not for a command
-	isUplink   bool // it is a province's uplink, which lives in the server's process
+	forRunning bool              // it is opened to run, and not for a command
+	isUplink   bool              // it is a province's uplink, which lives in the server's process
+	operator   cmdguard.Operator // who runs the command for which a protected node is opened
 
 	// Identity and storage.
 	self        *home.Self
@@ -136,6 +139,7 @@ type services struct {
 	// On every node.
 	signIn      *signin.Service
 	access      *accesslog.Log // see accessLog
+	notices     *notices.Board
 	heartbeats  *heartbeat.Sender
 	usb         *usbdrive.Service
 	remotePages *remotepage.Service

@@ -9,8 +9,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/uplink"
 )
@@ -23,6 +25,8 @@ func (d *Daemon) commonParts() []part.Part {
 	return []part.Part{
 		{Name: "sync", Loops: []loop.Loop{loop.Service("sync", d.runSync)}},
 		d.signInPart(),
+		d.noticeBoard().Part(),
+		d.guardPart(),
 		d.auditPart(),
 		d.accessLog().Part(),
 		d.usbDrivePart(),
@@ -117,6 +121,8 @@ func describedRoutes() []route.Route {
 	return slices.Concat(
 		loopstatus.Routes(nil),
 		accesslog.Routes(nil),
+		notices.Routes(nil),
+		signin.Routes(nil),
 	)
 }
 

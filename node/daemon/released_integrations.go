@@ -3,6 +3,7 @@ package daemon
 import (
 	"context"
 
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/integrations"
 	"github.com/vungxa/vungxa/node/postgres"
 )
@@ -16,7 +17,7 @@ type (
 
 // Tokens does the work of `vungxa token`.
 func (d *Daemon) Tokens(ctx context.Context, o TokenOrder, _ func(any) error) (TokenList, error) {
-	list, err := d.newIntegrations().ManageTokens(ctx, integrations.TokenRequest(o))
+	list, err := d.newIntegrations().ManageTokens(cmdguard.WithOperator(ctx, d.operator), integrations.TokenRequest(o))
 	return TokenList(list), err
 }
 

@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"strings"
@@ -71,6 +72,7 @@ func (d *Daemon) serverHeartbeatsPart() part.Part {
 func (d *Daemon) signInPart() part.Part {
 	d.signIn = signin.New(signin.Config{
 		Self: d.self, Engine: d.engine, Pack: d.Pack, Previous: d.previousAuth, OrLater: d.orLater, PageURL: d.URL,
+		IsMember: d.cluster.InGroup, Notices: d.noticeBoard(), Acts: d.acts(),
 		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
 	})
 	return d.signIn.Part()
@@ -121,7 +123,7 @@ func (d *Daemon) acts() *acts.Log {
 
 // atConsole returns the name under which the command line's user appears in the audit log.
 func (d *Daemon) atConsole() string {
-	return "console:" + strings.TrimPrefix(d.opts.Importer, "import:")
+	return cmp.Or(d.operator.Name, "console:"+strings.TrimPrefix(d.opts.Importer, "import:"))
 }
 
 func (d *Daemon) auditor() auditlog.Recorder {

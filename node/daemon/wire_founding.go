@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/founding"
+	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -31,7 +32,7 @@ func (d *Daemon) setFirstPassword(ctx context.Context, password string) error {
 	if err != nil {
 		return err
 	}
-	session, _, err := d.signIn.Auth.SignInByCode("founding", code)
+	session, _, err := d.signIn.Auth.SignInByCode(signin.SourceFounding, code)
 	if err != nil {
 		return err
 	}

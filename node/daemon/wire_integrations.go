@@ -11,6 +11,7 @@ import (
 
 func (d *Daemon) newIntegrations() *integrations.Service {
 	book := &tokens.Book{Store: d.store, Pack: d.pack, Acts: d.acts(), Now: d.opts.Now, Rand: d.opts.Rand}
+	book.MakerDisabled, book.BeforeMake = d.makerDisabled, d.announceToken
 	if d.cluster.Clustered() {
 		book.Group = tokenGroup{d.cluster}
 	}

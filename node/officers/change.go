@@ -12,6 +12,14 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
+// Change describes what is about to happen to an officer.
+type Change struct {
+	// By is the administrator. Her ID is empty if it isn't known.
+	By auth.Officer
+	// Before is the zero Officer for one who is being added.
+	Before, After Officer
+}
+
 // Add makes a new officer, with a handle of the name; by is who does so.
 func (o *Office) Add(ctx context.Context, by string, f Officer) (Officer, error) {
 	o.mu.Lock()
@@ -30,11 +38,16 @@ func (o *Office) Add(ctx context.Context, by string, f Officer) (Officer, error)
 		return f, node.Errorf(node.TooLarge, "Một văn phòng có tối đa %d cán bộ đang làm việc.", "at most %d officers work at an office", auth.MaxOfficers)
 	}
 	f.ID, f.record = Handle(f.Name, func(id string) bool { return find(all, id) >= 0 }), nil
-	return o.save(ctx, by, all, f)
+	return o.save(ctx, all, Change{By: auth.Officer{Name: by}, After: f})
 }
 
 // Change changes the officer of f's handle.
 func (o *Office) Change(ctx context.Context, by string, f Officer) (Officer, error) {
+	return o.ChangeAs(ctx, auth.Officer{Name: by}, f)
+}
+
+// ChangeAs is like [Office.Change], for a caller who knows the administrator's handle too.
+func (o *Office) ChangeAs(ctx context.Context, by auth.Officer, f Officer) (Officer, error) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
 	all, err := o.List()
@@ -51,7 +64,7 @@ func (o *Office) Change(ctx context.Context, by string, f Officer) (Officer, err
 	if slices.ContainsFunc(before, o.manages) && !slices.ContainsFunc(all, o.manages) {
 		return f, errLast
 	}
-	return o.save(ctx, by, all, f)
+	return o.save(ctx, all, Change{By: by, Before: before[i], After: f})
 }
 
 var (
@@ -62,21 +75,25 @@ var (
 )
 
 // save writes an officer's record, and lets the sign-in list follow. o.mu is held.
-func (o *Office) save(ctx context.Context, by string, all []Officer, f Officer) (Officer, error) {
-	if o.Province {
+func (o *Office) save(ctx context.Context, all []Officer, c Change) (Officer, error) {
+	f := c.After
+	if o.Province && o.OwnRecords == nil {
 		return f, node.Errorf(node.ReadOnly,
 			"Cán bộ của máy chủ tỉnh nằm trong tệp node.json của máy. Hãy sửa ở đó rồi khởi động lại chương trình.",
 			"the officers of a province's node are named in its node.json; change them there and start the program again")
 	}
 	values, err := o.values(all, f)
+	if err == nil && o.BeforeChange != nil {
+		err = o.BeforeChange(ctx, c)
+	}
 	if err != nil {
 		return f, err
 	}
-	id, err := o.write(ctx, by, f, values)
+	id, err := o.write(ctx, c.By.Name, f, values)
 	if err != nil {
 		return f, err
 	}
-	return officerOf(id, values), o.follow()
+	return o.officerOf(id, values), o.follow()
 }
 
 func (o *Office) write(ctx context.Context, by string, f Officer, values map[string]any) (id crdt.RecordID, err error) {
@@ -102,7 +119,7 @@ func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 		place, field string
 		value        any
 	}{
-		{"name", fieldName, f.Name}, {"roles", fieldRoles, f.Roles}, {"fields", fieldFields, f.Fields},
+		{"name", fieldName, f.Name}, {"roles", o.rolesField(), f.Roles}, {"fields", fieldFields, f.Fields},
 		{"stand_in", fieldStandIn, f.StandIn}, {"left", fieldLeft, f.Left},
 	} {
 		field, _ := c.Field(part.field)
@@ -119,6 +136,10 @@ func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 	}
 	if len(f.Roles) == 0 {
 		fault("roles", "hãy chọn ít nhất một vai trò", "choose one role at least")
+	}
+	unknown := func(role string) bool { return !slices.Contains(o.everyRole(), role) }
+	if o.Province && slices.ContainsFunc(f.Roles, unknown) {
+		fault("roles", "hãy chọn trong các vai trò của tỉnh", "choose among the province's roles")
 	}
 	if f.StandIn != "" && (f.StandIn == f.ID || find(all, f.StandIn) < 0) {
 		fault("stand_in", "cần một cán bộ khác của văn phòng", "another officer of the office is wanted")
@@ -192,8 +213,9 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 		return Officer{}, node.Errorf(node.Invalid, "Văn phòng chưa có cán bộ nào.", "the office has no officers")
 	}
 	first := all[max(0, slices.IndexFunc(all, func(f Officer) bool { return f.works(today) }))]
-	first.Roles, first.Left = o.everyRole(), ""
-	return o.save(ctx, program, all, first)
+	promoted := first
+	promoted.Roles, promoted.Left = o.everyRole(), ""
+	return o.save(ctx, all, Change{By: auth.Officer{Name: program}, Before: first, After: promoted})
 }
 
 // place is where node.json names an officer; after all others where it doesn't.

@@ -3,8 +3,9 @@
 // roles.
 //
 // An officer who is listed only in node.json has every role until a record with the same handle (user name) exists. A
-// commune's machine creates that record at startup (Take), while a province's never does. If two machines concurrently
-// give the same handle to two people, the older record wins.
+// commune's machine creates that record at startup (Take), while a province's does so when the officer is first
+// changed. A province keeps its own officers in its own scope, which all of its members hold.
+// If two machines concurrently give the same handle to two people, the older record wins.
 package officers
 
 import (
@@ -34,6 +35,8 @@ const (
 	fieldStandIn = "NguoiThay"
 	fieldLeft    = "NgayThoi"
 	fieldCode    = "CapMa"
+
+	fieldProvinceRoles = "VaiTroTinh"
 )
 
 // program is who has written what nobody asked for, as entries name it.
@@ -64,10 +67,15 @@ type Office struct {
 	Pack     func() *schema.Pack
 	Auth     *auth.Auth
 	Now      func() time.Time
-	Province bool           // its officers are those of node.json alone
+	Province bool           // this is a server of a province or of the centre
 	Named    []auth.Officer // by node.json: handle and name
 	// Pair is this machine and another one of the office, for a code to sign in there.
 	Pair func(device string) (auth.Pair, error)
+	// OwnRecords calls f with the records of a province's own officers, and not with those of its communes. A province
+	// without it has only the officers of node.json.
+	OwnRecords func(f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
+	// BeforeChange is called before an officer is added or changed, and refuses that with an error. It may be nil.
+	BeforeChange func(context.Context, Change) error
 
 	mu       sync.Mutex // held while officers change, and for what follows
 	followed state
@@ -88,13 +96,18 @@ func (o *Office) List() ([]Officer, error) {
 	}
 	var found []aged
 	read := func(id crdt.RecordID, madeMS int64, values map[string]any) error {
-		found = append(found, aged{officerOf(id, values), madeMS})
+		found = append(found, aged{o.officerOf(id, values), madeMS})
 		return nil
 	}
-	if !o.Province { // which holds those of its communes
-		if err := o.Engine.EachRecord(Collection, read); err != nil {
-			return nil, err
-		}
+	var err error
+	switch {
+	case !o.Province:
+		err = o.Engine.EachRecord(Collection, read)
+	case o.OwnRecords != nil:
+		err = o.OwnRecords(read)
+	}
+	if err != nil {
+		return nil, err
 	}
 	slices.SortFunc(found, func(a, b aged) int {
 		return cmp.Or(cmp.Compare(a.madeMS, b.madeMS), slices.Compare(a.record[:], b.record[:]))
@@ -113,14 +126,25 @@ func (o *Office) List() ([]Officer, error) {
 	return all, nil
 }
 
-func officerOf(id crdt.RecordID, values map[string]any) Officer {
+func (o *Office) officerOf(id crdt.RecordID, values map[string]any) Officer {
 	text := func(name string) string { s, _ := values[name].(string); return s }
 	list := func(name string) []string { l, _ := values[name].([]string); return l }
 	return Officer{
-		ID: text(fieldID), Name: text(fieldName), Roles: list(fieldRoles), Fields: list(fieldFields),
+		ID: text(fieldID), Name: text(fieldName), Roles: list(o.rolesField()), Fields: list(fieldFields),
 		StandIn: text(fieldStandIn), Left: text(fieldLeft), record: &id,
 	}
 }
+
+// rolesField returns the field with an officer's roles. The code list of a commune's roles lacks those of a province.
+func (o *Office) rolesField() string {
+	if o.Province {
+		return fieldProvinceRoles
+	}
+	return fieldRoles
+}
+
+// Works reports whether an officer may sign in today.
+func (o *Office) Works(f Officer) bool { return f.works(o.today()) }
 
 func find(all []Officer, id string) int {
 	return slices.IndexFunc(all, func(o Officer) bool { return o.ID == id })

@@ -84,25 +84,27 @@ var localKinds = map[string]LocalKind{
 	"access-ends": {true, Kept, NoValues},
 
 	// What people have entered on this machine.
-	"officers":   {true, Newest, NoValues},
-	"cut":        {true, Newest, NoValues},
-	"watch":      {true, Newest, NoValues},
-	"expected":   {true, Newest, NoValues},
-	"invitation": {true, Newest, NoValues},
-	"province":   {true, Newest, NoValues},
-	"submit":     {true, Newest, NoValues},
-	"joining":    {true, Kept, NoValues},
-	"envoy":      {true, Kept, NoValues},
-	"refused":    {true, Kept, NoValues},
-	"draft":      {true, Kept, Expires},
-	"draft-at":   {true, Kept, NoValues},
-	"act":        {true, Kept, NoValues},
-	"noted":      {true, Kept, NoValues},
-	"backup":     {true, Kept, NoValues},
-	"token":      {false, Dropped, NoValues}, // an older copy might be from before it was revoked
-	"release":    {false, Kept, NoValues},    // backups have none of its files
-	"journal":    {true, Dropped, NoValues},
-	"request":    {true, Dropped, NoValues}, // a repair may lose the record that the key created
+	"officers":    {true, Newest, NoValues},
+	"cut":         {true, Newest, NoValues},
+	"watch":       {true, Newest, NoValues},
+	"expected":    {true, Newest, NoValues},
+	"invitation":  {true, Newest, NoValues},
+	"province":    {true, Newest, NoValues},
+	"submit":      {true, Newest, NoValues},
+	"joining":     {true, Kept, NoValues},
+	"envoy":       {true, Kept, NoValues},
+	"refused":     {true, Kept, NoValues},
+	"draft":       {true, Kept, Expires},
+	"draft-at":    {true, Kept, NoValues},
+	"act":         {true, Kept, NoValues},
+	"notice":      {true, Kept, NoValues},
+	"notice-read": {true, Dropped, NoValues}, // without the marks, the notices are only shown again
+	"noted":       {true, Kept, NoValues},
+	"backup":      {true, Kept, NoValues},
+	"token":       {false, Dropped, NoValues}, // an older copy might be from before it was revoked
+	"release":     {false, Kept, NoValues},    // backups have none of its files
+	"journal":     {true, Dropped, NoValues},
+	"request":     {true, Dropped, NoValues}, // a repair may lose the record that the key created
 }
 
 // LocalKindOf looks a kind up. Items of a kind that isn't listed are backed up and kept,

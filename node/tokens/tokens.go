@@ -1,6 +1,8 @@
 // Package tokens keeps the API tokens with which other programs call one machine, or all members of a province. A token
 // has a name, a scope and a 256-bit secret, of which only the SHA-256 is stored.
 //
+// A token ends when it is revoked, when it expires, or when the officer who made it is disabled.
+//
 // Tokens are kept out of logs and backups, so a restore can't bring back a revoked one.
 package tokens
 
@@ -10,6 +12,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
+	"errors"
 	"io"
 	"regexp"
 	"slices"
@@ -28,12 +31,19 @@ type Scope struct {
 	Name        string         `json:"name" doc:"1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME."`
 	Rights      []schema.Right `json:"rights" enum:"read,write,figures" nullable:"false"`
 	Collections []string       `json:"collections" nullable:"false" doc:"Those that it may read or write."`
+
+	Commands  []string `json:"commands,omitempty" nullable:"false" doc:"Those that it may run on a protected machine."`
+	ExpiresMS int64    `json:"expires_ms,omitempty" doc:"When it ends. Absent: never."`
 }
+
+// Commands are those that a token can be for. None of them signs anyone in or makes another token.
+var Commands = []string{"audit", "backup", "dump", "export", "import", "kpi", "postgres"}
 
 // Token is what is known of one, without its secret.
 type Token struct {
 	Scope
 	By        string `json:"by" doc:"Who made it."`
+	ByID      string `json:"by_id,omitempty" doc:"Her sign-in name, if an officer made it."`
 	MadeMS    int64  `json:"made_ms"`
 	RevokedMS int64  `json:"revoked_ms,omitempty"`
 }
@@ -57,6 +67,10 @@ type Book struct {
 	Now   func() time.Time
 	Rand  io.Reader
 	Group Group // nil: the machine is alone
+	// MakerDisabled reports whether the officer who made a token no longer works here. It may be nil.
+	MakerDisabled func(Token) (bool, error)
+	// BeforeMake is called before a token is made, and refuses that with an error. It may be nil.
+	BeforeMake func(context.Context, Token) error
 
 	making sync.Mutex // held from the look at a name until its token is kept
 }
@@ -81,6 +95,11 @@ var nameForm = regexp.MustCompile(`^[a-z0-9][a-z0-9.-]{0,39}$`)
 
 // Make makes a token and gives its secret, this once.
 func (b *Book) Make(ctx context.Context, by string, s Scope) (secret string, err error) {
+	return b.MakeAs(ctx, "", by, s)
+}
+
+// MakeAs is like [Book.Make], for a token that ends when the officer with the handle byID is disabled.
+func (b *Book) MakeAs(ctx context.Context, byID, by string, s Scope) (secret string, err error) {
 	if s, err = b.checked(s); err != nil {
 		return "", err
 	}
@@ -95,13 +114,17 @@ func (b *Book) Make(ctx context.Context, by string, s Scope) (secret string, err
 	if err == nil && len(taken) > 0 {
 		err = node.Errorf(node.Conflict, "Chương trình %s đã có mã truy cập. Hãy thu hồi mã đó, hoặc chọn tên khác.", "the program %s has a token already; revoke it, or choose another name", s.Name)
 	}
+	t := Token{Scope: s, By: by, ByID: byID, MadeMS: b.Now().UnixMilli()}
+	if err == nil && b.BeforeMake != nil {
+		err = b.BeforeMake(ctx, t)
+	}
 	if err != nil {
 		return "", err
 	}
 	if err := b.Acts.Note(ctx, acts.Act{Kind: acts.Token, By: by, About: s.String()}); err != nil {
 		return "", err
 	}
-	return secret, b.put(ctx, keyOf(secret), Token{Scope: s, By: by, MadeMS: b.Now().UnixMilli()})
+	return secret, b.put(ctx, keyOf(secret), t)
 }
 
 // String says a scope in a line that the log of administration takes.
@@ -109,6 +132,9 @@ func (s Scope) String() string {
 	var rights []string
 	for _, r := range s.Rights {
 		rights = append(rights, string(r))
+	}
+	for _, command := range s.Commands {
+		rights = append(rights, "vungxa "+command)
 	}
 	line := strings.TrimSuffix(s.Name+": "+strings.Join(rights, ", ")+"; "+strings.Join(s.Collections, ", "), "; ")
 	return line[:min(len(line), 300)]
@@ -120,13 +146,22 @@ func (b *Book) checked(s Scope) (Scope, error) {
 		return s, node.Errorf(node.Invalid, "Tên chương trình gồm 1 đến 40 chữ thường không dấu, chữ số, dấu chấm hoặc gạch ngang, ví dụ ke-toan.",
 			"a program's name is 1 to 40 lower case letters, digits, dots or hyphens, such as accounts")
 	}
+	if s.ExpiresMS != 0 && s.ExpiresMS <= b.Now().UnixMilli() {
+		return s, node.Errorf(node.Invalid, "Ngày hết hạn đã qua. Hãy chọn một ngày sắp tới.",
+			"the day of expiry has passed; choose a later one")
+	}
+	s.Commands = slices.Compact(slices.Sorted(slices.Values(s.Commands)))
+	if slices.ContainsFunc(s.Commands, func(command string) bool { return !slices.Contains(Commands, command) }) {
+		return s, node.Errorf(node.Invalid, "Hãy chọn trong các lệnh: %s.", "choose among the commands %s",
+			strings.Join(Commands, ", "))
+	}
 	rights := slices.Clone(s.Rights)
 	if slices.Contains(rights, schema.Write) {
 		rights = append(rights, schema.Read)
 	}
-	s.Rights = slices.Compact(slices.Sorted(slices.Values(rights)))
+	s.Rights = append([]schema.Right{}, slices.Compact(slices.Sorted(slices.Values(rights)))...)
 	s.Collections = append([]string{}, slices.Compact(slices.Sorted(slices.Values(s.Collections)))...)
-	if len(rights) == 0 || slices.ContainsFunc(rights, func(r schema.Right) bool { return r != schema.Read && r != schema.Write && r != schema.Figures }) {
+	if len(rights)+len(s.Commands) == 0 || slices.ContainsFunc(rights, func(r schema.Right) bool { return r != schema.Read && r != schema.Write && r != schema.Figures }) {
 		return s, node.Errorf(node.Invalid, "Hãy chọn quyền: read (đọc), write (ghi) hoặc figures (số liệu).", "choose among the rights read, write and figures")
 	}
 	var offered []string
@@ -190,7 +225,51 @@ func (b *Book) Check(secret string) (t *Token, err error) {
 		return nil, node.Errorf(node.Unauthenticated, "Máy này không biết mã truy cập đó, hoặc mã đã bị thu hồi. Hãy hỏi người quản trị.",
 			"this machine doesn't know the token, or it was revoked; ask the administrator")
 	}
-	return t, err
+	if err == nil {
+		err = b.checkEnded(*t)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return t, nil
+}
+
+var (
+	errExpired = node.Errorf(node.Unauthenticated, "Mã truy cập đã hết hạn. Hãy xin người quản trị mã mới.",
+		"the token has expired; ask the administrator for a new one")
+	errMakerDisabled = node.Errorf(node.Unauthenticated,
+		"Người cấp mã truy cập này đã thôi làm việc nên mã không còn hiệu lực. Hãy xin người quản trị mã mới.",
+		"the token has ended because the officer who made it has left; ask the administrator for a new one")
+)
+
+// checkEnded returns an error for a token that has ended by itself.
+func (b *Book) checkEnded(t Token) error {
+	if t.ExpiresMS != 0 && t.ExpiresMS <= b.Now().UnixMilli() {
+		return errExpired
+	}
+	if b.MakerDisabled == nil {
+		return nil
+	}
+	disabled, err := b.MakerDisabled(t)
+	if disabled {
+		return errMakerDisabled
+	}
+	return err
+}
+
+// RevokeEnded revokes the tokens that have expired or whose maker is disabled. They then stay ended, even if the clock
+// is set back or the officer returns, and their names are free again.
+func (b *Book) RevokeEnded(ctx context.Context) error {
+	all, err := b.List()
+	for _, t := range all {
+		if err != nil || t.RevokedMS != 0 {
+			break // The revoked ones come last.
+		}
+		if err = b.checkEnded(t); errors.Is(err, errExpired) || errors.Is(err, errMakerDisabled) {
+			err = b.Revoke(ctx, "", t.Name)
+		}
+	}
+	return err
 }
 
 func keyOf(secret string) string {

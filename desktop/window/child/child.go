@@ -153,7 +153,7 @@ func lastWords(log string, size int64, ended error) error {
 
 // Running is the page of the node if it runs already, else "".
 func (n Node) Running() string {
-	cmd := exec.Command(n.Program, "signin", "--json", "--dir", n.office())
+	cmd := exec.Command(n.Program, "signin", "--page", "--json", "--dir", n.office())
 	apart(cmd)
 	b, err := cmd.Output()
 	var link struct {
@@ -162,7 +162,7 @@ func (n Node) Running() string {
 	if err != nil || json.Unmarshal(b, &link) != nil || !isOwn(link.SignIn) {
 		return ""
 	}
-	page, _, _ := strings.Cut(link.SignIn, "#") // without the code that signs in: she has a password
+	page, _, _ := strings.Cut(link.SignIn, "#") // never with a code that signs in
 	return page
 }
 

@@ -30,9 +30,10 @@ type Config struct {
 	Page       string // address of the node's page
 	Secret     string
 	Collection *schema.Collection
-	Dry        bool // the node only says what it would do
-	English    bool // the language of what the node refuses with
-	Overwrite  bool // the node holds no row back
+	Dry        bool   // the node only says what it would do
+	English    bool   // the language of what the node refuses with
+	Overwrite  bool   // the node holds no row back
+	Grant      string // see [Door]
 }
 
 // Sink is an imports.Sink that a running node serves.
@@ -72,6 +73,7 @@ func (s *Sink) Upsert(ctx context.Context, rows []imports.Row) ([]imports.Outcom
 	}
 	r.Header.Set("Content-Type", "application/json")
 	r.Header.Set("Authorization", "Bearer "+s.Secret)
+	r.Header.Set(api.GrantHeader, s.Grant)
 	r.Header.Set("Accept-Language", "vi")
 	if s.English {
 		r.Header.Set("Accept-Language", "en")

@@ -25,6 +25,8 @@ type Door struct {
 	Page    string // address of the node's page
 	Secret  string
 	English bool // the language of what the node refuses with
+	// Grant is what a protected node has given this command for an administrator's password or a token.
+	Grant string
 }
 
 // Do has the running node do a job. told gets each line that the job tells, and
@@ -43,6 +45,7 @@ func (d Door) Do(ctx context.Context, job string, order any, told func(json.RawM
 		return fmt.Errorf("ask the running node: %w", err)
 	}
 	r.Header.Set("Authorization", "Bearer "+d.Secret)
+	r.Header.Set(api.GrantHeader, d.Grant)
 	r.Header.Set("Accept-Language", "vi")
 	if d.English {
 		r.Header.Set("Accept-Language", "en")

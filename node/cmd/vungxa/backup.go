@@ -10,7 +10,6 @@ import (
 	"filippo.io/age"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/store/durable"
@@ -134,8 +133,10 @@ func ask[R any](at atNode, job string, order any, rest func(*daemon.Daemon) (R, 
 		return result, err
 	}
 	if running != nil {
-		door := client.Door{Page: running.URL, Secret: running.Secret, English: at.console.english}
-		err := door.Do(at.ctx, job, order, told, &result)
+		door, err := at.console.door(at.ctx, running, job)
+		if err == nil {
+			err = door.Do(at.ctx, job, order, told, &result)
+		}
 		return result, err
 	}
 	opts, err := at.unlock.options(at.console, at.dir, nil)
@@ -145,6 +146,9 @@ func ask[R any](at atNode, job string, order any, rest func(*daemon.Daemon) (R, 
 	d, err := at.open(at.dir, opts)
 	if err != nil {
 		return result, err
+	}
+	if err := at.console.admitAtRest(at.ctx, d, job); err != nil {
+		return result, errors.Join(err, d.Close())
 	}
 	err = d.RunJob(at.ctx, job, order, func() (err error) {
 		result, err = rest(d)

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"bufio"
 	"fmt"
 	"io"
 	"log/slog"
@@ -20,6 +21,9 @@ type console struct {
 	english bool
 	level   level.Level     // fills the placeholders in its sentences
 	stopped <-chan struct{} // closed when someone stops the command
+
+	lines         *bufio.Reader // standard input, once it is read; see input
+	typedPassword string        // the last one typed, which isn't asked for a second time
 }
 
 // say prints a line in the console's language, numbers by its habit.

@@ -135,7 +135,10 @@ func (r importCmd) sink(ctx context.Context, c *console, job *imports.Job) (sink
 	}
 	office, err := daemon.OpenOffice(r.Dir, opts)
 	if err == nil {
-		if err := r.aim(job, office.Pack()); err != nil {
+		if err = c.admitAtRest(ctx, office, "import"); err == nil {
+			err = r.aim(job, office.Pack())
+		}
+		if err != nil {
 			return nil, nil, errors.Join(err, office.Close())
 		}
 		return imports.EngineSink{
@@ -147,7 +150,11 @@ func (r importCmd) sink(ctx context.Context, c *console, job *imports.Job) (sink
 	if node.CodeOf(err) != node.Unavailable || cerr != nil || control == nil {
 		return nil, nil, errors.Join(err, cerr)
 	}
-	return r.runningSink(ctx, opts, job, client.Door{Page: control.URL, Secret: control.Secret, English: c.english})
+	door, err := c.door(ctx, control, "import")
+	if err != nil {
+		return nil, nil, err
+	}
+	return r.runningSink(ctx, opts, job, door)
 }
 
 func (r importCmd) runningSink(ctx context.Context, opts daemon.Options, job *imports.Job, door client.Door) (imports.Sink, func() error, error) {
@@ -163,7 +170,7 @@ func (r importCmd) runningSink(ctx context.Context, opts daemon.Options, job *im
 		return nil, nil, err
 	}
 	running, err := client.New(client.Config{
-		Page: door.Page, Secret: door.Secret, Collection: job.Collection,
+		Page: door.Page, Secret: door.Secret, Grant: door.Grant, Collection: job.Collection,
 		Dry: r.DryRun, Overwrite: r.Overwrite, English: door.English,
 	})
 	return running, func() error { running.Close(); return nil }, err

@@ -6,7 +6,6 @@ import (
 	"encoding/json"
 	"errors"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -26,10 +25,10 @@ type inviteCmd struct {
 
 // Run invites another machine into the office, and waits until it has joined.
 func (i inviteCmd) Run(ctx context.Context, c *console) error {
-	answers := bufio.NewReader(os.Stdin)
+	answers := c.input()
 	for looks := 0; ; looks++ {
-		door, err := i.door(c)
-		if err != nil && looks > 0 && looks < openingLooks && pause(ctx, openingLook) == nil {
+		door, err := i.door(ctx, c)
+		if err != nil && node.CodeOf(err) != node.Forbidden && looks > 0 && looks < openingLooks && pause(ctx, openingLook) == nil {
 			continue // while it opens anew, the node has no door
 		}
 		if err != nil {
@@ -77,7 +76,7 @@ func pause(ctx context.Context, d time.Duration) error {
 	}
 }
 
-func (i inviteCmd) door(c *console) (client.Door, error) {
+func (i inviteCmd) door(ctx context.Context, c *console) (client.Door, error) {
 	running, err := daemon.Running(i.Dir)
 	if err == nil && running == nil {
 		err = node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s",
@@ -86,7 +85,7 @@ func (i inviteCmd) door(c *console) (client.Door, error) {
 	if err != nil {
 		return client.Door{}, err
 	}
-	return client.Door{Page: running.URL, Secret: running.Secret, English: c.english}, nil
+	return c.door(ctx, running, "invite")
 }
 
 func (i inviteCmd) tell(c *console, now api.Invitation) error {

@@ -28,7 +28,7 @@ type atMember struct {
 	JSON bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 }
 
-func (a atMember) door(c *console) (client.Door, error) {
+func (a atMember) door(ctx context.Context, c *console, job string) (client.Door, error) {
 	running, err := daemon.Running(a.Dir)
 	if err != nil {
 		return client.Door{}, err
@@ -37,11 +37,11 @@ func (a atMember) door(c *console) (client.Door, error) {
 		return client.Door{}, node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.",
 			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(a.Dir))
 	}
-	return client.Door{Page: running.URL, Secret: running.Secret, English: c.english}, nil
+	return c.door(ctx, running, job)
 }
 
 func (a atMember) status(ctx context.Context, c *console) (all api.ProvinceMembers, err error) {
-	door, err := a.door(c)
+	door, err := a.door(ctx, c, "province-members")
 	if err == nil {
 		err = door.Do(ctx, "province-members", struct{}{}, nil, &all)
 	}
@@ -56,7 +56,7 @@ type withKey struct {
 }
 
 func (k withKey) do(ctx context.Context, c *console, job string, o daemon.MemberOrder, result any) error {
-	door, err := k.door(c)
+	door, err := k.door(ctx, c, job)
 	if err != nil {
 		return err
 	}
@@ -214,7 +214,7 @@ func (m memberRecover) Run(ctx context.Context, c *console) error {
 		return node.Errorf(node.Invalid, "Lệnh này bỏ hẳn mọi máy chủ khác. Hãy chắc rằng chúng đã mất hoặc đã tắt hẳn, rồi gõ lại với --yes.",
 			"this gives up all other members for good; make sure that they are gone or switched off, and give it again with --yes")
 	}
-	before, err := m.door(c)
+	before, err := m.door(ctx, c, "province-members")
 	if err == nil {
 		err = m.do(ctx, c, "province-member-recover", daemon.MemberOrder{}, &all)
 	}

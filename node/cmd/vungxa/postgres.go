@@ -34,7 +34,10 @@ func (p postgresCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	e := &postgres.Export{Target: target, Rebuild: p.Rebuild, Follow: p.Follow, InStep: func(done postgres.Done) { p.tell(c, target, done) }}
-	e.Ask = func(ctx context.Context, o postgres.Order) (postgres.Page, error) { return p.askRunning(ctx, c, o) }
+	var door client.Door
+	e.Ask = func(ctx context.Context, o postgres.Order) (postgres.Page, error) {
+		return p.askRunning(ctx, c, &door, o)
+	}
 	if p.Follow {
 		if _, err := daemon.ReadConfig(p.Dir); err != nil {
 			return err
@@ -56,19 +59,30 @@ func (p postgresCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
+	if err := c.admitAtRest(ctx, d, "database"); err != nil {
+		return errors.Join(err, d.Close())
+	}
 	e.Ask = func(ctx context.Context, o postgres.Order) (postgres.Page, error) { return d.DatabaseRows(ctx, o, nil) }
 	return errors.Join(e.Run(ctx), d.Close())
 }
 
-// askRunning never takes the directory's lock, which would keep the node from starting.
-func (p postgresCmd) askRunning(ctx context.Context, c *console, o postgres.Order) (page postgres.Page, err error) {
+// askRunning never takes the directory's lock, which would keep the node from starting. It renews door when
+// the node has restarted.
+func (p postgresCmd) askRunning(
+	ctx context.Context, c *console, door *client.Door, o postgres.Order,
+) (page postgres.Page, err error) {
 	running, err := daemon.ReadControl(p.Dir)
 	if err != nil {
 		return page, err
 	}
-	if running != nil {
-		door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
+	if running != nil && running.Secret != door.Secret {
+		*door, err = c.door(ctx, running, "database")
+	}
+	if running != nil && err == nil {
 		err = door.Do(ctx, "database", o, nil, &page)
+	}
+	if err != nil {
+		*door = client.Door{} // Its grant may expire before the next attempt.
 	}
 	if running == nil || node.CodeOf(err) == node.Unauthenticated { // it has just started, with another secret
 		err = node.Errorf(node.Unavailable, "Nút trong %s không chạy.", "the node in %s is not running", p.Dir)

@@ -6,7 +6,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
-	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/shell"
@@ -31,7 +30,10 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 	}
 	var done api.Revoked
 	c.level = level.Of(serverIn(r.Dir))
-	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
+	door, err := c.door(ctx, running, "revoke")
+	if err != nil {
+		return err
+	}
 	if err := door.Do(ctx, "revoke", api.RevokeOrder{Machine: r.Machine, Reason: r.Reason}, nil, &done); err != nil {
 		return err
 	}

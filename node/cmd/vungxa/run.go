@@ -136,7 +136,11 @@ func options(c *console, packs []string) daemon.Options {
 }
 
 func describe(d *daemon.Daemon, dir string) (opened, error) {
-	signIn, err := d.SignIn("")
+	var signIn daemon.SignInLink
+	var err error
+	if !d.Protected() { // Any officer can start a protected node, and must not get an administrator's link for that.
+		signIn, err = d.SignIn("")
+	}
 	if err != nil && d.Arriving() == nil { // who works at the office comes with its records
 		return opened{}, err
 	}
@@ -149,7 +153,8 @@ func (c *console) announce(o opened) {
 	fmt.Fprintf(c.out, "\n  %s\n", o.Name)
 	c.say("    trang:               %s", "    page:                %s", o.URL)
 	if o.SignIn == "" {
-		c.say("    đăng nhập:           bằng mã từ người quản trị, khi hồ sơ của văn phòng đã tới", "    sign in:             by an administrator's code, once the office's records have come")
+		c.say("    đăng nhập:           bằng mật khẩu, hoặc mã từ người quản trị",
+			"    sign in:             with a password, or by an administrator's code")
 	} else {
 		c.say("    đăng nhập (1 lần):   %s", "    sign in (once):      %s", o.SignIn)
 	}

@@ -5,7 +5,6 @@ import (
 	"encoding/json"
 
 	"github.com/vungxa/vungxa/node"
-	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/shell"
 )
@@ -14,11 +13,12 @@ type signInCmd struct {
 	Dir       string `required:"" type:"path" help:"The directory of the running node." vi:"Thư mục của nút đang chạy."`
 	Officer   string `placeholder:"ID" help:"Whose link; without it an administrator's." vi:"Liên kết cho ai (tên đăng nhập); không có thì cho người quản trị."`
 	Elsewhere bool   `help:"In place of the link, a code for each other machine of the office." vi:"Thay cho liên kết: một mã cho từng máy khác của văn phòng."`
+	Page      bool   `help:"Print only the page's address, which signs nobody in and needs no password." vi:"Chỉ in địa chỉ của trang; địa chỉ này không đăng nhập cho ai và không cần mật khẩu."`
 	JSON      bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 }
 
-// Run prints a new link. Who can read the node's directory may sign in: the node's
-// own door asks for the secret that lies there.
+// Run prints a new link. A protected node wants an administrator's password for it. Elsewhere it is enough to be able
+// to read the node's directory.
 func (s signInCmd) Run(ctx context.Context, c *console) error {
 	running, err := daemon.Running(s.Dir)
 	if err != nil {
@@ -28,8 +28,14 @@ func (s signInCmd) Run(ctx context.Context, c *console) error {
 		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó: vungxa run --dir %[1]s; nó in một liên kết đăng nhập mới.",
 			"the node in %[1]s is not running; start it: vungxa run --dir %[1]s; it prints a new sign-in link", shell.Quote(s.Dir))
 	}
+	if s.Page {
+		return s.printPage(c, running.URL)
+	}
 	var link daemon.SignInLink
-	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
+	door, err := c.door(ctx, running, "signin")
+	if err != nil {
+		return err
+	}
 	if err := door.Do(ctx, "signin", daemon.SignInOrder{Officer: s.Officer, Elsewhere: s.Elsewhere}, nil, &link); err != nil {
 		return err
 	}
@@ -45,5 +51,13 @@ func (s signInCmd) Run(ctx context.Context, c *console) error {
 	}
 	c.say("%s", "%s", link.URL)
 	c.say("Liên kết dùng được một lần, cho %s.", "The link signs in once, as %s.", link.Officer)
+	return nil
+}
+
+func (s signInCmd) printPage(c *console, url string) error {
+	if s.JSON {
+		return json.NewEncoder(c.out).Encode(daemon.SignInLink{URL: url})
+	}
+	c.say("%s", "%s", url)
 	return nil
 }

@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
@@ -30,12 +31,25 @@ type tokenNewCmd struct {
 	Name        string         `arg:"" help:"The program's name, as histories will say it." vi:"Tên chương trình, như sẽ ghi trong lịch sử."`
 	Rights      []schema.Right `default:"read" help:"Any of read, write and figures." vi:"Các quyền: read (đọc), write (ghi), figures (số liệu)."`
 	Collections []string       `placeholder:"ID" help:"What it may read or write, such as dossiers,petitions." vi:"Các sổ được đọc hoặc ghi, ví dụ dossiers,petitions."`
+	Commands    []string       `placeholder:"NAME" help:"Commands that it may run on a protected machine, from VUNGXA_TOKEN: audit, backup, dump, export, import, kpi, postgres." vi:"Các lệnh được chạy trên máy đã bảo vệ, qua VUNGXA_TOKEN: audit, backup, dump, export, import, kpi, postgres."`
+	Days        uint16         `placeholder:"N" help:"End the token after this many days." vi:"Mã hết hạn sau số ngày này."`
 	tokensAt
+}
+
+func (t tokenNewCmd) scope(now time.Time) *tokens.Scope {
+	scope := &tokens.Scope{Name: t.Name, Rights: t.Rights, Collections: t.Collections, Commands: t.Commands}
+	if len(t.Commands) > 0 && len(t.Collections) == 0 { // The default right, read, would need collections.
+		scope.Rights = slices.DeleteFunc(scope.Rights, func(r schema.Right) bool { return r == schema.Read })
+	}
+	if t.Days > 0 {
+		scope.ExpiresMS = now.AddDate(0, 0, int(t.Days)).UnixMilli()
+	}
+	return scope
 }
 
 // Run prints the secret alone on the standard output.
 func (t tokenNewCmd) Run(ctx context.Context, c *console) error {
-	made, err := t.do(ctx, c, daemon.TokenOrder{Make: &tokens.Scope{Name: t.Name, Rights: t.Rights, Collections: t.Collections}})
+	made, err := t.do(ctx, c, daemon.TokenOrder{Make: t.scope(time.Now())})
 	if err != nil {
 		return err
 	}
@@ -61,7 +75,10 @@ func (t tokenListCmd) Run(ctx context.Context, c *console) error {
 	}
 	moment := func(ms int64) string { return time.UnixMilli(ms).Format("2006-01-02 15:04") }
 	for _, one := range list.Tokens {
-		if one.RevokedMS == 0 {
+		if one.RevokedMS == 0 && one.ExpiresMS != 0 {
+			c.say("%s · cấp %s, %s · hết hạn %s", "%s · made %s, %s · expires %s",
+				one.Scope, moment(one.MadeMS), one.By, moment(one.ExpiresMS))
+		} else if one.RevokedMS == 0 {
 			c.say("%s · cấp %s, %s", "%s · made %s, %s", one.Scope, moment(one.MadeMS), one.By)
 		} else {
 			c.say("%s · đã thu hồi %s", "%s · revoked %s", one.Scope, moment(one.RevokedMS))

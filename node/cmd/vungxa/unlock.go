@@ -113,7 +113,7 @@ type asker struct {
 func newAsker(c *console, stdin bool) *asker {
 	a := &asker{console: c}
 	if stdin {
-		a.lines = bufio.NewReader(io.LimitReader(os.Stdin, keyTextMax))
+		a.lines = c.input()
 	}
 	return a
 }
@@ -182,6 +182,7 @@ func (a *asker) password(vi, en string) (keyring.Secret, error) {
 	if err != nil {
 		return keyring.Secret{}, err
 	}
+	a.console.typedPassword = line
 	return keyring.TypedPassword(line), nil
 }
 

@@ -6,6 +6,7 @@ package auditlog
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -19,6 +20,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/readonly"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -58,7 +60,8 @@ type Recorder struct {
 // RunJob runs a job of the command line. An audited job is recorded before it begins, so that nothing is done
 // unrecorded. If it fails, a second event says so. The request is the job's, as a value or as JSON.
 func (r Recorder) RunJob(ctx context.Context, job string, request any, run func() error) error {
-	if audited[job] == "" || onlyAsks(job, request) {
+	recordsItself := job == "signin" && cmdguard.OperatorOf(ctx).Name != "" // It also says for whom.
+	if audited[job] == "" || onlyAsks(job, request) || recordsItself {
 		return run()
 	}
 	if err := r.RecordJob(ctx, job); err != nil {
@@ -81,6 +84,15 @@ func (r Recorder) RecordJob(ctx context.Context, job string) error {
 	return r.record(ctx, audited[job], job)
 }
 
+// RecordAdmission records that the guard of a protected node has admitted or refused a job. An audited job that is
+// admitted gets its own event instead.
+func (r Recorder) RecordAdmission(ctx context.Context, kind, job string) error {
+	if kind == acts.Command && audited[job] != "" {
+		return nil
+	}
+	return r.record(ctx, kind, job)
+}
+
 // onlyAsks reports whether a job is a `vungxa join` that only asks for the state.
 func onlyAsks(job string, request any) bool {
 	if job != "join" {
@@ -93,7 +105,8 @@ func onlyAsks(job string, request any) bool {
 
 // record lets a command go on unrecorded if the store takes no writes, since that command may be the rescue.
 func (r Recorder) record(ctx context.Context, kind, job string) (err error) {
-	event := acts.Act{Kind: kind, By: r.User, About: "vungxa " + strings.ReplaceAll(job, "-", " ")}
+	by := cmp.Or(cmdguard.OperatorOf(ctx).Name, r.User)
+	event := acts.Act{Kind: kind, By: by, About: "vungxa " + strings.ReplaceAll(job, "-", " ")}
 	if r.Engine != nil {
 		err = r.Events.Note(ctx, event)
 	} else {

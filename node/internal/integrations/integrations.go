@@ -4,11 +4,17 @@
 package integrations
 
 import (
+	"cmp"
 	"context"
+	"time"
 
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/readonly"
+	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/postgres"
 	"github.com/vungxa/vungxa/node/tokens"
 	"github.com/vungxa/vungxa/sync/hub"
@@ -31,6 +37,10 @@ func (s *Service) Part() part.Part {
 		API:   func(cfg *api.Config) { cfg.Tokens = s.Tokens },
 		Jobs:  []part.Job{part.NewJob("tokens", s.ManageTokens), part.NewJob("database", s.DatabaseRows)},
 		Items: []part.Item{{Kind: tokens.Kind, Apply: s.applyToken}},
+		Loops: []loop.Loop{{
+			Name: "tokens.end", Every: time.Hour, Watch: []string{officers.Collection}, LeaderOnly: true,
+			Run: func(ctx context.Context) error { return readonly.Ignore(s.Tokens.RevokeEnded(ctx)) },
+		}},
 	}
 }
 
@@ -57,10 +67,12 @@ type TokenList struct {
 
 // ManageTokens carries out a request of the command line.
 func (s *Service) ManageTokens(ctx context.Context, r TokenRequest) (list TokenList, err error) {
+	operator := cmdguard.OperatorOf(ctx)
+	by := cmp.Or(operator.Name, s.Console)
 	if r.Make != nil {
-		list.Secret, err = s.Tokens.Make(ctx, s.Console, *r.Make)
+		list.Secret, err = s.Tokens.MakeAs(ctx, operator.ID, by, *r.Make)
 	} else if r.Revoke != nil {
-		err = s.Tokens.Revoke(ctx, s.Console, *r.Revoke)
+		err = s.Tokens.Revoke(ctx, by, *r.Revoke)
 	}
 	if err == nil {
 		list.Tokens, err = s.Tokens.List()
@@ -75,7 +87,8 @@ func (s *Service) DatabaseRows(ctx context.Context, r postgres.Order) (postgres.
 		err = s.Serves() // Otherwise the database would claim to be up to date.
 	}
 	if err == nil && page.Anew {
-		err = s.Tokens.Acts.Note(ctx, acts.Act{Kind: acts.Export, By: s.Console, About: "PostgreSQL " + r.Database})
+		by := cmp.Or(cmdguard.OperatorOf(ctx).Name, s.Console)
+		err = s.Tokens.Acts.Note(ctx, acts.Act{Kind: acts.Export, By: by, About: "PostgreSQL " + r.Database})
 	}
 	return page, err
 }

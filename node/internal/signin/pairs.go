@@ -12,11 +12,14 @@ import (
 var errNoMachine = node.Errorf(node.NotFound, "Văn phòng không có máy này.", "the office has no such machine")
 
 // isColleague reports whether a certificate is that of another machine of this office that isn't revoked. Whoever
-// finds a lost machine must not be able to make codes with it.
+// finds a lost machine must not be able to make codes with it. A server's colleagues are its province's other members.
 func (s *Service) isColleague(c identity.Claims) bool {
 	own := s.cfg.Self.Claims
-	if c.Role == identity.RoleHub || own.Role == identity.RoleHub || c.Device == own.Device {
+	if c.Device == own.Device || (c.Role == identity.RoleHub) != (own.Role == identity.RoleHub) {
 		return false
+	}
+	if own.Role == identity.RoleHub {
+		return s.hasOwnScope() && s.cfg.IsMember(c.Device)
 	}
 	scope := s.cfg.Self.Config.Scopes[0]
 	_, revoked := s.cfg.Engine.Authority(scope).Cut(crdt.LogID{Device: c.Device, Scope: scope})

@@ -3,21 +3,30 @@
 //
 // Package auth checks passwords and codes, and package officers keeps the staff. A code for another machine of the
 // office is made with a key that the two machines share, so it works without a connection between them.
+//
+// On a protected machine it also enforces the stricter rules (policy.go), and tells officers and leaders when an
+// administrator gets at their access (announce.go).
 package signin
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/readonly"
 	"github.com/vungxa/vungxa/node/officers"
@@ -38,8 +47,12 @@ type Config struct {
 	PageURL func() string
 	// ConsoleUser is who asks for codes at the command line, as entries name them.
 	ConsoleUser string
-	Now         func() time.Time
-	Rand        io.Reader
+	// IsMember reports whether a device is one of this province's servers.
+	IsMember func(crdt.Device) bool
+	Notices  *notices.Board
+	Acts     *acts.Log
+	Now      func() time.Time
+	Rand     io.Reader
 }
 
 // Service holds a machine's sessions and officers. Its exported fields are set when its part is opened.
@@ -47,6 +60,8 @@ type Service struct {
 	Auth   *auth.Auth
 	Office *officers.Office
 	cfg    Config
+
+	protected bool
 }
 
 // New returns a Service that does nothing until its part is opened.
@@ -55,7 +70,7 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 // Part returns what signing in adds to a node.
 func (s *Service) Part() part.Part {
 	return part.Part{
-		Name: "sign-in", Open: s.open, Close: s.close,
+		Name: "sign-in", Open: s.open, Close: s.close, Routes: Routes(s),
 		API: func(cfg *api.Config) { cfg.Auth, cfg.Office = s.Auth, s.Office },
 		// The hourly pass is for officers whose last day has passed. The backoff is short because a disabled officer
 		// must not stay signed in.
@@ -63,14 +78,36 @@ func (s *Service) Part() part.Part {
 			Name: "officers.follow", Every: time.Hour, Changed: []func() <-chan struct{}{s.cfg.Engine.Changed},
 			Backoff: loop.Backoff{Max: 5 * time.Second},
 			Run:     func(context.Context) error { return s.Office.Follow() },
+		}, {
+			Name: "sign-in.rules", Watch: []string{rulesCollection},
+			Run: func(context.Context) error { return s.followRules() },
 		}},
-		Jobs: []part.Job{part.NewJob("signin", func(ctx context.Context, r Request) (Link, error) {
-			if r.Elsewhere {
-				return s.codesForOtherMachines(ctx, r.Officer)
-			}
-			return s.NewLink(ctx, r.Officer)
-		})},
+		Jobs: []part.Job{part.NewJob("signin", s.serveCommand)},
 	}
+}
+
+// serveCommand does the work of `vungxa signin`. On a protected machine it records who asked, and for whom.
+func (s *Service) serveCommand(ctx context.Context, r Request) (Link, error) {
+	if operator := cmdguard.OperatorOf(ctx); operator.Name != "" {
+		who, err := s.Office.Console(ctx, cmp.Or(r.Officer, operator.ID))
+		if err != nil {
+			return Link{}, err
+		}
+		r.Officer = who.ID
+		event := acts.Act{Kind: acts.OfficerCode, By: operator.Name, About: "vungxa signin: " + who.Name}
+		if err := s.cfg.Acts.Note(ctx, event); err != nil {
+			return Link{}, err
+		}
+	}
+	if r.Elsewhere {
+		return s.codesForOtherMachines(ctx, r.Officer)
+	}
+	return s.NewLink(ctx, r.Officer)
+}
+
+// hasOwnScope is false for a plain hub, which holds only the scopes of communes.
+func (s *Service) hasOwnScope() bool {
+	return !strings.HasPrefix(string(s.cfg.Self.Config.Scopes[0]), "c/")
 }
 
 func (s *Service) open() (err error) {
@@ -82,7 +119,10 @@ func (s *Service) open() (err error) {
 	if s.cfg.Previous != nil {
 		s.Auth.Succeed(s.cfg.Previous)
 	}
-	if err := s.loadOfficers(stored); err != nil {
+	if err = s.loadOfficers(stored); err == nil {
+		err = s.openPolicy()
+	}
+	if err != nil {
 		return errors.Join(err, s.close())
 	}
 	return nil
@@ -93,6 +133,11 @@ func (s *Service) loadOfficers(stored *storage) error {
 	s.Office = &officers.Office{
 		Engine: s.cfg.Engine, Pack: s.cfg.Pack, Auth: s.Auth, Now: s.cfg.Now,
 		Province: s.cfg.Self.Claims.Role == identity.RoleHub, Pair: s.pairTo,
+	}
+	if s.hasOwnScope() {
+		s.Office.OwnRecords = func(f func(crdt.RecordID, int64, map[string]any) error) error {
+			return s.eachOwnRecord(officers.Collection, f)
+		}
 	}
 	for _, o := range s.cfg.Self.Config.Officers {
 		if err := auth.CheckOfficer(o.ID, o.Name); err != nil {
@@ -152,7 +197,8 @@ func (s *Service) codesForOtherMachines(ctx context.Context, officer string) (Li
 		if !s.isColleague(c) || c.NoiseKey == nil {
 			continue
 		}
-		code, err := s.Office.NewCode(ctx, s.cfg.ConsoleUser, who.ID, c.Device.String())
+		by := cmp.Or(cmdguard.OperatorOf(ctx).Name, s.cfg.ConsoleUser)
+		code, err := s.Office.NewCode(ctx, by, who.ID, c.Device.String())
 		if err != nil {
 			return Link{}, err
 		}

@@ -4,6 +4,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node/internal/readonly"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 // localItems is the part of the engine that keeps what belongs to this machine alone.
@@ -56,3 +57,24 @@ func (s *storage) write(list []byte) error {
 	}
 	return err
 }
+
+// storeItems implements localItems for a node of which only the store is open.
+type storeItems struct{ store *store.Store }
+
+func (s storeItems) Local(kind, name string) (value []byte, err error) {
+	err = s.store.View(func(tx *store.Tx) (err error) {
+		value, err = tx.Local(kind, name)
+		return err
+	})
+	return value, err
+}
+
+func (s storeItems) StoreLocal(kind, name string, value []byte) error {
+	return s.store.Update(func(tx *store.Tx) error { return tx.PutLocal(kind, name, value) })
+}
+
+// noAccounts is an auth.Storage that is always empty.
+type noAccounts struct{}
+
+func (noAccounts) LoadOfficers() ([]byte, error) { return nil, nil }
+func (noAccounts) StoreOfficers([]byte) error    { return nil }

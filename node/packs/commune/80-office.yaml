@@ -84,6 +84,7 @@ collections:
          hint: {vi: "Tên đăng nhập của người làm thay khi vắng", en: "Sign-in name of who stands in for them"}}
       - {id: 6, name: NgayThoi, label: {vi: Thôi làm việc từ ngày, en: Left on}, type: date, filter: true, sortable: true}
       - {id: 7, name: CapMa, label: {vi: Lần cuối được cấp mã đăng nhập, en: Last given a sign-in code}, type: datetime}
+      - {id: 20, name: VaiTroTinh, label: {vi: Vai trò ở tỉnh, en: Roles at the province}, type: list, kind: set, kept_by: officers}
     sections:
       - label: {vi: Cán bộ, en: Officer}
         fields: [TenDangNhap, HoTen, VaiTro, LinhVuc, NguoiThay, NgayThoi, CapMa]

@@ -23,6 +23,9 @@ code_lists:
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}
       - {code: restore, label: {vi: "Khôi phục, hoặc chép kho sang chỗ khác", en: "Restored the store, or copied it elsewhere"}}
       - {code: keys, label: {vi: Đổi cách mở kho, en: Changed what opens the store}}
+      - {code: command, label: {vi: Chạy lệnh, en: Ran a command}}
+      - {code: command-refused, label: {vi: Lệnh bị từ chối vì sai mật khẩu hoặc mã, en: A command was refused for a wrong password or token}}
+      - {code: sign-in-rules, label: {vi: Đổi thời gian tự khóa, en: Changed the idle time}}
       - {code: failed, label: {vi: Lệnh không thành công, en: The command failed}}
 
 collections:
@@ -60,3 +63,36 @@ collections:
     sections:
       - label: {vi: Tóm tắt, en: Digest}
         fields: [Tu, Den, NoiDung, Moc]
+
+  # What the program tells officers and leaders (package notices). Nobody changes or deletes a notice.
+  - id: notices
+    label: {vi: Thông báo cho cán bộ, en: Notices to officers}
+    place: settings
+    kept_by: notices
+    title: NoiDung
+    columns: [NoiDung]
+    sort: {field: NoiDung}
+    fields:
+      - {id: 1, name: NoiDung, label: {vi: Nội dung, en: Text}, type: text, max: 600, required: true, sortable: true}
+      - {id: 2, name: NoiDungAnh, label: {vi: Nội dung tiếng Anh, en: Text in English}, type: text, max: 600}
+      - {id: 3, name: GuiCanBo, label: {vi: Gửi cán bộ, en: To officers}, type: list, kind: set}
+      - {id: 4, name: GuiLanhDao, label: {vi: Gửi lãnh đạo, en: To the leaders}, type: bool}
+      - {id: 5, name: Luc, label: {vi: Lúc, en: At}, type: datetime}
+    sections:
+      - label: {vi: Thông báo, en: Notice}
+        fields: [NoiDung, NoiDungAnh, GuiCanBo, GuiLanhDao, Luc]
+
+  # The rules for signing in on protected machines (package signin). The newest record counts.
+  - id: sign_in_rules
+    label: {vi: Quy định đăng nhập, en: Rules for signing in}
+    place: settings
+    kept_by: signin
+    title: NguoiDat
+    columns: [NguoiDat, SoPhut]
+    sort: {field: NguoiDat}
+    fields:
+      - {id: 1, name: NguoiDat, label: {vi: Người đặt, en: Set by}, type: text, max: 100, person: true, sortable: true}
+      - {id: 2, name: SoPhut, label: {vi: Số phút không thao tác, en: Idle minutes}, type: integer, required: true}
+    sections:
+      - label: {vi: Quy định đăng nhập, en: Rules for signing in}
+        fields: [NguoiDat, SoPhut]

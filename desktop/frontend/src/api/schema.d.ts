@@ -880,6 +880,40 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The notices that the officer hasn't read on this machine. */
+        get: operations["unread-notices"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/notices/read": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Mark some of the officer's own notices as read. */
+        post: operations["read-notices"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/acts": {
         parameters: {
             query?: never;
@@ -1230,6 +1264,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/sign-in": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The rules for signing in, and who has yet to meet them on this machine.
+         * @description Needs the right manage.
+         */
+        get: operations["sign-in-rules"];
+        /**
+         * Change the rules for signing in, for all of the office's machines.
+         * @description Needs the right manage.
+         */
+        put: operations["set-sign-in-rules"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/tokens": {
         parameters: {
             query?: never;
@@ -1305,7 +1363,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who may sign in here. */
+        /** Who may sign in here. A protected machine lists nobody. */
         get: operations["officers"];
         put?: never;
         post?: never;
@@ -2439,6 +2497,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/session/activity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Report a person's action. On a protected machine, nothing else keeps a session alive. */
+        post: operations["session-activity"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/session/password": {
         parameters: {
             query?: never;
@@ -2450,6 +2525,41 @@ export interface paths {
         /** Set or change the password. Other sessions of the officer end. */
         put: operations["set-password"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/session/second-factor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Complete a sign-in with the second factor. */
+        post: operations["verify-second-factor"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/session/second-factor/key": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /** Confirm the new key with the app's code, and get the printed codes. */
+        put: operations["finish-second-factor"];
+        /** Get a new key for an authenticator app. */
+        post: operations["begin-second-factor"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3618,6 +3728,16 @@ export interface components {
              * @description Absent: withdraw it.
              */
             until?: string;
+        };
+        Enrolment: {
+            /** @description The TOTP key in base 32, for typing into an app. */
+            key: string;
+            /** @description The same as a QR code, in a data URL. */
+            picture: string;
+        };
+        EnrolmentRequest: {
+            /** @description Needed to replace a second factor. */
+            password?: string;
         };
         EnterByStick: {
             /** @description What people call this machine; never a person's name. */
@@ -5198,6 +5318,10 @@ export interface components {
             absent?: boolean;
             dossiers: string[];
         };
+        PrintedCodes: {
+            /** @description Each replaces the app's code once. They are shown only now. */
+            codes: string[];
+        };
         PrintedColumn: {
             field: string;
             label: components["schemas"]["Label"];
@@ -5434,6 +5558,9 @@ export interface components {
             all: number;
             /** Format: int64 */
             hard: number;
+        };
+        ReadNotices: {
+            ids: string[];
         };
         Reading: {
             by?: string;
@@ -6029,6 +6156,13 @@ export interface components {
         Scope: {
             /** @description Those that it may read or write. */
             collections: string[];
+            /** @description Those that it may run on a protected machine. */
+            commands?: string[];
+            /**
+             * Format: int64
+             * @description When it ends. Absent: never.
+             */
+            expires_ms?: number;
             /** @description 1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME. */
             name: string;
             rights: ("read" | "write" | "figures")[];
@@ -6079,6 +6213,10 @@ export interface components {
             number?: string;
             phone?: string;
         };
+        SecondFactorCode: {
+            /** @description Six digits from the app, or a printed code. */
+            code: string;
+        };
         Section: {
             fields: string[];
             label: components["schemas"]["Label"];
@@ -6103,8 +6241,23 @@ export interface components {
         Session: {
             /** @description A code has just signed them in: a password can be set without the old one. */
             by_code: boolean;
+            /**
+             * Format: int64
+             * @description The session ends after this long without reported activity.
+             */
+            idle_seconds?: number;
+            /**
+             * @description To be done before any work.
+             * @enum {string}
+             */
+            next_step?: "second_factor" | "password" | "enrol";
             officer: components["schemas"]["OfficerBody"];
             password_set: boolean;
+            /**
+             * Format: int64
+             * @description How many are unused. Absent without a second factor.
+             */
+            printed_codes?: number;
             /** @description What needs another one is refused, and needn't be shown. */
             rights: ("read" | "write" | "figures" | "manage")[];
             roles: string[];
@@ -6114,6 +6267,8 @@ export interface components {
             arriving?: components["schemas"]["Arriving"];
             /** @description Whose page this is: it may be seen from another machine. */
             machine?: string;
+            /** @description The officers aren't listed, so each types her name to sign in. */
+            names_hidden?: boolean;
             /** @description There is no office here yet: found one. */
             needed: boolean;
             office?: string;
@@ -6173,11 +6328,46 @@ export interface components {
             /** @description the password. */
             password?: string;
         };
+        SignInRules: {
+            /**
+             * Format: int64
+             * @description Without a person's action, a session ends.
+             */
+            idle_minutes: number;
+        };
+        SignInState: {
+            /** @description This machine is protected, so the rules apply. */
+            enforced: boolean;
+            /**
+             * Format: int64
+             * @description Without a person's action, a session ends.
+             */
+            idle_minutes: number;
+            /** @description They need a code to sign in here. */
+            without_password: string[];
+            /** @description They need one, and have none. */
+            without_second_factor: string[];
+        };
         SignedIn: {
             /** @description A code has just signed them in: a password can be set without the old one. */
             by_code: boolean;
+            /**
+             * Format: int64
+             * @description The session ends after this long without reported activity.
+             */
+            idle_seconds?: number;
+            /**
+             * @description To be done before any work.
+             * @enum {string}
+             */
+            next_step?: "second_factor" | "password" | "enrol";
             officer: components["schemas"]["OfficerBody"];
             password_set: boolean;
+            /**
+             * Format: int64
+             * @description How many are unused. Absent without a second factor.
+             */
+            printed_codes?: number;
             /** @description What needs another one is refused, and needn't be shown. */
             rights: ("read" | "write" | "figures" | "manage")[];
             roles: string[];
@@ -6591,8 +6781,17 @@ export interface components {
         Token: {
             /** @description Who made it. */
             by: string;
+            /** @description Her sign-in name, if an officer made it. */
+            by_id?: string;
             /** @description Those that it may read or write. */
             collections: string[];
+            /** @description Those that it may run on a protected machine. */
+            commands?: string[];
+            /**
+             * Format: int64
+             * @description When it ends. Absent: never.
+             */
+            expires_ms?: number;
             /** Format: int64 */
             made_ms: number;
             /** @description 1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME. */
@@ -6617,6 +6816,16 @@ export interface components {
         TryRuleInputBody: {
             example?: components["schemas"]["RuleExample"];
             rule: components["schemas"]["RuleDraft"];
+        };
+        UnreadNotice: {
+            /** Format: int64 */
+            at_ms: number;
+            en: string;
+            id: string;
+            vi: string;
+        };
+        UnreadNotices: {
+            notices: components["schemas"]["UnreadNotice"][];
         };
         Unsent: {
             /** @description Who has some of them on the way: a laptop that isn't connected now and has signed for them, a stick, a courier. None of it has arrived. */
@@ -8538,6 +8747,68 @@ export interface operations {
             };
         };
     };
+    "unread-notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnreadNotices"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "read-notices": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ReadNotices"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["UnreadNotices"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     acts: {
         parameters: {
             query?: never;
@@ -9306,6 +9577,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["JoiningState"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "sign-in-rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInState"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-sign-in-rules": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SignInRules"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["SignInState"];
                 };
             };
             /** @description A problem */
@@ -11640,6 +11973,33 @@ export interface operations {
             };
         };
     };
+    "session-activity": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "set-password": {
         parameters: {
             query?: never;
@@ -11659,6 +12019,103 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "verify-second-factor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SecondFactorCode"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "finish-second-factor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SecondFactorCode"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PrintedCodes"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "begin-second-factor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EnrolmentRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Enrolment"];
+                };
             };
             /** @description A problem */
             default: {

@@ -1,0 +1,111 @@
+package api
+
+import (
+	"context"
+	"encoding/base64"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/slips"
+)
+
+// This file has what a protected machine adds to sessions: steps that come before any work, and signs of activity.
+
+// operationsOfStep lists what a session may ask for while it owes a step, besides looking at itself and signing out.
+var operationsOfStep = map[auth.Step][]string{
+	auth.StepSecondFactor: {"verify-second-factor"},
+	auth.StepPassword:     {"set-password"},
+	auth.StepEnrol:        {"begin-second-factor", "finish-second-factor"},
+}
+
+// checkStep refuses an operation to a session that owes a step.
+func (s *server) checkStep(session *auth.Session, operation string) error {
+	step := s.Auth.NextStep(session)
+	if step == "" || operation == "session" || operation == "sign-out" ||
+		slices.Contains(operationsOfStep[step], operation) {
+		return nil
+	}
+	return node.Errorf(node.Unauthenticated,
+		"Đăng nhập chưa xong: còn thiếu mật khẩu hoặc xác thực hai bước.",
+		"the sign-in isn't complete: a password or the second factor is missing")
+}
+
+type secondFactorCode struct {
+	Code string `json:"code" maxLength:"32" doc:"Six digits from the app, or a printed code."`
+}
+
+type enrolmentRequest struct {
+	Password string `json:"password,omitempty" doc:"Needed to replace a second factor."`
+}
+
+type enrolmentAnswer struct {
+	Key     string `json:"key" doc:"The TOTP key in base 32, for typing into an app."`
+	Picture string `json:"picture" doc:"The same as a QR code, in a data URL."`
+}
+
+type printedCodesAnswer struct {
+	Codes list[string] `json:"codes" doc:"Each replaces the app's code once. They are shown only now."`
+}
+
+func (s *server) registerSessionSteps(api huma.API) {
+	operation := func(method, path, id, summary string) huma.Operation {
+		op := s.signedIn(anyone, method, path, id, summary)
+		op.MaxBodyBytes = maxSignIn
+		return op
+	}
+	add(s, api, operation(http.MethodPost, "/session/activity", "session-activity",
+		"Report a person's action. On a protected machine, nothing else keeps a session alive."),
+		func(ctx context.Context, _ *struct{}) (*struct{}, error) {
+			s.Auth.Touch(sessionOf(ctx))
+			return nil, nil
+		})
+	add(s, api, operation(http.MethodPost, "/session/second-factor", "verify-second-factor",
+		"Complete a sign-in with the second factor."), s.verifySecondFactor)
+	add(s, api, operation(http.MethodPost, "/session/second-factor/key", "begin-second-factor",
+		"Get a new key for an authenticator app."), s.beginEnrolment)
+	add(s, api, operation(http.MethodPut, "/session/second-factor/key", "finish-second-factor",
+		"Confirm the new key with the app's code, and get the printed codes."),
+		func(ctx context.Context, in *answered[secondFactorCode]) (*answered[printedCodesAnswer], error) {
+			codes, err := s.Auth.FinishEnrolment(sessionOf(ctx), in.Body.Code)
+			return answerWith(printedCodesAnswer{codes}, err)
+		})
+}
+
+func (s *server) verifySecondFactor(ctx context.Context, in *answered[secondFactorCode]) (*struct{}, error) {
+	session := sessionOf(ctx)
+	err := s.Auth.VerifySecondFactor(session, in.Body.Code)
+	if err != nil {
+		s.noteSignIn(ctx, session.Officer.ID, nil)
+	}
+	return nil, err
+}
+
+func (s *server) beginEnrolment(
+	ctx context.Context, in *answered[enrolmentRequest],
+) (*answered[enrolmentAnswer], error) {
+	session := sessionOf(ctx)
+	key, err := s.Auth.BeginEnrolment(ctx, session, in.Body.Password)
+	if err != nil {
+		return nil, err
+	}
+	// Each of a province's servers has a key of its own, so the app's entry names the machine.
+	account := session.Officer.ID + "@" + strings.ReplaceAll(s.Node.Info().Name, ":", " ")
+	svg, err := slips.Picture("otpauth://totp/VungXa:" + url.PathEscape(account) + "?issuer=VungXa&secret=" + key)
+	picture := "data:image/svg+xml;base64," + base64.StdEncoding.EncodeToString([]byte(svg))
+	return answerWith(enrolmentAnswer{Key: key, Picture: picture}, err)
+}
+
+// hidesNames reports whether the officers' names are kept from whoever hasn't signed in.
+func (s *server) hidesNames() bool {
+	if s.Auth == nil {
+		return false
+	}
+	_, enforced := s.Auth.Policy()
+	return enforced
+}

@@ -1,0 +1,180 @@
+package auth
+
+import (
+	"context"
+	"crypto/hmac"
+	"crypto/sha1"
+	"crypto/sha256"
+	"crypto/subtle"
+	"encoding/base32"
+	"encoding/binary"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// The second factor is TOTP (RFC 6238), with the parameters that every authenticator app supports: HMAC-SHA-1, steps
+// of 30 seconds, and six digits. Printed codes stand in for a lost phone or a wrong clock.
+const (
+	totpStepSeconds = 30
+	totpKeyBytes    = 20
+	printedCodes    = 10
+)
+
+// factor is an officer's second factor on this machine. Accounts share it, so it is replaced and never changed.
+type factor struct {
+	Key []byte `json:"key"`
+	// LastStep is the time step of the last accepted code. Only later ones are accepted, so no code works twice.
+	LastStep int64 `json:"last_step"`
+	// Printed has the SHA-256 of each printed code that is still unused.
+	Printed []string `json:"printed"`
+}
+
+// TOTP returns the code that an authenticator app with a key shows at a time.
+func TOTP(key []byte, at time.Time) string { return totp(key, at.Unix()/totpStepSeconds) }
+
+func totp(key []byte, step int64) string {
+	mac := hmac.New(sha1.New, key)
+	mac.Write(binary.BigEndian.AppendUint64(nil, uint64(step)))
+	sum := mac.Sum(nil)
+	number := binary.BigEndian.Uint32(sum[sum[len(sum)-1]&0x0f:]) & 0x7fffffff
+	return fmt.Sprintf("%06d", number%1_000_000)
+}
+
+// afterAppCode returns the factor with an app's code used up, or nil if the code is wrong. The phone's clock may be one
+// step ahead or behind.
+func (f factor) afterAppCode(symbols string, now time.Time) *factor {
+	current := now.Unix() / totpStepSeconds
+	for step := max(current-1, f.LastStep+1); step <= current+1; step++ {
+		if subtle.ConstantTimeCompare([]byte(totp(f.Key, step)), []byte(symbols)) == 1 {
+			f.LastStep = step
+			return &f
+		}
+	}
+	return nil
+}
+
+// afterPrintedCode returns the factor with a printed code used up, or nil if the code is wrong.
+func (f factor) afterPrintedCode(symbols string) *factor {
+	i := slices.Index(f.Printed, hashOfCode(symbols))
+	if i < 0 {
+		return nil
+	}
+	f.Printed = slices.Delete(slices.Clone(f.Printed), i, i+1)
+	return &f
+}
+
+func hashOfCode(symbols string) string {
+	sum := sha256.Sum256([]byte(symbols))
+	return hex.EncodeToString(sum[:])
+}
+
+func symbolsOf(typed string) string { return asMeant.Replace(strings.ToUpper(typed)) }
+
+func wrongSecondFactor() error {
+	return fieldError("code",
+		"Mã không đúng hoặc đã dùng. Hãy chờ mã tiếp theo, và xem giờ của điện thoại và của máy chủ có đúng không.",
+		"The code is wrong or already used. Wait for the next one, and check the phone's and the server's clocks.")
+}
+
+// VerifySecondFactor checks a code from the officer's app, or one of her printed codes, and uses it up.
+func (a *Auth) VerifySecondFactor(s *Session, typed string) error {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	if err := a.useSecondFactor(s.Officer.ID, typed); err != nil {
+		return err
+	}
+	s.verified = true
+	return nil
+}
+
+// useSecondFactor is called with a.mu held. Its failures are counted apart, since a right password clears its own.
+func (a *Auth) useSecondFactor(officer, typed string) error {
+	tries := mark{byFactor, officer}
+	if wait := a.pace.enter(a.now(), tries); wait > 0 {
+		return &Delayed{wait}
+	}
+	i, known := a.find(officer)
+	if !known || a.accounts[i].Factor == nil {
+		return wrongSecondFactor()
+	}
+	before, symbols := a.accounts[i].Factor, symbolsOf(typed)
+	after := before.afterAppCode(symbols, a.now())
+	fromApp := after != nil
+	if !fromApp {
+		after = before.afterPrintedCode(symbols)
+	}
+	if after == nil {
+		return wrongSecondFactor()
+	}
+	delete(a.pace, tries)
+	err := a.storeFactor(i, after)
+	if fromApp && node.CodeOf(err) == node.ReadOnly {
+		// A full disk must not lock out the person who would mend it. The code expires within a minute anyway.
+		a.accounts[i].Factor, a.unstored = after, true
+		return nil
+	}
+	return err
+}
+
+func (a *Auth) storeFactor(i int, f *factor) error {
+	next := slices.Clone(a.accounts)
+	next[i].Factor = f
+	return a.store(next)
+}
+
+// BeginEnrolment returns a new key for the officer's app, in base 32. Her present second factor holds until
+// [Auth.FinishEnrolment]. To replace one, she must give her password again.
+func (a *Auth) BeginEnrolment(ctx context.Context, s *Session, password string) (string, error) {
+	if _, enforced := a.Policy(); !enforced {
+		return "", node.Errorf(node.Conflict, "Xác thực hai bước chỉ có trên máy đã được bảo vệ.",
+			"only a protected machine has a second factor")
+	}
+	if a.NextStep(s) != StepEnrol {
+		if err := a.Confirm(ctx, s, password); err != nil {
+			return "", err
+		}
+	}
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	key, err := a.draw(totpKeyBytes)
+	s.enrolling = key
+	return base32.StdEncoding.EncodeToString(key), err
+}
+
+// FinishEnrolment checks a code from the app that was given the new key, and makes that key the officer's second
+// factor. It returns her printed codes, which can't be shown again. Her other sessions end.
+func (a *Auth) FinishEnrolment(s *Session, typed string) (printed []string, err error) {
+	a.mu.Lock()
+	defer a.mu.Unlock()
+	i, known := a.find(s.Officer.ID)
+	if !known || s.enrolling == nil || a.sessions[s.Tag] != s {
+		return nil, node.Errorf(node.Conflict, "Hãy bắt đầu lại việc thiết lập xác thực hai bước.",
+			"start setting up the second factor again")
+	}
+	f := factor{Key: s.enrolling}.afterAppCode(symbolsOf(typed), a.now())
+	if f == nil {
+		return nil, wrongSecondFactor()
+	}
+	for range printedCodes {
+		b, err := a.draw(codeSymbols)
+		if err != nil {
+			return nil, err
+		}
+		printed, f.Printed = append(printed, grouped(spell(b))), append(f.Printed, hashOfCode(spell(b)))
+	}
+	if err := a.storeFactor(i, f); err != nil {
+		return nil, err
+	}
+	s.enrolling, s.verified = nil, true
+	for _, other := range a.sessions {
+		if other.Officer.ID == s.Officer.ID && other != s {
+			a.end(other)
+		}
+	}
+	return printed, nil
+}

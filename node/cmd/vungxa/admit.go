@@ -1,0 +1,92 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"fmt"
+	"io"
+	"os"
+
+	"golang.org/x/term"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api/client"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
+)
+
+// This file gets a command past the guard of a protected node. Other nodes ask for nothing.
+
+// tokenVariable names the environment variable with a token for commands that run unattended.
+const tokenVariable = "VUNGXA_TOKEN"
+
+// input returns the one reader of standard input, so that no question swallows the answers to later ones.
+func (c *console) input() *bufio.Reader {
+	if c.lines == nil {
+		c.lines = bufio.NewReader(io.LimitReader(os.Stdin, keyTextMax))
+	}
+	return c.lines
+}
+
+// door returns the way into a running node, with a grant for a job if the node wants one.
+func (c *console) door(ctx context.Context, running *daemon.Control, job string) (client.Door, error) {
+	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
+	if !cmdguard.IsGuarded(job) {
+		return door, nil
+	}
+	admission, err := c.admit(job, func(r cmdguard.Request) (admission cmdguard.Admission, err error) {
+		err = door.Do(ctx, cmdguard.Job, r, nil, &admission)
+		if node.CodeOf(err) == node.NotFound { // The node runs an older program, which has no guard.
+			err = nil
+		}
+		return admission, err
+	})
+	door.Grant = admission.Grant
+	return door, err
+}
+
+// admitAtRest is like door, for a node that the command has opened itself.
+func (c *console) admitAtRest(ctx context.Context, d *daemon.Daemon, job string) error {
+	_, err := c.admit(job, func(r cmdguard.Request) (cmdguard.Admission, error) { return d.AdmitAtRest(ctx, r) })
+	return err
+}
+
+// admit presents a token or a password that was already typed, and asks for whatever the node still needs.
+func (c *console) admit(
+	job string, try func(cmdguard.Request) (cmdguard.Admission, error),
+) (cmdguard.Admission, error) {
+	r := cmdguard.Request{Job: job}
+	if r.Token = os.Getenv(tokenVariable); r.Token == "" {
+		r.Password, r.Unlocked = c.typedPassword, true
+	}
+	for {
+		admission, err := try(r)
+		switch {
+		case err != nil || admission.Needs == "":
+			return admission, err
+		case admission.Needs == cmdguard.NeedsSecondFactor:
+			r.SecondFactor, err = c.askCredential("Mã trong ứng dụng xác thực, hoặc mã dự phòng: ",
+				"The authenticator app's code, or a printed code: ")
+		default:
+			r.Password, err = c.askCredential("Mật khẩu của người quản trị (hoặc mã trên tờ khôi phục): ",
+				"An administrator's password (or the recovery sheet's code): ")
+			r.Unlocked, c.typedPassword = false, r.Password
+		}
+		if err != nil {
+			return admission, err
+		}
+	}
+}
+
+// askCredential asks at the terminal, or else reads a line of standard input.
+func (c *console) askCredential(vi, en string) (string, error) {
+	piped := !term.IsTerminal(int(os.Stdin.Fd()))
+	if piped {
+		fmt.Fprintln(os.Stderr, c.text(node.Text{VI: vi, EN: en}))
+	}
+	line, err := newAsker(c, piped).line(vi, en)
+	if line == "" && (err == nil || piped) {
+		err = cmdguard.ErrNotAdmitted
+	}
+	return line, err
+}

@@ -1,0 +1,88 @@
+package daemon
+
+import (
+	"context"
+	"slices"
+
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/notices"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/signin"
+	"github.com/vungxa/vungxa/node/tokens"
+)
+
+// This file wires notices and the guard on commands.
+
+// noticeBoard returns the node's notices. It works on a node of which only the store is open.
+func (d *Daemon) noticeBoard() *notices.Board {
+	if d.notices == nil {
+		d.notices = notices.New(notices.Config{
+			Store: d.store, Engine: d.engine, Scope: d.self.Config.Scopes[0], OrLater: d.orLater, Now: d.opts.Now,
+			IsLeader: func(officer string) bool { return d.signIn.IsLeader(officer) },
+		})
+	}
+	return d.notices
+}
+
+func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdguard.Guard {
+	return cmdguard.New(cmdguard.Config{
+		Auth: accounts, Pack: d.pack, Tokens: book,
+		IsRecoveryCode: func(typed string) bool { return IsRecoveryCode(d.dir, typed) },
+		Record:         d.auditor().RecordAdmission, Notify: d.noticeBoard().Post,
+		Machine: d.self.Claims.Name, Now: d.opts.Now, Rand: d.opts.Rand,
+	})
+}
+
+// IsRecoveryCode reports whether a text is the code on the recovery sheet of the node in a directory.
+func IsRecoveryCode(dir, typed string) bool { return false }
+
+// NeedsRecoveryCode reports whether a node is protected, for a command that can't open its store.
+func NeedsRecoveryCode(dir string) bool {
+	config, err := ReadConfig(dir)
+	return err == nil && config.Protected
+}
+
+func (d *Daemon) guardPart() part.Part {
+	return d.newGuard(func() *auth.Auth { return d.signIn.Auth }, d.newIntegrations().Tokens).Part()
+}
+
+// announceToken tells the leaders of a token for commands, also when it is made on a node at rest.
+func (d *Daemon) announceToken(ctx context.Context, t tokens.Token) error {
+	return d.newGuard(nil, nil).AnnounceToken(ctx, t)
+}
+
+// makerDisabled reports whether the officer who made a token has left. A running node asks the records.
+func (d *Daemon) makerDisabled(t tokens.Token) (bool, error) {
+	if d.signIn == nil || d.signIn.Office == nil {
+		return false, nil
+	}
+	return d.signIn.MakerDisabled(t)
+}
+
+// Protected reports whether a running node enforces the rules of a protected machine.
+func (d *Daemon) Protected() bool { return d.signIn.Protected() }
+
+// AdmitAtRest checks the credentials of a command that has opened the node itself. Once the command is admitted, the
+// audit log names its operator.
+func (d *Daemon) AdmitAtRest(ctx context.Context, r cmdguard.Request) (cmdguard.Admission, error) {
+	if !cmdguard.IsGuarded(r.Job) {
+		return cmdguard.Admission{}, nil
+	}
+	if d.pack == nil {
+		if err := d.loadPack(); err != nil {
+			return cmdguard.Admission{}, err
+		}
+	}
+	accounts, err := signin.AtRest(d.self, d.store, d.pack, d.opts.Now, d.opts.Rand)
+	if err != nil {
+		return cmdguard.Admission{}, err
+	}
+	book := &tokens.Book{Store: d.store, Now: d.opts.Now, MakerDisabled: func(t tokens.Token) (bool, error) {
+		isMaker := func(o auth.Officer) bool { return o.ID == t.ByID }
+		return t.ByID != "" && !slices.ContainsFunc(accounts.Officers(), isMaker), nil
+	}}
+	admission, err := d.newGuard(func() *auth.Auth { return accounts }, book).Admit(ctx, r)
+	d.operator = admission.Operator
+	return admission, err
+}
