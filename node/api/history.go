@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/steplog"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/submit"
 )
@@ -37,6 +38,7 @@ type saved struct {
 	Suspect     bool        `json:"suspect" doc:"Its clock was wrong."`
 	Tick        string      `json:"tick" enum:"here,office,province,covered"`
 	Wrote       list[wrote] `json:"wrote"`
+	Step        *takenStep  `json:"step,omitempty" doc:"The step that this save took, or took back."`
 }
 
 // wrote is what a save did to one field.
@@ -91,7 +93,13 @@ func (s *server) savedOf(c *schema.Collection, v engine.Saved) saved {
 		ID: fmt.Sprintf("%v/%d", v.At.Log, v.At.Seq), Officer: v.Officer, Device: d.String(), DeviceName: s.Node.DeviceName(d), AtMS: v.AtMS,
 		EffectiveMS: v.EffectiveMS, Witnessed: v.Witnessed, Suspect: v.Suspect, Tick: v.Tick.String(),
 	}
+	if step, ok := steplog.OfSave(c, v); ok {
+		out.Step = new(takenStepOf(c, step))
+	}
 	for _, w := range v.Wrote {
+		if f, ok := c.Field(w.Field); ok && (f.KeptBy == schema.KeeperSteps || f.KeptBy == schema.KeeperRequests) {
+			continue // the step says it
+		}
 		answer := wrote{Said: saidOf(c, w.Said), Hidden: whys[w.Why], Stands: w.Stands, Conflict: w.Conflict, Lost: w.Lost}
 		if answer.What == "submitted" && answer.Value == submit.State("") {
 			continue

@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -96,15 +97,15 @@ func (s *server) leaderWork(ctx context.Context, work engine.Work) (*answered[le
 func (s *server) approvals(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
 	var out leaderRows
 	for _, c := range s.Pack().Collections {
-		for _, status := range c.Working().Approval {
-			waits := []engine.Filter{{Field: c.StatusField, Op: engine.Equal, Value: status}}
-			page, err := s.Engine.Search(ctx, engine.Query{Collection: c.ID, Filters: waits, SortField: c.Sort.Field, Limit: in.Limit})
+		for _, queue := range registers.ApprovalQueues(c) {
+			queue.Query.Limit = in.Limit
+			page, err := s.Engine.Search(ctx, queue.Query)
 			if err != nil {
 				return nil, err
 			}
 			out.Total += page.Total
 			for _, v := range page.Items[:min(len(page.Items), in.Limit-len(out.Rows))] {
-				row, err := s.approvalRow(ctx, c, v, status)
+				row, err := s.approvalRow(ctx, c, v, queue)
 				if err != nil {
 					return nil, err
 				}
@@ -117,14 +118,12 @@ func (s *server) approvals(ctx context.Context, in *leaderInput) (*answered[lead
 }
 
 // approvalRow shows what was said when a record was submitted, and the steps that decide on it.
-func (s *server) approvalRow(ctx context.Context, c *schema.Collection, v *engine.View, status string) (leaderRow, error) {
+func (s *server) approvalRow(
+	ctx context.Context, c *schema.Collection, v *engine.View, queue registers.ApprovalQueue,
+) (leaderRow, error) {
 	row := s.leaderRow(c, v)
-	for _, m := range c.Moves {
-		for _, field := range m.Asks {
-			if said, _ := v.Values[field].(string); m.To == status && said != "" {
-				row.Why = append(row.Why, label{beginning(said), beginning(said)})
-			}
-		}
+	for _, said := range queue.Says(v.Values) {
+		row.Why = append(row.Why, label{beginning(said.VI), beginning(said.EN)})
 	}
 	if v.Damaged || !s.mayStep(ctx) {
 		return row, nil
@@ -134,7 +133,7 @@ func (s *server) approvalRow(ctx context.Context, c *schema.Collection, v *engin
 		return row, err
 	}
 	row.Steps = slices.DeleteFunc(*steps, func(step possibleMove) bool {
-		return !slices.ContainsFunc(c.Moves, func(m *schema.Move) bool { return m.ID == step.ID && m.Approves })
+		return !slices.ContainsFunc(c.Moves, func(m *schema.Move) bool { return m.ID == step.ID && queue.DecidedBy(m) })
 	})
 	for i := range row.Steps {
 		row.Steps[i].Offers = nil // approving takes one click; the record's page offers the rest

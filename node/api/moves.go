@@ -17,6 +17,8 @@ import (
 func (s *server) registerMoves(api huma.API) {
 	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records/{id}/moves/{move}", "move",
 		"Take a step with a record: its status, the moments that go with it and the due date are saved at once."), s.move)
+	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/records/{id}/take-back", "takeBack",
+		"Take a record's last step back, with a reason that stays in its history."), s.takeBack)
 }
 
 type dueState struct {
@@ -33,6 +35,7 @@ type possibleMove struct {
 	Offers list[string]   `json:"offers" doc:"Fields that may be."`
 	Values map[string]any `json:"values" doc:"What it writes into the fields that it offers, unless something else is said; null: nothing."`
 	Slip   string         `json:"slip" doc:"The form to print with it; empty: none."`
+	Next   bool           `json:"next,omitempty" doc:"It is the record's next step. No step has this while the next is somebody else's."`
 }
 
 // movesOf are the steps of a record that somebody may change here.
@@ -41,9 +44,11 @@ func (s *server) movesOf(ctx context.Context, c *schema.Collection, v *engine.Vi
 	if v.Edited || s.Node.Info().ReadOnly {
 		return out, nil
 	}
-	steps, err := s.stepsOf(ctx, c, v)
+	steps, next, err := s.registers(ctx).Steps(v)
 	for _, step := range steps {
-		*out = append(*out, moveTo(c, step))
+		move := moveTo(c, step)
+		move.Next = next != nil && next.ID == step.ID
+		*out = append(*out, move)
 	}
 	return out, err
 }
@@ -86,7 +91,7 @@ func (s *server) move(ctx context.Context, in *moveInput) (*recordOutput, error)
 	if err != nil {
 		return nil, err
 	}
-	values, err := s.desk().Move(v, in.Body.Version, in.Move, sessionOf(ctx).Officer.Name, said)
+	values, err := s.registers(ctx).Move(v, in.Body.Version, in.Move, said)
 	if err != nil {
 		return nil, at("values.", err)
 	}

@@ -82,6 +82,10 @@ type recordAnswer struct {
 	Due   *dueState           `json:"due,omitempty" doc:"How it stands to its due date; absent: nothing is due."`
 	Moves *list[possibleMove] `json:"moves,omitempty" doc:"Steps that are possible now. Not in lists."`
 
+	Steps    list[takenStep]      `json:"steps,omitempty" doc:"The steps that were taken, oldest first, without those taken back. Not in lists."`
+	Requests list[pendingRequest] `json:"requests,omitempty" doc:"What waits for a leader. Not in lists."`
+	TakeBack *lastStep            `json:"take_back,omitempty" doc:"The step that the officer may take back. Not in lists."`
+
 	Files   *list[RecordFile]  `json:"files,omitempty" doc:"Its scans and other files, by name. Not in lists; absent where its collection keeps none."`
 	Printed *list[PrintedSlip] `json:"printed,omitempty" doc:"Slips that were printed of it, newest first. Not in lists; absent where none is printed of its collection."`
 
@@ -388,6 +392,9 @@ func (s *server) read(ctx context.Context, c *schema.Collection, id crdt.RecordI
 func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View) (out *recordOutput, err error) {
 	out = &recordOutput{s.recordOf(c, v)}
 	if out.Body.Moves, err = s.movesOf(ctx, c, v); err != nil {
+		return nil, err
+	}
+	if err := s.addSteps(ctx, c, v, &out.Body); err != nil {
 		return nil, err
 	}
 	if out.Body.Submission, err = s.submissionOf(ctx, v); err != nil {

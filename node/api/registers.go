@@ -4,12 +4,10 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -24,23 +22,9 @@ func (s *server) registerRegisters(api huma.API) {
 func (s *server) registers(ctx context.Context) *registers.Office {
 	o := &registers.Office{Engine: s.Engine, Whole: s.sight.Engine, Desk: s.desk(), Officers: s.Auth.Officers()}
 	if session := sessionOf(ctx); session != nil {
-		o.Me = s.Auth.Officer(session)
+		o.Me, o.Program = s.Auth.Officer(session), programOf(ctx) != nil
 	}
 	return o
-}
-
-// stepsOf returns the moves that this officer can take with a record.
-func (s *server) stepsOf(ctx context.Context, c *schema.Collection, v *engine.View) ([]reception.Step, error) {
-	steps, err := s.desk().Steps(v)
-	approves := func(step reception.Step) bool { return step.Approves }
-	if err != nil || !slices.ContainsFunc(steps, approves) {
-		return steps, err
-	}
-	may, err := s.registers(ctx).Approves(c, v.Values)
-	if !may {
-		steps = slices.DeleteFunc(steps, approves)
-	}
-	return steps, err
 }
 
 // nameIn returns the name of the officer or department that a field holds.
@@ -66,8 +50,10 @@ type printedRegister struct {
 }
 
 type printedColumn struct {
-	Field string `json:"field"`
-	Label label  `json:"label"`
+	Field  string `json:"field" doc:"Empty in a column with serial or text."`
+	Label  label  `json:"label"`
+	Serial bool   `json:"serial,omitempty" doc:"The column numbers the rows."`
+	Text   string `json:"text,omitempty" doc:"What stands in every row."`
 }
 
 func printedRegisterOf(c *schema.Collection) *printedRegister {
@@ -75,8 +61,8 @@ func printedRegisterOf(c *schema.Collection) *printedRegister {
 	if c.Printed != nil {
 		out.Title = labelOf(c.Printed.Title)
 	}
-	for _, column := range c.PrintedColumns() {
-		out.Columns = append(out.Columns, printedColumn{column.Field, labelOf(column.Label)})
+	for _, column := range c.PaperColumns() {
+		out.Columns = append(out.Columns, printedColumn{column.Field, labelOf(column.Label), column.Serial, column.Text})
 	}
 	return out
 }

@@ -137,8 +137,8 @@ func (s *server) taskOf(ctx context.Context, v *engine.View) (task, error) {
 	if v.Damaged || !s.mayStep(ctx) {
 		return t, nil
 	}
-	steps, err := s.stepsOf(ctx, c, v)
-	if next := s.desk().Likeliest(v, steps); next != nil {
+	_, next, err := s.registers(ctx).Steps(v)
+	if next != nil {
 		move := moveTo(c, *next)
 		t.Next.Value = &move
 	}
@@ -164,6 +164,9 @@ func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 			words := labelOf(item.Label)
 			t.Status.Value = &words
 		}
+	}
+	if pending := c.Pending(v.Values); len(pending) > 0 {
+		t.Status.Value = new(labelOf(pending[0].Label))
 	}
 	if c.Waiting(v.Values) {
 		t.Missing, _ = v.Values[c.Slips["missing"]].([]string)

@@ -34,6 +34,7 @@ update r set closed = 1 where status in ('3','7','8','9','10','refused','forward
 
 const sqlPeriod = `with p as materialized (select *,
   began between $from and $to as came, ended between $from and $to as went, coalesce(began, 0) <= $to as there,
+  ended between $from and $to and coalesce(status, '') not in ('3','7','8') as solved,
   began <= $to and (ended > $to or ended is null and not closed) as open from r)`
 
 func sqlFigures() map[string]string {
@@ -52,6 +53,9 @@ func sqlFigures() map[string]string {
 	f := map[string]string{
 		"dossiers.online_share":       share("dossiers", "came", "v->>'KenhThucHien' = '2'"),
 		"dossiers.supplement_share":   share("dossiers", "came", "v->>'NgayYeuCauBoSung' notnull"),
+		"dossiers.refused":            n("dossiers", "went and status = '3'"),
+		"dossiers.withdrawn":          n("dossiers", "went and status = '7'"),
+		"dossiers.stopped":            n("dossiers", "went and status = '8'"),
 		"petitions.satisfaction":      share("petitions", "went and v->>'HaiLong' notnull", "v->>'HaiLong' = 'good'"),
 		"petitions.topic_corrected":   n("petitions", "came and v->>'GoiYLinhVuc' notnull"),
 		"petitions.unit_corrected":    n("petitions", "came and v->>'GoiYBoPhan' notnull"),
@@ -67,15 +71,15 @@ func sqlFigures() map[string]string {
 		"all.stale":                   n("all", "open and coalesce(promised + 30*86400000, began + 90*86400000) < $to"),
 		"qd766.synced":                "0.06 * " + share("dossiers", "came", "v->>'MaTrenCong' notnull"),
 		"qd766.on_time":               "0.2 * " + kept("dossiers"),
-		"qd766.results":               "0.06 * " + share("dossiers", "went", "v->>'MaKetQua' notnull"),
+		"qd766.results":               "0.06 * " + share("dossiers", "solved", "v->>'MaKetQua' notnull"),
 		"qd766.scanned":               "min(4, 0.05 * " + share("dossiers", "came", "v->>'TepDinhKem' notnull") + ")",
 		"qd766.petitions":             "coalesce(0.06 * " + kept("petitions") + ", 6)",
 	}
 	for _, of := range append([]string{"all"}, registers...) {
-		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "went"), n(of, "open"), n(of, "open and promised < $to")
+		f[of+".received"], f[of+".resolved"], f[of+".open"], f[of+".overdue"] = n(of, "came"), n(of, "solved"), n(of, "open"), n(of, "open and promised < $to")
 		f[of+".on_time"] = share(of, "went and promised notnull", "ended <= promised")
 		f[of+".extended"] = n(of, "went and extended notnull or open and extended < $to")
-		f[of+".days"] = "avg(iif(c = '" + of + "' and went and ended >= began, (ended - began) / 60000, null)) / 1440"
+		f[of+".days"] = "avg(iif(c = '" + of + "' and solved and ended >= began, (ended - began) / 60000, null)) / 1440"
 	}
 	passing := func(failing, whole string) string {
 		return "max(0, 100 - 100 * (" + failing + ") / " + n("all", whole) + ")"

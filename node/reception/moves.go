@@ -40,6 +40,7 @@ func (d *Desk) Steps(v *engine.View) (steps []Step, err error) {
 		for _, name := range step.May {
 			step.Values[name] = cmp.Or(writes[name], v.Values[name])
 		}
+		maps.Copy(step.Values, c.Proposed(m, v.Values))
 		steps = append(steps, step)
 	}
 	return steps, nil
@@ -53,7 +54,7 @@ func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]a
 		status = d.Pack().CodeLists[f.List].Items[0].Code
 	}
 	extendable := m.Clock != schema.ClockExtend || values[c.KPI.Due] != nil && (c.Clock == nil || values[c.Clock.First] == nil)
-	return slices.Contains(m.From, status) && extendable
+	return slices.Contains(m.From, status) && extendable && m.Applies(values)
 }
 
 // may are the fields that can be said with a move.
@@ -87,15 +88,30 @@ func (d *Desk) Move(v *engine.View, seen, id, officer string, said map[string]an
 	}
 	m := c.Moves[i]
 	// An officer who saw another status isn't turned away: both are kept, and a person settles it.
-	if !d.offered(c, m, v.Values) && (seen == v.Version || m.Clock == schema.ClockExtend) {
-		return nil, notOffered(m)
+	onlyAsItStands := m.Clock == schema.ClockExtend || m.Requests != "" || m.Decides != "" || m.Assigns
+	if !d.offered(c, m, v.Values) && (seen == v.Version || onlyAsItStands) {
+		return nil, notOffered(m, v.Values)
 	}
 	if err := askedFor(m, may(c, m, v.Values), said); err != nil {
 		return nil, err
 	}
-	writes, err := d.take(c, m, v.Values, said)
-	if err != nil || m.Slip == "" || c.Slips == nil {
-		return writes, err
+	proposed := c.Proposed(m, v.Values)
+	maps.Copy(proposed, said)
+	writes, err := d.take(c, m, v.Values, proposed)
+	if err != nil {
+		return nil, err
+	}
+	if m.Signs != "" {
+		writes[m.Signs] = officer
+	}
+	if m.Requests != "" {
+		writes = d.request(c, m, said, writes)
+	}
+	if m.Decides != "" {
+		c.EndRequest(m.Decides, writes)
+	}
+	if m.Slip == "" || c.Slips == nil {
+		return writes, nil
 	}
 	after := maps.Clone(v.Values)
 	maps.Copy(after, writes)
@@ -106,7 +122,27 @@ func (d *Desk) Move(v *engine.View, seen, id, officer string, said map[string]an
 	return writes, keep(c, v, writes, s)
 }
 
-func notOffered(m *schema.Move) error {
+// request returns what a request writes. What it holds doesn't take effect yet, and neither does a new due date.
+func (d *Desk) request(c *schema.Collection, m *schema.Move, said, writes map[string]any) map[string]any {
+	if m.Clock == schema.ClockExtend {
+		writes = maps.Clone(said)
+	}
+	for name, held := range m.Holds {
+		writes[held] = said[name]
+		delete(writes, name)
+	}
+	if m.To != "" {
+		writes[c.StatusField] = m.To
+	}
+	writes[m.Requests] = d.Now().UnixMilli()
+	return writes
+}
+
+func notOffered(m *schema.Move, values map[string]any) error {
+	if !m.Applies(values) {
+		return node.Errorf(node.Conflict, "Lúc này không làm được bước “%[1]s”. Hãy mở hồ sơ để xem ai đã xử lý.",
+			"the step “%[2]s” isn't possible now; open the record to see who has acted on it", m.Label.VI, m.Label.EN)
+	}
 	if m.Clock == schema.ClockExtend {
 		return node.Errorf(node.Conflict, "Hồ sơ này không gia hạn được: chỉ hồ sơ đang xử lý, có ngày hẹn trả và chưa gia hạn lần nào mới gia hạn được.",
 			"this can't be extended: only what is in progress, has a due date and was never extended can be")
@@ -143,7 +179,7 @@ func (d *Desk) Follow(c *schema.Collection, before, said map[string]any) (map[st
 	}
 	move := &schema.Move{To: to}
 	for _, m := range c.Moves {
-		if m.To == to {
+		if m.To == to && m.Requests == "" && m.Decides == "" {
 			move = m
 		}
 	}
@@ -185,6 +221,9 @@ func (d *Desk) take(c *schema.Collection, m *schema.Move, before, said map[strin
 		if before[name] == nil {
 			unlessSaid(out, name, now)
 		}
+	}
+	if m.Clock == schema.ClockResume {
+		papersCame(c, before, out)
 	}
 	switch {
 	case m.Clock == schema.ClockPause:

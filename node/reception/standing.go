@@ -21,9 +21,12 @@ func (d *Desk) Standing(c *schema.Collection, values map[string]any) *Standing {
 	if resolved != nil {
 		until = first // an extension doesn't make work punctual
 	}
+	word, dropped := c.Dropped(values)
 	switch {
 	case c.KPI == nil:
 		return nil
+	case dropped:
+		return &Standing{Says: word}
 	case until != nil && resolved != nil && *resolved <= *until:
 		return &Standing{Says: node.Text{VI: "Đã xong đúng hạn", EN: "Done on time"}}
 	case until != nil && resolved != nil:
@@ -66,9 +69,12 @@ type Mark struct {
 func (d *Desk) Mark(c *schema.Collection, values map[string]any) *Mark {
 	_, resolved, until := c.Fact(values)
 	now := d.Now().UnixMilli()
+	word, dropped := c.Dropped(values)
 	switch {
 	case c.KPI == nil:
 		return nil
+	case dropped:
+		return &Mark{Says: word, Done: true}
 	case resolved != nil && ready(c, text(values, c.StatusField)):
 		if n := d.days(*resolved, now); n > 0 {
 			return &Mark{Says: node.Text{VI: fmt.Sprintf("Chờ trả %d ngày", n), EN: "Ready for " + days(n)}, Done: true}

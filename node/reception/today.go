@@ -150,6 +150,8 @@ func (d *Desk) firstOf(ctx context.Context, limit int, q engine.Query) (all engi
 // offers, or where it is late since another day, a new date with an apology. nil: there is none.
 func (d *Desk) Next(v *engine.View) (*Step, error) {
 	steps, err := d.Steps(v)
+	// Who takes these depends on the office's staff, which package registers knows.
+	steps = slices.DeleteFunc(steps, func(s Step) bool { return s.Assigns || s.Optional || s.Requests != "" })
 	return d.Likeliest(v, steps), err
 }
 

@@ -124,7 +124,7 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 	case term.accept > 0 && status == c.Starts && now > accept:
 		escalate(Unaccepted, accept)
 	}
-	if slices.Contains(c.Work.Approval, status) {
+	if slices.Contains(c.Work.Approval, status) || len(c.Pending(v.Values)) > 0 {
 		all = append(all, Reminder{v, Approval, *cmp.Or(due, received), Holder})
 	} else if due != nil && now <= *due && (after(now, term.soon) >= *due || c.IsUrgent(v.Values)) {
 		all = append(all, Reminder{v, Soon, *due, Holder})
@@ -142,6 +142,8 @@ func (s staff) told(c *schema.Collection, r Reminder) bool {
 	switch {
 	case r.Level >= Chairman && s.leads, r.Level >= Head && s.heads(department):
 		return true
+	case r.Reason == Approval && len(c.Pending(values)) > 0:
+		return s.leads
 	case r.Reason == Approval:
 		return s.isMe(by) || !s.present[schema.Fold(by)] && s.approves(c, values)
 	case s.present[schema.Fold(holder)]:

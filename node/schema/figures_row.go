@@ -77,6 +77,9 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 		"flagged":    func(s Standing) bool { return s.Flagged },
 		"conflicted": func(s Standing) bool { return s.Conflicted },
 	}
+	if _, taken := of.Field("dropped"); !taken { // a pack may be older than this name
+		conditions["dropped"] = func(s Standing) bool { _, dropped := of.Dropped(s.Values); return dropped }
+	}
 	if holds := conditions[name]; holds != nil {
 		return formula.Name{Type: formula.Condition}, func(s Standing) formula.Value { return formula.Whether(holds(s)) }
 	}

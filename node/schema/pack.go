@@ -196,6 +196,8 @@ type KPIFields struct {
 	Due      string `yaml:"due"`
 	// Closed are the statuses of what is done, also where the day isn't known.
 	Closed []string `yaml:"closed"`
+	// Dropped are the closed statuses of work that ended without a result, each with a short word for lists.
+	Dropped map[string]node.Text `yaml:"dropped" json:",omitempty"`
 	// Waits and Complete are since when the office waits for the citizen and when that
 	// ended: meanwhile nothing is due.
 	Waits    string `yaml:"waits"`
@@ -251,6 +253,18 @@ type Move struct {
 	Takes    bool       `yaml:"takes"`    // who takes it holds the record, unless somebody does
 	Approves bool       `yaml:"approves"` // only for who gave the work, the department's head and leaders
 	When     *Condition `yaml:"when"`     // a save that meets it takes the move by itself
+
+	By       string      `yaml:"by"`       // whose step it is: ByHolder, ByLeader, or "" for anybody's
+	If       []Condition `yaml:"if"`       // it is offered only while all of these hold
+	Optional bool        `yaml:"optional"` // it is the next step only of work that somebody is in charge of
+	Assigns  bool        `yaml:"assigns"`  // it gives the record to the officer whose field of work it belongs to
+	Signs    string      `yaml:"signs"`    // a text field that gets the name of the officer who takes it
+
+	// Requests and Decides name a datetime field that says since when a request has waited for a leader.
+	Requests string `yaml:"requests"`
+	Decides  string `yaml:"decides"`
+	// Holds maps the fields that a request asks for to the fields in which their values wait for the decision.
+	Holds map[string]string `yaml:"holds"`
 }
 
 // What a move does to the due date.

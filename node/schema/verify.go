@@ -229,6 +229,10 @@ func (v *verifier) roles(key string, c *Collection, fields map[string]*Field) {
 		optional(c.KPI.Waits, "kpi.waits", Datetime)
 		optional(c.KPI.Complete, "kpi.complete", Datetime)
 		v.statuses(key+".kpi.closed", c, fields, c.KPI.Closed)
+		for status, word := range c.KPI.Dropped {
+			v.want(slices.Contains(c.KPI.Closed, status), key+".kpi.dropped", "add %q to kpi.closed", status)
+			v.label(word, key+".kpi.dropped."+status)
+		}
 	}
 	if c.Starts != "" {
 		v.statuses(key+".starts", c, fields, []string{c.Starts})
@@ -341,6 +345,7 @@ func (v *verifier) moves(key string, c *Collection, fields map[string]*Field) {
 			v.named(fields, name, at+".sets", Datetime)
 		}
 		v.want(slices.Contains([]string{"", ClockPause, ClockResume, ClockExtend}, m.Clock), at+".clock", "want %s, %s, %s or nothing, not %q", ClockPause, ClockResume, ClockExtend, m.Clock)
+		v.handling(at, c, m, fields)
 		if m.When != nil {
 			v.condition(at+".when", m.When, fields)
 		}

@@ -68,7 +68,13 @@ func (v *verifier) printed(key string, p *Printed, fields map[string]*Field) {
 	v.label(p.Title, key+".title")
 	v.want(len(p.Columns) > 0, key+".columns", "a register prints at least one column")
 	for i, column := range p.Columns {
-		v.named(fields, column.Field, fmt.Sprintf("%s.columns[%d].field", key, i))
+		at := fmt.Sprintf("%s.columns[%d]", key, i)
+		if column.Serial || column.Text != "" {
+			v.want(column.Field == "", at+".field", "a column with serial or text shows no field; delete one")
+			v.label(column.Label, at+".label")
+			continue
+		}
+		v.named(fields, column.Field, at+".field")
 	}
 }
 

@@ -38,17 +38,29 @@ type Link struct {
 type Printed struct {
 	Title   node.Text       `yaml:"title"`
 	Columns []PrintedColumn `yaml:"columns"`
+	// PaperOnly keeps the columns and their headings out of exports and imports.
+	PaperOnly bool `yaml:"paper_only"`
 }
 
-// PrintedColumn is a field under its heading on paper.
+// PrintedColumn is a column on paper: a field, the row's serial number, or the same text in every row.
 type PrintedColumn struct {
-	Field string    `yaml:"field"`
-	Label node.Text `yaml:"label"`
+	Field  string    `yaml:"field"`
+	Label  node.Text `yaml:"label"`
+	Serial bool      `yaml:"serial"`
+	Text   string    `yaml:"text"`
 }
 
-// PrintedColumns returns the columns on paper, or those on screen if the pack names none.
-func (c *Collection) PrintedColumns() (columns []PrintedColumn) {
-	if c.Printed != nil {
+// PrintedColumns returns the fields of the printed register with their headings, as exports and imports know them.
+func (c *Collection) PrintedColumns() []PrintedColumn {
+	columns := c.columns(c.Printed != nil && !c.Printed.PaperOnly)
+	return slices.DeleteFunc(columns, func(column PrintedColumn) bool { return column.Field == "" })
+}
+
+// PaperColumns returns the columns on paper, or those on screen if the pack names none.
+func (c *Collection) PaperColumns() []PrintedColumn { return c.columns(c.Printed != nil) }
+
+func (c *Collection) columns(printed bool) (columns []PrintedColumn) {
+	if printed {
 		columns = slices.Clone(c.Printed.Columns)
 	} else {
 		for _, name := range c.Columns {
@@ -56,7 +68,9 @@ func (c *Collection) PrintedColumns() (columns []PrintedColumn) {
 		}
 	}
 	for i, column := range columns {
-		columns[i].Label = cmp.Or(column.Label, c.byName[column.Field].Label)
+		if f, ok := c.Field(column.Field); ok {
+			columns[i].Label = cmp.Or(column.Label, f.Label)
+		}
 	}
 	return columns
 }

@@ -113,7 +113,8 @@ collections:
     columns: [MaHoSo, TenTTHC, ChuHoSo, NgayTiepNhan, NgayHenTra, TrangThaiHoSo]
     sort: {field: NgayTiepNhan, desc: true}
     asks: [MaTTHC, NoiDungKhai, ChuHoSo, MaDoiTuong, NgaySinh, SoDienThoai, DiaChi, NgayHenTra]
-    kpi: {received: NgayTiepNhan, resolved: NgayKetThucXuLy, due: NgayHenTra, closed: ["3", "7", "8", "9", "10"], waits: NgayYeuCauBoSung, complete: NgayDuGiayTo}
+    kpi: {received: NgayTiepNhan, resolved: NgayKetThucXuLy, due: NgayHenTra, closed: ["3", "7", "8", "9", "10"], waits: NgayYeuCauBoSung, complete: NgayDuGiayTo,
+      dropped: {"3": {vi: Từ chối, en: Refused}, "7": {vi: Đã rút, en: Withdrawn}, "8": {vi: Đã dừng, en: Stopped}}}
     starts: "2"
     work: {department: BoPhan, hamlet: Thon}
     person: {name: ChuHoSo, number: MaDoiTuong, phone: SoDienThoai, address: DiaChi, email: Email, born: NgaySinh}
@@ -122,13 +123,77 @@ collections:
     slips: {name: ChuHoSo, number: MaDoiTuong, address: DiaChi, phone: SoDienThoai, email: Email, procedure: TenTTHC, procedure_code: MaTTHC, papers: GiayToDaNhan, missing: GiayToConThieu,
       term: ThoiHan, received: NgayTiepNhan, due: NgayHenTra, first_due: HenTraLanDau, fee: Phi, reason: LyDo, stopped: NgayKetThucXuLy}
 
+    # The columns follow one province's software of 2025. Those of TT 13/2026/TT-BTP were not found.
+    printed:
+      title: {vi: Sổ theo dõi hồ sơ, en: Tracking book of dossiers}
+      paper_only: true
+      columns:
+        - {serial: true, label: {vi: STT, en: "No."}}
+        - {field: MaHoSo}
+        - {field: TenTTHC, label: {vi: Nội dung hồ sơ, en: Subject}}
+        - {text: "1", label: {vi: Số lượng (bộ), en: Sets}}
+        - {field: ChuHoSo, label: {vi: Họ tên chủ hồ sơ, en: Applicant}}
+        - {field: DiaChi, label: {vi: Địa chỉ chủ hồ sơ, en: Address}}
+        - {field: SoDienThoai}
+        - {field: NgayTiepNhan, label: {vi: Nhận hồ sơ, en: Received}}
+        - {field: NgayHenTra, label: {vi: Hẹn trả kết quả, en: Due}}
+        - {field: NgayTra, label: {vi: Ngày nhận kết quả, en: Result collected}}
+        - {field: NguoiTra, label: {vi: Bên giao, en: Handed over by}}
+        - {field: NguoiNhan, label: {vi: Bên nhận, en: Collected by}}
+        - {field: TrangThaiHoSo, label: {vi: Ghi chú, en: Note}}
+
     # No table of moves between statuses was found, so any may follow any. These are the
-    # steps that an officer is offered.
+    # steps that an officer is offered, the likeliest first. The national list has no status
+    # for a dossier that waits for a signature, so that is a request.
     moves:
+      - id: sign
+        label: {vi: Ký duyệt, en: Sign}
+        from: ["1", "2", "4", "6"]
+        to: "9"
+        decides: TrinhKyLuc
+        sets: [NgayKetThucXuLy]
+      - id: send-back
+        label: {vi: Trả lại để sửa, en: Send back}
+        from: ["1", "2", "4", "6"]
+        decides: TrinhKyLuc
+        asks: [YKien]
+      - id: approve-extension
+        label: {vi: Duyệt gia hạn, en: Approve the extension}
+        from: ["2", "4", "6"]
+        decides: XinGiaHanLuc
+        offers: [NgayHenTra, LyDo]
+        clock: extend
+        slip: apology
+      - id: decline-extension
+        label: {vi: Không duyệt gia hạn, en: Decline the extension}
+        from: ["1", "2", "4", "6"]
+        decides: XinGiaHanLuc
+        asks: [YKien]
+      - id: assign-by-field
+        label: {vi: Giao cho, en: Assign to}
+        from: ["1", "2", "4", "6"]
+        if: [{field: GiaoCho, set: false}]
+        assigns: true
+      - id: process
+        label: {vi: Nhận xử lý, en: Start work}
+        from: ["1", "2"]
+        to: "4"
+        by: holder
+        takes: true
+        optional: true
+      - id: submit
+        label: {vi: Trình ký, en: Submit for signature}
+        from: ["2", "4", "6"]
+        to: "4"
+        by: holder
+        takes: true
+        optional: true
+        requests: TrinhKyLuc
       - id: finish
         label: {vi: Xử lý xong, en: Finish}
         from: ["1", "2", "4", "6"]
         to: "9"
+        by: holder
         sets: [NgayKetThucXuLy]
       - id: hand-over
         label: {vi: Trả kết quả, en: Hand over}
@@ -136,6 +201,7 @@ collections:
         to: "10"
         sets: [NgayKetThucXuLy, NgayTra]
         offers: [NguoiNhan]
+        signs: NguoiTra
       - id: papers-missing
         label: {vi: Yêu cầu bổ sung, en: Ask for papers}
         from: ["1", "2", "4", "6"]
@@ -144,16 +210,30 @@ collections:
         clock: pause
         slip: missing
       - id: papers-came
-        label: {vi: Đã bổ sung, en: Papers came}
+        label: {vi: Đã đủ giấy tờ, en: Papers came}
         from: ["5"]
         to: "4"
         clock: resume
+      - id: assign
+        label: {vi: Phân công, en: Assign}
+        from: ["1", "2", "4", "5", "6"]
+        asks: [GiaoCho]
+        offers: [BoPhan]
       - id: extend
         label: {vi: Xin lỗi và hẹn lại, en: Apologise and extend}
         from: ["2", "4", "6"]
+        if: [{field: XinGiaHanLuc, set: false}]
+        by: leader
         asks: [NgayHenTra, LyDo]
         clock: extend
         slip: apology
+      - id: request-extension
+        label: {vi: Xin gia hạn, en: Ask for an extension}
+        from: ["2", "4", "6"]
+        requests: XinGiaHanLuc
+        asks: [NgayHenTra, LyDo]
+        holds: {NgayHenTra: HanDeNghi, LyDo: LyDoGiaHan}
+        clock: extend
       - id: refuse
         label: {vi: Không tiếp nhận, en: Refuse}
         from: ["1", "2"]
@@ -249,14 +329,22 @@ collections:
       - {id: 74, name: VeGui, label: {vi: Mã lần gửi, en: Ticket of the handover}, type: text, max: 32, kept_by: submissions, from: province}
       - {id: 75, name: GuiBang, label: {vi: Kiểu kết nối đã dùng, en: Adapter used}, type: text, max: 64, kept_by: submissions, from: province}
       - {id: 76, name: CongTraLoi, label: {vi: Cổng trả lời, en: The authority's reason}, type: text, max: 500, kept_by: submissions, from: province}
+      # The dossier's way through the office.
+      - {id: 80, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+      - {id: 81, name: YKien, label: {vi: Ý kiến của lãnh đạo, en: The leader's remark}, type: text, max: 500}
+      - {id: 82, name: NguoiTra, label: {vi: Người trả kết quả, en: Handed over by}, type: text, max: 200}
+      - {id: 83, name: TrinhKyLuc, label: {vi: Chờ ký, en: Awaiting signature}, type: datetime, sortable: true, kept_by: requests}
+      - {id: 84, name: XinGiaHanLuc, label: {vi: Chờ duyệt gia hạn, en: Awaiting approval of an extension}, type: datetime, sortable: true, kept_by: requests}
+      - {id: 85, name: HanDeNghi, label: {vi: Ngày hẹn đề nghị, en: Proposed due date}, type: datetime, kept_by: requests}
+      - {id: 86, name: LyDoGiaHan, label: {vi: Lý do xin gia hạn, en: Reason for the extension}, type: multiline, max: 2000, kept_by: requests}
 
     sections:
       - label: {vi: Hồ sơ, en: Dossier}
-        fields: [MaTTHC, TenTTHC, NoiDungKhai, MaLinhVuc, KenhThucHien, TrangThaiHoSo, LyDo, BoPhan, GiaoCho, MaHoSo, MaTrenCong]
+        fields: [MaTTHC, TenTTHC, NoiDungKhai, MaLinhVuc, KenhThucHien, TrangThaiHoSo, LyDo, BoPhan, GiaoCho, YKien, MaHoSo, MaTrenCong]
       - label: {vi: Người nộp, en: Applicant}
         fields: [ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, SoDienThoai, Email, DiaChi, Thon]
       - label: {vi: Thời hạn, en: Dates}
-        fields: [MaDonViTiepNhan, NoiTiepNhan, NgayNop, NgayTiepNhan, NgayDenCoQuanGiaiQuyet, ThoiHan, NgayHenTra, CachTinhHan, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, NguoiNhan]
+        fields: [MaDonViTiepNhan, NoiTiepNhan, NgayNop, NgayTiepNhan, NgayDenCoQuanGiaiQuyet, ThoiHan, NgayHenTra, CachTinhHan, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, NguoiTra, NguoiNhan]
       - label: {vi: Giấy tờ và kết quả, en: Papers and result}
         fields: [ThanhPhanHoSo, GiayToDaNhan, GiayToConThieu, GiayToDinhKem, TaiLieuNop, Phi, DanhSachLePhi, MaKetQua]
 

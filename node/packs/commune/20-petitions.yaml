@@ -184,6 +184,7 @@ collections:
       - {id: 52, name: GoiYKhan, label: {vi: Máy đã gợi ý là khẩn, en: Suggested as urgent}, type: bool, sortable: true, kept_by: suggestions}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
+      - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
 
     sections:
       - label: {vi: Phản ánh, en: Petition}

@@ -44,9 +44,9 @@ collections:
         - {field: TrangThai, label: {vi: Tình trạng, en: State}}
         - {field: KetQua}
     moves:
-      - {id: accept, label: {vi: Nhận việc, en: Accept}, from: [new], to: accepted, takes: true}
-      - {id: start, label: {vi: Bắt đầu làm, en: Start}, from: [accepted, paused], to: doing}
-      - {id: submit, label: {vi: Trình duyệt, en: Submit}, from: [accepted, doing], to: approval, asks: [KetQua]}
+      - {id: accept, label: {vi: Nhận việc, en: Accept}, from: [new], to: accepted, takes: true, by: holder}
+      - {id: start, label: {vi: Bắt đầu làm, en: Start}, from: [accepted, paused], to: doing, by: holder}
+      - {id: submit, label: {vi: Trình duyệt, en: Submit}, from: [accepted, doing], to: approval, asks: [KetQua], by: holder}
       - {id: approve, label: {vi: Duyệt hoàn thành, en: Approve as done}, from: [new, accepted, doing, approval], to: done, sets: [NgayXong], approves: true}
       - {id: return, label: {vi: Trả lại làm tiếp, en: Send back}, from: [approval, done], to: doing, asks: [LyDo], approves: true}
       - {id: assign, label: {vi: Phân công, en: Assign}, from: [new, accepted, doing, paused], asks: [NguoiLam], offers: [BoPhan]}
@@ -103,6 +103,7 @@ collections:
          link: {to: province_directives, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, BoPhan, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
+      - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
     sections:
       - label: {vi: Nhiệm vụ, en: Task}
         fields: [NoiDung, BoPhan, NguoiLam, Han, Thon, PhoiHop]

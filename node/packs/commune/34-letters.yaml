@@ -90,6 +90,7 @@ collections:
          hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
+      - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
     sections:
       - label: {vi: Đơn thư, en: Letter}
         fields: [NguoiGui, SoDienThoai, DiaChi, Thon, Loai, Han, NoiDung, HanChe, VeCanBo]

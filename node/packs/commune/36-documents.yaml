@@ -94,6 +94,7 @@ collections:
       - {id: 19, name: NgayChuyen, label: {vi: Ngày chuyển, en: Passed on}, type: datetime}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
+      - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
     sections:
       - label: {vi: Văn bản, en: Document}
         fields: [SoVanBan, NgayVanBan, CoQuan, Loai, DoKhan, Han, TrichYeu]

@@ -5,7 +5,15 @@ figures:
   - {id: received, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: tiếp nhận, en: received}, at: received,
      heading: {vi: "{register} đã tiếp nhận", en: "{register} received"}}
   - {id: resolved, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: đã giải quyết, en: resolved}, at: resolved,
-     heading: {vi: "{register} đã giải quyết", en: "{register} resolved"}}
+     where: "!dropped", heading: {vi: "{register} đã giải quyết", en: "{register} resolved"}}
+  - {id: withdrawn, of: [dossiers], label: {vi: công dân rút, en: withdrawn}, at: resolved, where: status == "7",
+     heading: {vi: Hồ sơ công dân rút, en: Dossiers withdrawn}}
+  - {id: refused, of: [dossiers], label: {vi: không tiếp nhận, en: refused}, at: resolved, where: status == "3",
+     heading: {vi: Hồ sơ không tiếp nhận, en: Dossiers refused}}
+  - {id: stopped, of: [dossiers], label: {vi: dừng xử lý, en: stopped}, at: resolved, where: status == "8",
+     heading: {vi: Hồ sơ dừng xử lý, en: Dossiers stopped}}
+  # A dossier that ends without a result isn't resolved, but it is on time or late like any other, as the national
+  # portal counts it. Otherwise stopping a late dossier would improve the figures.
   - id: in_time
     of: [dossiers, petitions, tasks, letters, documents, all]
     label: {vi: xong trong hạn, en: resolved in time}
@@ -42,8 +50,8 @@ figures:
     label: {vi: tỷ lệ đúng hạn, en: on time}
     heading: {vi: "{register} đúng hạn", en: "{register} on time"}
     note:
-      vi: Trong số việc có hạn và đã xong trong kỳ. Tính theo hạn ban đầu; việc đã trễ thì gia hạn rồi vẫn là trễ. Thời gian chờ bổ sung không tính.
-      en: Of what had a deadline and was resolved in the period. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it.
+      vi: Trong số việc có hạn và đã xong trong kỳ. Tính theo hạn ban đầu; việc đã trễ thì gia hạn rồi vẫn là trễ. Thời gian chờ bổ sung không tính. Hồ sơ rút, dừng hoặc không tiếp nhận được xét theo lúc kết thúc.
+      en: Of what had a deadline and was resolved in the period. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it. A withdrawn, stopped or refused dossier is judged by when it ended.
     value: share(in_time, in_time + late)
     rows: late
     unit: percent
@@ -70,8 +78,8 @@ figures:
       en: Extended work, among what was resolved in the period or was open at its end.
     value: extended_resolved + extended_open
     better: low
-  - {id: untimed, of: [dossiers, petitions], label: {vi: xong mà không tính được thời gian, en: resolved without a known duration}, at: resolved, where: "!(resolved >= received)"}
-  - {id: minutes, of: [dossiers, petitions], label: {vi: tổng thời gian giải quyết, en: total time taken}, at: resolved, where: resolved >= received, sum: "minutes(received, resolved)", unit: minutes}
+  - {id: untimed, of: [dossiers, petitions], label: {vi: xong mà không tính được thời gian, en: resolved without a known duration}, at: resolved, where: "!(resolved >= received) && !dropped"}
+  - {id: minutes, of: [dossiers, petitions], label: {vi: tổng thời gian giải quyết, en: total time taken}, at: resolved, where: resolved >= received && !dropped, sum: "minutes(received, resolved)", unit: minutes}
   - id: days
     of: [dossiers, petitions]
     label: {vi: thời gian trung bình, en: average time}
@@ -97,7 +105,8 @@ figure_sets:
     figures: [all.received, all.open, all.overdue, all.on_time]
     groups:
       - label: {vi: Hồ sơ, en: Dossiers}
-        figures: [dossiers.received, dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share]
+        figures: [dossiers.received, dossiers.resolved, dossiers.open, dossiers.overdue, dossiers.on_time, dossiers.extended, dossiers.days, dossiers.online_share, dossiers.supplement_share,
+          dossiers.withdrawn, dossiers.refused, dossiers.stopped]
       - label: {vi: Phản ánh, en: Petitions}
         figures: [petitions.received, petitions.resolved, petitions.open, petitions.overdue, petitions.on_time, petitions.extended, petitions.days, petitions.satisfaction]
       - {label: {vi: Nhiệm vụ, en: Tasks}, figures: [tasks.received, tasks.open, tasks.overdue, tasks.on_time, tasks.extended]}

@@ -4,7 +4,7 @@
 figures:
   - {id: unsynced, of: [dossiers], label: {vi: chưa có mã trên Cổng, en: without the portal's code}, at: received, where: "!has(MaTrenCong)", mend: [MaTrenCong]}
   - {id: scanned, of: [dossiers], label: {vi: có tệp đính kèm, en: with a file}, at: received, where: has(TepDinhKem)}
-  - {id: with_result, of: [dossiers], label: {vi: có mã kết quả, en: with a result code}, at: resolved, where: has(MaKetQua)}
+  - {id: with_result, of: [dossiers], label: {vi: có mã kết quả, en: with a result code}, at: resolved, where: has(MaKetQua) && !dropped}
   - {id: online_result, of: [dossiers], label: {vi: trực tuyến và có mã kết quả, en: online and with a result code}, at: received, where: KenhThucHien == "2" && has(MaKetQua)}
   - {id: behind, of: [dossiers, petitions], label: {vi: xong trễ hoặc đang quá hạn, en: late or overdue}, value: late + overdue}
   - {id: kept_share, of: [dossiers, petitions], label: {vi: "tỷ lệ không trễ, kể cả việc chưa xong", en: "share not late, including open work"}, value: "100 - share(behind, in_time + late + open)", rows: behind, unit: percent}

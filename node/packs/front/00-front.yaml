@@ -2,7 +2,7 @@
 # of its own. It follows no official form. Meetings, units and settings are the commune pack's.
 pack:
   id: front
-  version: 2
+  version: 3
   label: {vi: MTTQ, en: Fatherland Front}
   utc_offset: "+07:00"
 
@@ -76,6 +76,7 @@ collections:
          link: {to: opinions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], copies: {NoiDung: NoiDung}}}
       - {id: 10, name: TuKetLuan, label: {vi: Từ kết luận, en: From the conclusion}, type: text, filter: true,
          link: {to: conclusions, label: {vi: Giao việc, en: Make a task}, asks: [NoiDung, NguoiLam, Han], copies: {NoiDung: NoiDung, Han: Han}, date_in: NoiDung}}
+      - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
     sections:
       - label: {vi: Công việc, en: Task}
         fields: [NoiDung, NguoiLam, Han, HanDau, TrangThai, NguoiGiao, NgayGiao, NgayXong]

@@ -444,6 +444,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/records/{id}/take-back": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Take a record's last step back, with a reason that stays in its history.
+         * @description Needs the right write.
+         */
+        post: operations["takeBack"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/search": {
         parameters: {
             query?: never;
@@ -4356,6 +4376,10 @@ export interface components {
              */
             value: number | null;
         };
+        LastStep: {
+            id: string;
+            step: components["schemas"]["TakenStep"];
+        };
         LeaderRow: {
             /** @description Its name, at a province. */
             commune: string;
@@ -5206,6 +5230,14 @@ export interface components {
             /** @description Why there is no connection, or what the peer does not take, as far as is known. */
             why_not: string | null;
         };
+        PendingRequest: {
+            /** @description What is asked for, and why. */
+            details: components["schemas"]["Label"][];
+            field: string;
+            label: components["schemas"]["Label"];
+            /** Format: int64 */
+            since_ms: number;
+        };
         Person: {
             address: string;
             /** @description As 1996-12-23, or the year alone; empty: unknown. */
@@ -5304,6 +5336,8 @@ export interface components {
             asks: string[];
             id: string;
             label: components["schemas"]["Label"];
+            /** @description It is the record's next step. No step has this while the next is somebody else's. */
+            next?: boolean;
             /** @description Fields that may be. */
             offers: string[];
             /** @description The form to print with it; empty: none. */
@@ -5323,8 +5357,13 @@ export interface components {
             codes: string[];
         };
         PrintedColumn: {
+            /** @description Empty in a column with serial or text. */
             field: string;
             label: components["schemas"]["Label"];
+            /** @description The column numbers the rows. */
+            serial?: boolean;
+            /** @description What stands in every row. */
+            text?: string;
         };
         PrintedRegister: {
             columns: components["schemas"]["PrintedColumn"][];
@@ -5636,10 +5675,16 @@ export interface components {
             printed?: components["schemas"]["PrintedSlip"][];
             /** @description How much of what came from it is done. In lists that ask for it. */
             progress?: components["schemas"]["LinkProgress"];
+            /** @description What waits for a leader. Not in lists. */
+            requests?: components["schemas"]["PendingRequest"][];
             /** @description Only a few may see it. */
             secret?: boolean;
+            /** @description The steps that were taken, oldest first, without those taken back. Not in lists. */
+            steps?: components["schemas"]["TakenStep"][];
             /** @description Its way to the authority. Not in lists; absent where there is nothing to tell. */
             submission?: components["schemas"]["Submission"];
+            /** @description The step that the officer may take back. Not in lists. */
+            take_back?: components["schemas"]["LastStep"];
             /** @description In lists that ask for it. */
             task?: components["schemas"]["Task"];
             /** @enum {string} */
@@ -6136,6 +6181,8 @@ export interface components {
             effective_ms: number;
             id: string;
             officer: string;
+            /** @description The step that this save took, or took back. */
+            step?: components["schemas"]["TakenStep"];
             /** @description Its clock was wrong. */
             suspect: boolean;
             /** @enum {string} */
@@ -6710,6 +6757,12 @@ export interface components {
             score: number;
             why: components["schemas"]["Label"];
         };
+        TakeBackBody: {
+            /** @description At most 500 characters. */
+            reason: string;
+            /** @description The id in the record's take_back. */
+            step: string;
+        };
         TakeInputBody: {
             records: components["schemas"]["TakenRecord"][];
         };
@@ -6731,6 +6784,20 @@ export interface components {
         TakenRefusal: {
             id: string;
             reason: components["schemas"]["Label"];
+        };
+        TakenStep: {
+            /** Format: int64 */
+            at_ms: number;
+            /** @description The move was taken back here. */
+            back?: boolean;
+            label: components["schemas"]["Label"];
+            /** @description Empty for a change of status without a move. */
+            move: string;
+            /** @description The reason or remark. */
+            note?: string;
+            officer: string;
+            /** @description The name of the officer to whom it gave the record. */
+            to?: string;
         };
         Task: {
             /** @description What was asked for, or how it begins. */
@@ -7840,6 +7907,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Slip"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    takeBack: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["TakeBackBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Record"];
                 };
             };
             /** @description A problem */

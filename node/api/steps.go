@@ -1,0 +1,116 @@
+package api
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/steplog"
+	"github.com/vungxa/vungxa/node/registers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// The steps that were taken with a record, and taking the last one back.
+
+type takenStep struct {
+	Move    string `json:"move" doc:"Empty for a change of status without a move."`
+	Label   label  `json:"label"`
+	AtMS    int64  `json:"at_ms"`
+	Officer string `json:"officer"`
+	To      string `json:"to,omitempty" doc:"The name of the officer to whom it gave the record."`
+	Note    string `json:"note,omitempty" doc:"The reason or remark."`
+	Back    bool   `json:"back,omitempty" doc:"The move was taken back here."`
+}
+
+type lastStep struct {
+	ID   string    `json:"id"`
+	Step takenStep `json:"step"`
+}
+
+type pendingRequest struct {
+	Field   string      `json:"field"`
+	Label   label       `json:"label"`
+	SinceMS int64       `json:"since_ms"`
+	Details list[label] `json:"details" doc:"What is asked for, and why."`
+}
+
+func takenStepOf(c *schema.Collection, step steplog.Step) takenStep {
+	out := takenStep{
+		Move: step.Move, Label: label{"Chuyển trạng thái", "Change of status"},
+		AtMS: step.AtMS, Officer: step.Officer, To: step.To, Note: step.Note, Back: step.Back,
+	}
+	if m, ok := c.Move(step.Move); ok && m.Assigns {
+		out.Label = label{"Phân công", "Assign"} // its own label is only the beginning of a sentence
+	} else if ok {
+		out.Label = labelOf(m.Label)
+	}
+	return out
+}
+
+// savesSearched is how far back in a record's history its last step is looked for.
+const savesSearched = 100
+
+// addSteps adds to a record's answer its steps, its requests, and the step that the officer may take back.
+func (s *server) addSteps(ctx context.Context, c *schema.Collection, v *engine.View, out *recordAnswer) error {
+	for _, step := range steplog.Standing(c, v) {
+		out.Steps = append(out.Steps, takenStepOf(c, step))
+	}
+	for _, f := range c.Pending(v.Values) {
+		request := pendingRequest{Field: f.Name, Label: labelOf(f.Label), SinceMS: *c.Moment(f.Name, v.Values)}
+		for _, detail := range registers.RequestDetails(c, f.Name, v.Values) {
+			request.Details = append(request.Details, labelOf(detail))
+		}
+		out.Requests = append(out.Requests, request)
+	}
+	if _, logs := c.Kept(schema.KeeperSteps); !logs || v.Edited || sessionOf(ctx) == nil || !s.mayStep(ctx) {
+		return nil
+	}
+	// The officer may just have passed a restricted record on, and is still answered with it.
+	history, err := s.sight.Engine.History(ctx, c.ID, v.ID, "", savesSearched)
+	if last := steplog.Last(c, v, history.Saves); last != nil && s.registers(ctx).MayTakeBack(last.Step.Officer) {
+		out.TakeBack = &lastStep{last.ID, takenStepOf(c, last.Step)}
+	}
+	return err
+}
+
+type takeBackInput struct {
+	C    string `path:"c" maxLength:"48"`
+	ID   string `path:"id" maxLength:"64"`
+	Body takeBackBody
+}
+
+type takeBackBody struct {
+	Step   string `json:"step" maxLength:"256" doc:"The id in the record's take_back."`
+	Reason string `json:"reason" doc:"At most 500 characters."`
+}
+
+func (s *server) takeBack(ctx context.Context, in *takeBackInput) (*recordOutput, error) {
+	c, err := s.collection(in.C)
+	if err != nil {
+		return nil, err
+	}
+	id, err := recordID(in.ID)
+	if err != nil {
+		return nil, err
+	}
+	v, err := s.Engine.Get(ctx, c.ID, id)
+	if err != nil {
+		return nil, err
+	}
+	history, err := s.sight.Engine.History(ctx, c.ID, id, "", savesSearched)
+	if err != nil {
+		return nil, err
+	}
+	change, err := s.registers(ctx).TakeBack(ctx, v, history.Saves, in.Body.Step, in.Body.Reason)
+	if err != nil {
+		return nil, err
+	}
+	save := engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change}}
+	if _, err := s.Engine.Save(ctx, save); err != nil {
+		return nil, err
+	}
+	if v, err = s.sight.Engine.Get(ctx, c.ID, id); err != nil {
+		return nil, err
+	}
+	return s.whole(ctx, c, v)
+}

@@ -1,0 +1,107 @@
+// Package steplog keeps the steps that officers took with a record, and works out how to take the last one back.
+//
+// A step is a move of the pack that somebody made. The record keeps its steps in the list field with kept_by: steps,
+// one line of JSON each, so they sync with it and outlive the compaction of old log entries. The lines say who did
+// what and why. They don't hold the values that a step replaced: [Last] reads those from the record's history, which
+// also lets an officer take back a change of status that was made in the form or by an older program.
+//
+// Nothing is ever removed by taking a step back. It is a new save that restores the earlier values and adds a line
+// with the reason.
+package steplog
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// MaxNote is the greatest length of a step's note, in characters.
+const MaxNote = 500
+
+// Step is one line of a record's steps.
+type Step struct {
+	N       int    `json:"n"` // counts from 1; two machines that are apart may give the same number
+	AtMS    int64  `json:"at"`
+	Move    string `json:"move,omitempty"` // empty where a change of status without a move was taken back
+	Officer string `json:"by"`
+	To      string `json:"to,omitempty"`   // the officer to whom the step gave the record
+	Note    string `json:"note,omitempty"` // the reason or the remark
+
+	Back bool `json:"back,omitempty"` // the line takes a step back
+	Of   int  `json:"of,omitempty"`   // the N of that step, or 0 if it has no line
+}
+
+func (s Step) takesBack(other Step) bool { return s.Back && s.Of == other.N && s.Move == other.Move }
+
+func parse(line string) (s Step, ok bool) {
+	err := json.Unmarshal([]byte(line), &s)
+	return s, err == nil
+}
+
+// lines returns a record's lines in order. Machines that took steps while apart left a list each, and these are joined.
+func lines(f *schema.Field, v *engine.View) (all []string) {
+	for _, sibling := range v.Cells[f.Name].Siblings {
+		list, _ := sibling.Value.([]string)
+		all = append(all, list...)
+	}
+	slices.SortFunc(all, func(a, b string) int {
+		x, _ := parse(a)
+		y, _ := parse(b)
+		return cmp.Or(cmp.Compare(x.N, y.N), cmp.Compare(x.AtMS, y.AtMS), cmp.Compare(a, b))
+	})
+	return slices.Compact(all)
+}
+
+// Standing returns the steps that were taken and not taken back, oldest first. The view must have its cells.
+func Standing(c *schema.Collection, v *engine.View) (steps []Step) {
+	f, ok := c.Kept(schema.KeeperSteps)
+	if !ok {
+		return nil
+	}
+	for _, line := range lines(f, v) {
+		if step, ok := parse(line); ok && step.Back {
+			steps = slices.DeleteFunc(steps, step.takesBack)
+		} else if ok {
+			steps = append(steps, step)
+		}
+	}
+	return steps
+}
+
+// Append adds a step to a change of the record, and numbers it. Beyond schema.MaxItems the oldest line gives way.
+func Append(c *schema.Collection, v *engine.View, change map[string]any, step Step) error {
+	f, ok := c.Kept(schema.KeeperSteps)
+	if !ok || f.Type != schema.List {
+		return nil
+	}
+	all := lines(f, v)
+	if step.N = 1; len(all) > 0 {
+		last, _ := parse(all[len(all)-1])
+		step.N = last.N + 1
+	}
+	if note := []rune(step.Note); len(note) > MaxNote {
+		step.Note = string(note[:MaxNote-1]) + "…"
+	}
+	line, err := json.Marshal(step)
+	if err != nil {
+		return fmt.Errorf("encode a step: %w", err)
+	}
+	all = append(all, string(line))
+	change[f.Name] = all[max(0, len(all)-schema.MaxItems):]
+	return nil
+}
+
+// OfSave returns the line that a save added, if any.
+func OfSave(c *schema.Collection, save engine.Saved) (Step, bool) {
+	f, ok := c.Kept(schema.KeeperSteps)
+	for _, wrote := range save.Wrote {
+		if list, _ := wrote.Value.([]string); ok && wrote.Field == f.Name && len(list) > 0 {
+			return parse(list[len(list)-1])
+		}
+	}
+	return Step{}, false
+}

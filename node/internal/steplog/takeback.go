@@ -1,0 +1,99 @@
+package steplog
+
+import (
+	"fmt"
+	"reflect"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Reversal is what taking back a record's last step would do.
+type Reversal struct {
+	ID     string         // names the save that made the step
+	Step   Step           // only its officer and time are set for a change of status without a move
+	Values map[string]any // restores what the step replaced
+}
+
+// Last returns the reversal of the newest step that still stands, from a record's saves, newest first. It returns nil
+// if there is none, if its status is in conflict, or if this machine no longer holds what the step replaced.
+func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal {
+	if _, ok := c.Kept(schema.KeeperSteps); !ok || slices.Contains(v.Conflicts, c.StatusField) {
+		return nil
+	}
+	var takenBack []Step
+	for _, save := range saves {
+		step, logged := OfSave(c, save)
+		switch {
+		case step.Back:
+			takenBack = append(takenBack, step)
+			continue
+		case writes(save, func(w engine.Wrote) bool { return w.FieldID == crdt.FieldExistence && !w.Again }):
+			return nil // the record began here
+		case !logged && !writes(save, func(w engine.Wrote) bool { return w.Field == c.StatusField }):
+			continue
+		}
+		if i := slices.IndexFunc(takenBack, func(back Step) bool { return back.takesBack(step) }); i >= 0 {
+			takenBack = slices.Delete(takenBack, i, i+1)
+			continue
+		}
+		if !logged {
+			step = Step{Officer: save.Officer, AtMS: save.AtMS}
+		}
+		values, ok := restore(c, v.Values, save, logged)
+		if !ok {
+			return nil
+		}
+		return &Reversal{ID: fmt.Sprintf("%v/%d", save.At.Log, save.At.Seq), Step: step, Values: values}
+	}
+	return nil
+}
+
+func writes(save engine.Saved, matches func(engine.Wrote) bool) bool {
+	return slices.ContainsFunc(save.Wrote, matches)
+}
+
+// restore returns the values that a save replaced. A field that somebody has changed since keeps its newer value.
+func restore(c *schema.Collection, now map[string]any, save engine.Saved, logged bool) (map[string]any, bool) {
+	values := map[string]any{}
+	for _, w := range save.Wrote {
+		f, known := c.Field(w.Field)
+		if !known || !belongsToStep(c, f, logged) {
+			continue
+		}
+		unchanged := reflect.DeepEqual(now[f.Name], w.Value)
+		switch {
+		case !unchanged && f.Name == c.StatusField, unchanged && w.Lost > 0:
+			return nil, false
+		case unchanged && len(w.Replaced) > 0:
+			values[f.Name] = w.Replaced[0].Value
+		case unchanged:
+			values[f.Name] = nil
+		}
+	}
+	return values, len(values) > 0
+}
+
+// belongsToStep reports whether a field is restored with a step. Slips stay printed. A form may have corrected a name
+// together with the status, so of a save without a line only the status and its dates are restored.
+func belongsToStep(c *schema.Collection, f *schema.Field, logged bool) bool {
+	switch {
+	case f.KeptBy != "":
+		return f.KeptBy == schema.KeeperRequests || f.KeptBy == schema.KeeperExtensions
+	case logged:
+		return !f.IsSet()
+	}
+	names := []string{c.StatusField}
+	for _, m := range c.Moves {
+		names = append(names, m.Sets...)
+	}
+	if c.KPI != nil {
+		names = append(names, c.KPI.Resolved, c.KPI.Waits, c.KPI.Complete)
+	}
+	if c.KPI != nil && c.Clock != nil {
+		names = append(names, c.KPI.Due, c.Clock.First, c.Clock.Steps, c.Slips["missing"], c.Slips["papers"])
+	}
+	return slices.Contains(names, f.Name)
+}

@@ -1,0 +1,106 @@
+package registers
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// ApprovalQueue is one kind of thing that waits for approval in a register: a status, or a request.
+type ApprovalQueue struct {
+	Query engine.Query // finds the records that wait
+
+	c               *schema.Collection
+	status, request string // one of them is set
+}
+
+// ApprovalQueues returns the queues of a register.
+func ApprovalQueues(c *schema.Collection) (queues []ApprovalQueue) {
+	for _, status := range c.Working().Approval {
+		waits := []engine.Filter{{Field: c.StatusField, Op: engine.Equal, Value: status}}
+		query := engine.Query{Collection: c.ID, Filters: waits, SortField: c.Sort.Field}
+		queues = append(queues, ApprovalQueue{Query: query, c: c, status: status})
+	}
+	for _, m := range c.Moves {
+		if m.Requests != "" {
+			waits := []engine.Filter{{Field: m.Requests, Op: engine.From, Value: int64(0)}}
+			query := engine.Query{Collection: c.ID, Filters: waits, SortField: m.Requests, Open: true}
+			queues = append(queues, ApprovalQueue{Query: query, c: c, request: m.Requests})
+		}
+	}
+	return queues
+}
+
+// DecidedBy reports whether a move takes a record out of the queue.
+func (q ApprovalQueue) DecidedBy(m *schema.Move) bool {
+	return q.request == "" && m.Approves || q.request != "" && m.Decides == q.request
+}
+
+// Says returns what a record of the queue waits for, and what was said when it was submitted.
+func (q ApprovalQueue) Says(values map[string]any) (says []node.Text) {
+	if f, ok := q.c.Field(q.request); ok {
+		return append([]node.Text{f.Label}, RequestDetails(q.c, q.request, values)...)
+	}
+	for _, m := range q.c.Moves {
+		for _, name := range m.Asks {
+			if said := text(values, name); m.To == q.status && said != "" {
+				says = append(says, node.Text{VI: said, EN: said})
+			}
+		}
+	}
+	return says
+}
+
+// RequestDetails words the dates and texts that a request holds.
+func RequestDetails(c *schema.Collection, request string, values map[string]any) (details []node.Text) {
+	held := c.Held(request, values)
+	for _, f := range c.Fields {
+		if ms := c.Moment(f.Name, held); ms != nil {
+			at := time.UnixMilli(*ms).In(c.Zone()).Format("15:04 02/01/2006")
+			details = append(details, node.Text{VI: "đến " + at, EN: "until " + at})
+		} else if said := text(held, f.Name); said != "" {
+			details = append(details, node.Text{VI: said, EN: said})
+		}
+	}
+	return details
+}
+
+// endRequests withdraws the requests of a record that is finished or goes back to the citizen.
+func (s *saving) endRequests(context.Context) error {
+	after := s.after()
+	for _, m := range s.c.Moves {
+		if m.Requests != "" && after[m.Requests] != nil && (s.c.Done(after) || s.c.Awaits(after)) {
+			s.c.EndRequest(m.Requests, s.said)
+		}
+	}
+	return nil
+}
+
+// guardDeadline keeps the form from being a way round a leader's approval. Anybody may still correct a due date on the
+// day of receipt, replace an impossible one, or change it together with what it follows from.
+func (s *saving) guardDeadline(context.Context) error {
+	reserved := slices.ContainsFunc(s.c.Moves, func(m *schema.Move) bool {
+		return m.Clock == schema.ClockExtend && m.ForLeader()
+	})
+	if !reserved || s.id == nil || s.c.Clock == nil || s.decides() || s.c.Done(s.before) {
+		return nil
+	}
+	dates := s.c.KPI
+	received, _, _ := s.c.Fact(s.before)
+	was, next := s.c.Moment(dates.Due, s.before), s.c.Moment(dates.Due, s.after())
+	day := func(t time.Time) string { return t.In(s.c.Zone()).Format(time.DateOnly) }
+	switch {
+	case was == nil || next != nil && *next <= *was:
+		return nil
+	case received == nil || *was < *received || day(time.UnixMilli(*received)) == day(s.Desk.Now()):
+		return nil
+	case slices.ContainsFunc([]string{dates.Received, dates.Complete, s.c.Clock.Procedure, s.c.Clock.Elsewhere}, s.changes):
+		return nil
+	}
+	return refuse(dates.Due, "lùi ngày hẹn là gia hạn, cần lãnh đạo duyệt; hãy chọn “Xin gia hạn” trong hồ sơ",
+		"a later date is an extension, which a leader approves; ask for one on the record's page")
+}

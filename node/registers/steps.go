@@ -1,0 +1,283 @@
+package registers
+
+import (
+	"cmp"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/steplog"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Steps returns the steps that this officer is offered for a record, and the next one among them. next is nil while it
+// is somebody else's turn.
+func (o *Office) Steps(v *engine.View) (mine []reception.Step, next *reception.Step, err error) {
+	all, err := o.Desk.Steps(v)
+	if err != nil || len(all) == 0 {
+		return nil, nil, err
+	}
+	t, err := o.turn(o.collection(v), v.Values, all)
+	if err != nil {
+		return nil, nil, err
+	}
+	var likely []reception.Step
+	othersTurn := false
+	for _, step := range all {
+		if !t.exists(step.Move) {
+			continue
+		}
+		if step.Assigns {
+			step.Move = naming(step.Move, t.specialist.Name)
+		}
+		offered := t.offers(step.Move)
+		if offered {
+			mine = append(mine, step)
+		}
+		switch {
+		case t.skips(step.Move):
+		case offered && !othersTurn:
+			likely = append(likely, step)
+		case !offered && step.To != "" && len(likely) == 0:
+			othersTurn = true
+		}
+	}
+	if len(likely) > 0 && likely[0].Decides != "" {
+		return mine, &likely[0], nil // a colleague is waiting, which comes before an apology
+	}
+	return mine, o.Desk.Likeliest(v, likely), nil
+}
+
+// naming returns a copy of a move whose label ends in an officer's name.
+func naming(m *schema.Move, name string) *schema.Move {
+	named := *m
+	named.Label = node.Text{VI: m.Label.VI + " " + name, EN: m.Label.EN + " " + name}
+	return &named
+}
+
+// turn is how one officer stands to one record.
+type turn struct {
+	*Office
+	assigned   bool         // somebody who works here holds the record
+	holds      bool         // the officer holds it, helps with it or stands in for its holder
+	approves   bool         // see Office.Approves
+	specialist auth.Officer // whose field of work an unassigned record belongs to, if anybody's
+}
+
+func (o *Office) turn(c *schema.Collection, values map[string]any, steps []reception.Step) (t turn, err error) {
+	t.Office = o
+	holder, assigned := o.officer(text(values, c.AssignedField))
+	helpers, _ := values[c.Working().With].([]string)
+	t.assigned, t.holds = assigned, holder.ID == o.Me.ID || slices.Contains(helpers, o.Me.ID)
+	if assigned && !t.holds {
+		duties, err := o.duties()
+		if err != nil {
+			return t, err
+		}
+		t.holds = duties[holder.ID].standIn == o.Me.ID
+	}
+	if slices.ContainsFunc(steps, func(s reception.Step) bool { return s.Approves }) {
+		if t.approves, err = o.Approves(c, values); err != nil {
+			return t, err
+		}
+	}
+	if slices.ContainsFunc(steps, func(s reception.Step) bool { return s.Assigns }) {
+		t.specialist, err = o.specialist(c, values)
+	}
+	return t, err
+}
+
+// exists reports whether the office has the people that a move needs.
+func (t turn) exists(m *schema.Move) bool {
+	if m.Assigns {
+		return t.specialist.ID != "" && t.specialist.ID != t.Me.ID
+	}
+	return m.Requests == "" || t.hasOtherLeader()
+}
+
+// offers reports whether a move is this officer's to take.
+func (t turn) offers(m *schema.Move) bool {
+	switch {
+	case m.Approves && !t.approves, m.ForLeader() && !t.decides():
+		return false
+	case m.By == schema.ByHolder:
+		return !t.assigned || t.holds
+	}
+	return true
+}
+
+// skips reports whether a move is never the next step, though the officer may choose it. A leader needn't ask another.
+func (t turn) skips(m *schema.Move) bool {
+	inCharge := t.assigned || t.specialist.ID != ""
+	return m.Optional && !inCharge || m.Requests != "" && t.offers(m) && t.decides()
+}
+
+func (o *Office) hasOtherLeader() bool {
+	return slices.ContainsFunc(o.Officers, func(other auth.Officer) bool {
+		return other.ID != o.Me.ID && o.Desk.Pack().Oversees(other.Roles)
+	})
+}
+
+// decides reports whether the officer takes a leader's steps: she is one, or the office has none.
+func (o *Office) decides() bool {
+	return o.Program || o.Desk.Pack().Oversees(o.Me.Roles) || !o.hasOtherLeader()
+}
+
+// officer finds one of today's officers by sign-in name, or else by full name.
+func (o *Office) officer(name string) (auth.Officer, bool) {
+	i := slices.IndexFunc(o.Officers, func(other auth.Officer) bool { return other.ID == name })
+	if i < 0 {
+		i = slices.IndexFunc(o.Officers, func(other auth.Officer) bool { return same(name, other.Name) })
+	}
+	if i < 0 {
+		return auth.Officer{}, false
+	}
+	return o.Officers[i], true
+}
+
+// duty is what an officer's record says about her work.
+type duty struct {
+	fields  []string // codes of the list of fields of work
+	standIn string
+}
+
+// duties returns the officers' duties by sign-in name.
+func (o *Office) duties() (map[string]duty, error) {
+	all := map[string]duty{}
+	err := o.Engine.EachRecord("officers", func(_ crdt.RecordID, _ int64, values map[string]any) error {
+		fields, _ := values["LinhVuc"].([]string)
+		all[text(values, "TenDangNhap")] = duty{fields, text(values, "NguoiThay")}
+		return nil
+	})
+	return all, err
+}
+
+// specialist returns the officer whose field of work a record belongs to, or the zero value. Among several, the officer
+// who asks comes first, and a leader last.
+func (o *Office) specialist(c *schema.Collection, values map[string]any) (found auth.Officer, err error) {
+	duties, err := o.duties()
+	pack := o.Desk.Pack()
+	candidates := slices.DeleteFunc(slices.Clone(o.Officers), func(other auth.Officer) bool {
+		return len(duties[other.ID].fields) == 0 || !slices.Contains(pack.Rights(other.Roles), schema.Write)
+	})
+	if err != nil || len(candidates) == 0 {
+		return found, err
+	}
+	field, err := o.fieldOfWork(c, values)
+	for _, other := range candidates {
+		if !slices.ContainsFunc(duties[other.ID].fields, func(code string) bool { return o.covers(code, field) }) {
+			continue
+		}
+		if other.ID == o.Me.ID && !pack.Oversees(other.Roles) {
+			return other, err
+		}
+		if found.ID == "" || pack.Oversees(found.Roles) && !pack.Oversees(other.Roles) {
+			found = other
+		}
+	}
+	return found, err
+}
+
+// fieldsOfWork is the code list from which officers get their fields of work.
+const fieldsOfWork = "LinhVuc"
+
+// fieldOfWork returns the field of work that a record names, or else that of its procedure.
+func (o *Office) fieldOfWork(c *schema.Collection, values map[string]any) (string, error) {
+	for _, f := range c.Fields {
+		if code := text(values, f.Name); f.List == fieldsOfWork && code != "" {
+			return code, nil
+		}
+	}
+	if c.Clock == nil {
+		return "", nil
+	}
+	procedure, err := o.Desk.Procedure(text(values, c.Clock.Procedure))
+	if procedure == nil {
+		return "", err
+	}
+	return procedure.Field, err
+}
+
+// covers reports whether an officer's field of work includes another one. Offices word their own lists, so the words of
+// one may stand within the other: "Tư pháp - Hộ tịch" covers "Hộ tịch", and "Cư trú" covers "Đăng ký, quản lý cư trú".
+func (o *Office) covers(code, field string) bool {
+	words := func(code string) string {
+		if list := o.Desk.Pack().CodeLists[fieldsOfWork]; list != nil {
+			item, _ := list.Item(code)
+			code = cmp.Or(item.Label.VI, code)
+		}
+		return " " + strings.Join(schema.Words(code), " ") + " "
+	}
+	a, b := words(code), words(field)
+	return field != "" && (strings.Contains(a, b) || strings.Contains(b, a))
+}
+
+var errLeadersStep = node.Errorf(node.Forbidden,
+	"Bước này do lãnh đạo làm. Hãy chọn “Trình ký” hoặc “Xin gia hạn” để lãnh đạo duyệt.",
+	"this step is a leader's; submit the record for signature, or ask for an extension")
+
+// Move returns what a step of this officer writes into a record, including its line in the record's steps. seen is the
+// version that she looked at.
+func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map[string]any, error) {
+	c := o.collection(v)
+	m, known := c.Move(id)
+	if known && m.ForLeader() && !o.decides() {
+		return nil, errLeadersStep
+	}
+	if known && m.Requests != "" && !o.hasOtherLeader() {
+		return nil, node.Errorf(node.Conflict, "Cơ quan không có lãnh đạo nào khác để duyệt, nên bạn tự làm bước tiếp theo.",
+			"the office has no other leader to ask, so take the next step yourself")
+	}
+	writes, err := o.Desk.Move(v, seen, id, o.Me.Name, said)
+	if err != nil {
+		return nil, err
+	}
+	step := steplog.Step{AtMS: o.Desk.Now().UnixMilli(), Move: id, Officer: o.Me.Name, Note: noteOf(c, m, said)}
+	if step.To, err = o.assign(c, m, v.Values, writes); err != nil {
+		return nil, err
+	}
+	for name, value := range writes {
+		if !reflect.DeepEqual(value, v.Values[name]) { // a repeated request is no second step
+			return writes, steplog.Append(c, v, writes, step)
+		}
+	}
+	return writes, nil
+}
+
+// assign adds to a move's writes whom it gives the record to. It returns that officer's name, unless she took it herself.
+func (o *Office) assign(c *schema.Collection, m *schema.Move, before, writes map[string]any) (string, error) {
+	if m.Assigns {
+		specialist, err := o.specialist(c, before)
+		if err != nil {
+			return "", err
+		}
+		if specialist.ID == "" {
+			return "", node.Errorf(node.Conflict, "Chưa có cán bộ nào phụ trách lĩnh vực này. Hãy chọn “Phân công”.",
+				"no officer has this field of work; assign the record by name")
+		}
+		writes[c.AssignedField] = specialist.ID
+	}
+	if name := text(writes, c.AssignedField); name != "" {
+		to, _ := o.officer(name)
+		return cmp.Or(to.Name, name), nil
+	}
+	if m.Takes && c.AssignedField != "" && before[c.AssignedField] == nil && !o.Program {
+		writes[c.AssignedField] = o.Me.ID
+	}
+	return "", nil
+}
+
+// noteOf returns the free text that an officer gave with a move: her reason or her remark.
+func noteOf(c *schema.Collection, m *schema.Move, said map[string]any) string {
+	for _, name := range m.Asks {
+		if f, _ := c.Field(name); f.List == "" && (f.Type == schema.Text || f.Type == schema.Multiline) {
+			return text(said, name)
+		}
+	}
+	return ""
+}
