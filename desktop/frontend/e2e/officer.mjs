@@ -218,7 +218,10 @@ export async function readSlip({ page }, html) {
 
 /** Takes a step with the record on the page; `said` are the fields that it asks for. */
 export async function takeStep({ page }, step, said = {}) {
-  await page.locator(`[data-move="${step}"]`).click()
+  const button = page.locator(`[data-move="${step}"]`)
+  await button.or(page.locator('[data-more-steps]')).first().waitFor()
+  if ((await button.count()) === 0) await page.locator('[data-more-steps]').click()
+  await button.click()
   const dialog = page.locator(`form[data-step="${step}"]`)
   if (Object.keys(said).length > 0) await dialog.waitFor()
   for (const [field, text] of Object.entries(said)) {

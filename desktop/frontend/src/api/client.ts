@@ -197,6 +197,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
       ),
     move: (c: string, id: string, move: string, body: { version: Rec['version']; values: Values }) =>
       run<Rec>(client.POST('/api/v0/collections/{c}/records/{id}/moves/{move}', { ...at({ c, id, move }), body })),
+    takeBack: (c: string, id: string, body: { step: string; reason: string }) =>
+      run<Rec>(client.POST('/api/v0/collections/{c}/records/{id}/take-back', { ...at({ c, id }), body })),
     printSlip: (c: string, id: string, form: string, which: { anew?: boolean; printed_ms?: number } = {}) =>
       run(
         client.POST('/api/v0/collections/{c}/records/{id}/slips/{form}', {

@@ -97,6 +97,7 @@ export type Procedure = Schemas['Procedure']
 export type Promised = Schemas['Promise']
 export type DueAnswer = Schemas['Due']
 export type Person = Schemas['Person']
+export type TakenStep = Schemas['TakenStep']
 export type Move = Omit<Schemas['PossibleMove'], 'values'> & { values: Values }
 export type ListChange = Omit<Schemas['ListChange'], 'ours' | 'theirs'> & { ours: Value; theirs: Value }
 export type ListLine = Omit<Schemas['ListLine'], 'changes'> & { changes: ListChange[] }

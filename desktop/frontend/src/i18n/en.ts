@@ -26,6 +26,7 @@ import { watchEn } from './watch'
 import { papersEn } from './papers'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
+import { dossierEn } from './dossier'
 import { sheetsEn } from './sheets'
 import { reportsEn } from './reports'
 import { signInEn } from './signin'
@@ -371,6 +372,7 @@ export const en: typeof vi = {
   },
   ...menuEn,
   ...registersEn,
+  ...dossierEn,
   ...addMachineEn,
   ...officeEn,
   ...provinceEn,

@@ -24,6 +24,7 @@ import { centreVi } from './centre'
 import { programsVi } from './programs'
 import { provinceVi } from './province'
 import { registersVi } from './registers'
+import { dossierVi } from './dossier'
 import { sheetsVi } from './sheets'
 import { reportsVi } from './reports'
 import { signInVi } from './signin'
@@ -360,6 +361,7 @@ export const vi = {
   },
   ...menuVi,
   ...registersVi,
+  ...dossierVi,
   ...addMachineVi,
   ...officeVi,
   ...provinceVi,

@@ -6,7 +6,7 @@ import type { Collection, Schema } from '../api/types'
 import { Link, paths } from '../app/router'
 import { officeDay, showDate } from '../format/time'
 import { useWords } from '../i18n'
-import { useTakeStep } from '../record/NextSteps'
+import { singleClick, useTakeStep } from '../record/NextSteps'
 import { Chip } from '../ui/Chip'
 import css from './kpi.module.css'
 
@@ -59,7 +59,7 @@ function Row({ schema, collection, row }: { schema: Schema; collection: Collecti
             key={step.id}
             variant={i === 0 && (row.steps.length > 1 || task.urgent) ? 'filled' : 'default'}
             data-move={step.id}
-            onClick={() => take(step)}
+            onClick={singleClick(() => take(step))}
           >
             {label(step.label)}
           </Button>

@@ -13,7 +13,8 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
   const api = useApi()
   const mayImport = !useReadOnly(collection) && collection.single !== true
   const { print, printing } = usePrintRegister({ schema, collection }, state)
-  const printed = state.view === 'register' ? collection.printed?.columns.map(({ field }) => field) : undefined
+  const printed =
+    state.view === 'register' ? collection.printed?.columns.flatMap(({ field }) => field || []) : undefined
   const offer = (name: string, columns: string[]): Offer => ({
     name,
     make: (format, watch) =>

@@ -59,7 +59,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       return (
         <>
           <div className={css.sheet}>
-            <Register {...pack} records={page.items} />
+            <Register {...pack} records={page.items} skipped={state.cursors.length * pageSize} />
           </div>
           {footer}
         </>

@@ -194,7 +194,8 @@ function NextStep({ schema, collection, record }: CollectionProps & { record: Re
     <>
       <Button
         variant={isUrgent(record) ? 'filled' : 'default'}
-        onClick={({ currentTarget }) => {
+        onClick={({ currentTarget, detail }) => {
+          if (detail > 1) return // the button may already be that of the following step
           rowBelow.current = currentTarget.closest('tr')?.nextElementSibling?.querySelector('[data-row]') ?? null
           take(next)
         }}

@@ -22,12 +22,14 @@ export function Register({
   collection,
   records,
   below = '',
-}: CollectionProps & { records: Rec[]; below?: string }) {
+  skipped = 0,
+}: CollectionProps & { records: Rec[]; below?: string; skipped?: number }) {
   const { t, label, language } = useWords()
   const columns = (collection.printed?.columns ?? []).flatMap((column) => {
     const field = findField(collection, column.field)
-    return field === undefined ? [] : [{ ...field, label: column.label }]
+    return field === undefined && column.field !== '' ? [] : [{ ...column, field }]
   })
+  const linked = columns.findIndex(({ field }) => field !== undefined)
   const hasCommunes = records.some(({ commune }) => commune !== undefined)
   const text = (record: Rec, field: Field) => {
     // Anyone may pick up a sheet, so a secret record keeps only its number, dates and status.
@@ -44,18 +46,24 @@ export function Register({
         <thead>
           <tr>
             {hasCommunes && <th>{t('list.commune')}</th>}
-            {columns.map((field) => (
-              <th key={field.name}>{label(field.label)}</th>
+            {columns.map((column, i) => (
+              <th key={i}>{label(column.label)}</th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {records.map((record) => (
+          {records.map((record, row) => (
             <tr key={record.id}>
               {hasCommunes && <td>{record.commune}</td>}
-              {columns.map((field, i) => (
-                <td key={field.name} data-type={field.name === collection.code ? 'number' : field.type}>
-                  {i > 0 ? (
+              {columns.map(({ field, serial, text: fixed }, i) => (
+                <td key={i} data-type={field?.name === collection.code ? 'number' : field?.type}>
+                  {field === undefined ? (
+                    serial === true ? (
+                      skipped + row + 1
+                    ) : (
+                      fixed
+                    )
+                  ) : i !== linked ? (
                     text(record, field)
                   ) : (
                     <Link to={paths.record(collection.id, record.id)} data-row={record.id}>

@@ -14,8 +14,21 @@ import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './record.module.css'
 
-/** Asks once, and says what a deletion does. Enter keeps the record. */
 export function DeleteButton({ record }: { record: Rec }) {
+  const { t } = useWords()
+  const { ask, dialog } = useDeletion(record)
+  return (
+    <>
+      <Button variant="default" onClick={ask} leftSection={<Icon name="trash" />} aria-keyshortcuts="Delete">
+        {t('deleted.delete')}
+      </Button>
+      {dialog}
+    </>
+  )
+}
+
+/** Asks once, and says what a deletion does. Enter keeps the record. `dialog` has to be drawn. */
+export function useDeletion(record: Rec) {
   const { t } = useWords()
   const [asking, setAsking] = useState(false)
   const notice = useNotice()
@@ -25,37 +38,28 @@ export function DeleteButton({ record }: { record: Rec }) {
   })
   useShortcuts({ Delete: () => setAsking(true) })
   const close = () => setAsking(false)
-  return (
-    <>
-      <Button
-        variant="default"
-        onClick={() => setAsking(true)}
-        leftSection={<Icon name="trash" />}
-        aria-keyshortcuts="Delete"
-      >
-        {t('deleted.delete')}
-      </Button>
-      <Dialog opened={asking} onClose={close} title={t('deleted.ask')}>
-        <strong>{record.title}</strong>
-        <p>{t('deleted.explain')}</p>
-        <p>{t('deleted.until')}</p>
-        {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}
-        <div className={css.noteButtons}>
-          <Button onClick={close} data-autofocus>
-            {t('form.cancel')}
-          </Button>
-          <Button
-            color="red"
-            variant="outline"
-            aria-disabled={existence.isPending}
-            onClick={() => !existence.isPending && existence.mutate({ to: 'remove', of: record })}
-          >
-            {t('deleted.delete')}
-          </Button>
-        </div>
-      </Dialog>
-    </>
+  const dialog = (
+    <Dialog opened={asking} onClose={close} title={t('deleted.ask')}>
+      <strong>{record.title}</strong>
+      <p>{t('deleted.explain')}</p>
+      <p>{t('deleted.until')}</p>
+      {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}
+      <div className={css.noteButtons}>
+        <Button onClick={close} data-autofocus>
+          {t('form.cancel')}
+        </Button>
+        <Button
+          color="red"
+          variant="outline"
+          aria-disabled={existence.isPending}
+          onClick={() => !existence.isPending && existence.mutate({ to: 'remove', of: record })}
+        >
+          {t('deleted.delete')}
+        </Button>
+      </div>
+    </Dialog>
   )
+  return { ask: () => setAsking(true), dialog }
 }
 
 /** What stands above a deleted record: who deleted it, and the ways on. */

@@ -18,7 +18,7 @@ import { TickMark } from '../ui/Tick'
 import css from './history.module.css'
 import type { CollectionProps } from './RecordPage'
 import page from './record.module.css'
-import { saidText } from './said'
+import { saidText, stepSentence } from './said'
 
 /** As many as the node gives of one page. */
 const pageSize = 20
@@ -93,7 +93,7 @@ function Saves({ schema, collection, record }: CollectionProps & { record: Rec }
 }
 
 function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved }) {
-  const { t } = useWords()
+  const { t, language } = useWords()
   const [whole, setWhole] = useState(false)
   const many = save.wrote.length > fieldsShown
   const shown = whole || !many ? save.wrote : save.wrote.slice(0, fieldsShown)
@@ -107,6 +107,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
         </span>
         <TickMark tick={save.tick} />
       </div>
+      {save.step !== undefined && <p data-taken={save.step.move}>{stepSentence(save.step, t, language)}</p>}
       <TimeRemark save={save} />
       <ul className={css.wrote}>
         {shown.map((wrote, i) => (

@@ -1,11 +1,12 @@
 // The steps that a record can take as it stands, each a button. A step asks for what it needs, and no more.
 import { Button } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import { useState, type ComponentProps } from 'react'
+import { useState, type ComponentProps, type MouseEvent } from 'react'
 import { asProblem } from '../api/problem'
 import { useAcceptRecord, useApi, useRecord } from '../api/queries'
 import type { Collection, Field, Move, Rec, Schema, Task, Values } from '../api/types'
 import { useNotice } from '../app/notices'
+import { StepCaution, useCaution } from '../dossier/StepCaution'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
@@ -30,14 +31,14 @@ export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
   return (
     <div className={css.moves} role="group" aria-label={t('status.to')}>
       {moves.length === 0 && <p className={css.small}>{t('status.none')}</p>}
-      {moves.map((move, i) => (
+      {moves.map((move) => (
         <Button
           key={move.id}
-          variant={i === 0 ? 'filled' : 'default'}
+          variant={move.next === true ? 'filled' : 'default'}
           size="compact-sm"
           fullWidth
           justify="flex-start"
-          onClick={() => take(move)}
+          onClick={singleClick(() => take(move))}
           data-move={move.id}
         >
           {label(move.label)}
@@ -46,6 +47,11 @@ export function NextSteps({ record, ...pack }: Props & { record: Rec }) {
       {asking}
     </div>
   )
+}
+
+/** A step's button gives way to that of the next step, which the second half of a double click must not take. */
+export const singleClick = (act: () => void) => (event: MouseEvent) => {
+  if (event.detail <= 1) act()
 }
 
 /** What a dialog opened from a list says about its record. */
@@ -133,8 +139,11 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
   const fields = [...move.asks, ...move.offers]
     .map((name) => findField(collection, name))
     .filter((field) => field !== undefined)
+    // An officer is chosen from the list, because a mistyped name would give the work to nobody.
+    .map((field): Field => (field.name === collection.assigned && field.list ? { ...field, type: 'code' } : field))
   const [proposed] = useState<Draft>(() => typeIn(collection, move.values))
   const [draft, setDraft] = useState(proposed)
+  const caution = useCaution(collection, record, move)
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const type = (name: string, text: string) => setDraft((last) => ({ ...last, [name]: text }))
   const problem = error === null ? null : asProblem(error)
@@ -166,16 +175,18 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       busy={saving}
       error={Object.keys(said.fields).length === 0 ? problem : null}
       errorTitle={t('problem.notSaved')}
-      submitLabel={label(move.label)}
+      disabled={caution.loading}
+      submitLabel={caution.openAnswers.length > 0 ? t('dossier.handOverAnyway') : label(move.label)}
       busyLabel={t('record.saving')}
       submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
     >
       {task !== undefined && task.about !== '' && <p>{task.about}</p>}
+      <StepCaution {...caution} />
       {fields.map((field) => {
         const common = { field, typed: draft[field.name] ?? '', onType: type, error: errors[field.name] }
         if (receives(collection) && field.name === known.missing)
           return <PapersToBring key={field.name} {...common} record={record} />
-        if (field.name === collection.due && move.asks.includes(field.name))
+        if (field.name === collection.due)
           return <NewDeadline key={field.name} collection={collection} list={null} {...common} record={record} />
         return <FieldInput key={field.name} collection={collection} list={listOf(schema, field)} {...common} />
       })}

@@ -1,7 +1,6 @@
-// The procedure of a dossier, chosen as at the reception. Another one has other papers and another term: both are offered, and a person decides.
-import { Button } from '@mantine/core'
+// The procedure of a dossier, chosen as at the reception. Correcting it brings the right one's term and papers.
 import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
+import { useEffect, useState } from 'react'
 import { useApi } from '../api/queries'
 import type { Collection, Values } from '../api/types'
 import { inputId } from '../fields/FieldInput'
@@ -9,7 +8,7 @@ import { parseDateTime } from '../format/time'
 import { useWords } from '../i18n'
 import { ProcedureFinder } from '../reception/ProcedureFinder'
 import { fields, papersToKeep, unlisted } from '../reception/state'
-import { typeIn } from '../schema/draft'
+import { typeIn, type Draft } from '../schema/draft'
 import { splitLines } from '../schema/fields'
 import { Note } from '../ui/Note'
 import { likelyCase, useProcedure } from './MissingPapers'
@@ -20,14 +19,13 @@ type Props = { collection: Collection; form: FormState }
 
 export function ProcedureInput({ collection, form }: Props) {
   const { t } = useWords()
-  const [opened] = useState(() => ({
-    code: form.typed(fields.code),
-    due: form.typed(fields.due),
-    missing: form.typed(fields.missing),
-  }))
+  const [opened] = useState<Draft>(() =>
+    Object.fromEntries([fields.code, ...following].map((name) => [name, form.typed(name)])),
+  )
   const [asked, setAsked] = useState<string | null>(null)
   const code = form.typed(fields.code)
   const name = form.typed(fields.what)
+  const corrected = ![code, ''].includes(opened[fields.code] ?? '') && form.typed('NgayKetThucXuLy') === ''
   return (
     // What was typed and not chosen is no procedure: once the field is left, the one that holds stands there.
     <div onBlur={() => setAsked(null)}>
@@ -44,59 +42,57 @@ export function ProcedureInput({ collection, form }: Props) {
         }}
         error={form.errors[fields.code] ?? form.errors[fields.what]}
       />
-      {opened.code !== '' && code !== opened.code && <OtherTerms collection={collection} form={form} opened={opened} />}
+      {corrected && <OtherTerms collection={collection} form={form} opened={opened} />}
     </div>
   )
 }
 
-function OtherTerms({ collection, form, opened }: Props & { opened: { due: string; missing: string } }) {
+/** The fields that follow from the procedure. */
+const following = [fields.due, 'ThoiHan', 'CachTinhHan', fields.missing]
+
+/** Fills in the new procedure's due date and papers, and puts the earlier ones back when the old one is chosen again. */
+function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
   const { t } = useWords()
   const api = useApi()
   const code = form.typed(fields.code)
   const procedure = useProcedure(code)
   const received = parseDateTime(form.typed(fields.received))
+  const extended = form.typed('HenTraLanDau') !== ''
+  // The node allows for a wait or another office's reception when it saves.
+  const leftToNode = form.typed('NgayYeuCauBoSung') !== '' || form.typed('NgayDenCoQuanGiaiQuyet') !== ''
   const due = useQuery({
     queryKey: ['due', code, null, received],
     queryFn: () => api.due({ procedure: code, received_ms: Date.parse(received ?? '') }),
-    enabled: code !== unlisted && received !== null,
+    enabled: code !== unlisted && received !== null && !extended && !leftToNode,
   }).data
-  const dates = typeIn(collection, (due?.values ?? {}) as Values)
-  const until = dates[fields.due] ?? ''
+  const dates = extended || leftToNode ? {} : typeIn(collection, (due?.values ?? {}) as Values)
   const held = splitLines(form.typed(fields.papers))
-  const wanted =
+  const missing =
     procedure === null
       ? []
       : papersToKeep(procedure, likelyCase(procedure, held)).filter((name) => !held.includes(name))
-  const missing = wanted.join('\n')
-  const write = (values: Record<string, string>) =>
-    Object.entries(values).forEach(([name, text]) => form.type(name, text))
+  const filled = JSON.stringify({ ...opened, ...dates, [fields.missing]: missing.join('\n') })
+  const { type } = form
+  useEffect(() => {
+    const write = (values: Draft) => following.forEach((name) => type(name, values[name] ?? ''))
+    write(JSON.parse(filled) as Draft)
+    return () => write(opened)
+  }, [filled, opened, type])
+  const until = dates[fields.due] ?? ''
   return (
     <div className={css.offers}>
-      <Note tone="wait" title={t('reception.otherProcedure')}>
-        <p className={css.offer} data-offer="due">
-          {until === opened.due
-            ? t('reception.sameDue', { at: until })
-            : until === ''
-              ? t('reception.noNewDue', { was: opened.due })
-              : t('reception.newDue', { at: until, was: opened.due === '' ? t('reception.noDue') : opened.due })}
-          {until !== '' && until !== form.typed(fields.due) && (
-            <Button variant="default" size="compact-sm" onClick={() => write(dates)}>
-              {t('reception.takeDue')}
-            </Button>
-          )}
-          {until !== '' && until === form.typed(fields.due) && until !== opened.due && <b>{t('reception.taken')}</b>}
+      <Note tone="wait" title={t('dossier.corrected.title')}>
+        <p data-follows="due">
+          {extended
+            ? t('dossier.corrected.extended')
+            : leftToNode
+              ? t('dossier.corrected.onSave')
+              : until === ''
+                ? t('dossier.corrected.noTerm')
+                : t('dossier.corrected.due', { at: until })}
         </p>
-        {wanted.length > 0 && (
-          <p className={css.offer} data-offer="papers">
-            {t('reception.newPapers', { papers: wanted.join(', ') })}
-            {missing === form.typed(fields.missing) ? (
-              <b>{t('reception.taken')}</b>
-            ) : (
-              <Button variant="default" size="compact-sm" onClick={() => write({ [fields.missing]: missing })}>
-                {t('reception.takePapers')}
-              </Button>
-            )}
-          </p>
+        {missing.length > 0 && (
+          <p data-follows="papers">{t('dossier.corrected.papers', { papers: missing.join('; ') })}</p>
         )}
       </Note>
     </div>

@@ -7,6 +7,7 @@ import type { Collection, Rec, Schema, Values } from '../api/types'
 import { useNotice } from '../app/notices'
 import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
+import { DossierPage } from '../dossier/DossierPage'
 import { useWords } from '../i18n'
 import { hasProvince } from '../node/hasProvince'
 import { ReceptionPage } from '../reception/ReceptionPage'
@@ -124,6 +125,8 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
         />
       </Frame>
     )
+  if (receives(collection) && !deleted)
+    return <DossierPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
   return (
     <Frame
       key="view" // so that its title takes the focus after loading, and after an edit

@@ -102,7 +102,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {record.submission !== undefined && (
           <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
         )}
-        {!deleted && <SlipsCard collection={collection} record={record} readOnly={readOnly} />}
+        {!deleted && <SlipsCard record={record} />}
         {!deleted && <WordingButton schema={schema} collection={collection} record={record} />}
         <Ticks record={record} />
         <Flags flags={flagsAt(undefined)} />
@@ -112,7 +112,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   )
 }
 
-const isEmpty = (value: Value | undefined) =>
+export const isEmpty = (value: Value | undefined) =>
   value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
 
 /** Whether the page's heading says all that the field would. A person's name and a number keep their labels. */
@@ -128,7 +128,17 @@ function repeatsTitle(collection: Collection, record: Rec, { name }: Field): boo
   )
 }
 
-function Fact({ schema, field, record, flags }: { schema: Schema; field: Field; record: Rec; flags: Rec['flags'] }) {
+export function Fact({
+  schema,
+  field,
+  record,
+  flags,
+}: {
+  schema: Schema
+  field: Field
+  record: Rec
+  flags: Rec['flags']
+}) {
   const { t, label } = useWords()
   const dayKind = isDayKind({ id: record.collection }, field)
   const value = record.values[field.name]
@@ -160,7 +170,7 @@ function Fact({ schema, field, record, flags }: { schema: Schema; field: Field; 
   )
 }
 
-function Ticks({ record }: { record: Rec }) {
+export function Ticks({ record }: { record: Rec }) {
   const { t } = useWords()
   return (
     <section className={css.card} aria-label={t('tick.title')} data-tick={record.tick}>
@@ -170,7 +180,7 @@ function Ticks({ record }: { record: Rec }) {
   )
 }
 
-function Flags({ flags }: Pick<Rec, 'flags'>) {
+export function Flags({ flags }: Pick<Rec, 'flags'>) {
   const { t, label } = useWords()
   if (flags.length === 0) return null
   return (

@@ -2,31 +2,23 @@
 import { Button } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
-import type { Collection, Rec } from '../api/types'
+import type { Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { printHtml } from '../reception/print'
-import { receives } from '../reception/state'
 import css from './record.module.css'
 
 /** The form that a citizen gets at the counter. */
-const receipt = 'receipt'
+export const receipt = 'receipt'
 
-export function SlipsCard({
-  collection,
-  record,
-  readOnly,
-}: {
-  collection: Collection
-  record: Rec
-  readOnly: boolean
-}) {
-  const { t, label } = useWords()
+/** Prints a slip of a record: a new one, or one that was printed before. */
+export function usePrintSlip(record: Rec) {
+  const { t } = useWords()
   const api = useApi()
   const notice = useNotice()
   const cache = useQueryClient()
-  const print = useMutation({
+  return useMutation({
     mutationFn: ({ form, ...which }: { form: string; anew?: boolean; printed_ms?: number }) =>
       api.printSlip(record.collection, record.id, form, which),
     onSuccess: (slip) => {
@@ -35,8 +27,13 @@ export function SlipsCard({
     },
     onError: () => notice(t('reception.notPrinted')),
   })
+}
+
+export function SlipsCard({ record }: { record: Rec }) {
+  const { t, label } = useWords()
+  const print = usePrintSlip(record)
   const printed = record.printed ?? []
-  if (printed.length === 0 && (readOnly || !receives(collection))) return null
+  if (printed.length === 0) return null
   return (
     <section className={css.card} aria-label={t('reception.slips')}>
       <h2>{t('reception.slips')}</h2>
@@ -57,16 +54,6 @@ export function SlipsCard({
           </li>
         ))}
       </ul>
-      {!readOnly && receives(collection) && (
-        <Button
-          variant="default"
-          size="compact-sm"
-          data-print={receipt}
-          onClick={() => print.mutate({ form: receipt, anew: printed.some(({ form }) => form === receipt) })}
-        >
-          {printed.some(({ form }) => form === receipt) ? t('reception.printAnew') : t('reception.print')}
-        </Button>
-      )}
     </section>
   )
 }

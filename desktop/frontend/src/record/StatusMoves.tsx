@@ -12,6 +12,7 @@ import { findField, listOf, nextStatuses } from '../schema/fields'
 import { ProblemNote } from '../ui/ProblemNote'
 import { DueWords, NextSteps } from './NextSteps'
 import type { CollectionProps } from './RecordPage'
+import { TakeBackButton } from './TakeBack'
 import css from './record.module.css'
 
 export function StatusMoves({ schema, collection, record }: CollectionProps & { record: Rec }) {
@@ -38,6 +39,7 @@ export function StatusMoves({ schema, collection, record }: CollectionProps & { 
       ) : (
         <NextStatuses list={list} next={next} go={go} />
       )}
+      <TakeBackButton record={record} />
       {move.isError && <ProblemNote error={move.error} title={t('problem.notSaved')} />}
     </section>
   )

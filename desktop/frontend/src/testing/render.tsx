@@ -128,6 +128,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     restore: vi.fn(refuse),
     deleted: vi.fn(() => Promise.resolve({ items: [], total: 0, next: null })),
     move: vi.fn(refuse),
+    takeBack: vi.fn(refuse),
     printSlip: vi.fn(refuse),
     similar: vi.fn(() => Promise.resolve([])),
     procedures: vi.fn(() => Promise.resolve([])),

@@ -7,7 +7,7 @@ import type { Collection, Schema, Task } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { useWords } from '../i18n'
-import { useTakeStep } from '../record/NextSteps'
+import { singleClick, useTakeStep } from '../record/NextSteps'
 import { findField, isTemporary } from '../schema/fields'
 import { StateChip } from '../submit/state'
 import { Chip } from '../ui/Chip'
@@ -170,7 +170,7 @@ function NextStep({ schema, collection, task }: Row & { schema: Schema }) {
   const act = () => (next === null ? navigate(paths.record(task.collection, task.id)) : take(next))
   return (
     <>
-      <Button variant="default" className={css.next} data-next={next?.id ?? ''} onClick={act}>
+      <Button variant="default" className={css.next} data-next={next?.id ?? ''} onClick={singleClick(act)}>
         {next === null ? t('today.open') : label(next.label)}
       </Button>
       {asking}

@@ -19,6 +19,8 @@ type Content<Data> =
 
 type PageProps = DataAttributes & {
   title: string
+  /** Follows the title in the heading, in a lighter type. */
+  subtitle?: string
   /** The browser tab's title, where `title` names a citizen: the browser's history keeps it. */
   tabTitle?: string
   /** One line that says what the page is for, or how things stand. */
@@ -47,6 +49,7 @@ export function Page<Data>(props: PageProps & Content<Data>) {
         <div className={css.title}>
           <Heading document={tabTitle} focus={focus}>
             {title}
+            {Boolean(props.subtitle) && <span className={css.subtitle}> · {props.subtitle}</span>}
           </Heading>
           {Boolean(lead) && <div className={css.lead}>{lead}</div>}
         </div>

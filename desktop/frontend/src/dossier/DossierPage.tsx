@@ -1,0 +1,177 @@
+// One dossier: who asks for what, how far it has got, what is missing, what to do next, and what has happened.
+import { useState, type ReactNode } from 'react'
+import type { Field, Move, Rec } from '../api/types'
+import { Link, navigate, paths } from '../app/router'
+import { useShortcuts } from '../app/shortcuts'
+import { valueText } from '../fields/FieldValue'
+import { useWords } from '../i18n'
+import { ConflictPanel } from '../record/ConflictPanel'
+import { FilesPanel } from '../record/FilesPanel'
+import { HistoryPanel } from '../record/HistoryPanel'
+import { Links } from '../record/Links'
+import { useTakeStep } from '../record/NextSteps'
+import { OpenQuestions } from '../record/OpenQuestions'
+import shared from '../record/record.module.css'
+import type { CollectionProps } from '../record/RecordPage'
+import { Fact, isEmpty, Ticks } from '../record/RecordView'
+import { findField, isConflicted } from '../schema/fields'
+import { SubmissionCard } from '../submit/SubmissionCard'
+import { Note } from '../ui/Note'
+import { Card, Page } from '../ui/Page'
+import { Actions, PrintMenu } from './Actions'
+import { fields, momentOf, moves, papersOf, textOf } from './dossier'
+import css from './dossier.module.css'
+import { MissingCard, ReceivedCard } from './Papers'
+import { Progress } from './Progress'
+import { Story } from './Story'
+import { useDeadline, useWhen } from './useWhen'
+
+export type DossierProps = CollectionProps & { record: Rec }
+
+export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly: boolean }) {
+  const { t, label, language } = useWords()
+  const { schema, collection, record } = dossier
+  const back = { to: paths.list(collection.id), label: label(collection.label) }
+  useShortcuts({ Escape: () => navigate(back.to) })
+  const step = useTakeStep(dossier)
+  const take = (move: Move) => step.take(prepared(move, record))
+  const code = findField(collection, fields.code)
+  const procedure =
+    textOf(record, fields.what) || (code && valueText(schema, code, record.values[code.name], language, t))
+  return (
+    <Page
+      title={record.title}
+      subtitle={procedure ?? ''}
+      tabTitle={back.label}
+      lead={<Lead record={record} />}
+      back={back}
+      actions={
+        <>
+          <PrintMenu {...dossier} readOnly={readOnly} />
+          {!readOnly && <Actions record={record} take={take} />}
+        </>
+      }
+    >
+      {step.asking}
+      <ConflictPanel {...dossier} readOnly={readOnly} />
+      <div className={css.columns}>
+        <div className={css.column}>
+          <Progress {...dossier} take={readOnly ? null : take} />
+          <Remarks record={record} />
+          <MissingCard record={record} take={readOnly ? null : take} />
+          {!readOnly && <OpenQuestions key={record.version} record={record} />}
+          <ReceivedCard record={record} />
+          <FilesPanel record={record} readOnly={readOnly} />
+          <Details {...dossier} />
+          <Links {...dossier} />
+          <HistoryPanel {...dossier} />
+        </div>
+        <div className={css.column}>
+          <Story {...dossier} />
+          {record.submission !== undefined && (
+            <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
+          )}
+          <Ticks record={record} />
+        </div>
+      </div>
+    </Page>
+  )
+}
+
+/** Finishing takes one click here, since it can be taken back. A request for papers starts from those known to lack. */
+function prepared(move: Move, record: Rec): Move {
+  if (move.id === moves.finish || move.id === 'sign') return { ...move, offers: [] }
+  const { missing } = papersOf(record)
+  if (move.id !== moves.askForPapers || missing.length === 0) return move
+  return { ...move, values: { ...move.values, [fields.missing]: missing } }
+}
+
+function Lead({ record }: { record: Rec }) {
+  const { t } = useWords()
+  const when = useWhen()
+  const deadline = useDeadline()
+  const official = textOf(record, fields.official)
+  const [received, due] = [momentOf(record, fields.received), momentOf(record, fields.due)]
+  return [
+    record.commune,
+    textOf(record, fields.number),
+    official === '' ? t('dossier.noOfficialCode') : t('dossier.officialCode', { code: official }),
+    received !== null && t('dossier.received', { at: when(received) }),
+    due !== null && t('dossier.promised', { at: deadline(due) }),
+  ]
+    .filter(Boolean)
+    .join(' · ')
+}
+
+/** What waits for a leader, and what a leader has just said. */
+function Remarks({ record }: { record: Rec }) {
+  const { t, label } = useWords()
+  const when = useWhen()
+  const last = record.steps?.at(-1)
+  return (
+    <>
+      {record.requests?.map((request) => (
+        <Note
+          key={request.field}
+          tone="wait"
+          title={t('dossier.waitsSince', { what: label(request.label), at: when(request.since_ms) })}
+        >
+          {request.details.map(label).join(' · ')}
+        </Note>
+      ))}
+      {last !== undefined && ['send-back', 'decline-extension'].includes(last.move) && (
+        <Note tone="wait" title={`${label(last.label)} · ${last.officer}`}>
+          {last.note}
+        </Note>
+      )}
+    </>
+  )
+}
+
+const ofCitizen = ['ChuHoSo', 'MaDoiTuong', 'NgaySinh', 'NamSinh', fields.phone, 'Email', 'DiaChi', 'Thon']
+const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fields.handedOver, fields.collector]
+/** These have cards of their own. */
+const elsewhere: string[] = [fields.papers, fields.missing]
+
+/** The citizen and the few facts that an officer looks for. The others are folded, unless something is wrong with them. */
+function Details({ schema, collection, record }: DossierProps) {
+  const { t } = useWords()
+  const [whole, setWhole] = useState(false)
+  const amiss = ({ name }: Field) =>
+    isConflicted(record, name) || record.flags.some((flag) => flag.fields.includes(name))
+  const filled = collection.fields.filter(
+    (field) => amiss(field) || (!isEmpty(record.values[field.name]) && !elsewhere.includes(field.name)),
+  )
+  const inOrder = (names: string[]) => names.flatMap((name) => filled.filter((field) => field.name === name))
+  const others = filled.filter(({ name }) => ![...ofCitizen, ...ofDossier].includes(name))
+  const folded = others.filter((field) => !whole && !amiss(field))
+  const [citizen, dossier] = [inOrder(ofCitizen), [...inOrder(ofDossier), ...others.filter((f) => !folded.includes(f))]]
+  // A warning stands once, beside the first of its fields.
+  const flagsAt = (name: string) =>
+    record.flags.filter((flag) => [...citizen, ...dossier].find((f) => flag.fields.includes(f.name))?.name === name)
+  const facts = (shown: Field[]): ReactNode => (
+    <dl className={css.facts}>
+      {shown.map((field) => (
+        <Fact key={field.name} schema={schema} field={field} record={record} flags={flagsAt(field.name)} />
+      ))}
+    </dl>
+  )
+  return (
+    <>
+      <Card
+        title={t('dossier.citizen')}
+        aside={<Link to={paths.person(collection.id, record.id)}>{t('person.page')}</Link>}
+      >
+        {facts(citizen)}
+      </Card>
+      <Card title={t('dossier.details')}>
+        {facts(dossier)}
+        {folded.length > 0 && (
+          <button type="button" className={shared.empty} onClick={() => setWhole(true)}>
+            {t('dossier.showAll', { count: folded.length })}
+          </button>
+        )}
+      </Card>
+    </>
+  )
+}

@@ -1,0 +1,42 @@
+// What an officer should know before a dossier's step, also when she takes it from a row of a list.
+import { useQuery } from '@tanstack/react-query'
+import { useApi } from '../api/queries'
+import type { Collection, Move, Rec } from '../api/types'
+import { useWords } from '../i18n'
+import { leftForLater, receives } from '../reception/state'
+import { Note } from '../ui/Note'
+import { fields, moves, papersOf, signatureRequest } from './dossier'
+
+type Caution = { loading: boolean; openAnswers: string[]; unsigned: boolean; papersCome: string[] }
+
+export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move: Move): Caution {
+  const api = useApi()
+  const handsOver = move.id === moves.handOver
+  const { data, isLoading } = useQuery({
+    queryKey: ['records', collection.id, 'one', id],
+    queryFn: () => api.record(collection.id, id),
+    enabled: receives(collection) && (handsOver || move.id === moves.papersCame),
+  })
+  if (data === undefined) return { loading: isLoading, openAnswers: [], unsigned: false, papersCome: [] }
+  return {
+    loading: false,
+    openAnswers: handsOver ? [...leftForLater(data.values[fields.said]).values()] : [],
+    unsigned: handsOver && signatureRequest(data) !== undefined,
+    papersCome: move.id === moves.papersCame ? papersOf(data).missing : [],
+  }
+}
+
+export function StepCaution({ openAnswers, unsigned, papersCome }: Caution) {
+  const { t } = useWords()
+  return (
+    <>
+      {openAnswers.length > 0 && (
+        <Note tone="wait" title={t('dossier.openAnswers')} alert>
+          {openAnswers.join('; ')}
+        </Note>
+      )}
+      {unsigned && <Note tone="wait">{t('dossier.unsigned')}</Note>}
+      {papersCome.length > 0 && <p>{t('dossier.papersCome', { papers: papersCome.join('; ') })}</p>}
+    </>
+  )
+}

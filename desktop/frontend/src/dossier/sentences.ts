@@ -1,0 +1,74 @@
+// One save of a dossier, told in a plain sentence.
+import type { Saved, Wrote } from '../api/types'
+import { pick, type Language, type Translate } from '../i18n'
+import type { CollectionProps } from '../record/RecordPage'
+import { saidText, stepSentence } from '../record/said'
+import { findField } from '../schema/fields'
+import { states } from '../submit/state'
+import { fields, statuses } from './dossier'
+
+type Context = CollectionProps & { t: Translate; language: Language }
+
+/** These follow from other fields, which say it better. */
+const derived: string[] = [fields.code, fields.said, 'CachTinhHan', 'ThoiHan']
+
+const namedAtMost = 3
+
+const lowerFirst = (text: string) => text.charAt(0).toLowerCase() + text.slice(1)
+
+export function sentenceOf(context: Context, save: Saved): { sentence: string; consequences: string[] } {
+  const { schema, collection, t, language } = context
+  const written = (name: string) => {
+    const wrote = save.wrote.find(({ field }) => field === name)
+    return wrote === undefined ? null : saidText(schema, collection, wrote, language, t)
+  }
+  const pauses = save.wrote.some(({ field, value }) => field === fields.status && value === statuses.awaitsPapers)
+  const [missing, due] = [written(fields.missing), written(fields.due)]
+  const consequences = [
+    missing !== null && pauses && t('dossier.story.missing', { what: lowerFirst(missing) }),
+    pauses && t('dossier.story.paused'),
+    due !== null && t('dossier.story.due', { at: due }),
+    save.wrote.some(({ hidden }) => hidden !== undefined) && t('dossier.story.hidden'),
+  ].filter((part) => part !== false)
+  return { sentence: mainSentence(context, save, written(fields.status)), consequences }
+}
+
+function mainSentence(context: Context, { step, wrote }: Saved, status: string | null): string {
+  const { t, language } = context
+  const did = (what: Wrote['what']) => wrote.find((one) => one.what === what)
+  const to = (name: string) => wrote.find(({ field }) => field === name)
+  if (step !== undefined) return stepSentence(step, t, language)
+  for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
+  if (status !== null) return t('dossier.story.status', { what: status })
+  if (to(fields.feePaid)?.value) return t('dossier.story.paid')
+  for (const what of ['printed', 'attached', 'detached'] as const) {
+    const name = String(did(what)?.value ?? '')
+    if (did(what)) return t(`dossier.story.${what}`, { what: what === 'printed' ? lowerFirst(name) : name })
+  }
+  const state = states.find((one) => one === did('submitted')?.value)
+  if (state !== undefined) return t('dossier.story.submitted', { what: lowerFirst(t(`submit.state.${state}`)) })
+  const came = added(to(fields.papers))
+  if (came.length > 0 && !to(fields.code)) return t('dossier.story.papers', { what: came.map(lowerFirst).join('; ') })
+  return edits(context, wrote)
+}
+
+function added(wrote: Wrote | undefined): string[] {
+  const before = wrote?.replaced.flatMap(({ value }) => (Array.isArray(value) ? value : [])) ?? []
+  return Array.isArray(wrote?.value) ? wrote.value.filter((item) => !before.includes(item)) : []
+}
+
+function edits({ collection, t, language }: Context, wrote: Wrote[]): string {
+  const edited = wrote.flatMap(({ field = '', replaced, lost }) => {
+    const known = derived.includes(field) ? undefined : findField(collection, field)
+    const corrects = lost > 0 || replaced.some(({ value }) => value !== undefined && value !== null)
+    return known === undefined ? [] : [{ name: lowerFirst(pick(known.label, language)), corrects }]
+  })
+  if (edited.length === 0) return t('dossier.story.other')
+  const named = edited
+    .slice(0, namedAtMost)
+    .map(({ name }) => name)
+    .join(', ')
+  const count = edited.length - namedAtMost
+  const what = count > 0 ? t('dossier.story.andMore', { what: named, count }) : named
+  return t(edited.some(({ corrects }) => corrects) ? 'dossier.story.changed' : 'dossier.story.filled', { what })
+}
