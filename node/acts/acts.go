@@ -42,6 +42,7 @@ const (
 	OfficerCode    = "officer-code"
 	Export         = "export"
 	Backup         = "backup"
+	DailyBackup    = "daily-backup"
 	Restore        = "restore"
 	Keys           = "keys"
 	Update         = "update"

@@ -35,7 +35,7 @@ type BackupReport struct {
 }
 
 // Backup adds a backup of the node to a set. The node may go on working: the backup shows
-// the moment at which it began.
+// the moment at which it began. It is read back before any older backup is removed.
 func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err error) {
 	keys := n.Ring.Keys()
 	set, err := backup.Writable(o.To, keys, o.Recipients, n.Rand)
@@ -67,10 +67,27 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 	if r.Report, err = set.Add(ctx, about, backup.Node(files, n.Store.Export)); err != nil {
 		return r, err
 	}
+	if err := ReadBack(ctx, set, r.Number); err != nil {
+		return r, err
+	}
 	if o.Keep > 0 {
 		r.Expired, err = set.Expire(o.Keep)
 	}
 	return r, err
+}
+
+// ReadBack reads a whole backup as a restore would, and returns an error if any of it is missing or damaged.
+func ReadBack(ctx context.Context, set *backup.Set, number uint64) error {
+	manifest, err := set.Manifest(number)
+	if err == nil {
+		err = set.Items(ctx, manifest, func(_, _ []byte) error { return nil })
+	}
+	if err != nil && ctx.Err() == nil {
+		return node.Errorf(node.Damaged,
+			"Bản sao lưu vừa ghi không đọc lại được; có lẽ ổ đĩa hoặc USB đã hỏng. Hãy dùng ổ khác. %w",
+			"the backup can't be read back; the disk or USB drive may be failing, so use another one: %w", err)
+	}
+	return err
 }
 
 // Names of what a backup holds beside the store. Keys are carried as PKCS #8: the

@@ -29,6 +29,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/accesslog"
 	"github.com/vungxa/vungxa/node/internal/attachsync"
 	"github.com/vungxa/vungxa/node/internal/authority"
+	"github.com/vungxa/vungxa/node/internal/backups"
 	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
@@ -138,8 +139,9 @@ type Daemon struct {
 type services struct {
 	// On every node.
 	signIn      *signin.Service
-	access      *accesslog.Log // see accessLog
 	notices     *notices.Board
+	access      *accesslog.Log     // see accessLog
+	scheduler   *backups.Scheduler // see dailyBackups
 	heartbeats  *heartbeat.Sender
 	usb         *usbdrive.Service
 	remotePages *remotepage.Service

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/accesslog"
 	"github.com/vungxa/vungxa/node/internal/authority"
+	"github.com/vungxa/vungxa/node/internal/backups"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -32,6 +33,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.usbDrivePart(),
 		d.inviter().Part(),
 		d.backups().Part(),
+		d.dailyBackups().Part(),
 		d.dataPart(),
 		d.newIntegrations().Part(),
 		d.newMaintenance().Part(),
@@ -123,6 +125,7 @@ func describedRoutes() []route.Route {
 		accesslog.Routes(nil),
 		notices.Routes(nil),
 		signin.Routes(nil),
+		backups.Routes(nil),
 	)
 }
 

@@ -52,7 +52,28 @@ func (s *survey) office(c Commune, said expected) *office {
 		o.known.Cut = time.UnixMilli(cut)
 	}
 	o.agree(said, s.Now)
+	o.BackupWarning = o.backupWarning()
 	return o
+}
+
+// backupWarning judges the office's newest backup as of its latest heartbeat. An office that is closed for Tết or cut
+// off from the province isn't blamed for the days since.
+func (o *office) backupWarning() string {
+	var heardMS int64
+	for _, m := range o.alive {
+		if m.Last.Number > 0 {
+			heardMS = max(heardMS, minMS(m.Last.Dated().AtMin))
+		}
+	}
+	switch {
+	case heardMS == 0:
+		return ""
+	case o.BackupMS == nil:
+		return officestatus.BackupNone
+	case heardMS-*o.BackupMS >= officestatus.BackupOldAfter.Milliseconds():
+		return officestatus.BackupOld
+	}
+	return ""
 }
 
 // agree finds the contract: what people said, else what the office does, else what is usual.
@@ -130,10 +151,10 @@ func (m *Machine) unsent() int {
 }
 
 func (m *Machine) backupMS() *int64 {
-	if m.Last.BackupDay == 0 {
-		return nil
+	if made, ok := m.Last.BackupTime(); ok {
+		return new(made.UnixMilli())
 	}
-	return new(minMS(m.Last.Dated().AtMin) - int64(m.Last.BackupDay-1)*dayMS)
+	return nil
 }
 
 func minMS(min uint64) int64 { return int64(min) * time.Minute.Milliseconds() }

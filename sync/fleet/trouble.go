@@ -47,6 +47,11 @@ func (h Heard) Dated() Heard {
 	return h
 }
 
+// BackupTime returns when the machine's newest backup was made, to a day, or false if it has none.
+func (h Heard) BackupTime() (time.Time, bool) {
+	return time.UnixMilli(msOf(h.Dated().AtMin)).Add(-time.Duration(h.BackupDay-1) * 24 * time.Hour), h.BackupDay > 0
+}
+
 // bounds say where a trouble begins, and where it ends. What lies between leaves it as it is.
 type bounds struct {
 	trouble    Trouble

@@ -21,12 +21,17 @@ type backupCmd struct {
 	Recipient   []string `placeholder:"age1..." help:"A recovery key's public half: whoever has the other half can restore. Kept for later backups." vi:"Nửa công khai của một khóa khôi phục: ai giữ nửa kia thì khôi phục được. Được nhớ cho các lần sau."`
 	NewRecovery string   `type:"path" placeholder:"FILE" help:"Make a recovery key, write its secret half to this file and add its public half. Keep the file away from the backups." vi:"Tạo một khóa khôi phục, ghi nửa bí mật vào tệp này và thêm nửa công khai. Hãy giữ tệp xa các bản sao lưu."`
 	Keep        int      `help:"Keep only this many of the newest backups; 0 keeps all." vi:"Chỉ giữ chừng này bản mới nhất; 0 giữ tất cả."`
+	Daily       bool     `xor:"daily" help:"Back up now, and from then on every day while the node runs. --to is then a USB drive or an existing directory on another disk, and --keep is 30 at first." vi:"Sao lưu ngay, rồi tự sao lưu mỗi ngày khi nút đang chạy. Khi đó --to là một USB hoặc thư mục có sẵn trên ổ đĩa khác, và --keep ban đầu là 30."`
+	StopDaily   bool     `xor:"daily" help:"Stop the daily backups to --to. Those that are there stay." vi:"Thôi tự sao lưu vào --to. Các bản đã có vẫn còn."`
 	JSON        bool     `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
 }
 
 // Run backs a node up and says what it did.
 func (b backupCmd) Run(ctx context.Context, c *console) error {
+	if b.Daily || b.StopDaily {
+		return b.runDaily(ctx, c)
+	}
 	same, err := daemon.BackupPlace(b.Dir, b.To)
 	if err != nil {
 		return err

@@ -29,6 +29,7 @@ import (
 // audited gives the kind of event for each job that is recorded.
 var audited = map[string]string{
 	"backup":                  acts.Backup,
+	"backup-daily":            acts.Backup,
 	"dump":                    acts.Export,
 	"export":                  acts.Export,
 	"join":                    acts.Join,

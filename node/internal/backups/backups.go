@@ -1,7 +1,11 @@
-// Package backups is the part that makes backups for the page and the command line, and remembers the newest one.
+// Package backups is the part that makes backups, daily and on request, and remembers the newest one.
 //
-// Package care writes the backup itself. This package proposes folders on USB drives, makes a recovery key for the
-// first backup in a folder, and lists the keys that open the store.
+// Package care writes a backup and reads it back. [Service] makes one for the page or the command line: it proposes
+// folders on USB drives, makes a recovery key for the first backup in a folder, and lists the keys that open the store.
+//
+// [Scheduler] makes one every day on each destination that an administrator has chosen, as soon as that destination is
+// connected. It removes old backups only after a complete new one has been read back, or, when a drive is full, after
+// the last good one has been.
 package backups
 
 import (
@@ -68,13 +72,9 @@ func noteOf(r care.BackupReport) api.BackupNote {
 
 // Last returns the note of the newest backup, or nil if there is none.
 func (s Service) Last() (*api.BackupNote, error) {
-	b, err := s.Node.Engine.Local(itemKind, itemName)
-	if err != nil || b == nil {
+	var last *api.BackupNote
+	if err := s.read(itemName, &last); err != nil {
 		return nil, err
-	}
-	last := &api.BackupNote{}
-	if err := json.Unmarshal(b, last); err != nil {
-		return nil, fmt.Errorf("read the note of the newest backup: %w", err)
 	}
 	return last, nil
 }

@@ -3,8 +3,18 @@
 package officestatus
 
 import (
+	"time"
+
 	"github.com/vungxa/vungxa/node/internal/jsontype"
 	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// Warnings about backups.
+const (
+	BackupNone = "none"
+	BackupOld  = "old"
+	// BackupOldAfter allows for a PC that is off during a long weekend.
+	BackupOldAfter = 4 * 24 * time.Hour
 )
 
 // ProvinceOffices is how a province's offices are.
@@ -35,6 +45,8 @@ type Office struct {
 	Machines  int                       `json:"machines"`
 	Needs     jsontype.List[OfficeNeed] `json:"needs" doc:"What needs a hand, the most urgent first."`
 	Site      Site                      `json:"site"`
+
+	BackupWarning string `json:"backup_warning,omitempty" enum:"none,old" doc:"As of its latest heartbeat."`
 }
 
 // Expected says when an office is to be in touch, and whom to call if it isn't.

@@ -12,6 +12,7 @@ import { reportCalls } from './reports'
 import { roadmapCalls } from './roadmap'
 import type { paths } from './schema'
 import { readSession } from './session'
+import { safetyCalls } from './safety'
 import { sheetCalls } from './sheets'
 import { suggestionCalls } from './suggestions'
 import type {
@@ -149,6 +150,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...askCalls(client, run),
     ...watchCalls(client, run),
     ...firewallCalls(client, run),
+    ...safetyCalls(client, run),
     ...submissionCalls(client, run),
     ...roadmapCalls(client, run),
     offices: () => run(client.GET('/api/v0/province/offices')),

@@ -978,6 +978,87 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/backup/age": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether any machine of this office, or any server of this province, has a recent backup. */
+        get: operations["backup-age"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/backup/daily": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Where this machine makes daily backups.
+         * @description Needs the right manage.
+         */
+        get: operations["daily-backups"];
+        put?: never;
+        /**
+         * Make daily backups on a USB drive or another disk. The first one begins at once.
+         * @description Needs the right manage.
+         */
+        post: operations["add-daily-backup"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/backup/daily/run": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Begin a backup on every connected destination.
+         * @description Needs the right manage.
+         */
+        post: operations["run-daily-backups"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/backup/daily/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Stop the daily backups on one destination. Those that are there stay.
+         * @description Needs the right manage.
+         */
+        delete: operations["stop-daily-backup"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/calendar": {
         parameters: {
             query?: never;
@@ -3108,6 +3189,34 @@ export interface components {
              */
             unseen_rules: number;
         };
+        BackupAge: {
+            /** Format: int64 */
+            last_ms?: number;
+            /**
+             * @description Empty: it is recent.
+             * @enum {string}
+             */
+            warning: "" | "none" | "old";
+        };
+        BackupDestination: {
+            connected: boolean;
+            /**
+             * Format: int64
+             * @description The newest complete backup that was read back.
+             */
+            good_ms?: number;
+            id: string;
+            /** @description Where it is, or where it was last seen. */
+            path: string;
+            /** @description Why the latest attempt failed. */
+            problem?: components["schemas"]["BackupProblem"];
+            /** @description A backup is being written or read back. */
+            running: boolean;
+        };
+        BackupDrive: {
+            label: string;
+            path: string;
+        };
         BackupMade: {
             /**
              * Format: int64
@@ -3140,6 +3249,10 @@ export interface components {
             new_key?: boolean;
             /** @description A directory, best on a stick or another disk. It is made, but not what it lies in. */
             to: string;
+        };
+        BackupProblem: {
+            en: string;
+            vi: string;
         };
         Backups: {
             /** @description The newest; null: none is known. */
@@ -3515,6 +3628,20 @@ export interface components {
             reason: string;
             /** @description Those that aren't known to have heard of it yet: the next line or stick tells them. */
             waits: string[];
+        };
+        DailyBackupAdded: {
+            /** @description Shown this once. Empty: the earlier key opens these backups too. */
+            recovery_key: string;
+        };
+        DailyBackups: {
+            destinations: components["schemas"]["BackupDestination"][];
+            /** @description Connected drives that could become destinations. */
+            drives: components["schemas"]["BackupDrive"][];
+            /**
+             * Format: int64
+             * @description How many backups stay on each destination.
+             */
+            keep: number;
         };
         Damage: {
             /**
@@ -4618,6 +4745,12 @@ export interface components {
             /** @description Of the record that was looked at: what came since is not overwritten. */
             version: string;
         };
+        NewDailyBackup: {
+            /** @description Hand out another recovery key, because the first one is lost. */
+            new_key?: boolean;
+            /** @description A drive, or an existing directory on another disk. */
+            path: string;
+        };
         Next: {
             fee: components["schemas"]["CopyFee"];
             /** @description Empty: this machine has no digit, and gives temporary codes. Another officer may take it first: what holds is the saved record's. */
@@ -4673,6 +4806,11 @@ export interface components {
              * @description The newest backup of any of its machines.
              */
             backup_ms: number | null;
+            /**
+             * @description As of its latest heartbeat.
+             * @enum {string}
+             */
+            backup_warning?: "none" | "old";
             code: string;
             /** Format: int64 */
             conflicts: number;
@@ -8990,6 +9128,157 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["BackupMade"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "backup-age": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BackupAge"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "daily-backups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DailyBackups"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "add-daily-backup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewDailyBackup"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DailyBackupAdded"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "run-daily-backups": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DailyBackups"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "stop-daily-backup": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DailyBackups"];
                 };
             };
             /** @description A problem */

@@ -218,6 +218,14 @@ function useRows(route: Route): Row[] {
       hint: t('asks.menuHint'),
       current: at('asks'),
     },
+    {
+      id: 'access',
+      shown: leads, // Administrators find it in the settings.
+      to: paths.access,
+      label: t('settings.access'),
+      hint: t('access.menuHint'),
+      current: at('access'),
+    },
     { ...tool('machine'), shown: true },
     {
       id: 'papers',

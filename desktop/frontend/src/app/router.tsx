@@ -32,6 +32,7 @@ export const paths = {
   approvals: '/approvals',
   directives: '/directives',
   figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
+  access: '/access',
   inbox: '/inbox',
   papers: '/papers',
   stick: '/stick',

@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react'
 import { matchRoute, useRouter, type StringRouteParams } from 'wouter'
 import { usePathname } from 'wouter/use-browser-location'
+import { AccessPage } from '../access/AccessPage'
 import { useNode, useRights, useSchema } from '../api/queries'
 import type { Heap, Schema } from '../api/types'
 import { AsksPage } from '../asks/AsksPage'
@@ -82,6 +83,7 @@ const routes = [
   route('settings', '/settings/:part?', ({ part }) =>
     withSchema((schema) => <SettingsPage schema={schema} part={part} />),
   ),
+  route('access', '/access', () => <AccessPage />),
   route('machine', '/machine', () => <MachinePage />),
   route('stick', '/stick', () => <StickPage />),
   route('papers', '/papers', () => <PapersPage />),

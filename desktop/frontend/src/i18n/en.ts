@@ -4,6 +4,7 @@ import { aiEn } from './ai'
 import { copiesEn } from './copies'
 import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
+import { accessEn, dailyEn } from './safety'
 import { updateEn } from './update'
 import { figuresEn } from './figures'
 import { filesEn } from './files'
@@ -379,6 +380,8 @@ export const en: typeof vi = {
   centre: centreEn,
   ...cuttingEn,
   update: updateEn,
+  access: accessEn,
+  daily: dailyEn,
   ...membersEn,
   ...officesEn,
   ...watchEn,

@@ -4,6 +4,7 @@ import { aiVi } from './ai'
 import { copiesVi } from './copies'
 import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
+import { accessVi, dailyVi } from './safety'
 import { updateVi } from './update'
 import { figuresVi } from './figures'
 import { filesVi } from './files'
@@ -368,6 +369,8 @@ export const vi = {
   centre: centreVi,
   ...cuttingVi,
   update: updateVi,
+  access: accessVi,
+  daily: dailyVi,
   ...membersVi,
   ...officesVi,
   ...watchVi,

@@ -10,6 +10,7 @@ import find from '../find/find.module.css'
 import { useWords } from '../i18n'
 import { MembersNote } from '../province/MembersNote'
 import { WaitingNote } from '../province/WaitingNote'
+import { BackupWarning } from '../settings/BackupWarning'
 import { sortRows } from '../ui/columns'
 import { whenUncovered } from '../ui/focus'
 import { Card, Page } from '../ui/Page'
@@ -18,6 +19,7 @@ import { Reading } from '../ui/Reading'
 import { Table } from '../ui/Table'
 import { TableExport } from '../ui/TableExport'
 import { useShown } from './address'
+import { BackupsNote } from './BackupsNote'
 import { byName, officeColumns } from './columns'
 import { UnsentGraph } from './graphs'
 import { Needs } from './Needs'
@@ -39,6 +41,7 @@ export function OfficesPage() {
     <Page title={t('offices.none')} tabTitle={t('offices.title')}>
       <MembersNote />
       <WaitingNote />
+      <BackupWarning />
       <p className={css.soft}>{t('offices.noneHint')}</p>
       <div>
         <Button component={Link} to={paths.communes}>
@@ -130,6 +133,8 @@ function Province({ province }: { province: ProvinceOffices }) {
         <div className={css.columns}>
           <div className={css.left}>
             <Needs offices={offices} now={now} />
+            <BackupWarning />
+            <BackupsNote offices={offices} show={(q) => change({ q })} />
             <Quiet province={province} show={(q) => change({ q })} />
             <Awaited />
           </div>

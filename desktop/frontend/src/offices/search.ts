@@ -18,6 +18,7 @@ const words: [string[], Test][] = [
   [['im co ly do', 'mat lien lac co ly do', 'explained'], ({ state }) => state === 'explained'],
   [['im', 'mat lien lac', 'silent'], ({ state }) => state === 'silent' || state === 'explained'],
   [['da cat', 'cat', 'cut off'], ({ state }) => state === 'cut'],
+  [['thieu sao luu', 'backup missing'], ({ backup_warning }) => backup_warning !== undefined],
   [['moi', 'new'], ({ state }) => state === 'new'],
   [['dang ket noi', 'ket noi', 'dang noi', 'noi', 'connected'], ({ connected }) => connected],
   ...[1, 2, 3].map((n): [string[], Test] => [

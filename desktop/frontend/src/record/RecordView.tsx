@@ -1,5 +1,6 @@
 // A record as it stands: fields by section on the left, what is known about it on the right.
 import { useState } from 'react'
+import { ReadersPanel } from '../access/ReadersPanel'
 import { petitions, SavedSorting } from '../ai/Sorting'
 import type { Collection, Field, Rec, Schema, Value } from '../api/types'
 import { Link, paths } from '../app/router'
@@ -96,6 +97,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
           </button>
         )}
         <HistoryPanel schema={schema} collection={collection} record={record} />
+        <ReadersPanel collection={collection} record={record} />
       </div>
       <aside className={css.aside}>
         {!readOnly && !deleted && <StatusMoves schema={schema} collection={collection} record={record} />}

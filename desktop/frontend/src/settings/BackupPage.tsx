@@ -1,4 +1,4 @@
-// One button for each USB drive that is plugged in. The recovery key is shown once, to be printed.
+// Daily backups, and a single one by hand: a button for each USB drive that is plugged in.
 import { Button } from '@mantine/core'
 import { useApi, useWrite } from '../api/queries'
 import type { BackupMade } from '../api/types'
@@ -7,8 +7,10 @@ import { pick, useWords } from '../i18n'
 import { Note } from '../ui/Note'
 import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
+import { DailyBackups } from './DailyBackups'
 import { Part } from './Part'
 import { useSetting } from './queries'
+import { RecoveryKey } from './RecoveryKey'
 import css from './settings.module.css'
 
 const plugMs = 3_000
@@ -21,11 +23,12 @@ export function BackupPage() {
   const { last, places } = backups.data ?? { last: null, places: [] }
   return (
     <Part title={t('settings.backup')} hint={t('settings.backupHint')} narrow>
+      <DailyBackups />
       {backups.isError && <ProblemNote error={backups.error} />}
       {make.isError && <ProblemNote error={make.error} />}
       {make.isSuccess && <Made made={make.data} />}
       {backups.data !== undefined && (
-        <Card>
+        <Card title={t('daily.byHand')}>
           <p data-backup={last?.made_ms ?? ''}>
             {last === null ? t('care.noneYet') : t('care.last', { at: showMoment(last.made_ms), to: last.to })}
           </p>
@@ -33,7 +36,12 @@ export function BackupPage() {
           {make.isPending && <p role="status">{t('care.working')}</p>}
           <div className={css.places}>
             {places.map((place) => (
-              <Button key={place.path} disabled={make.isPending} onClick={() => make.mutate(place.path)}>
+              <Button
+                key={place.path}
+                variant="default"
+                disabled={make.isPending}
+                onClick={() => make.mutate(place.path)}
+              >
                 {t('care.to', { place: place.label === '' ? place.path : place.label })}
               </Button>
             ))}
@@ -53,17 +61,7 @@ function Made({ made }: { made: BackupMade }) {
         {made.left_out.length > 0 &&
           ` ${t('care.unread')} ${made.left_out.map((part) => pick(part, language)).join(' ')}`}
       </Note>
-      {made.recovery_key !== '' && (
-        <Card title={t('care.recovery')} data-recovery>
-          <p className={css.key}>{made.recovery_key}</p>
-          <p>{t('care.recoveryHow')}</p>
-          <div>
-            <Button variant="default" onClick={() => window.print()}>
-              {t('care.print')}
-            </Button>
-          </div>
-        </Card>
-      )}
+      {made.recovery_key !== '' && <RecoveryKey text={made.recovery_key} />}
     </>
   )
 }

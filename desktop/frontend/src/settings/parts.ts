@@ -1,5 +1,6 @@
 // The table of the settings: each page, its row in the index, and the kinds of node that can use it.
 import type { ComponentType } from 'react'
+import { AccessPage } from '../access/AccessPage'
 import { SwitchesPage } from '../ai/SwitchesPage'
 import type { Schema } from '../api/types'
 import { SendPage } from '../centre/SendPage'
@@ -39,6 +40,7 @@ export const parts = {
   keys: { Page: KeysPage, State: states.KeysState, at: everywhere },
   backup: { Page: BackupPage, State: states.BackupState, at: everywhere },
   acts: { Page: ActsPage, State: states.AuditState, at: everywhere },
+  access: { Page: AccessPage, State: states.AccessState, at: everywhere },
   update: { Page: UpdatePage, State: states.UpdateState, at: offices },
   machines: { Page: MachinesPage, State: states.MachinesState, at: offices },
   province: { Page: JoinPage, State: states.ProvinceState, at: ['commune'] },
@@ -75,7 +77,7 @@ export const groups = {
     '*',
   ],
   communes: ['rules', 'lost', 'sites', 'alarms'],
-  safety: ['keys', 'backup', 'acts', 'update'],
+  safety: ['keys', 'backup', 'acts', 'access', 'update'],
   connections: ['machines', 'members', 'province', 'centre', 'portal', 'submissions', 'suggestions', 'tokens', 'api'],
 } as const
 

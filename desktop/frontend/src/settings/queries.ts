@@ -17,7 +17,16 @@ export function useCalendar(year: number) {
 
 export const useThisYear = () => Number(useOfficeDay().slice(0, 4))
 
-type Listing = 'officeOfficers' | 'machines' | 'keys' | 'backups' | 'update' | 'tokens' | 'acts' | 'submissions'
+type Listing =
+  | 'officeOfficers'
+  | 'machines'
+  | 'keys'
+  | 'backups'
+  | 'dailyBackups'
+  | 'update'
+  | 'tokens'
+  | 'acts'
+  | 'submissions'
 type ProvinceListing = 'provinceMembers' | 'provinceMachines' | 'alarms' | 'joining' | 'rules'
 
 /** Reads one of the API's calls that take no arguments. Invalidating the key "office" reads it again. */

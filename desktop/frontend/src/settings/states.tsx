@@ -89,6 +89,10 @@ export function AuditState() {
   return t('settings.state.latest', { what: `${label(last.kind)}, ${showDay(last.at_ms)}` })
 }
 
+export function AccessState() {
+  return useWords().t('access.kept')
+}
+
 export function UpdateState() {
   const { t } = useWords()
   const update = useSetting('update').data

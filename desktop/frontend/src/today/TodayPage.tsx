@@ -15,6 +15,7 @@ import { useListMemory } from '../list/memory'
 import { Switch } from '../list/ViewBar'
 import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
+import { BackupWarning } from '../settings/BackupWarning'
 import { ExportTasks } from '../sheets/ExportTasks'
 import { maxRows } from '../sheets/gather'
 import { SendReady } from '../submit/SendReady'
@@ -92,6 +93,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
           <>
             <Heaps heaps={heaps} shown={heap} />
             {heap === null && <ReminderLine />}
+            {heap === null && <BackupWarning />}
             {heap === null && <FirstSteps schema={schema} />}
             {heap === 'official' && mayReceive && (
               <PortalButtons waiting={total > 0}>

@@ -1,0 +1,46 @@
+package daemon
+
+import (
+	"context"
+	"fmt"
+	"time"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// dailyBackups returns the scheduler. A running node makes it with its parts, and a command when it first needs it.
+func (d *Daemon) dailyBackups() *backups.Scheduler {
+	if d.scheduler == nil {
+		d.scheduler = backups.NewScheduler(backups.SchedulerConfig{
+			Service: d.backups(), Zone: due.Vietnam, SameDisk: home.SameDisk, Colleagues: d.colleaguesBackup,
+			Audit: func(ctx context.Context, by, about string) error {
+				about = fmt.Sprintf("%.300s", about) // A path can be longer than an event has room for.
+				return d.acts().Note(ctx, acts.Act{Kind: acts.DailyBackup, By: by, About: about})
+			},
+		})
+	}
+	return d.scheduler
+}
+
+// colleaguesBackup returns the newest backup that the heartbeats of this office's other machines report, or those of
+// this province's other servers.
+func (d *Daemon) colleaguesBackup() (newest time.Time) {
+	own := d.self.Claims
+	for device, machine := range d.health.Machines() {
+		claims, known := d.self.Directory.ByDevice(device)
+		alike := known && (claims.Role == identity.RoleHub) == (own.Role == identity.RoleHub)
+		if made, ok := machine.Last.BackupTime(); ok && alike && device != own.Device && made.After(newest) {
+			newest = made
+		}
+	}
+	return newest
+}
+
+// ConfigureDailyBackups is [backups.Scheduler.Configure].
+func (d *Daemon) ConfigureDailyBackups(ctx context.Context, request backups.DailyRequest) (BackupReport, error) {
+	return d.dailyBackups().Configure(ctx, request)
+}
