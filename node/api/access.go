@@ -24,6 +24,7 @@ import (
 var operationKinds = map[string]access.Kind{
 	"export-list": access.Export, "export-table": access.Export, "report-workbook": access.Export,
 	"file": access.Download, "print": access.Download,
+	"back-up": access.Export, "add-daily-backup": access.Export, // Whoever has its key can read all of a backup.
 	"inbox": access.Search, // It needs the right to write, and quotes records that it reads from the logs.
 }
 

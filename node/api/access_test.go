@@ -45,7 +45,7 @@ func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
 	o.must(o.auth.Follow(o.staff("tinh-xem")))
 	viewer := o.signIn("thu")
 	fill := strings.NewReplacer("{c}", "petitions", "{", "", "}", "")
-	known := map[string]bool{}
+	known := map[string]bool{"add-daily-backup": true} // Package backups declares it.
 	for operation, right := range needs {
 		method, path, _ := strings.Cut(operation, " ")
 		item := o.doc.Paths[path]

@@ -54,9 +54,7 @@ func (d *Daemon) NoteJob(ctx context.Context, job string) error {
 
 // RunJob runs a job of the command line, and records it and any failure in the audit log.
 func (d *Daemon) RunJob(ctx context.Context, job string, order any, run func() error) error {
-	if err := d.noteExportJob(job, d.atConsole()); err != nil {
-		return err
-	}
+	d.noteExportJob(ctx, job)
 	return d.auditor().RunJob(ctx, job, order, run)
 }
 

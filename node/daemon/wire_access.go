@@ -1,10 +1,13 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/internal/access"
 	"github.com/vungxa/vungxa/node/internal/accesslog"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 )
 
 // accessLog returns the access log. A running node makes it with its parts, and a command when it first needs it.
@@ -18,12 +21,17 @@ func (d *Daemon) accessLog() *accesslog.Log {
 }
 
 // noteExportJob adds a command that hands out records to the access log.
-func (d *Daemon) noteExportJob(job, user string) error {
-	if job != "export" && job != "dump" {
-		return nil
+func (d *Daemon) noteExportJob(ctx context.Context, job string) {
+	if !slices.Contains([]string{"export", "dump", "backup", "backup-daily"}, job) {
+		return
 	}
-	d.accessLog().Note(access.Event{Kind: access.Export, Officer: user, Operation: "vungxa " + job})
-	return d.accessLog().Flush()
+	operator := cmp.Or(cmdguard.OperatorOf(ctx), d.operator)
+	d.accessLog().Note(access.Event{
+		Kind: access.Export, Officer: cmp.Or(operator.ID, d.atConsole()), Name: operator.Name, Operation: "vungxa " + job,
+	})
+	if err := d.accessLog().Flush(); err != nil { // The command may be the rescue of a damaged store.
+		d.opts.Log.Warn("the access log lacks a command", "job", job, "error", err)
+	}
 }
 
 // AuditAccess sends the lines of the access log's last days, or all lines if days is 0, and checks the whole log.

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/access"
 	"github.com/vungxa/vungxa/node/internal/jsontype"
+	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -39,7 +40,7 @@ func Routes(l *Log) []route.Route {
 
 func (l *Log) admit(caller route.Caller) error {
 	pack, roles := l.cfg.Pack(), caller.Officer.Roles
-	if pack.Oversees(roles) || slices.Contains(pack.Rights(roles), schema.Manage) {
+	if notices.Leads(pack, roles) || slices.Contains(pack.Rights(roles), schema.Manage) {
 		return nil
 	}
 	return node.Errorf(node.Forbidden, "Chỉ lãnh đạo và người quản trị được xem nhật ký truy cập.",

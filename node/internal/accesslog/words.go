@@ -1,6 +1,8 @@
 package accesslog
 
 import (
+	"slices"
+
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/access"
 	"github.com/vungxa/vungxa/node/schema"
@@ -28,6 +30,9 @@ var reasonWords = map[string]node.Text{
 	string(schema.Manage):   {VI: "làm việc quản trị", EN: "administering"},
 }
 
+// backupOperations export everything that the machine holds.
+var backupOperations = []string{"back-up", "add-daily-backup", "vungxa backup", "vungxa backup-daily"}
+
 // AccessLine is an event as the page and the command line show it.
 type AccessLine struct {
 	access.Event
@@ -49,6 +54,8 @@ func describe(pack *schema.Pack, event access.Event) AccessLine {
 	}
 	if c, known := pack.Collection(event.Collection); known {
 		out.About = AccessWords(c.Label)
+	} else if event.Kind == access.Export && slices.Contains(backupOperations, event.Operation) {
+		out.About = AccessWords{"Bản sao lưu", "A backup"}
 	}
 	return out
 }

@@ -49,7 +49,10 @@ var openJobs = []string{
 }
 
 // commandOfJob names the command of each job that is called differently.
-var commandOfJob = map[string]string{"code-lists": "import", "database": "postgres", "invite-words": "invite"}
+var commandOfJob = map[string]string{
+	"code-lists": "import", "database": "postgres", "invite-words": "invite",
+	"audit-access": "audit", "backup-daily": "backup",
+}
 
 // copyingCommands can hand out restricted records, which an administrator doesn't see on the page.
 var copyingCommands = []string{"backup", "dump", "export"}

@@ -9,7 +9,7 @@ import type { Column } from '../ui/Table'
 /** Whether the officer may read the access log. */
 export function useReadsAccessLog(): boolean {
   const { may, roles } = useRights()
-  return may('manage') || roles.includes('lanh-dao')
+  return may('manage') || roles.includes('lanh-dao') || roles.includes('tinh-giam-sat')
 }
 
 export function useAccessColumns(): Column<AccessLine>[] {

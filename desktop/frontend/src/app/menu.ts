@@ -1,4 +1,5 @@
 // What stands in the menu, six entries by the officer's seat and rights; everything else is found under "other registers".
+import { useReadsAccessLog } from '../access/columns'
 import { useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api/queries'
 import type { Collection } from '../api/types'
 import { useOfficeAsks, useWaitingAsks } from '../asks/queries'
@@ -84,6 +85,7 @@ function useRows(route: Route): Row[] {
   const inbox = useInboxCounts(may('read')).data
   const road = useOfficeAsks().data?.roadmap
   const leads = useRights().roles.includes('lanh-dao')
+  const readsAccessLog = useReadsAccessLog()
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
@@ -220,7 +222,7 @@ function useRows(route: Route): Row[] {
     },
     {
       id: 'access',
-      shown: leads, // Administrators find it in the settings.
+      shown: readsAccessLog && (leads || !may('manage')), // Administrators find it in the settings.
       to: paths.access,
       label: t('settings.access'),
       hint: t('access.menuHint'),
