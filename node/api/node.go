@@ -297,6 +297,10 @@ type collection struct {
 	CodePrefix string       `json:"code_prefix,omitempty" doc:"Shown before a yearly number, to tell its register."`
 	Asks       list[string] `json:"asks,omitempty" doc:"What a new record's form shows first. The rest is folded."`
 
+	Hamlet  string         `json:"hamlet,omitempty" doc:"The field with a record's hamlet."`
+	Fee     *feeFields     `json:"fee,omitempty" doc:"The fields of a record's fee."`
+	Answers *answersLayout `json:"answers,omitempty" doc:"What each procedure asks."`
+
 	Assigned string           `json:"assigned,omitempty" doc:"The field with who holds a record."`
 	Due      string           `json:"due,omitempty" doc:"The field with its deadline."`
 	FirstDue string           `json:"first_due,omitempty" doc:"The field in which the node keeps the first deadline; no form changes it."`
@@ -378,6 +382,8 @@ type field struct {
 	Filter     bool            `json:"filter"`
 	Sortable   bool            `json:"sortable"`
 	Person     bool            `json:"person,omitempty" doc:"It holds a person's name."`
+	Answer     bool            `json:"answer,omitempty" doc:"It holds the answer to a procedure's question, which is personal data."`
+	Year       string          `json:"year,omitempty" doc:"The field that holds this date's year, if only that is known."`
 	Source     *string         `json:"source"`
 	Confidence confidence      `json:"confidence"`
 	Hint       optional[label] `json:"hint"`
@@ -444,6 +450,7 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 	if c.KPI != nil {
 		out.Due = c.KPI.Due
 	}
+	out.Hamlet, out.Fee, out.Answers = c.Working().Hamlet, (*feeFields)(c.Fee), answersLayoutOf(c)
 	for _, f := range c.Fields {
 		if f.KeptBy == "" {
 			described := fieldOf(f)
@@ -480,6 +487,7 @@ func fieldOf(f *schema.Field) field {
 		Name: f.Name, Label: labelOf(f.Label), Type: string(f.Type), List: orNull(f.List), LabelOf: orNull(f.LabelOf), Required: f.Required,
 		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable, Person: f.Person,
 		Source: orNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
+		Answer: f.Answer, Year: f.Year,
 	}
 	if l := f.Link; l != nil {
 		out.Link = &fieldLink{l.To, labelOf(l.Label), l.Asks, l.Counts != ""}

@@ -26,6 +26,7 @@ func (s *server) registerReception(api huma.API) {
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/people/one", "person", "Everything that a person has here, newest first."), s.person)
 	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/collections/{c}/similar", "similar",
 		"Records in which the person of a form that is being filled asks for the same: open ones, and those of the last 30 days."), s.similar)
+	s.registerPreview(api)
 }
 
 func (s *server) desk() *reception.Desk {
@@ -114,6 +115,8 @@ type requiredPaper struct {
 	Copies  int    `json:"copies"`
 	Note    string `json:"note"`
 	IfKnown bool   `json:"known_if_online" doc:"Needn't be brought where a connected register has it."`
+
+	Optional bool `json:"optional,omitempty" doc:"Needed only in the case that the note describes."`
 }
 
 type question struct {
@@ -152,7 +155,7 @@ func (s *server) procedure(_ context.Context, in *procedureInput) (*procedureOut
 		}
 	}
 	for _, f := range p.Fees {
-		out.Fees = append(out.Fees, fee(f))
+		out.Fees = append(out.Fees, fee{f.When, f.Amount, f.Text})
 	}
 	for _, c := range p.Cases {
 		out.Cases = append(out.Cases, caseOf(c))

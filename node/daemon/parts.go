@@ -6,6 +6,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/accesslog"
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/node/internal/cash"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -52,6 +53,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.provinceJoiner().Part(),
 		d.firstSyncPart(),
 		d.numberingPart(),
+		(&cash.Service{Pack: d.Pack}).Part(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
 		d.firewallPart(),
@@ -121,6 +123,7 @@ func (d *Daemon) withoutAuthority() []part.Part {
 // describedRoutes are the routes that parts declare, on any kind of node, for the OpenAPI document.
 func describedRoutes() []route.Route {
 	return slices.Concat(
+		cash.Routes(nil),
 		loopstatus.Routes(nil),
 		accesslog.Routes(nil),
 		notices.Routes(nil),

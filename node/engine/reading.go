@@ -55,6 +55,7 @@ func (x *reader) reading(c *schema.Collection) reading {
 	for _, f := range c.Fields {
 		readField(&v, x, f)
 	}
+	x.readAnswers(c, v.Values)
 	slices.Sort(v.Conflicts)
 	v.Flags = c.Flags(v.Values)
 	return v

@@ -290,6 +290,7 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if err := w.generate(collection, c.Key != "", creating, id, values); err != nil {
 		return id, err
 	}
+	completeAnswers(collection, t, values)
 	if err := check(collection, t, values, creating); err != nil {
 		return id, err
 	}

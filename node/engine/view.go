@@ -90,6 +90,9 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 			}
 		}
 	}
+	if whole && c.Answers != nil {
+		delete(v.Cells, c.Answers.Lines) // its versions are merged, so there is nothing to choose
+	}
 	if v.Edited {
 		x.readDeleted(v, c)
 	}

@@ -117,12 +117,17 @@ func (v *converter) propose() {
 	}
 	v.joinSplitName()
 	for _, f := range Fields(v.Collection) {
-		v.guess(f.Name, func(p Proposal) bool { return hasWords(p.Heading, f.Label.VI) && v.suits(f, p.Samples) })
+		v.guess(f.Name, func(p Proposal) bool {
+			return !f.Answer && hasWords(p.Heading, f.Label.VI) && v.suits(f, p.Samples)
+		})
 	}
 	for _, r := range roles(v.Collection) {
 		v.guess(r.field, func(p Proposal) bool { return r.looks != nil && mostly(p.Samples, r.looks) })
 	}
 	for _, f := range Fields(v.Collection) {
+		if f.Answer {
+			continue // the content doesn't tell whose sex or ethnicity a column has
+		}
 		list := v.newCell(f).list
 		v.guess(f.Name, func(p Proposal) bool {
 			return f.Type == schema.Code && mostly(p.Samples, func(s string) bool { _, ok := list.find(s); return ok && !isDigits(s) })

@@ -3,7 +3,7 @@
 //
 // The files in the directory data are:
 //
-//	most-used.json  16 procedures, worked out one by one: which papers in which case, and what has to be asked
+//	most-used.json  16 procedures, worked out one by one: which papers in which case; their questions are in the pack
 //	social.json     10 more of that kind, for social assistance, people with merit and pupils
 //	others.jsonl    the national portal's pages of 20 July 2026
 //	economy.jsonl   the same for taxes, customs, cooperatives and shipping
@@ -28,6 +28,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -90,6 +91,12 @@ type Fee struct {
 	When   string `json:"when,omitempty"`
 	Amount *int64 `json:"amount_vnd"`
 	Text   string `json:"text,omitempty"`
+
+	PerCopy   bool `json:"per_copy,omitempty"`
+	Exemption bool `json:"exemption,omitempty"` // it holds only if an officer finds that the citizen is exempt
+	// If WithinDays is set, the fee holds only for so many days after the date in the dossier's field Since.
+	WithinDays int    `json:"within_days,omitempty"`
+	Since      string `json:"since,omitempty"`
 }
 
 // Case is what is handed in, in one kind of case.
@@ -105,6 +112,8 @@ type Paper struct {
 	Copies  int    `json:"copies,omitempty"`
 	Note    string `json:"note,omitempty"`
 	IfKnown bool   `json:"known_if_online,omitempty"` // needn't be brought where a connected register has it
+
+	Optional bool `json:"optional,omitempty"` // needed only in the case that Note describes
 }
 
 // Ask is something that has to be asked of the citizen.
@@ -174,13 +183,17 @@ func load() (*List, error) {
 	if err := json.Unmarshal(replaced, &l.successors); err != nil {
 		return nil, fmt.Errorf("read the replaced procedures: %w", err)
 	}
+	pack, err := packs.Commune()
+	if err != nil {
+		return nil, err
+	}
 	for _, file := range [][]byte{mostUsed, social} {
 		var top []*Procedure
 		if err := json.Unmarshal(file, &top); err != nil {
 			return nil, fmt.Errorf("read the most used procedures: %w", err)
 		}
 		for _, p := range top {
-			p.MostUsed = true
+			p.MostUsed, p.Asks = true, asksOf(pack, p.Code)
 			if next, has := l.successors[p.Code]; has {
 				p.Replaced = &next
 			}
@@ -197,6 +210,24 @@ func load() (*List, error) {
 		}
 	}
 	return l, nil
+}
+
+// asksOf returns what the pack's dossiers ask for a procedure.
+func asksOf(pack *schema.Pack, code string) (asks []Ask) {
+	dossiers, _ := pack.Collection("dossiers")
+	for _, q := range dossiers.Answers.Procedures[code].Questions {
+		ask := Ask{Name: q.ID, Label: q.Label, Type: "text", Required: q.Required}
+		switch f, _ := dossiers.Field(q.Field); {
+		case f.Type == schema.Date:
+			ask.Type = "date"
+		case f.Type == schema.Integer:
+			ask.Type = "number"
+		case strings.HasSuffix(q.ID, "_id"):
+			ask.Type = "code"
+		}
+		asks = append(asks, ask)
+	}
+	return asks
 }
 
 func (l *List) add(e entry) {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -160,6 +161,11 @@ func personOf(c *schema.Collection, v *engine.View) Person {
 		Name: text(v.Values, c.Person.Name), Number: text(v.Values, c.Person.Number), Phone: text(v.Values, c.Person.Phone),
 		Address: text(v.Values, c.Person.Address), Email: text(v.Values, c.Person.Email), Born: text(v.Values, c.Person.Born),
 		Times: 1, Last: v,
+	}
+	if born, ok := c.Field(c.Person.Born); ok && p.Born == "" {
+		if year, known := v.Values[born.Year].(int64); known {
+			p.Born = strconv.FormatInt(year, 10)
+		}
 	}
 	p.Born = cmp.Or(p.Born, birthYear(p.Number))
 	return p

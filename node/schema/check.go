@@ -1,7 +1,10 @@
 package schema
 
 import (
+	"fmt"
+	"regexp"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 )
@@ -12,10 +15,11 @@ const (
 	SeverityRefuse = "refuse" // refuses the save
 )
 
-// Check is a declared rule about one record. It has one of two forms:
+// Check is a declared rule about one record. It has one of three forms:
 //
 //	order: [A, B]     the date or hour A is not after B, where both are there
 //	when: …, then: …  where the first condition holds, the second does too
+//	each: [A, B, …]   each of these fields that is filled matches a pattern, or is not after a date
 type Check struct {
 	ID       string     `yaml:"id"`
 	Order    []string   `yaml:"order"`
@@ -23,6 +27,15 @@ type Check struct {
 	Then     *Condition `yaml:"then"`
 	Severity string     `yaml:"severity"`
 	Message  node.Text  `yaml:"message"` // what is odd and what to look at; never a value
+
+	// These are left out of JSON while empty, because views take their digests from it.
+	Years    int      `yaml:"years" json:",omitempty"` // with Order: at least so many years lie between the dates
+	Each     []string `yaml:"each" json:",omitempty"`
+	Matches  string   `yaml:"matches" json:",omitempty"` // a regular expression for the whole value
+	NotAfter string   `yaml:"not_after" json:",omitempty"`
+	Advisory bool     `yaml:"advisory" json:",omitempty"` // see [Flag.Advisory]
+
+	pattern *regexp.Regexp
 }
 
 // Condition asks one thing of one field: that it has a value or has none (Set),
@@ -40,6 +53,8 @@ type Flag struct {
 	Check   string
 	Message node.Text
 	Fields  []string
+	// Advisory marks a warning about what the citizen said. It may be true all the same, so it holds nothing up.
+	Advisory bool
 }
 
 // Flags are the checks of severity flag that the record fails. values is the
@@ -72,16 +87,54 @@ func (c *Collection) failing(severity string, values map[string]any) []Flag {
 	var out []Flag
 	for i := range c.Checks {
 		k := &c.Checks[i]
-		if k.Severity == severity && !c.holds(k, values) {
-			out = append(out, Flag{Check: k.ID, Message: k.Message, Fields: k.Fields()})
+		switch {
+		case k.Severity != severity:
+		case len(k.Each) > 0:
+			out = append(out, c.failingEach(k, values)...)
+		case !c.holds(k, values):
+			out = append(out, Flag{Check: k.ID, Message: k.Message, Fields: k.Fields(), Advisory: k.Advisory})
 		}
 	}
 	return out
 }
 
+// failingEach returns a flag for each field that fails. Its message begins with the field's label.
+func (c *Collection) failingEach(k *Check, values map[string]any) (flags []Flag) {
+	for _, name := range k.Each {
+		if k.NotAfter != "" && c.inOrder(name, k.NotAfter, 0, values) || k.NotAfter == "" && k.matches(values[name]) {
+			continue
+		}
+		label := c.byName[name].Label
+		message := node.Text{VI: label.VI + " " + k.Message.VI, EN: label.EN + " " + k.Message.EN}
+		flags = append(flags, Flag{Check: k.ID, Message: message, Fields: []string{name}, Advisory: k.Advisory})
+	}
+	return flags
+}
+
+func (k *Check) matches(value any) bool {
+	if value == nil {
+		return true
+	}
+	text := fmt.Sprint(value)
+	return k.pattern.MatchString(text) || IsNone(text)
+}
+
+func (c *Collection) resolveChecks() {
+	for i := range c.Checks {
+		if k := &c.Checks[i]; k.Matches != "" {
+			k.pattern, _ = regexp.Compile("^(?:" + k.Matches + ")$") // verifying reports a bad one
+		}
+	}
+}
+
 // Fields are the fields that the check looks at.
 func (k *Check) Fields() []string {
-	if len(k.Order) > 0 {
+	switch {
+	case k.NotAfter != "":
+		return append(slices.Clone(k.Each), k.NotAfter)
+	case len(k.Each) > 0:
+		return slices.Clone(k.Each)
+	case len(k.Order) > 0:
 		return slices.Clone(k.Order)
 	}
 	return slices.Compact([]string{k.When.Field, k.Then.Field})
@@ -89,21 +142,24 @@ func (k *Check) Fields() []string {
 
 func (c *Collection) holds(k *Check, values map[string]any) bool {
 	if len(k.Order) > 0 {
-		return c.inOrder(k.Order[0], k.Order[1], values)
+		return k.When != nil && !k.When.met(values) || c.inOrder(k.Order[0], k.Order[1], k.Years, values)
 	}
 	return !k.When.met(values) || k.Then.met(values)
 }
 
 // inOrder compares by the office's days: a date without an hour is after a
-// moment only if all of its day is.
-func (c *Collection) inOrder(a, b string, values map[string]any) bool {
+// moment only if all of its day is. A year alone stands for its first day.
+func (c *Collection) inOrder(a, b string, years int, values map[string]any) bool {
 	if from, clock := values[a].(string); clock && c.isClock(a) {
 		to, given := values[b].(string)
 		return !given || from <= to // both are hh:mm
 	}
 	first, _ := c.span(a, values)
+	if year, ok := values[c.yearOf(a)].(int64); ok && first == nil {
+		first = new(time.Date(int(year), time.January, 1, 0, 0, 0, 0, c.office).UnixMilli())
+	}
 	_, last := c.span(b, values)
-	return first == nil || last == nil || *first <= *last
+	return first == nil || last == nil || time.UnixMilli(*first).In(c.office).AddDate(years, 0, 0).UnixMilli() <= *last
 }
 
 func (c *Collection) isClock(name string) bool {

@@ -183,6 +183,8 @@ func (p *Pack) resolve() {
 			f.setDefaults()
 			c.byName[f.Name], c.byID[f.ID] = f, f
 		}
+		c.resolveAnswers()
+		c.resolveChecks()
 	}
 }
 
@@ -206,5 +208,8 @@ func (f *Field) setDefaults() {
 	}
 	if f.Policy == "" && f.Kind == KindAssign {
 		f.Policy = PolicyLWW
+		if f.Answer {
+			f.Policy = PolicyReview
+		}
 	}
 }

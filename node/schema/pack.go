@@ -160,6 +160,9 @@ type Collection struct {
 
 	UniqueTitle bool `yaml:"unique_title"` // a machine refuses to give two records the same title
 
+	Fee     *FeeFields `yaml:"fee"`     // nil: the records have no fee
+	Answers *Answers   `yaml:"answers"` // nil: procedures ask nothing
+
 	// Slips names the field behind each value that the forms of package slips ask for; nil:
 	// none is printed of the records. What was printed is in the field kept by KeeperSlips.
 	Slips map[string]string `yaml:"slips"`
@@ -379,6 +382,11 @@ type Field struct {
 	// LabelOf names the code field whose label a form writes here when the code is
 	// chosen; what a person has written there stays. Empty: none.
 	LabelOf string `yaml:"label_of"`
+
+	// Answer marks the answer to a procedure's question; see [Answers]. It is personal data, and stands in no section.
+	Answer bool `yaml:"answer" json:",omitempty"`
+	// Year names the integer field that holds the year of this date, if only that is known.
+	Year string `yaml:"year" json:",omitempty"`
 
 	// Link is left out of JSON, from which views take their digests: it changes no index row.
 	Link *Link `yaml:"link" json:"-"`

@@ -2,6 +2,7 @@ package schema
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 )
 
@@ -113,7 +114,12 @@ func (v *verifier) checks(key string, c *Collection, fields map[string]*Field) {
 
 func (v *verifier) checkForm(key string, k *Check, fields map[string]*Field) {
 	switch {
-	case len(k.Order) == 2 && k.When == nil && k.Then == nil:
+	case len(k.Each) > 0:
+		v.checkEach(key, k, fields)
+	case len(k.Order) == 2 && k.Then == nil:
+		if k.When != nil {
+			v.condition(key+".when", k.When, fields)
+		}
 		if a, b := fields[k.Order[0]], fields[k.Order[1]]; a != nil && b != nil && a.Form == FormTime && b.Form == FormTime {
 			return
 		}
@@ -124,6 +130,21 @@ func (v *verifier) checkForm(key string, k *Check, fields map[string]*Field) {
 		v.condition(key+".then", k.Then, fields)
 	default:
 		v.want(false, key, "want either order: [A, B] with two dates or two hours, or when and then")
+	}
+}
+
+func (v *verifier) checkEach(key string, k *Check, fields map[string]*Field) {
+	alone := len(k.Order) == 0 && k.When == nil && k.Then == nil
+	v.want(alone && (k.Matches == "") != (k.NotAfter == ""), key, "each goes with just one of matches and not_after")
+	_, err := regexp.Compile(k.Matches)
+	v.want(err == nil, key+".matches", "want a regular expression: %v", err)
+	v.optional(fields, k.NotAfter, key+".not_after", Date, Datetime)
+	types := []Type{Text, Integer}
+	if k.NotAfter != "" {
+		types = []Type{Date, Datetime}
+	}
+	for _, name := range k.Each {
+		v.named(fields, name, key+".each", types...)
 	}
 }
 

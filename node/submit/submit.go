@@ -103,7 +103,9 @@ func dossierOf(v *engine.View) Dossier {
 // disagree on, and what the adapter needs, if this program has it.
 func lacks(v *engine.View, by *Adapter) (all []node.Text) {
 	for _, flag := range v.Flags {
-		all = append(all, flag.Message)
+		if !flag.Advisory {
+			all = append(all, flag.Message)
+		}
 	}
 	if len(v.Conflicts) > 0 {
 		all = append(all, node.Text{VI: "Có ô mang hai giá trị khác nhau; hãy chọn một", EN: "A field has two different values; choose one"})

@@ -313,7 +313,7 @@ collections:
          hint: {vi: "0 là miễn phí", en: "0: free of charge"}}
       - {id: 37, name: ThoiHan, label: {vi: Thời hạn theo quy định, en: Term}, type: text, max: 100, policy: lww,
          hint: {vi: "Như quy định lúc tiếp nhận, ví dụ 3 ngày làm việc", en: "As it was at the receipt, in Vietnamese"}}
-      - {id: 38, name: NgaySinh, label: {vi: Ngày sinh, en: Date of birth}, type: date, policy: review}
+      - {id: 38, name: NgaySinh, label: {vi: Ngày sinh, en: Date of birth}, type: date, year: NamSinh, policy: review}
       - {id: 45, name: BoPhan, label: {vi: Bộ phận, en: Department}, type: code, list: BoPhan, filter: true}
       - {id: 46, name: Thon, label: {vi: "Thôn, tổ dân phố", en: Hamlet}, type: code, list: Thon, filter: true}
       - {id: 39, name: NoiDungKhai, label: {vi: Nội dung khai, en: What was asked}, type: list, max: 500, search: true, policy: lww,
@@ -337,16 +337,462 @@ collections:
       - {id: 84, name: XinGiaHanLuc, label: {vi: Chờ duyệt gia hạn, en: Awaiting approval of an extension}, type: datetime, sortable: true, kept_by: requests}
       - {id: 85, name: HanDeNghi, label: {vi: Ngày hẹn đề nghị, en: Proposed due date}, type: datetime, kept_by: requests}
       - {id: 86, name: LyDoGiaHan, label: {vi: Lý do xin gia hạn, en: Reason for the extension}, type: multiline, max: 2000, kept_by: requests}
+      # A person who knows only the year of her birth has it here, and NgaySinh stays empty.
+      - {id: 100, name: NamSinh, label: {vi: Năm sinh, en: Year of birth}, type: integer, policy: review,
+         hint: {vi: Khi chỉ biết năm, en: If only the year is known}}
+      - {id: 101, name: LyDoMienPhi, label: {vi: Lý do miễn phí, en: Reason for the exemption}, type: code,
+         list: LyDoMienPhi, max: 200}
+      - {id: 102, name: NgayThuPhi, label: {vi: Thu phí lúc, en: Fee paid}, type: datetime, filter: true,
+         sortable: true, policy: review}
+      - {id: 103, name: NguoiThuPhi, label: {vi: Người thu phí, en: Who took the fee}, type: text, person: true,
+         policy: review}
+      - {id: 104, name: SoBienLai, label: {vi: Số biên lai điện tử, en: Electronic receipt number}, type: text, max: 64,
+         search: true, policy: review}
+      # Answers to the questions of procedures, which are listed under "answers" below.
+      - {id: 110, name: TenTre, label: {vi: Họ tên trẻ, en: Child's name}, type: text, person: true, answer: true}
+      - {id: 111, name: GioiTinhTre, label: {vi: Giới tính của trẻ, en: Child's sex}, type: code, list: GioiTinh,
+         answer: true}
+      - {id: 112, name: NgaySinhTre, label: {vi: Ngày sinh của trẻ, en: Child's date of birth}, type: date,
+         year: NamSinhTre, answer: true}
+      - {id: 113, name: NamSinhTre, label: {vi: Năm sinh của trẻ, en: Child's year of birth}, type: integer,
+         answer: true}
+      - {id: 114, name: SoDinhDanhTre, label: {vi: Số định danh của trẻ, en: Child's identity number}, type: text,
+         max: 64, answer: true}
+      - {id: 115, name: DanTocTre, label: {vi: Dân tộc của trẻ, en: Child's ethnicity}, type: code, list: DanToc,
+         answer: true}
+      - {id: 116, name: NoiSinh, label: {vi: Nơi sinh của trẻ, en: Child's place of birth}, type: text, max: 450,
+         answer: true}
+      - {id: 117, name: QueQuan, label: {vi: Quê quán của trẻ, en: Child's home town}, type: text, max: 450,
+         answer: true}
+      - {id: 118, name: TenMe, label: {vi: Họ tên mẹ, en: Mother's name}, type: text, person: true, answer: true}
+      - {id: 119, name: SoDinhDanhMe, label: {vi: Số định danh của mẹ, en: Mother's identity number}, type: text,
+         max: 64, answer: true}
+      - {id: 120, name: TenCha, label: {vi: Họ tên cha, en: Father's name}, type: text, person: true, answer: true}
+      - {id: 121, name: SoDinhDanhCha, label: {vi: Số định danh của cha, en: Father's identity number}, type: text,
+         max: 64, answer: true}
+      - {id: 122, name: TenChaMe, label: {vi: Họ tên cha hoặc mẹ, en: Parent's name}, type: text, person: true,
+         answer: true}
+      - {id: 123, name: SoDinhDanhChaMe, label: {vi: Số định danh của cha hoặc mẹ, en: Parent's identity number},
+         type: text, max: 64, answer: true}
+      - {id: 124, name: TenVoChong, label: {vi: Họ tên người kết hôn cùng, en: Partner's name}, type: text,
+         person: true, answer: true}
+      - {id: 125, name: GioiTinhVoChong, label: {vi: Giới tính người kết hôn cùng, en: Partner's sex}, type: code,
+         list: GioiTinh, answer: true}
+      - {id: 126, name: NgaySinhVoChong, label: {vi: Ngày sinh người kết hôn cùng, en: Partner's date of birth},
+         type: date, year: NamSinhVoChong, answer: true}
+      - {id: 127, name: NamSinhVoChong, label: {vi: Năm sinh người kết hôn cùng, en: Partner's year of birth},
+         type: integer, answer: true}
+      - {id: 128, name: SoDinhDanhVoChong, label: {vi: Số định danh người kết hôn cùng, en: Partner's identity number},
+         type: text, max: 64, answer: true}
+      - {id: 129, name: DanTocVoChong, label: {vi: Dân tộc người kết hôn cùng, en: Partner's ethnicity}, type: code,
+         list: DanToc, answer: true}
+      - {id: 130, name: NoiOVoChong, label: {vi: Nơi cư trú người kết hôn cùng, en: Partner's residence}, type: text,
+         max: 450, answer: true}
+      - {id: 131, name: TinhTrangHonNhan, label: {vi: Tình trạng hôn nhân, en: Marital status}, type: text, max: 450,
+         answer: true}
+      - {id: 132, name: NgayTraoGiay, label: {vi: Ngày trao giấy kết hôn, en: Day of the ceremony}, type: date,
+         answer: true}
+      - {id: 133, name: NoiKetHon, label: {vi: Nơi dự định kết hôn, en: Intended place of marriage}, type: text,
+         max: 450, answer: true}
+      - {id: 134, name: TenNguoiMat, label: {vi: Họ tên người mất, en: Name of the deceased}, type: text, person: true,
+         answer: true}
+      - {id: 135, name: SoDinhDanhNguoiMat, label: {vi: Số định danh người mất, en: Identity number of the deceased},
+         type: text, max: 64, answer: true}
+      - {id: 136, name: NgaySinhNguoiMat, label: {vi: Ngày sinh người mất, en: Date of birth of the deceased},
+         type: date, year: NamSinhNguoiMat, answer: true}
+      - {id: 137, name: NamSinhNguoiMat, label: {vi: Năm sinh người mất, en: Year of birth of the deceased},
+         type: integer, answer: true}
+      - {id: 138, name: NgayMat, label: {vi: Ngày mất, en: Date of death}, type: date, answer: true}
+      - {id: 139, name: GioMat, label: {vi: Giờ mất, en: Time of death}, type: text, max: 450, answer: true}
+      - {id: 140, name: NoiMat, label: {vi: Nơi mất, en: Place of death}, type: text, max: 450, answer: true}
+      - {id: 141, name: NguyenNhanMat, label: {vi: Nguyên nhân mất, en: Cause of death}, type: text, max: 450,
+         answer: true}
+      - {id: 142, name: NoiOCuoi, label: {vi: Nơi cư trú cuối cùng, en: Last residence}, type: text, max: 450,
+         answer: true}
+      - {id: 143, name: GiayBaoTu, label: {vi: Giấy báo tử, en: Death notice}, type: text, max: 450, answer: true}
+      - {id: 144, name: TenDuongSu, label: {vi: "Họ tên người hưởng, đương sự", en: Name of the person concerned},
+         type: text, person: true, answer: true}
+      - {id: 145, name: SoDinhDanhDuongSu,
+         label: {vi: "Số định danh người hưởng, đương sự", en: Identity number of the person concerned}, type: text,
+         max: 64, answer: true}
+      - {id: 146, name: NgaySinhDuongSu,
+         label: {vi: "Ngày sinh người hưởng, đương sự", en: Date of birth of the person concerned}, type: date,
+         year: NamSinhDuongSu, answer: true}
+      - {id: 147, name: NamSinhDuongSu,
+         label: {vi: "Năm sinh người hưởng, đương sự", en: Year of birth of the person concerned}, type: integer,
+         answer: true}
+      - {id: 148, name: TenGiamHo, label: {vi: Họ tên người giám hộ, en: Guardian's name}, type: text, person: true,
+         answer: true}
+      - {id: 149, name: SoDinhDanhGiamHo, label: {vi: Số định danh người giám hộ, en: Guardian's identity number},
+         type: text, max: 64, answer: true}
+      - {id: 150, name: LoaiGiamHo, label: {vi: Loại giám hộ, en: Kind of guardianship}, type: text, max: 450,
+         answer: true}
+      - {id: 151, name: QuanHe, label: {vi: Quan hệ với đương sự, en: Relationship}, type: text, max: 450, answer: true}
+      - {id: 152, name: LyDoDeNghi, label: {vi: Lý do đề nghị, en: Reason for the request}, type: text, max: 450,
+         answer: true}
+      - {id: 153, name: MucDich, label: {vi: Mục đích sử dụng giấy, en: Purpose}, type: text, max: 450, answer: true}
+      - {id: 154, name: NoiDungDeNghi, label: {vi: Việc đề nghị, en: What is requested}, type: text, max: 450,
+         answer: true}
+      - {id: 155, name: ChungCu, label: {vi: Chứng cứ đã nộp, en: Evidence}, type: text, max: 450, answer: true}
+      - {id: 156, name: NguoiLamChung, label: {vi: Người làm chứng, en: Witnesses}, type: text, max: 450, answer: true}
+      - {id: 157, name: TenGiayTo, label: {vi: Giấy tờ cần chứng thực, en: Paper to certify}, type: text, max: 450,
+         answer: true}
+      - {id: 158, name: SoTrang, label: {vi: Số trang bản chính, en: Pages of the original}, type: integer,
+         answer: true}
+      - {id: 159, name: SoBan, label: {vi: Số bản xin cấp, en: Copies requested}, type: integer, answer: true}
+      - {id: 160, name: SoChungThuc, label: {vi: Số chứng thực, en: Certification number}, type: text, max: 450,
+         answer: true}
+      - {id: 161, name: QuyenSo, label: {vi: Quyển số, en: Book number}, type: text, max: 450, answer: true}
+      - {id: 162, name: NguoiKyChungThuc, label: {vi: Người ký chứng thực, en: Certified by}, type: text, max: 450,
+         answer: true}
+      - {id: 163, name: SoGiayCu, label: {vi: Số của giấy đã cấp, en: Number of the earlier paper}, type: text,
+         max: 450, answer: true}
+      - {id: 164, name: NgayGiayCu, label: {vi: Ngày của giấy đã cấp, en: Date of the earlier paper}, type: date,
+         answer: true}
+      - {id: 165, name: NoiDaDangKy, label: {vi: Nơi đã đăng ký, en: Place of registration}, type: text, max: 450,
+         answer: true}
+      - {id: 166, name: SoSoDo, label: {vi: Số sổ đỏ, en: Land certificate number}, type: text, max: 450, answer: true}
+      - {id: 167, name: SoToBanDo, label: {vi: Số tờ bản đồ, en: Map sheet}, type: text, max: 450, answer: true}
+      - {id: 168, name: SoThua, label: {vi: Số thửa, en: Parcel number}, type: text, max: 450, answer: true}
+      - {id: 169, name: DiaChiNhaDat, label: {vi: "Địa chỉ nhà, đất", en: Address of the property}, type: text,
+         max: 450, answer: true}
+      - {id: 170, name: DienTich, label: {vi: Diện tích (m2), en: Area (m2)}, type: text, max: 64, answer: true}
+      - {id: 171, name: SoThuaMoi, label: {vi: Số thửa sau khi làm, en: Parcels afterwards}, type: integer,
+         answer: true}
+      - {id: 172, name: DoiChu, label: {vi: Có đổi chủ không, en: Change of owner}, type: text, max: 450, answer: true}
+      - {id: 173, name: DoLai, label: {vi: Có đo lại không, en: New survey}, type: text, max: 450, answer: true}
+      - {id: 174, name: TheChap, label: {vi: Sổ có đang thế chấp không, en: Mortgaged}, type: text, max: 450,
+         answer: true}
+      - {id: 175, name: DatDangDung, label: {vi: Đất đang dùng vào việc gì, en: Present use of the land}, type: text,
+         max: 450, answer: true}
+      - {id: 176, name: DatSeDung, label: {vi: Đất sẽ dùng vào việc gì, en: Intended use of the land}, type: text,
+         max: 450, answer: true}
+      - {id: 177, name: NguonGocDat, label: {vi: Nguồn gốc đất, en: Origin of the land}, type: text, max: 450,
+         answer: true}
+      - {id: 178, name: DungDatTu, label: {vi: Dùng đất từ khi nào, en: Land used since}, type: text, max: 450,
+         answer: true}
+      - {id: 179, name: TaiSanTrenDat, label: {vi: "Nhà, công trình trên đất", en: Buildings on the land}, type: text,
+         max: 450, answer: true}
+      - {id: 180, name: TranhChap, label: {vi: "Tranh chấp nhà, đất", en: Dispute}, type: text, max: 450, answer: true}
+      - {id: 181, name: TenBenKia, label: {vi: Họ tên bên kia, en: Other party's name}, type: text, person: true,
+         answer: true}
+      - {id: 182, name: DiaChiBenKia, label: {vi: Địa chỉ bên kia, en: Other party's address}, type: text, max: 450,
+         answer: true}
+      - {id: 183, name: SoNguoiO, label: {vi: Số người ở, en: Occupants}, type: integer, answer: true}
+      - {id: 184, name: HinhThucO, label: {vi: "Thuê, mượn hay ở nhờ", en: Tenure}, type: text, max: 450, answer: true}
+      - {id: 185, name: TenChuNha, label: {vi: Họ tên chủ nhà, en: House owner's name}, type: text, person: true,
+         answer: true}
+      - {id: 186, name: DienHuong, label: {vi: Thuộc diện nào, en: Eligible group}, type: text, max: 450, answer: true}
+      - {id: 187, name: LoaiHo, label: {vi: Hộ nghèo hay cận nghèo, en: Poor or near-poor household}, type: text,
+         max: 450, answer: true}
+      - {id: 188, name: CheDoDangHuong, label: {vi: Chế độ đang hưởng, en: Current benefits}, type: text, max: 450,
+         answer: true}
+      - {id: 189, name: KhuyetTat, label: {vi: Tình trạng khuyết tật, en: Disability}, type: text, max: 450,
+         answer: true}
+      - {id: 190, name: ThanNhan, label: {vi: "Con, thân nhân", en: Children and relatives}, type: text, max: 450,
+         answer: true}
+      - {id: 191, name: NguoiNhanThay, label: {vi: Người nhận tiền thay, en: Payee}, type: text, person: true,
+         answer: true}
+      - {id: 192, name: CachNhanTien, label: {vi: Cách nhận tiền, en: Method of payment}, type: text, max: 450,
+         answer: true}
+      - {id: 193, name: TaiKhoan, label: {vi: Tài khoản nhận tiền, en: Bank account}, type: text, max: 450,
+         answer: true}
+      - {id: 194, name: TruongLop, label: {vi: "Trường, lớp", en: School and class}, type: text, max: 450, answer: true}
+      - {id: 195, name: DenNha, label: {vi: Hội đồng cần đến nhà, en: Home visit}, type: text, max: 450, answer: true}
+      - {id: 196, name: CachTruong, label: {vi: Nhà cách trường (km), en: Distance to school (km)}, type: text, max: 64,
+         answer: true}
+      - {id: 197, name: DiaHinh, label: {vi: Đường đến trường, en: Way to school}, type: text, max: 450, answer: true}
 
     sections:
       - label: {vi: Hồ sơ, en: Dossier}
         fields: [MaTTHC, TenTTHC, NoiDungKhai, MaLinhVuc, KenhThucHien, TrangThaiHoSo, LyDo, BoPhan, GiaoCho, YKien, MaHoSo, MaTrenCong]
       - label: {vi: Người nộp, en: Applicant}
-        fields: [ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, SoDienThoai, Email, DiaChi, Thon]
+        fields: [ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, NamSinh, SoDienThoai, Email, DiaChi, Thon]
       - label: {vi: Thời hạn, en: Dates}
         fields: [MaDonViTiepNhan, NoiTiepNhan, NgayNop, NgayTiepNhan, NgayDenCoQuanGiaiQuyet, ThoiHan, NgayHenTra, CachTinhHan, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, NguoiTra, NguoiNhan]
       - label: {vi: Giấy tờ và kết quả, en: Papers and result}
-        fields: [ThanhPhanHoSo, GiayToDaNhan, GiayToConThieu, GiayToDinhKem, TaiLieuNop, Phi, DanhSachLePhi, MaKetQua]
+        fields: [ThanhPhanHoSo, GiayToDaNhan, GiayToConThieu, GiayToDinhKem, TaiLieuNop, MaKetQua]
+      - label: {vi: "Phí, lệ phí", en: Fee}
+        fields: [Phi, LyDoMienPhi, NgayThuPhi, NguoiThuPhi, SoBienLai, DanhSachLePhi]
+
+    fee: {amount: Phi, paid: NgayThuPhi, officer: NguoiThuPhi, receipt: SoBienLai, exemption: LyDoMienPhi,
+      copies: SoBan, pages: SoTrang}
+
+    # What each procedure asks. Stored dossiers are read by these labels, so a label is never reworded.
+    answers:
+      lines: NoiDungKhai
+      roles:
+        mother: {label: {vi: Mẹ của trẻ, en: The mother}, name: TenMe, number: SoDinhDanhMe, sex: female}
+        father: {label: {vi: Cha của trẻ, en: The father}, name: TenCha, number: SoDinhDanhCha, sex: male}
+        parent: {label: {vi: Cha hoặc mẹ, en: The parent}, name: TenChaMe, number: SoDinhDanhChaMe}
+        guardian: {label: {vi: Người giám hộ, en: The guardian}, name: TenGiamHo, number: SoDinhDanhGiamHo}
+        self: {label: {vi: Chính đương sự, en: The person concerned}, name: TenDuongSu, number: SoDinhDanhDuongSu,
+          born: NgaySinhDuongSu}
+      procedures:
+        "1.001193": # Khai sinh
+          applicant: [mother, father]
+          questions:
+            - {id: child_name, field: TenTre, label: "Họ, chữ đệm, tên trẻ", required: true}
+            - {id: child_sex, field: GioiTinhTre, label: Giới tính, required: true}
+            - {id: child_birth_date, field: NgaySinhTre, label: Ngày sinh, required: true}
+            - {id: birth_place, field: NoiSinh, label: Nơi sinh, required: true}
+            - {id: child_ethnicity, field: DanTocTre, label: Dân tộc, required: true}
+            - {id: home_town, field: QueQuan, label: Quê quán, required: true}
+            - {id: mother_name, field: TenMe}
+            - {id: mother_id, field: SoDinhDanhMe}
+            - {id: father_name, field: TenCha}
+            - {id: father_id, field: SoDinhDanhCha}
+        "1.000894": # Kết hôn
+          questions:
+            - {id: partner_name, field: TenVoChong, required: true}
+            - {id: partner_sex, field: GioiTinhVoChong}
+            - {id: partner_birth_date, field: NgaySinhVoChong, required: true}
+            - {id: partner_id, field: SoDinhDanhVoChong, required: true}
+            - {id: partner_ethnicity, field: DanTocVoChong, required: true}
+            - {id: partner_residence, field: NoiOVoChong, required: true}
+            - {id: status_check, field: TinhTrangHonNhan, label: Kết quả tra cứu hôn nhân của hai bên}
+            - {id: handover_date, field: NgayTraoGiay, label: Ngày trao giấy chứng nhận}
+        "1.000656": # Khai tử
+          questions:
+            - {id: dead_name, field: TenNguoiMat, required: true}
+            - {id: dead_id, field: SoDinhDanhNguoiMat}
+            - {id: dead_birth_date, field: NgaySinhNguoiMat}
+            - {id: death_date, field: NgayMat, label: Ngày mất (dương lịch), required: true}
+            - {id: death_time, field: GioMat}
+            - {id: death_place, field: NoiMat, required: true}
+            - {id: death_cause, field: NguyenNhanMat, label: Nguyên nhân}
+            - {id: last_residence, field: NoiOCuoi, required: true}
+            - {id: notice_number, field: GiayBaoTu, label: Số giấy báo tử}
+            - {id: relation, field: QuanHe, label: Quan hệ với người mất, required: true}
+        "2.000815": # Chứng thực bản sao
+          questions:
+            - {id: doc_title, field: TenGiayTo, label: Tên giấy tờ, required: true}
+            - {id: page_count, field: SoTrang, required: true}
+            - {id: copy_count, field: SoBan, label: Số bản sao, required: true}
+            - {id: cert_number, field: SoChungThuc}
+            - {id: book_number, field: QuyenSo}
+            - {id: signer, field: NguoiKyChungThuc, label: "Người ký, chức danh"}
+        "2.000884": # Chứng thực chữ ký
+          questions:
+            - {id: doc_title, field: TenGiayTo, label: Tên giấy tờ, required: true}
+            - {id: doc_count, field: SoBan, label: Số bản, required: true}
+            - {id: sign_kind, field: NoiDungDeNghi, label: "Ký, điểm chỉ, hay không thể ký", required: true}
+            - {id: cert_number, field: SoChungThuc}
+            - {id: book_number, field: QuyenSo}
+            - {id: signer, field: NguoiKyChungThuc, label: "Người ký chứng thực, chức danh"}
+        "1.004873": # Tình trạng hôn nhân
+          questions:
+            - {id: purpose, field: MucDich, label: Dùng để làm gì, required: true}
+            - {id: marital_status, field: TinhTrangHonNhan, required: true}
+            - {id: proof_number, field: SoGiayCu, label: Số bản án hoặc trích lục khai tử}
+            - {id: proof_date, field: NgayGiayCu, label: Ngày của giấy đó}
+            - {id: partner_name, field: TenVoChong, label: Sẽ kết hôn với ai}
+            - {id: marriage_place, field: NoiKetHon, label: Nơi dự định đăng ký kết hôn}
+            - {id: copy_count, field: SoBan, label: "Số bản (để kết hôn: 1)", required: true}
+        "2.000635": # Trích lục hộ tịch
+          applicant: [self]
+          questions:
+            - {id: event_kind, field: NoiDungDeNghi, label: "Loại việc (khai sinh, kết hôn, khai tử...)",
+               required: true}
+            - {id: subject_name, field: TenDuongSu, label: Họ tên người trong sổ, required: true}
+            - {id: subject_birth_date, field: NgaySinhDuongSu, label: Ngày sinh người đó, required: true}
+            - {id: registered_at, field: NoiDaDangKy, required: true}
+            - {id: registered_date, field: NgayGiayCu, label: Ngày đăng ký}
+            - {id: register_number, field: SoGiayCu, label: "Số, quyển số"}
+            - {id: copy_count, field: SoBan, label: Số bản sao, required: true}
+            - {id: relation, field: QuanHe, label: Quan hệ với người đó}
+        "1.004837": # Đăng ký giám hộ
+          applicant: [guardian]
+          questions:
+            - {id: ward_name, field: TenDuongSu, label: Họ tên người được giám hộ, required: true}
+            - {id: ward_birth_date, field: NgaySinhDuongSu, label: Ngày sinh người được giám hộ, required: true}
+            - {id: ward_id, field: SoDinhDanhDuongSu, label: Số định danh người được giám hộ}
+            - {id: guardian_name, field: TenGiamHo, required: true}
+            - {id: guardian_id, field: SoDinhDanhGiamHo, required: true}
+            - {id: guardian_kind, field: LoaiGiamHo, label: Được cử hay đương nhiên, required: true}
+            - {id: reason, field: LyDoDeNghi, label: Lý do giám hộ, required: true}
+            - {id: relation, field: QuanHe, label: Quan hệ của hai người}
+        "1.001022": # Nhận cha mẹ con
+          applicant: [parent]
+          questions:
+            - {id: child_name, field: TenTre, label: Họ tên con, required: true}
+            - {id: child_birth_date, field: NgaySinhTre, label: Ngày sinh của con, required: true}
+            - {id: child_id, field: SoDinhDanhTre, label: Số định danh của con}
+            - {id: parent_name, field: TenChaMe, required: true}
+            - {id: parent_id, field: SoDinhDanhChaMe, required: true}
+            - {id: relation, field: QuanHe, label: "Nhận cha, nhận mẹ hay nhận con", required: true}
+            - {id: proof, field: ChungCu, required: true}
+            - {id: witnesses, field: NguoiLamChung}
+        "1.012812": # Hòa giải đất đai
+          questions:
+            - {id: other_party, field: TenBenKia, required: true}
+            - {id: other_party_address, field: DiaChiBenKia, required: true}
+            - {id: plot_address, field: DiaChiNhaDat, label: Địa chỉ thửa đất, required: true}
+            - {id: map_sheet, field: SoToBanDo}
+            - {id: plot_number, field: SoThua}
+            - {id: area_m2, field: DienTich, label: Diện tích tranh chấp (m2)}
+            - {id: dispute, field: TranhChap, label: Tranh chấp về việc gì, required: true}
+            - {id: land_origin, field: NguonGocDat}
+        "1.012784": # Tách, hợp thửa
+          questions:
+            - {id: cert_number, field: SoSoDo, required: true}
+            - {id: map_sheet, field: SoToBanDo, required: true}
+            - {id: plot_number, field: SoThua, required: true}
+            - {id: plot_address, field: DiaChiNhaDat, label: Địa chỉ thửa đất, required: true}
+            - {id: area_m2, field: DienTich, label: Diện tích hiện có (m2), required: true}
+            - {id: wanted, field: NoiDungDeNghi, label: Tách hay hợp, required: true}
+            - {id: new_plot_count, field: SoThuaMoi, required: true}
+            - {id: owner_changes, field: DoiChu, required: true}
+        "1.012783": # Cấp đổi sổ đỏ
+          questions:
+            - {id: cert_number, field: SoSoDo, required: true}
+            - {id: map_sheet, field: SoToBanDo, required: true}
+            - {id: plot_number, field: SoThua, required: true}
+            - {id: plot_address, field: DiaChiNhaDat, label: Địa chỉ thửa đất, required: true}
+            - {id: reason, field: LyDoDeNghi, label: Lý do cấp đổi, required: true}
+            - {id: remeasure, field: DoLai, required: true}
+            - {id: mortgage, field: TheChap, required: true}
+        "1.013992": # Chuyển mục đích đất
+          questions:
+            - {id: cert_number, field: SoSoDo, required: true}
+            - {id: map_sheet, field: SoToBanDo, required: true}
+            - {id: plot_number, field: SoThua, required: true}
+            - {id: plot_address, field: DiaChiNhaDat, label: Địa chỉ thửa đất, required: true}
+            - {id: current_use, field: DatDangDung, label: Đang dùng vào việc gì, required: true}
+            - {id: new_use, field: DatSeDung, label: Muốn chuyển sang việc gì, required: true}
+            - {id: area_m2, field: DienTich, label: Diện tích chuyển (m2), required: true}
+        "1.001776": # Trợ cấp xã hội
+          applicant: [self, guardian]
+          questions:
+            - {id: group, field: DienHuong, required: true}
+            - {id: beneficiary_name, field: TenDuongSu, label: Họ tên người hưởng, required: true}
+            - {id: beneficiary_id, field: SoDinhDanhDuongSu, label: Số định danh người hưởng, required: true}
+            - {id: beneficiary_birth_date, field: NgaySinhDuongSu, label: Ngày sinh người hưởng, required: true}
+            - {id: guardian_name, field: TenGiamHo}
+            - {id: guardian_relation, field: QuanHe, label: Quan hệ với người hưởng}
+            - {id: current_benefits, field: CheDoDangHuong}
+            - {id: disability_level, field: KhuyetTat, label: Mức độ khuyết tật}
+            - {id: pay_method, field: CachNhanTien, label: Nhận tiền bằng cách nào, required: true}
+            - {id: bank_account, field: TaiKhoan, label: Số tài khoản}
+        "1.013314": # Xác nhận chỗ ở
+          questions:
+            - {id: home_address, field: DiaChiNhaDat, label: Địa chỉ chỗ ở, required: true}
+            - {id: floor_area_m2, field: DienTich, label: Diện tích sàn (m2), required: true}
+            - {id: people_count, field: SoNguoiO, required: true}
+            - {id: tenure, field: HinhThucO, required: true}
+            - {id: owner_name, field: TenChuNha, required: true}
+            - {id: dispute, field: TranhChap, label: "Nhà, đất có tranh chấp không", required: true}
+            - {id: purpose, field: MucDich, label: Để đăng ký thường trú hay tạm trú, required: true}
+        "1.012753": # Cấp sổ lần đầu
+          questions:
+            - {id: map_sheet, field: SoToBanDo}
+            - {id: plot_number, field: SoThua}
+            - {id: plot_address, field: DiaChiNhaDat, label: Địa chỉ thửa đất, required: true}
+            - {id: area_m2, field: DienTich, required: true}
+            - {id: land_use, field: DatDangDung, label: Đang dùng vào việc gì, required: true}
+            - {id: land_origin, field: NguonGocDat, required: true}
+            - {id: used_since, field: DungDatTu, label: Dùng từ khi nào, required: true}
+            - {id: assets, field: TaiSanTrenDat}
+        "1.116909": # Trợ cấp xã hội
+          applicant: [self]
+          questions:
+            - {id: group, field: DienHuong, required: true}
+            - {id: beneficiary_name, field: TenDuongSu, label: Họ tên người hưởng, required: true}
+            - {id: beneficiary_id, field: SoDinhDanhDuongSu, label: Số định danh người hưởng, required: true}
+            - {id: beneficiary_birth_date, field: NgaySinhDuongSu, label: Ngày sinh người hưởng, required: true}
+            - {id: household_class, field: LoaiHo}
+            - {id: disability, field: KhuyetTat, label: "Mức độ, dạng tật, số giấy xác nhận khuyết tật"}
+            - {id: children, field: ThanNhan, label: "Con đang nuôi: họ tên, số định danh, ngày sinh"}
+            - {id: payee_name, field: NguoiNhanThay, label: Người nhận thay}
+            - {id: pay_method, field: CachNhanTien, label: "Nhận bằng tiền mặt, tài khoản hay ví điện tử",
+               required: true}
+            - {id: bank_account, field: TaiKhoan, label: "Số tài khoản, tên chủ tài khoản, ngân hàng"}
+        "1.014027": # Hưu trí xã hội
+          applicant: [self]
+          questions:
+            - {id: beneficiary_name, field: TenDuongSu, label: Họ tên người hưởng, required: true}
+            - {id: beneficiary_id, field: SoDinhDanhDuongSu, label: Số định danh người hưởng, required: true}
+            - {id: beneficiary_birth_date, field: NgaySinhDuongSu, label: Ngày sinh người hưởng, required: true}
+            - {id: household_class, field: LoaiHo, label: Hộ nghèo hay cận nghèo (nếu dưới 75 tuổi)}
+            - {id: current_benefits, field: CheDoDangHuong, label: "Lương hưu, trợ cấp đang hưởng"}
+            - {id: payee_name, field: NguoiNhanThay, label: Người nhận thay}
+            - {id: pay_method, field: CachNhanTien, label: "Nhận bằng tiền mặt, tài khoản hay ví điện tử",
+               required: true}
+            - {id: bank_account, field: TaiKhoan, label: "Số tài khoản, tên chủ tài khoản, ngân hàng"}
+        "1.116910": # Mai táng, bảo trợ xã hội
+          questions:
+            - {id: deceased_name, field: TenNguoiMat, required: true}
+            - {id: deceased_id, field: SoDinhDanhNguoiMat, required: true}
+            - {id: deceased_birth_date, field: NgaySinhNguoiMat, required: true}
+            - {id: death_date, field: NgayMat, required: true}
+            - {id: death_place, field: NoiMat, required: true}
+            - {id: death_cause, field: NguyenNhanMat, label: Nguyên nhân}
+            - {id: death_notice, field: GiayBaoTu, label: "Số, nơi cấp, ngày cấp giấy báo tử"}
+            - {id: relation, field: QuanHe, label: Quan hệ với người mất, required: true}
+            - {id: pay_method, field: CachNhanTien, label: Nhận bằng tiền mặt hay tài khoản, required: true}
+            - {id: bank_account, field: TaiKhoan, label: "Số tài khoản, tên chủ tài khoản, ngân hàng"}
+        "1.014028": # Mai táng, hưu trí xã hội
+          questions:
+            - {id: deceased_name, field: TenNguoiMat, required: true}
+            - {id: deceased_id, field: SoDinhDanhNguoiMat, required: true}
+            - {id: deceased_birth_date, field: NgaySinhNguoiMat, required: true}
+            - {id: death_date, field: NgayMat, required: true}
+            - {id: death_place, field: NoiMat, required: true}
+            - {id: death_cause, field: NguyenNhanMat, label: Nguyên nhân}
+            - {id: death_notice, field: GiayBaoTu, label: "Số, nơi cấp, ngày cấp giấy báo tử"}
+            - {id: relation, field: QuanHe, label: Quan hệ với người mất, required: true}
+            - {id: pay_method, field: CachNhanTien, label: Nhận bằng tiền mặt hay tài khoản, required: true}
+            - {id: bank_account, field: TaiKhoan, label: "Số tài khoản, tên chủ tài khoản, ngân hàng"}
+        "1.001699": # Xác định khuyết tật
+          applicant: [self, guardian]
+          questions:
+            - {id: person_name, field: TenDuongSu, label: Họ tên người khuyết tật, required: true}
+            - {id: person_id, field: SoDinhDanhDuongSu, label: Số định danh, required: true}
+            - {id: person_birth_date, field: NgaySinhDuongSu, label: Ngày sinh, required: true}
+            - {id: guardian_name, field: TenGiamHo, label: Người đại diện}
+            - {id: difficulty, field: KhuyetTat, label: "Khó khăn về vận động, nghe nói, nhìn, trí tuệ, thần kinh",
+               required: true}
+            - {id: school, field: TruongLop, label: Đang học ở trường nào}
+            - {id: home_visit, field: DenNha, label: Có cần hội đồng đến nhà không}
+        "1.001653": # Cấp lại giấy khuyết tật
+          applicant: [self, guardian]
+          questions:
+            - {id: person_name, field: TenDuongSu, label: Họ tên người khuyết tật, required: true}
+            - {id: person_id, field: SoDinhDanhDuongSu, label: Số định danh, required: true}
+            - {id: person_birth_date, field: NgaySinhDuongSu, label: Ngày sinh, required: true}
+            - {id: guardian_name, field: TenGiamHo, label: Người đại diện}
+            - {id: reason, field: LyDoDeNghi, label: "Mất, hỏng hay sai thông tin", required: true}
+            - {id: old_number, field: SoGiayCu, label: Số giấy cũ}
+        "1.010824": # Người có công từ trần
+          questions:
+            - {id: deceased_name, field: TenNguoiMat, label: Họ tên người có công, required: true}
+            - {id: merit_group, field: DienHuong, label: Thuộc diện người có công nào, required: true}
+            - {id: death_date, field: NgayMat, required: true}
+            - {id: death_notice, field: GiayBaoTu, label: "Số giấy báo tử, trích lục khai tử", required: true}
+            - {id: relation, field: QuanHe, label: Quan hệ với người mất, required: true}
+            - {id: benefit_kind, field: NoiDungDeNghi, label: Xin trợ cấp nào, required: true}
+            - {id: relatives, field: ThanNhan, label: Thân nhân xin hưởng tuất}
+        "1.010803": # Thờ cúng liệt sĩ
+          questions:
+            - {id: martyr_name, field: TenNguoiMat, label: Họ tên liệt sĩ, required: true}
+            - {id: relation, field: QuanHe, label: Quan hệ với liệt sĩ, required: true}
+            - {id: certificate_number, field: SoGiayCu, label: Số Bằng Tổ quốc ghi công}
+            - {id: relatives, field: ThanNhan, label: "Thân nhân liệt sĩ: họ tên, quan hệ, nơi thường trú"}
+        "2.002770": # Học sinh bán trú
+          questions:
+            - {id: pupil_name, field: TenTre, label: Họ tên học sinh, required: true}
+            - {id: pupil_id, field: SoDinhDanhTre, label: Số định danh, required: true}
+            - {id: ethnicity, field: DanTocTre, label: Dân tộc, required: true}
+            - {id: school, field: TruongLop, required: true}
+            - {id: distance_km, field: CachTruong, required: true}
+            - {id: terrain, field: DiaHinh, label: "Phải qua sông, suối, đèo, vùng sạt lở"}
+            - {id: household_class, field: LoaiHo, label: Có thuộc hộ nghèo không}
+        "1.001622": # Ăn trưa mẫu giáo
+          questions:
+            - {id: child_name, field: TenTre, required: true}
+            - {id: child_id, field: SoDinhDanhTre, label: Số định danh của trẻ hoặc cha mẹ, required: true}
+            - {id: school, field: TruongLop, required: true}
+            - {id: group, field: DienHuong, required: true}
 
     # All flag and none refuses: a dossier that comes from another system is as it
     # is, and is better held with a mark than turned away.
@@ -398,3 +844,96 @@ collections:
         then: {field: LyDo, set: true}
         severity: flag
         message: {vi: "Chưa nêu lý do không tiếp nhận, yêu cầu bổ sung hoặc dừng xử lý; hãy ghi lý do", en: "No reason is given for not accepting, asking for papers or stopping; write it"}
+      # Answers, and the applicant's birth.
+      - id: identity-number
+        each: [SoDinhDanhTre, SoDinhDanhMe, SoDinhDanhCha, SoDinhDanhChaMe, SoDinhDanhVoChong,
+          SoDinhDanhNguoiMat, SoDinhDanhDuongSu, SoDinhDanhGiamHo]
+        matches: '([ .]?[0-9]){12}|[A-Za-z][0-9]{7,8}'
+        severity: flag
+        advisory: true
+        message:
+          vi: "cần đủ 12 chữ số; nếu không có, hãy ghi “không có”"
+          en: "should have 12 digits; if there is none, write “không có”"
+      - id: measure
+        each: [DienTich, CachTruong]
+        matches: '[0-9]+([.,][0-9]+)* ?(m2|m²|km)?'
+        severity: flag
+        advisory: true
+        message:
+          vi: "cần một con số, ví dụ 120,5"
+          en: "should be a number, such as 120,5"
+      - id: count
+        each: [SoTrang, SoBan, SoThuaMoi, SoNguoiO]
+        matches: '[1-9][0-9]{0,3}'
+        severity: flag
+        advisory: true
+        message:
+          vi: "cần một số từ 1 đến 9999"
+          en: "should be from 1 to 9999"
+      - id: year-of-birth
+        each: [NamSinh, NamSinhTre, NamSinhVoChong, NamSinhNguoiMat, NamSinhDuongSu]
+        matches: '(18|19|20)[0-9]{2}'
+        severity: flag
+        advisory: true
+        message:
+          vi: "cần một năm có bốn chữ số, ví dụ 1950"
+          en: "should be a year of four digits, such as 1950"
+      - id: date-to-come
+        each: [NgaySinh, NgaySinhTre, NgaySinhVoChong, NgaySinhNguoiMat, NgaySinhDuongSu, NgayMat, NgayGiayCu]
+        not_after: NgayTiepNhan
+        severity: flag
+        advisory: true
+        message:
+          vi: "sau ngày tiếp nhận; hãy xem lại"
+          en: "is after the day of receipt; look at it again"
+      - id: died-before-born
+        order: [NgaySinhNguoiMat, NgayMat]
+        severity: flag
+        advisory: true
+        message:
+          vi: "Ngày mất trước ngày sinh; hãy xem lại hai ngày"
+          en: "Died before being born; look at both dates"
+      # Luật Hôn nhân và gia đình 2014, article 8 (V): a woman has completed 18 years, and a man 20.
+      - id: partner-under-18
+        order: [NgaySinhVoChong, NgayTiepNhan]
+        years: 18
+        severity: flag
+        advisory: true
+        message:
+          vi: "Người kết hôn cùng chưa đủ 18 tuổi; hãy xem lại ngày sinh"
+          en: "The partner is under 18; look at the date of birth"
+      - id: applicant-under-18
+        when: {field: MaTTHC, in: ["1.000894"]}
+        order: [NgaySinh, NgayTiepNhan]
+        years: 18
+        severity: flag
+        advisory: true
+        message:
+          vi: "Người nộp chưa đủ 18 tuổi để kết hôn; hãy xem lại ngày sinh"
+          en: "The applicant is under 18; look at the date of birth"
+      - id: partner-groom-under-20
+        when: {field: GioiTinhVoChong, in: [nam]}
+        order: [NgaySinhVoChong, NgayTiepNhan]
+        years: 20
+        severity: flag
+        advisory: true
+        message:
+          vi: "Bên nam chưa đủ 20 tuổi; hãy xem lại ngày sinh"
+          en: "The groom is under 20; look at the date of birth"
+      - id: applicant-groom-under-20
+        when: {field: GioiTinhVoChong, in: [nu]}
+        order: [NgaySinh, NgayTiepNhan]
+        years: 20
+        severity: flag
+        advisory: true
+        message:
+          vi: "Bên nam chưa đủ 20 tuổi; hãy xem lại ngày sinh của người nộp"
+          en: "The groom is under 20; look at the applicant's date of birth"
+      - id: paid-without-fee
+        when: {field: NgayThuPhi, set: true}
+        then: {field: Phi, set: true}
+        severity: flag
+        advisory: true
+        message:
+          vi: "Đã thu phí nhưng chưa ghi số tiền; hãy điền số tiền"
+          en: "A fee was paid, but its amount is missing; fill it in"

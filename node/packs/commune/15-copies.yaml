@@ -45,6 +45,7 @@ collections:
     sort: {field: NgayChungThuc, desc: true}
     kpi: {received: NgayChungThuc, resolved: NgayChungThuc}
     copies: {name: NguoiYeuCau, paper: GiayTo, pages: SoTrang, copies: SoBan, fee: Phi, at: NgayChungThuc, officer: NguoiThu, signer: NguoiKy, note: GhiChu}
+    fee: {amount: Phi, paid: NgayChungThuc, officer: NguoiThu}
     printed:
       title: {vi: Sổ chứng thực bản sao từ bản chính, en: Register of certified copies}
       columns:

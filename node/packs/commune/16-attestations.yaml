@@ -27,6 +27,7 @@ collections:
     kpi: {received: NgayChungThuc, resolved: NgayChungThuc}
     copies:
       {name: NguoiYeuCau, paper: GiayTo, fee: Phi, at: NgayChungThuc, officer: NguoiThu, signer: NguoiKy, note: GhiChu}
+    fee: {amount: Phi, paid: NgayChungThuc, officer: NguoiThu}
     printed:
       title: {vi: "Sổ chứng thực chữ ký, điểm chỉ", en: Register of attested signatures}
       columns:
@@ -73,6 +74,7 @@ collections:
     asks: [BenA, SoGiayToA, BenB, SoGiayToB, GiayTo, Loai, SoBanGoc, SoTo, SoTrang, Phi]
     kpi: {received: NgayChungThuc, resolved: NgayChungThuc}
     copies: {name: BenA, paper: GiayTo, fee: Phi, at: NgayChungThuc, officer: NguoiThu, signer: NguoiKy, note: GhiChu}
+    fee: {amount: Phi, paid: NgayChungThuc, officer: NguoiThu}
     printed:
       title: {vi: Sổ chứng thực giao dịch, en: Register of attested transactions}
       columns:

@@ -140,14 +140,16 @@ export function isConflicted(record: Rec, name: string): boolean {
   return record.conflicts.includes(name) || record.cells?.[name]?.conflict === true
 }
 
-/** The fields in the order of the form; those that no section names come last. */
+/** The fields in the order of the form; those that no section names come last. Answers have no place in it. */
 export function layout(collection: Collection): { label: Collection['label'] | null; fields: Field[] }[] {
   const named = new Set(collection.sections.flatMap((section) => section.fields))
   const sections = collection.sections.map((section) => ({
     label: section.label,
     fields: section.fields.flatMap((name) => findField(collection, name) ?? []),
   }))
-  const rest = collection.fields.filter((field) => !named.has(field.name) && field.link === undefined)
+  const rest = collection.fields.filter(
+    ({ name, link, answer }) => !named.has(name) && link === undefined && answer !== true,
+  )
   return rest.length === 0 ? sections : [...sections, { label: null, fields: rest }]
 }
 

@@ -1,0 +1,96 @@
+package api
+
+import (
+	"context"
+	"net/http"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// A dossier's answers and its fee: how the schema describes them, and what follows from them before they are saved.
+
+type feeFields struct {
+	Amount    string `json:"amount"`
+	Paid      string `json:"paid" doc:"When it was paid."`
+	Officer   string `json:"officer" doc:"Who took it."`
+	Receipt   string `json:"receipt" doc:"Empty, as the next ones, where there is no such field."`
+	Exemption string `json:"exemption"`
+	Copies    string `json:"copies"`
+	Pages     string `json:"pages"`
+}
+
+type answersLayout struct {
+	Lines      string                   `json:"lines" doc:"The list field that repeats the answers as text."`
+	Procedures map[string]questionnaire `json:"procedures" doc:"By the procedure's code."`
+}
+
+type questionnaire struct {
+	Applicant list[applicantRole] `json:"applicant" doc:"Who the applicant may be, the likeliest first."`
+	Questions list[fieldQuestion] `json:"questions"`
+}
+
+type fieldQuestion struct {
+	ID       string `json:"id" doc:"Its name among the procedure's asks."`
+	Field    string `json:"field"`
+	Label    string `json:"label" doc:"In Vietnamese."`
+	Required bool   `json:"required"`
+}
+
+type applicantRole struct {
+	Label  label  `json:"label"`
+	Name   string `json:"name" doc:"The field with this person's name."`
+	Number string `json:"number"`
+	Born   string `json:"born"`
+	Sex    string `json:"sex" enum:",female,male"`
+}
+
+func answersLayoutOf(c *schema.Collection) *answersLayout {
+	if c.Answers == nil {
+		return nil
+	}
+	layout := &answersLayout{Lines: c.Answers.Lines, Procedures: map[string]questionnaire{}}
+	for code, procedure := range c.Answers.Procedures {
+		var out questionnaire
+		for _, id := range procedure.Applicant {
+			r := c.Answers.Roles[id]
+			out.Applicant = append(out.Applicant, applicantRole{labelOf(r.Label), r.Name, r.Number, r.Born, r.Sex})
+		}
+		for _, q := range procedure.Questions {
+			out.Questions = append(out.Questions, fieldQuestion(q))
+		}
+		layout.Procedures[code] = out
+	}
+	return layout
+}
+
+type preview struct {
+	Warnings list[flag] `json:"warnings" doc:"About what the citizen said. None of them refuses a save."`
+	Fee      *int64     `json:"fee" doc:"In đồng; null if it isn't known, and an officer has to look it up."`
+	FeeBasis string     `json:"fee_basis" doc:"The rule that gives the fee, in Vietnamese."`
+}
+
+func (s *server) registerPreview(api huma.API) {
+	add(s, api, s.signedIn(schema.Read, http.MethodPost, "/collections/{c}/preview", "preview",
+		"The warnings and the fee of a record with these values. Nothing is saved."), s.preview)
+}
+
+func (s *server) preview(_ context.Context, in *createInput) (*answered[preview], error) {
+	c, err := s.collection(in.C)
+	if err != nil {
+		return nil, err
+	}
+	values, err := parseValues(c, in.Body.Values)
+	if err != nil {
+		return nil, at("values.", err)
+	}
+	fee, err := s.desk().Fee(c, values)
+	out := preview{Fee: fee.Amount, FeeBasis: fee.Basis}
+	for _, f := range c.Flags(values) {
+		if f.Advisory {
+			out.Warnings = append(out.Warnings, flag{f.Check, labelOf(f.Message), f.Fields})
+		}
+	}
+	return answerWith(out, err)
+}

@@ -1,0 +1,115 @@
+package reception
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/procedures"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// certifiedCopies is the procedure that is charged by the page, like the book of certified copies.
+const certifiedCopies = "2.000815"
+
+// maxCopies bounds the copies and pages for which a fee is worked out.
+const maxCopies = 9999
+
+// Quote is what a dossier costs.
+type Quote struct {
+	Amount *int64 // in đồng; nil if it isn't known, as where the province sets it
+	Basis  string // the rule that gives it, in Vietnamese
+}
+
+// Fee works out a dossier's fee from its procedure and its answers, by the rules of the day of receipt.
+func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
+	if c.Fee == nil || c.Clock == nil {
+		return Quote{}, nil
+	}
+	if reason := text(values, c.Fee.Exemption); reason != "" {
+		return Quote{new(int64), reason}, nil
+	}
+	received := d.Now().UnixMilli()
+	if at, _, _ := c.Fact(values); at != nil {
+		received = *at
+	}
+	code := text(values, c.Clock.Procedure)
+	rates, err := d.rates(code, d.day(received))
+	if err != nil {
+		return Quote{}, err
+	}
+	copies, given := values[c.Fee.Copies].(int64)
+	if !given {
+		copies = 1
+	}
+	if copies < 1 || copies > maxCopies {
+		return Quote{}, nil
+	}
+	if code == certifiedCopies {
+		pages, _ := values[c.Fee.Pages].(int64)
+		return d.feeByPages(pages, copies)
+	}
+	for _, rate := range rates {
+		since := c.Moment(rate.Since, values)
+		switch {
+		case rate.WithinDays > 0 && since == nil:
+			return Quote{}, nil // the answer that decides is still open
+		case rate.Exemption, rate.WithinDays > 0 && d.days(*since, received) > rate.WithinDays:
+		case rate.PerCopy && rate.Amount != nil:
+			return Quote{new(*rate.Amount * copies), fmt.Sprintf("%s × %d bản", Money(*rate.Amount), copies)}, nil
+		default:
+			return Quote{rate.Amount, rate.When}, nil
+		}
+	}
+	return Quote{}, nil
+}
+
+// rates returns a procedure's fees in the order in which they are tried. An amount that the province or the office
+// has set replaces the usual one, while the procedure's free period and its charging by the copy stay.
+func (d *Desk) rates(code, day string) ([]procedures.Fee, error) {
+	p, err := d.procedure(code, day)
+	if p == nil || err != nil {
+		return nil, err
+	}
+	if len(p.Fees) != 1 || p.Fees[0].Text == "" {
+		return p.Fees, nil
+	}
+	stated := procedures.Fee{When: p.Fees[0].Text, Amount: amountIn(p.Fees[0].Text)}
+	list, _ := procedures.All() // d.procedure has just read it
+	shipped, known, err := list.Get(code)
+	if !known {
+		return []procedures.Fee{stated}, err
+	}
+	stated.PerCopy = slices.ContainsFunc(shipped.Fees, func(f procedures.Fee) bool { return f.PerCopy })
+	free := slices.DeleteFunc(slices.Clone(shipped.Fees), func(f procedures.Fee) bool { return f.WithinDays == 0 })
+	return append(free, stated), nil
+}
+
+var plainAmount = regexp.MustCompile(`^(\d{1,3}(?:\.\d{3}){1,3}|\d{1,12}) ?(?:đồng|đ|vnd)?(?: ?/[\pL ]+)?$`)
+
+// amountIn reads a fee that is one amount, such as "20.000 đồng/tờ khai". It returns nil for anything with conditions.
+func amountIn(text string) *int64 {
+	if slices.Contains([]string{"mien phi", "khong", "khong thu"}, fold(text)) {
+		return new(int64)
+	}
+	match := plainAmount.FindStringSubmatch(strings.ToLower(text))
+	if match == nil {
+		return nil
+	}
+	amount, _ := strconv.ParseInt(strings.ReplaceAll(match[1], ".", ""), 10, 64) // at most 12 digits
+	return &amount
+}
+
+func (d *Desk) feeByPages(pages, copies int64) (Quote, error) {
+	rate, err := d.CopyFee()
+	if err != nil || pages < 1 || pages > maxCopies {
+		return Quote{}, err
+	}
+	each := min(pages, 2)*rate.First + max(pages-2, 0)*rate.More
+	if rate.Most > 0 {
+		each = min(each, rate.Most)
+	}
+	return Quote{new(each * copies), fmt.Sprintf("%d trang: %s × %d bản", pages, Money(each), copies)}, nil
+}

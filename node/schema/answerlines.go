@@ -1,0 +1,174 @@
+package schema
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// This file translates between answers and the lines "question: answer", which are all that older programs know.
+
+// later stands in a line for a required answer that is still open.
+const later = "để sau"
+
+// IsNone reports whether an answer says that there is no such thing, or that nobody knows it. That is an answer too.
+func IsNone(answer string) bool {
+	return slices.Contains([]string{"khong", "khongco", "chuaco", "khongro", "khongbiet", "none"}, squeeze(answer))
+}
+
+func squeeze(s string) string { return strings.Join(Words(s), "") }
+
+func (c *Collection) linesOf(values map[string]any) []string {
+	lines, _ := values[c.Answers.Lines].([]string)
+	return lines
+}
+
+// labelled returns the questions of a record's procedure, and then all other answers under their fields' labels.
+func (c *Collection) labelled(values map[string]any) []Question {
+	all := slices.Clone(c.Questions(values))
+	taken := map[string]bool{}
+	for _, q := range all {
+		taken[q.Field], taken[c.yearOf(q.Field)] = true, true
+	}
+	for _, f := range c.Fields {
+		if f.Answer && !taken[f.Name] {
+			all = append(all, Question{Field: f.Name, Label: f.Label.VI})
+			taken[f.Year] = true
+		}
+	}
+	return all
+}
+
+// answerLine is a line as it was understood.
+type answerLine struct {
+	question string // the field of the question that it answers; empty if it names none
+	field    string // the same, or the year beside it
+	value    any    // nil if the answer is open or can't be read
+}
+
+func (c *Collection) readLine(questions []Question, line string) answerLine {
+	for _, q := range questions {
+		text, ok := strings.CutPrefix(line, q.Label)
+		if text, colon := strings.CutPrefix(text, ": "); ok && colon {
+			field, value := c.byName[q.Field].readAnswer(text)
+			return answerLine{q.Field, field, value}
+		}
+	}
+	return answerLine{}
+}
+
+func isOpen(line string) bool { return strings.HasSuffix(line, ": "+later) }
+
+// readAnswer reads an answer as an officer typed it. It returns the field that takes it, and nil if none does.
+func (f *Field) readAnswer(text string) (field string, value any) {
+	switch {
+	case text == later:
+	case f.Type == Date:
+		for _, layout := range []string{"2/1/2006", "2-1-2006", "2.1.2006", "02012006", time.DateOnly} {
+			if t, err := time.Parse(layout, text); err == nil {
+				value = t.Format(time.DateOnly)
+			}
+		}
+		if year, err := strconv.ParseInt(text, 10, 64); err == nil && len(text) == 4 && f.Year != "" {
+			return f.Year, year
+		}
+	case f.Type == Integer:
+		if n, err := strconv.ParseInt(text, 10, 64); err == nil {
+			value = n
+		}
+	case f.Type == Code:
+		name := squeeze(text)
+		for _, item := range f.codes.Items {
+			if name == squeeze(item.Label.VI) || name == squeeze(item.Label.EN) {
+				value = item.Code
+			}
+		}
+	default:
+		value = text
+	}
+	value, _ = f.Parse(value) // what the field would refuse stays a line
+	return f.Name, value
+}
+
+// ReadLines returns the answers that can be read from some lines of a record, by field.
+func (c *Collection) ReadLines(values map[string]any, lines []string) map[string]any {
+	answers, questions := map[string]any{}, c.labelled(values)
+	for _, line := range lines {
+		if read := c.readLine(questions, line); read.value != nil && answers[read.field] == nil {
+			answers[read.field] = read.value
+		}
+	}
+	return answers
+}
+
+// unreadLines returns the lines that say something which no answer holds.
+func (c *Collection) unreadLines(values map[string]any, lines []string) []string {
+	questions := c.labelled(values)
+	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
+		return isOpen(line) || c.readLine(questions, line).value != nil
+	})
+}
+
+// WriteLines returns the lines for a record's answers. Of the old lines it keeps those that still hold, in their own
+// spelling, and those that can't be read, unless their question has been answered since.
+func (c *Collection) WriteLines(values map[string]any, old []string) []string {
+	questions := c.labelled(values)
+	read := map[string]answerLine{}
+	for _, line := range old {
+		read[line] = c.readLine(questions, line)
+	}
+	var lines []string
+	keep := func(holds func(line string, read answerLine) bool) (found bool) {
+		for _, line := range old {
+			if holds(line, read[line]) && !slices.Contains(lines, line) {
+				lines, found = append(lines, line), true
+			}
+		}
+		return found
+	}
+	for _, q := range questions {
+		text := c.answerText(q.Field, values)
+		kept := keep(func(line string, r answerLine) bool {
+			if r.value == nil {
+				return r.question == q.Field && text == "" && !isOpen(line)
+			}
+			return r.question == q.Field && r.value == values[r.field]
+		})
+		switch {
+		case kept:
+		case text != "":
+			lines = append(lines, q.Label+": "+text)
+		case q.Required:
+			lines = append(lines, q.Label+": "+later)
+		}
+	}
+	keep(func(_ string, r answerLine) bool { return r.question == "" })
+	if slices.Equal(slices.Sorted(slices.Values(lines)), slices.Sorted(slices.Values(old))) {
+		return old
+	}
+	return lines
+}
+
+// answerText returns an answer as people write it, or "".
+func (c *Collection) answerText(field string, values map[string]any) string {
+	f := c.byName[field]
+	switch v := values[field].(type) {
+	case int64:
+		return strconv.FormatInt(v, 10)
+	case string:
+		if t, ok := day(v); ok && f.Type == Date {
+			return t.Format("02/01/2006")
+		}
+		if f.codes != nil {
+			if item, ok := f.codes.Item(v); ok {
+				return item.Label.VI
+			}
+		}
+		return v
+	}
+	if f.Year != "" {
+		return c.answerText(f.Year, values)
+	}
+	return ""
+}
