@@ -49,6 +49,9 @@ function Reader({ wanted, has, onAccept }: Props) {
     setTyped('')
   }
   const found = read.data?.filter(({ field }) => wanted.includes(field))
+  // What is read from a picture's text comes with a cut-out, and what is read from a QR code doesn't.
+  const byCode = read.data?.some(({ cutout }) => cutout === undefined) === true
+  const noCode = read.variables instanceof File && !read.isPending && !byCode
   const accept = (fields: PaperField[]) => {
     read.reset()
     onAccept(
@@ -90,6 +93,7 @@ function Reader({ wanted, has, onAccept }: Props) {
         </FileButton>
       </div>
       {read.isError && <ProblemNote error={read.error} title={t('ai.notRead')} />}
+      {noCode && <Note tone="wait" title={t('ai.noCode')} />}
       {found?.length === 0 && <Note tone="plain" title={t('ai.nothingRead')} alert />}
       {found !== undefined && found.length > 0 && (
         <Proposal key={read.submittedAt} found={found} has={has} onAccept={accept} onRefuse={read.reset} />

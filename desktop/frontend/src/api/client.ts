@@ -213,6 +213,9 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
           client.POST('/api/v0/collections/{c}/similar', { ...at({ c }), body: { values } }),
         )
       ).records,
+    preview: (c: string, values: Values) =>
+      run(client.POST('/api/v0/collections/{c}/preview', { ...at({ c }), body: { values } })),
+    cash: (from: string, to: string) => run(client.GET('/api/v0/cash', { params: { query: { from, to } } })),
     procedures: (q: string, signal?: AbortSignal) =>
       run(client.POST('/api/v0/procedures/search', { body: { q }, ...until(signal) })),
     ...suggestionCalls(client, run),

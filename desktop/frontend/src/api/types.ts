@@ -8,6 +8,8 @@ export type Value = string | number | boolean | string[] | null
 export type Values = Record<string, Value>
 
 export type Label = Schemas['Label']
+export type Preview = Schemas['Preview']
+export type Cash = Schemas['Cash']
 export type Officer = Schemas['OfficerBody']
 export type SignedIn = Schemas['SignedIn']
 export type Session = Schemas['Session']

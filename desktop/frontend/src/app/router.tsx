@@ -22,6 +22,7 @@ export const paths = {
   /** Whom one of their records names. */
   person: (collection: string, id: string) => `/people/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
   /** Copying to the official system: the next dossier that waits, or one. */
+  cash: '/cash',
   portal: '/portal',
   portalOf: (collection: string, id: string) => `/portal/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
   portalList: '/portal/list',

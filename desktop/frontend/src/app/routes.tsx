@@ -27,6 +27,7 @@ import { PersonPage } from '../people/PersonPage'
 import { CopyPage } from '../portal/CopyPage'
 import { OfficialListPage } from '../portal/OfficialListPage'
 import { CommunesPage } from '../province/CommunesPage'
+import { CashPage } from '../reception/CashPage'
 import { NewPage, RecordPage } from '../record/RecordPage'
 import { ReportsPage } from '../reports/ReportsPage'
 import { OfficeRoadmap } from '../roadmap/OfficeRoadmap'
@@ -63,6 +64,7 @@ const routes = [
     withSchema((schema) => <PersonPage key={id} schema={schema} collection={collection} id={id} />),
   ),
 
+  route('cash', '/cash', () => withSchema((schema) => <CashPage schema={schema} />)),
   route('portal', '/portal', () => withSchema((schema) => <CopyPage schema={schema} first={undefined} />)),
   route('portalList', '/portal/list', () => withSchema((schema) => <OfficialListPage schema={schema} />)),
   route('portal', '/portal/:register/:id', ({ register, id }) =>

@@ -30,6 +30,7 @@ export const aiVi = {
   notRead: 'Chưa đọc được',
   noPicture:
     'Chỉ đọc được ảnh và bản quét PDF màu hoặc xám, tối đa 50 MB. Nếu là tệp văn bản, hãy sao chép nội dung rồi dán vào đây.',
+  noCode: 'Không đọc được mã QR. Nếu là thẻ căn cước, hãy chụp thẳng, đủ sáng và thấy rõ cả mã.',
   nothingRead: 'Không thấy họ tên, số định danh hay địa chỉ nào. Máy chưa đọc được chữ viết tay.',
   field: {
     procedure: 'Thủ tục',
@@ -87,6 +88,7 @@ export const aiEn: typeof aiVi = {
   notRead: 'Not read',
   noPicture:
     'This file is neither a picture nor a colour or grey PDF scan, or it is larger than 50 MB. If it holds text, copy and paste that.',
+  noCode: 'No QR code could be read. For an identity card, take the photo straight on, with the whole code in sight.',
   nothingRead: 'No name, number or address was found. Handwriting can’t be read.',
   field: {
     procedure: 'Procedure',

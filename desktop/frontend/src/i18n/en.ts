@@ -25,6 +25,7 @@ import type { vi } from './vi'
 import { officesEn } from './offices'
 import { watchEn } from './watch'
 import { papersEn } from './papers'
+import { answersEn, cashEn, feeEn } from './counter'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
 import { dossierEn } from './dossier'
@@ -359,6 +360,9 @@ export const en: typeof vi = {
   },
   papers: papersEn,
   portal: portalEn,
+  answers: answersEn,
+  fee: feeEn,
+  cash: cashEn,
   sheets: sheetsEn,
   stick: stickEn,
   demo: {

@@ -20,6 +20,7 @@ import { officeVi } from './office'
 import { officesVi } from './offices'
 import { watchVi } from './watch'
 import { papersVi } from './papers'
+import { answersVi, cashVi, feeVi } from './counter'
 import { portalVi } from './portal'
 import { centreVi } from './centre'
 import { programsVi } from './programs'
@@ -349,6 +350,9 @@ export const vi = {
   },
   papers: papersVi,
   portal: portalVi,
+  answers: answersVi,
+  fee: feeVi,
+  cash: cashVi,
   sheets: sheetsVi,
   stick: stickVi,
   demo: {

@@ -1,13 +1,12 @@
 // A dossier is typed only once. Beside the portal's page, each key press copies what its form asks for next, and the
 // code that the portal gives is pasted here.
 import { Button } from '@mantine/core'
-import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useRecord, useToday } from '../api/queries'
+import { useRecord, useToday } from '../api/queries'
 import type { Schema, Task } from '../api/types'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
-import { fields, leftForLater, unlisted } from '../reception/state'
+import { openAnswers } from '../reception/answers'
 import { underWay } from '../submit/state'
 import { Note } from '../ui/Note'
 import { Page } from '../ui/Page'
@@ -88,10 +87,9 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
   const { t } = useWords()
   const { data: record, error } = useRecord(which.collection, which.id)
   const collection = schema.collections.find(({ id }) => id === which.collection)
-  const questions = useQuestions(String(record?.values[fields.code] ?? ''))
   if (error !== null) return <ProblemNote error={error} />
-  if (record === undefined || collection === undefined || questions === undefined) return <Reading />
-  const open = [...leftForLater(record.values[fields.said]).values()]
+  if (record === undefined || collection === undefined) return <Reading />
+  const open = openAnswers(collection, record).map(({ label }) => label)
   const says = (name: string | null) => (name === null ? '' : String(record.values[name] ?? ''))
   const asked = collection.fields.find(({ label_of }) => label_of !== null)?.name ?? null
   return (
@@ -117,23 +115,10 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
           {open.join(' · ')}
         </Note>
       )}
-      <Fields schema={schema} collection={collection} record={record} order={order.lines} questions={questions} />
+      <Fields schema={schema} collection={collection} record={record} order={order.lines} />
       <CodeBox record={record} system={order.system} done={pass} />
     </>
   )
-}
-
-/** What a procedure asks, by which its answers are told apart; undefined while it is read. One that can't be read has none. */
-function useQuestions(code: string): string[] | undefined {
-  const api = useApi()
-  const asked = code !== '' && code !== unlisted
-  const { data, isPending } = useQuery({
-    queryKey: ['procedure', code],
-    queryFn: () => api.procedure(code),
-    enabled: asked,
-    staleTime: Infinity,
-  })
-  return asked && isPending ? undefined : (data?.asks ?? []).map(({ label }) => label)
 }
 
 /** Opens this page in a window of its own, as narrow as it needs to be. */

@@ -10,14 +10,14 @@ import css from './portal.module.css'
 
 export const codeInput = 'official-code'
 
-type Props = { schema: Schema; collection: Collection; record: Rec; order: Line[]; questions: string[] }
+type Props = { schema: Schema; collection: Collection; record: Rec; order: Line[] }
 
-export function Fields({ schema, collection, record, order, questions }: Props) {
+export function Fields({ schema, collection, record, order }: Props) {
   const { t, label } = useWords()
   const { copied, last, add } = useCopied(record.id)
   const [failed, setFailed] = useState<string | null>(null)
   const button = useRef<HTMLButtonElement>(null)
-  const entries = entriesOf(schema, collection, record, order, (field) => label(field.label), questions)
+  const entries = entriesOf(schema, collection, record, order, (field) => label(field.label))
   const next = nextOf(entries, copied, last)
   useEffect(() => whenUncovered(() => (button.current ?? document.getElementById(codeInput))?.focus()), [])
   const copy = async (entry: Entry) => {
@@ -63,7 +63,7 @@ export function Fields({ schema, collection, record, order, questions }: Props) 
               onClick={() => void copy(entry)}
             >
               <span aria-hidden="true">{copied.has(entry.key) ? '✓' : ''}</span>
-              <small>{entry.label}</small>
+              <small>{entry.choice === true ? t('portal.choose', { field: entry.label }) : entry.label}</small>
               <span className={css.value} data-select={entry.key === failed || undefined}>
                 {entry.text}
               </span>

@@ -1,6 +1,7 @@
 // What of a dossier the official system's form asks for, in its order, each as that form takes it.
 import type { Collection, Field, Rec, Schema, Value } from '../api/types'
 import { showDate, showDateTime } from '../format/time'
+import { questionsIn, typedAnswer, unreadLines } from '../reception/answers'
 import { leftForLater, unlisted } from '../reception/state'
 import { findField, listOf } from '../schema/fields'
 
@@ -17,11 +18,11 @@ export const writeLine = ({ field, called }: Line) => `${field} ${called}`.trim(
 /** Holds the official code; the node checks it, so that no page lets a wrong one through. */
 export const officialField = 'MaTrenCong'
 
-/** One thing to copy. */
-export type Entry = { key: string; label: string; text: string }
+/** One thing to copy. A `choice` is picked from a menu on the portal, so it is only shown. */
+export type Entry = { key: string; label: string; text: string; choice?: boolean }
 
 /**
- * Fields without a value are left out, and answers that were left for later. A list whose items are
+ * Fields without a value are left out, as are answers that were left for later, and a fee of 0. A list whose items are
  * "question: answer" gives an entry for each; `questions` are those that are known, for one may have a colon in it.
  */
 export function entriesOf(
@@ -34,10 +35,11 @@ export function entriesOf(
 ): Entry[] {
   return order.flatMap(({ field: name, called }, at) => {
     const field = findField(collection, name)
-    const value = record.values[name]
-    if (field === undefined || value === null || value === undefined) return []
+    const value = record.values[name] ?? record.values[field?.year ?? ''] ?? null
+    if (field === undefined || value === null || (name === collection.fee?.amount && value === 0)) return []
     const label = called === '' ? nameOf(field) : called
     const key = `${at} ${name}`
+    if (name === collection.answers?.lines) return answerEntries(schema, collection, record, key, label)
     if (Array.isArray(value)) {
       const open = leftForLater(value)
       return value.flatMap((item, i) =>
@@ -47,6 +49,22 @@ export function entriesOf(
     const text = textOf(schema, field, value)
     return text === '' ? [] : [{ key, label, text }]
   })
+}
+
+function answerEntries(schema: Schema, collection: Collection, { values }: Rec, key: string, label: string): Entry[] {
+  const questions = questionsIn(collection, values)
+  const answers = questions.flatMap(({ field, label }) => {
+    const typed = typedAnswer(field, values)
+    if (typed === '') return []
+    const text = field.list === null ? typed : textOf(schema, field, typed)
+    return [{ key: `${key} ${field.name}`, label, text, choice: field.list !== null }]
+  })
+  const labels = questions.map((question) => question.label)
+  const unread = unreadLines(collection, values).map((line, i) => ({
+    key: `${key} ${i}`,
+    ...answered(line, label, labels),
+  }))
+  return [...answers, ...unread]
 }
 
 function answered(item: string, label: string, questions: string[]): Omit<Entry, 'key'> {
@@ -70,5 +88,5 @@ function textOf(schema: Schema, field: Field, value: Exclude<Value, null>): stri
 /** Which is copied next: the first after the last one that hasn't been, or else any before it. */
 export function nextOf(entries: Entry[], copied: ReadonlySet<string>, last: string | undefined): Entry | undefined {
   const from = entries.findIndex(({ key }) => key === last) + 1
-  return [...entries.slice(from), ...entries.slice(0, from)].find(({ key }) => !copied.has(key))
+  return [...entries.slice(from), ...entries.slice(0, from)].find(({ key, choice }) => choice !== true && !copied.has(key))
 }

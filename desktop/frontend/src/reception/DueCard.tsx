@@ -7,7 +7,6 @@ import { pick, useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { DateField } from '../ui/DateField'
 import { Card } from '../ui/Page'
-import { feeText } from './fees'
 import css from './reception.module.css'
 import type { Draft } from './state'
 
@@ -62,7 +61,6 @@ export function DueCard({ procedure, draft, set, due }: Props) {
           onChange={(value) => set({ term: value === null || value === '' ? null : Number(value) })}
         />
       )}
-      {(procedure?.fees ?? []).length > 0 && <p className={css.small}>{feeText(procedure, t)}</p>}
       {own || (at === null && draft.what !== '') ? (
         <div className={css.grid}>
           <DateField

@@ -1,39 +1,31 @@
-// What is handed in. All of it is ticked: who brings everything costs no key.
-import { Checkbox, Select } from '@mantine/core'
+// What is handed in. Nothing is ticked in advance, and one key ticks all that is required.
+import { Button, Checkbox, Select } from '@mantine/core'
 import type { Procedure } from '../api/types'
 import { useWords } from '../i18n'
 import { Card } from '../ui/Page'
 import css from './reception.module.css'
-import { isTicked, papersOf, type Draft } from './state'
+import { isTicked, missingPapers, papersOf, withRequiredPapers, type Draft } from './state'
 
-export function PapersCard({
-  procedure,
-  draft,
-  set,
-}: {
-  procedure: Procedure
-  draft: Draft
-  set: (change: Partial<Draft>) => void
-}) {
+export const tickAllKey = 'F2'
+
+type Props = { procedure: Procedure; draft: Draft; set: (change: Partial<Draft>) => void }
+
+export function PapersCard({ procedure, draft, set }: Props) {
   const { t } = useWords()
   const papers = procedure.cases[draft.variant]?.papers ?? []
-  const ticked = papers.filter(isTicked)
   const notes = papers.filter((paper) => !isTicked(paper))
   const names = papersOf(procedure, draft.variant)
+  const here = names.filter((name) => draft.here.includes(name))
   const toggle = (name: string) =>
-    set({
-      missing: draft.missing.includes(name)
-        ? draft.missing.filter((other) => other !== name)
-        : [...draft.missing, name],
-    })
+    set({ here: here.includes(name) ? here.filter((other) => other !== name) : [...here, name] })
+  const remark = ({ kind, note, optional }: (typeof papers)[number]) =>
+    [optional === true && t('reception.optional'), kind === 'show' && t('reception.onlyShown'), note]
+      .filter(Boolean)
+      .join(' · ')
   return (
     <Card
       title={t('reception.papers')}
-      aside={
-        names.length === 0
-          ? undefined
-          : t('reception.papersCount', { here: names.length - draft.missing.length, all: names.length })
-      }
+      aside={names.length === 0 ? undefined : t('reception.papersCount', { here: here.length, all: names.length })}
     >
       {procedure.cases.length > 1 && (
         <Select
@@ -45,21 +37,23 @@ export function PapersCard({
           }))}
           value={String(draft.variant)}
           allowDeselect={false}
-          onChange={(value) => set({ variant: Number(value ?? 0), missing: [] })}
+          onChange={(value) => set({ variant: Number(value ?? 0), waived: false })}
         />
       )}
-      {ticked.map(({ name, note, kind }) => (
+      {papers.filter(isTicked).map((paper) => (
         <Checkbox
-          key={name}
-          label={name}
-          description={
-            [kind === 'show' ? t('reception.onlyShown') : '', note].filter((part) => part !== '').join(' · ') ||
-            undefined
-          }
-          checked={!draft.missing.includes(name)}
-          onChange={() => toggle(name)}
+          key={paper.name}
+          label={paper.name}
+          description={remark(paper) || undefined}
+          checked={here.includes(paper.name)}
+          onChange={() => toggle(paper.name)}
         />
       ))}
+      {missingPapers(procedure, { ...draft, waived: false }).length > 0 && (
+        <div>
+          <TickAll onClick={() => set(withRequiredPapers(procedure, draft))} />
+        </div>
+      )}
       {papers.length === 0 && <p className={css.small}>{t('reception.papersUnknown')}</p>}
       {procedure.papers_incomplete === true && <p className={css.small}>{t('reception.papersIncomplete')}</p>}
       {notes.length > 0 && (
@@ -71,5 +65,14 @@ export function PapersCard({
         </details>
       )}
     </Card>
+  )
+}
+
+export function TickAll({ onClick }: { onClick: () => void }) {
+  const { t } = useWords()
+  return (
+    <Button variant="default" rightSection={<kbd>{tickAllKey}</kbd>} aria-keyshortcuts={tickAllKey} onClick={onClick}>
+      {t('reception.tickAll')}
+    </Button>
   )
 }

@@ -1,5 +1,6 @@
 // Who it is for. A person who was here before fills the form by name, number or telephone; so does an identity card's code.
 import { TextInput } from '@mantine/core'
+import type { ReactNode } from 'react'
 import { useApi } from '../api/queries'
 import type { Person } from '../api/types'
 import { showDate } from '../format/time'
@@ -11,9 +12,15 @@ import { Card } from '../ui/Page'
 import { isToCome, knownPerson, nobody, readCard, type PersonDraft } from './person'
 import css from './reception.module.css'
 
-type Props = { person: PersonDraft; set: (person: PersonDraft) => void; wrong: boolean }
+type Props = {
+  person: PersonDraft
+  set: (person: PersonDraft) => void
+  wrong: boolean
+  /** The input for the hamlet. */
+  hamlet: ReactNode
+}
 
-export function PersonCard({ person, set, wrong }: Props) {
+export function PersonCard({ person, set, wrong, hamlet }: Props) {
   const { t } = useWords()
   const api = useApi()
   const now = useNow()
@@ -76,6 +83,15 @@ export function PersonCard({ person, set, wrong }: Props) {
           text={person.phone}
           onText={(phone) => change({ phone })}
         />
+        <DateField
+          label={t('reception.born')}
+          name="person-born"
+          placeholder={t('answers.dayOrYear')}
+          typed={person.born}
+          onType={(born) => change({ born })}
+          error={isToCome(person.born, now) ? t('reception.toCome') : undefined}
+        />
+        {hamlet}
         <div className={css.wide}>
           <TextInput
             label={t('reception.address')}
@@ -85,12 +101,6 @@ export function PersonCard({ person, set, wrong }: Props) {
             onChange={(e) => change({ address: e.currentTarget.value })}
           />
         </div>
-        <DateField
-          label={t('reception.born')}
-          typed={person.born}
-          onType={(born) => change({ born })}
-          error={isToCome(person.born, now) ? t('reception.toCome') : undefined}
-        />
       </div>
     </Card>
   )

@@ -1,14 +1,13 @@
 // A reception at the counter: what for, who, which papers, until when. Everything that the
 // office knows stands there already; Ctrl+Enter saves it and prints the slip.
 import { Button } from '@mantine/core'
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { isKeyUsed, newKey } from '../api/idempotency'
-import { useAcceptRecord, useApi } from '../api/queries'
+import { useApi } from '../api/queries'
 import type { Collection, DueAnswer, Values } from '../api/types'
-import { useNotice } from '../app/notices'
-import { Link, navigate, paths } from '../app/router'
+import { Link, paths } from '../app/router'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
@@ -18,17 +17,26 @@ import { Note } from '../ui/Note'
 import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
-import { AsksCard, questionInput } from './AsksCard'
+import { questionInput } from './AnswerInputs'
+import { questionsOf, unanswered } from './answers'
+import { roleOf, rolesOf } from './applicant'
+import { AsksCard } from './AsksCard'
+import { bringIntoView, doubtsAbout, DoubtsNote, hasNew, MissingNote, noDoubts } from './Doubts'
 import { DueCard } from './DueCard'
-import { PapersCard } from './PapersCard'
+import { FeeCard } from './FeeInputs'
+import { feeText } from './fees'
+import { HamletInput } from './HamletInput'
+import { PapersCard, tickAllKey } from './PapersCard'
+import { lacksAmount, noFee } from './payment'
 import { PersonCard } from './PersonCard'
-import { knownPerson, slipsOf, type Slip } from './person'
-import { printHtml } from './print'
+import { knownPerson } from './person'
 import { ProcedureFinder } from './ProcedureFinder'
 import css from './reception.module.css'
-import { deadlineOf, emptyDraft, isTyped, momentOf, openQuestions, toValues, type Draft } from './state'
+import { emptyDraft, isTyped, knownIn, missingPapers, momentOf, saidIn, toValues, withRequiredPapers, type Draft } from './state'
 import { useKeptDraft } from './useKeptDraft'
-import { useSaveKeys } from './useSaveKeys'
+import { usePreview } from './usePreview'
+import { useKey, useSaveKeys } from './useSaveKeys'
+import { askOf, useSaveReception } from './useSaveReception'
 
 type PageProps = { collection: Collection; openWhole: (values: Values) => void }
 
@@ -89,32 +97,46 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
   const due = useDue(draft, now)
   const saving = useSaveReception(collection, drop)
   const form = useRef<HTMLFormElement>(null)
-  const [asked, setAsked] = useState<{ slips: Slip[]; questions: string[]; print: boolean }>({
-    slips: [],
-    questions: [],
-    print: true,
-  })
+  const [doubts, setDoubts] = useState({ ...noDoubts, print: true })
+  const questions = questionsOf(collection, draft.code)
+  const roles = rolesOf(collection, draft.code)
+  const said = saidIn(collection, draft, now ?? 0)
+  const missing = missingPapers(procedure, draft)
+  const asksForPapers = missing.length > 0 && missing.every((paper) => doubts.papers.includes(paper))
+  const minute = Math.floor((now ?? 0) / 60_000) * 60_000
+  const preview = usePreview(
+    collection.id,
+    toValues(collection, draft, undefined, undefined, minute),
+    draft.code !== '' && now !== null,
+  )
+  const tickAll = async () => {
+    if (draft.code === '') return
+    set(withRequiredPapers(procedure ?? (await api.procedure(draft.code)), draft))
+  }
+  useKey(
+    (event) => event.key === tickAllKey,
+    () => void tickAll().catch(() => undefined),
+  )
   const [lacking, setLacking] = useState(false)
+  const focus = (input: string) => form.current?.querySelector<HTMLElement>(`[name="${input}"]`)?.focus()
   const checkAndSave = async (print: boolean) => {
     if (now === null) return
     if (draft.what === '' || draft.person.name.trim() === '') {
       setLacking(true)
-      return form.current
-        ?.querySelector<HTMLElement>(draft.what === '' ? '[name="procedure"]' : '[name="person-name"]')
-        ?.focus()
+      return focus(draft.what === '' ? 'procedure' : 'person-name')
     }
-    const odd = slipsOf(draft.person, draft.received === '' ? null : momentOf(draft.received, now), now)
-    // Asked for here, since who types fast saves before the page has the answer. Without one, the save goes ahead.
-    const holders = await client.query(holdersOf(api, draft.person.number)).catch(() => [])
-    if (otherThan(draft.person.name, holders).length > 0) odd.push('otherName')
-    const open = openQuestions(procedure, draft.said)
-    const unseen = open.find((name) => !asked.questions.includes(name))
-    if (unseen !== undefined || odd.some((slip) => !asked.slips.includes(slip))) {
-      setAsked({ slips: odd, questions: open, print })
-      return unseen === undefined
-        ? undefined
-        : form.current?.querySelector<HTMLElement>(`[name="${questionInput(unseen)}"]`)?.focus()
+    const [found, holders] = await Promise.all([
+      doubtsAbout(api, collection, draft, now),
+      client.query(holdersOf(api, draft.person.number)).catch(() => []),
+    ])
+    if (otherThan(draft.person.name, holders).length > 0) found.slips.push('otherName')
+    if (hasNew(found, doubts)) {
+      const unseen = found.open.find((name) => !doubts.open.includes(name))
+      setDoubts({ ...found, print })
+      return unseen === undefined ? undefined : focus(questionInput(unseen))
     }
+    // A payment needs its amount, which the node may not know.
+    if (lacksAmount(draft.fee, preview?.fee ?? null)) return focus('fee-amount')
     const sentMs = draft.sentMs ?? now
     keep({ key, sentMs })
     await saving.mutateAsync({ draft: { ...draft, key }, now: sentMs, print }).catch((error: unknown) => {
@@ -129,9 +151,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
   }
   useSaveKeys(() => submit(true))
   const toStart = () =>
-    requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[name="procedure"]')?.focus())
+    requestAnimationFrame(() => focus('procedure'))
   const toPerson = () =>
-    requestAnimationFrame(() => form.current?.querySelector<HTMLElement>('[name="person-name"]')?.focus())
+    requestAnimationFrame(() => focus('person-name'))
   const fromPaper = ({ procedure: code, what = '', ...person }: FromPaper) => {
     set({
       person: { ...draft.person, ...person },
@@ -144,8 +166,12 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
   useAskedBy(begunWith.of, draft, set)
   const startOver = () => {
     set({ ...emptyDraft, key: newKey() })
+    setDoubts({ ...noDoubts, print: true })
     toStart()
   }
+  // Somebody else was picked, scanned or cleared, rather than one field typed in.
+  const isOther = ({ name, number, address }: Draft['person']) =>
+    address !== draft.person.address && (name !== draft.person.name || number !== draft.person.number)
   const remarks = (
     <p className={css.kept}>
       {kept && <b>{t('reception.kept')}</b>} <span className={css.keys}>{t('reception.keys')}</span>{' '}
@@ -165,17 +191,14 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
           <ProblemNote error={saving.error} title={t('problem.notSaved')} />
         </div>
       )}
-      {asked.slips.length > 0 && (
-        <div ref={bringIntoView}>
-          <Note tone="wait" title={t('reception.look')} alert>
-            <ul className={css.odd}>
-              {asked.slips.map((slip) => (
-                <li key={slip}>{t(`reception.odd.${slip}`)}</li>
-              ))}
-            </ul>
-            {t('reception.lookAgain')}
-          </Note>
-        </div>
+      <DoubtsNote doubts={doubts} />
+      {asksForPapers && (
+        <MissingNote
+          papers={missing}
+          supplement={() => submit(true)}
+          tickAll={() => void tickAll()}
+          waive={() => set({ waived: true })}
+        />
       )}
       <Form ref={form} className={css.columns} onSubmit={() => submit(true)} enterSubmits={false} submitLabel={null}>
         <div className={css.column}>
@@ -197,25 +220,40 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
           />
           <PersonCard
             person={draft.person}
-            set={(person) => set({ person })}
+            set={(person) => set({ person, ...(isOther(person) ? { hamlet: '' } : {}) })}
+            hamlet={<HamletInput collection={collection} draft={draft} set={set} />}
             wrong={lacking && draft.person.name.trim() === ''}
           />
           <SharedNumber name={draft.person.name} number={draft.person.number} />
           <Similar collection={collection} draft={draft} />
-          {procedure !== undefined && procedure.asks.length > 0 && (
+          {questions.length > 0 && (
             <AsksCard
-              procedure={procedure}
-              said={draft.said}
-              set={(said) => set({ said })}
-              asked={asked.questions}
-              print={asked.print}
-              goOn={() => submit(asked.print)}
+              questions={questions}
+              said={said}
+              set={(field, typed) => set({ said: { ...draft.said, [field]: typed } })}
+              known={knownIn(collection, draft, now ?? 0)}
+              open={unanswered(questions, said).flatMap(({ field }) => doubts.open.filter((name) => name === field.name))}
+              warnings={preview?.warnings ?? []}
+              roles={roles}
+              role={roleOf(roles, draft.role, draft.person, now ?? 0)}
+              setRole={(role) => set({ role })}
+              print={doubts.print}
+              goOn={() => submit(doubts.print)}
             />
           )}
         </div>
         <div className={css.column}>
           {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
           {draft.what !== '' && <DueCard procedure={procedure} draft={draft} set={set} due={due} />}
+          {draft.what !== '' && collection.fee !== undefined && (
+            <FeeCard
+              collection={collection}
+              draft={draft.fee}
+              set={(fee) => set({ fee })}
+              preview={preview}
+              rules={(procedure?.fees ?? []).length > 0 ? feeText(procedure, t) : ''}
+            />
+          )}
           <Card title={t('reception.slip')} aside={t('reception.slipHint')}>
             <div className={css.buttons}>
               {/* The second half of a double click must not answer the warning that the first half raised. */}
@@ -225,7 +263,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
                 aria-keyshortcuts="Control+Enter"
                 onClick={(event) => event.detail > 1 && event.preventDefault()}
               >
-                {saving.isPending ? t('record.saving') : t('reception.saveAndPrint')}
+                {saving.isPending ? t('record.saving') : t(asksForPapers ? 'reception.saveAndAsk' : 'reception.saveAndPrint')}
               </Button>
               <Button variant="default" size="sm" onClick={({ detail }) => detail < 2 && submit(false)}>
                 {t('reception.saveOnly')}
@@ -234,7 +272,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
             <button
               type="button"
               className={css.again}
-              onClick={() => openWhole(toValues(collection, draft, procedure, due, now ?? 0))}
+              onClick={() => openWhole(toValues(collection, { ...draft, waived: true }, procedure, due, now ?? 0))}
             >
               {t('reception.whole')}
             </button>
@@ -245,13 +283,8 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
   )
 }
 
-/** The buttons that save are far below the messages that answer them, above all on a narrow screen. */
-function bringIntoView(message: HTMLElement | null) {
-  message?.scrollIntoView({ block: 'center' })
-}
-
-/** What another procedure asks anew. */
-const chosen = { variant: 0, missing: [], said: {}, term: null }
+/** What another procedure asks anew. Answers stay, and count again wherever it asks the same. */
+const chosen = { variant: 0, here: [], waived: false, role: null, fee: noFee, term: null }
 
 function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: () => void) {
   const api = useApi()
@@ -290,13 +323,6 @@ function useAskedBy(of: string, draft: Draft, set: Props['set']) {
   }, [found, draft.person.name, set])
 }
 
-/** Of what the due date is asked. */
-const askOf = ({ code, term }: Draft, received: number) => ({
-  procedure: code,
-  received_ms: received,
-  ...(term === null ? {} : { term }),
-})
-
 function useDue(draft: Draft, now: number | null): DueAnswer | undefined {
   const api = useApi()
   const received =
@@ -308,41 +334,6 @@ function useDue(draft: Draft, now: number | null): DueAnswer | undefined {
     placeholderData: (last, query) =>
       query?.queryKey[1] === draft.code && query.queryKey[2] === draft.term ? last : undefined, // of the minute before
   }).data
-}
-
-function useSaveReception(collection: Collection, drop: () => void) {
-  const { t } = useWords()
-  const api = useApi()
-  const accept = useAcceptRecord()
-  const notice = useNotice()
-  return useMutation({
-    mutationFn: async ({ draft, now, print }: { draft: Draft; now: number; print: boolean }) => {
-      // Asked for here, since who types fast saves before the page has them.
-      const [procedure, due] =
-        draft.code === ''
-          ? []
-          : await Promise.all([
-              api.procedure(draft.code),
-              deadlineOf(draft.due, now) === null
-                ? api.due(askOf(draft, momentOf(draft.received, now) ?? now))
-                : undefined,
-            ])
-      const saved = await api.create(collection.id, toValues(collection, draft, procedure, due, now), draft.key)
-      // It is saved: a printer that fails takes nothing back.
-      const slip = print ? await api.printSlip(collection.id, saved.id, 'receipt').catch(() => null) : null
-      return { saved, print, slip }
-    },
-    onSuccess: ({ saved, print, slip }) => {
-      drop()
-      accept(saved)
-      notice(
-        t('reception.saved', { code: String(saved.values[collection.code ?? ''] ?? '') }),
-        print && slip === null ? t('reception.notPrinted') : undefined,
-      )
-      if (slip !== null) printHtml(slip.html)
-      navigate(paths.record(collection.id, saved.id), { replace: true, unguarded: true })
-    },
-  })
 }
 
 /** The same person with the same request that is still open. */

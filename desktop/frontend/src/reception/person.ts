@@ -1,5 +1,7 @@
 // What is known of a person at the counter: read from an identity card, and looked at for slips of the finger.
+import { folded } from '../format/fold'
 import { dayMs, officeDay, parseDate, showDate } from '../format/time'
+import { isYear } from './answers'
 
 export type PersonDraft = { name: string; number: string; phone: string; address: string; born: string }
 
@@ -18,18 +20,21 @@ export function readCard(text: string): PersonDraft | null {
   return { name, number, phone: '', address: address ?? '', born: cardDay(born ?? '') }
 }
 
-/** Somebody who was here before. Of whose birth only the year is known, the day is still to be asked. */
+/** Somebody who was here before. */
 export function knownPerson({ name, number, phone, address, born }: PersonDraft): PersonDraft {
-  return { name, number, phone, address, born: /^\d{4}-\d{2}-\d{2}$/.test(born) ? showDate(born) : '' }
+  return { name, number, phone, address, born: showDate(born) }
 }
 
-const digits = (text: string) => text.replace(/[\s.()-]/g, '')
+/** Whether text says that there is no such thing, such as no identity card. */
+export const saysNone = (text: string) => /^(khong|khong co|chua co|khong ro|none)$/.test(folded(text).trim())
+
+const digits = (text: string) => (saysNone(text) ? '' : text).replace(/[\s.()-]/g, '')
 
 export type Slip = 'number' | 'phone' | 'born' | 'noDay' | 'future' | 'old' | 'otherName'
 
 /** Whether a day was typed that is still to come: nobody is born on one. */
 export function isToCome(typed: string, nowMs: number | null): boolean {
-  const day = parseDate(typed)
+  const day = isYear(typed) ? `${typed.trim()}-01-01` : parseDate(typed)
   return day !== null && nowMs !== null && day > officeDay(nowMs)
 }
 
@@ -41,7 +46,7 @@ export function slipsOf(person: PersonDraft, receivedMs: number | null, nowMs: n
     ...(number === '' || /^(\d{9}|\d{10}|\d{12}|\d{13}|[A-Za-z]\d{7,8})$/.test(number) ? [] : (['number'] as const)),
     ...(phone === '' || /^0\d{9,10}$/.test(phone) ? [] : (['phone'] as const)),
     ...(isToCome(person.born, nowMs) ? (['born'] as const) : []),
-    ...(person.born.trim() !== '' && parseDate(person.born) === null ? (['noDay'] as const) : []),
+    ...(person.born.trim() !== '' && !isYear(person.born) && parseDate(person.born) === null ? (['noDay'] as const) : []),
     ...(receivedMs !== null && receivedMs > nowMs + dayMs / 2 ? (['future'] as const) : []),
     ...(receivedMs !== null && receivedMs < nowMs - 60 * dayMs ? (['old'] as const) : []),
   ]

@@ -1,8 +1,11 @@
 // One reception as it is being typed. It is kept on this machine while it is typed, and becomes a record when it is saved.
 import type { Collection, DueAnswer, Procedure, Value, Values } from '../api/types'
-import { completeDate, parseDate, readMoment } from '../format/time'
+import { completeDate, readMoment } from '../format/time'
 import { findField } from '../schema/fields'
-import { nobody, type PersonDraft } from './person'
+import { answerValues, later, procedureField, questionsOf, readAnswer, unanswered, unreadable, type Said } from './answers'
+import { knownAnswers, roleOf, rolesOf } from './applicant'
+import { noFee, type FeeDraft } from './payment'
+import { nobody, saysNone, type PersonDraft } from './person'
 
 export type Draft = {
   /** What was typed to find the procedure; it says nothing until one is chosen. */
@@ -11,10 +14,17 @@ export type Draft = {
   code: string
   what: string
   person: PersonDraft
-  /** Which case of the procedure, and which of its papers aren't there. */
+  /** The code of the hamlet that was chosen. */
+  hamlet: string
+  /** Which case of the procedure, and which of its papers were ticked. */
   variant: number
-  missing: string[]
-  said: Record<string, string>
+  here: string[]
+  /** The officer has found that the required papers which aren't ticked needn't be brought. */
+  waived: boolean
+  said: Said
+  /** Who the applicant is among the people that the procedure asks about; null until the officer says so. */
+  role: string | null
+  fee: FeeDraft
   /** Which of the terms holds: null for the usual one. */
   term: number | null
   /** As typed; empty: now, and as computed. */
@@ -31,9 +41,13 @@ export const emptyDraft: Draft = {
   code: '',
   what: '',
   person: nobody,
+  hamlet: '',
   variant: 0,
-  missing: [],
+  here: [],
+  waived: false,
   said: {},
+  role: null,
+  fee: noFee,
   term: null,
   received: '',
   due: '',
@@ -74,14 +88,29 @@ export function papersToKeep(procedure: Procedure, variant: number): string[] {
   return papersOf(procedure, variant).filter((name) => !shown.includes(name))
 }
 
-/** Stands in a dossier for what a procedure has to know and nobody has asked yet. */
-const later = ': để sau'
+/** The required papers that aren't ticked, unless the officer has waived them. */
+export function missingPapers(procedure: Procedure | undefined, draft: Draft): string[] {
+  const papers = draft.waived ? [] : (procedure?.cases[draft.variant]?.papers ?? []).filter(isTicked)
+  return papers.filter(({ name, optional }) => optional !== true && !draft.here.includes(name)).map(({ name }) => name)
+}
 
-/** The names of a procedure's questions that need an answer and have none. */
-export function openQuestions(procedure: Procedure | undefined, said: Draft['said']): string[] {
-  return (procedure?.asks ?? [])
-    .filter(({ name, required }) => required && (said[name] ?? '').trim() === '')
-    .map(({ name }) => name)
+export function withRequiredPapers(procedure: Procedure, draft: Draft): Partial<Draft> {
+  return { here: [...draft.here, ...missingPapers(procedure, { ...draft, waived: false })], waived: false }
+}
+
+/** The answers that follow from who the applicant is. */
+export function knownIn(collection: Collection, draft: Draft, nowMs: number): Said {
+  return knownAnswers(roleOf(rolesOf(collection, draft.code), draft.role, draft.person, nowMs), draft.person)
+}
+
+/** All answers to the procedure's questions. A draft that an older program kept has them by the questions' ids. */
+export function saidIn(collection: Collection, draft: Draft, nowMs: number): Said {
+  const known = knownIn(collection, draft, nowMs)
+  const answers = questionsOf(collection, draft.code).map(({ id, field: { name } }) => [
+    name,
+    known[name] ?? draft.said[name] ?? draft.said[id] ?? '',
+  ])
+  return Object.fromEntries(answers) as Said
 }
 
 /** Which of a dossier's answers are still open: what was asked, by its place in the list. */
@@ -94,7 +123,7 @@ export function leftForLater(answers: Value | undefined): Map<number, string> {
 
 /** The fields of a dossier that a reception fills in besides those that say whom it is for and until when. */
 export const fields = {
-  code: 'MaTTHC',
+  code: procedureField,
   what: 'TenTTHC',
   received: 'NgayTiepNhan',
   due: 'NgayHenTra',
@@ -114,44 +143,69 @@ export const unlisted = 'KHAC'
 /** In person, by a citizen, accepted: what nearly every reception at the counter is. */
 const usual: Values = { KenhThucHien: '1', LoaiDoiTuong: '0', TrangThaiHoSo: '2' }
 
-/** The record that the draft becomes. A date that an officer has typed comes before the computed one. */
+/** A dossier that waits for papers from the start. Its clock stands still until they come. */
+const awaiting = (since: string): Values => ({
+  TrangThaiHoSo: '5',
+  NgayYeuCauBoSung: since,
+  LyDo: 'Hồ sơ chưa đủ thành phần theo quy định.',
+})
+
+/** The record that the draft becomes, without its fee. A date that an officer has typed comes before the computed one. */
 export function toValues(
-  { person: named }: Collection,
+  collection: Collection,
   draft: Draft,
   procedure: Procedure | undefined,
   due: DueAnswer | undefined,
   nowMs: number,
 ): Values {
   const own = deadlineOf(draft.due, nowMs)
-  const papers = papersOf(procedure, draft.variant)
-  const shown = (procedure?.cases[draft.variant]?.papers ?? [])
-    .filter(({ kind }) => kind === 'show')
-    .map(({ name }) => name)
-  const open = openQuestions(procedure, draft.said)
-  const said = (procedure?.asks ?? []).flatMap(({ name, label }) => {
-    const answer = (draft.said[name] ?? '').trim()
-    if (answer !== '') return [`${label}: ${answer}`]
-    return open.includes(name) ? [label + later] : []
+  const received = utc(momentOf(draft.received, nowMs) ?? nowMs)
+  const toKeep = procedure === undefined ? [] : papersToKeep(procedure, draft.variant)
+  const missing = missingPapers(procedure, draft)
+  return filled({
+    ...usual,
+    ...(own === null ? (due?.values as Values | undefined) : { [fields.due]: utc(own) }),
+    [fields.code]: draft.code === '' && draft.what !== '' ? unlisted : draft.code,
+    [fields.what]: draft.what,
+    [fields.received]: received,
+    ...applicantValues(collection, draft, nowMs),
+    ...saidValues(collection, draft, nowMs),
+    [fields.papers]: toKeep.filter((name) => draft.here.includes(name)),
+    [fields.missing]: missing,
+    ...(missing.length > 0 ? awaiting(received) : {}),
   })
-  const values: [string | undefined, Value | undefined][] = [
-    ...Object.entries(own === null ? ((due?.values ?? {}) as Values) : {}),
-    [fields.code, draft.code === '' && draft.what !== '' ? unlisted : draft.code],
-    [fields.what, draft.what],
-    [named?.name, draft.person.name.trim()],
-    [named?.number, draft.person.number.trim()],
-    [named?.phone, draft.person.phone.trim()],
-    [named?.address, draft.person.address.trim()],
-    [named?.born, parseDate(draft.person.born)],
-    [fields.received, utc(momentOf(draft.received, nowMs) ?? nowMs)],
-    ...(own === null ? [] : [[fields.due, utc(own)] satisfies [string, string]]),
-    [fields.papers, papers.filter((name) => !draft.missing.includes(name) && !shown.includes(name))],
-    [fields.missing, papers.filter((name) => draft.missing.includes(name))],
-    [fields.said, said],
-  ]
-  const filled: Values = { ...usual }
-  for (const [name, value] of values) {
-    const empty = value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
-    if (name !== undefined && name !== '' && !empty) filled[name] = value
+}
+
+function applicantValues(collection: Collection, { person, hamlet }: Draft, nowMs: number): Values {
+  const named = collection.person
+  if (named === null) return {}
+  const born = findField(collection, named.born)
+  return {
+    [named.name]: person.name.trim(),
+    // Stored as a number, "none" would make one person of all who have none.
+    [named.number]: saysNone(person.number) ? null : person.number.trim(),
+    [named.phone]: saysNone(person.phone) ? null : person.phone.trim(),
+    [named.address]: person.address.trim(),
+    [collection.hamlet ?? '']: hamlet,
+    ...(born === undefined ? {} : readAnswer(born, person.born, nowMs)),
   }
-  return filled
+}
+
+/** The node writes the lines of the answers. Those of what is open, or can't be read, are given here. */
+function saidValues(collection: Collection, draft: Draft, nowMs: number): Values {
+  const questions = questionsOf(collection, draft.code)
+  const said = saidIn(collection, draft, nowMs)
+  return {
+    ...answerValues(questions, said, nowMs),
+    [fields.said]: [
+      ...unreadable(questions, said, nowMs).map(({ label, field }) => `${label}: ${said[field.name] ?? ''}`),
+      ...unanswered(questions, said).map(({ label }) => label + later),
+    ],
+  }
+}
+
+/** Leaves out what is empty, and what has no field. */
+export function filled(values: Values): Values {
+  const isEmpty = (value: Value) => value === null || value === '' || (Array.isArray(value) && value.length === 0)
+  return Object.fromEntries(Object.entries(values).filter(([name, value]) => name !== '' && !isEmpty(value)))
 }

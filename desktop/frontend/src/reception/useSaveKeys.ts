@@ -3,21 +3,21 @@ import { useEffect, useLayoutEffect, useRef } from 'react'
 import { isKeyTaken } from '../app/shortcuts'
 
 export function useSaveKeys(save: () => void): void {
-  const latest = useRef(save)
+  useKey((event) => (event.ctrlKey || event.metaKey) && ['enter', 's'].includes(event.key.toLowerCase()), save)
+}
+
+/** A key that also works while a person types. */
+export function useKey(matches: (event: KeyboardEvent) => boolean, act: () => void): void {
+  const latest = useRef({ matches, act })
   // An ordinary effect runs after the paint, so a quick second key would still act on the state before it.
   useLayoutEffect(() => {
-    latest.current = save
+    latest.current = { matches, act }
   })
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
-      if (
-        isKeyTaken() ||
-        !(event.ctrlKey || event.metaKey) ||
-        (event.key !== 'Enter' && event.key.toLowerCase() !== 's')
-      )
-        return
+      if (isKeyTaken() || !latest.current.matches(event)) return
       event.preventDefault()
-      latest.current()
+      latest.current.act()
     }
     window.addEventListener('keydown', onKey)
     return () => window.removeEventListener('keydown', onKey)

@@ -7,6 +7,8 @@ import { isEscapeTaken, isKeyTaken } from '../app/shortcuts'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
 import { SharedNumber } from '../people/SharedNumber'
+import { questionsOf } from '../reception/answers'
+import { AnswerFields } from '../reception/AnswerFields'
 import { fields, receives } from '../reception/state'
 import { findField, layout, listOf, splitLines } from '../schema/fields'
 import { whenUncovered } from '../ui/focus'
@@ -192,6 +194,8 @@ function Section({ schema, collection, record, form, section }: FieldsProps & { 
           >
             {receiving && field.name === fields.code ? (
               <ProcedureInput collection={collection} form={form} />
+            ) : field.name === fields.said && questionsOf(collection, form.typed(fields.code)).length > 0 ? (
+              <AnswerFields schema={schema} collection={collection} form={form} />
             ) : receiving && field.name === fields.missing ? (
               <MissingPapers
                 field={field}

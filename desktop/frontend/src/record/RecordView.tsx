@@ -8,6 +8,8 @@ import { WordingButton } from '../copies/WordingDialog'
 import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { DossierAnswers } from '../reception/DossierAnswers'
+import { DossierFee } from '../reception/DossierFee'
 import { isConflicted, isDayKind, layout } from '../schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Icon } from '../ui/icons'
@@ -18,7 +20,6 @@ import { FilesPanel } from './FilesPanel'
 import { HistoryPanel } from './HistoryPanel'
 import { ConflictPanel } from './ConflictPanel'
 import { Links } from './Links'
-import { OpenQuestions } from './OpenQuestions'
 import type { CollectionProps } from './RecordPage'
 import css from './record.module.css'
 import { PromisedDates } from '../settings/PromisedDates'
@@ -54,7 +55,8 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         <DeletedNote record={record} readOnly={readOnly} />
         {!deleted && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
-        {!deleted && !readOnly && <OpenQuestions key={record.version} record={record} />}
+        {!deleted && <DossierAnswers collection={collection} record={record} readOnly={readOnly} />}
+        {!deleted && collection.answers !== undefined && <DossierFee collection={collection} record={record} readOnly={readOnly} />}
         {!deleted &&
           !readOnly &&
           collection.id === petitions.register &&

@@ -139,6 +139,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     takeBack: vi.fn(refuse),
     printSlip: vi.fn(refuse),
     similar: vi.fn(() => Promise.resolve([])),
+    preview: vi.fn(() => Promise.resolve({ warnings: [], fee: null, fee_basis: '' })),
+    cash: vi.fn(refuse),
     procedures: vi.fn(() => Promise.resolve([])),
     update: vi.fn(refuse),
     updateNow: vi.fn(refuse),

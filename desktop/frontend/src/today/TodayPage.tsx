@@ -87,6 +87,11 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
             {t('reception.title')}
           </Button>
         )}
+        {node?.read_only === false && schema.collections.some(({ fee }) => fee !== undefined) && (
+          <Button size="sm" variant="default" onClick={() => navigate(paths.cash)}>
+            {t('cash.title')}
+          </Button>
+        )}
       </div>
       <Loaded query={today}>
         {({ heaps, tasks, total }) => (
