@@ -63,7 +63,7 @@ export function Fields({ schema, collection, record, order }: Props) {
               onClick={() => void copy(entry)}
             >
               <span aria-hidden="true">{copied.has(entry.key) ? '✓' : ''}</span>
-              <small>{entry.choice === true ? t('portal.choose', { field: entry.label }) : entry.label}</small>
+              <small>{entry.choice === true ? t('portal.byMenu', { field: entry.label }) : entry.label}</small>
               <span className={css.value} data-select={entry.key === failed || undefined}>
                 {entry.text}
               </span>

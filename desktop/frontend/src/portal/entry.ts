@@ -88,5 +88,7 @@ function textOf(schema: Schema, field: Field, value: Exclude<Value, null>): stri
 /** Which is copied next: the first after the last one that hasn't been, or else any before it. */
 export function nextOf(entries: Entry[], copied: ReadonlySet<string>, last: string | undefined): Entry | undefined {
   const from = entries.findIndex(({ key }) => key === last) + 1
-  return [...entries.slice(from), ...entries.slice(0, from)].find(({ key, choice }) => choice !== true && !copied.has(key))
+  return [...entries.slice(from), ...entries.slice(0, from)].find(
+    ({ key, choice }) => choice !== true && !copied.has(key),
+  )
 }

@@ -32,7 +32,17 @@ import { PersonCard } from './PersonCard'
 import { knownPerson } from './person'
 import { ProcedureFinder } from './ProcedureFinder'
 import css from './reception.module.css'
-import { emptyDraft, isTyped, knownIn, missingPapers, momentOf, saidIn, toValues, withRequiredPapers, type Draft } from './state'
+import {
+  emptyDraft,
+  isTyped,
+  knownIn,
+  missingPapers,
+  momentOf,
+  saidIn,
+  toValues,
+  withRequiredPapers,
+  type Draft,
+} from './state'
 import { useKeptDraft } from './useKeptDraft'
 import { usePreview } from './usePreview'
 import { useKey, useSaveKeys } from './useSaveKeys'
@@ -150,10 +160,8 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
     void checkAndSave(print).finally(() => (busy.current = false))
   }
   useSaveKeys(() => submit(true))
-  const toStart = () =>
-    requestAnimationFrame(() => focus('procedure'))
-  const toPerson = () =>
-    requestAnimationFrame(() => focus('person-name'))
+  const toStart = () => requestAnimationFrame(() => focus('procedure'))
+  const toPerson = () => requestAnimationFrame(() => focus('person-name'))
   const fromPaper = ({ procedure: code, what = '', ...person }: FromPaper) => {
     set({
       person: { ...draft.person, ...person },
@@ -232,7 +240,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
               said={said}
               set={(field, typed) => set({ said: { ...draft.said, [field]: typed } })}
               known={knownIn(collection, draft, now ?? 0)}
-              open={unanswered(questions, said).flatMap(({ field }) => doubts.open.filter((name) => name === field.name))}
+              open={unanswered(questions, said).flatMap(({ field }) =>
+                doubts.open.filter((name) => name === field.name),
+              )}
               warnings={preview?.warnings ?? []}
               roles={roles}
               role={roleOf(roles, draft.role, draft.person, now ?? 0)}
@@ -263,7 +273,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
                 aria-keyshortcuts="Control+Enter"
                 onClick={(event) => event.detail > 1 && event.preventDefault()}
               >
-                {saving.isPending ? t('record.saving') : t(asksForPapers ? 'reception.saveAndAsk' : 'reception.saveAndPrint')}
+                {saving.isPending
+                  ? t('record.saving')
+                  : t(asksForPapers ? 'reception.saveAndAsk' : 'reception.saveAndPrint')}
               </Button>
               <Button variant="default" size="sm" onClick={({ detail }) => detail < 2 && submit(false)}>
                 {t('reception.saveOnly')}

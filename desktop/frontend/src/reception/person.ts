@@ -46,7 +46,9 @@ export function slipsOf(person: PersonDraft, receivedMs: number | null, nowMs: n
     ...(number === '' || /^(\d{9}|\d{10}|\d{12}|\d{13}|[A-Za-z]\d{7,8})$/.test(number) ? [] : (['number'] as const)),
     ...(phone === '' || /^0\d{9,10}$/.test(phone) ? [] : (['phone'] as const)),
     ...(isToCome(person.born, nowMs) ? (['born'] as const) : []),
-    ...(person.born.trim() !== '' && !isYear(person.born) && parseDate(person.born) === null ? (['noDay'] as const) : []),
+    ...(person.born.trim() !== '' && !isYear(person.born) && parseDate(person.born) === null
+      ? (['noDay'] as const)
+      : []),
     ...(receivedMs !== null && receivedMs > nowMs + dayMs / 2 ? (['future'] as const) : []),
     ...(receivedMs !== null && receivedMs < nowMs - 60 * dayMs ? (['old'] as const) : []),
   ]

@@ -2,7 +2,16 @@
 import type { Collection, DueAnswer, Procedure, Value, Values } from '../api/types'
 import { completeDate, readMoment } from '../format/time'
 import { findField } from '../schema/fields'
-import { answerValues, later, procedureField, questionsOf, readAnswer, unanswered, unreadable, type Said } from './answers'
+import {
+  answerValues,
+  later,
+  procedureField,
+  questionsOf,
+  readAnswer,
+  unanswered,
+  unreadable,
+  type Said,
+} from './answers'
 import { knownAnswers, roleOf, rolesOf } from './applicant'
 import { noFee, type FeeDraft } from './payment'
 import { nobody, saysNone, type PersonDraft } from './person'

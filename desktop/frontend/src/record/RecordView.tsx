@@ -56,7 +56,9 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         {!deleted && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
         {!deleted && <DossierAnswers collection={collection} record={record} readOnly={readOnly} />}
-        {!deleted && collection.answers !== undefined && <DossierFee collection={collection} record={record} readOnly={readOnly} />}
+        {!deleted && collection.answers !== undefined && (
+          <DossierFee collection={collection} record={record} readOnly={readOnly} />
+        )}
         {!deleted &&
           !readOnly &&
           collection.id === petitions.register &&

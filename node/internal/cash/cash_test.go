@@ -1,0 +1,51 @@
+package cash
+
+import (
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func TestCountAddsDossiersAndCopiesByDayAndOfficer(t *testing.T) {
+	pack, box := enginetest.Pack(t), enginetest.New(t).Box("00001")
+	midnight := time.Date(2026, 11, 24, 0, 0, 0, 0, pack.Zone()).UnixMilli()
+	dossier := func(amount int64, paid any, officer string) {
+		box.Create("dossiers", map[string]any{
+			"MaTTHC": "2.000635", "ChuHoSo": "Lò Thị Mai", "Phi": amount, "NgayThuPhi": paid, "NguoiThuPhi": officer,
+		})
+	}
+	dossier(8000, midnight-1, "Hoa")
+	dossier(16000, midnight-2, "Sơn")
+	dossier(24000, midnight, "Hoa")
+	dossier(50000, nil, "Hoa") // not paid yet
+	dossier(0, midnight-1, "Lan")
+	box.Create("copies", map[string]any{
+		"NguoiYeuCau": "Lò Thị Mai", "GiayTo": "Học bạ", "SoBan": int64(1),
+		"Phi": int64(4000), "NgayChungThuc": midnight - 3, "NguoiThu": "Hoa",
+	})
+	service := &Service{Pack: func() *schema.Pack { return pack }}
+	count := func(from, to string) (Cash, error) {
+		return service.Count(t.Context(), route.Caller{Records: box}, &Period{from, to})
+	}
+
+	day := enginetest.Must(count("2026-11-23", ""))
+	enginetest.Equal(t, "the day's takings", day.Takings, []Takings{
+		{"2026-11-23", "Hoa", map[string]int64{"dossiers": 8000, "copies": 4000}, 12000},
+		{"2026-11-23", "Sơn", map[string]int64{"dossiers": 16000}, 16000},
+	})
+	enginetest.Equal(t, "the day's total", day.Total, int64(28000))
+	enginetest.Equal(t, "the first payment's register", day.Payments[0].Collection, "copies")
+
+	month := enginetest.Must(count("2026-11-01", "2026-12-01"))
+	enginetest.Equal(t, "the month's total", month.Total, int64(52000))
+	enginetest.Equal(t, "the last day", month.Takings[2].Day, "2026-11-24")
+
+	for _, bad := range []Period{{"2026-02-31", ""}, {"2026-11-23", "2026-11-22"}, {"2026-11-01", "2026-12-02"}} {
+		_, err := count(bad.From, bad.To)
+		enginetest.Refused(t, "a bad period", err, node.Invalid)
+	}
+}
