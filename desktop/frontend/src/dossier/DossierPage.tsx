@@ -5,12 +5,13 @@ import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
+import { DossierAnswers } from '../reception/DossierAnswers'
+import { DossierFee } from '../reception/DossierFee'
 import { ConflictPanel } from '../record/ConflictPanel'
 import { FilesPanel } from '../record/FilesPanel'
 import { HistoryPanel } from '../record/HistoryPanel'
 import { Links } from '../record/Links'
 import { useTakeStep } from '../record/NextSteps'
-import { OpenQuestions } from '../record/OpenQuestions'
 import shared from '../record/record.module.css'
 import type { CollectionProps } from '../record/RecordPage'
 import { Fact, isEmpty, Ticks } from '../record/RecordView'
@@ -59,7 +60,8 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
           <Progress {...dossier} take={readOnly ? null : take} />
           <Remarks record={record} />
           <MissingCard record={record} take={readOnly ? null : take} />
-          {!readOnly && <OpenQuestions key={record.version} record={record} />}
+          <DossierAnswers collection={collection} record={record} readOnly={readOnly} />
+          <DossierFee collection={collection} record={record} readOnly={readOnly} />
           <ReceivedCard record={record} />
           <FilesPanel record={record} readOnly={readOnly} />
           <Details {...dossier} />
@@ -137,18 +139,21 @@ const elsewhere: string[] = [fields.papers, fields.missing]
 function Details({ schema, collection, record }: DossierProps) {
   const { t } = useWords()
   const [whole, setWhole] = useState(false)
+  // Warnings about answers stand beside the answers.
+  const flags = record.flags.filter((flag) => findField(collection, flag.fields[0] ?? '')?.answer !== true)
   const amiss = ({ name }: Field) =>
-    isConflicted(record, name) || record.flags.some((flag) => flag.fields.includes(name))
-  const filled = collection.fields.filter(
-    (field) => amiss(field) || (!isEmpty(record.values[field.name]) && !elsewhere.includes(field.name)),
-  )
+    isConflicted(record, name) || flags.some((flag) => flag.fields.includes(name))
+  const onCards = [...elsewhere, collection.answers?.lines, ...Object.values(collection.fee ?? {})]
+  const filled = collection.fields
+    .filter(({ answer }) => answer !== true)
+    .filter((field) => amiss(field) || (!isEmpty(record.values[field.name]) && !onCards.includes(field.name)))
   const inOrder = (names: string[]) => names.flatMap((name) => filled.filter((field) => field.name === name))
   const others = filled.filter(({ name }) => ![...ofCitizen, ...ofDossier].includes(name))
   const folded = others.filter((field) => !whole && !amiss(field))
   const [citizen, dossier] = [inOrder(ofCitizen), [...inOrder(ofDossier), ...others.filter((f) => !folded.includes(f))]]
   // A warning stands once, beside the first of its fields.
   const flagsAt = (name: string) =>
-    record.flags.filter((flag) => [...citizen, ...dossier].find((f) => flag.fields.includes(f.name))?.name === name)
+    flags.filter((flag) => [...citizen, ...dossier].find((f) => flag.fields.includes(f.name))?.name === name)
   const facts = (shown: Field[]): ReactNode => (
     <dl className={css.facts}>
       {shown.map((field) => (

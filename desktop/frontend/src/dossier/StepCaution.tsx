@@ -2,12 +2,15 @@
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { Collection, Move, Rec } from '../api/types'
+import { useMoney } from '../copies/money'
 import { useWords } from '../i18n'
-import { leftForLater, receives } from '../reception/state'
+import { openAnswers } from '../reception/answers'
+import { unpaidFee } from '../reception/payment'
+import { receives } from '../reception/state'
 import { Note } from '../ui/Note'
-import { fields, moves, papersOf, signatureRequest } from './dossier'
+import { moves, papersOf, signatureRequest } from './dossier'
 
-type Caution = { loading: boolean; openAnswers: string[]; unsigned: boolean; papersCome: string[] }
+type Caution = { loading: boolean; openAnswers: string[]; unpaid: number; unsigned: boolean; papersCome: string[] }
 
 export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move: Move): Caution {
   const api = useApi()
@@ -17,24 +20,27 @@ export function useCaution(collection: Collection, { id }: Pick<Rec, 'id'>, move
     queryFn: () => api.record(collection.id, id),
     enabled: receives(collection) && (handsOver || move.id === moves.papersCame),
   })
-  if (data === undefined) return { loading: isLoading, openAnswers: [], unsigned: false, papersCome: [] }
+  if (data === undefined) return { loading: isLoading, openAnswers: [], unpaid: 0, unsigned: false, papersCome: [] }
   return {
     loading: false,
-    openAnswers: handsOver ? [...leftForLater(data.values[fields.said]).values()] : [],
+    openAnswers: handsOver ? openAnswers(collection, data).map(({ label }) => label) : [],
+    unpaid: handsOver ? unpaidFee(collection, data) : 0,
     unsigned: handsOver && signatureRequest(data) !== undefined,
     papersCome: move.id === moves.papersCame ? papersOf(data).missing : [],
   }
 }
 
-export function StepCaution({ openAnswers, unsigned, papersCome }: Caution) {
+export function StepCaution({ openAnswers: open, unpaid, unsigned, papersCome }: Caution) {
   const { t } = useWords()
+  const { money } = useMoney()
   return (
     <>
-      {openAnswers.length > 0 && (
+      {open.length > 0 && (
         <Note tone="wait" title={t('dossier.openAnswers')} alert>
-          {openAnswers.join('; ')}
+          {open.join('; ')}
         </Note>
       )}
+      {unpaid > 0 && <Note tone="wait">{t('fee.stillUnpaid', { amount: money(unpaid) })}</Note>}
       {unsigned && <Note tone="wait">{t('dossier.unsigned')}</Note>}
       {papersCome.length > 0 && <p>{t('dossier.papersCome', { papers: papersCome.join('; ') })}</p>}
     </>

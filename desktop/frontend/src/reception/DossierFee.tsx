@@ -19,11 +19,6 @@ import { usePreview } from './usePreview'
 
 type Props = { collection: Collection; record: Rec; readOnly: boolean }
 
-/** What a dossier's citizen still has to pay, in đồng. */
-export function unpaidFee({ fee }: Collection, { values }: Pick<Rec, 'values'>): number {
-  return fee === undefined || values[fee.paid] ? 0 : Number(values[fee.amount] ?? 0)
-}
-
 export function DossierFee({ collection, record, readOnly }: Props) {
   const { t } = useWords()
   const { money } = useMoney()

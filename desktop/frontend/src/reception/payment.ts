@@ -1,5 +1,5 @@
 // A dossier's fee and its payment, as they are typed and as they are saved.
-import type { Collection, Values } from '../api/types'
+import type { Collection, Rec, Values } from '../api/types'
 
 export type FeeFields = NonNullable<Collection['fee']>
 
@@ -41,4 +41,9 @@ export function feeValues(
     [fields.receipt]: (paid && draft.receipt.trim()) || null,
   }
   return Object.fromEntries(Object.entries(values).filter(([name]) => name !== ''))
+}
+
+/** What a dossier's citizen still has to pay, in đồng. */
+export function unpaidFee({ fee }: Collection, { values }: Pick<Rec, 'values'>): number {
+  return fee === undefined || values[fee.paid] ? 0 : Number(values[fee.amount] ?? 0)
 }

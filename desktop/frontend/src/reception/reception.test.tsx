@@ -21,6 +21,22 @@ const dossiers: Collection = {
   ].map((name) => field(name, 'text')),
   person: { name: 'Ai', number: '', phone: '', address: '', email: '', born: '' },
 }
+const asking: Collection = {
+  ...dossiers,
+  fields: [...dossiers.fields, field('TenTre', 'text', { answer: true }), field('NoiSinh', 'text', { answer: true })],
+  answers: {
+    lines: 'NoiDungKhai',
+    procedures: {
+      '1.1': {
+        applicant: [],
+        questions: [
+          { id: 'child', field: 'TenTre', label: 'Tên trẻ', required: true },
+          { id: 'place', field: 'NoiSinh', label: 'Nơi sinh', required: true },
+        ],
+      },
+    },
+  },
+}
 const births: ProcedureFound = {
   code: '1.1',
   name: 'Khai sinh',
@@ -53,7 +69,7 @@ const due: DueAnswer = {
   values: { NgayHenTra: new Date(dueMs).toISOString() },
 }
 
-async function open(answer: () => Promise<DueAnswer>, asked = whole, more: Parameters<typeof fakeApi>[0] = {}) {
+async function open(answer: () => Promise<DueAnswer>, asked = whole, more: Parameters<typeof fakeApi>[0] = {}, collection = dossiers) {
   const create = vi.fn((_: string, values: Values) => Promise.resolve(boat(values)))
   const api = fakeApi({
     create,
@@ -62,7 +78,7 @@ async function open(answer: () => Promise<DueAnswer>, asked = whole, more: Param
     procedures: (text) => Promise.resolve(text === 'khai sinh' ? [births] : []),
     ...more,
   })
-  await draw(<ReceptionPage collection={dossiers} openWhole={() => undefined} />, { api })
+  await draw(<ReceptionPage collection={collection} openWhole={() => undefined} />, { api })
   await userEvent.type(await screen.findByLabelText('Người dân cần gì?', { selector: 'input' }), 'khai sinh{Enter}')
   return create
 }
@@ -94,28 +110,20 @@ it('waits for the due date, however fast one saves', async () => {
 })
 
 it('asks once for what the procedure has to know, and keeps what is left for later', async () => {
-  const ask = (name: string, label: string) => ({ name, label, type: 'text' as const, required: true })
-  const create = await open(() => Promise.resolve(due), {
-    ...whole,
-    asks: [ask('child', 'Tên trẻ'), ask('place', 'Nơi sinh')],
-  })
+  const create = await open(() => Promise.resolve(due), whole, {}, asking)
   await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
   await userEvent.keyboard('{Control>}{Enter}{/Control}')
-  expect(document.activeElement).toBe(await screen.findByLabelText(/^Tên trẻ/))
+  await vi.waitFor(() => expect(document.activeElement).toBe(screen.getByLabelText(/^Tên trẻ/)))
   await userEvent.keyboard('Lò Văn Páo')
   expect(create).not.toHaveBeenCalled()
   await userEvent.click(screen.getByRole('button', { name: 'Để sau, lưu và in' }))
   await vi.waitFor(() => expect(create).toHaveBeenCalled(), 5000)
-  expect(create.mock.calls[0]?.[1]).toMatchObject({ NoiDungKhai: ['Tên trẻ: Lò Văn Páo', 'Nơi sinh: để sau'] })
+  expect(create.mock.calls[0]?.[1]).toMatchObject({ TenTre: 'Lò Văn Páo', NoiDungKhai: ['Nơi sinh: để sau'] })
 })
 
 it('prints nothing where one only saves and leaves questions for later', async () => {
   const printSlip = vi.fn(() => Promise.reject(new Error('nothing is to be printed')))
-  const create = await open(
-    () => Promise.resolve(due),
-    { ...whole, asks: [{ name: 'child', label: 'Tên trẻ', type: 'text', required: true }] },
-    { printSlip },
-  )
+  const create = await open(() => Promise.resolve(due), whole, { printSlip }, asking)
   await userEvent.type(screen.getByLabelText('Họ tên', { selector: 'input' }), 'Lò Thị Mai')
   await userEvent.click(screen.getByRole('button', { name: 'Chỉ lưu' }))
   await userEvent.click(await screen.findByRole('button', { name: 'Để sau, chỉ lưu' }))

@@ -9,7 +9,6 @@ import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { DossierAnswers } from '../reception/DossierAnswers'
-import { DossierFee } from '../reception/DossierFee'
 import { isConflicted, isDayKind, layout } from '../schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Icon } from '../ui/icons'
@@ -55,10 +54,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
         <DeletedNote record={record} readOnly={readOnly} />
         {!deleted && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
-        {!deleted && <DossierAnswers collection={collection} record={record} readOnly={readOnly} />}
-        {!deleted && collection.answers !== undefined && (
-          <DossierFee collection={collection} record={record} readOnly={readOnly} />
-        )}
+        <DossierAnswers collection={collection} record={record} readOnly={readOnly || deleted} />
         {!deleted &&
           !readOnly &&
           collection.id === petitions.register &&
