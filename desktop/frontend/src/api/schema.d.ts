@@ -72,6 +72,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/cash": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The fees that were taken in all registers, by day and officer.
+         * @description Needs the right read.
+         */
+        get: operations["cash"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/changes": {
         parameters: {
             query?: never;
@@ -190,6 +210,26 @@ export interface paths {
          */
         put: operations["count-on"];
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The warnings and the fee of a record with these values. Nothing is saved.
+         * @description Needs the right read.
+         */
+        post: operations["preview"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3105,6 +3145,23 @@ export interface components {
             deliveries: components["schemas"]["Delivery"][];
             metrics_open: boolean;
         };
+        AnswersLayout: {
+            /** @description The list field that repeats the answers as text. */
+            lines: string;
+            /** @description By the procedure's code. */
+            procedures: {
+                [key: string]: components["schemas"]["Questionnaire"];
+            };
+        };
+        ApplicantRole: {
+            born: string;
+            label: components["schemas"]["Label"];
+            /** @description The field with this person's name. */
+            name: string;
+            number: string;
+            /** @enum {string} */
+            sex: "" | "female" | "male";
+        };
         Arriving: {
             /**
              * Format: int64
@@ -3285,6 +3342,19 @@ export interface components {
             /** @description Worked in exchange; else a day off. */
             work: boolean;
         };
+        Cash: {
+            /**
+             * Format: int64
+             * @description Records of the period that can't be read, and are missing from the sums.
+             */
+            damaged: number;
+            /** @description Oldest first. */
+            payments: components["schemas"]["Payment"][];
+            /** @description By day, then by officer. */
+            takings: components["schemas"]["Takings"][];
+            /** Format: int64 */
+            total: number;
+        };
         Cell: {
             conflict: boolean;
             /** @description What a revocation or a ruling of the province hides. */
@@ -3445,6 +3515,8 @@ export interface components {
             device?: string;
         };
         Collection: {
+            /** @description What each procedure asks. */
+            answers?: components["schemas"]["AnswersLayout"];
             /** @description What a new record's form shows first. The rest is folded. */
             asks?: string[];
             /** @description The field with who holds a record. */
@@ -3463,9 +3535,13 @@ export interface components {
             }[];
             /** @description The field with its deadline. */
             due?: string;
+            /** @description The fields of a record's fee. */
+            fee?: components["schemas"]["FeeFields"];
             fields: components["schemas"]["Field"][];
             /** @description The field in which the node keeps the first deadline; no form changes it. */
             first_due?: string;
+            /** @description The field with a record's hamlet. */
+            hamlet?: string;
             id: string;
             /** @description It is written by routes of its own alone, as /office/officers. */
             kept_by?: string;
@@ -3962,7 +4038,21 @@ export interface components {
             text: string;
             when: string;
         };
+        FeeFields: {
+            amount: string;
+            copies: string;
+            exemption: string;
+            /** @description Who took it. */
+            officer: string;
+            pages: string;
+            /** @description When it was paid. */
+            paid: string;
+            /** @description Empty, as the next ones, where there is no such field. */
+            receipt: string;
+        };
         Field: {
+            /** @description It holds the answer to a procedure's question, which is personal data. */
+            answer?: boolean;
             /** @enum {string|null} */
             confidence: "V" | "S" | "?" | null;
             /** @description It holds a deadline, or what becomes one in a linked record. At 00:00 office time it ends with that day. The record's own deadline may also be given as a day alone. */
@@ -4001,6 +4091,8 @@ export interface components {
             source: string | null;
             /** @enum {string} */
             type: "text" | "multiline" | "code" | "date" | "datetime" | "bool" | "integer" | "list";
+            /** @description The field that holds this date's year, if only that is known. */
+            year?: string;
         };
         FieldLink: {
             /** @description Fields of that button's form. */
@@ -4011,6 +4103,14 @@ export interface components {
             label: components["schemas"]["Label"];
             /** @description The collection of the record whose id the field holds. */
             to: string;
+        };
+        FieldQuestion: {
+            field: string;
+            /** @description Its name among the procedure's asks. */
+            id: string;
+            /** @description In Vietnamese. */
+            label: string;
+            required: boolean;
         };
         Figure: {
             /** Format: int64 */
@@ -5351,6 +5451,23 @@ export interface components {
              */
             what: "created" | "restored" | "deleted" | "written" | "added" | "removed" | "unread" | "erased" | "printed" | "attached" | "detached" | "submitted";
         };
+        Payment: {
+            /**
+             * Format: int64
+             * @description In đồng.
+             */
+            amount: number;
+            /** @description The record's number. */
+            code: string;
+            collection: string;
+            id: string;
+            /** @description Empty if the record doesn't say. */
+            officer: string;
+            /** Format: int64 */
+            paid_ms: number;
+            /** @description The number of the electronic receipt; may be empty. */
+            receipt: string;
+        };
         Peer: {
             connected: boolean;
             /** @description The demonstration has cut the line to it. */
@@ -5489,6 +5606,17 @@ export interface components {
             /** @description The officer has looked for them at the authority, and they aren't there. An undecided one needs that. */
             absent?: boolean;
             dossiers: string[];
+        };
+        Preview: {
+            /**
+             * Format: int64
+             * @description In đồng; null if it isn't known, and an officer has to look it up.
+             */
+            fee: number | null;
+            /** @description The rule that gives the fee, in Vietnamese. */
+            fee_basis: string;
+            /** @description About what the citizen said. None of them refuses a save. */
+            warnings: components["schemas"]["Flag"][];
         };
         PrintedCodes: {
             /** @description Each replaces the app's code once. They are shown only now. */
@@ -5729,6 +5857,11 @@ export interface components {
             required: boolean;
             /** @enum {string} */
             type: "text" | "date" | "code" | "number";
+        };
+        Questionnaire: {
+            /** @description Who the applicant may be, the likeliest first. */
+            applicant: components["schemas"]["ApplicantRole"][];
+            questions: components["schemas"]["FieldQuestion"][];
         };
         Reached: {
             /** Format: int64 */
@@ -6093,6 +6226,8 @@ export interface components {
             known_if_online: boolean;
             name: string;
             note: string;
+            /** @description Needed only in the case that the note describes. */
+            optional?: boolean;
         };
         RevokeInputBody: {
             /** @description Its number or name, or its name, a comma and its office's. */
@@ -6937,6 +7072,15 @@ export interface components {
             /** @description The name of the officer to whom it gave the record. */
             to?: string;
         };
+        Takings: {
+            /** Format: int64 */
+            amount: number;
+            by_collection: {
+                [key: string]: number;
+            };
+            day: string;
+            officer: string;
+        };
         Task: {
             /** @description What was asked for, or how it begins. */
             about: string;
@@ -7295,6 +7439,40 @@ export interface operations {
             };
         };
     };
+    cash: {
+        parameters: {
+            query: {
+                /** @description The first day, as 2026-11-23. */
+                from: string;
+                /** @description The last day; absent: the first. At most 31 days are added up. */
+                to?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Cash"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     changes: {
         parameters: {
             query?: {
@@ -7552,6 +7730,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Next"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    preview: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["CreateBody"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Preview"];
                 };
             };
             /** @description A problem */

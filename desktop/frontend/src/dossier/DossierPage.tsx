@@ -141,8 +141,7 @@ function Details({ schema, collection, record }: DossierProps) {
   const [whole, setWhole] = useState(false)
   // Warnings about answers stand beside the answers.
   const flags = record.flags.filter((flag) => findField(collection, flag.fields[0] ?? '')?.answer !== true)
-  const amiss = ({ name }: Field) =>
-    isConflicted(record, name) || flags.some((flag) => flag.fields.includes(name))
+  const amiss = ({ name }: Field) => isConflicted(record, name) || flags.some((flag) => flag.fields.includes(name))
   const onCards = [...elsewhere, collection.answers?.lines, ...Object.values(collection.fee ?? {})]
   const filled = collection.fields
     .filter(({ answer }) => answer !== true)

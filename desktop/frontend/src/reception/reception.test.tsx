@@ -69,7 +69,12 @@ const due: DueAnswer = {
   values: { NgayHenTra: new Date(dueMs).toISOString() },
 }
 
-async function open(answer: () => Promise<DueAnswer>, asked = whole, more: Parameters<typeof fakeApi>[0] = {}, collection = dossiers) {
+async function open(
+  answer: () => Promise<DueAnswer>,
+  asked = whole,
+  more: Parameters<typeof fakeApi>[0] = {},
+  collection = dossiers,
+) {
   const create = vi.fn((_: string, values: Values) => Promise.resolve(boat(values)))
   const api = fakeApi({
     create,
