@@ -227,8 +227,16 @@ func (s *Session) takeCheckpoint(b []byte) {
 		it.onto(s.out.decided)
 		it.onto(s.out.decidedSure)
 		s.stale, s.out.plan = true, nil
+		if slices.ContainsFunc(all, func(c *crdt.Checkpoint) bool { return len(c.Cuts) > 0 }) {
+			// Somebody waits to hear that the revocation has arrived. On a quiet connection, nothing else would
+			// acknowledge so few bytes.
+			s.in.unacked = max(s.in.unacked, ackAlone)
+		}
 	})
 }
+
+// CheckpointsConfirmed counts the chains of checkpoints that the peer has acknowledged in this session.
+func (s *Session) CheckpointsConfirmed() int { return s.out.confirmed }
 
 // learnGroups has the session believe the groups that this node does.
 func (s *Session) learnGroups() {

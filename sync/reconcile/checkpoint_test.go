@@ -282,3 +282,19 @@ func TestCheckpointsOverALineThatIsCut(t *testing.T) {
 		}
 	}
 }
+
+func TestRevocationIsAcknowledgedOnAQuietConnection(t *testing.T) {
+	hub, box := newNode(t, "hub", identity.RoleHub), newNode(t, "box", identity.RoleBox)
+	p := memlog.NewProvince(1, 3, scope)
+	announce(t, p, hub)
+	decide(t, p, crdt.Checkpoint{}, 3, hub)
+	x, y := resume(t, disk{}, hub, box)
+	settle(t, x, y)
+	before := x.s.CheckpointsConfirmed()
+	revocation := decide(t, p, cutOf(newNode(t, "lost", identity.RoleLaptop), 0), 3, hub)
+	settle(t, x, y)
+	got, want := x.s.Memory().Decided[scope].At, revocation.Checkpoints[0].At
+	if got != want || x.s.CheckpointsConfirmed() != before+1 {
+		t.Errorf("the hub knows that the box holds the checkpoint %v, want %v", got, want)
+	}
+}

@@ -27,6 +27,9 @@ func (s *Session) peerTook(it *item) {
 		s.out.given[it.row.Log] = it.row.Known
 	}
 	it.onto(s.out.decidedSure)
+	if it.decided != nil {
+		s.out.confirmed++
+	}
 	if r := it.receipt; r != nil && r.Signer == s.own.Device {
 		s.lanes[r.Scope].sure = r
 	}

@@ -16,6 +16,7 @@ type sending struct {
 	told  map[crdt.Device]Hash // the certificate that it has of a device
 
 	decidedSure, decided map[crdt.Scope]Decided // the same of checkpoints
+	confirmed            int                    // items with checkpoints that were acknowledged
 	chainless            map[crdt.Scope]bool    // there is no chain that the peer would believe
 
 	toldAgain map[crdt.Device]bool // certificates that it turned out not to have

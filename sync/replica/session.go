@@ -53,6 +53,7 @@ type drive struct {
 	entries, receipts int              // stored
 	pieces            int              // of attachments, read without a line
 	held              int              // how many logs the peer doesn't take
+	confirmed         int              // chains of checkpoints that the peer has acknowledged
 	kept              []byte           // the memory as it was written last
 	keep              <-chan time.Time // when it is written again
 	overtime          bool             // the time of the contact is used
@@ -207,6 +208,9 @@ func (d *drive) loop(ctx context.Context) error {
 			if n := d.s.HeldCount(); n != d.held {
 				d.held = n
 				d.r.noteHeld(d.p, d.s.Memory())
+			}
+			if n := d.s.CheckpointsConfirmed(); n != d.confirmed {
+				d.confirmed, d.keep = n, time.After(0) // HasHeard reads the stored memory.
 			}
 		case err := <-d.unread:
 			if len(d.frames) > 0 { // they came before the end
