@@ -38,6 +38,7 @@ const (
 	Invite         = "invite"
 	Certify        = "certify"
 	Cut            = "cut"
+	Block          = "block"
 	Officer        = "officer"
 	OfficerCode    = "officer-code"
 	Export         = "export"

@@ -181,6 +181,8 @@ type Config struct {
 	Inviting Inviting
 	// Firewall is nil where nobody is offered to open ports.
 	Firewall Firewall
+	// Revoked ends when this machine has verified its own revocation, with the reason as its cause. It may be nil.
+	Revoked context.Context
 	// Arriving says how much of the office's records a new machine has; nil: it has all.
 	Arriving func() *Arriving
 	Control  Control
@@ -411,7 +413,7 @@ func serve[O any](
 func (s *server) signedIn(right schema.Right, method, path, id, summary string) huma.Operation {
 	op := open(method, path, id, summary)
 	op.Security = []map[string][]string{{"session": {}}}
-	op.Middlewares = huma.Middlewares{s.orToken, s.require(right)}
+	op.Middlewares = huma.Middlewares{s.unlessRevoked, s.orToken, s.require(right)}
 	if slices.Contains(forPrograms, id) {
 		op.Security = append(op.Security, map[string][]string{"token": {}})
 	}

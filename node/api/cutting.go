@@ -36,10 +36,11 @@ type cut struct {
 	Waits  list[string] `json:"waits" doc:"Those that aren't known to have heard of it yet: the next line or stick tells them."`
 }
 
-// Lost is when and why the province has cut a machine off.
+// Lost is when and why a machine was revoked or blocked.
 type Lost struct {
-	AtMS   int64  `json:"at_ms"`
-	Reason string `json:"reason" doc:"Empty where it isn't known: the province alone keeps it."`
+	AtMS    int64  `json:"at_ms"`
+	Reason  string `json:"reason" doc:"Empty where it isn't known: the province alone keeps it."`
+	Blocked bool   `json:"blocked,omitempty" doc:"Its office has blocked it, and no province has revoked it yet."`
 }
 
 // CutOff says that the machine was cut off.

@@ -233,6 +233,9 @@ func (s *server) registerSession(api huma.API) {
 }
 
 func (s *server) signIn(ctx context.Context, in *signInInput) (*signInOutput, error) {
+	if err := s.whyRevoked(); err != nil {
+		return nil, err
+	}
 	session, proof, err := s.open(ctx, in)
 	s.noteSignIn(ctx, in.Body.Officer, session)
 	if err != nil {

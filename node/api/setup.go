@@ -47,7 +47,8 @@ type setupAnswer struct {
 	Needed   bool      `json:"needed" doc:"There is no office here yet: found one."`
 	Arriving *Arriving `json:"arriving,omitempty" doc:"The machine has joined an office, and its records are coming."`
 
-	NamesHidden bool `json:"names_hidden,omitempty" doc:"The officers aren't listed, so each types her name to sign in."`
+	NamesHidden bool   `json:"names_hidden,omitempty" doc:"The officers aren't listed, so each types her name to sign in."`
+	Revoked     *label `json:"revoked,omitempty" doc:"Why nobody can sign in: the province has revoked this machine."`
 }
 
 // Arriving is how far the records have come of an office that this machine has joined.
@@ -91,6 +92,9 @@ func (s *server) registerSetup(api huma.API) {
 				if i.Commune != nil {
 					out.Body.Office = i.Commune.Name
 				}
+			}
+			if err := s.whyRevoked(); err != nil {
+				out.Body.Revoked = reasonOf(err)
 			}
 			if s.Arriving != nil {
 				out.Body.Arriving = s.Arriving()

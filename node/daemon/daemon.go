@@ -30,6 +30,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/attachsync"
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/node/internal/blocklist"
 	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
@@ -114,6 +115,8 @@ type Daemon struct {
 	transfer    *updater.Transfer
 	health      *health.Keeper
 	checkpoints *checkpoints.Follower
+	revocation  *checkpoints.Notices
+	blocks      *blocklist.List
 	cluster     *cluster.Cluster
 	writer      *authority.Writer
 

@@ -53,7 +53,7 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 		for _, scope := range c.Scopes {
 			code, ok := strings.CutPrefix(string(scope), "c/")
 			isOffice := ok && packs.Organisation(code) == "" && c.Role != identity.RoleHub
-			if !isOffice || !d.self.Claims.Covers(scope) || d.checkpoints.IsRevoked(c.Device) {
+			if !isOffice || !d.self.Claims.Covers(scope) || d.isLost(c) {
 				continue
 			}
 			m := overview.Machine{

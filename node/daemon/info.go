@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/blocklist"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -47,19 +48,21 @@ func (d *Daemon) Info() api.Info {
 	if commune := d.self.Config.Commune; commune != nil {
 		info.Commune = &api.Commune{Code: commune.Code, Name: commune.Name}
 	}
-	info.Lost = d.checkpoints.RevokedAtMS(c) != 0
+	info.Lost = d.checkpoints.RevokedAtMS(c) != 0 || d.revocation.RevokedAtMS() != 0
 	info.Checking.Left, info.Checking.Total = d.store.Checking()
 	for _, s := range d.cluster.VisiblePeers() {
 		other, _ := d.self.Directory.ByDevice(s.Device)
 		peer := api.Peer{
 			Device: s.Device.String(), Name: d.displayName(other), Role: roleNames[other.Role],
 			Connected: s.Connected, Cut: s.Cut, LastContactMS: s.LastContactMS,
-			Lost: d.checkpoints.RevokedAtMS(other) != 0, Refuses: !s.Connected && d.refusals.RefusedBy(s.PeerKey),
+			Lost: d.isLost(other), Refuses: !s.Connected && d.refusals.RefusedBy(s.PeerKey),
 		}
 		if !s.Connected && s.Why.VI != "" {
 			peer.WhyNot = &s.Why.VI
 		}
 		switch {
+		case peer.Lost && d.checkpoints.RevokedAtMS(other) == 0:
+			peer.Cut, peer.WhyNot = false, &blocklist.Reason.VI
 		case peer.Lost:
 			peer.Cut, peer.WhyNot = false, &checkpoints.RevokedReason.VI
 		case peer.Refuses:
@@ -86,9 +89,7 @@ func (d *Daemon) Certified() []api.Certified {
 	for _, c := range d.self.Directory.All() {
 		one := api.Certified{Device: c.Device.String(), Name: d.displayName(c), Role: roleNames[c.Role]}
 		one.AtOtherMember = slices.Contains(elsewhere, c.Device)
-		if at := d.checkpoints.RevokedAtMS(c); at != 0 {
-			one.Lost = &api.Lost{AtMS: at, Reason: d.revocationReason(c.Device)}
-		}
+		one.Lost = d.lost(c)
 		out = append(out, one)
 	}
 	return out

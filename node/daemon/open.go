@@ -118,6 +118,9 @@ func (d *Daemon) openEngine() (err error) {
 	}
 	d.onClose(d.engine.Close)
 	d.makeCluster()
+	if err := d.openLost(); err != nil {
+		return err
+	}
 	d.transfer = d.newReleaseTransfer()
 	d.numbers = &reception.Numbers{
 		Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil,

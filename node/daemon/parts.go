@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/backups"
 	"github.com/vungxa/vungxa/node/internal/cash"
+	"github.com/vungxa/vungxa/node/internal/blocklist"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -41,6 +42,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.stuckLogsPart(),
 		d.discoveryPart(),
 		d.remotePagePart(),
+		d.revokedPart(),
 		d.loopStatusPart(),
 	}
 }
@@ -52,6 +54,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.officeUpdatesPart(),
 		d.provinceJoiner().Part(),
 		d.firstSyncPart(),
+		d.blocks.Part(),
 		d.numberingPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),
 		d.heartbeats.OfficePart(),
@@ -129,6 +132,7 @@ func describedRoutes() []route.Route {
 		notices.Routes(nil),
 		signin.Routes(nil),
 		backups.Routes(nil),
+		blocklist.Routes(nil),
 	)
 }
 

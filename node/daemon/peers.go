@@ -38,7 +38,8 @@ func (d *Daemon) peers() ([]replica.Peer, error) {
 		}
 		peers = append(peers, replica.Peer{
 			Device: device, PeerKey: claims.PeerKey, Address: addressOf(p),
-			Cut: string(cut) == "cut" || d.checkpoints.IsRevoked(device), Terms: terms,
+			Cut:   string(cut) == "cut" || d.checkpoints.IsRevoked(device) || d.blocks.IsBlocked(device),
+			Terms: terms,
 		})
 	}
 	return peers, nil

@@ -29,6 +29,7 @@ func (d *Daemon) listenSync() (err error) {
 	address := d.self.Config.Sync
 	c := link.Config{
 		Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log,
+		Notices: d.revocation,
 	}
 	if d.cluster.Clustered() {
 		c.Streams = cluster.Streams
@@ -152,6 +153,7 @@ func (d *Daemon) listenThin() (err error) {
 // carrier returns libp2p, with the thin link as a fallback where there is one.
 func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 	d.refusals = carrier.CountRefusals(replica.Over(d.host))
+	d.refusals.AskWhy = d.askWhyRefused
 	if d.thin == nil {
 		return d.refusals
 	}

@@ -3,7 +3,6 @@ package daemon
 import (
 	"context"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/home"
@@ -75,8 +74,12 @@ func (d *Daemon) clusterAdminPart() part.Part {
 	return d.admin.Part()
 }
 
-// disconnect ends the connections to a revoked machine.
+// disconnect ends the connections to a revoked or blocked machine.
 func (d *Daemon) disconnect(c identity.Claims) {
+	if c.Device == d.self.Claims.Device {
+		d.revocation.CheckHeld()
+		return
+	}
 	if d.host == nil || d.replica == nil {
 		return
 	}
@@ -86,13 +89,4 @@ func (d *Daemon) disconnect(c identity.Claims) {
 	if err := d.host.Disconnect(c.PeerKey); err != nil {
 		d.opts.Log.Warn("a connection to a revoked machine didn't close cleanly", "device", c.Device, "error", err)
 	}
-}
-
-// revocationReason returns why a machine was revoked, or "" if the audit log here doesn't say.
-func (d *Daemon) revocationReason(device crdt.Device) string {
-	events, err := d.acts().List()
-	if err != nil {
-		d.opts.Log.Warn("the audit log can't be read for the reason of a revocation", "error", err)
-	}
-	return checkpoints.RevocationEvent(events, device).Why
 }

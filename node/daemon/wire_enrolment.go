@@ -4,6 +4,7 @@ import (
 	"context"
 	"sync"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/officejoin"
 	"github.com/vungxa/vungxa/node/internal/part"
@@ -51,7 +52,7 @@ func (d *Daemon) inviter() *officejoin.Inviter {
 	e.inviterOnce.Do(func() {
 		e.inviter = officejoin.NewInviter(officejoin.InviterConfig{
 			Dir: d.dir, Self: d.self, Records: d.engine, Digits: d.numbers, Audit: d.acts().Note,
-			Revoked: d.checkpoints.IsRevoked,
+			Revoked: func(id crdt.Device) bool { return d.checkpoints.IsRevoked(id) || d.blocks.IsBlocked(id) },
 			Network: d.opts.Network, SyncAddress: func() string { return d.host.Addr() }, Reopen: d.Reopen,
 			Export: func(ctx context.Context, r usbdrive.Request) (api.StickSwapped, error) {
 				return d.usb.Export(ctx, r)

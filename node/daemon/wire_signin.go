@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
@@ -27,7 +28,7 @@ func (d *Daemon) noticeBoard() *notices.Board {
 
 func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdguard.Guard {
 	return cmdguard.New(cmdguard.Config{
-		Auth: accounts, Pack: d.pack, Tokens: book,
+		Auth: accounts, Pack: d.pack, Tokens: book, Revoked: func() error { return checkpoints.CheckRevoked(d.store) },
 		IsRecoveryCode: func(typed string) bool { return IsRecoveryCode(d.dir, typed) },
 		Record:         d.auditor().RecordAdmission, Notify: d.noticeBoard().Post,
 		Machine: d.self.Claims.Name, Now: d.opts.Now, Rand: d.opts.Rand,

@@ -46,7 +46,7 @@ type uplinkNode struct{ *Daemon }
 func (n uplinkNode) Joiner() uplink.Joiner { return n.provinceJoiner() }
 
 func (n uplinkNode) Connection() uplink.Connection {
-	c := uplink.Connection{Revoked: n.checkpoints.IsRevoked(n.self.Claims.Device)}
+	c := uplink.Connection{Revoked: n.checkpoints.IsRevoked(n.self.Claims.Device) || n.revocation.RevokedAtMS() != 0}
 	for _, peer := range n.replica.Peers() {
 		c.Connected, c.Refused = c.Connected || peer.Connected, c.Refused || n.refusals.RefusedBy(peer.PeerKey)
 	}

@@ -24,7 +24,7 @@ func (d *Daemon) usbDrivePart() part.Part {
 		Dir: d.dir, Self: d.self, Syncer: func() usbdrive.Syncer { return d.replica }, Deliveries: d.engine,
 		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.cluster.InGroup,
 		Excluded: func(c identity.Claims) bool {
-			return d.checkpoints.RevokedAtMS(c) != 0 || d.cluster.NeedsNoDrive(c.Device)
+			return d.isLost(c) || d.cluster.NeedsNoDrive(c.Device)
 		},
 		BeforeExport: func(ctx context.Context) {
 			if d.errands != nil {

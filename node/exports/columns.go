@@ -40,10 +40,20 @@ func (l List) columns() (columns []sheet.Column, values []func(*engine.View) any
 func (l List) marks() (func(record *engine.View, cells []any) (string, error), error) {
 	fields, err := l.fields()
 	return func(record *engine.View, cells []any) (string, error) {
-		mark := rowmark.New(l.Collection, record.Values)
+		baseline := record.Values
+		if l.Baseline != nil {
+			var err error
+			if baseline, err = l.Baseline(record); err != nil {
+				return "", err
+			}
+		}
+		mark := rowmark.New(l.Collection, baseline)
 		for i, f := range fields {
 			label, _ := cells[i].(string)
-			mark.Add(f, record.Values[f.Name], label)
+			if code, isText := baseline[f.Name].(string); isText && code != record.Values[f.Name] {
+				label = code // The cell has the label of another value.
+			}
+			mark.Add(f, baseline[f.Name], label)
 		}
 		return mark.Seal(record.ID, record.Origin, record.Version)
 	}, err

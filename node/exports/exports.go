@@ -32,6 +32,9 @@ type List struct {
 	// CommuneOf names a record's commune, for a province's list. Nil leaves that column out. It follows the other
 	// columns, so that programs which read them by position keep working.
 	CommuneOf func(*engine.View) string
+	// Baseline returns the values with which an import compares a record's row, to find the cells that it should apply.
+	// If it is nil, those are the record's own values, so only what someone changes in the spreadsheet is applied.
+	Baseline func(*engine.View) (map[string]any, error)
 }
 
 // Written counts the records of a finished export.

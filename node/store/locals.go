@@ -86,6 +86,8 @@ var localKinds = map[string]LocalKind{
 	// What people have entered on this machine.
 	"officers":    {true, Newest, NoValues},
 	"cut":         {true, Newest, NoValues},
+	"blocked":     {true, Kept, NoValues},
+	"revoked":     {true, Kept, NoValues},
 	"watch":       {true, Newest, NoValues},
 	"expected":    {true, Newest, NoValues},
 	"invitation":  {true, Newest, NoValues},

@@ -27,8 +27,9 @@ type Directory struct {
 
 	authorities map[string][]authorityRecord // by key id; not the root
 
-	cut   func(crdt.Device) bool // says who was cut off; nil: nobody
-	named func(crdt.Device) bool // says whose logs a checkpoint names; nil: nobody's
+	cut     func(crdt.Device) bool // says who was cut off; nil: nobody
+	named   func(crdt.Device) bool // says whose logs a checkpoint names; nil: nobody's
+	blocked func(crdt.Device) bool // reports who is blocked by its office; nil: nobody
 }
 
 type record struct {
@@ -149,7 +150,7 @@ func (d *Directory) ByNoiseKey(key []byte) (Claims, bool) {
 
 // peer gives the claims of a device that has proved a key.
 func (d *Directory) peer(device crdt.Device, known bool) (Claims, bool) {
-	if !known || d.IsCut(device) {
+	if !known || d.IsCut(device) || d.IsBlocked(device) {
 		return Claims{}, false
 	}
 	return d.ByDevice(device)

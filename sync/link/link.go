@@ -7,7 +7,8 @@
 // The transport is libp2p over TCP. Noise authenticates both ends by their peer keys, and yamux multiplexes streams
 // over one connection. A [Host] is assembled from only the necessary components, with no identify protocol, DHT, relays
 // or pre-shared key. Every connection, incoming or outgoing, is authorised as soon as Noise has verified the peer's
-// key. Limits on connections, streams and memory apply both before and after that.
+// key. Limits on connections, streams and memory apply both before and after that. A peer that is refused can at most
+// read one of the [Notices].
 //
 // Package replica, not this one, decides when to dial and when to retry.
 package link
@@ -90,6 +91,7 @@ type Config struct {
 	Key      ed25519.PrivateKey                // the device's peer key
 	Listen   string                            // host:port; port 0 picks one; "" doesn't listen
 	Allow    func(peer ed25519.PublicKey) bool // asked at every connection, from any goroutine
+	Notices  Notices                           // for peers that Allow refuses; may be nil
 	MaxConns int                               // in all; DefaultMaxConns when 0
 	Streams  int                               // of one peer; 16 when 0
 	Stall    time.Duration                     // how long a line may stand still; DefaultStall when 0
@@ -101,6 +103,7 @@ type Host struct {
 	config   Config
 	parts    *parts
 	streams  *multistream.MultistreamMuxer[protocol.ID]
+	refused  *multistream.MultistreamMuxer[protocol.ID] // what a peer that isn't allowed may ask for
 	accepted chan Conn
 
 	ctx    context.Context // done when the host closes
@@ -130,10 +133,13 @@ func New(c Config) (*Host, error) {
 	}
 	h := &Host{
 		config: c, parts: p, streams: multistream.NewMultistreamMuxer[protocol.ID](),
-		accepted: make(chan Conn),
+		refused: multistream.NewMultistreamMuxer[protocol.ID](), accepted: make(chan Conn),
 	}
 	h.ctx, h.cancel = context.WithCancel(context.Background())
 	h.streams.AddHandler(protocolSync, h.handleSync)
+	if c.Notices != nil {
+		h.refused.AddHandler(protocolNotice, h.handleNotice)
+	}
 	p.swarm.SetStreamHandler(h.negotiate)
 	if err := h.listen(); err != nil {
 		return nil, errors.Join(err, h.Close())
@@ -274,7 +280,11 @@ func (h *Host) negotiate(s network.Stream) {
 	}
 	defer h.work.Done()
 	watchdog := time.AfterFunc(h.config.Stall, func() { _ = s.Reset() })
-	p, handle, err := h.streams.Negotiate(s)
+	offered := h.streams
+	if !h.parts.gate.allows(s.Conn().RemotePeer()) {
+		offered = h.refused
+	}
+	p, handle, err := offered.Negotiate(s)
 	watchdog.Stop()
 	if err == nil {
 		err = s.SetProtocol(p) // from here on the peer's limits hold, not those of strangers

@@ -32,6 +32,9 @@ func (h *Host) DialPage(ctx context.Context, address string, key ed25519.PublicK
 	if err != nil {
 		return nil, fmt.Errorf("link: ask for a page: %w", err)
 	}
+	if !h.parts.gate.allows(id) {
+		return nil, fmt.Errorf("link: ask for a page: %w", ErrNotAllowed)
+	}
 	if h.parts.swarm.Connectedness(id) != network.Connected {
 		if address == "" {
 			return nil, fmt.Errorf("link: ask for a page: %w", net.ErrClosed)

@@ -179,6 +179,12 @@ func (g *gate) allows(id peer.ID) bool {
 	return err == nil && g.config.Allow(key)
 }
 
+// admits also lets a peer in that may only ask for its notice.
+func (g *gate) admits(id peer.ID) bool {
+	key, err := keyOf(id)
+	return err == nil && (g.config.Allow(key) || g.config.Notices != nil && g.config.Notices.Has(key))
+}
+
 func (g *gate) InterceptPeerDial(id peer.ID) bool                 { return g.allows(id) }
 func (g *gate) InterceptAddrDial(id peer.ID, _ ma.Multiaddr) bool { return g.allows(id) }
 
@@ -186,7 +192,7 @@ func (g *gate) InterceptAddrDial(id peer.ID, _ ma.Multiaddr) bool { return g.all
 func (g *gate) InterceptAccept(network.ConnMultiaddrs) bool { return true }
 
 func (g *gate) InterceptSecured(_ network.Direction, id peer.ID, addrs network.ConnMultiaddrs) bool {
-	if g.allows(id) {
+	if g.admits(id) {
 		return true
 	}
 	g.config.Log.Info("connection refused: its key has no certificate here", "peer", id.String(), "addr", addrs.RemoteMultiaddr().String())
@@ -194,5 +200,5 @@ func (g *gate) InterceptSecured(_ network.Direction, id peer.ID, addrs network.C
 }
 
 func (g *gate) InterceptUpgraded(c network.Conn) (bool, control.DisconnectReason) {
-	return g.allows(c.RemotePeer()), 0
+	return g.admits(c.RemotePeer()), 0
 }

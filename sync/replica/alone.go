@@ -60,6 +60,9 @@ func (r *Replica) Write(ctx context.Context, o Order) (*Written, error) {
 	}
 	out := &Written{}
 	for _, d := range o.To {
+		if err := r.refuseBlocked(d); err != nil {
+			return nil, err
+		}
 		reader, counts, err := r.reader(d)
 		if err != nil {
 			return nil, err
@@ -201,6 +204,9 @@ type Took struct {
 // Take takes in what a device wrote, with the same checks as in a session. What it took
 // is durable when it returns. A *reconcile.Refusal says why the rest isn't taken.
 func (r *Replica) Take(ctx context.Context, c Carrying) (took Took, err error) {
+	if err := r.refuseBlocked(c.By); err != nil {
+		return took, err
+	}
 	seen, err := r.look(ctx)
 	if err != nil {
 		return took, fmt.Errorf("%w: %w", errLocal, err)
@@ -238,6 +244,14 @@ func (r *Replica) Take(ctx context.Context, c Carrying) (took Took, err error) {
 	}
 	counts.read(at, took.Answer.Asked)
 	return took, r.putCounts(c.By, counts)
+}
+
+// refuseBlocked keeps bundles from going to a blocked device, or being taken from one.
+func (r *Replica) refuseBlocked(d crdt.Device) error {
+	if r.cfg.Directory.IsBlocked(d) {
+		return reconcile.Refuse(reconcile.Revoked, "device %s is blocked by its office", d)
+	}
+	return nil
 }
 
 func (r *Replica) config() reconcile.Config {

@@ -79,13 +79,18 @@ func (exportCmd) stopped() node.Text {
 	return node.Text{VI: "Đã dừng; tệp dở đã được xóa. Hãy chạy lại.", EN: "stopped; the unfinished file was removed. Run it again."}
 }
 
-// newTable makes a file that only this user can read. It gets its name only when it is whole;
-// the next attempt replaces what a killed one has left.
+// newTable is newFile for a table, whose format follows from its name.
 func newTable(name string, write func(io.Writer, sheet.Format) error) error {
 	format, err := sheet.FormatOf(name)
 	if err != nil {
 		return err
 	}
+	return newFile(name, func(file io.Writer) error { return write(file, format) })
+}
+
+// newFile makes a file that only this user can read. It gets its name only when it is whole;
+// the next attempt replaces what a killed one has left.
+func newFile(name string, write func(io.Writer) error) error {
 	if _, err := os.Lstat(name); err == nil {
 		return node.Errorf(node.Conflict, "Tệp %s đã có. Hãy chọn tên khác.", "the file %s already exists; choose another name", name)
 	}
@@ -95,7 +100,7 @@ func newTable(name string, write func(io.Writer, sheet.Format) error) error {
 	if err != nil {
 		return node.Errorf(node.Invalid, "Không tạo được tệp: %w. Hãy chọn chỗ khác.", "the file can't be created: %w; choose another place", err)
 	}
-	if err := errors.Join(write(file, format), file.Sync(), file.Close()); err != nil {
+	if err := errors.Join(write(file), file.Sync(), file.Close()); err != nil {
 		return errors.Join(err, os.Remove(part))
 	}
 	return osfile.Rename(part, name)

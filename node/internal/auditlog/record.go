@@ -38,6 +38,7 @@ var audited = map[string]string{
 	"province-member-add":     acts.InviteMachine,
 	"province-member-recover": acts.Restore,
 	"province-member-remove":  acts.Certify,
+	"rescue":                  acts.Export,
 	"signin":                  acts.OfficerCode,
 }
 

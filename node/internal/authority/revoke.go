@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/level"
+	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -45,9 +46,10 @@ func (r *Revoker) Part() part.Part {
 		return r.Revoke(ctx, r.Console, request)
 	}
 	return part.Part{
-		Name: "revocation",
-		API:  func(cfg *api.Config) { cfg.Cutting = r },
-		Jobs: []part.Job{part.NewJob(jobRevoke, revoke)},
+		Name:  "revocation",
+		API:   func(cfg *api.Config) { cfg.Cutting = r },
+		Jobs:  []part.Job{part.NewJob(jobRevoke, revoke)},
+		Loops: []loop.Loop{r.blocksLoop()},
 	}
 }
 
@@ -68,10 +70,10 @@ func CannotRevoke(province string) error {
 			province)
 	}
 	return node.Errorf(node.Conflict,
-		"Văn phòng chưa kết nối với tỉnh thì chưa cắt được máy. Hãy kết nối với tỉnh (vungxa join), rồi tỉnh cắt máy; "+
-			"trong lúc chờ, hãy đổi mật khẩu của những người đã đăng nhập ở máy đó.",
-		"an office that is in no province can't cut a machine off yet; join one (vungxa join), which then does it, "+
-			"and meanwhile change the passwords of who has signed in on that machine")
+		"Văn phòng chưa kết nối với tỉnh thì chưa cắt được máy. Hãy chặn máy đó ở trang của máy chính, trong Cài đặt › "+
+			"Các máy; tỉnh sẽ cắt nó sau khi kết nối (vungxa join).",
+		"an office that is in no province can't revoke a machine; block it on the main machine's page, under "+
+			"Settings › Machines, and the province revokes it after the office has joined (vungxa join)")
 }
 
 // Revoke revokes a machine for good, and the office's key too if the machine holds it. by is who asks for it.

@@ -14,9 +14,11 @@ import (
 const refusalsInARow = 3
 
 // Refusals is a [replica.Carrier] that counts how often each peer hangs up as soon as this machine has proved its key.
-// A revoked machine learns no more than that, and its officers must be told that their saves go nowhere.
+// A blocked machine learns no more than that, and its officers must be told that their saves go nowhere.
 type Refusals struct {
 	replica.Carrier
+	// AskWhy, unless nil, is called after each refusal, before Dial returns.
+	AskWhy func(ctx context.Context, address string, peer ed25519.PublicKey)
 
 	mu     sync.Mutex     // guards counts
 	counts map[string]int // consecutive refusals, by peer key
@@ -30,6 +32,9 @@ func CountRefusals(c replica.Carrier) *Refusals {
 // Dial implements replica.Carrier.
 func (r *Refusals) Dial(ctx context.Context, address string, peer ed25519.PublicKey) (replica.Conn, error) {
 	conn, err := r.Carrier.Dial(ctx, address, peer)
+	if errors.Is(err, link.ErrRefused) && r.AskWhy != nil {
+		r.AskWhy(ctx, address, peer)
+	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	switch {

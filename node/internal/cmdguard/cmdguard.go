@@ -55,7 +55,7 @@ var commandOfJob = map[string]string{
 }
 
 // copyingCommands can hand out restricted records, which an administrator doesn't see on the page.
-var copyingCommands = []string{"backup", "dump", "export"}
+var copyingCommands = []string{"backup", "dump", "export", "rescue"}
 
 // IsGuarded reports whether a job needs credentials on a protected node.
 func IsGuarded(job string) bool { return !slices.Contains(openJobs, job) }
@@ -122,6 +122,8 @@ type Config struct {
 	Tokens *tokens.Book
 	// IsRecoveryCode reports whether a text is the code on the recovery sheet.
 	IsRecoveryCode func(typed string) bool
+	// Revoked, unless nil, returns why this machine takes no tokens any more, or nil.
+	Revoked func() error
 	// Record writes an event about a job to the audit log, in the name of the context's operator.
 	Record  func(ctx context.Context, kind, job string) error
 	Notify  func(context.Context, notices.Notice) error
@@ -204,6 +206,11 @@ func (g *Guard) identify(ctx context.Context, command string, c Credentials) (Op
 }
 
 func (g *Guard) checkToken(secret, command string) (Operator, error) {
+	if g.cfg.Revoked != nil {
+		if err := g.cfg.Revoked(); err != nil {
+			return Operator{}, err
+		}
+	}
 	token, err := g.cfg.Tokens.Check(secret)
 	if node.CodeOf(err) == node.Unauthenticated { // Commands take that code to mean that the node has restarted.
 		return Operator{}, &node.Error{Code: node.Forbidden, Message: node.Reason(err)}

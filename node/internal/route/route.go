@@ -29,6 +29,8 @@ type Caller struct {
 	Officer auth.Officer
 	// Records leaves out the restricted records that she may not see. Pass it the handler's context.
 	Records Records
+	// Confirm checks her password again, before something that can't be undone.
+	Confirm func(ctx context.Context, password string) error
 }
 
 // Records reads and saves records on a caller's behalf.

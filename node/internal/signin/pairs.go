@@ -23,7 +23,7 @@ func (s *Service) isColleague(c identity.Claims) bool {
 	}
 	scope := s.cfg.Self.Config.Scopes[0]
 	_, revoked := s.cfg.Engine.Authority(scope).Cut(crdt.LogID{Device: c.Device, Scope: scope})
-	return !revoked && c.Covers(scope)
+	return !revoked && !s.cfg.Self.Directory.IsBlocked(c.Device) && c.Covers(scope)
 }
 
 // pairTo returns the key with which this machine makes codes for another one.

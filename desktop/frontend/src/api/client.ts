@@ -40,6 +40,7 @@ import type {
   Whose,
 } from './types'
 import { submissionCalls } from './submissions'
+import { blockingCalls } from './blocking'
 import { firewallCalls } from './firewall'
 import { watchCalls } from './watch'
 
@@ -99,6 +100,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
       )
       return [office, machine].filter((name) => name !== '').join(' · ')
     },
+    /** Why nobody can sign in on a machine that the province has revoked; null on any other. */
+    revoked: async () => (await knock(anonymous.GET('/api/v0/setup'))).revoked ?? null,
     /** How far the records have come of an office that this machine has joined; null: all are here. */
     arriving: async () => (await knock(anonymous.GET('/api/v0/setup'))).arriving ?? null,
     enterOffice: (secret: string, body: EnterOrder) =>
@@ -151,6 +154,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...watchCalls(client, run),
     ...firewallCalls(client, run),
     ...safetyCalls(client, run),
+    ...blockingCalls(client, run),
     ...submissionCalls(client, run),
     ...roadmapCalls(client, run),
     offices: () => run(client.GET('/api/v0/province/offices')),

@@ -28,6 +28,19 @@ export const cuttingVi = {
     refused: '{{who}} không nhận máy này nữa. Hãy gọi người quản trị.',
     first: 'Trước hết hãy cắt máy đã mất',
   },
+  block: {
+    open: 'Máy bị mất…',
+    title: 'Chặn {{name}}',
+    effect:
+      'Máy chính từ chối máy này ngay: qua mạng, qua USB, khi mở trang và khi cấp mã đăng nhập. Các máy khác của văn phòng làm vậy sau lần đồng bộ tới. Khi văn phòng kết nối với tỉnh, tỉnh tự cắt máy này.',
+    limits:
+      'Chặn không xóa dữ liệu đang nằm trên máy bị mất. Hãy đồng bộ các máy khác ngay, và đổi mật khẩu của những người từng đăng nhập ở máy đó.',
+    submit: 'Chặn máy này',
+    done: 'Đã chặn {{name}}. Hãy đồng bộ các máy khác ngay, để chúng cũng từ chối máy đó.',
+    was: 'Đã chặn {{at}}',
+    wasWhy: 'Đã chặn {{at}}: {{reason}}',
+    revoked: 'Máy này đã bị cắt',
+  },
   acts: {
     find: 'Tìm trong nhật ký',
     none: 'Chưa có việc nào.',
@@ -70,6 +83,19 @@ export const cuttingEn: typeof cuttingVi = {
     here: 'The province has cut this machine off. Call the administrator.',
     refused: '{{who}} doesn’t accept this machine any more. Call the administrator.',
     first: 'First cut the lost machine off',
+  },
+  block: {
+    open: 'Lost…',
+    title: 'Block {{name}}',
+    effect:
+      'The main machine refuses this machine at once: over the network, on USB drives, as a visitor of its page and as a maker of sign-in codes. The office’s other machines do so after they next sync. When the office joins its province, the province revokes the machine.',
+    limits:
+      'Blocking doesn’t erase the data on the lost machine. Sync the other machines now, and change the passwords of everyone who has signed in on it.',
+    submit: 'Block this machine',
+    done: '{{name}} is blocked. Sync the other machines now, so that they refuse it too.',
+    was: 'Blocked {{at}}',
+    wasWhy: 'Blocked {{at}}: {{reason}}',
+    revoked: 'This machine is revoked',
   },
   acts: {
     find: 'Find in the log',

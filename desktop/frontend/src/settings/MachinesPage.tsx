@@ -1,6 +1,7 @@
 // The office's machines, and what opens the data of this one.
-import { Select } from '@mantine/core'
+import { Group, Select } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useState } from 'react'
 import { asProblem } from '../api/problem'
 import { useApi } from '../api/queries'
 import type { CoveredDevice, Keys } from '../api/types'
@@ -11,6 +12,7 @@ import { Note } from '../ui/Note'
 import { Loaded } from '../ui/Page'
 import { Table, type Column } from '../ui/Table'
 import { AddMachine } from './AddMachine'
+import { BlockDialog, LostButton, type Machine } from './BlockMachine'
 import { FirewallNote } from './FirewallNote'
 import { OpenPage } from './OpenPage'
 import { Part } from './Part'
@@ -19,6 +21,8 @@ import { useSetting } from './queries'
 export function MachinesPage() {
   const { t } = useWords()
   const { data, error } = useSetting('machines')
+  const [lost, setLost] = useState<Machine | null>(null)
+  const [blocked, setBlocked] = useState<Machine | null>(null)
   const taken = data?.map(({ digit }) => digit ?? 0) ?? []
   const columns: Column<CoveredDevice>[] = [
     { id: 'name', header: t('care.machine'), value: ({ name }) => name, detail: ({ role }) => roleText(role, t) },
@@ -33,12 +37,30 @@ export function MachinesPage() {
       id: 'open',
       header: '',
       kind: 'actions',
-      cell: (machine) => !machine.self && machine.lost === undefined && <OpenPage machine={machine} />,
+      cell: (machine) =>
+        !machine.self &&
+        machine.lost === undefined && (
+          <Group gap="xs" justify="flex-end" wrap="nowrap">
+            <OpenPage machine={machine} />
+            {machine.role !== 'province' && <LostButton machine={machine} onClick={() => setLost(machine)} />}
+          </Group>
+        ),
     },
   ]
   return (
     <Part title={t('settings.machines')} hint={t('settings.machinesHint')} action={<AddMachine />}>
       <FirewallNote />
+      {blocked !== null && <Note tone="plain" title={t('block.done', { name: blocked.name })} alert />}
+      {lost !== null && (
+        <BlockDialog
+          machine={lost}
+          close={() => setLost(null)}
+          done={() => {
+            setBlocked(lost)
+            setLost(null)
+          }}
+        />
+      )}
       <Table
         label={t('settings.machines')}
         columns={columns}
@@ -53,8 +75,11 @@ export function MachinesPage() {
 }
 
 function heardText({ self, lost, last_heard_ms: heard }: CoveredDevice, t: Translate): string {
-  if (lost !== undefined)
-    return t(lost.reason === '' ? 'care.lost' : 'care.lostWhy', { at: showMoment(lost.at_ms), reason: lost.reason })
+  if (lost !== undefined) {
+    const values = { at: showMoment(lost.at_ms), reason: lost.reason }
+    if (lost.blocked === true) return t(lost.reason === '' ? 'block.was' : 'block.wasWhy', values)
+    return t(lost.reason === '' ? 'care.lost' : 'care.lostWhy', values)
+  }
   if (self) return t('kpi.self')
   return heard === null ? t('kpi.neverHeard') : `${t('kpi.lastHeard')}: ${showMoment(heard)}`
 }

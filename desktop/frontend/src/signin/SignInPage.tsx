@@ -11,6 +11,7 @@ import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Arriving, useArriving } from './Arriving'
 import { Entrance, wideButton } from './Entrance'
+import { RevokedPage, useRevoked } from './Revoked'
 import css from './signin.module.css'
 
 export type Entry = { signedIn: SignedIn }
@@ -41,6 +42,8 @@ export function SignInPage({ api, code, reason, officer, onEnter }: Props) {
     staleTime: Infinity,
   }).data
   const arriving = useArriving(api)
+  const revoked = useRevoked(api)
+  if (revoked !== null) return <RevokedPage why={revoked} />
   return (
     <Entrance title={t('app.name')} tabTitle={t('signIn.title')}>
       {whose !== undefined && whose !== '' && <p>{whose}</p>}

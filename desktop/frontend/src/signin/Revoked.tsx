@@ -1,0 +1,31 @@
+// What a machine shows instead of the sign-in form once the province has revoked it.
+import { useQuery } from '@tanstack/react-query'
+import type { Api } from '../api/client'
+import { pick, useWords } from '../i18n'
+import { Note } from '../ui/Note'
+import { Entrance } from './Entrance'
+
+type Reason = { vi: string; en: string }
+
+/** Why nobody can sign in here, or null. */
+export function useRevoked(api: Api): Reason | null {
+  const query = useQuery({
+    queryKey: ['revoked'],
+    queryFn: api.revoked,
+    networkMode: 'always',
+    retry: false,
+    staleTime: 0,
+  })
+  return query.data ?? null
+}
+
+export function RevokedPage({ why }: { why: Reason }) {
+  const { t, language } = useWords()
+  return (
+    <Entrance title={t('app.name')} tabTitle={t('block.revoked')}>
+      <Note tone="bad" title={t('block.revoked')} alert>
+        {pick(why, language)}
+      </Note>
+    </Entrance>
+  )
+}

@@ -1,0 +1,87 @@
+package daemon
+
+import (
+	"context"
+	"crypto/ed25519"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/internal/blocklist"
+	"github.com/vungxa/vungxa/node/internal/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/rescue"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// This file wires what concerns lost machines: blocks, notices of revocation, and the rescue of unsent work.
+
+// openLost reads which machines are blocked, and whether this one is revoked.
+func (d *Daemon) openLost() (err error) {
+	if d.revocation, err = checkpoints.NewNotices(d.checkpoints); err != nil {
+		return err
+	}
+	d.blocks, err = blocklist.Open(blocklist.Config{
+		Self: d.self, Engine: d.engine, Audit: d.acts().Note, Province: d.provinceName, Disconnect: d.disconnect,
+		Now: d.opts.Now,
+	})
+	if err == nil {
+		d.self.Directory.ObeyBlocks(d.blocks.IsBlocked)
+	}
+	return err
+}
+
+// revokedPart closes the page of a revoked machine, and lets the command line rescue its work.
+func (d *Daemon) revokedPart() part.Part {
+	return part.Part{
+		Name: "revoked", API: func(cfg *api.Config) { cfg.Revoked = d.revocation.Revoked() },
+		Jobs: []part.Job{part.NewStreamingJob("rescue", d.Rescue)},
+	}
+}
+
+// Rescue sends the work that no other machine has, as the pieces of a ZIP archive.
+func (d *Daemon) Rescue(ctx context.Context, r rescue.Request, send func(any) error) (rescue.Result, error) {
+	return rescue.Source{Pack: d.Pack(), Engine: d.engine, Attachments: d.attachments}.Send(ctx, r, send)
+}
+
+// askWhyRefused asks a peer that has refused this machine for proof of a revocation.
+func (d *Daemon) askWhyRefused(ctx context.Context, address string, peer ed25519.PublicKey) {
+	if d.revocation.RevokedAtMS() != 0 {
+		return
+	}
+	notice, err := d.host.AskNotice(ctx, address, peer)
+	if err != nil {
+		return // Most refusals have another cause, and the page already shows them.
+	}
+	if err := d.revocation.Accept(notice); err != nil {
+		d.opts.Log.Warn("a notice of revocation can't be verified or stored", "error", err)
+		return
+	}
+	d.opts.Log.Warn("the province has revoked this machine; nobody can sign in, and vungxa rescue saves unsent work")
+}
+
+// lost returns when and why a machine was revoked or blocked, or nil if it is neither.
+func (d *Daemon) lost(c identity.Claims) *api.Lost {
+	revokedAt, blockedAt := d.checkpoints.RevokedAtMS(c), d.blocks.BlockedAtMS(c.Device)
+	if revokedAt == 0 && blockedAt == 0 {
+		return nil
+	}
+	events, err := d.acts().List()
+	if err != nil {
+		d.opts.Log.Warn("the audit log can't be read for the reason of a revocation", "error", err)
+	}
+	lost := &api.Lost{AtMS: revokedAt, Reason: checkpoints.RevocationEvent(events, c.Device).Why}
+	if revokedAt == 0 {
+		lost.AtMS, lost.Blocked = blockedAt, true
+	}
+	for _, event := range events {
+		if lost.Reason == "" && event.Kind == acts.Block && event.Device == c.Device.String() {
+			lost.Reason = event.Why
+		}
+	}
+	return lost
+}
+
+// isLost reports whether a machine is revoked or blocked.
+func (d *Daemon) isLost(c identity.Claims) bool {
+	return d.checkpoints.RevokedAtMS(c) != 0 || d.blocks.IsBlocked(c.Device)
+}
