@@ -22,7 +22,7 @@ func (d *Daemon) accessLog() *accesslog.Log {
 
 // noteExportJob adds a command that hands out records to the access log.
 func (d *Daemon) noteExportJob(ctx context.Context, job string) {
-	if !slices.Contains([]string{"export", "dump", "backup", "backup-daily"}, job) {
+	if !slices.Contains([]string{"export", "dump", "rescue", "backup", "backup-daily"}, job) {
 		return
 	}
 	operator := cmp.Or(cmdguard.OperatorOf(ctx), d.operator)

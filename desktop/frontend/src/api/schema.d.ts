@@ -1099,6 +1099,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/blocking": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whether a lost machine of the office can be blocked from this one.
+         * @description Needs the right manage.
+         */
+        get: operations["blocking"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/calendar": {
         parameters: {
             query?: never;
@@ -1263,6 +1283,26 @@ export interface paths {
         get: operations["office-machines"];
         put?: never;
         post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/office/machines/{id}/block": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Block a lost machine for good, in an office that has no province.
+         * @description Needs the right manage.
+         */
+        post: operations["block-machine"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3317,6 +3357,18 @@ export interface components {
             /** @description Where a backup can go: a folder on each stick that is plugged in. */
             places: components["schemas"]["StickPlace"][];
         };
+        BlockRequest: {
+            /** @description Of the administrator who is signed in. */
+            password: string;
+            reason: string;
+        };
+        BlockedMachine: {
+            machine: string;
+        };
+        Blocking: {
+            /** @description Why they can't, and what to do instead. Absent if they can. */
+            obstacle?: components["schemas"]["Text"];
+        };
         Calendar: {
             days: components["schemas"]["CalendarDay"][];
             /** @description The national calendar of that year is here. */
@@ -4766,6 +4818,8 @@ export interface components {
         Lost: {
             /** Format: int64 */
             at_ms: number;
+            /** @description Its office has blocked it, and no province has revoked it yet. */
+            blocked?: boolean;
             /** @description Empty where it isn't known: the province alone keeps it. */
             reason: string;
         };
@@ -6592,6 +6646,8 @@ export interface components {
             /** @description There is no office here yet: found one. */
             needed: boolean;
             office?: string;
+            /** @description Why nobody can sign in: the province has revoked this machine. */
+            revoked?: components["schemas"]["Label"];
         };
         SetupCommune: {
             code: string;
@@ -9505,6 +9561,35 @@ export interface operations {
             };
         };
     };
+    blocking: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Blocking"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "office-calendar": {
         parameters: {
             query?: {
@@ -9855,6 +9940,41 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["CoveredDevice"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "block-machine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BlockRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BlockedMachine"];
                 };
             };
             /** @description A problem */
