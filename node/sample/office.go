@@ -35,6 +35,11 @@ var staff = []struct{ id, role string }{
 	{"van-thu", "mot-cua"}, {"dia-chinh", "chuyen-mon"}, {"nong-nghiep", "chuyen-mon"}, {"van-hoa", "chuyen-mon"},
 }
 
+// fieldsOfWork lets the demo's dossiers be assigned with one click.
+var fieldsOfWork = map[string][]string{
+	Chief: {"Chứng thực", "Hộ tịch"}, "dia-chinh": {"Đất đai"}, "van-hoa": {"Bảo trợ xã hội"},
+}
+
 // office draws the registers beside the counter's.
 type office struct {
 	*maker
@@ -73,7 +78,11 @@ func (o *office) keyed(r Record) string {
 
 func (o *office) units() {
 	for _, s := range staff {
-		o.add("officers", map[string]any{"TenDangNhap": s.id, "HoTen": o.person(), "VaiTro": []string{s.role}}, 0)
+		v := map[string]any{"TenDangNhap": s.id, "HoTen": o.person(), "VaiTro": []string{s.role}}
+		if fields := fieldsOfWork[s.id]; fields != nil {
+			v["LinhVuc"] = fields
+		}
+		o.add("officers", v, 0)
 	}
 	for _, d := range []department{chancery, economy, society, counter} {
 		v := map[string]any{"Ten": d.name, "Truong": d.head, "ThanhVien": d.members}
