@@ -168,6 +168,9 @@ func (s *server) takeFromList(ctx context.Context, in *takeInput) (*takenOutput,
 	return out, nil
 }
 
+// fromPortal marks the context of a save that repeats what the portal's list says, and so needs no leader's approval.
+type fromPortal struct{}
+
 // takeRow saves what an officer has taken over from a row.
 func (s *server) takeRow(ctx context.Context, r takenRecord) error {
 	c, err := s.collection(r.Collection)
@@ -183,6 +186,7 @@ func (s *server) takeRow(ctx context.Context, r takenRecord) error {
 		return err
 	}
 	given := portal.ValuesToSave(c, before.Values, r.Values)
+	ctx = context.WithValue(ctx, fromPortal{}, true)
 	_, err = s.change(ctx, &changeInput{C: r.Collection, ID: r.ID, Body: changeBody{Version: r.Version, Values: given}})
 	return err
 }

@@ -22,7 +22,7 @@ func (s *server) registerRegisters(api huma.API) {
 func (s *server) registers(ctx context.Context) *registers.Office {
 	o := &registers.Office{Engine: s.Engine, Whole: s.sight.Engine, Desk: s.desk(), Officers: s.Auth.Officers()}
 	if session := sessionOf(ctx); session != nil {
-		o.Me, o.Program = s.Auth.Officer(session), programOf(ctx) != nil
+		o.Me, o.Relays = s.Auth.Officer(session), programOf(ctx) != nil || ctx.Value(fromPortal{}) != nil
 	}
 	return o
 }

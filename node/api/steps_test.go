@@ -53,3 +53,16 @@ func TestFiguresTellDroppedDossiersFromResolvedOnes(t *testing.T) {
 	o.counts("2026-11", "dossiers.received=5 dossiers.resolved=1 dossiers.open=0")
 	o.counts("2026-11", "dossiers.withdrawn=2 dossiers.refused=1 dossiers.stopped=1 dossiers.in_time=5")
 }
+
+func TestLaterDateFromThePortalNeedsNoApproval(t *testing.T) {
+	clerk := staffed(t).signIn("clerk")
+	r := clerk.put("dossiers", fieldValues{
+		"MaTTHC": "1.001193", "ChuHoSo": "Vàng Thị Thử",
+		"NgayTiepNhan": "2026-11-23T02:00:00Z", "NgayHenTra": "2026-12-04T10:00:00Z",
+	})
+	later := fieldValues{"NgayHenTra": "2026-12-11T10:00:00Z"}
+	clerk.edit(r, later).is(422)
+	row := fieldValues{"collection": "dossiers", "id": r.ID, "version": r.Version, "values": later}
+	clerk.ask("POST", "/api/v0/portal/take", fieldValues{"records": []fieldValues{row}}).is(200)
+	clerk.fresh(r).has(t, later)
+}

@@ -31,7 +31,7 @@ type Office struct {
 	Desk     *reception.Desk
 	Officers []auth.Officer // all who work here today
 	Me       auth.Officer
-	Program  bool // the caller is another program, which reports what was decided elsewhere
+	Relays   bool // the request reports what was decided elsewhere: by another program, or on the portal
 }
 
 func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }

@@ -81,7 +81,7 @@ func (s *saving) endRequests(context.Context) error {
 }
 
 // guardDeadline keeps the form from being a way round a leader's approval. Anybody may still correct a due date on the
-// day of receipt, replace an impossible one, or change it together with what it follows from.
+// day of receipt, replace an impossible one, settle a conflict, or change it together with what it follows from.
 func (s *saving) guardDeadline(context.Context) error {
 	reserved := slices.ContainsFunc(s.c.Moves, func(m *schema.Move) bool {
 		return m.Clock == schema.ClockExtend && m.ForLeader()
@@ -92,13 +92,14 @@ func (s *saving) guardDeadline(context.Context) error {
 	dates := s.c.KPI
 	received, _, _ := s.c.Fact(s.before)
 	was, next := s.c.Moment(dates.Due, s.before), s.c.Moment(dates.Due, s.after())
+	causes := []string{dates.Received, dates.Complete, s.c.Clock.Procedure, s.c.Clock.Elsewhere}
 	day := func(t time.Time) string { return t.In(s.c.Zone()).Format(time.DateOnly) }
 	switch {
-	case was == nil || next != nil && *next <= *was:
+	case was == nil || next != nil && *next <= *was || slices.Contains(s.conflicts, dates.Due):
 		return nil
 	case received == nil || *was < *received || day(time.UnixMilli(*received)) == day(s.Desk.Now()):
 		return nil
-	case slices.ContainsFunc([]string{dates.Received, dates.Complete, s.c.Clock.Procedure, s.c.Clock.Elsewhere}, s.changes):
+	case slices.ContainsFunc(causes, s.changes):
 		return nil
 	}
 	return refuse(dates.Due, "lùi ngày hẹn là gia hạn, cần lãnh đạo duyệt; hãy chọn “Xin gia hạn” trong hồ sơ",

@@ -15,13 +15,14 @@ import (
 // saving is an officer's change while it is being completed.
 type saving struct {
 	*Office
-	c      *schema.Collection
-	w      schema.WorkFields
-	id     *crdt.RecordID // nil for a new record
-	before map[string]any
-	said   map[string]any
-	from   Origin          // once it has been looked up
-	others []engine.Change // of linked records
+	c         *schema.Collection
+	w         schema.WorkFields
+	id        *crdt.RecordID // nil for a new record
+	before    map[string]any
+	said      map[string]any
+	conflicts []string        // fields in which a person has to choose
+	from      Origin          // once it has been looked up
+	others    []engine.Change // of linked records
 }
 
 // Complete adds to an officer's change all that the pack makes follow from it. It returns that
@@ -34,7 +35,7 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		if err != nil {
 			return nil, err
 		}
-		s.before = v.Values
+		s.before, s.conflicts = v.Values, v.Conflicts
 	}
 	for _, step := range []func(context.Context) error{
 		s.refuseFixed, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.refuseAccused, s.locate, s.place,

@@ -125,7 +125,7 @@ func (o *Office) hasOtherLeader() bool {
 
 // decides reports whether the officer takes a leader's steps: she is one, or the office has none.
 func (o *Office) decides() bool {
-	return o.Program || o.Desk.Pack().Oversees(o.Me.Roles) || !o.hasOtherLeader()
+	return o.Relays || o.Desk.Pack().Oversees(o.Me.Roles) || !o.hasOtherLeader()
 }
 
 // officer finds one of today's officers by sign-in name, or else by full name.
@@ -249,7 +249,7 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 	return writes, nil
 }
 
-// assign adds to a move's writes whom it gives the record to. It returns that officer's name, unless she took it herself.
+// assign adds to a move's writes whom it gives the record to. It returns her name, unless she took it herself.
 func (o *Office) assign(c *schema.Collection, m *schema.Move, before, writes map[string]any) (string, error) {
 	if m.Assigns {
 		specialist, err := o.specialist(c, before)
@@ -266,7 +266,7 @@ func (o *Office) assign(c *schema.Collection, m *schema.Move, before, writes map
 		to, _ := o.officer(name)
 		return cmp.Or(to.Name, name), nil
 	}
-	if m.Takes && c.AssignedField != "" && before[c.AssignedField] == nil && !o.Program {
+	if m.Takes && c.AssignedField != "" && before[c.AssignedField] == nil && !o.Relays {
 		writes[c.AssignedField] = o.Me.ID
 	}
 	return "", nil

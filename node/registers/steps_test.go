@@ -239,7 +239,8 @@ func TestStepsAreTakenBackOneByOne(t *testing.T) {
 	enginetest.Refused(t, "no reason", r.takeBack(clerk, id, " "), node.Invalid)
 	enginetest.Check(t, r.takeBack(clerk, id, "Nhầm người"))
 	enginetest.Refused(t, "a double click", r.takeBack(clerk, id, "Nhầm người"), node.Conflict)
-	r.has(values{"TrangThaiHoSo": "4", "NgayTra": nil, "NgayKetThucXuLy": nil, "NguoiNhan": nil, "SoDienThoai": "0912000118"})
+	r.has(values{"TrangThaiHoSo": "4", "NgayTra": nil, "NgayKetThucXuLy": nil, "NguoiNhan": nil})
+	r.has(values{"SoDienThoai": "0912000118"})
 	r.stepsAre("process")
 	line, _ := steplog.OfSave(r.c, r.saves()[0])
 	enginetest.Equal(t, "the history", line, steplog.Step{

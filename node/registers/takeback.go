@@ -12,7 +12,7 @@ import (
 
 // MayTakeBack reports whether this officer may take back a step of the named one: her own, or any if she leads.
 func (o *Office) MayTakeBack(author string) bool {
-	return same(author, o.Me.Name) || !o.Program && o.decides()
+	return same(author, o.Me.Name) || !o.Relays && o.decides()
 }
 
 // TakeBack returns the change that takes back a record's last step. saves is the record's history, newest first, and id
@@ -27,7 +27,8 @@ func (o *Office) TakeBack(
 	reason = strings.TrimSpace(reason)
 	switch {
 	case last == nil || last.ID != id:
-		return change, node.Errorf(node.Conflict, "Bước này không còn là bước cuối cùng, nên không thu hồi được. Hãy xem lịch sử.",
+		return change, node.Errorf(node.Conflict,
+			"Bước này không còn là bước cuối cùng, nên không thu hồi được. Hãy xem lịch sử.",
 			"this is no longer the last step, so it can't be taken back; look at the history")
 	case !o.MayTakeBack(last.Step.Officer):
 		return change, node.Errorf(node.Forbidden, "Chỉ người đã làm bước này hoặc lãnh đạo mới thu hồi được.",

@@ -538,12 +538,20 @@ const story = [
   ],
 
   [
-    'the result is handed over: it is finished, with its day',
+    'the result is handed over: it is finished, with its day, and that can be taken back',
     async ({ laptop }) => {
       const { page } = laptop
       await as.openRecord(laptop, known.created)
       await as.takeStep(laptop, 'hand-over')
       await page.locator('[data-field="TrangThaiHoSo"]').getByText('Đã trả kết quả').waitFor()
+      await page.locator('[data-field="NgayTra"]').waitFor()
+      await page.locator('[data-more-steps]').click()
+      await page.getByRole('menuitem', { name: 'Thu hồi bước “Trả kết quả”' }).click()
+      await page.getByRole('dialog').getByRole('textbox').fill('Bấm nhầm')
+      await page.keyboard.press('Enter')
+      await page.getByText('Thu hồi bước “Trả kết quả”: Bấm nhầm').waitFor()
+      await page.locator('[data-field="NgayTra"]').waitFor({ state: 'detached' })
+      await as.takeStep(laptop, 'hand-over')
       await page.locator('[data-field="NgayTra"]').waitFor()
     },
   ],

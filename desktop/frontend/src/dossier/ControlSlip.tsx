@@ -90,7 +90,7 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
 }
 
 /** The steps at which a dossier changes hands, or ends. */
-const handing = ['submit', 'send-back', 'sign', moves.finish, 'refuse', 'withdraw', 'stop']
+const handing = ['submit', 'send-back', moves.sign, moves.finish, 'refuse', 'withdraw', 'stop']
 
 function handovers(record: Rec, t: Translate, language: Language): Handover[] {
   const steps = record.steps ?? []

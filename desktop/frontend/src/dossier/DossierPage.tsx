@@ -20,7 +20,7 @@ import { SubmissionCard } from '../submit/SubmissionCard'
 import { Note } from '../ui/Note'
 import { Card, Page } from '../ui/Page'
 import { Actions, PrintMenu } from './Actions'
-import { fields, momentOf, moves, papersOf, textOf } from './dossier'
+import { fields, isOpen, momentOf, moves, papersOf, textOf } from './dossier'
 import css from './dossier.module.css'
 import { MissingCard, ReceivedCard } from './Papers'
 import { Progress } from './Progress'
@@ -82,7 +82,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
 
 /** Finishing takes one click here, since it can be taken back. A request for papers starts from those known to lack. */
 function prepared(move: Move, record: Rec): Move {
-  if (move.id === moves.finish || move.id === 'sign') return { ...move, offers: [] }
+  if (move.id === moves.finish || move.id === moves.sign) return { ...move, offers: [] }
   const { missing } = papersOf(record)
   if (move.id !== moves.askForPapers || missing.length === 0) return move
   return { ...move, values: { ...move.values, [fields.missing]: missing } }
@@ -132,8 +132,6 @@ function Remarks({ record }: { record: Rec }) {
 
 const ofCitizen = ['ChuHoSo', 'MaDoiTuong', 'NgaySinh', 'NamSinh', fields.phone, 'Email', 'DiaChi', 'Thon']
 const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fields.handedOver, fields.collector]
-/** These have cards of their own. */
-const elsewhere: string[] = [fields.papers, fields.missing]
 
 /** The citizen and the few facts that an officer looks for. The others are folded, unless something is wrong with them. */
 function Details({ schema, collection, record }: DossierProps) {
@@ -142,7 +140,8 @@ function Details({ schema, collection, record }: DossierProps) {
   // Warnings about answers stand beside the answers.
   const flags = record.flags.filter((flag) => findField(collection, flag.fields[0] ?? '')?.answer !== true)
   const amiss = ({ name }: Field) => isConflicted(record, name) || flags.some((flag) => flag.fields.includes(name))
-  const onCards = [...elsewhere, collection.answers?.lines, ...Object.values(collection.fee ?? {})]
+  const papers = isOpen(record) ? [fields.papers, fields.missing] : [fields.papers]
+  const onCards = [...papers, collection.answers?.lines, ...Object.values(collection.fee ?? {})]
   const filled = collection.fields
     .filter(({ answer }) => answer !== true)
     .filter((field) => amiss(field) || (!isEmpty(record.values[field.name]) && !onCards.includes(field.name)))

@@ -7,7 +7,7 @@ import { useWords } from '../i18n'
 import { singleClick } from '../record/NextSteps'
 import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
-import { awaitsPapers, fields, momentOf, moves, movesOf, papersOf, textOf } from './dossier'
+import { awaitsPapers, fields, isOpen, momentOf, moves, movesOf, papersOf, textOf } from './dossier'
 import css from './dossier.module.css'
 import { useWhen } from './useWhen'
 
@@ -17,7 +17,7 @@ export function MissingCard({ record, take }: { record: Rec; take: ((move: Move)
   const notice = useNotice()
   const save = useSaveValues(record, () => notice(t('record.saved')))
   const { missing, received } = papersOf(record)
-  if (missing.length === 0) return null
+  if (missing.length === 0 || !isOpen(record)) return null
   const offered = (id: string) => movesOf(record).find((move) => move.id === id)
   const [ask, resume] = [offered(moves.askForPapers), offered(moves.papersCame)]
   const came = (paper: string) => {

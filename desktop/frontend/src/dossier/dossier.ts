@@ -25,6 +25,7 @@ export const fields = {
 export const moves = {
   askForPapers: 'papers-missing',
   papersCame: 'papers-came',
+  sign: 'sign',
   finish: 'finish',
   handOver: 'hand-over',
 } as const
@@ -53,6 +54,8 @@ export const awaitsPapers = (record: Rec) => textOf(record, fields.status) === s
 
 /** Refused, withdrawn or stopped. */
 export const isDropped = (record: Rec) => ['3', '7', '8'].includes(textOf(record, fields.status))
+
+export const isOpen = (record: Rec) => !isDropped(record) && !['9', '10'].includes(textOf(record, fields.status))
 
 export const signatureRequest = (record: Rec) => record.requests?.find(({ field }) => field === 'TrinhKyLuc')
 

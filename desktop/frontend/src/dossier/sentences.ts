@@ -10,7 +10,7 @@ import { fields, statuses } from './dossier'
 type Context = CollectionProps & { t: Translate; language: Language }
 
 /** These follow from other fields, which say it better. */
-const derived: string[] = [fields.code, fields.said, 'CachTinhHan', 'ThoiHan']
+const derived: string[] = [fields.said, 'CachTinhHan', 'ThoiHan']
 
 const namedAtMost = 3
 
@@ -39,6 +39,7 @@ function mainSentence(context: Context, { step, wrote }: Saved, status: string |
   const to = (name: string) => wrote.find(({ field }) => field === name)
   if (step !== undefined) return stepSentence(step, t, language)
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
+  if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
   if (status !== null) return t('dossier.story.status', { what: status })
   if (to(fields.feePaid)?.value) return t('dossier.story.paid')
   for (const what of ['printed', 'attached', 'detached'] as const) {
@@ -48,7 +49,7 @@ function mainSentence(context: Context, { step, wrote }: Saved, status: string |
   const state = states.find((one) => one === did('submitted')?.value)
   if (state !== undefined) return t('dossier.story.submitted', { what: lowerFirst(t(`submit.state.${state}`)) })
   const came = added(to(fields.papers))
-  if (came.length > 0 && !to(fields.code)) return t('dossier.story.papers', { what: came.map(lowerFirst).join('; ') })
+  if (came.length > 0) return t('dossier.story.papers', { what: came.map(lowerFirst).join('; ') })
   return edits(context, wrote)
 }
 

@@ -60,6 +60,7 @@ export const dossierVi = {
       status: 'Chuyển sang “{{what}}”',
       papers: 'Nhận {{what}}',
       paid: 'Thu phí',
+      procedure: 'Đổi thủ tục sang “{{what}}”',
       changed: 'Sửa {{what}}',
       filled: 'Ghi {{what}}',
       andMore: '{{what}} và {{count}} ô khác',
@@ -72,11 +73,18 @@ export const dossierVi = {
     },
     corrected: {
       title: 'Thủ tục đã đổi',
+      fee: 'Phí không tự đổi theo. Hãy xem lại phí trên hồ sơ.',
       due: 'Ngày hẹn theo thủ tục mới: trước {{at}}. Sau khi lưu, hãy in lại giấy tiếp nhận.',
       onSave: 'Khi lưu, ngày hẹn được tính lại theo thời hạn của thủ tục mới.',
       noTerm: 'Chưa biết thời hạn của thủ tục mới, nên ngày hẹn giữ nguyên. Hãy xem lại.',
       extended: 'Hồ sơ đã gia hạn, nên ngày hẹn giữ nguyên.',
       papers: 'Đã ghi là còn thiếu: {{papers}}.',
+    },
+    book: {
+      from: 'Tiếp nhận từ ngày',
+      to: 'Đến ngày',
+      period: 'Hồ sơ tiếp nhận từ {{from}} đến {{to}}',
+      badPeriod: 'Hãy ghi hai ngày có thật, ngày sau không sớm hơn ngày trước.',
     },
     control: {
       title: 'Phiếu kiểm soát quá trình giải quyết hồ sơ',
@@ -163,6 +171,7 @@ export const dossierEn: typeof dossierVi = {
       status: 'Moved to “{{what}}”',
       papers: 'Received {{what}}',
       paid: 'Took the fee',
+      procedure: 'Changed the procedure to “{{what}}”',
       changed: 'Changed {{what}}',
       filled: 'Entered {{what}}',
       andMore: '{{what}} and {{count}} more',
@@ -175,11 +184,18 @@ export const dossierEn: typeof dossierVi = {
     },
     corrected: {
       title: 'The procedure has changed',
+      fee: 'The fee does not change by itself. Check it on the dossier.',
       due: 'By the new procedure it is due before {{at}}. Print the receipt again after saving.',
       onSave: 'Saving recomputes the due date from the term of the new procedure.',
       noTerm: 'The term of the new procedure is not known, so the due date stays. Check it.',
       extended: 'The dossier was extended, so the due date stays.',
       papers: 'Recorded as missing: {{papers}}.',
+    },
+    book: {
+      from: 'Received from',
+      to: 'To',
+      period: 'Dossiers received from {{from}} to {{to}}',
+      badPeriod: 'Give two real days, the earlier one first.',
     },
     control: {
       title: 'Control slip of the dossier',

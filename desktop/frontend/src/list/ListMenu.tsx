@@ -1,8 +1,11 @@
 // A register's one menu for paper and Excel. It prints and exports all pages of what the list finds.
 import { Menu } from '@mantine/core'
+import { useState } from 'react'
 import { useApi, useReadOnly } from '../api/queries'
 import { navigate, paths } from '../app/router'
+import { TrackingBookDialog } from '../dossier/TrackingBook'
 import { useWords } from '../i18n'
+import { receives } from '../reception/state'
 import type { CollectionProps } from '../record/RecordPage'
 import { isNarrowed, tabOf, toSearch, type ListState } from '../schema/search'
 import { ExportMenu, type Offer } from '../ui/ExportMenu'
@@ -13,6 +16,8 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
   const api = useApi()
   const mayImport = !useReadOnly(collection) && collection.single !== true
   const { print, printing } = usePrintRegister({ schema, collection }, state)
+  const book = receives(collection) ? collection.printed?.title : undefined
+  const [choosingPeriod, setChoosingPeriod] = useState(false)
   const printed =
     state.view === 'register' ? collection.printed?.columns.flatMap(({ field }) => field || []) : undefined
   const offer = (name: string, columns: string[]): Offer => ({
@@ -29,12 +34,21 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
   return (
     <>
       {printing}
+      {choosingPeriod && (
+        <TrackingBookDialog schema={schema} collection={collection} close={() => setChoosingPeriod(false)} />
+      )}
       <ExportMenu
         title={label(collection.label)}
         offers={[offer(t('sheets.shown'), printed ?? collection.columns), offer(t('sheets.all'), [])]}
         scope={isNarrowed(state) ? t('sheets.onlyFound') : ofTab}
         onPrint={print}
       >
+        {book !== undefined && (
+          <>
+            <Menu.Divider />
+            <Menu.Item onClick={() => setChoosingPeriod(true)}>{label(book)}</Menu.Item>
+          </>
+        )}
         {mayImport && (
           <>
             <Menu.Divider />

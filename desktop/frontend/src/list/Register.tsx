@@ -89,8 +89,11 @@ async function readAll(api: Api, collection: string, search: Search): Promise<Pa
   return rest && { ...page, items: [...page.items, ...rest.items] }
 }
 
-/** Prints every row that the list's conditions find, oldest first as a book has them. `printing` has to be drawn. */
-export function usePrintRegister({ schema, collection }: CollectionProps, state: ListState) {
+/**
+ * Prints every row that the list's conditions find, oldest first as a book has them. `scope` says on the sheet what
+ * those conditions are. `printing` has to be drawn.
+ */
+export function usePrintRegister({ schema, collection }: CollectionProps, state: ListState, scope?: string) {
   const { t } = useWords()
   const api = useApi()
   const sort = { field: (state.sort ?? collection.sort).field, desc: false }
@@ -106,7 +109,7 @@ export function usePrintRegister({ schema, collection }: CollectionProps, state:
   }, [data, reset])
   // A sheet with only a part of the register says so.
   const tab = tabOf(collection, state)
-  const part = [tab !== 'all' && t(`list.tab.${tab}`), isNarrowed(state) && t('list.filtered')]
+  const part = [tab !== 'all' && t(`list.tab.${tab}`), scope ?? (isNarrowed(state) && t('list.filtered'))]
   const below = data && [
     ...part.filter(Boolean),
     t('list.total', { total: data.items.length }),

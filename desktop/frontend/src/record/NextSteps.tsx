@@ -172,12 +172,11 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
       onClose={close}
       data-step={move.id}
       onSubmit={submit}
-      busy={saving}
+      busy={saving || caution.loading}
       error={Object.keys(said.fields).length === 0 ? problem : null}
       errorTitle={t('problem.notSaved')}
-      disabled={caution.loading}
       submitLabel={caution.openAnswers.length > 0 ? t('dossier.handOverAnyway') : label(move.label)}
-      busyLabel={t('record.saving')}
+      busyLabel={saving ? t('record.saving') : label(move.label)}
       submitProps={{ 'data-autofocus': move.asks.length === 0 || undefined }}
     >
       {task !== undefined && task.about !== '' && <p>{task.about}</p>}

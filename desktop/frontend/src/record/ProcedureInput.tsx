@@ -2,12 +2,12 @@
 import { useQuery } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { useApi } from '../api/queries'
-import type { Collection, Values } from '../api/types'
+import type { Collection, Procedure, Values } from '../api/types'
 import { inputId } from '../fields/FieldInput'
 import { parseDateTime } from '../format/time'
 import { useWords } from '../i18n'
 import { ProcedureFinder } from '../reception/ProcedureFinder'
-import { fields, papersToKeep, unlisted } from '../reception/state'
+import { emptyDraft, fields, missingPapers, papersToKeep, unlisted } from '../reception/state'
 import { typeIn, type Draft } from '../schema/draft'
 import { splitLines } from '../schema/fields'
 import { Note } from '../ui/Note'
@@ -50,6 +50,13 @@ export function ProcedureInput({ collection, form }: Props) {
 /** The fields that follow from the procedure. */
 const following = [fields.due, 'ThoiHan', 'CachTinhHan', fields.missing]
 
+/** The required papers that the office keeps and doesn't hold yet. */
+function stillNeeded(procedure: Procedure, held: string[]): string[] {
+  const variant = likelyCase(procedure, held)
+  const required = missingPapers(procedure, { ...emptyDraft, variant, here: held })
+  return papersToKeep(procedure, variant).filter((name) => required.includes(name))
+}
+
 /** Fills in the new procedure's due date and papers, and puts the earlier ones back when the old one is chosen again. */
 function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
   const { t } = useWords()
@@ -67,10 +74,7 @@ function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
   }).data
   const dates = extended || leftToNode ? {} : typeIn(collection, (due?.values ?? {}) as Values)
   const held = splitLines(form.typed(fields.papers))
-  const missing =
-    procedure === null
-      ? []
-      : papersToKeep(procedure, likelyCase(procedure, held)).filter((name) => !held.includes(name))
+  const missing = procedure === null ? [] : stillNeeded(procedure, held)
   const filled = JSON.stringify({ ...opened, ...dates, [fields.missing]: missing.join('\n') })
   const { type } = form
   useEffect(() => {
@@ -94,6 +98,7 @@ function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
         {missing.length > 0 && (
           <p data-follows="papers">{t('dossier.corrected.papers', { papers: missing.join('; ') })}</p>
         )}
+        <p>{t('dossier.corrected.fee')}</p>
       </Note>
     </div>
   )
