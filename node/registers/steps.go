@@ -230,7 +230,8 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 		return nil, errLeadersStep
 	}
 	if known && m.Requests != "" && !o.hasOtherLeader() {
-		return nil, node.Errorf(node.Conflict, "Cơ quan không có lãnh đạo nào khác để duyệt, nên bạn tự làm bước tiếp theo.",
+		return nil, node.Errorf(node.Conflict,
+			"Cơ quan không có lãnh đạo nào khác để duyệt, nên bạn tự làm bước tiếp theo.",
 			"the office has no other leader to ask, so take the next step yourself")
 	}
 	writes, err := o.Desk.Move(v, seen, id, o.Me.Name, said)

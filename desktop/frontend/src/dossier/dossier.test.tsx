@@ -20,7 +20,13 @@ const collection: Collection = {
   ...boats,
   title: 'ChuHoSo',
   person: { name: 'ChuHoSo', number: '', phone: fields.phone, address: '', email: '', born: '' },
-  fields: ['ChuHoSo', ...Object.values(fields)].map((name) => ({
+  answers: {
+    lines: fields.said,
+    procedures: {
+      '1.001193': { applicant: [], questions: [{ id: 'mother', field: 'TenMe', label: 'Họ tên mẹ', required: true }] },
+    },
+  },
+  fields: ['ChuHoSo', 'TenMe', ...Object.values(fields)].map((name) => ({
     ...(boats.fields[1] as Field),
     name,
     label: words(name === fields.phone ? 'Số điện thoại' : name),
@@ -74,7 +80,7 @@ it('has one button for the next step, which a double click takes once, and the r
 
 it('asks before handing over with required answers open', async () => {
   const moves = [move('hand-over', 'Trả kết quả', { offers: [fields.collector] })]
-  const api = await open(dossier({ [fields.said]: ['Họ tên mẹ: để sau'] }, { moves }))
+  const api = await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'] }, { moves }))
   await userEvent.click(screen.getByRole('button', { name: 'Trả kết quả' }))
   const dialog = within(await screen.findByRole('dialog'))
   expect((await dialog.findByRole('alert')).textContent).toContain('Họ tên mẹ')
