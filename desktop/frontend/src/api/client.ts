@@ -14,6 +14,7 @@ import type { paths } from './schema'
 import { readSession } from './session'
 import { safetyCalls } from './safety'
 import { sheetCalls } from './sheets'
+import { signInCalls, stepCalls } from './signin'
 import { suggestionCalls } from './suggestions'
 import type {
   Comparison,
@@ -127,6 +128,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     },
     setPassword: (body: { password: string; current?: string }) =>
       knock(client.PUT('/api/v0/session/password', { body })),
+    ...stepCalls(anonymous, knock),
+    ...signInCalls(client, run),
     officeOfficers: () => run(client.GET('/api/v0/office/officers')),
     addOfficer: (body: OfficerFields, key: string) =>
       run<SignInCode & { officer: OfficeOfficer }>(client.POST('/api/v0/office/officers', { body, ...keyed(key) })),

@@ -1,6 +1,6 @@
 // The header half of a session. The cookie half is HttpOnly and never seen here.
 // The secret lives in sessionStorage: another tab, port or user does not have it.
-import type { Officer } from './types'
+import type { Officer, SignedIn } from './types'
 
 const key = 'vungxa.session'
 
@@ -26,6 +26,18 @@ export function readSession(): StoredSession | null {
 export function writeSession(session: StoredSession | null): void {
   if (session === null) sessionStorage.removeItem(key)
   else sessionStorage.setItem(key, JSON.stringify(session))
+}
+
+const pendingKey = 'vungxa.pending'
+
+/** A sign-in that still owes a step. It outlasts a reload, since the one-time code that began it is used up. */
+export function readPending(): SignedIn | null {
+  return JSON.parse(sessionStorage.getItem(pendingKey) ?? 'null') as SignedIn | null
+}
+
+export function writePending(pending: SignedIn | null): void {
+  if (pending === null) sessionStorage.removeItem(pendingKey)
+  else sessionStorage.setItem(pendingKey, JSON.stringify(pending))
 }
 
 /** The secret of the link by which an office is founded. It stays in the address: the page may be loaded again before that is done. */

@@ -3,6 +3,7 @@ import { useNode } from '../api/queries'
 import { readHome } from '../api/session'
 import { FromProvince } from '../asks/FromProvince'
 import { useWords } from '../i18n'
+import { UnreadNotices } from '../signin/UnreadNotices'
 import { Note } from '../ui/Note'
 import { useSession } from './session'
 import css from './shell.module.css'
@@ -46,6 +47,7 @@ export function Alerts({ live }: { live: boolean }) {
         </Note>
       )}
       {failed && <Note tone="bad">{t('view.failed')}</Note>}
+      <UnreadNotices />
       <FromProvince />
     </div>
   )

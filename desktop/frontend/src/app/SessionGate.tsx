@@ -1,12 +1,22 @@
 // Who may see the pages, and what happens to them when a session ends (see session.tsx).
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useMemo, useState, type ReactNode } from 'react'
+import { flushSync } from 'react-dom'
 import type { Api } from '../api/client'
-import { setupSecret, takeSignInCode, writeSession, type StoredSession } from '../api/session'
+import {
+  readPending,
+  setupSecret,
+  takeSignInCode,
+  writePending,
+  writeSession,
+  type StoredSession,
+} from '../api/session'
 import type { SignedIn } from '../api/types'
 import { SetupPage } from '../setup/SetupPage'
 import { PasswordDialog } from '../signin/PasswordDialog'
 import { SignInPage, type Entry } from '../signin/SignInPage'
+import { Steps } from '../signin/Steps'
+import { LockedContext } from '../ui/locked'
 import { useIdle } from './idle'
 import { navigate, paths } from './router'
 import { SessionProvider } from './session'
@@ -40,7 +50,20 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
     })
   }, [onSignedOut])
 
+  const [pending, setPending] = usePending()
   const enter = ({ signedIn }: Entry) => {
+    forgetCode()
+    if (signedIn.next_step !== undefined) setPending(signedIn)
+    else if (phase.kind === 'expired' && phase.session.officer.id !== signedIn.officer.id) replaceOfficer(signedIn)
+    else begin(signedIn, phase.kind === 'expired')
+  }
+  // The last officer's pages save her drafts as they go, so they must be gone before the next one's session is used.
+  const replaceOfficer = (signedIn: SignedIn) => {
+    flushSync(() => setPhase({ kind: 'out', reason: 'none' }))
+    navigate(paths.home, { replace: true, unguarded: true })
+    setTimeout(() => begin(signedIn, false))
+  }
+  const begin = (signedIn: SignedIn, resumes: boolean) => {
     const session = {
       secret: signedIn.secret,
       officer: signedIn.officer,
@@ -48,14 +71,20 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
       byCode: signedIn.by_code,
     }
     writeSession(session)
-    if (phase.kind === 'expired' && phase.session.officer.id === session.officer.id) void client.invalidateQueries()
-    else {
-      client.clear()
-      if (phase.kind === 'expired') navigate(paths.home, { replace: true, unguarded: true }) // what another officer had open isn't hers
-    }
-    forgetCode()
+    if (resumes) void client.invalidateQueries()
+    else client.clear()
+    setPending(null)
     setPhase({ kind: 'in', session })
   }
+  const abandon = ({ secret }: SignedIn) => {
+    api.abandonSession(secret).catch(() => undefined) // It runs out by itself.
+    setPending(null)
+  }
+  const locked = phase.kind === 'expired'
+  useEffect(() => {
+    document.body.toggleAttribute('data-locked', locked)
+    return () => document.body.removeAttribute('data-locked')
+  }, [locked])
 
   // The pages go at once, whatever the node says; one that can't be told lets the session run out.
   const end = useCallback(() => void api.signOut().catch(() => undefined), [api])
@@ -68,7 +97,7 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
     end()
     setPhase((last) => (last.kind === 'in' ? { kind: 'expired', session: last.session, reason: 'locked' } : last))
   }, [end])
-  useIdle(phase.kind === 'in' && phase.session.passwordSet, lock)
+  useIdle(api, phase.kind === 'in' && phase.session.passwordSet, lock)
 
   const passwordWasSet = () => {
     setAsking(false)
@@ -108,18 +137,16 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
     return <SetupPage api={api} secret={secret} onFounded={founded} onJoined={joined} />
   return (
     <>
-      {phase.kind !== 'in' && (
+      {phase.kind !== 'in' && pending !== null && code === null && (
+        <Steps pending={pending} onStep={(signedIn) => enter({ signedIn })} onCancel={() => abandon(pending)} />
+      )}
+      {phase.kind !== 'in' && (pending === null || code !== null) && (
         <SignInPage api={api} code={code} reason={phase.reason} officer={known?.officer.id ?? null} onEnter={enter} />
       )}
       {control !== null && (
         <SessionProvider value={control}>
-          <div
-            key={control.session.officer.id}
-            hidden={phase.kind === 'expired'}
-            inert={phase.kind === 'expired'}
-            style={{ height: '100%' }}
-          >
-            {children}
+          <div key={control.session.officer.id} hidden={locked} inert={locked} style={{ height: '100%' }}>
+            <LockedContext value={locked}>{children}</LockedContext>
           </div>
           <PasswordDialog
             opened={asking && phase.kind === 'in'}
@@ -131,6 +158,15 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
       )}
     </>
   )
+}
+
+function usePending(): [SignedIn | null, (pending: SignedIn | null) => void] {
+  const [pending, setPending] = useState(readPending)
+  const keep = (next: SignedIn | null) => {
+    writePending(next)
+    setPending(next)
+  }
+  return [pending, keep]
 }
 
 /** A sign-in link pasted into this very tab changes only the fragment: the page isn't loaded anew. */

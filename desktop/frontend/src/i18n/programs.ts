@@ -10,6 +10,10 @@ export const programsVi = {
   collections: 'Các sổ',
   collectionsHint: 'Phần mềm khác không bao giờ đọc được hồ sơ hạn chế người xem.',
   made: 'Ngày cấp',
+  until: 'Dùng đến hết ngày',
+  untilHint: 'Để trống thì không hết hạn. Mã cũng hết hiệu lực khi người cấp thôi làm việc.',
+  untilWrong: 'Hãy nhập một ngày, ví dụ 31/12/2027.',
+  expires: 'Hết hạn',
   secret: 'Mã của {{name}}',
   secretHint:
     'Hãy sao chép ngay và giữ như mật khẩu, vì mã chỉ hiện một lần. Mã chỉ dùng được ở máy này; ở tỉnh thì dùng được ở mọi máy chủ.',
@@ -28,6 +32,10 @@ export const programsVi = {
 }
 
 export const programsEn: typeof programsVi = {
+  until: 'Last day of use',
+  untilHint: 'Left empty, it doesn’t expire. A token also ends when the officer who made it leaves.',
+  untilWrong: 'Enter a day, such as 31/12/2027.',
+  expires: 'Expires',
   add: 'Make a token',
   none: 'This machine has no tokens.',
   name: 'Program’s name',

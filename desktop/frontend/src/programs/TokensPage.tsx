@@ -4,11 +4,13 @@ import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import type { Token, TokenScope } from '../api/programs'
 import { useApi, useNode, useWrite } from '../api/queries'
-import { showMoment } from '../format/time'
+import { dayMs, officeOffsetMs, readDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { useNow } from '../node/useNow'
 import { byWhom } from '../settings/ActsPage'
 import { Part } from '../settings/Part'
 import { useSetting } from '../settings/queries'
+import { DateField } from '../ui/DateField'
 import { Dialog } from '../ui/Dialog'
 import { Form } from '../ui/Form'
 import { Icon } from '../ui/icons'
@@ -60,7 +62,10 @@ function Tokens({ tokens, error, offered, revoke }: TokensProps) {
     {
       id: 'rights',
       header: t('programs.rights'),
-      value: ({ rights }) => rights.map((right) => t(`programs.right.${right}`)).join(', '),
+      value: ({ rights, commands = [] }) =>
+        [...rights.map((right) => t(`programs.right.${right}`)), ...commands.map((name) => `vungxa ${name}`)].join(
+          ', ',
+        ),
       detail: ({ collections }) => collections.map((id) => offered.find((c) => c.id === id)?.name ?? id).join(', '),
     },
     {
@@ -70,6 +75,7 @@ function Tokens({ tokens, error, offered, revoke }: TokensProps) {
       value: ({ made_ms }) => made_ms,
       detail: ({ by }) => byWhom(by, t),
     },
+    { id: 'expires', header: t('programs.expires'), kind: 'moment', value: ({ expires_ms }) => expires_ms ?? '' },
     {
       id: 'revoke',
       header: '',
@@ -115,8 +121,17 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
   const [rights, setRights] = useState<TokenScope['rights']>(['read'])
   const [collections, setCollections] = useState<string[]>([])
   const reads = rights.some((right) => right !== 'figures')
-  const scope = { name: name.trim(), rights, collections: reads ? collections : [] }
+  const [until, setUntil] = useState('')
+  const [tried, setTried] = useState(false)
+  const lastDay = readDay(until, useNow() ?? 0)
+  const wrongDay = until.trim() !== '' && lastDay === null
+  const expiry = lastDay === null ? {} : { expires_ms: Date.parse(lastDay) + dayMs - officeOffsetMs - 1 }
+  const scope = { name: name.trim(), rights, collections: reads ? collections : [], ...expiry }
   const make = useChange(() => once(scope, (key) => api.makeToken(scope, key)))
+  const submit = () => {
+    setTried(true)
+    if (!wrongDay) make.mutate()
+  }
   if (make.isSuccess)
     return (
       <>
@@ -134,7 +149,7 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
       </>
     )
   return (
-    <Form onSubmit={() => make.mutate()} mutation={make} submitLabel={t('programs.add')} onCancel={onDone}>
+    <Form onSubmit={submit} mutation={make} submitLabel={t('programs.add')} onCancel={onDone}>
       <TextInput
         label={t('programs.name')}
         description={t('programs.nameHint')}
@@ -168,6 +183,13 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
           </div>
         </Checkbox.Group>
       )}
+      <DateField
+        label={t('programs.until')}
+        description={t('programs.untilHint')}
+        error={tried && wrongDay && t('programs.untilWrong')}
+        typed={until}
+        onType={setUntil}
+      />
     </Form>
   )
 }

@@ -261,7 +261,7 @@ function Code({
   const machines = [
     { value: '', label: `${node?.name ?? ''} (${t('officers.here')})` },
     ...(node?.peers ?? [])
-      .filter(({ role }) => role !== 'province')
+      .filter(({ role }) => (role === 'province') === (node?.role === 'province'))
       .map((peer) => ({ value: peer.device, label: peer.name })),
   ]
   if (code === undefined)

@@ -12,6 +12,7 @@ import { TokensPage } from '../programs/TokensPage'
 import { JoinPage } from '../province/JoinPage'
 import { LostPage } from '../province/LostPage'
 import { MembersPage } from '../province/MembersPage'
+import { SignInRulesPage, SignInRulesState } from '../signin/RulesPage'
 import { SubmissionsPage } from '../submit/SubmissionsPage'
 import { ActsPage } from './ActsPage'
 import { BackupPage } from './BackupPage'
@@ -38,6 +39,7 @@ export const parts = {
   hours: { Page: HoursPage, State: states.HoursState, at: offices },
   calendar: { Page: CalendarPage, State: states.CalendarState, at: offices },
   keys: { Page: KeysPage, State: states.KeysState, at: everywhere },
+  signin: { Page: SignInRulesPage, State: SignInRulesState, at: everywhere },
   backup: { Page: BackupPage, State: states.BackupState, at: everywhere },
   acts: { Page: ActsPage, State: states.AuditState, at: everywhere },
   access: { Page: AccessPage, State: states.AccessState, at: everywhere },
@@ -77,7 +79,7 @@ export const groups = {
     '*',
   ],
   communes: ['rules', 'lost', 'sites', 'alarms'],
-  safety: ['keys', 'backup', 'acts', 'access', 'update'],
+  safety: ['keys', 'signin', 'backup', 'acts', 'access', 'update'],
   connections: ['machines', 'members', 'province', 'centre', 'portal', 'submissions', 'suggestions', 'tokens', 'api'],
 } as const
 

@@ -16,20 +16,27 @@ type Props = { opened: boolean; passwordSet: boolean; onDone: () => void; onLate
 
 export function PasswordDialog({ opened, passwordSet, onDone, onLater }: Props) {
   const { t } = useWords()
+  const api = useApi()
+  const send = (password: string, current: string) => api.setPassword({ password, ...(passwordSet ? { current } : {}) })
   return (
     <Dialog
       opened={opened}
       onClose={onLater}
       title={passwordSet ? t('password.changeTitle') : t('password.offerTitle')}
     >
-      <PasswordForm passwordSet={passwordSet} onDone={onDone} onLater={onLater} />
+      <PasswordForm passwordSet={passwordSet} send={send} onDone={onDone} onLater={onLater} />
     </Dialog>
   )
 }
 
-function PasswordForm({ passwordSet, onDone, onLater }: Omit<Props, 'opened'>) {
+type FormProps = Omit<Props, 'opened'> & {
+  send: (password: string, current: string) => Promise<unknown>
+  /** Why she must set one now. Without a reason, it can wait. */
+  reason?: string
+}
+
+export function PasswordForm({ passwordSet, send, reason, onDone, onLater }: FormProps) {
   const { t } = useWords()
-  const api = useApi()
   const notice = useNotice()
   const [current, setCurrent] = useState('')
   const [next, setNext] = useState('')
@@ -37,7 +44,7 @@ function PasswordForm({ passwordSet, onDone, onLater }: Omit<Props, 'opened'>) {
   const [tried, setTried] = useState(false)
   const short = countCharacters(next) < shortestPassword
   const set = useMutation({
-    mutationFn: () => api.setPassword({ password: next, ...(passwordSet ? { current } : {}) }),
+    mutationFn: () => send(next, current),
     onSuccess: () => {
       notice(t('password.done'))
       onDone()
@@ -53,9 +60,9 @@ function PasswordForm({ passwordSet, onDone, onLater }: Omit<Props, 'opened'>) {
       mutation={set}
       submitLabel={t('password.save')}
       onCancel={onLater}
-      cancelLabel={t(passwordSet ? 'form.cancel' : 'password.later')}
+      cancelLabel={t(passwordSet || reason !== undefined ? 'form.cancel' : 'password.later')}
     >
-      {!passwordSet && <p>{t('password.offer')}</p>}
+      {!passwordSet && <p>{reason ?? t('password.offer')}</p>}
       {passwordSet && (
         <PasswordInput
           label={t('password.current')}
@@ -73,6 +80,7 @@ function PasswordForm({ passwordSet, onDone, onLater }: Omit<Props, 'opened'>) {
         onChange={(e) => setNext(e.currentTarget.value)}
         autoComplete="new-password"
         data-autofocus={!passwordSet}
+        autoFocus={reason !== undefined}
       />
       <PasswordInput
         label={t('password.again')}

@@ -77,6 +77,7 @@ function PasswordForm({
 }: Pick<Props, 'api' | 'officer' | 'onEnter'> & { coming: boolean }) {
   const { t } = useWords()
   const officers = useQuery({ queryKey: ['officers'], queryFn: api.officers, networkMode: 'always', retry: false })
+  const hidden = useQuery({ queryKey: ['officers', 'hidden'], queryFn: api.namesHidden, networkMode: 'always' }).data
   const [picked, setPicked] = useState(officer)
   const [password, setPassword] = useState('')
   const [tried, setTried] = useState(false)
@@ -91,7 +92,7 @@ function PasswordForm({
     if (chosen !== null && password !== '') signIn.mutate({ officer: chosen, password })
   }
   if (officers.isError) return <ProblemNote error={officers.error} />
-  if (officers.data?.length === 0) return coming ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
+  if (hidden !== true && officers.data?.length === 0) return coming || hidden === undefined ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
   return (
     <Form
       onSubmit={submit}
@@ -103,17 +104,31 @@ function PasswordForm({
       // Where a session has ended, the pages wait behind this one: a link opened here would load them again.
       actions={<p className={css.hint}>{t(officer === null ? 'signIn.hint' : 'signIn.hintKeep')}</p>}
     >
-      <Select
-        label={t('signIn.officer')}
-        placeholder={t('form.choose')}
-        data={(officers.data ?? []).map(({ id, name }) => ({ value: id, label: name }))}
-        value={chosen}
-        onChange={setPicked}
-        error={tried && chosen === null && t('form.required')}
-        allowDeselect={false}
-        autoFocus={officer === null}
-        name="officer"
-      />
+      {hidden ? (
+        <TextInput
+          label={t('signIn.name')}
+          value={picked ?? ''}
+          onChange={(e) => setPicked(e.currentTarget.value || null)}
+          error={tried && chosen === null && t('form.required')}
+          autoFocus={officer === null}
+          autoComplete="off"
+          maxLength={64}
+          name="officer"
+        />
+      ) : (
+        <Select
+          comboboxProps={{ withinPortal: false }} // A locked screen hides every portal.
+          label={t('signIn.officer')}
+          placeholder={t('form.choose')}
+          data={(officers.data ?? []).map(({ id, name }) => ({ value: id, label: name }))}
+          value={chosen}
+          onChange={setPicked}
+          error={tried && chosen === null && t('form.required')}
+          allowDeselect={false}
+          autoFocus={officer === null}
+          name="officer"
+        />
+      )}
       <PasswordInput
         label={t('signIn.password')}
         value={password}

@@ -3,6 +3,7 @@ import { Modal, type ModalProps } from '@mantine/core'
 import { useEffect, useState } from 'react'
 import { useWords } from '../i18n'
 import css from './form.module.css'
+import { useLockedModal } from './locked'
 
 export type DialogProps = Omit<ModalProps, 'opened'> & { opened?: boolean }
 
@@ -12,9 +13,10 @@ export function Dialog({ opened = true, ...props }: DialogProps) {
 
 function OpenDialog({ children, ...props }: Omit<ModalProps, 'opened'>) {
   const { t } = useWords()
+  const locked = useLockedModal()
   useReturnFocus()
   return (
-    <Modal opened returnFocus={false} closeButtonProps={{ 'aria-label': t('app.close') }} {...props}>
+    <Modal opened returnFocus={false} closeButtonProps={{ 'aria-label': t('app.close') }} {...props} {...locked}>
       <div className={css.stack}>{children}</div>
     </Modal>
   )

@@ -2,6 +2,7 @@
 import { Button, Modal } from '@mantine/core'
 import { useWords } from '../i18n'
 import css from './dialog.module.css'
+import { useLockedModal } from './locked'
 
 type Props = {
   guard: { asking: boolean; stay: () => void; leave: () => void }
@@ -11,6 +12,7 @@ type Props = {
 
 export function LeaveDialog({ guard, onStay }: Props) {
   const { t } = useWords()
+  const locked = useLockedModal()
   const stay = () => {
     guard.stay()
     onStay()
@@ -22,6 +24,7 @@ export function LeaveDialog({ guard, onStay }: Props) {
       returnFocus={false}
       title={t('form.leaveTitle')}
       closeButtonProps={{ 'aria-label': t('app.close') }}
+      {...locked}
     >
       <p>{t('form.leave')}</p>
       <div className={css.buttons}>

@@ -1,7 +1,8 @@
 // Sheets with ruled tables, the same on the screen and on A4.
-import { useEffect, type ReactNode } from 'react'
+import { useContext, useEffect, type ReactNode } from 'react'
 import { createPortal } from 'react-dom'
 import { useNode } from '../api/queries'
+import { LockedContext } from './locked'
 import css from './paper.module.css'
 
 export function Sheet({ title, below, children }: { title: string; below: string; children: ReactNode }) {
@@ -18,6 +19,7 @@ export function Sheet({ title, below, children }: { title: string; below: string
 
 /** While this is drawn, printing gives its children instead of the page. */
 export function OnPaper({ children }: { children: ReactNode }) {
+  const locked = useContext(LockedContext)
   useEffect(() => {
     document.body.dataset.printing = 'paper'
     return () => {
@@ -25,7 +27,7 @@ export function OnPaper({ children }: { children: ReactNode }) {
     }
   }, [])
   return createPortal(
-    <div className={css.printed} data-paper>
+    <div className={css.printed} data-paper={locked ? 'locked' : 'unlocked'}>
       {children}
     </div>,
     document.body,
