@@ -331,7 +331,14 @@ func saveMarkedRecords(t *testing.T, d *daemon.Daemon) (ids map[string]string) {
 			case f.KeptBy != "" || f.Link != nil:
 			case f.Type == schema.Multiline || f.Type == schema.Text && (f.Person || f.Required):
 				values[f.Name] = marker
-			case f.Type == schema.Datetime && c.KPI != nil && f.Name == c.KPI.Received:
+			case f.Type == schema.Code && f.Required:
+				values[f.Name] = "1.001193"
+				if items := d.Pack().CodeLists[f.List].Items; len(items) > 0 {
+					values[f.Name] = items[0].Code
+				}
+			case f.Type == schema.Date && f.Required:
+				values[f.Name] = time.Now().Format(time.DateOnly)
+			case f.Type == schema.Datetime && (f.Required || c.KPI != nil && f.Name == c.KPI.Received):
 				values[f.Name] = time.Now().Add(-time.Minute).UnixMilli()
 			}
 		}

@@ -120,3 +120,31 @@ func TestNoTokenIsMadeIfItCannotBeAudited(t *testing.T) {
 	enginetest.Equal(t, "the error", err, context.Canceled)
 	enginetest.Equal(t, "tokens", len(enginetest.Must(book.List())), 0)
 }
+
+func TestAnExpiredTokenStaysEndedWhenTheClockIsSetBack(t *testing.T) {
+	w, book := newBook(t)
+	s := scope("bao-cao", schema.Figures)
+	s.ExpiresMS = w.Now().UnixMilli()
+	_, err := book.Make(t.Context(), "Lan", s)
+	enginetest.Refused(t, "an expiry that has passed", err, node.Invalid)
+	s.ExpiresMS = w.Now().Add(time.Hour).UnixMilli()
+	secret := enginetest.Must(book.Make(t.Context(), "Lan", s))
+	enginetest.Check(t, book.RevokeEnded(t.Context()))
+	enginetest.Must(book.Check(secret))
+
+	w.Advance(time.Hour)
+	_, err = book.Check(secret)
+	enginetest.Refused(t, "an expired token", err, node.Unauthenticated)
+	enginetest.Check(t, book.RevokeEnded(t.Context()))
+	w.Advance(-time.Hour)
+	_, err = book.Check(secret)
+	enginetest.Refused(t, "the token, an hour earlier", err, node.Unauthenticated)
+}
+
+func TestNoTokenSignsAnyoneInOrMakesTokens(t *testing.T) {
+	_, book := newBook(t)
+	for _, command := range []string{"signin", "tokens", "invite"} {
+		_, err := book.Make(t.Context(), "Lan", tokens.Scope{Name: "a", Commands: []string{command}})
+		enginetest.Refused(t, command, err, node.Invalid)
+	}
+}

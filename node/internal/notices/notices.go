@@ -101,7 +101,8 @@ func (b *Board) Post(ctx context.Context, n Notice) error {
 }
 
 func (b *Board) save(ctx context.Context, n Notice) error {
-	values := map[string]any{fieldVI: n.Text.VI, fieldEN: n.Text.EN, fieldLeaders: n.Leaders, fieldAt: n.AtMS}
+	values := map[string]any{fieldVI: n.Text.VI, fieldLeaders: n.Leaders, fieldAt: n.AtMS}
+	values[fieldEN] = cmp.Or(n.Text.EN, n.Text.VI)
 	if len(n.Officers) > 0 {
 		values[fieldOfficers] = n.Officers
 	}

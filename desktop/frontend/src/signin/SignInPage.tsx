@@ -92,7 +92,8 @@ function PasswordForm({
     if (chosen !== null && password !== '') signIn.mutate({ officer: chosen, password })
   }
   if (officers.isError) return <ProblemNote error={officers.error} />
-  if (hidden !== true && officers.data?.length === 0) return coming || hidden === undefined ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
+  if (hidden !== true && officers.data?.length === 0)
+    return coming || hidden === undefined ? null : <Note tone="plain">{t('signIn.noOfficers')}</Note>
   return (
     <Form
       onSubmit={submit}

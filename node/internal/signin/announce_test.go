@@ -1,0 +1,112 @@
+package signin
+
+import (
+	"crypto/rand"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/notices"
+	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/tokens"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// newOffice opens the part for an office with an administrator, Lan, a leader, Thắng, and a clerk, Hoa.
+func newOffice(t *testing.T, protected bool) (s *Service) {
+	self := nodetest.NewAuthority(t).Certify("Máy một", identity.RoleBox, nodetest.CommuneScope)
+	self.Config.Protected = protected
+	e, now := nodetest.Engine(t, self), func(write func() error) error { return write() }
+	s = New(Config{
+		Self: self, Engine: e.Engine, Pack: func() *schema.Pack { return nodetest.Pack(t) }, OrLater: now,
+		Acts: &acts.Log{Engine: e}, Now: nodetest.Now, Rand: rand.Reader,
+		Notices: notices.New(notices.Config{
+			Store: e.Store, Engine: e.Engine, Scope: nodetest.CommuneScope, Now: nodetest.Now,
+			IsLeader: func(officer string) bool { return officer == "observer" },
+		}),
+	})
+	nodetest.Must(t, s.open())
+	for name, role := range map[string]string{"Lan": "quan-tri", "Thắng": "lanh-dao", "Hoa": "mot-cua"} {
+		_, err := s.Office.Add(t.Context(), "Lan", officers.Officer{Name: name, Roles: []string{role}})
+		nodetest.Must(t, err)
+	}
+	takeNotices(t, s, "observer")
+	return s
+}
+
+// takeNotices returns the English texts of an officer's unread notices, and marks them as read.
+func takeNotices(t *testing.T, s *Service, officer string) (texts string) {
+	unread, err := s.cfg.Notices.Unread(officer)
+	nodetest.Must(t, err)
+	for _, n := range unread {
+		texts += n.EN
+		nodetest.Must(t, s.cfg.Notices.MarkRead(officer, []string{n.ID}))
+	}
+	return texts
+}
+
+func change(t *testing.T, s *Service, id, name, left string, roles ...string) {
+	changed := officers.Officer{ID: id, Name: name, Left: left, Roles: roles}
+	_, err := s.Office.ChangeAs(t.Context(), auth.Officer{ID: "lan", Name: "Lan"}, changed)
+	nodetest.Must(t, err)
+}
+
+func TestLeadersAreToldOfEveryWayToALeadersAccess(t *testing.T) {
+	s := newOffice(t, true)
+	for _, step := range []struct{ id, name, left, roles, want string }{
+		{"hoa", "Hoa", "", "chuyen-mon", ""},
+		{"hoa", "Hoa", "", "lanh-dao", "has given Hoa (hoa) a leader's access"},
+		{"thang", "Thắng", "2020-01-01", "lanh-dao", "has ended the leader's access of Thắng"},
+		{"thang", "Thắng", "", "lanh-dao", "has given Thắng (thang) a leader's access"},
+		{"thang", "Thắng", "2099-01-01", "lanh-dao", "has ended the leader's access of Thắng"},
+		{"lan", "Lan", "", "quan-tri mot-cua", "has granted the role One-stop officer"},
+		{"lan", "Lan", "", "quan-tri", ""},
+		{"lan", "Hoa", "", "quan-tri", "has renamed their own account to Hoa"},
+	} {
+		change(t, s, step.id, step.name, step.left, strings.Fields(step.roles)...)
+		if got := takeNotices(t, s, "observer"); !strings.Contains(got, step.want) || step.want == "" && got != "" {
+			t.Errorf("%+v: the leaders are told %q", step, got)
+		}
+	}
+}
+
+func TestAFirstCodeIsReportedToItsOfficerAndForALeaderToAllLeaders(t *testing.T) {
+	s := newOffice(t, true)
+	for officer, toLeaders := range map[string]bool{"hoa": false, "thang": true} {
+		code, err := s.Auth.NewCode(officer)
+		nodetest.Must(t, err)
+		_, _, err = s.Auth.SignInByCode("here", code)
+		nodetest.Must(t, err)
+		hers, leaders := takeNotices(t, s, officer), takeNotices(t, s, "observer")
+		if !strings.Contains(hers, "A sign-in code opened") || (leaders != "") != toLeaders {
+			t.Errorf("%s is told %q, and the leaders %q", officer, hers, leaders)
+		}
+	}
+}
+
+func TestAnUnprotectedMachineHasNoPolicyAndPostsNothing(t *testing.T) {
+	s := newOffice(t, false)
+	change(t, s, "lan", "Lan", "", "quan-tri", "lanh-dao")
+	if _, enforced := s.Auth.Policy(); enforced || takeNotices(t, s, "observer") != "" {
+		t.Error("the stricter rules apply")
+	}
+}
+
+func TestATokenEndsWithItsMakerEvenIfItHasOnlyHerName(t *testing.T) {
+	s := newOffice(t, false)
+	change(t, s, "hoa", "Hoa", "2020-01-01", "mot-cua")
+	for _, c := range []struct {
+		token tokens.Token
+		want  bool
+	}{
+		{tokens.Token{ByID: "hoa", By: "Lan"}, true}, {tokens.Token{ByID: "lan", By: "Hoa"}, false},
+		{tokens.Token{By: "Hoa"}, true}, {tokens.Token{By: "Lan"}, false}, {tokens.Token{By: "console:root"}, false},
+	} {
+		if got, err := s.MakerDisabled(c.token); err != nil || got != c.want {
+			t.Errorf("made by %q (%q): disabled is %t, %v", c.token.By, c.token.ByID, got, err)
+		}
+	}
+}
