@@ -164,13 +164,14 @@ func (o *office) number(pack *schema.Pack) {
 		return r.At
 	}
 	numbered := slices.DeleteFunc(slices.Clone(o.records), func(r Record) bool {
-		return !slices.Contains([]string{"tasks", "meetings", "letters", "documents"}, r.Collection)
+		return !slices.Contains([]string{"petitions", "tasks", "meetings", "letters", "documents"}, r.Collection)
 	})
 	slices.SortStableFunc(numbered, func(a, b Record) int { return came(a).Compare(came(b)) })
 	counts := map[string]int{}
 	for _, r := range numbered {
 		year := came(r).Format("2006")
 		counts[r.Collection+year]++
-		r.Values["So"] = fmt.Sprintf("%d-1/%s", counts[r.Collection+year], year)
+		c, _ := pack.Collection(r.Collection)
+		r.Values[c.CodeField] = fmt.Sprintf("%d-1/%s", counts[r.Collection+year], year)
 	}
 }

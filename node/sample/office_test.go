@@ -25,6 +25,9 @@ func TestAnOfficeHasEveryRegisterAndNoLinkLeadsNowhere(t *testing.T) {
 		if wrong := c.Validate(r.Values, true); len(wrong) > 0 || r.At.After(now) {
 			t.Fatalf("%s of %v: %v", c.ID, r.At, wrong)
 		}
+		if code, has := c.Field(c.CodeField); has && code.Generated != "" && r.Key != "" && r.Values[code.Name] == nil {
+			t.Fatalf("%s: a record with a key and no number would get a temporary code", c.ID)
+		}
 		for name, value := range r.Values {
 			f, _ := c.Field(name)
 			if _, fault := f.Parse(value); fault != nil || value == "" || f.Link != nil && ids[value] != f.Link.To {
