@@ -11,6 +11,7 @@ import (
 
 	"github.com/xuri/excelize/v2"
 
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/procedures"
@@ -18,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/stock"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 // The tests report on November 2026. Its days are 1 to 30; day 0 is in October, and day 31 in December.
@@ -36,10 +38,12 @@ type loneOffice struct {
 
 func newLoneOffice(t *testing.T) loneOffice {
 	t.Parallel()
-	box, pack := enginetest.New(t).Box("01290"), enginetest.Pack(t)
+	world := enginetest.New(t)
+	world.Advance(time.UnixMilli(onDay(70, 9)).Sub(world.Now()))
+	box, pack := world.Box("01290"), enginetest.Pack(t)
 	return loneOffice{t, box, &reports.Desk{
 		Engine: box, Office: "Xã Thử", Pack: func() *schema.Pack { return pack },
-		Now: func() time.Time { return time.UnixMilli(onDay(70, 9)) },
+		Now: world.Now,
 	}}
 }
 
@@ -140,6 +144,15 @@ func TestTheReportOnDossiersEqualsACountByHand(t *testing.T) {
 	want.add(totalRow, "CEGI", 3)
 	o.agrees("dossiers"+november, want, "CDEFGHIJKLM", 7, totalRow)
 	o.agrees("dossiers"+november, want, "C", 21, 23)
+
+	o.Figures().Wait()
+	query := figures.Query{Range: must(tally.ParseRange("2026-11-01..2026-11-30"))}
+	for id, n := range map[string]int{
+		"dossiers.withdrawn": want["C21"], "dossiers.refused": want["C22"], "dossiers.stopped": want["C23"],
+		"dossiers.resolved": want["G17"] - want["C21"] - want["C22"] - want["C23"] - 3, // and the books' entries
+	} {
+		enginetest.Equal(t, "the figure "+id, must(o.Figures().Values(t.Context(), query, id))[0].N, n)
+	}
 }
 
 func TestEveryShippedProcedureIsInExactlyOneRow(t *testing.T) {

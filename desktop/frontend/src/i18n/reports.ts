@@ -5,7 +5,7 @@ export const reportsVi = {
     title: 'Báo cáo định kỳ của xã',
     about: 'Nội dung',
     none: 'Chưa có báo cáo định kỳ cho các sổ của cơ quan này.',
-    dossiers: 'Giải quyết thủ tục hành chính (II.06a)',
+    dossiers: 'Thủ tục hành chính (biểu II.06a)',
     dossiersAbout: 'Hồ sơ tiếp nhận, đã và đang giải quyết, theo lĩnh vực',
     petitions: 'Phản ánh, kiến nghị',
     petitionsAbout: 'Tiếp nhận, đã và đang xử lý, theo lĩnh vực',
