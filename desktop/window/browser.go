@@ -20,10 +20,12 @@ func inBrowser(n child.Node) error {
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
 	opened := make(chan error, 1)
+	shown := "" // The node names its page again when it is unlocked.
 	keeper := child.NewKeeper(n, time.Now, func(s child.State) {
 		var err error
 		switch {
-		case s.Page != "":
+		case s.Page != "" && s.Page != shown:
+			shown = s.Page
 			err = openInBrowser(s.Page)
 		case s.Ask:
 			err = errors.New(say(n.English, "Dữ liệu trên máy này mở bằng mật khẩu, và trình duyệt không hỏi được: máy cần WebView2.",

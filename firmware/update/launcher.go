@@ -53,7 +53,8 @@ type Launcher struct {
 	Format    func() uint32               // of the store
 
 	Args     []string
-	Line     []byte // for a program's standard input, without a line feed
+	Line     []byte        // for a program's standard input, without a line feed
+	NextLine func() []byte // takes the place of Line if it isn't nil, and is called at each start
 	Out, Err io.Writer
 	Patience time.Duration // for a trial
 
@@ -180,7 +181,11 @@ func (l *Launcher) watch(ctx context.Context, p *Program, trial bool) (hung bool
 	if err != nil {
 		return false, err
 	}
-	_, _ = in.Write(append(slices.Clone(l.Line), '\n')) // or it has ended already
+	line := l.Line
+	if l.NextLine != nil {
+		line = l.NextLine()
+	}
+	_, _ = in.Write(append(slices.Clone(line), '\n')) // or it has ended already
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
 	var late <-chan time.Time

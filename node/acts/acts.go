@@ -46,6 +46,8 @@ const (
 	DailyBackup    = "daily-backup"
 	Restore        = "restore"
 	Keys           = "keys"
+	Protect        = "protect" // a machine has become a protected one
+	Recover        = "recover" // a recovery code was made or used
 	Update         = "update"
 	Token          = "token"
 	TokenRevoked   = "token-revoked"

@@ -186,7 +186,8 @@ type Config struct {
 	// Arriving says how much of the office's records a new machine has; nil: it has all.
 	Arriving func() *Arriving
 	Control  Control
-	Setup    *Setup // nil: there is an office
+	Setup    *Setup  // nil: there is an office
+	Locked   *Locked // nil: the store is open
 	Now      func() time.Time
 	Log      *slog.Logger
 	Visit    func(ctx context.Context, to string) (Visited, error) // nil: this page is seen from another machine
@@ -251,10 +252,15 @@ func New(cfg Config) http.Handler {
 	}
 	s.streams.open = map[*auth.Session]int{}
 	s.register(s.mux)
+	s.mux.HandleFunc("/", s.page)
+	if s.Locked != nil {
+		s.mux.HandleFunc("/api/", refuseLocked)
+		s.mux.HandleFunc("/metrics", refuseLocked)
+		return s
+	}
 	s.mux.HandleFunc("POST "+prefix+"/jobs/{job}", s.job)
 	s.mux.HandleFunc("GET /metrics", s.metrics)
 	s.mux.HandleFunc("/api/", s.noSuchRoute)
-	s.mux.HandleFunc("/", s.page)
 	return s
 }
 
@@ -299,8 +305,13 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 		RejectUnknownQueryParameters: true,
 		Transformers:                 []huma.Transformer{tellProblem},
 	})
+	if s.Locked != nil {
+		s.registerLocked(api)
+		return api.OpenAPI()
+	}
 	s.registerSetup(api)
 	if s.Setup != nil {
+		s.registerParts(api)
 		return api.OpenAPI()
 	}
 	api.UseMiddleware(s.beginTrail)

@@ -22,7 +22,7 @@ type Care interface {
 // KeySlot is something that opens the store.
 type KeySlot struct {
 	Number int    `json:"number"`
-	Kind   string `json:"kind" enum:"password,key-file,environment,none,unknown,damaged" doc:"none: a key beside the disk, which opens the store without asking."`
+	Kind   string `json:"kind" enum:"password,key-file,environment,none,unknown,damaged,recovery-sheet,province" doc:"none: a key beside the disk, which opens the store without asking."`
 	Label  string `json:"label" doc:"What people call it."`
 }
 

@@ -25,6 +25,8 @@ type Newcomer interface {
 type EnterByStick struct {
 	Path    string `json:"path" minLength:"1" maxLength:"4096"`
 	Machine string `json:"machine" maxLength:"64" doc:"What people call this machine; never a person's name."`
+
+	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"Needed to join a protected office, and otherwise not used."`
 }
 
 type enterByStickInput struct{ Body EnterByStick }
@@ -36,6 +38,8 @@ type EnterOrder struct {
 	Code    string `json:"code" maxLength:"64" doc:"As the office's machine shows it."`
 	Address string `json:"address,omitempty" maxLength:"255" doc:"Of that machine; left out: it is looked for on the local network."`
 	Machine string `json:"machine" maxLength:"64" doc:"What people call this machine; never a person's name."`
+
+	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"Needed to join a protected office, and otherwise not used."`
 }
 
 // Entering is a machine on its way into an office.
@@ -45,6 +49,8 @@ type Entering struct {
 	Words   list[string]    `json:"words"`
 	Code    string          `json:"code" doc:"To be typed on the office's machine, where a stick goes there."`
 	Problem optional[label] `json:"problem" doc:"Why it failed, and what to do."`
+
+	NeedsSheet bool `json:"needs_sheet,omitempty" doc:"The office is protected: send the request again with a sheet."`
 }
 
 type enterInput struct{ Body EnterOrder }

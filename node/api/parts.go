@@ -11,6 +11,10 @@ import (
 // registerParts registers the routes that features declare themselves, behind the same checks as all others.
 func (s *server) registerParts(api huma.API) {
 	for _, r := range s.Routes {
+		if r.Public {
+			s.registerPublic(api, r)
+			continue
+		}
 		op := withDefaults(api, s.signedIn(r.Right, r.Method, r.Path, r.ID, r.Summary))
 		r.Register(api, op, func(ctx context.Context, in any, handle route.Handler) (any, error) {
 			out, err := serve(ctx, s, r.ID, in, func(ctx context.Context) (*any, error) {
@@ -25,4 +29,20 @@ func (s *server) registerParts(api huma.API) {
 			return *out, nil
 		})
 	}
+}
+
+// registerPublic registers a route that needs no session. Its handler gets an empty Caller.
+func (s *server) registerPublic(api huma.API, r route.Route) {
+	op := open(r.Method, r.Path, r.ID, r.Summary)
+	op.MaxBodyBytes = maxSignIn
+	r.Register(api, withDefaults(api, op), func(ctx context.Context, _ any, handle route.Handler) (any, error) {
+		if err := bodyRead(ctx); err != nil {
+			return nil, err
+		}
+		out, err := handle(ctx, route.Caller{})
+		if err != nil {
+			return nil, s.refuse(r.ID, err)
+		}
+		return out, nil
+	})
 }

@@ -33,6 +33,14 @@ type Founding struct {
 	Commune string          `json:"commune" maxLength:"5" doc:"Its code in the national list."`
 	Machine string          `json:"machine,omitempty" maxLength:"64" doc:"What people call this machine; never a person's name. Left out: a name for the first one."`
 	Officer FoundingOfficer `json:"officer" doc:"The first officer, who has every role."`
+
+	Sheet *RecoverySheet `json:"sheet,omitempty" doc:"With it, the office is a protected one."`
+}
+
+// RecoverySheet is a sheet that a person has printed and typed back. The node keeps only a public key for it.
+type RecoverySheet struct {
+	Code  string `json:"code" maxLength:"200" doc:"As /recovery/new-code has drawn it."`
+	Typed string `json:"typed" maxLength:"200" doc:"As a person has typed it from the paper."`
 }
 
 // FoundingOfficer is the person who founds an office.
@@ -49,6 +57,7 @@ type setupAnswer struct {
 
 	NamesHidden bool   `json:"names_hidden,omitempty" doc:"The officers aren't listed, so each types her name to sign in."`
 	Revoked     *label `json:"revoked,omitempty" doc:"Why nobody can sign in: the province has revoked this machine."`
+	Locked      bool   `json:"locked,omitempty" doc:"The machine is protected, and waits for /unlock."`
 }
 
 // Arriving is how far the records have come of an office that this machine has joined.

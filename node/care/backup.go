@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // BackupOrder says what to back up, and where.
@@ -43,6 +44,9 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 		return r, err
 	}
 	defer func() { err = errors.Join(err, set.Close()) }()
+	if err := n.copyKeyFile(o.To); err != nil {
+		return r, err
+	}
 	files, err := n.files()
 	if err != nil {
 		return r, err
@@ -88,6 +92,21 @@ func ReadBack(ctx context.Context, set *backup.Set, number uint64) error {
 			"the backup can't be read back; the disk or USB drive may be failing, so use another one: %w", err)
 	}
 	return err
+}
+
+// copyKeyFile puts a protected node's key file beside its backups, so that whatever opens the node also opens them.
+func (n *Node) copyKeyFile(to string) error {
+	slots, err := keyring.Read(n.Dir)
+	if !n.Self.Config.Protected || slots.Has(keyring.Beside) {
+		return nil
+	}
+	if err == nil {
+		err = keyring.Copy(n.Dir, to)
+	}
+	if err != nil {
+		return fmt.Errorf("back up the key file: %w", err)
+	}
+	return nil
 }
 
 // Names of what a backup holds beside the store. Keys are carried as PKCS #8: the

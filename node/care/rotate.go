@@ -47,11 +47,24 @@ func (n *Node) Rotate(ctx context.Context, drop bool, started func()) (p keyring
 	if err := n.mayDrop(drop); err != nil {
 		return p, err
 	}
+	return n.rotate(ctx, n.Ring.Begin, started)
+}
+
+// RotateProtected is like [Node.Rotate], but drops every slot that no secret opens, and those whose key lies beside the
+// data.
+func (n *Node) RotateProtected(ctx context.Context) error {
+	_, err := n.rotate(ctx, n.Ring.BeginProtected, func() {})
+	return err
+}
+
+func (n *Node) rotate(
+	ctx context.Context, begin func(...keyring.Secret) ([]int, error), started func(),
+) (p keyring.Protection, err error) {
 	for _, lacks := range n.Self.Lacking {
 		return p, lacks // nobody could read it under the new key, whatever is wrong with it
 	}
 	started()
-	if _, err := n.Ring.Begin(n.Secrets...); err != nil {
+	if _, err := begin(n.Secrets...); err != nil {
 		return p, err
 	}
 	old, next, _ := n.Ring.Rotating()
@@ -102,6 +115,10 @@ func (n *Node) SettleRotation() error {
 			"the data key was changed, and this slot doesn't have the new one; open with a slot that does")
 	case !n.Ring.Protection().Rotating:
 		return n.removeNext()
+	case n.Ring.Protection().Has(keyring.Beside):
+		// Protecting the node was interrupted. It goes on as it was, without anyone having to type a password.
+		n.Log.Warn("abandoning an unfinished change of the data key")
+		return errors.Join(n.removeNext(), n.Ring.Abandon())
 	}
 	return nil
 }

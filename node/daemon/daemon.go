@@ -84,6 +84,12 @@ type Options struct {
 	Slots update.Slots
 	// AwaitLock is how long to wait for another command to release the data directory.
 	AwaitLock time.Duration
+	// HandOver keeps a protected node's data key in memory for the program that an update starts. If it is nil, the node
+	// updates itself only if Secrets will open it again.
+	HandOver func(keyring.Secret) error
+
+	unlockedBy   []keyring.Secret // what has opened the node since the program started, besides Secrets
+	convertError error            // why the running node couldn't be protected
 }
 
 // Daemon is an open node. One that is opened for a command has only the fields that the command needs.
@@ -188,6 +194,7 @@ func (d *Daemon) openAll() (*Daemon, error) {
 		d.lock,
 		d.openKeys,
 		d.readSelf,
+		d.keepKey,
 		d.limitMemory,
 		d.loadPack,
 		d.openStore,

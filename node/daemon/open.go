@@ -3,6 +3,7 @@ package daemon
 import (
 	"context"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -10,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/maintenance"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/store"
@@ -150,7 +152,7 @@ func (d *Daemon) roleOf(device crdt.Device) (identity.Role, bool) {
 
 // openKeys opens the key file, without which nothing in the data directory can be read.
 func (d *Daemon) openKeys() (err error) {
-	d.ring, err = keyring.Open(d.dir, d.opts.Rand, d.opts.Secrets...)
+	d.ring, err = keyring.Open(d.dir, d.opts.Rand, slices.Concat(d.opts.Secrets, d.opts.unlockedBy)...)
 	if err != nil {
 		return err
 	}
@@ -160,5 +162,8 @@ func (d *Daemon) openKeys() (err error) {
 		d.opts.Log.Warn("the key file is damaged: `vungxa keys list` shows which slot; " +
 			"add a new one and keep a copy of the file")
 	}
-	return d.careNode().SettleRotation()
+	if err := d.careNode().SettleRotation(); err != nil {
+		return err
+	}
+	return protection.Settle(d.dir, d.ring)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
@@ -32,6 +33,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.guardPart(),
 		d.auditPart(),
 		d.accessLog().Part(),
+		d.protectionPart(),
 		d.usbDrivePart(),
 		d.inviter().Part(),
 		d.backups().Part(),
@@ -133,6 +135,7 @@ func describedRoutes() []route.Route {
 		signin.Routes(nil),
 		backups.Routes(nil),
 		blocklist.Routes(nil),
+		protection.Routes(nil),
 	)
 }
 

@@ -7,6 +7,8 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/ports"
+	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/internal/setup"
 )
 
@@ -54,6 +56,7 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 	s.front.serve()
 	s.front.setHandler(api.New(api.Config{
 		Hosts: hosts(s.front.listener), UI: s.opts.UI, Now: s.opts.Now, Log: s.opts.Log, Setup: s.wizard.API(s.secret),
+		Routes: []route.Route{protection.SheetRoute(s.opts.Rand)},
 	}))
 	defer s.wizard.Close()
 	select {
@@ -66,6 +69,7 @@ func (s *Setup) Run(ctx context.Context) (*Daemon, error) {
 	ending, cancel := context.WithTimeout(ctx, shutdownTimeout)
 	defer cancel()
 	s.front.drain(ending)
+	s.opts.unlockedBy = s.wizard.Secrets()
 	d, err := newAt(s.dir, s.opts, s.front)
 	if err == nil {
 		d.enrolment.firstSync.Drive = s.wizard.Drive()

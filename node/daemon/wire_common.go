@@ -52,7 +52,7 @@ func (d *Daemon) openHealth() (err error) {
 	d.heartbeats = heartbeat.New(heartbeat.Config{
 		Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Engine: d.engine, Store: d.store,
 		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },
-		Now: d.opts.Now, Log: d.opts.Log,
+		Protected: d.self.Config.Protected, Now: d.opts.Now, Log: d.opts.Log,
 	})
 	d.monitoring = d.newMonitoring()
 	return nil

@@ -16,19 +16,22 @@ func foundingConfig(dir string, opts Options) founding.Config {
 		d := unopened(dir, opts)
 		d.self, d.ring = self, ring
 		openSignIn := func() error { return d.openPart(d.signInPart()) }
-		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, openSignIn)
+		openProtection := func() error { return d.openPart(d.protectionPart()) } // It gives her password a slot.
+		_, err := d.open(d.limitMemory, d.loadPack, d.openStore, d.openAttachments, d.openEngine, openSignIn,
+			openProtection)
 		if err != nil {
 			return err
 		}
 		founded := acts.Act{Kind: acts.Found, By: self.Config.Officers[0].Name, About: self.Claims.Issuer}
-		return errors.Join(d.setFirstPassword(ctx, password), d.acts().Note(ctx, founded), d.Close())
+		err = d.setFirstPassword(ctx, self.Config.Officers[0].ID, password)
+		return errors.Join(err, d.acts().Note(ctx, founded), d.Close())
 	}
-	return founding.Config{Dir: dir, Rand: opts.Rand, InitStore: initStore}
+	return founding.Config{Dir: dir, Now: opts.Now, Rand: opts.Rand, InitStore: initStore}
 }
 
-// setFirstPassword signs the first officer in, as the console's link would, and sets her password.
-func (d *Daemon) setFirstPassword(ctx context.Context, password string) error {
-	code, err := d.signIn.Auth.NewCode(d.self.Config.Officers[0].ID)
+// setFirstPassword signs an officer in, as the console's link would, and sets her password.
+func (d *Daemon) setFirstPassword(ctx context.Context, officer, password string) error {
+	code, err := d.signIn.Auth.NewCode(officer)
 	if err != nil {
 		return err
 	}

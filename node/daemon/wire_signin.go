@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/tokens"
 )
@@ -36,7 +37,7 @@ func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdgua
 }
 
 // IsRecoveryCode reports whether a text is the code on the recovery sheet of the node in a directory.
-func IsRecoveryCode(dir, typed string) bool { return false }
+func IsRecoveryCode(dir, typed string) bool { return protection.IsRecoveryCode(dir, typed) }
 
 // NeedsRecoveryCode reports whether a node is protected, for a command that can't open its store.
 func NeedsRecoveryCode(dir string) bool {

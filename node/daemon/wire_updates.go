@@ -10,7 +10,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
-	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -36,11 +35,8 @@ func (d *Daemon) officeUpdatesPart() part.Part {
 		Transfer: d.transfer, Dir: d.dir, Version: d.opts.Program, Console: d.updatesConsole(), Save: d.engine.Save,
 		Syncer:   func() updater.Syncer { return d.replica },
 		Calendar: (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar,
-		Unlock: func() error {
-			_, err := keyring.Open(d.dir, d.opts.Rand, d.opts.Secrets...)
-			return err
-		},
-		PageURL: d.URL, Restart: d.opts.Again, Slots: d.opts.Slots, NotProvince: notProvince,
+		Unlock:   d.checkReopens,
+		PageURL:  d.URL, Restart: d.opts.Again, Slots: d.opts.Slots, NotProvince: notProvince,
 		Now: d.opts.Now, Log: d.opts.Log,
 	}).Part()
 }

@@ -107,6 +107,9 @@ func (o *office) add(m *Machine) {
 		}
 	}
 	o.Full, o.Conflicts = max(o.Full, int(last.Full)), max(o.Conflicts, int(last.Conflicts))
+	if m.Last.Keys.Protected() {
+		o.Protected++
+	}
 	if at := m.backupMS(); at != nil && (o.BackupMS == nil || *at > *o.BackupMS) {
 		o.BackupMS = at
 	}

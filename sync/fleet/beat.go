@@ -44,7 +44,33 @@ const (
 	KeysEnvironment
 	KeysFile
 	KeysPassword
+
+	// The same three on a protected machine. An older program reads them as unknown.
+	KeysProtectedEnvironment
+	KeysProtectedFile
+	KeysProtectedPassword
 )
+
+const protectedOffset = KeysProtectedEnvironment - KeysEnvironment
+
+// Protect returns what a protected machine reports for a class. A key beside the data protects nothing.
+func (k Keys) Protect() Keys {
+	if k < KeysEnvironment || k > KeysPassword {
+		return k
+	}
+	return k + protectedOffset
+}
+
+// Protected reports whether the machine is a protected one.
+func (k Keys) Protected() bool { return k >= KeysProtectedEnvironment && k <= KeysProtectedPassword }
+
+// Class returns what opens the store, whether or not the machine is protected.
+func (k Keys) Class() Keys {
+	if k.Protected() {
+		return k - protectedOffset
+	}
+	return k
+}
 
 // fields are the values of a beat by their number on the wire. New ones are added at the end.
 func (b *Beat) fields() []any {

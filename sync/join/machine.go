@@ -13,6 +13,10 @@ import (
 // MachineFormat is the version of what a machine and an office say to each other.
 const MachineFormat = 1
 
+// ProtectedFormat takes its place in the [Office] of a protected office. A program that can't protect a machine then
+// refuses to join over the network.
+const ProtectedFormat = 2
+
 // MachineRequest asks an office to certify a machine: its name and its public keys, signed with
 // the two that can sign.
 type MachineRequest struct {

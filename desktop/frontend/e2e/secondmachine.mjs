@@ -23,7 +23,15 @@ async function newMachine(binary, dir) {
   return { node: { role: 'new', url: new URL('/', JSON.parse(line).setup).href }, setup: JSON.parse(line).setup, stop }
 }
 
-async function found({ page }, setup) {
+/** Reads a new recovery sheet off the screen, and types it back. */
+async function typeSheetBack(page) {
+  const code = await page.locator('main [data-digits]').getAttribute('data-digits')
+  await page.getByRole('button', { name: 'Tôi đã in hoặc chép xong' }).click()
+  await page.locator('textarea[name="sheet"]').fill(code.replaceAll('-', ' '))
+  await page.keyboard.press('Control+Enter')
+}
+
+async function found({ page }, setup, accessible) {
   await page.goto(setup)
   await page.locator('input[name="commune"]').fill('bao lam cao bang')
   await page.getByRole('option', { name: /Xã Bảo Lâm/ }).click()
@@ -31,6 +39,9 @@ async function found({ page }, setup) {
   await page.locator('input[name="password"]').fill(password)
   await page.locator('input[name="again"]').fill(password)
   await page.keyboard.press('Enter')
+  await page.locator('main [data-digits]').waitFor()
+  await accessible(page, 'the recovery sheet')
+  await typeSheetBack(page)
   await page.getByRole('navigation', { name: 'Các mục' }).waitFor()
 }
 
@@ -48,6 +59,7 @@ async function joinOffice(first, second, setup, accessible) {
   await second.page.locator('input[name="join-code"]').fill(code)
   await second.page.locator('input[name="address"]').fill(address)
   await second.page.keyboard.press('Enter')
+  await typeSheetBack(second.page)
   const words = await Promise.all(
     [first, second].map(({ page }) => page.locator('[data-words]').getAttribute('data-words')),
   )
@@ -72,7 +84,7 @@ export async function addMachine(browser, binary, accessible) {
   const pages = []
   try {
     for (const machine of machines) pages.push(await as.openOffice(browser, machine.node))
-    await found(pages[0], machines[0].setup)
+    await found(pages[0], machines[0].setup, accessible)
     await joinOffice(pages[0], pages[1], machines[1].setup, accessible)
     const faults = pages.flatMap((page) => page.faults)
     if (faults.length > 0) throw new Error(faults.join('\n'))

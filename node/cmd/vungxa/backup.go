@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -65,7 +66,7 @@ func (b backupCmd) Run(ctx context.Context, c *console) error {
 	if report.Expired > 0 {
 		c.say("Đã bỏ các bản cũ: %d phần.", "Older backups have expired: %d parts were removed.", report.Expired)
 	}
-	if len(report.Recipients) == 0 {
+	if len(report.Recipients) == 0 && !protection.MayBeLocked(b.Dir) { // A protected machine has its recovery sheet.
 		c.say("Chưa có khóa khôi phục: nếu máy này mất, chỉ bản cất giữ của tệp khóa mới mở được bản sao lưu. Hãy thêm --new-recovery TỆP.",
 			"There is no recovery key: if this machine is lost, only a kept copy of its key file opens the backup. Add --new-recovery FILE.")
 	}

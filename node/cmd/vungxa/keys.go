@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -104,11 +105,13 @@ func (k keysFlags) besideStays(c *console, slots []keyring.Slot) {
 }
 
 var slotNames = map[string]node.Text{
-	"password":    {VI: "mật khẩu", EN: "password"},
-	"key-file":    {VI: "tệp khóa để nơi khác", EN: "key file kept elsewhere"},
-	"environment": {VI: "môi trường hoặc systemd", EN: "environment or systemd"},
-	"none":        {VI: "khóa nằm cạnh đĩa", EN: "key beside the disk"},
-	"damaged":     {VI: "hỏng", EN: "damaged"},
+	"password":       {VI: "mật khẩu", EN: "password"},
+	"key-file":       {VI: "tệp khóa để nơi khác", EN: "key file kept elsewhere"},
+	"environment":    {VI: "môi trường hoặc systemd", EN: "environment or systemd"},
+	"none":           {VI: "khóa nằm cạnh đĩa", EN: "key beside the disk"},
+	"recovery-sheet": {VI: "tờ khôi phục", EN: "recovery sheet"},
+	"province":       {VI: "khóa của tỉnh", EN: "the province's key"},
+	"damaged":        {VI: "hỏng", EN: "damaged"},
 }
 
 type keysAdd struct {
@@ -120,6 +123,10 @@ type keysAdd struct {
 
 // Run adds a slot.
 func (k keysAdd) Run(c *console) error {
+	if k.Kind == keyring.Beside.String() && protection.MayBeLocked(k.Dir) {
+		return node.Errorf(node.Conflict, "Máy này được bảo vệ, nên khóa không được nằm cạnh dữ liệu.",
+			"this machine is protected, so its key must not lie beside the data")
+	}
 	ring, ask, err := k.open(c)
 	if err != nil {
 		return err
@@ -136,7 +143,9 @@ func (k keysAdd) Run(c *console) error {
 	if text != "" {
 		more["key"] = text
 	}
-	if !k.JSON && text != "" {
+	if !k.JSON && text != "" && protection.MayBeLocked(k.Dir) {
+		c.explainCredential(text)
+	} else if !k.JSON && text != "" {
 		c.say("Khóa này chỉ hiện một lần. Đặt nó vào biến %s, hoặc vào systemd credential %s:\n\n%s\n",
 			"This key is shown once. Put it into the variable %s, or into the systemd credential %s:\n\n%s\n", k.KeyEnv, credential, text)
 	}

@@ -37,17 +37,19 @@ func (r runCmd) launch(ctx context.Context, c *console, opts daemon.Options) err
 		}
 		return watched(r.serve(ctx, c, opts))
 	}
-	line, err := keyring.Hand(opts.Secrets)
+	keys, err := newKeyRelay(opts.Secrets, os.Stdout)
 	if err != nil {
 		return err
 	}
+	opts.HandOver = keys.keep
 	if state, _ := shelf.State(); state.Running != nil {
 		opts.AwaitLock = betweenPrograms
 	}
 	l := update.Launcher{
 		Shelf: shelf, Version: version, Format: func() uint32 { return daemon.StoreFormat(r.Dir) },
-		Args: os.Args[1:], Line: line, Out: os.Stdout, Err: os.Stderr, Patience: update.TrialTime,
+		Args: os.Args[1:], NextLine: keys.line, Out: keys, Err: os.Stderr, Patience: update.TrialTime,
 		Installed: func(ctx context.Context) error {
+			opts.Secrets = keys.secrets()
 			err := r.serve(ctx, c, opts)
 			if errors.Is(err, update.ErrAgain) {
 				opts.AwaitLock = betweenPrograms
@@ -82,6 +84,7 @@ func (r runCmd) launched(ctx context.Context, c *console) error {
 	if opts.Secrets, err = keyring.Handed(line); err != nil {
 		return err
 	}
+	opts.HandOver = handOverToLauncher(os.Stdout)
 	return watched(r.serve(untilEOF(ctx, in), c, opts))
 }
 

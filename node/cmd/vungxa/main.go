@@ -44,6 +44,7 @@ type cli struct {
 	Invite   inviteCmd   `cmd:"" help:"Invite another machine into the office of a running node." vi:"Mời một máy nữa vào văn phòng của nút đang chạy."`
 	Firewall firewallCmd `cmd:"" help:"On Windows, as an administrator: let the office's other machines call this one." vi:"Trên Windows, với quyền quản trị: cho các máy khác của văn phòng gọi vào máy này."`
 	Keys     keysCmd     `cmd:"" help:"What opens a node's store: passwords, key files, the environment." vi:"Các cách mở kho của nút: mật khẩu, tệp khóa, môi trường."`
+	Protect  protectCmd  `cmd:"" help:"Make a stopped node fit for real data: a new data key, which never lies beside the data." vi:"Bảo vệ một nút đang dừng để dùng cho dữ liệu thật: khóa dữ liệu mới, không bao giờ nằm cạnh dữ liệu."`
 	Backup   backupCmd   `cmd:"" help:"Copy a node to a directory of backups, encrypted; later backups write what has changed." vi:"Sao lưu nút vào một thư mục, có mã hóa; lần sau chỉ ghi phần thay đổi."`
 	Restore  restoreCmd  `cmd:"" help:"Rebuild a node from a backup, in an empty directory." vi:"Dựng lại nút từ bản sao lưu, trong một thư mục trống."`
 	Bundle   bundleCmd   `cmd:"" help:"Carry data on a USB stick where there is no line." vi:"Mang dữ liệu bằng USB nơi không có đường truyền."`

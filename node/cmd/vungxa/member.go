@@ -156,6 +156,9 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 	if err := daemon.JoinMembers(ctx, m.Dir, daemon.MemberJoining{Code: m.Code, Machine: m.Machine, Listen: m.Listen, Address: m.Address}, options(c, nil)); err != nil {
 		return err
 	}
+	if err := protectNewMember(ctx, c, m.Dir, m.JSON); err != nil {
+		return err
+	}
 	config, err := daemon.ReadConfig(m.Dir)
 	if err != nil || m.JSON {
 		return firstOf(err, func() error {

@@ -1,17 +1,19 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"encoding/json"
-	"os"
+	"errors"
 	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/officejoin"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 type newCmd struct {
@@ -115,15 +117,25 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 	if name == "" {
 		name = "Máy mới"
 	}
-	answers := bufio.NewReader(os.Stdin)
-	answer, err := newcomer.Join(ctx, daemon.EnterOrder{Code: n.Join, Address: n.Address, Machine: name}, func(_ context.Context, m daemon.Met) (bool, error) {
+	answers := c.input()
+	request := daemon.EnterOrder{Code: n.Join, Address: n.Address, Machine: name}
+	compare := func(_ context.Context, m daemon.Met) (bool, error) {
 		c.warn("Văn phòng: %s", "Office: %s", m.Office)
 		same, err := c.sameWords(answers, m.Words[:])
 		if same {
 			c.warn("Đang chờ người ở máy kia…", "Waiting for who is at the other machine…")
 		}
 		return same, err
-	})
+	}
+	answer, err := newcomer.Join(ctx, request, compare)
+	if errors.Is(err, officejoin.ErrNeedsSheet) {
+		c.warn("%s", "%s", c.text(node.Reason(err)))
+		var sheet keyring.Secret
+		if sheet, err = c.typeSheetBack(n.JSON); err == nil {
+			newcomer.UseSheet(sheet)
+			answer, err = newcomer.Join(ctx, request, compare)
+		}
+	}
 	if err != nil {
 		return err
 	}
@@ -131,6 +143,10 @@ func (n newCmd) join(ctx context.Context, c *console) error {
 		return json.NewEncoder(c.out).Encode(map[string]any{"dir": n.Dir, "commune": answer.Office.Commune, "entries": answer.Entries})
 	}
 	c.say("Máy này đã vào văn phòng %s.", "This machine has joined the office of %s.", answer.Office.Name)
+	if protection.MayBeLocked(n.Dir) {
+		c.say("Cho tới khi có cán bộ đặt mật khẩu ở đây, máy chỉ mở bằng tờ khôi phục.",
+			"Until an officer has set a password here, only the recovery sheet unlocks it.")
+	}
 	c.say("Chạy nó để nhận hồ sơ:   vungxa run --dir %s", "Run it to get the records:   vungxa run --dir %s", shell.Quote(n.Dir))
 	return nil
 }

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"crypto/rand"
 	"encoding/json"
 	"io"
 	"os"
@@ -14,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/store/backup"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -34,19 +34,26 @@ type restoreCmd struct {
 // Run makes a node anew from its backup.
 func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	asker := newAsker(c, r.PasswordStdin)
-	who, err := r.who(asker)
+	order := daemon.RestoreOrder{From: r.From, Number: r.Number, Secret: keyring.BesideSecret(), Authority: r.Authority}
+	protected, err := keyring.Exists(r.From)
 	if err != nil {
 		return err
 	}
-	order := daemon.RestoreOrder{From: r.From, Number: r.Number, Who: who, Secret: keyring.BesideSecret(), Authority: r.Authority}
-	if r.NewPassword {
-		if order.Secret, err = asker.newPassword(); err != nil {
-			return err
-		}
+	var more []newSlot
+	if protected {
+		more, err = r.planProtected(asker, &order)
+	} else if order.Who, err = r.who(asker); err == nil && r.NewPassword {
+		order.Secret, err = asker.newPassword()
+	}
+	if err != nil {
+		return err
 	}
 	done, err := daemon.Restore(ctx, r.Dir, order, options(c, nil))
 	if node.CodeOf(err) == node.ReadOnly || oserr.Is(err, syscall.ENOSPC) {
 		err = noRoom(r.Dir, err)
+	}
+	if err == nil {
+		err = addSlots(r.Dir, order.Secret, more)
 	}
 	if err != nil {
 		return err
@@ -59,7 +66,7 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		done.Name, done.Dir, done.Number, c.when(done.MadeMS), done.Items, c.bytes(done.Bytes))
 	c.say("Khóa cơ quan cấp: %s", "Authority: %s", done.Authority)
 	adviseAfterRestore(c, done.Dir)
-	if !r.NewPassword {
+	if !r.NewPassword && !protected {
 		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s", "%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()), shell.Quote(done.Dir))
 	}
 	return nil
@@ -70,8 +77,10 @@ func adviseAfterRestore(c *console, dir string) {
 	c.say("Máy này thay cho máy cũ. Đừng bao giờ chạy lại máy cũ.",
 		"This machine replaces the old one. Never start the old machine again.")
 	c.say("Chạy nó: vungxa run --dir %s", "Run it: vungxa run --dir %s", shell.Quote(dir))
-	c.say("Từ nay hãy sao lưu vào một thư mục mới, với khóa khôi phục mới.",
-		"From now on, back up into a new directory, with a new recovery key.")
+	if !protection.MayBeLocked(dir) {
+		c.say("Từ nay hãy sao lưu vào một thư mục mới, với khóa khôi phục mới.",
+			"From now on, back up into a new directory, with a new recovery key.")
+	}
 	if serverIn(dir) != "" {
 		c.say("Máy chủ này phải dùng địa chỉ cũ. Hãy làm lại các lần cắt máy và các thư mời có sau bản sao lưu.",
 			"This server needs the old address. Repeat the revocations and invitations that you made after the backup.")
@@ -117,7 +126,7 @@ func identities(ask *asker, u unlock, file, keys string) ([]age.Identity, error)
 	if err != nil {
 		return nil, err
 	}
-	ring, err := keyring.Open(keys, rand.Reader, secrets...)
+	ring, err := keyring.ReadOnly(keys, secrets...)
 	if err != nil {
 		return nil, err
 	}

@@ -13,7 +13,9 @@ import (
 	"github.com/vungxa/vungxa/deploy/roadmap"
 	"github.com/vungxa/vungxa/desktop/frontend"
 	"github.com/vungxa/vungxa/firmware/update"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -50,6 +52,7 @@ func (r runCmd) Run(ctx context.Context, c *console) error {
 		ask = newAsker(c, true)
 		ask.before = func() error { return json.NewEncoder(c.out).Encode(map[string]string{"ask": "password"}) }
 	}
+	ask.silent = !r.PasswordStdin && protection.MayBeLocked(r.Dir) // The page asks instead.
 	opts, err := r.asked(ask, r.Dir, r.Packs)
 	if err != nil {
 		return err
@@ -96,7 +99,11 @@ func (r runCmd) serve(ctx context.Context, c *console, opts daemon.Options) erro
 // page; nil if this was stopped before.
 func (r runCmd) open(ctx context.Context, c *console, opts daemon.Options) (*daemon.Daemon, error) {
 	if daemon.MayFound(r.Dir) != nil {
-		return daemon.New(r.Dir, opts)
+		d, err := daemon.New(r.Dir, opts)
+		if node.CodeOf(err) == node.Unauthenticated && protection.MayBeLocked(r.Dir) {
+			return r.awaitUnlock(ctx, c, opts, err)
+		}
+		return d, err
 	}
 	setup, err := daemon.NewSetup(r.Dir, opts)
 	if err != nil {
@@ -114,6 +121,28 @@ func (r runCmd) open(ctx context.Context, c *console, opts daemon.Options) (*dae
 		return nil, err
 	}
 	return setup.Run(ctx)
+}
+
+// awaitUnlock serves a page that takes a password, and then opens the node. why is what kept it from opening.
+func (r runCmd) awaitUnlock(ctx context.Context, c *console, opts daemon.Options, why error) (*daemon.Daemon, error) {
+	locked, err := daemon.NewLocked(r.Dir, opts)
+	if err != nil {
+		return nil, err
+	}
+	if len(opts.Secrets) == 0 {
+		why = errors.New("no key was given")
+	}
+	c.log.Warn("the node is locked, and doesn't sync until someone unlocks it on its page", "why", why)
+	if r.JSON {
+		err = json.NewEncoder(c.out).Encode(map[string]any{"url": locked.URL(), "locked": true})
+	} else {
+		c.say("Dữ liệu đang khóa. Hãy mở trang này trên máy này và gõ mật khẩu của bạn:\n\n    %s\n",
+			"The data are locked. Open this page on this machine, and type your password:\n\n    %s\n", locked.URL())
+	}
+	if err != nil {
+		return nil, errors.Join(err, locked.Close())
+	}
+	return locked.Run(ctx)
 }
 
 // untilEOF ends when in does.

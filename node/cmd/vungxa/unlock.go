@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"unicode"
 
 	"golang.org/x/term"
 
@@ -26,6 +27,9 @@ type unlock struct {
 
 // credential is the name of systemd's credential (LoadCredential=).
 const credential = "vungxa-key"
+
+// sealedCredential is the name of one that systemd-creds has encrypted (LoadCredentialEncrypted=).
+const sealedCredential = "vungxa-key-sealed"
 
 // keyTextMax is more than any key in its written form, in bytes.
 const keyTextMax = 4 << 10
@@ -55,17 +59,33 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 	if err != nil {
 		return secrets, nil // who opens the node says it better
 	}
-	has := func(k keyring.Kind) bool {
-		return slices.ContainsFunc(p.Slots, func(s keyring.Slot) bool { return s.Kind == k.String() })
-	}
-	if !has(keyring.Password) || has(keyring.Beside) && !u.PasswordStdin || len(secrets) > 0 && !u.PasswordStdin {
+	needsNone := p.Has(keyring.Beside) && !p.Rotating || len(secrets) > 0
+	if ask.silent || !p.Has(keyring.Password) && !p.Has(keyring.Sheet) || needsNone && !u.PasswordStdin {
 		return secrets, nil
 	}
-	s, err := ask.password("Mật khẩu của kho: ", "The store's password: ")
+	vi, en := "Mật khẩu của kho: ", "The store's password: "
+	if p.Has(keyring.Sheet) {
+		vi, en = "Mật khẩu của bạn, hoặc mã khôi phục: ", "Your password, or the recovery code: "
+	}
+	line, err := ask.line(vi, en)
 	if errors.Is(err, errNobody) {
 		return secrets, nil // the key file's own sentence says what to do
 	}
-	return append(secrets, s), err
+	if err != nil {
+		return nil, err
+	}
+	ask.console.typedPassword = line
+	if p.Has(keyring.Sheet) && isRecoveryCode(line) {
+		recovery, err := keyring.RecoverySecrets(line)
+		return append(secrets, recovery...), err
+	}
+	return append(secrets, keyring.TypedPassword(line)), nil
+}
+
+// isRecoveryCode reports whether a line has far more digits than a password, so that a mistyped code is named as such.
+func isRecoveryCode(line string) bool {
+	const fewest = 40
+	return len(slices.DeleteFunc([]rune(line), func(r rune) bool { return !unicode.IsDigit(r) })) >= fewest
 }
 
 // environment is the key in the variable, or in systemd's credential, or "".
@@ -77,11 +97,12 @@ func (u unlock) environment() (string, error) {
 	if dir == "" {
 		return "", nil
 	}
-	b, err := readSmall(filepath.Join(dir, credential))
-	if errors.Is(err, os.ErrNotExist) {
-		return "", nil
+	for _, name := range []string{sealedCredential, credential} {
+		if b, err := readSmall(filepath.Join(dir, name)); !errors.Is(err, os.ErrNotExist) {
+			return string(b), err
+		}
 	}
-	return string(b), err
+	return "", nil
 }
 
 func readSmall(name string) ([]byte, error) {
@@ -108,6 +129,8 @@ type asker struct {
 	console *console
 	lines   *bufio.Reader // nil: the terminal
 	before  func() error  // tells a program at the other end that a line is wanted; nil without
+
+	silent bool // the store's password isn't asked for
 }
 
 func newAsker(c *console, stdin bool) *asker {

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 type verifyCmd struct {
@@ -178,6 +179,9 @@ func (v verifyCmd) who(c *console) ([]age.Identity, error) {
 	ask, keys := newAsker(c, v.PasswordStdin), ""
 	if v.Identity == "" {
 		keys = v.Dir
+	}
+	if protected, _ := keyring.Exists(v.Backup); protected && keys == "" { // It has a copy of the node's key file.
+		keys = v.Backup
 	}
 	if v.Identity == "" && keys == "" {
 		return nil, node.Errorf(node.Invalid,

@@ -141,7 +141,9 @@ func (r Recorder) CatchUp(dir string) error {
 	var slots []string
 	if protection, err := keyring.Read(dir); err == nil && !protection.Damaged { // The settings report a damaged file.
 		for _, slot := range protection.Slots {
-			slots = append(slots, strings.TrimSpace(slot.Kind+" "+slot.Label))
+			if !protection.Has(keyring.Sheet) || !isAutomatic(slot) {
+				slots = append(slots, strings.TrimSpace(slot.Kind+" "+slot.Label))
+			}
 		}
 	}
 	keys := strings.Join(slots, ", ")
@@ -150,6 +152,11 @@ func (r Recorder) CatchUp(dir string) error {
 		r.recordIfChanged(acts.Keys, keys, keys),
 		r.recordIfChanged(acts.Restore, r.Engine.Incarnation().String(), ""),
 	)
+}
+
+// isAutomatic reports whether a protected node makes a slot by itself: for an officer's password, or for its province.
+func isAutomatic(slot keyring.Slot) bool {
+	return slot.Is(keyring.Escrow) || slot.Is(keyring.Password) && strings.HasPrefix(slot.Label, "officer ")
 }
 
 func (r Recorder) recordPending() error {

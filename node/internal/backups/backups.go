@@ -58,7 +58,7 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	if err != nil {
 		return report, err
 	}
-	note, err := json.Marshal(noteOf(report))
+	note, err := json.Marshal(s.noteOf(report))
 	if err != nil {
 		return report, err
 	}
@@ -66,8 +66,8 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	return report, readonly.Ignore(err)
 }
 
-func noteOf(r care.BackupReport) api.BackupNote {
-	return api.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0}
+func (s Service) noteOf(r care.BackupReport) api.BackupNote {
+	return api.BackupNote{To: r.To, MadeMS: r.MadeMS, Recovery: len(r.Recipients) > 0 || s.sheetOpens()}
 }
 
 // Last returns the note of the newest backup, or nil if there is none.
@@ -115,14 +115,15 @@ func (s Service) FolderOn(drive string) string {
 	}
 }
 
-// BackUp makes a backup for the page. With the first one in a folder, it returns a new recovery key.
+// BackUp makes a backup for the page. With the first one in a folder, it returns a new recovery key, unless
+// the machine has a recovery sheet.
 func (s Service) BackUp(ctx context.Context, o api.BackupOrder) (made api.BackupMade, err error) {
 	if made.SameDisk, err = care.BackupPlace(s.Node.Dir, o.To); err != nil {
 		return made, err
 	}
 	request := care.BackupOrder{To: o.To, Program: s.Version}
 	var key *age.X25519Identity
-	if o.NewKey || !s.HasRecoveryKey(o.To) {
+	if o.NewKey || !s.sheetOpens() && !s.HasRecoveryKey(o.To) {
 		if key, err = age.GenerateX25519Identity(); err != nil {
 			return made, fmt.Errorf("make a recovery key: %w", err)
 		}
@@ -132,7 +133,7 @@ func (s Service) BackUp(ctx context.Context, o api.BackupOrder) (made api.Backup
 	if err != nil {
 		return made, err
 	}
-	made.BackupNote, made.Bytes = noteOf(report), report.BytesNew
+	made.BackupNote, made.Bytes = s.noteOf(report), report.BytesNew
 	if key != nil {
 		made.RecoveryKey = key.String()
 	}
@@ -150,7 +151,13 @@ func (s Service) HasRecoveryKey(folder string) bool {
 		return false // Make reports what is wrong with the folder.
 	}
 	_, err = set.Manifests()
-	return errors.Join(err, set.Close()) == nil && len(set.Recipients()) > 0
+	return errors.Join(err, set.Close()) == nil && (len(set.Recipients()) > 0 || s.sheetOpens())
+}
+
+// sheetOpens reports whether the backups are those of a protected machine, which its recovery sheet opens.
+func (s Service) sheetOpens() bool {
+	slots, err := keyring.Read(s.Node.Dir)
+	return err == nil && s.Node.Self.Config.Protected && slots.Has(keyring.Sheet) && !slots.Has(keyring.Beside)
 }
 
 // KeySlots returns the keys that open the store.

@@ -143,7 +143,8 @@ func (s *Scheduler) addPlace(ctx context.Context, caller route.Caller, in *addRe
 		return answer, err
 	}
 	err := s.edit(func(plan *schedule) error {
-		if _, err := s.add(plan, in.Body.Path); err != nil || len(plan.Recipients) > 0 && !in.Body.NewKey {
+		recoverable := len(plan.Recipients) > 0 || s.cfg.sheetOpens()
+		if _, err := s.add(plan, in.Body.Path); err != nil || recoverable && !in.Body.NewKey {
 			return err
 		}
 		key, err := age.GenerateX25519Identity()

@@ -217,6 +217,11 @@ func (s *Scheduler) Configure(ctx context.Context, request DailyRequest) (care.B
 		if err := plan.addRecipients(request.Recipients); err != nil {
 			return err
 		}
+		if len(plan.Recipients) == 0 && !s.cfg.sheetOpens() {
+			return node.Errorf(node.Invalid,
+				"Sao lưu hằng ngày cần một khóa khôi phục. Hãy thêm --new-recovery TỆP hoặc --recipient.",
+				"daily backups need a recovery key; add --new-recovery FILE or --recipient")
+		}
 		if request.Keep > 0 {
 			plan.Keep = request.Keep
 		}
@@ -239,11 +244,6 @@ func (plan *schedule) addRecipients(recipients []string) error {
 		}
 	}
 	plan.Recipients = slices.Compact(slices.Sorted(slices.Values(append(plan.Recipients, recipients...))))
-	if len(plan.Recipients) == 0 {
-		return node.Errorf(node.Invalid,
-			"Sao lưu hằng ngày cần một khóa khôi phục. Hãy thêm --new-recovery TỆP hoặc --recipient.",
-			"daily backups need a recovery key; add --new-recovery FILE or --recipient")
-	}
 	return nil
 }
 

@@ -16,6 +16,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -25,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/listing"
 	"github.com/vungxa/vungxa/node/internal/ports"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -32,7 +34,8 @@ import (
 
 // Config is what founding needs.
 type Config struct {
-	Dir  string // the data directory, which must be empty or not exist yet
+	Dir  string           // the data directory, which must be empty or not exist yet
+	Now  func() time.Time // dates a recovery sheet
 	Rand io.Reader
 	// InitStore creates the node's store, and gives its first officer a password. It is called only if there is a
 	// password, and before node.json is written.
@@ -112,7 +115,7 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 	if n.config.HTTP, err = ports.PageAddress(n.config.HTTP); err != nil {
 		return err
 	}
-	ring, err := keyring.Create(c.Dir, n.secret, "", c.Rand)
+	ring, err := c.CreateKeys(n.config, n.secret)
 	if err != nil {
 		return err
 	}
@@ -126,6 +129,19 @@ func (c Config) write(ctx context.Context, n firstNode) (err error) {
 		}
 	}
 	return home.Enrol(c.Dir, n.config, n.keys, ring.Keys(), n.certificate, n.authority)
+}
+
+// CreateKeys creates a new node's key file. With the secret of a recovery sheet it makes the node a protected one, and
+// with an empty secret it keeps the key beside the data.
+func (c Config) CreateKeys(config *home.Config, secret keyring.Secret) (*keyring.Ring, error) {
+	label := ""
+	switch secret.Kind {
+	case keyring.Sheet:
+		config.Protected, label = true, protection.SheetLabel(c.Now())
+	case 0:
+		secret = keyring.BesideSecret()
+	}
+	return keyring.Create(c.Dir, secret, label, c.Rand)
 }
 
 // self returns the node's identity, which can't be read from the directory yet.

@@ -31,6 +31,8 @@ type OfficeRequest struct {
 
 	// Organisation names another organisation of the commune, with its own pack, key and scope.
 	Organisation string
+	// Sheet is the secret of a recovery sheet, which makes the office a protected one. It may be empty.
+	Sheet keyring.Secret
 }
 
 // OfficeResult describes an office that has been founded.
@@ -40,7 +42,7 @@ type OfficeResult struct {
 	Certificate []byte // of the first machine
 }
 
-// Office founds an office. The store's key lies beside the data until an administrator protects it in another way.
+// Office founds an office. Without a recovery sheet, the store's key lies beside the data.
 func Office(ctx context.Context, cfg Config, r OfficeRequest) (OfficeResult, error) {
 	commune, err := findCommune(r.Commune, r.Organisation)
 	if err != nil {
@@ -56,7 +58,7 @@ func Office(ctx context.Context, cfg Config, r OfficeRequest) (OfficeResult, err
 		return OfficeResult{}, err
 	}
 	n.config.HTTP, n.config.Officers = r.HTTP, []home.Officer{officer}
-	n.secret, n.password = keyring.BesideSecret(), r.Password
+	n.secret, n.password = r.Sheet, r.Password
 	if err := Create(cfg.Dir, func() error { return cfg.write(ctx, n) }); err != nil {
 		return OfficeResult{}, err
 	}

@@ -33,6 +33,9 @@ type ProvinceRequest struct {
 	Passphrase string // seals the province's key
 	HTTP       string // host:port of the page; empty for the first free port from 8700 up
 	Listen     string // host:port for offices, which join at the next port; empty for port 8740 on all networks
+
+	// Sheet is the secret of a recovery sheet, which makes the server a protected one. It may be empty.
+	Sheet keyring.Secret
 }
 
 // Province founds a province or the centre, and returns the handle of its first administrator. The sealed key lies in
@@ -66,7 +69,7 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 	if err != nil {
 		return "", err
 	}
-	n.secret, n.password = keyring.BesideSecret(), r.Password
+	n.secret, n.password = r.Sheet, r.Password
 	err = Create(cfg.Dir, func() error {
 		if err := province.PutKey(cfg.Dir, key, r.Passphrase, cfg.Rand); err != nil {
 			return err

@@ -29,9 +29,11 @@ type Config struct {
 	Device  crdt.Device
 	Version string // of the program
 	Dir     string // the data directory, which has the key file
-	Engine  *engine.Engine
-	Store   *store.Store
-	Keeper  *health.Keeper
+	// Protected is set on a protected machine.
+	Protected bool
+	Engine    *engine.Engine
+	Store     *store.Store
+	Keeper    *health.Keeper
 	// LastBackup returns when the newest backup was made, or false if there is none.
 	LastBackup func() (time.Time, bool)
 	Peers      func() []replica.State

@@ -40,6 +40,9 @@ func (s *Sender) Measure() (fleet.Beat, error) {
 	if protection, err := keyring.Read(s.cfg.Dir); err == nil {
 		beat.Keys = keyProtection[protection.Class]
 	}
+	if s.cfg.Protected {
+		beat.Keys = beat.Keys.Protect()
+	}
 	waiting, err := s.cfg.Engine.Waiting(maxConflicts)
 	if err != nil {
 		return beat, err

@@ -230,9 +230,12 @@ func (v *Inviter) inviteFromConsole(ctx context.Context, _ struct{}, send func(a
 
 // describeOffice returns what a newcomer is told about the office.
 func (v *Inviter) describeOffice() join.Office {
-	self := v.cfg.Self
+	self, format := v.cfg.Self, uint64(join.MachineFormat)
+	if self.Config.Protected {
+		format = join.ProtectedFormat
+	}
 	return join.Office{
-		Format: join.MachineFormat, NowMS: v.cfg.Now().UnixMilli(), Authority: self.Authority,
+		Format: format, NowMS: v.cfg.Now().UnixMilli(), Authority: self.Authority,
 		Commune: self.Config.Commune.Code, Name: self.Config.Commune.Name,
 	}
 }

@@ -13,6 +13,11 @@ var ErrNoWords = node.Errorf(node.Conflict,
 	"Không có từ nào đang chờ so: máy kia đã ngắt. Hãy gõ lại mã trên máy đó.",
 	"there are no words to compare: the other machine has gone; type the code there again")
 
+// ErrNeedsSheet is returned when the office is protected. The same code works again after [Newcomer.UseSheet].
+var ErrNeedsSheet = node.Errorf(node.Conflict,
+	"Văn phòng này được bảo vệ, nên máy mới cần có tờ khôi phục của riêng nó.",
+	"this office is protected, so the new machine needs a recovery sheet of its own")
+
 var errWordsDiffer = node.Errorf(node.Forbidden,
 	"Bốn từ không giống nhau: có thể có máy lạ chen vào giữa. Mã này đã bị hủy. Hãy lấy mã mới và thử lại; "+
 		"nếu vẫn khác, hãy thêm máy bằng USB.",

@@ -46,6 +46,7 @@ type Newcomer struct {
 
 	cfg       NewcomerConfig
 	keys      home.Keys
+	sheet     keyring.Secret
 	sent      *sentRequest // the request that is on a USB drive; nil if there is none
 	confirmed *join.Office // the office whose words a person has confirmed; nil before that
 }
@@ -177,8 +178,8 @@ func (n *Newcomer) checkWelcome(w join.Welcome) error {
 	if refusal := refusals[w.Refused]; refusal != nil {
 		return refusal
 	}
-	if w.Office.Format != join.MachineFormat {
-		return join.ErrFormat
+	if _, err := n.secretFor(w.Office); err != nil {
+		return err
 	}
 	if ours, theirs := n.cfg.Now(), time.UnixMilli(w.Office.NowMS); ours.Sub(theirs).Abs() > clockTolerance {
 		return errClocksDiffer(ours, theirs)
@@ -188,6 +189,22 @@ func (n *Newcomer) checkWelcome(w join.Welcome) error {
 		return errWordsDiffer
 	}
 	return nil
+}
+
+// UseSheet gives the machine a recovery sheet, without which it can't join a protected office.
+func (n *Newcomer) UseSheet(sheet keyring.Secret) { n.sheet = sheet }
+
+// secretFor returns what protects the machine's store in an office. It is empty if the office isn't protected.
+func (n *Newcomer) secretFor(office join.Office) (keyring.Secret, error) {
+	switch {
+	case office.Format == join.MachineFormat:
+		return keyring.Secret{}, nil
+	case office.Format != join.ProtectedFormat:
+		return keyring.Secret{}, join.ErrFormat
+	case n.sheet.Kind != keyring.Sheet:
+		return keyring.Secret{}, ErrNeedsSheet
+	}
+	return n.sheet, nil
 }
 
 // confirm asks the person at this machine about the words, and sends her verdict.
@@ -219,8 +236,12 @@ func (n *Newcomer) enrol(office *join.Office, answer *join.MachineAnswer, invite
 	if config.HTTP, err = ports.PageAddress(n.HTTP); err != nil {
 		return err
 	}
+	secret, err := n.secretFor(*office)
+	if err != nil {
+		return err
+	}
 	return founding.Create(n.Dir, func() error {
-		ring, err := keyring.Create(n.Dir, keyring.BesideSecret(), "", n.cfg.Rand)
+		ring, err := founding.Config{Dir: n.Dir, Now: n.cfg.Now, Rand: n.cfg.Rand}.CreateKeys(config, secret)
 		if err != nil {
 			return err
 		}

@@ -40,6 +40,7 @@ type Office struct {
 	OldestMS  *int64                    `json:"oldest_ms" doc:"Of the oldest of them."`
 	Full      int                       `json:"full" doc:"Of its fullest disk, in percent."`
 	BackupMS  *int64                    `json:"backup_ms" doc:"The newest backup of any of its machines."`
+	Protected int                       `json:"protected,omitempty" doc:"How many of its machines have said that they are protected."`
 	Conflicts int                       `json:"conflicts"`
 	Version   string                    `json:"version" doc:"The oldest that one of its machines runs; empty: unknown."`
 	Machines  int                       `json:"machines"`
@@ -107,6 +108,7 @@ type OfficeMachine struct {
 	BackupMS  *int64                       `json:"backup_ms"`
 	Cuts      int                          `json:"cuts" doc:"How often it lost its power."`
 	Keys      string                       `json:"keys" enum:"unknown,none,environment,key-file,password" doc:"What opens its store."`
+	Protected bool                         `json:"protected,omitempty" doc:"It has said that it is a protected machine."`
 	Version   string                       `json:"version"`
 	Stretches jsontype.List[OfficeStretch] `json:"stretches" doc:"What is known of it, from its first word on."`
 	Points    jsontype.List[OfficePoint]   `json:"points"`

@@ -22,6 +22,7 @@ type Operation struct {
 	Right   schema.Right // what the officer needs; empty admits anyone who is signed in
 	ID      string       // the operation's unique name in the OpenAPI document
 	Summary string
+	Public  bool // it needs no session, so the handler must check a secret of its own or give nothing away
 }
 
 // Caller is the signed-in officer who sent a request.

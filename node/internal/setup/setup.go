@@ -7,6 +7,7 @@ package setup
 
 import (
 	"context"
+	"errors"
 	"log/slog"
 	"sync"
 
@@ -14,7 +15,9 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/internal/officejoin"
+	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/usbdrive"
+	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
 // Config is what a Wizard needs.
@@ -39,6 +42,7 @@ type Wizard struct {
 	verdict chan bool          // takes the verdict on the words that are shown; nil while none are
 	cancel  context.CancelFunc // ends the attempt to join over the network
 	drive   string
+	sheet   keyring.Secret // of the latest request that had one
 }
 
 var errBusy = node.Errorf(node.Conflict, "Máy đang lập văn phòng hoặc đang vào một văn phòng. Hãy chờ một lát.",
@@ -69,6 +73,32 @@ func (w *Wizard) Drive() string {
 	return w.drive
 }
 
+// Secrets returns what opens the node that has been made, if it is a protected one.
+func (w *Wizard) Secrets() []keyring.Secret {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.sheet.Kind != keyring.Sheet {
+		return nil
+	}
+	return []keyring.Secret{w.sheet}
+}
+
+// begin locks busy, and returns the secret of the request's recovery sheet. That is empty if there is none.
+func (w *Wizard) begin(sheet *api.RecoverySheet) (secret keyring.Secret, err error) {
+	if sheet != nil {
+		if secret, err = protection.SheetSecret(*sheet); err != nil {
+			return secret, err
+		}
+	}
+	if !w.busy.TryLock() {
+		return secret, errBusy
+	}
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	w.sheet = secret
+	return secret, nil
+}
+
 // Close ends an attempt to join, and waits for it.
 func (w *Wizard) Close() {
 	w.mu.Lock()
@@ -89,11 +119,13 @@ func (w *Wizard) finish(madeNode bool) {
 
 // foundOffice goes on even if the browser disconnects.
 func (w *Wizard) foundOffice(ctx context.Context, f api.Founding) (officer string, err error) {
-	if !w.busy.TryLock() {
-		return "", errBusy
+	sheet, err := w.begin(f.Sheet)
+	if err != nil {
+		return "", err
 	}
 	result, err := founding.Office(context.WithoutCancel(ctx), w.cfg.Founding, founding.OfficeRequest{
 		Commune: f.Commune, Machine: f.Machine, Officer: f.Officer.Name, Password: f.Officer.Password, HTTP: w.cfg.Page,
+		Sheet: sheet,
 	})
 	w.finish(err == nil)
 	return result.Officer, err
@@ -101,12 +133,13 @@ func (w *Wizard) foundOffice(ctx context.Context, f api.Founding) (officer strin
 
 // foundProvince goes on even if the browser disconnects.
 func (w *Wizard) foundProvince(ctx context.Context, f api.ProvinceFounding) (officer string, err error) {
-	if !w.busy.TryLock() {
-		return "", errBusy
+	sheet, err := w.begin(f.Sheet)
+	if err != nil {
+		return "", err
 	}
 	officer, err = founding.Province(context.WithoutCancel(ctx), w.cfg.Founding, founding.ProvinceRequest{
 		Province: f.Province, Officer: f.Officer.Name, Password: f.Officer.Password, Passphrase: f.Passphrase,
-		HTTP: w.cfg.Page,
+		HTTP: w.cfg.Page, Sheet: sheet,
 	})
 	w.finish(err == nil)
 	return officer, err
@@ -114,9 +147,11 @@ func (w *Wizard) foundProvince(ctx context.Context, f api.ProvinceFounding) (off
 
 // Enter starts to join an office over the network. Entering reports the progress.
 func (w *Wizard) Enter(r api.EnterOrder) error {
-	if !w.busy.TryLock() {
-		return errBusy
+	sheet, err := w.begin(r.Sheet)
+	if err != nil {
+		return err
 	}
+	w.cfg.Newcomer.UseSheet(sheet)
 	ctx, cancel := context.WithCancel(context.Background())
 	w.mu.Lock()
 	defer w.mu.Unlock()
@@ -129,6 +164,7 @@ func (w *Wizard) Enter(r api.EnterOrder) error {
 		if err != nil {
 			w.cfg.Log.Warn("the machine has not joined an office", "error", err)
 			result = api.Entering{State: "failed", Problem: api.Trouble(err)}
+			result.NeedsSheet = errors.Is(err, officejoin.ErrNeedsSheet)
 		}
 		w.mu.Lock() // Held across finish, so whoever sees the failure can try again at once.
 		defer w.mu.Unlock()
@@ -176,11 +212,16 @@ func (w *Wizard) Sticks() []api.StickPlace { return usbdrive.Mounted() }
 
 // EnterByStick joins an office if its answer is on a USB drive, and otherwise writes the request there.
 func (w *Wizard) EnterByStick(ctx context.Context, r api.EnterByStick) (api.Entering, error) {
-	if !w.busy.TryLock() {
-		return api.Entering{}, errBusy
+	sheet, err := w.begin(r.Sheet)
+	if err != nil {
+		return api.Entering{}, err
 	}
+	w.cfg.Newcomer.UseSheet(sheet)
 	code, joined, err := w.cfg.Newcomer.ByStick(ctx, r.Path, r.Machine)
 	defer w.finish(joined && err == nil)
+	if errors.Is(err, officejoin.ErrNeedsSheet) {
+		return api.Entering{State: "stick", Code: officejoin.DriveCode(w.cfg.Newcomer), NeedsSheet: true}, nil
+	}
 	if err != nil {
 		return api.Entering{}, err
 	}

@@ -28,6 +28,8 @@ code_lists:
       - {code: command, label: {vi: Chạy lệnh, en: Ran a command}}
       - {code: command-refused, label: {vi: Lệnh bị từ chối vì sai mật khẩu hoặc mã, en: A command was refused for a wrong password or token}}
       - {code: sign-in-rules, label: {vi: Đổi thời gian tự khóa, en: Changed the idle time}}
+      - {code: protect, label: {vi: Máy đã được bảo vệ, en: The machine is protected}}
+      - {code: recover, label: {vi: Cấp hoặc dùng mã khôi phục, en: Made or used a recovery code}}
       - {code: failed, label: {vi: Lệnh không thành công, en: The command failed}}
 
 collections:

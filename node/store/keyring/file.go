@@ -126,6 +126,18 @@ func writeCopies(dir string, raw []byte) error {
 	return nil
 }
 
+// Copy writes the key file of one directory into another, for a backup. It refuses a file that holds a key in the clear.
+func Copy(from, to string) error {
+	f, err := readFile(from)
+	if err != nil {
+		return err
+	}
+	if f.protection().Has(Beside) {
+		return errors.New("the key file opens without a secret, and must not be copied")
+	}
+	return write(to, f.revision, f.slots)
+}
+
 // heal makes the copies whole and equal again, where every slot is still readable
 // in one of them.
 func (f *file) heal(dir string) error {

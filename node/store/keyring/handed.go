@@ -11,6 +11,8 @@ type handed struct {
 	Kind     Kind   `json:"kind"`
 	Password string `json:"password"`
 	Key      []byte `json:"key"`
+	Store    []byte `json:"store,omitempty"`
+	Number   uint64 `json:"number,omitempty"`
 }
 
 // Hand writes secrets as one line, for a pipe to a child process and nothing else.
@@ -19,7 +21,11 @@ func Hand(secrets []Secret) ([]byte, error) {
 		Secrets []handed `json:"secrets"`
 	}
 	for _, s := range secrets {
-		line.Secrets = append(line.Secrets, handed{s.Kind, s.password, s.key[:]})
+		h := handed{Kind: s.Kind, Password: s.password, Key: s.key[:]}
+		if s.Kind == Opened {
+			h.Store, h.Number = s.store[:], s.number
+		}
+		line.Secrets = append(line.Secrets, h)
 	}
 	return json.Marshal(line)
 }
@@ -33,7 +39,8 @@ func Handed(b []byte) (secrets []Secret, err error) {
 		return nil, errors.New("the launcher's line can't be read") // the cause would quote it
 	}
 	for _, h := range line.Secrets {
-		s := Secret{Kind: h.Kind, password: h.Password}
+		s := Secret{Kind: h.Kind, password: h.Password, number: h.Number}
+		copy(s.store[:], h.Store)
 		copy(s.key[:], h.Key)
 		secrets = append(secrets, s)
 	}

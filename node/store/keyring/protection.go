@@ -80,12 +80,27 @@ func Read(dir string) (Protection, error) {
 // Protection is what the ring's slots protect from.
 func (r *Ring) Protection() Protection { return r.file.protection() }
 
+// Has reports whether there is a slot of a kind.
+func (p Protection) Has(kind Kind) bool {
+	return slices.ContainsFunc(p.Slots, func(s Slot) bool { return s.Is(kind) })
+}
+
+// Is reports whether the slot is of a kind.
+func (s Slot) Is(kind Kind) bool { return s.Kind == kind.String() }
+
+func (b *block) describe() Slot {
+	return Slot{Number: int(b.Slot), Kind: b.Kind.String(), Label: b.Label}
+}
+
 func (f *file) rotating() bool {
 	return slices.ContainsFunc(f.slots, func(b *block) bool { return len(b.Wraps) > 1 })
 }
 
 func (f *file) protection() Protection {
 	p := Protection{Class: ClassUnknown, StoreID: f.slots[0].StoreID, Damaged: !f.sound, Rotating: f.rotating()}
+	if slices.ContainsFunc(f.slots, func(b *block) bool { return b.Kind == Sheet }) {
+		p.Class = ClassPassword // A person has to type it.
+	}
 	for _, k := range slices.Backward(weakest) {
 		if slices.ContainsFunc(f.slots, func(b *block) bool { return b.Kind == k }) {
 			p.Class = Class(k.String())
@@ -93,7 +108,7 @@ func (f *file) protection() Protection {
 	}
 	lost := f.mask
 	for _, b := range f.slots {
-		p.Slots = append(p.Slots, Slot{Number: int(b.Slot), Kind: b.Kind.String(), Label: b.Label})
+		p.Slots = append(p.Slots, b.describe())
 		lost &^= 1 << (b.Slot - 1)
 	}
 	for ; lost != 0; lost &= lost - 1 {

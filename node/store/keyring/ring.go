@@ -83,6 +83,30 @@ func Open(dir string, rand io.Reader, secrets ...Secret) (_ *Ring, err error) {
 	return r, errors.Join(f.heal(dir), sweep(dir))
 }
 
+// ReadOnly is like [Open], but writes nothing, so that it works on a backup's medium. Don't change the ring it returns.
+func ReadOnly(dir string, secrets ...Secret) (*Ring, error) {
+	f, err := readFile(dir)
+	if err != nil {
+		return nil, err
+	}
+	keys, err := f.open(secrets)
+	if err != nil {
+		return nil, err
+	}
+	return &Ring{dir: dir, file: f, keys: keys}, nil
+}
+
+// Secret returns a secret that opens this key file again, whatever becomes of its slots, until the data key is changed.
+// It is the data key, and must stay in memory.
+func (r *Ring) Secret() Secret {
+	return Secret{Kind: Opened, key: r.Keys().Data, store: r.Keys().StoreID, number: r.numbers()[0]}
+}
+
+// holds reports whether an Opened secret is the file's only data key.
+func (f *file) holds(s Secret) bool {
+	return s.Kind == Opened && s.store == f.slots[0].StoreID && !f.rotating() && s.number == f.slots[0].Wraps[0].Number
+}
+
 func sweep(dir string) error {
 	return errors.Join(durable.Sweep(filepath.Join(dir, FileName)), durable.Sweep(filepath.Join(dir, CopyName)))
 }
@@ -90,6 +114,9 @@ func sweep(dir string) error {
 // open tries every slot with every secret of its kind, cheap ones first. While the
 // data key is changed it looks for a slot that holds both keys.
 func (f *file) open(secrets []Secret) (map[uint64]Keys, error) {
+	if i := slices.IndexFunc(secrets, f.holds); i >= 0 {
+		return map[uint64]Keys{secrets[i].number: {StoreID: secrets[i].store, Data: secrets[i].key}}, nil
+	}
 	secrets = append([]Secret{BesideSecret()}, secrets...)
 	slices.SortStableFunc(secrets, func(a, b Secret) int { return cost(a.Kind) - cost(b.Kind) })
 	var best map[uint64]Keys
@@ -129,6 +156,10 @@ func (f *file) closed(secrets []Secret) error {
 	given := func(k Kind) bool { return slices.ContainsFunc(secrets, func(s Secret) bool { return s.Kind == k }) }
 	has := func(k Kind) bool { return slices.ContainsFunc(f.slots, func(b *block) bool { return b.Kind == k }) }
 	switch {
+	case given(Sheet):
+		return node.Errorf(node.Unauthenticated,
+			"Mã này không mở được dữ liệu của máy này. Có thể đó là tờ khôi phục cũ, hoặc của máy khác.",
+			"this code doesn't open this machine's data; it may be of an older recovery sheet, or of another machine")
 	case has(Password) && given(Password):
 		return node.Errorf(node.Unauthenticated, "Mật khẩu của kho không đúng. Hãy chạy lại và gõ lại.", "the store's password is wrong; try again")
 	case has(KeyFile) && given(KeyFile), has(Environment) && given(Environment):
@@ -145,6 +176,10 @@ func (f *file) closed(secrets []Secret) error {
 		return node.Errorf(node.Unauthenticated,
 			"Kho này mở bằng khóa trong biến môi trường hoặc systemd credential. Hãy đặt VUNGXA_KEY, hoặc chạy với --key-env TÊN.",
 			"this store opens with a key in an environment variable or a systemd credential; set VUNGXA_KEY, or run with --key-env NAME")
+	}
+	if has(Sheet) {
+		return node.Errorf(node.Unauthenticated, "Chưa ai có mật khẩu mở được kho này. Hãy gõ mã trên tờ khôi phục.",
+			"nobody has a password that opens this store yet; type the code on the recovery sheet")
 	}
 	return node.Errorf(node.Damaged,
 		"Không cách nào trong tệp khóa mở được kho; tệp có thể đã hỏng. Hãy chép lại một bản cất giữ của tệp này.",
@@ -169,7 +204,7 @@ func (r *Ring) Add(s Secret, label string) (int, error) {
 	err := r.change(func(slots []*block) ([]*block, error) {
 		n := r.free()
 		if n == 0 {
-			return nil, node.Errorf(node.Conflict, "Tệp khóa đã đủ %d cách mở; hãy bỏ bớt một cách.", "the key file has all its %d slots; remove one", SlotsMax)
+			return nil, errFull
 		}
 		var err error
 		added, err = r.newSlot(n, s, label)
@@ -180,6 +215,32 @@ func (r *Ring) Add(s Secret, label string) (int, error) {
 	}
 	return int(added.Slot), nil
 }
+
+// Swap adds a slot and removes those that replaces selects, in one step.
+func (r *Ring) Swap(s Secret, label string, replaces func(Slot) bool) error {
+	return r.change(func(slots []*block) ([]*block, error) {
+		number := r.free()
+		slots = slices.DeleteFunc(slots, func(b *block) bool {
+			gone := replaces(b.describe())
+			if gone {
+				number = b.Slot
+			}
+			return gone
+		})
+		if number == 0 {
+			return nil, errFull
+		}
+		added, err := r.newSlot(number, s, label)
+		slots = append(slots, added)
+		if err == nil {
+			slices.SortFunc(slots, func(a, b *block) int { return int(a.Slot) - int(b.Slot) })
+		}
+		return slots, err
+	})
+}
+
+var errFull = node.Errorf(node.Conflict, "Tệp khóa đã đủ %d cách mở; hãy bỏ bớt một cách.",
+	"the key file has all its %d slots; remove one", SlotsMax)
 
 // free is the lowest number without a slot, or 0. A damaged slot has its number.
 func (r *Ring) free() uint8 {
@@ -254,7 +315,16 @@ func (r *Ring) newSlot(n uint8, s Secret, label string) (*block, error) {
 		return nil, err
 	}
 	b := &block{Format: format, StoreID: r.Keys().StoreID, Slot: n, Kind: s.Kind, Label: label, Params: p}
-	wrapping, err := s.wrappingKey(p)
+	var wrapping []byte
+	if s.Kind.hasRecipient() {
+		var keys []Keys
+		for _, number := range r.numbers() {
+			keys = append(keys, r.keys[number])
+		}
+		wrapping, err = addRecipient(&b.Params, s, keys, r.rand)
+	} else {
+		wrapping, err = s.wrappingKey(p)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -269,7 +339,17 @@ func (r *Ring) newSlot(n uint8, s Secret, label string) (*block, error) {
 // change replaces the slots, if nobody else has meanwhile. to gets the readable slots
 // and may keep them, but must not alter one; those that are damaged in both copies
 // open nothing and are forgotten.
-func (r *Ring) change(to func([]*block) ([]*block, error)) (err error) {
+func (r *Ring) change(to func([]*block) ([]*block, error)) error {
+	if r.file.rotating() && len(r.keys) < 2 {
+		return node.Errorf(node.Conflict,
+			"Khóa dữ liệu đang được đổi dở. Hãy mở bằng một cách được giữ lại để `vungxa keys rotate` làm nốt.",
+			"a change of the data key is unfinished; open with a slot that stays, and let `vungxa keys rotate` finish it")
+	}
+	return r.rewrite(to)
+}
+
+// rewrite is change, for a caller that needs no wrap of a data key which the ring lacks.
+func (r *Ring) rewrite(to func([]*block) ([]*block, error)) (err error) {
 	unlock, err := lock(r.dir)
 	if err != nil {
 		return err
@@ -281,11 +361,6 @@ func (r *Ring) change(to func([]*block) ([]*block, error)) (err error) {
 	}
 	if now.revision != r.file.revision {
 		return node.Errorf(node.Conflict, "Tệp khóa vừa bị một lệnh khác thay đổi. Hãy làm lại.", "another command has just changed the key file; do it again")
-	}
-	if r.file.rotating() && len(r.keys) < 2 {
-		return node.Errorf(node.Conflict,
-			"Khóa dữ liệu đang được đổi dở. Hãy mở bằng một cách được giữ lại để `vungxa keys rotate` làm nốt.",
-			"a change of the data key is unfinished; open with a slot that stays, and let `vungxa keys rotate` finish it")
 	}
 	slots, err := to(slices.Clone(r.file.slots))
 	if err != nil {

@@ -33,9 +33,17 @@ func (r *Ring) Rotating() (old, next Keys, is bool) {
 }
 
 // Begin draws a new data key and wraps it in every slot that one of the secrets
-// opens; Settle(true) drops the others, whose numbers are given. A change that was
+// opens, and in those of a sheet or a province; Settle(true) drops the others, whose numbers are given. A change that was
 // begun before goes on with its key. At least one slot must open.
 func (r *Ring) Begin(secrets ...Secret) (dropped []int, err error) {
+	return r.begin(append([]Secret{BesideSecret()}, secrets...))
+}
+
+// BeginProtected is like [Ring.Begin], but also leaves out the slots whose key lies beside the data. The new data key
+// is therefore never on the disk in a form that opens without a secret.
+func (r *Ring) BeginProtected(secrets ...Secret) (dropped []int, err error) { return r.begin(secrets) }
+
+func (r *Ring) begin(secrets []Secret) (dropped []int, err error) {
 	if _, _, is := r.Rotating(); is {
 		return r.lacking(), nil
 	}
@@ -70,7 +78,11 @@ func (r *Ring) Begin(secrets ...Secret) (dropped []int, err error) {
 // Lacking are the readable slots that none of the secrets opens: Begin with the same
 // secrets leaves them out.
 func (r *Ring) Lacking(secrets ...Secret) (slots []int, err error) {
+	secrets = append([]Secret{BesideSecret()}, secrets...)
 	for _, b := range r.file.slots {
+		if _, stays := r.recipient(b); stays {
+			continue
+		}
 		opened, err := b.opensWith(secrets)
 		if err != nil {
 			return nil, err
@@ -84,7 +96,7 @@ func (r *Ring) Lacking(secrets ...Secret) (slots []int, err error) {
 
 // opensWith gives the first secret that opens a slot, or nil.
 func (b *block) opensWith(secrets []Secret) (*Secret, error) {
-	for _, s := range append([]Secret{BesideSecret()}, secrets...) {
+	for _, s := range secrets {
 		if s.Kind != b.Kind {
 			continue
 		}
@@ -102,6 +114,10 @@ func (b *block) opensWith(secrets []Secret) (*Secret, error) {
 // rewrap gives the slot with the next key added, or nil where no secret opens it.
 // The wrapping key stays: what changes is what it wraps.
 func (r *Ring) rewrap(b *block, number uint64, next Keys, secrets []Secret) (*block, error) {
+	if recipient, ok := r.recipient(b); ok {
+		both := &Ring{rand: r.rand, keys: map[uint64]Keys{number - 1: r.Keys(), number: next}}
+		return both.newSlot(b.Slot, recipient, b.Label)
+	}
 	s, err := b.opensWith(secrets)
 	if s == nil || err != nil {
 		return nil, err
@@ -136,7 +152,15 @@ func (r *Ring) Settle(next bool) error {
 	if next {
 		keep = n[1]
 	}
-	err := r.change(func(slots []*block) (kept []*block, err error) {
+	return r.keepOnly(keep)
+}
+
+// Abandon gives up a change of the data key, even if the ring was opened by a slot that lacks the new key. The caller
+// must know that no data depend on that key.
+func (r *Ring) Abandon() error { return r.keepOnly(r.numbers()[0]) }
+
+func (r *Ring) keepOnly(keep uint64) error {
+	err := r.rewrite(func(slots []*block) (kept []*block, err error) {
 		for _, b := range slots {
 			i := slices.IndexFunc(b.Wraps, func(w wrap) bool { return w.Number == keep })
 			if i < 0 {

@@ -26,9 +26,17 @@ const (
 	KeyFile     Kind = 2 // a file that lies elsewhere: a token, a stick
 	Environment Kind = 3 // a variable, or a credential that systemd hands over
 	Beside      Kind = 4 // a key in the slot itself: opens for everyone who has the disk
+	Sheet       Kind = 5 // the code on a printed recovery sheet
+	Escrow      Kind = 6 // an answer from the province's key
+
+	// Opened is no kind of slot. It is the data key itself, which a process hands on in memory; see [Ring.Secret].
+	Opened Kind = 255
 )
 
-var kindNames = map[Kind]string{Password: "password", KeyFile: "key-file", Environment: "environment", Beside: "none"}
+var kindNames = map[Kind]string{
+	Password: "password", KeyFile: "key-file", Environment: "environment", Beside: "none",
+	Sheet: "recovery-sheet", Escrow: "province",
+}
 
 // String is the kind as commands and the HTTP interface call it.
 func (k Kind) String() string {
@@ -43,6 +51,12 @@ type Secret struct {
 	Kind     Kind
 	password string
 	key      [KeySize]byte
+
+	recipient [pointSize]byte // of a Sheet or Escrow slot
+	subject   Subject         // of an Escrow slot
+
+	store  [16]byte // that an Opened key belongs to
+	number uint64   // of an Opened key
 }
 
 // Limits of a password: characters at least, bytes at most.
@@ -112,7 +126,7 @@ type params struct {
 	MemoryKiB uint32 // argon2id; 0 for other kinds
 	Passes    uint32
 	Lanes     uint8
-	Key       []byte // of a Beside slot: the secret itself; empty for other kinds
+	Key       []byte // of a Beside slot the secret itself, of a Sheet or Escrow slot a recipientSlot; else empty
 }
 
 // The cost of a new password slot, and what a file may ask for at most: more is
@@ -133,6 +147,9 @@ func (p params) check(kind Kind) bool {
 			p.Passes >= 1 && p.Passes <= passesMax && len(p.Key) == 0
 	case Beside:
 		return len(p.Key) == KeySize && p.MemoryKiB == 0 && p.Passes == 0 && p.Lanes == 0
+	case Sheet, Escrow:
+		tags := len(p.Key) - recipientHead
+		return (tags == tagSize || tags == 2*tagSize) && p.MemoryKiB == 0 && p.Passes == 0 && p.Lanes == 0
 	}
 	if kindNames[kind] == "" {
 		return len(p.Key) <= blobMax // a later program's
@@ -168,6 +185,19 @@ func (s Secret) wrappingKey(p params) ([]byte, error) {
 		secret = argon2.IDKey([]byte(s.password), p.Salt[:], p.Passes, p.MemoryKiB, p.Lanes, KeySize)
 	case Beside:
 		secret = p.Key
+	case Sheet:
+		slot := recipientOf(p)
+		answer, err := slot.answer(x25519(s.key[:]), slot.ephemeral)
+		if err != nil {
+			return nil, err
+		}
+		secret = answer
+	case Escrow:
+		secret = s.key[:answerSize]
 	}
+	return expand(secret, p)
+}
+
+func expand(secret []byte, p params) ([]byte, error) {
 	return hkdf.Key(sha256.New, secret, p.Salt[:], "vungxa key slot 1", KeySize)
 }

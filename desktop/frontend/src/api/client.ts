@@ -8,6 +8,7 @@ import { keyed } from './idempotency'
 import { closeSession, sendInSession, sessionHeader } from './inSession'
 import { asProblem, Problem, problemFrom } from './problem'
 import { programCalls } from './programs'
+import { protectionCalls, unlockCalls, type RecoverySheet } from './protection'
 import { reportCalls } from './reports'
 import { roadmapCalls } from './roadmap'
 import type { paths } from './schema'
@@ -111,7 +112,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     sameWords: (secret: string, same: boolean) =>
       knock(anonymous.PUT('/api/v0/setup/join/words', { body: { same }, ...atSetup(secret) })),
     enterSticks: (secret: string) => knock(anonymous.GET('/api/v0/setup/sticks', atSetup(secret))),
-    enterByStick: (secret: string, body: { path: string; machine: string }) =>
+    enterByStick: (secret: string, body: { path: string; machine: string; sheet?: RecoverySheet }) =>
       knock(anonymous.POST('/api/v0/setup/join/stick', { body, ...atSetup(secret) })),
     found: (secret: string, body: Founding) => knock(anonymous.POST('/api/v0/setup', { body, ...atSetup(secret) })),
     provinces: (secret: string) => knock(anonymous.GET('/api/v0/setup/provinces', atSetup(secret))),
@@ -156,6 +157,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...askCalls(client, run),
     ...watchCalls(client, run),
     ...firewallCalls(client, run),
+    ...protectionCalls(client, run),
+    ...unlockCalls(anonymous, knock),
     ...safetyCalls(client, run),
     ...blockingCalls(client, run),
     ...submissionCalls(client, run),

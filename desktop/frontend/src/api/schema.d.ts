@@ -1818,6 +1818,87 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/protection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Whether this machine is protected, and who asks for that. */
+        get: operations["protection"];
+        put?: never;
+        /**
+         * Protect this machine. It encrypts its data again, and other requests wait meanwhile.
+         * @description Needs the right manage.
+         */
+        post: operations["protect"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/protection/checklist": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What is still open before this machine is fit for real data.
+         * @description Needs the right manage.
+         */
+        get: operations["protection-checklist"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/protection/keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Who and what can unlock this machine.
+         * @description Needs the right manage.
+         */
+        get: operations["protection-keys"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/protection/sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Replace the recovery sheet.
+         * @description Needs the right manage.
+         */
+        put: operations["renew-recovery-sheet"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province": {
         parameters: {
             query?: never;
@@ -2239,6 +2320,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/protection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Require protection of the province's offices, or stop requiring it.
+         * @description Needs the right manage.
+         */
+        put: operations["require-protection"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/recovery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make the recovery code for an office's machine, with the province's key.
+         * @description Needs the right manage.
+         */
+        post: operations["answer-recovery"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/roadmap": {
         parameters: {
             query?: never;
@@ -2376,6 +2497,57 @@ export interface paths {
          * @description Needs the right manage.
          */
         put: operations["set-submissions"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/recovery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Exchange a recovery code for an administrator's one-time sign-in code. */
+        post: operations["recover"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/recovery/new-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Draw a code for a recovery sheet. Nothing is stored. */
+        get: operations["new-recovery-code"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/recovery/request": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The digits from which the province makes a recovery code for this machine. */
+        get: operations["recovery-request"];
+        put?: never;
         post?: never;
         delete?: never;
         options?: never;
@@ -3069,6 +3241,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/unlock": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Unlock a protected node. It signs nobody in, and does nothing if the node is open. */
+        post: operations["unlock"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/visits": {
         parameters: {
             query?: never;
@@ -3533,6 +3722,19 @@ export interface components {
              * @description Of how many, while any are left.
              */
             total: number;
+        };
+        Checklist: {
+            items: components["schemas"]["ChecklistItem"][];
+        };
+        ChecklistItem: {
+            /** @description How things stand, or why it matters, in one short sentence. */
+            detail: components["schemas"]["Text"];
+            done: boolean;
+            id: string;
+            /** @description The page of the settings where it is done, such as backup. */
+            page?: string;
+            /** @description What has been done, or what is to do, in a few words. */
+            title: components["schemas"]["Text"];
         };
         CloseReportInputBody: {
             closed: boolean;
@@ -4018,6 +4220,8 @@ export interface components {
             /** @description What people call this machine; never a person's name. */
             machine: string;
             path: string;
+            /** @description Needed to join a protected office, and otherwise not used. */
+            sheet?: components["schemas"]["RecoverySheet"];
         };
         EnterOrder: {
             /** @description Of that machine; left out: it is looked for on the local network. */
@@ -4026,6 +4230,8 @@ export interface components {
             code: string;
             /** @description What people call this machine; never a person's name. */
             machine: string;
+            /** @description Needed to join a protected office, and otherwise not used. */
+            sheet?: components["schemas"]["RecoverySheet"];
         };
         EnterProvinceInputBody: {
             /** @description The name in offer. */
@@ -4034,6 +4240,8 @@ export interface components {
         Entering: {
             /** @description To be typed on the office's machine, where a stick goes there. */
             code: string;
+            /** @description The office is protected: send the request again with a sheet. */
+            needs_sheet?: boolean;
             /** @description The commune's name, once the office's machine has answered. */
             office: string;
             /** @description Why it failed, and what to do. */
@@ -4044,6 +4252,17 @@ export interface components {
              */
             state: "none" | "looking" | "words" | "waiting" | "stick" | "joined" | "failed";
             words: string[];
+        };
+        EscrowQuestion: {
+            passphrase: string;
+            request: string;
+        };
+        EscrowReply: {
+            code: string;
+            /** @description The only machine that the code opens, with its office. */
+            machine: string;
+            /** @description That machine was reported lost. */
+            revoked: boolean;
         };
         Expected: {
             /**
@@ -4271,6 +4490,8 @@ export interface components {
             machine?: string;
             /** @description The first officer, who has every role. */
             officer: components["schemas"]["FoundingOfficer"];
+            /** @description With it, the office is a protected one. */
+            sheet?: components["schemas"]["RecoverySheet"];
         };
         FoundingOfficer: {
             name: string;
@@ -4595,12 +4816,34 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        KeyHolder: {
+            id: string;
+            name: string;
+            unlocks: boolean;
+        };
+        KeyHolders: {
+            /**
+             * Format: int64
+             * @description How many of them can unlock it.
+             */
+            max_officers: number;
+            /** @description Those who have a password on this machine. */
+            officers: components["schemas"]["KeyHolder"][];
+            /** @description The numbers of the key file's other slots. */
+            others: number[];
+            /** @description The province's key can recover the store. */
+            province: boolean;
+            /** @description The province requires protection of its offices. */
+            required: boolean;
+            /** @description When the recovery sheet was printed. */
+            sheet_day?: string;
+        };
         KeySlot: {
             /**
              * @description none: a key beside the disk, which opens the store without asking.
              * @enum {string}
              */
-            kind: "password" | "key-file" | "environment" | "none" | "unknown" | "damaged";
+            kind: "password" | "key-file" | "environment" | "none" | "unknown" | "damaged" | "recovery-sheet" | "province";
             /** @description What people call it. */
             label: string;
             /** Format: int64 */
@@ -4905,6 +5148,9 @@ export interface components {
             /** @description A drive, or an existing directory on another disk. */
             path: string;
         };
+        NewRecoveryCode: {
+            code: string;
+        };
         Next: {
             fee: components["schemas"]["CopyFee"];
             /** @description Empty: this machine has no digit, and gives temporary codes. Another officer may take it first: what holds is the saved record's. */
@@ -4990,6 +5236,11 @@ export interface components {
              * @description Of the oldest of them.
              */
             oldest_ms: number | null;
+            /**
+             * Format: int64
+             * @description How many of its machines have said that they are protected.
+             */
+            protected?: number;
             /** @description People have said when it is expected; else it follows from what the office did, or is what is usual. */
             set: boolean;
             /**
@@ -5058,6 +5309,8 @@ export interface components {
             lost: boolean;
             name: string;
             points: components["schemas"]["OfficePoint"][];
+            /** @description It has said that it is a protected machine. */
+            protected?: boolean;
             /** @enum {string} */
             role: "box" | "laptop" | "province";
             /**
@@ -5209,6 +5462,8 @@ export interface components {
             term: components["schemas"]["Label"];
             when: string;
         };
+        "OutputProtectionChange }Struct {}Body": Record<string, never>;
+        "OutputUnlockRequest }Struct {}Body": Record<string, never>;
         OverviewAbout: {
             /** @enum {string} */
             better?: "high" | "low";
@@ -5790,6 +6045,26 @@ export interface components {
             /** @description What that protects from, and what not. */
             says: components["schemas"]["Label"];
         };
+        ProtectionChange: {
+            password: string;
+            sheet: components["schemas"]["RecoverySheet"];
+        };
+        ProtectionPolicy: {
+            /** @description Unprotected machines ask everyone who signs in to have them converted. */
+            required: boolean;
+        };
+        ProtectionStatus: {
+            /**
+             * @description Who wants it protected, while it isn't.
+             * @enum {string}
+             */
+            asked_by?: "province" | "office";
+            /** @description The demo can't be protected. */
+            demo: boolean;
+            /** @description Why the last attempt to protect it has failed. */
+            failure?: components["schemas"]["Text"];
+            protected: boolean;
+        };
         ProvinceCommune: {
             /**
              * Format: int64
@@ -5848,6 +6123,8 @@ export interface components {
             passphrase: string;
             /** @description Its code in the national list. */
             province: string;
+            /** @description With it, the server is a protected one. */
+            sheet?: components["schemas"]["RecoverySheet"];
         };
         ProvinceMachine: {
             cut: components["schemas"]["Cut"] | null;
@@ -6050,6 +6327,25 @@ export interface components {
         RecordRef: {
             collection: string;
             id: string;
+        };
+        Recovered: {
+            sign_in_code: string;
+        };
+        Recovery: {
+            /** @description The recovery sheet's code, or the province's answer. */
+            code: string;
+            /** @description Her handle. Left out: the first administrator. */
+            officer?: string;
+        };
+        RecoveryRequest: {
+            /** @description No secret. Empty if no province can recover this machine. */
+            request: string;
+        };
+        RecoverySheet: {
+            /** @description As /recovery/new-code has drawn it. */
+            code: string;
+            /** @description As a person has typed it from the paper. */
+            typed: string;
         };
         Reminder: {
             /** Format: int64 */
@@ -6639,6 +6935,8 @@ export interface components {
         Setup: {
             /** @description The machine has joined an office, and its records are coming. */
             arriving?: components["schemas"]["Arriving"];
+            /** @description The machine is protected, and waits for /unlock. */
+            locked?: boolean;
             /** @description Whose page this is: it may be seen from another machine. */
             machine?: string;
             /** @description The officers aren't listed, so each types her name to sign in. */
@@ -7221,6 +7519,12 @@ export interface components {
         TryRuleInputBody: {
             example?: components["schemas"]["RuleExample"];
             rule: components["schemas"]["RuleDraft"];
+        };
+        UnlockRequest: {
+            /** @description the recovery sheet's code, or the province's answer. */
+            code?: string;
+            /** @description An officer's password, or */
+            password?: string;
         };
         UnreadNotice: {
             /** Format: int64 */
@@ -11020,6 +11324,159 @@ export interface operations {
             };
         };
     };
+    protection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProtectionStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    protect: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProtectionChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutputProtectionChange }Struct {}Body"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "protection-checklist": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Checklist"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "protection-keys": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["KeyHolders"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "renew-recovery-sheet": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProtectionChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutputProtectionChange }Struct {}Body"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     province: {
         parameters: {
             query?: never;
@@ -11823,6 +12280,72 @@ export interface operations {
             };
         };
     };
+    "require-protection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProtectionPolicy"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProtectionPolicy"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "answer-recovery": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["EscrowQuestion"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["EscrowReply"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     roadmap: {
         parameters: {
             query?: never;
@@ -12070,6 +12593,97 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    recover: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Recovery"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Recovered"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "new-recovery-code": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NewRecoveryCode"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "recovery-request": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecoveryRequest"];
+                };
             };
             /** @description A problem */
             default: {
@@ -13478,6 +14092,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Today"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    unlock: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["UnlockRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutputUnlockRequest }Struct {}Body"];
                 };
             };
             /** @description A problem */

@@ -4,6 +4,7 @@ import { readHome } from '../api/session'
 import { FromProvince } from '../asks/FromProvince'
 import { useWords } from '../i18n'
 import { UnreadNotices } from '../signin/UnreadNotices'
+import { ProtectionAsked } from '../protection/notices'
 import { Note } from '../ui/Note'
 import { useSession } from './session'
 import css from './shell.module.css'
@@ -48,6 +49,7 @@ export function Alerts({ live }: { live: boolean }) {
       )}
       {failed && <Note tone="bad">{t('view.failed')}</Note>}
       <UnreadNotices />
+      <ProtectionAsked />
       <FromProvince />
     </div>
   )

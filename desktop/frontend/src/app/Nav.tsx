@@ -6,6 +6,7 @@ import { useNode, useRights, useSchema } from '../api/queries'
 import { AskHelp } from '../asks/AskHelp'
 import { useInOffice } from '../asks/queries'
 import { useWords } from '../i18n'
+import { NotForRealData } from '../protection/notices'
 import { Icon } from '../ui/icons'
 import { LanguageSwitch } from '../ui/LanguageSwitch'
 import { useMenu } from './menu'
@@ -38,6 +39,7 @@ export function Nav({ route, onHelp }: { route: Route; onHelp: () => void }) {
         <b>{whose ?? node?.name ?? 'Vùng Xa'}</b>
         {whose !== undefined && node?.name}
         {node?.read_only === true && !may('manage') && ` · ${t('app.readOnly')}`}
+        <NotForRealData />
       </div>
       <ul className={css.entries}>
         {menu.map((entry, i) => (

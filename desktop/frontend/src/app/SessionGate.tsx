@@ -12,6 +12,7 @@ import {
   type StoredSession,
 } from '../api/session'
 import type { SignedIn } from '../api/types'
+import { LockGate } from '../protection/LockGate'
 import { SetupPage } from '../setup/SetupPage'
 import { PasswordDialog } from '../signin/PasswordDialog'
 import { SignInPage, type Entry } from '../signin/SignInPage'
@@ -141,7 +142,13 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
         <Steps pending={pending} onStep={(signedIn) => enter({ signedIn })} onCancel={() => abandon(pending)} />
       )}
       {phase.kind !== 'in' && (pending === null || code !== null) && (
-        <SignInPage api={api} code={code} reason={phase.reason} officer={known?.officer.id ?? null} onEnter={enter} />
+        <LockGate api={api} officer={known?.officer.id ?? null} onEnter={enter}>
+          {(recovery) => (
+            <SignInPage api={api} code={code} reason={phase.reason} officer={known?.officer.id ?? null} onEnter={enter}>
+              {recovery}
+            </SignInPage>
+          )}
+        </LockGate>
       )}
       {control !== null && (
         <SessionProvider value={control}>

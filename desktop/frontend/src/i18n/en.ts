@@ -5,6 +5,7 @@ import { copiesEn } from './copies'
 import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
 import { accessEn, dailyEn } from './safety'
+import { protectionEn } from './protection'
 import { updateEn } from './update'
 import { figuresEn } from './figures'
 import { filesEn } from './files'
@@ -384,6 +385,7 @@ export const en: typeof vi = {
   centre: centreEn,
   ...cuttingEn,
   update: updateEn,
+  protect: protectionEn,
   access: accessEn,
   daily: dailyEn,
   ...membersEn,

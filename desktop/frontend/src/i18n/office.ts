@@ -167,6 +167,8 @@ export const officeVi = {
       none: 'khóa nằm cùng ổ đĩa',
       unknown: 'không rõ',
       damaged: 'hỏng',
+      'recovery-sheet': 'tờ khôi phục',
+      province: 'khóa của tỉnh',
     },
     keysHow: 'Để đổi khóa, chạy lệnh vungxa keys trên máy này.',
     last: 'Sao lưu gần nhất: {{at}}, ở {{to}}.',
@@ -401,6 +403,8 @@ export const officeEn = {
     slot: 'Opened by',
     kind: {
       password: 'a password',
+      'recovery-sheet': 'the recovery sheet',
+      province: 'the province’s key',
       'key-file': 'a key file',
       environment: 'the machine’s environment',
       none: 'a key beside the disk',

@@ -5,6 +5,7 @@ import { copiesVi } from './copies'
 import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
 import { accessVi, dailyVi } from './safety'
+import { protectionVi } from './protection'
 import { updateVi } from './update'
 import { figuresVi } from './figures'
 import { filesVi } from './files'
@@ -373,6 +374,7 @@ export const vi = {
   centre: centreVi,
   ...cuttingVi,
   update: updateVi,
+  protect: protectionVi,
   access: accessVi,
   daily: dailyVi,
   ...membersVi,

@@ -120,6 +120,7 @@ function Machine({ machine, from, now }: { machine: OfficeMachine; from: number;
             ? t('offices.backupNone')
             : t('offices.backupAt', { at: showDay(machine.backup_ms) }),
           ...(machine.cuts > 0 ? [t('offices.cuts', { n: machine.cuts })] : []),
+          t(machine.protected === true ? 'protect.province.machine' : 'protect.province.machineNot'),
           ...(machine.keys === 'none' ? [t('offices.keysNone')] : []),
           machine.version,
         ]

@@ -8,6 +8,7 @@ import { Awaited } from '../asks/cards'
 import { useShortcuts } from '../app/shortcuts'
 import find from '../find/find.module.css'
 import { useWords } from '../i18n'
+import { unprotectedMachines } from '../protection/offices'
 import { MembersNote } from '../province/MembersNote'
 import { WaitingNote } from '../province/WaitingNote'
 import { BackupWarning } from '../settings/BackupWarning'
@@ -174,6 +175,7 @@ function Sentence({ offices }: { offices: Office[] }) {
   const { t } = useWords()
   const count = (is: (office: Office) => boolean) => offices.filter(is).length
   const well = count((office) => heapOf(office) === 'well')
+  const unprotected = count((office) => unprotectedMachines(office) > 0)
   const rest = (['explained', 'late', 'new'] as const).flatMap((state) => {
     const n = count((office) => office.state === state && !needsHand(office))
     return n === 0 ? [] : [t(`offices.sum.${state}`, { n })]
@@ -181,7 +183,7 @@ function Sentence({ offices }: { offices: Office[] }) {
   return (
     <p className={css.sentence}>
       {well > 0 && <b>{well === offices.length ? t('offices.allWell') : t('offices.well', { n: well })}</b>}{' '}
-      {rest.join(' ')}
+      {rest.join(' ')} {unprotected > 0 && t('protect.province.open', { n: unprotected })}
     </p>
   )
 }

@@ -4,12 +4,13 @@ import type { Office } from '../api/types'
 import { Link, paths } from '../app/router'
 import { dayMs } from '../format/time'
 import { useWords } from '../i18n'
+import { unprotectedMachines } from '../protection/offices'
 import { cellContent } from '../ui/columns'
 import { officeColumns, reasonText } from './columns'
 import css from './offices.module.css'
 import { heapOf, type Heap } from './words'
 
-export const colourings = ['state', 'unsent', 'full', 'backup', 'last', 'conflicts', 'region'] as const
+export const colourings = ['state', 'unsent', 'full', 'backup', 'protection', 'last', 'conflicts', 'region'] as const
 
 const heaps: Heap[] = ['well', 'wait', 'bad', 'quiet']
 
@@ -18,6 +19,7 @@ const shares: Record<string, (office: Office, most: number, now: number) => numb
   unsent: ({ unsent }, most) => unsent / Math.max(1, most),
   conflicts: ({ conflicts }, most) => conflicts / Math.max(1, most),
   region: ({ site }) => (site.region === 0 ? null : site.region / 3),
+  protection: (office) => (office.machines === 0 ? null : 1 - unprotectedMachines(office) / office.machines),
   full: ({ full }) => full / 100,
   backup: ({ backup_ms }, _, now) => (backup_ms === null ? null : (now - backup_ms) / (60 * dayMs)),
   last: ({ connected, last_ms }, _, now) => (connected ? 0 : last_ms === null ? null : (now - last_ms) / (7 * dayMs)),

@@ -2,6 +2,7 @@
 import type { Office } from '../api/types'
 import type { Translate } from '../i18n'
 import type { officesVi } from '../i18n/offices'
+import { unprotectedMachines } from '../protection/offices'
 import type { Column } from '../ui/columns'
 import { dayText, heapOf, lastText, needText, regionText } from './words'
 
@@ -39,6 +40,11 @@ export function officeColumns(now: number, t: Translate): Column<Office>[] {
       only: 'wide',
       value: ({ backup_ms }) => backup_ms,
       cell: ({ backup_ms }) => dayText(backup_ms, t),
+    }),
+    column('protection', {
+      only: 'wide',
+      value: (office) => t('protect.province.some', { n: office.protected ?? 0, all: office.machines }),
+      sortValue: (office) => -unprotectedMachines(office),
     }),
     column('version', {
       only: 'wide',

@@ -4,12 +4,11 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { asProblem } from '../api/problem'
 import { useApi } from '../api/queries'
-import type { CoveredDevice, Keys } from '../api/types'
+import type { CoveredDevice } from '../api/types'
 import { showMoment } from '../format/time'
-import { pick, useWords, type Translate } from '../i18n'
+import { useWords, type Translate } from '../i18n'
 import { roleText } from '../node/role'
 import { Note } from '../ui/Note'
-import { Loaded } from '../ui/Page'
 import { Table, type Column } from '../ui/Table'
 import { AddMachine } from './AddMachine'
 import { BlockDialog, LostButton, type Machine } from './BlockMachine'
@@ -108,30 +107,5 @@ function DigitChoice({ machine, taken }: { machine: CoveredDevice; taken: number
       error={give.isError && asProblem(give.error).message}
       onChange={(digit) => give.mutate(Number(digit ?? 0))}
     />
-  )
-}
-
-export function KeysPage() {
-  const { t, language } = useWords()
-  const columns: Column<Keys['slots'][number]>[] = [
-    { id: 'kind', header: t('care.slot'), value: ({ kind }) => t(`care.kind.${kind}`), detail: (slot) => slot.label },
-  ]
-  return (
-    <Part title={t('settings.keys')} hint={t('settings.keysHint')} narrow>
-      <Loaded query={useSetting('keys')}>
-        {({ protection, slots }) => (
-          <>
-            <Note tone={protection.class === 'none' ? 'wait' : 'plain'}>{pick(protection.says, language)}</Note>
-            <Table
-              label={t('settings.keys')}
-              columns={columns}
-              rows={slots}
-              rowKey={(slot) => slot.number}
-              footer={t('care.keysHow')}
-            />
-          </>
-        )}
-      </Loaded>
-    </Part>
   )
 }

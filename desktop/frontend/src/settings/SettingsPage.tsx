@@ -5,6 +5,7 @@ import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { useAtCentre } from '../centre/level'
 import { useWords } from '../i18n'
+import { Checklist } from '../protection/Checklist'
 import { Directory, type DirectoryRow } from '../ui/Directory'
 import { Note } from '../ui/Note'
 import { Reading } from '../ui/Reading'
@@ -78,6 +79,7 @@ function Index({ schema, kind }: { schema: Schema; kind: NodeKind }) {
   return (
     <Directory
       title={t('settings.title')}
+      above={<Checklist />}
       searchHint={t(atOffice ? 'settings.search' : 'settings.searchProvince')}
       groups={groupIds.map((id) => ({
         title: t(id === 'communes' && kind === 'centre' ? 'centre.provinces' : `settings.group.${id}`),

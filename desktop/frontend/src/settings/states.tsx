@@ -6,6 +6,7 @@ import { showDate, showDay, showSince } from '../format/time'
 import { useWords } from '../i18n'
 import { useOffices } from '../offices/useOffices'
 import { useOrder } from '../portal/order'
+import { useProtection } from '../protection/notices'
 import { standing } from '../rules/describe'
 import { Chip } from '../ui/Chip'
 import { useCalendar, useOfficeDay, useSetting, useThisYear } from './queries'
@@ -70,6 +71,7 @@ export function RulesState() {
 export function KeysState() {
   const { t } = useWords()
   const protection = useNode().data?.protection.class
+  if (useProtection().data?.protected === true) return t('protect.state')
   if (protection === 'none') return <Chip tone="wait">{t('settings.state.unlocked')}</Chip>
   return protection && t('settings.state.locked', { by: t(`care.kind.${protection}`) })
 }

@@ -48,12 +48,15 @@ export function StickFirst({ api, secret, machine, onEntered }: Props & { machin
   )
 }
 
+type OutProps = Props & { code: string; onChosen: (path: string) => void }
+
 /** The stick is under way, or back. */
-export function StickOut({ api, secret, code, onEntered }: Props & { code: string }) {
+export function StickOut({ api, secret, code, onChosen, onEntered }: OutProps) {
   const { t } = useWords()
   const plugged = usePlugged({ api, secret })
   const take = useMutation({
     mutationFn: (path: string) => api.enterByStick(secret, { path, machine: '' }),
+    onMutate: onChosen,
     onSuccess: onEntered,
   })
   return (

@@ -3,8 +3,10 @@ import { TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import type { Api } from '../api/client'
+import type { RecoverySheet } from '../api/protection'
 import type { Entering } from '../api/types'
 import { pick, useWords } from '../i18n'
+import { SheetForm, useSheet } from '../protection/Sheet'
 import { wideButton } from '../signin/Entrance'
 import { Form } from '../ui/Form'
 import { FourWords } from '../ui/FourWords'
@@ -23,10 +25,34 @@ export function JoinForm({ api, secret, onJoined }: Props) {
   const now = useEntering(api, secret)
   const take = (state: Entering) => client.setQueryData(['entering'], state)
   const answer = useMutation({ mutationFn: (same: boolean) => api.sameWords(secret, same), onSuccess: take })
+  const sheet = useSheet(api)
+  const [drive, setDrive] = useState('')
+  // A protected office gets the same request again, with the sheet.
+  const withSheet = useMutation({
+    mutationFn: (typedBack: RecoverySheet) =>
+      now?.state === 'stick'
+        ? api.enterByStick(secret, { path: drive, machine: '', sheet: typedBack })
+        : api.enterOffice(secret, { ...trimmed(typed), sheet: typedBack }),
+    onSuccess: take,
+  })
   const joined = now?.state === 'joined'
   useEffect(() => {
     if (joined) void opened(api).then(onJoined)
   }, [joined]) // eslint-disable-line react-hooks/exhaustive-deps -- once
+  if (now?.needs_sheet === true)
+    return (
+      <>
+        <Note tone="plain">{t('protect.sheet.joining')}</Note>
+        <SheetForm
+          sheet={sheet}
+          machine={typed.machine}
+          onSubmit={withSheet.mutate}
+          mutation={withSheet}
+          submitLabel={t('protect.sheet.next')}
+          submitProps={{ size: 'sm' }}
+        />
+      </>
+    )
   switch (now?.state) {
     case 'words':
       return (
@@ -41,7 +67,7 @@ export function JoinForm({ api, secret, onJoined }: Props) {
     case 'waiting':
       return <p role="status">{t(`enter.${now.state}`)}</p>
     case 'stick':
-      return <StickOut api={api} secret={secret} code={now.code} onEntered={take} />
+      return <StickOut api={api} secret={secret} code={now.code} onChosen={setDrive} onEntered={take} />
     case 'joined':
       return <p role="status">{t('enter.opening')}</p>
     default:
@@ -62,6 +88,12 @@ function useEntering(api: Api, secret: string): Entering | undefined {
 /** What was typed stays when a try has failed. */
 const typed = { code: '', machine: '', address: '' }
 
+const trimmed = ({ code, machine, address }: typeof typed) => ({
+  code: code.trim(),
+  machine: machine.trim(),
+  address: address.trim(),
+})
+
 function Order({
   api,
   secret,
@@ -77,12 +109,7 @@ function Order({
   }
   const short = order.code.replace(/[^\p{L}\d]/gu, '').length < shortestCode
   const begin = useMutation({
-    mutationFn: () =>
-      api.enterOffice(secret, {
-        code: order.code.trim(),
-        machine: order.machine.trim(),
-        address: order.address.trim(),
-      }),
+    mutationFn: () => api.enterOffice(secret, trimmed(Object.assign(typed, order))),
     onSuccess: onBegun,
   })
   const submit = () => {

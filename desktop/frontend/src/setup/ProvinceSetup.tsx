@@ -3,9 +3,11 @@ import { PasswordInput, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Api } from '../api/client'
+import type { RecoverySheet } from '../api/protection'
 import type { SignedIn } from '../api/types'
 import { byFolded } from '../format/fold'
 import { useWords } from '../i18n'
+import { SheetForm, useSheet } from '../protection/Sheet'
 import { countCharacters } from '../schema/fields'
 import { wideButton } from '../signin/Entrance'
 import { shortestPassword } from '../signin/PasswordDialog'
@@ -22,13 +24,16 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
   const [password, setPassword] = useState('')
   const [passphrase, setPassphrase] = useState('')
   const [tried, setTried] = useState(false)
+  const [filledIn, setFilledIn] = useState(false)
+  const sheet = useSheet(api)
   const short = (secretText: string) => countCharacters(secretText) < shortestPassword
   const found = useMutation({
-    mutationFn: async () => {
+    mutationFn: async (typedBack: RecoverySheet) => {
       const { officer } = await api.foundProvince(secret, {
         province: province ?? '',
         officer: { name: name.trim(), password },
         passphrase,
+        sheet: typedBack,
       })
       await opened(api)
       return api.signIn({ officer, password })
@@ -37,18 +42,26 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
   })
   const submit = () => {
     setTried(true)
-    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) found.mutate()
+    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) setFilledIn(true)
   }
+  if (filledIn)
+    return (
+      <SheetForm
+        sheet={sheet}
+        machine={provinces.data?.find(({ code }) => code === province)?.name ?? ''}
+        onSubmit={found.mutate}
+        mutation={found}
+        submitLabel={t('foundProvince.submit')}
+        busyLabel={t('setup.working')}
+        submitProps={{ size: 'sm' }}
+        onCancel={() => setFilledIn(false)}
+        cancelLabel={t('protect.sheet.back')}
+      />
+    )
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   const tooShort = t('password.short', { min: shortestPassword })
   return (
-    <Form
-      onSubmit={submit}
-      mutation={found}
-      submitLabel={t('foundProvince.submit')}
-      busyLabel={t('setup.working')}
-      submitProps={wideButton}
-    >
+    <Form onSubmit={submit} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
       <p>{t('foundProvince.about')}</p>
       {provinces.isError && <ProblemNote error={provinces.error} />}
       <Select

@@ -4,8 +4,10 @@ import { PasswordInput, TextInput } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Api } from '../api/client'
+import type { RecoverySheet } from '../api/protection'
 import type { Place, SignedIn } from '../api/types'
 import { useWords } from '../i18n'
+import { SheetForm, useSheet } from '../protection/Sheet'
 import { countCharacters } from '../schema/fields'
 import { Entrance, wideButton } from '../signin/Entrance'
 import css from '../signin/signin.module.css'
@@ -60,6 +62,8 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
   const [password, setPassword] = useState('')
   const [again, setAgain] = useState('')
   const [tried, setTried] = useState(false)
+  const [filledIn, setFilledIn] = useState(false)
+  const sheet = useSheet(api)
   const faults = {
     place: place === null,
     machine: machine.trim() === '',
@@ -68,11 +72,12 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
     different: password !== again,
   }
   const found = useMutation({
-    mutationFn: async () => {
+    mutationFn: async (typedBack: RecoverySheet) => {
       const { officer } = await api.found(secret, {
         commune: place?.code ?? '',
         machine: machine.trim(),
         officer: { name: name.trim(), password },
+        sheet: typedBack,
       })
       await opened(api)
       return api.signIn({ officer, password })
@@ -81,15 +86,27 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
   })
   const submit = () => {
     setTried(true)
-    if (!Object.values(faults).some(Boolean)) found.mutate()
+    if (!Object.values(faults).some(Boolean)) setFilledIn(true)
   }
+  if (filledIn)
+    return (
+      <SheetForm
+        sheet={sheet}
+        machine={`${place?.name ?? ''} · ${machine}`}
+        onSubmit={found.mutate}
+        mutation={found}
+        submitLabel={t('setup.submit')}
+        busyLabel={t('setup.working')}
+        submitProps={{ size: 'sm' }}
+        onCancel={() => setFilledIn(false)}
+        cancelLabel={t('protect.sheet.back')}
+      />
+    )
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   return (
     <Form
       onSubmit={submit}
-      mutation={found}
-      submitLabel={t('setup.submit')}
-      busyLabel={t('setup.working')}
+      submitLabel={t('protect.sheet.next')}
       submitProps={wideButton}
       actions={<p className={css.hint}>{t('setup.later')}</p>}
     >

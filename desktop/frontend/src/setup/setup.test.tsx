@@ -30,11 +30,17 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   await userEvent.keyboard('{Enter}{Tab}{Tab}Nông Thị Hoa{Tab}mùa lúa chín vàng')
   await userEvent.click(screen.getByLabelText('Nhập lại mật khẩu'))
   await userEvent.keyboard('mùa lúa chín vàng{Enter}')
+  await screen.findAllByText('006697')
+  expect(api.found).not.toHaveBeenCalled()
+  await userEvent.keyboard('{Tab}{Enter}')
+  expect(screen.queryByText('006697')).toBeNull()
+  await userEvent.keyboard('000014 006697{Control>}{Enter}{/Control}')
   await waitFor(() => expect(onFounded).toHaveBeenCalledWith(signedIn))
   expect(api.found).toHaveBeenCalledExactlyOnceWith('xyz', {
     commune: '01290',
     machine: 'Máy một cửa',
     officer: { name: 'Nông Thị Hoa', password: 'mùa lúa chín vàng' },
+    sheet: { code: '000014-006697', typed: '000014 006697' },
   })
   expect(api.signIn).toHaveBeenCalledWith({ officer: 'nong-thi-hoa', password: 'mùa lúa chín vàng' })
 })
@@ -45,7 +51,7 @@ it('says what is missing before it asks the node, and how to open the page witho
     <SetupPage api={api} secret="xyz" onFounded={() => undefined} onJoined={() => undefined} />,
     { api },
   )
-  await userEvent.click(screen.getByRole('button', { name: 'Bắt đầu làm việc' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Tiếp tục' }))
   expect(screen.getByText(/Chọn xã trong danh sách/)).toBeDefined()
   expect(api.found).not.toHaveBeenCalled()
   unmount()

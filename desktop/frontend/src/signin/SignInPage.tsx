@@ -1,7 +1,7 @@
 // The way in: a one-time code from the printed link, or an officer and a password.
 import { PasswordInput, Select, TextInput } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
-import { useEffect, useRef, useState } from 'react'
+import { useEffect, useRef, useState, type ReactNode } from 'react'
 import type { Api } from '../api/client'
 import { codeOfLink } from '../api/session'
 import type { Officer, SignedIn } from '../api/types'
@@ -24,9 +24,11 @@ type Props = {
   /** Whose session ended; preselected. */
   officer: string | null
   onEnter: (entry: Entry) => void
+  /** Further ways in, at the end of the page. */
+  children?: ReactNode
 }
 
-export function SignInPage({ api, code, reason, officer, onEnter }: Props) {
+export function SignInPage({ api, code, reason, officer, onEnter, children }: Props) {
   const { t } = useWords()
   const byCode = useMutation({
     networkMode: 'always',
@@ -55,6 +57,7 @@ export function SignInPage({ api, code, reason, officer, onEnter }: Props) {
       {arriving !== null && <Arriving {...arriving} />}
       <PasswordForm api={api} officer={officer} onEnter={onEnter} coming={arriving !== null} />
       <CodeForm send={byCode.mutate} />
+      {children}
     </Entrance>
   )
 }

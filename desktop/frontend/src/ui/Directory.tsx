@@ -20,7 +20,7 @@ export type DirectoryRow = {
 
 export type DirectoryGroup = { title: string; rows: DirectoryRow[] }
 
-type Props = { title: string; searchHint: string; groups: DirectoryGroup[]; children?: ReactNode }
+type Props = { title: string; searchHint: string; groups: DirectoryGroup[]; above?: ReactNode; children?: ReactNode }
 
 const wordsOf = (text: string) => folded(text).match(/[\p{L}\p{N}]+/gu) ?? []
 
@@ -40,7 +40,7 @@ function search(groups: DirectoryGroup[], typed: string): DirectoryGroup[] {
   return byLabel.length > 0 ? byLabel : by(({ label, keywords = '' }) => `${label} ${keywords}`)
 }
 
-export function Directory({ title, searchHint, groups, children }: Props) {
+export function Directory({ title, searchHint, groups, above, children }: Props) {
   const { t } = useWords()
   const [typed, setTyped] = useState('')
   const input = useRef<HTMLInputElement>(null)
@@ -68,6 +68,7 @@ export function Directory({ title, searchHint, groups, children }: Props) {
   )
   return (
     <Page title={title} actions={searchBox}>
+      {typed === '' && above}
       {found.length === 0 && typed !== '' && <p role="status">{t('other.nothingFound')}</p>}
       <div className={css.groups}>
         {found.map((group) => (

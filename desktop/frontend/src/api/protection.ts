@@ -1,0 +1,29 @@
+// Protecting a machine, unlocking it, and recovering it.
+import type { Http, Run, Schemas } from './calls'
+
+export type RecoverySheet = Schemas['RecoverySheet']
+export type ProtectionChange = Schemas['ProtectionChange']
+export type KeyHolders = Schemas['KeyHolders']
+
+export const protectionCalls = (client: Http, run: Run) => ({
+  protection: () => run(client.GET('/api/v0/protection')),
+  protect: (body: ProtectionChange) => run(client.POST('/api/v0/protection', { body })),
+  checklist: () => run(client.GET('/api/v0/protection/checklist')),
+  keyHolders: () => run(client.GET('/api/v0/protection/keys')),
+  renewSheet: (body: ProtectionChange) => run(client.PUT('/api/v0/protection/sheet', { body })),
+  requireProtection: (required: boolean) => run(client.PUT('/api/v0/province/protection', { body: { required } })),
+  answerRecovery: (body: Schemas['EscrowQuestion']) => run(client.POST('/api/v0/province/recovery', { body })),
+})
+
+/** These need no session. */
+export const unlockCalls = (anonymous: Http, knock: Run) => ({
+  /** Whether the machine waits for a password, and whether it is a protected one at all. */
+  lockState: async () => {
+    const { locked = false, names_hidden = false } = await knock(anonymous.GET('/api/v0/setup'))
+    return { locked, protected: locked || names_hidden }
+  },
+  unlock: (body: Schemas['UnlockRequest']) => knock(anonymous.POST('/api/v0/unlock', { body })),
+  newRecoveryCode: async () => (await knock(anonymous.GET('/api/v0/recovery/new-code'))).code,
+  recoveryRequest: async () => (await knock(anonymous.GET('/api/v0/recovery/request'))).request,
+  recover: (body: Schemas['Recovery']) => knock(anonymous.POST('/api/v0/recovery', { body })),
+})

@@ -1,0 +1,206 @@
+package main
+
+import (
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+type protectCmd struct {
+	Dir     string `required:"" type:"path" help:"The node's directory." vi:"Thư mục của nút."`
+	Officer string `placeholder:"ID" help:"The administrator whose password is asked for; without it, the first one." vi:"Người quản trị sẽ gõ mật khẩu (tên đăng nhập); không có thì là người đầu tiên."`
+	Server  bool   `help:"Also make a key for systemd, so that the machine starts without a person. A province's server always gets one." vi:"Tạo thêm khóa cho systemd, để máy tự khởi động không cần người. Máy chủ tỉnh luôn có khóa này."`
+	JSON    bool   `help:"Print JSON objects: the recovery code, and then the result." vi:"In các đối tượng JSON: mã khôi phục, rồi kết quả."`
+	unlock
+}
+
+// Run converts a node. It asks for the store's password if there is one, for an administrator's, and for the sheet.
+func (p protectCmd) Run(ctx context.Context, c *console) error {
+	if err := protection.CheckConvertible(p.Dir); err != nil {
+		return err
+	}
+	if running, err := daemon.Running(p.Dir); running != nil {
+		return node.Errorf(node.Unavailable,
+			"Nút đang chạy. Hãy dừng nó trước, hoặc bấm Bật bảo vệ trong Cài đặt của trang.",
+			"the node is running; stop it first, or press the button in the settings of its page")
+	} else if err != nil {
+		return err
+	}
+	ask := newAsker(c, p.PasswordStdin)
+	slots, err := keyring.Read(p.Dir)
+	if err != nil {
+		return err
+	}
+	ask.silent = slots.Has(keyring.Beside) && !slots.Rotating
+	opts, err := p.asked(ask, p.Dir, nil)
+	if err != nil {
+		return err
+	}
+	request, key, err := p.request(ask)
+	if err != nil {
+		return err
+	}
+	err = daemon.Protect(ctx, p.Dir, opts, request, func() {
+		c.warn("Đang ghi lại toàn bộ dữ liệu dưới khóa mới…", "Encrypting all data again with a new key…")
+	})
+	if err != nil {
+		return err
+	}
+	if p.JSON {
+		return json.NewEncoder(c.out).Encode(map[string]any{"protected": true, "key": key})
+	}
+	c.explainProtected(key)
+	return nil
+}
+
+// request asks for what will open the node. key is the text of the key for systemd, if one is wanted.
+func (p protectCmd) request(ask *asker) (r daemon.ProtectRequest, key string, err error) {
+	r.Officer = p.Officer
+	r.Password, err = ask.line("Mật khẩu của người quản trị (nếu chưa có, gõ mật khẩu mới): ",
+		"The administrator's password (if there is none yet, a new one): ")
+	if err == nil && r.Password == "" {
+		err = node.Errorf(node.Invalid, "Cần mật khẩu của người quản trị.", "an administrator's password is needed")
+	}
+	if err != nil {
+		return r, "", err
+	}
+	if r.Sheet, err = ask.console.typeSheetBack(p.JSON); err != nil {
+		return r, "", err
+	}
+	if p.Server || serverIn(p.Dir) != "" {
+		key, r.Credential, err = newCredential()
+	}
+	return r, key, err
+}
+
+func (protectCmd) stopped() node.Text {
+	return node.Text{
+		VI: "Đã dừng: máy chưa được bảo vệ, dữ liệu vẫn nguyên. Hãy hủy tờ khôi phục vừa in rồi chạy lại lệnh này.",
+		EN: "stopped: the machine isn't protected, and its data are unchanged. Destroy the new sheet, and run this again.",
+	}
+}
+
+// typeSheetBack shows a new recovery code, and returns its secret once a person has typed it back.
+func (c *console) typeSheetBack(asJSON bool) (keyring.Secret, error) {
+	code, err := keyring.NewSheet(rand.Reader)
+	if err == nil {
+		err = c.showSheet(code, asJSON)
+	}
+	for err == nil {
+		c.warn("Gõ lại mã từ tờ giấy:", "Type the code back from the paper:")
+		var typed string
+		if typed, err = c.readLine(); err != nil {
+			break
+		}
+		sheet, mistake := protection.SheetSecret(api.RecoverySheet{Code: code, Typed: typed})
+		if mistake == nil {
+			return sheet, nil
+		}
+		c.warn("%s", "%s", c.text(node.Reason(mistake)))
+	}
+	return keyring.Secret{}, err
+}
+
+// readLine reads a line, unless the command is stopped first.
+func (c *console) readLine() (string, error) {
+	var line string
+	done := make(chan error, 1)
+	go func() {
+		var err error
+		line, err = c.input().ReadString('\n')
+		done <- err
+	}()
+	select {
+	case <-c.stopped:
+		return "", errStopped
+	case err := <-done:
+		if errors.Is(err, io.EOF) && line == "" {
+			return "", node.Errorf(node.Invalid, "Mã khôi phục chưa được gõ lại, nên chưa có gì thay đổi.",
+				"the recovery code wasn't typed back, so nothing was changed")
+		}
+		return line, nil
+	}
+}
+
+func (c *console) showSheet(code string, asJSON bool) error {
+	if asJSON {
+		return json.NewEncoder(c.out).Encode(map[string]string{"recovery_code": code})
+	}
+	c.say("\nTỜ KHÔI PHỤC\n\n    %s\n", "\nRECOVERY SHEET\n\n    %s\n", code)
+	c.say("Hãy in hoặc chép mã này ra giấy, ghi tên máy, và cất vào két. Ai có mã và máy này thì đọc được tất cả.",
+		"Print or copy this code, name the machine on it, and put it in the safe. With it, anyone can read this machine.")
+	return nil
+}
+
+func newCredential() (text string, secret *keyring.Secret, err error) {
+	if text, err = keyring.NewKeyText(rand.Reader); err != nil {
+		return "", nil, err
+	}
+	key, err := keyring.KeySecret(keyring.Environment, text)
+	return text, &key, err
+}
+
+func (c *console) explainProtected(key string) {
+	c.say("Máy này đã được bảo vệ. Mật khẩu của bạn mở được nó; cán bộ khác mở được sau lần đăng nhập tới của họ.",
+		"This machine is protected. Your password unlocks it, and other officers' will after their next sign-in.")
+	c.say("Các bản sao lưu và bản chép thư mục làm trước lúc này vẫn KHÔNG được bảo vệ. "+
+		"Hãy sao lưu lại vào một thư mục mới, rồi hủy các bản cũ.",
+		"Backups and copies of the directory that were made before now are still NOT protected. "+
+			"Make a backup in a new directory, and then destroy the old ones.")
+	c.say("Mỗi máy khác của cơ quan cũng cần được bảo vệ.", "Each of the other machines has to be protected too.")
+	if key != "" {
+		c.explainCredential(key)
+	}
+}
+
+// explainCredential tells an operator how to give a protected server its key.
+func (c *console) explainCredential(key string) {
+	c.say("\nKhóa cho systemd, chỉ hiện một lần:\n\n    %s\n", "\nThe key for systemd, shown only once:\n\n    %s\n", key)
+	c.say("Với quyền root, hãy chạy lệnh sau, dán khóa vào, rồi nhấn Enter và Ctrl-D:",
+		"As root, run this command, paste the key, and press Enter and Ctrl-D:")
+	fmt.Fprintf(c.out, "\n    mkdir -p /etc/credstore.encrypted && "+
+		"systemd-creds encrypt --with-key=tpm2 --tpm2-pcrs= - /etc/credstore.encrypted/%s\n\n", sealedCredential)
+	c.say("Máy không có TPM thì để khóa trong tệp /etc/credstore/%s, với thư mục đó nằm trên một ổ khác ổ dữ liệu. "+
+		"Thiếu khóa, máy sẽ chờ mật khẩu trên trang sau mỗi lần khởi động.",
+		"Without a TPM, put the key in the file /etc/credstore/%s, and keep that directory on another disk than the "+
+			"data. Without the key, the machine waits for a password on its page after each start.", credential)
+}
+
+// protectNewMember protects a server that has joined a protected province, before it holds any data. The sheet isn't
+// typed back, since the member can always be filled again from the others.
+func protectNewMember(ctx context.Context, c *console, dir string, asJSON bool) error {
+	if !protection.MayBeLocked(dir) {
+		return nil
+	}
+	code, err := keyring.NewSheet(rand.Reader)
+	if err != nil {
+		return err
+	}
+	sheet, err := keyring.SheetSecret(code)
+	if err != nil {
+		return err
+	}
+	key, secret, err := newCredential()
+	if err != nil {
+		return err
+	}
+	request := daemon.ProtectRequest{Sheet: sheet, Credential: secret}
+	if err := daemon.Protect(ctx, dir, options(c, nil), request, func() {}); err != nil {
+		return err
+	}
+	if asJSON {
+		return json.NewEncoder(c.out).Encode(map[string]string{"recovery_code": code, "key": key})
+	}
+	err = c.showSheet(code, false)
+	c.explainCredential(key)
+	return err
+}

@@ -1,0 +1,90 @@
+package main
+
+import (
+	"crypto/rand"
+	"time"
+
+	"filippo.io/age"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/store/backup"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// newSlot is a slot that a restored node gets besides its first one.
+type newSlot struct {
+	secret keyring.Secret
+	label  string
+}
+
+// planProtected completes the request to restore a protected node, whose key file lies beside its backups. The new
+// node opens with the secret that has opened the backup, and with the same recovery sheet. If a recovery key's file or
+// the province has opened the backup, the sheet counts as lost, and a new one is made.
+func (r restoreCmd) planProtected(ask *asker, order *daemon.RestoreOrder) (more []newSlot, err error) {
+	order.Secret = keyring.Secret{}
+	if r.Identity != "" || r.Keys != "" {
+		order.Who, err = r.who(ask)
+	} else {
+		more, err = r.openKeyFile(ask, order)
+	}
+	if err == nil && order.Secret.Kind == 0 {
+		order.Label = protection.SheetLabel(time.Now())
+		order.Secret, err = ask.console.typeSheetBack(r.JSON)
+	}
+	if err != nil || !r.NewPassword {
+		return more, err
+	}
+	password, err := ask.newPassword()
+	return append(more, newSlot{secret: password}), err
+}
+
+func (r restoreCmd) openKeyFile(ask *asker, order *daemon.RestoreOrder) (more []newSlot, err error) {
+	if request, _ := keyring.EscrowRequest(r.From); request != "" && !r.JSON { // A damaged file is reported below.
+		ask.console.warn("Nếu mất cả mật khẩu lẫn tờ khôi phục, hãy gửi tỉnh mã yêu cầu này:\n%s",
+			"If both the passwords and the recovery sheet are lost, send the province this request:\n%s", request)
+	}
+	secrets, err := r.secrets(ask, r.From)
+	if err != nil {
+		return nil, err
+	}
+	ring, err := keyring.ReadOnly(r.From, secrets...)
+	if err != nil {
+		return nil, err
+	}
+	order.Who = []age.Identity{backup.Own(ring.Keys())}
+	opened := 0
+	for _, secret := range secrets {
+		if opened, err = ring.SlotOf(secret); err != nil {
+			return nil, err
+		}
+		if opened != 0 && secret.Kind == keyring.Escrow {
+			return nil, nil
+		}
+		if opened != 0 {
+			order.Secret = secret
+			break
+		}
+	}
+	for _, slot := range ring.Protection().Slots {
+		if recipient, ok := ring.Recipient(slot.Number); slot.Number == opened {
+			order.Label = slot.Label
+		} else if ok {
+			more = append(more, newSlot{recipient, slot.Label})
+		}
+	}
+	return more, nil
+}
+
+func addSlots(dir string, first keyring.Secret, more []newSlot) error {
+	if len(more) == 0 {
+		return nil
+	}
+	ring, err := keyring.Open(dir, rand.Reader, first)
+	for _, slot := range more {
+		if err == nil {
+			_, err = ring.Add(slot.secret, slot.label)
+		}
+	}
+	return err
+}

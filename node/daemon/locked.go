@@ -1,0 +1,73 @@
+package daemon
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/ports"
+	"github.com/vungxa/vungxa/node/internal/protection"
+)
+
+// Locked serves the page of a protected node that has no secret yet, and then opens the node at the same address.
+type Locked struct {
+	standIn *Daemon // holds the directory, the page's address and control.json, and nothing else
+	gate    *protection.Gate
+}
+
+// NewLocked reserves the directory and listens where the node will.
+func NewLocked(dir string, opts Options) (*Locked, error) {
+	d, gate := unopened(dir, opts), protection.NewGate(dir, opts.Now)
+	listen := func() error {
+		self, err := home.ReadPublic(dir)
+		if err != nil {
+			return err
+		}
+		l, err := ports.ListenPage(cmp.Or(opts.Listen, self.Config.HTTP), "node.json: http, --listen")
+		if err != nil {
+			return err
+		}
+		d.front = newFront(l, opts.Log)
+		d.onClose(d.closePage)
+		d.page = api.New(api.Config{
+			Hosts: hosts(l), Proxy: self.Config.Proxy, UI: opts.UI, Now: opts.Now, Log: opts.Log, Routes: gate.Routes(),
+			Locked: &api.Locked{Machine: self.Claims.Name, Office: self.Claims.Issuer},
+		})
+		return nil
+	}
+	if _, err := d.open(d.lock, listen, d.writeControl); err != nil {
+		return nil, err
+	}
+	return &Locked{standIn: d, gate: gate}, nil
+}
+
+// URL returns the address of the page.
+func (l *Locked) URL() string { return l.standIn.URL() }
+
+// Close gives up the directory and the address without Run.
+func (l *Locked) Close() error { return l.standIn.Close() }
+
+// Run serves the page until someone unlocks the node, and then opens it. It returns nil if ctx ends first.
+func (l *Locked) Run(ctx context.Context) (*Daemon, error) {
+	d, opts := l.standIn, l.standIn.opts
+	d.front.serve()
+	d.front.setHandler(d.page)
+	select {
+	case <-d.front.stopped:
+		return nil, errors.Join(d.front.err, d.Close())
+	case <-ctx.Done():
+		return nil, d.Close()
+	case opts.unlockedBy = <-l.gate.Opened():
+	}
+	ending, cancel := context.WithTimeout(ctx, shutdownTimeout)
+	defer cancel()
+	d.front.drain(ending)
+	d.keepsFront = true
+	if err := d.Close(); err != nil {
+		return nil, errors.Join(err, d.front.close())
+	}
+	opts.AwaitLock = max(opts.AwaitLock, shutdownTimeout) // A command may look at the directory just now.
+	return newAt(d.dir, opts, d.front)
+}

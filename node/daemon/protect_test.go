@@ -1,0 +1,83 @@
+package daemon_test
+
+import (
+	"crypto/rand"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// A power cut is played by a copy of the directory. Each copy must then start as `vungxa run` starts it: either without
+// a secret and as it was, or with the sheet and protected.
+func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
+	dir, request := filepath.Join(t.TempDir(), "office"), founding()
+	_, err := daemon.Found(t.Context(), dir, request, options())
+	nodetest.Must(t, err)
+	d := office(t, dir)
+	save(t, d, 0, 3)
+	want, oldKey := shown(t, d), dataKey(t, dir)
+	closed(t, d)
+	attached := attachTo(t, dir)
+	code, err := keyring.NewSheet(rand.Reader)
+	nodetest.Must(t, err)
+	sheet, err := keyring.SheetSecret(code)
+	nodetest.Must(t, err)
+
+	cuts := map[string]string{"finished": dir}
+	daemon.OnRotationStep(func(step string) {
+		cuts[step] = filepath.Join(t.TempDir(), "cut")
+		nodetest.Must(t, os.CopyFS(cuts[step], os.DirFS(dir)))
+	})
+	err = daemon.Protect(t.Context(), dir, options(), daemon.ProtectRequest{Sheet: sheet, Password: request.Password},
+		func() {})
+	daemon.OnRotationStep(func(string) {})
+	nodetest.Must(t, err)
+
+	outcomes := map[bool]int{}
+	for step, cut := range cuts {
+		opts := options()
+		d, err := daemon.OpenOffice(cut, opts)
+		locked := node.CodeOf(err) == node.Unauthenticated && protection.MayBeLocked(cut)
+		if locked {
+			gate := protection.NewGate(cut, opts.Now)
+			nodetest.Must(t, gate.Unlock(protection.UnlockRequest{Code: code}))
+			opts.Secrets = <-gate.Opened()
+			d, err = daemon.OpenOffice(cut, opts)
+		}
+		if err != nil {
+			t.Fatalf("%s: %v", step, err)
+		}
+		if got := shown(t, d); !slices.Equal(got, want) {
+			t.Errorf("%s: it has %v", step, got)
+		}
+		wantSound(t, d)
+		closed(t, d)
+		config, err := daemon.ReadConfig(cut)
+		nodetest.Must(t, err)
+		ring, err := keyring.ReadOnly(cut, sheet)
+		nodetest.Must(t, err)
+		slots := ring.Protection()
+		if config.Protected != locked || slots.Has(keyring.Sheet) != locked || slots.Has(keyring.Beside) == locked ||
+			(ring.Keys() == oldKey) == locked || slots.Rotating || protection.MayBeLocked(cut) != locked {
+			t.Errorf("%s: locked %v, protected %v, with %+v", step, locked, config.Protected, slots)
+		}
+		if locked { // The helper opens the key file without a secret.
+			ring, err = keyring.Open(cut, rand.Reader, sheet)
+			nodetest.Must(t, err)
+			_, err = ring.Add(keyring.BesideSecret(), "")
+			nodetest.Must(t, err)
+		}
+		wantAttached(t, cut, attached)
+		outcomes[locked]++
+	}
+	if outcomes[false] < 5 || outcomes[true] < 5 {
+		t.Errorf("%d cuts were undone and %d finished", outcomes[false], outcomes[true])
+	}
+}

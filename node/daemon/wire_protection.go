@@ -1,0 +1,139 @@
+package daemon
+
+import (
+	"context"
+	"crypto/ed25519"
+	"errors"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// checklist lists what other features add to the checklist for real data, after the items about the keys.
+func (d *Daemon) checklist() []protection.Check {
+	return []protection.Check{}
+}
+
+// protectionPart follows signInPart.
+func (d *Daemon) protectionPart() part.Part {
+	cfg := protection.Config{
+		Dir: d.dir, Self: d.self, Key: d.ring.Secret(), Pack: d.pack, Records: d.engine, Changed: d.engine.Changed,
+		Audit: d.acts(), Auth: func() *auth.Auth { return d.signIn.Auth }, Administrator: d.administrator,
+		Convert: d.convertRunning, ConvertError: d.opts.convertError, Checks: d.checklist(),
+		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
+	}
+	if d.desk != nil && !d.isCentre() {
+		_, communes, _ := places.Members(d.self.Config.Province.Code)
+		cfg.Province = &protection.Province{
+			Communes: communes, SaveIn: d.SaveIn,
+			Revoked: func(c identity.Claims) bool { return d.checkpoints.RevokedAtMS(c) != 0 },
+			OpenKey: func(passphrase string) (ed25519.PrivateKey, error) { return d.desk.OpenKey("", passphrase) },
+		}
+	}
+	return protection.New(cfg).Part()
+}
+
+// administrator returns the administrator with a handle, or the first one for "".
+func (d *Daemon) administrator(ctx context.Context, handle string) (auth.Officer, error) {
+	who, err := d.signIn.Office.Console(ctx, handle)
+	if err == nil && !slices.Contains(d.Pack().Rights(who.Roles), schema.Manage) {
+		err = node.Errorf(node.Forbidden, "Cán bộ này không phải người quản trị.", "this officer isn't an administrator")
+	}
+	return auth.Officer{ID: who.ID, Name: who.Name, Roles: who.Roles}, err
+}
+
+// keepKey lets a protected node open again without a person: after Reopen, and in the program that an update starts.
+func (d *Daemon) keepKey() error {
+	if !d.self.Config.Protected {
+		return nil
+	}
+	d.opts.unlockedBy = []keyring.Secret{d.ring.Secret()}
+	if d.opts.HandOver == nil {
+		return nil
+	}
+	return d.opts.HandOver(d.ring.Secret())
+}
+
+// checkReopens returns an error unless the program that an update starts will be able to open the store.
+func (d *Daemon) checkReopens() error {
+	if d.self.Config.Protected && d.opts.HandOver != nil {
+		return nil
+	}
+	_, err := keyring.Open(d.dir, d.opts.Rand, d.opts.Secrets...)
+	return err
+}
+
+// convertRunning converts the node between two of its lives. Its successor reports a failure on the page.
+func (d *Daemon) convertRunning(ctx context.Context, c protection.Conversion) error {
+	return d.Reopen(ctx, func(dir string) error {
+		d.opts.convertError = convert(context.Background(), dir, d.opts, c)
+		if d.opts.convertError != nil {
+			d.opts.Log.Error("the node can't be protected", "error", d.opts.convertError)
+		}
+		d.opts.unlockedBy = append(slices.Clone(d.opts.unlockedBy), c.Sheet)
+		return nil
+	})
+}
+
+func convert(ctx context.Context, dir string, opts Options, c protection.Conversion) error {
+	d := unopened(dir, opts)
+	if _, err := d.open(d.lock, d.openKeys, d.readSelf); err != nil {
+		return err
+	}
+	return errors.Join(protection.Convert(ctx, d.careNode(), c), d.Close())
+}
+
+// ProtectRequest says what will open a node once it is protected.
+type ProtectRequest struct {
+	Sheet keyring.Secret
+	// Officer is an administrator's handle, or empty for the first one. Password must be hers, and becomes hers if she
+	// has none. It is empty for a node that has no store yet.
+	Officer, Password string
+	// Credential is the key that systemd will hand to a server, or nil.
+	Credential *keyring.Secret
+}
+
+// Protect makes a stopped node a protected one, with a new data key. It calls started once the password is accepted.
+func Protect(ctx context.Context, dir string, opts Options, r ProtectRequest, started func()) (err error) {
+	c := protection.Conversion{Sheet: r.Sheet, Password: r.Password, Credential: r.Credential}
+	if r.Password != "" {
+		d, err := OpenOffice(dir, opts)
+		if err != nil {
+			return err
+		}
+		c.Stamp, err = d.confirmAdministrator(ctx, r.Officer, r.Password)
+		if err := errors.Join(err, d.Close()); err != nil {
+			return err
+		}
+	}
+	started()
+	return convert(ctx, dir, opts, c)
+}
+
+// confirmAdministrator checks or sets the password of the administrator who protects the node, and returns its stamp.
+func (d *Daemon) confirmAdministrator(ctx context.Context, handle, password string) (stamp string, err error) {
+	if err := d.openPart(d.signInPart()); err != nil {
+		return "", err
+	}
+	who, err := d.administrator(ctx, handle)
+	if err != nil {
+		return "", err
+	}
+	if _, has := d.signIn.Auth.PasswordStamps()[who.ID]; has {
+		err = d.signIn.Auth.Confirm(ctx, &auth.Session{Officer: who}, password)
+	} else {
+		err = d.setFirstPassword(ctx, who.ID, password)
+	}
+	if err == nil {
+		err = d.acts().Note(ctx, acts.Act{Kind: acts.Keys, By: who.Name, About: "vungxa protect"})
+	}
+	return d.signIn.Auth.PasswordStamps()[who.ID], err
+}
