@@ -182,6 +182,7 @@ export async function receive({ page }, { what, name, number = '', phone = '' })
   }
   await page.locator('[data-due]:not([data-due=""])').waitFor()
   const slip = page.waitForResponse((response) => response.url().includes('/slips/receipt'))
+  await press('F2') // all required papers are here
   await press('Control+Enter')
   // What the procedure has to know is asked for once; the same keys leave it for later.
   const later = page.getByRole('button', { name: 'Để sau, lưu và in' })
@@ -286,6 +287,6 @@ export async function editField(office, label, text) {
   await page.keyboard.press('e')
   await input(office, label).fill(text)
   await page.keyboard.press('Control+Enter')
-  await page.locator('main form:not([data-open-questions])').waitFor({ state: 'detached' })
+  await page.locator('main form').waitFor({ state: 'detached' })
   await page.getByText('Đã lưu trên máy này.').waitFor()
 }

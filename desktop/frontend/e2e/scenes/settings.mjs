@@ -58,6 +58,7 @@ export const scenes = [
       await page.locator('input[name="person-name"]').fill('Lý Thị Điện Thoại')
       await page.locator('[data-due]:not([data-due=""])').waitFor()
       await fits('a reception')
+      await page.getByRole('button', { name: /^Đủ giấy tờ bắt buộc/ }).click()
       const slip = page.waitForResponse((response) => response.url().includes('/slips/receipt'))
       await page.getByRole('button', { name: 'Lưu và in', exact: true }).click()
       const later = page.getByRole('button', { name: 'Để sau, lưu và in' })

@@ -23,7 +23,7 @@ export function roleOf(roles: Role[], chosen: string | null, person: PersonDraft
   if (chosen !== null) return roles.find(({ name }) => name === chosen)
   const card = readNumber(person.number)
   const sex = card?.sex ?? (/ th[ịi] /iu.test(person.name) ? 'female' : / v[ăa]n /iu.test(person.name) ? 'male' : '')
-  const born = Number(/\d{4}$/.exec(person.born)?.[0] ?? card?.year ?? Infinity)
+  const born = Number(/\d{4}$/.exec(person.born)?.[0] ?? card?.year ?? Infinity) // an unknown age rules nobody out
   const young = Number(officeDay(nowMs).slice(0, 4)) - born <= oldestParent
   return roles.find((role) => role.sex === '' || (role.sex === sex && young))
 }
