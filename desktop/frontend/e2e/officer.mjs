@@ -182,7 +182,7 @@ export async function receive({ page }, { what, name, number = '', phone = '' })
   }
   await page.locator('[data-due]:not([data-due=""])').waitFor()
   const slip = page.waitForResponse((response) => response.url().includes('/slips/receipt'))
-  await press('F2') // all required papers are here
+  await press('F4') // all required papers are here
   await press('Control+Enter')
   // What the procedure has to know is asked for once; the same keys leave it for later.
   const later = page.getByRole('button', { name: 'Để sau, lưu và in' })

@@ -421,6 +421,7 @@ export const en: typeof vi = {
     open: 'open the row',
     pages: 'previous page, next page',
     sections: 'go to the first, second… section',
+    papers: 'tick all required papers at reception',
     accents: 'add accents to the text in a field',
     help: 'open this table',
     ticks: 'Delivery statuses',

@@ -410,6 +410,7 @@ export const vi = {
     open: 'mở dòng đang chọn',
     pages: 'trang trước, trang sau',
     sections: 'tới mục thứ nhất, thứ hai…',
+    papers: 'đánh dấu đủ giấy tờ bắt buộc khi tiếp nhận',
     accents: 'thêm dấu cho chữ trong ô đang gõ',
     help: 'mở bảng này',
     ticks: 'Các tình trạng gửi',

@@ -1,5 +1,5 @@
 // The inputs for a procedure's questions, at reception and on the dossier's page.
-import { Select, TextInput, type ComboboxItem, type OptionsFilter } from '@mantine/core'
+import { Select, TextInput, type ComboboxItem, type SelectProps } from '@mantine/core'
 import { useState } from 'react'
 import { useSchema } from '../api/queries'
 import type { Preview } from '../api/types'
@@ -71,20 +71,13 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], warn
           )
         if (list !== null)
           return (
-            <Select
+            <Choice
               key={name}
               {...common}
-              data={(lists?.[list]?.items ?? []).map((item) => ({ value: item.code, label: label(item.label) }))}
-              searchable
-              filter={beginningWith}
-              selectFirstOptionOnChange
-              autoSelectOnBlur
-              openOnFocus={false}
-              clearable
-              placeholder={t('form.choose')}
-              nothingFoundMessage={t('links.none')}
-              value={typed || null}
-              onChange={(code) => set(name, code ?? '')}
+              id={common.name}
+              items={(lists?.[list]?.items ?? []).map((item) => ({ value: item.code, label: label(item.label) }))}
+              code={typed}
+              choose={(code) => set(name, code)}
             />
           )
         return (
@@ -104,6 +97,37 @@ export function AnswerInputs({ questions, said, set, known = {}, open = [], warn
 
 const letters = (text: string) => folded(text).replace(/[^a-z]/g, '')
 
-/** Finds "Ê-đê" by "ede". */
-const beginningWith: OptionsFilter = ({ options, search }) =>
-  (options as ComboboxItem[]).filter((option) => letters(option.label).startsWith(letters(search)))
+/** Finds "Ê-đê" by "ede". An item that is spelled just so comes first. */
+function beginningWith(items: ComboboxItem[], search: string): ComboboxItem[] {
+  const isExact = (item: ComboboxItem) => Number(letters(item.label) === letters(search))
+  return items.filter((item) => letters(item.label).startsWith(letters(search))).sort((a, b) => isExact(b) - isExact(a))
+}
+
+type ChoiceProps = SelectProps & { items: ComboboxItem[]; code: string; choose: (code: string) => void }
+
+/** An item of a list, chosen by its first letters and Tab. */
+function Choice({ items, code, choose, ...input }: ChoiceProps) {
+  const { t } = useWords()
+  return (
+    <Select
+      {...input}
+      data={items}
+      searchable
+      filter={({ search }) => beginningWith(items, search)}
+      selectFirstOptionOnChange
+      openOnFocus={false}
+      allowDeselect={false}
+      clearable
+      placeholder={t('form.choose')}
+      nothingFoundMessage={t('links.none')}
+      value={code || null}
+      onChange={(chosen) => choose(chosen ?? '')}
+      onBlur={(event) => {
+        const search = event.currentTarget.value
+        const meant = letters(search) === '' ? undefined : beginningWith(items, search)[0]
+        if (meant !== undefined && meant.value !== code) choose(meant.value)
+        input.onBlur?.(event)
+      }}
+    />
+  )
+}

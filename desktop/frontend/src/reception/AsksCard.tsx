@@ -1,6 +1,6 @@
 // What a procedure has to know beyond whom it is for. A required answer that is missing is asked for once, and can be
 // left for later.
-import { SegmentedControl } from '@mantine/core'
+import { Radio } from '@mantine/core'
 import type { ComponentProps } from 'react'
 import { useWords } from '../i18n'
 import { Card } from '../ui/Page'
@@ -25,19 +25,14 @@ export function AsksCard({ roles, role, setRole, print, goOn, ...inputs }: Props
   return (
     <Card title={t('reception.asks')} aside={t('answers.noneHint')}>
       {roles.length > 0 && (
-        <div className={css.role}>
-          <span>{t('answers.applicantIs')}</span>
-          <SegmentedControl
-            size="xs"
-            aria-label={t('answers.applicantIs')}
-            data={[
-              ...roles.map((one) => ({ value: one.name, label: label(one.label) })),
-              { value: somebodyElse, label: t('answers.somebodyElse') },
-            ]}
-            value={role?.name ?? somebodyElse}
-            onChange={setRole}
-          />
-        </div>
+        <Radio.Group label={t('answers.applicantIs')} value={role?.name ?? somebodyElse} onChange={setRole}>
+          <div className={css.role}>
+            {roles.map((one) => (
+              <Radio key={one.name} size="xs" value={one.name} label={label(one.label)} />
+            ))}
+            <Radio size="xs" value={somebodyElse} label={t('answers.somebodyElse')} />
+          </div>
+        </Radio.Group>
       )}
       <AnswerInputs {...inputs} />
       {(inputs.open ?? []).length > 0 && (

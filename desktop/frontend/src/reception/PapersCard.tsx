@@ -6,7 +6,7 @@ import { Card } from '../ui/Page'
 import css from './reception.module.css'
 import { isTicked, missingPapers, papersOf, withRequiredPapers, type Draft } from './state'
 
-export const tickAllKey = 'F2'
+export const tickAllKey = 'F4'
 
 type Props = { procedure: Procedure; draft: Draft; set: (change: Partial<Draft>) => void }
 

@@ -128,7 +128,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
     () => void tickAll().catch(() => undefined),
   )
   const [lacking, setLacking] = useState(false)
-  const focus = (input: string) => form.current?.querySelector<HTMLElement>(`[name="${input}"]`)?.focus()
+  const focus = (input: string) => form.current?.querySelector<HTMLElement>(`#${input}, [name="${input}"]`)?.focus()
   const checkAndSave = async (print: boolean) => {
     if (now === null) return
     if (draft.what === '' || draft.person.name.trim() === '') {

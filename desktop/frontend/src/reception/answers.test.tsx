@@ -76,10 +76,12 @@ async function receive(draft: Partial<Draft>, more: Partial<Api> = {}) {
 it('ticks the required papers by one key, and takes the mother and her year of birth from the applicant', async () => {
   const { api, saved } = await receive({})
   expect(screen.queryAllByRole('checkbox', { checked: true })).toEqual([])
-  await userEvent.keyboard(`{F2}${saveKeys}`)
+  await userEvent.type(screen.getByLabelText('Nơi sinh', { selector: 'input' }), 'ben h{Tab}')
+  await userEvent.keyboard(`{F4}${saveKeys}`)
   expect(await saved()).toMatchObject({
     GiayToDaNhan: ['Tờ khai', 'Giấy chứng sinh'],
     TrangThaiHoSo: '2',
+    Ben: '02',
     NamSinh: 1996,
     SinhNgay: '2026-11-20',
     TenMe: 'Lò Thị Mai',
@@ -181,7 +183,10 @@ it('takes a payment back when the citizen turns out to be exempt', async () => {
 })
 
 it('asks for a straight photo when no QR code was read', async () => {
-  const api = fakeApi({ readPaper: () => Promise.resolve([]) })
+  const api = fakeApi({
+    readPaper: () => Promise.resolve([]),
+    schema: () => Promise.resolve({ ...schema, collections: [{ ...boats, id: 'suggestions' }] }),
+  })
   await draw(<PaperReader wanted={['name']} has={() => ''} onAccept={() => undefined} />, { api })
   await screen.findByRole('textbox')
   const input = document.querySelector('input[type="file"]') as HTMLInputElement
