@@ -25,10 +25,14 @@ export function valueText(
   const list = listOf(schema, field)
   if (Array.isArray(value)) return value.length === 0 ? null : value.map((v) => codeText(list, v, language)).join('; ')
   if (typeof value === 'boolean') return value ? t('record.yes') : t('record.no')
-  if (typeof value === 'number') return showCount(value, language)
+  if (typeof value === 'number') return holdsYear(schema, field) ? String(value) : showCount(value, language)
   if (field.type === 'date') return showDate(value)
   if (field.type === 'datetime') return showMomentOf(field, value)
   return codeText(list, value, language)
+}
+
+function holdsYear(schema: Schema, { name }: Field): boolean {
+  return schema.collections.some(({ fields }) => fields.some(({ year }) => year === name))
 }
 
 /** A procedure's code stands on papers too. A word of the program, or a place in a short list, tells people nothing. */

@@ -173,7 +173,11 @@ async function editFee(values: Values, button: string) {
 it('records a payment without writing the fee again', async () => {
   const save = await editFee({ Phi: 8000 }, 'Thu phí')
   await userEvent.type(screen.getByLabelText('Số biên lai điện tử'), '0042')
-  expect(await save()).toEqual({ Luc: expect.stringMatching(/^2026-11-23/) as string, Thu: 'Lò Thị Hòa', BienLai: '0042' })
+  expect(await save()).toEqual({
+    Luc: expect.stringMatching(/^2026-11-23/) as string,
+    Thu: 'Lò Thị Hòa',
+    BienLai: '0042',
+  })
 })
 
 it('takes a payment back when the citizen turns out to be exempt', async () => {
