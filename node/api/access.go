@@ -29,7 +29,7 @@ var operationKinds = map[string]access.Kind{
 }
 
 // impersonalOperations need the right to read, but show no citizen's data.
-var impersonalOperations = []string{"procedures", "procedure", "due", "next", "suggest-accents", "reports"}
+var impersonalOperations = []string{"procedures", "procedure", "due", "next", "suggest-accents", "reports", "preview"}
 
 // trail is what is known about one request. Its methods may be called from several goroutines.
 type trail struct {

@@ -39,20 +39,26 @@ func (l *accessEvents) take() (events []access.Event) {
 	return events
 }
 
-// Every route of the OpenAPI document is tried, so a new one is covered without a change here.
+// Every route is tried, since TestSpec keeps the table of rights complete. So a new one is covered without a change here.
 func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
 	o, log := loggedOffice(t)
 	o.must(o.auth.Follow(o.staff("tinh-xem")))
 	viewer := o.signIn("thu")
 	fill := strings.NewReplacer("{c}", "petitions", "{", "", "}", "")
 	known := map[string]bool{"add-daily-backup": true} // Package backups declares it.
+	for _, item := range o.doc.Paths {
+		for _, op := range []*huma.Operation{item.Get, item.Post, item.Put, item.Patch, item.Delete} {
+			if op != nil {
+				known[op.OperationID] = true
+			}
+		}
+	}
 	for operation, right := range needs {
 		method, path, _ := strings.Cut(operation, " ")
 		item := o.doc.Paths[path]
 		op := map[string]*huma.Operation{
 			"GET": item.Get, "POST": item.Post, "PUT": item.Put, "PATCH": item.Patch, "DELETE": item.Delete,
 		}[method]
-		known[op.OperationID] = true
 		if right != schema.Read && right != schema.Write && right != schema.Manage {
 			continue
 		}

@@ -99,7 +99,7 @@ func (s *server) note(ctx context.Context, operation string, in, out any) error 
 }
 
 func rolesOf(o *officeOfficer) string {
-	text := o.Name + ": " + strings.Join(o.Roles, ", ")
+	text := o.Name + ": " + strings.Join(o.Roles, ", ") + limitsText(o.OfficerLimits)
 	if o.Left != nil {
 		text += ", " + *o.Left
 	}

@@ -340,6 +340,7 @@ func (s *server) register(mux *http.ServeMux) *huma.OpenAPI {
 	s.registerFigures(api)
 	s.registerSticks(api)
 	s.registerOffice(api)
+	s.registerLimits(api)
 	s.registerMachines(api)
 	s.registerCare(api)
 	s.registerUpdate(api)

@@ -52,6 +52,9 @@ func (s *server) changes(ctx context.Context, in *changesInput) (*answered[chang
 	}
 	out := changesAnswer{Anew: page.Anew, Position: page.Position, More: page.More}
 	for _, c := range page.Changes {
+		if c.Values != nil && !s.sight.sees(ctx, c.Collection.ID, c.Values) {
+			c.Values = nil // outside the officer's fields of work
+		}
 		out.Changes = append(out.Changes, changedOf(c))
 	}
 	return answerWith(out, err)

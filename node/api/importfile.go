@@ -190,7 +190,14 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 	}
 	context.AfterFunc(ctx, done)
 	inEnglish := tongueOf(in.request.Header.Get("Accept-Language")) == english
-	sink := imports.EngineSink{Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: job.Allow(s.viewer(ctx))}
+	allowed := job.Allow(s.viewer(ctx))
+	allow := func(stored, after map[string]any) error {
+		if err := allowed(stored, after); err != nil {
+			return err
+		}
+		return s.checkFee(ctx, job.Collection, stored, after)
+	}
+	sink := imports.EngineSink{Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow}
 	sink.Cautious, sink.Overwrite = in.Cautious, in.Overwrite
 	return s.streamed(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
 		pieces := exports.Pieces(tell)

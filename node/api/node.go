@@ -269,6 +269,8 @@ type role struct {
 	Label  label              `json:"label"`
 	Hint   label              `json:"hint" doc:"What the role is for."`
 	Rights list[schema.Right] `json:"rights" enum:"read,write,figures,manage"`
+
+	Withholds []schema.Right `json:"withholds,omitempty" enum:"export,delete,deleted,fee" nullable:"false" doc:"From a new officer."`
 }
 
 type packAnswer struct {
@@ -419,7 +421,7 @@ func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer
 		}
 	}
 	for _, r := range p.RolesAt(province) {
-		out.Roles = append(out.Roles, role{r.ID, labelOf(r.Label), labelOf(r.Hint), r.Rights})
+		out.Roles = append(out.Roles, role{r.ID, labelOf(r.Label), labelOf(r.Hint), r.Rights, r.Withholds})
 	}
 	for id, l := range p.CodeLists {
 		out.CodeLists[id] = codeListOf(l)

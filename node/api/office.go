@@ -29,6 +29,7 @@ type officeOfficer struct {
 	Left        *string      `json:"left" doc:"The day from which they don't work here, and don't sign in; null: they do."`
 	PasswordSet bool         `json:"password_set" doc:"At this machine."`
 	LastSeenMS  *int64       `json:"last_seen_ms" doc:"When they last signed in at this machine."`
+	OfficerLimits
 }
 
 // OfficerFields is what an administrator enters about an officer.
@@ -37,6 +38,7 @@ type OfficerFields struct {
 	Roles   []string `json:"roles" maxItems:"16" nullable:"false"`
 	Fields  []string `json:"fields,omitempty" maxItems:"64" nullable:"false"`
 	StandIn string   `json:"stand_in,omitempty" maxLength:"64"`
+	OfficerLimits
 }
 
 func (f OfficerFields) officer(id string) officers.Officer {
@@ -203,6 +205,7 @@ func (s *server) listOfficers(context.Context, *struct{}) (*officerListOutput, e
 
 func (s *server) officerOf(o officers.Officer) officeOfficer {
 	out := officeOfficer{ID: o.ID, Name: o.Name, Roles: o.Roles, Fields: o.Fields, StandIn: o.StandIn, Left: orNull(o.Left)}
+	out.OfficerLimits = OfficerLimits{o.Withheld, &o.FieldsOnly}
 	for _, here := range s.Auth.Officers() {
 		if here.ID == o.ID {
 			out.PasswordSet = here.PasswordSet
@@ -216,7 +219,9 @@ func (s *server) officerOf(o officers.Officer) officeOfficer {
 
 func (s *server) addOfficer(ctx context.Context, in *addOfficerInput) (*addOfficerOutput, error) {
 	by := sessionOf(ctx).Officer.Name
-	o, err := s.Office.Add(ctx, by, in.Body.officer(""))
+	o := in.Body.officer("")
+	o.Limits = in.Body.over(officers.Limits{Withheld: s.Pack().WithheldAtFirst(o.Roles)})
+	o, err := s.Office.Add(ctx, by, o)
 	if err != nil {
 		return nil, err
 	}
@@ -228,8 +233,12 @@ func (s *server) addOfficer(ctx context.Context, in *addOfficerInput) (*addOffic
 
 func (s *server) changeOfficer(ctx context.Context, in *changeOfficerInput) (*officerOutput, error) {
 	o := in.Body.officer(in.ID)
-	o.Left = in.Body.Left
-	o, err := s.Office.ChangeAs(ctx, s.Auth.Officer(sessionOf(ctx)), o)
+	before, err := s.Office.Find(in.ID)
+	if err != nil {
+		return nil, err
+	}
+	o.Left, o.Limits = in.Body.Left, in.Body.over(before.Limits)
+	o, err = s.Office.ChangeAs(ctx, s.Auth.Officer(sessionOf(ctx)), o)
 	if err != nil {
 		return nil, err
 	}

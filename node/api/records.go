@@ -343,6 +343,9 @@ func (s *server) store(ctx context.Context, c *schema.Collection, change engine.
 	if err != nil {
 		return nil, at("values.", err)
 	}
+	if err := s.checkFees(ctx, changes); err != nil {
+		return nil, err
+	}
 	// Complete has checked that the officer sees the record. What follows may reach others.
 	save := engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: changes}
 	save.Request, _ = ctx.Value(createRequest{}).(*engine.Request)
@@ -366,7 +369,11 @@ func (s *server) record(ctx context.Context, in *recordInput) (*recordOutput, er
 	if err != nil {
 		return nil, err
 	}
-	return s.read(ctx, c, id)
+	out, err := s.read(ctx, c, id)
+	if err == nil && out.Body.Deleted != nil && !out.Body.Edited {
+		err = need(ctx, schema.SeeDeleted, c)
+	}
+	return out, err
 }
 
 func recordID(s string) (crdt.RecordID, error) {

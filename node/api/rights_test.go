@@ -114,6 +114,7 @@ var needs = map[string]schema.Right{
 	"GET /api/v0/directives":      schema.Read, "GET /api/v0/directives/{id}": schema.Read,
 	"POST /api/v0/directives": schema.Write, "POST /api/v0/directives/preview": schema.Write, "PATCH /api/v0/directives/{id}": schema.Write,
 
+	"GET /api/v0/office/fields":              schema.Manage,
 	"GET /api/v0/office/officers":            schema.Manage,
 	"POST /api/v0/office/officers":           schema.Manage,
 	"PUT /api/v0/office/officers/{id}":       schema.Manage,

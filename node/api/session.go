@@ -88,7 +88,13 @@ func (s *server) require(right schema.Right) func(huma.Context, func(huma.Contex
 			}
 			return
 		}
-		next(ctx)
+		limited, err := s.withLimits(ctx, c)
+		if err != nil {
+			r, w := humago.Unwrap(ctx)
+			writeProblem(w, r, err)
+			return
+		}
+		next(limited)
 	}
 }
 
@@ -120,6 +126,7 @@ type SessionAnswer struct {
 	ByCode      bool               `json:"by_code" doc:"A code has just signed them in: a password can be set without the old one."`
 	Roles       list[string]       `json:"roles"`
 	Rights      list[schema.Right] `json:"rights" enum:"read,write,figures,manage" doc:"What needs another one is refused, and needn't be shown."`
+	Withheld    []schema.Right     `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false" doc:"Refused too."`
 
 	NextStep     string `json:"next_step,omitempty" enum:"second_factor,password,enrol" doc:"To be done before any work."`
 	IdleSeconds  int    `json:"idle_seconds,omitempty" doc:"The session ends after this long without reported activity."`
@@ -134,6 +141,10 @@ func (s *server) as(session *auth.Session) SessionAnswer {
 		Officer: officerBody{o.ID, o.Name}, PasswordSet: o.PasswordSet, ByCode: s.Auth.ByCode(session),
 		Roles: o.Roles, Rights: s.Pack().Rights(o.Roles),
 		NextStep: string(s.Auth.NextStep(session)), IdleSeconds: int(policy.Idle.Seconds()),
+	}
+	if s.Office != nil {
+		officer, _ := s.Office.Find(o.ID) // If the officers can't be read, every later request says so.
+		answer.Withheld = officer.Withheld
 	}
 	if o.SecondFactorSet {
 		answer.PrintedCodes = &o.PrintedCodes

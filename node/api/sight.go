@@ -26,7 +26,9 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 	if s.Node.Info().Role == "province" { // names in records are those of the communes' officers
 		return &schema.Viewer{Roles: me.Roles}
 	}
-	return registers.ViewerOf(me, s.Auth.Officers())
+	viewer := registers.ViewerOf(me, s.Auth.Officers())
+	viewer.Limit = limitsOf(ctx).fields
+	return viewer
 }
 
 // guarded is the engine as every route has it: a record that the request's officer may not see
@@ -41,13 +43,22 @@ var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên má
 
 func (g guarded) sees(ctx context.Context, collection string, values map[string]any) bool {
 	c, ok := g.s.Pack().Collection(collection)
-	return !ok || !beyondToken(ctx, c) && (!c.IsSecret(values) || g.s.viewer(ctx).Sees(c, values))
+	return !ok || !beyondToken(ctx, c) && (!c.IsSecret(values) && !isLimited(ctx, c) || g.s.viewer(ctx).Sees(c, values))
+}
+
+// isLimited reports whether the officer sees only those records of a collection that are in her fields of work.
+func isLimited(ctx context.Context, c *schema.Collection) bool {
+	return limitsOf(ctx).fields != nil && c.Working().Field != ""
 }
 
 // admit returns errNoRecord for a record that is kept from the officer, and notes the outcome for the access log.
 func (g guarded) admit(ctx context.Context, v *engine.View) error {
 	if !g.sees(ctx, v.Collection, v.Values) {
-		trailOf(ctx).hid(v.ID, access.ReasonRestricted)
+		reason := access.ReasonRestricted
+		if c, _ := g.s.Pack().Collection(v.Collection); isLimited(ctx, c) && !c.IsSecret(v.Values) {
+			reason = access.ReasonField
+		}
+		trailOf(ctx).hid(v.ID, reason)
 		return errNoRecord
 	}
 	trailOf(ctx).saw(g.s.Pack(), false, v)
@@ -58,7 +69,7 @@ func (g guarded) admit(ctx context.Context, v *engine.View) error {
 // that can't be read is taken for secret.
 func (g guarded) check(ctx context.Context, collection string, id crdt.RecordID) error {
 	c, ok := g.s.Pack().Collection(collection)
-	if !ok || c.Secret == nil {
+	if !ok || c.Secret == nil && !isLimited(ctx, c) {
 		return nil
 	}
 	v, err := g.Engine.Get(ctx, collection, id)
@@ -69,7 +80,10 @@ func (g guarded) check(ctx context.Context, collection string, id crdt.RecordID)
 		}
 	}
 	if node.CodeOf(err) == node.Damaged {
-		v, err = &engine.View{ID: id, Collection: collection, Values: map[string]any{c.Secret.Flag: true}}, nil
+		v, err = &engine.View{ID: id, Collection: collection, Values: map[string]any{}}, nil
+		if c.Secret != nil {
+			v.Values[c.Secret.Flag] = true
+		}
 	}
 	switch {
 	case node.CodeOf(err) == node.NotFound:
@@ -106,6 +120,13 @@ func (g guarded) History(ctx context.Context, collection string, id crdt.RecordI
 	if err := g.check(ctx, collection, id); err != nil {
 		return engine.History{}, err
 	}
+	if c, _ := g.s.Pack().Collection(collection); slices.Contains(limitsOf(ctx).withheld, schema.SeeDeleted) {
+		if _, err := g.Engine.Get(ctx, collection, id); node.CodeOf(err) == node.NotFound {
+			if err := need(ctx, schema.SeeDeleted, c); err != nil {
+				return engine.History{}, err
+			}
+		}
+	}
 	return g.Engine.History(ctx, collection, id, cursor, limit)
 }
 
@@ -134,6 +155,9 @@ func (g guarded) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, e
 			return nil, err
 		}
 	}
+	if err := g.s.checkFees(ctx, save.Changes); err != nil {
+		return nil, err
+	}
 	return g.Engine.Save(ctx, save)
 }
 
@@ -145,6 +169,13 @@ func (g guarded) inbox(ctx context.Context, items []inboxItem) []inboxItem {
 			wrote[said.Field] = said.Value
 		}
 		id, err := crdt.ParseRecordID(item.Record)
-		return err == nil && (g.check(ctx, item.Collection, id) != nil || !g.sees(ctx, item.Collection, wrote))
+		c, known := g.s.Pack().Collection(item.Collection)
+		if err != nil || !known {
+			return false
+		}
+		// One save's words don't say which field of work a record is in, so they count only while there is no record.
+		_, missing := g.Engine.Get(ctx, c.ID, id)
+		byWords := c.IsSecret(wrote) || missing != nil
+		return g.check(ctx, c.ID, id) != nil || byWords && !g.sees(ctx, c.ID, wrote)
 	})
 }

@@ -134,6 +134,7 @@ func (o *Office) values(all []Officer, f Officer) (map[string]any, error) {
 		why := node.Reason(err)
 		fault("name", why.VI, why.EN)
 	}
+	f.addLimits(values, fault)
 	if len(f.Roles) == 0 {
 		fault("roles", "hãy chọn ít nhất một vai trò", "choose one role at least")
 	}

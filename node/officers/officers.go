@@ -50,6 +50,7 @@ type Officer struct {
 	Fields  []string // of work: codes of the list LinhVuc
 	StandIn string   // the handle of who does their work while they are away
 	Left    string   // the day from which they don't work here, "2006-01-02"; empty: they do
+	Limits
 
 	record *crdt.RecordID // nil: only node.json names them
 }
@@ -79,6 +80,7 @@ type Office struct {
 
 	mu       sync.Mutex // held while officers change, and for what follows
 	followed state
+	cache    officerCache
 }
 
 // state is what the sign-in list was made of.
@@ -131,7 +133,7 @@ func (o *Office) officerOf(id crdt.RecordID, values map[string]any) Officer {
 	list := func(name string) []string { l, _ := values[name].([]string); return l }
 	return Officer{
 		ID: text(fieldID), Name: text(fieldName), Roles: list(o.rolesField()), Fields: list(fieldFields),
-		StandIn: text(fieldStandIn), Left: text(fieldLeft), record: &id,
+		StandIn: text(fieldStandIn), Left: text(fieldLeft), Limits: limitsOf(values), record: &id,
 	}
 }
 

@@ -49,6 +49,8 @@ type Role struct {
 	Rights   []Right   `yaml:"rights"`
 	Province bool      `yaml:"province"` // at a province; else at a commune
 	Oversees bool      `yaml:"oversees"` // leads the office: approves, and is the last to be told of what is late
+	// Withholds lists those of SeparateRights that a new officer with this role doesn't get at first.
+	Withholds []Right `yaml:"withholds"`
 }
 
 // RolesAt are the roles of a province's officers, or of a commune's.

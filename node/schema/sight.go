@@ -30,6 +30,8 @@ const (
 	tagAbout      Tag = "a"
 	tagDepartment Tag = "d"
 	tagHamlet     Tag = "t"
+	tagField      Tag = "f"
+	tagProcedure  Tag = "p"
 )
 
 // of returns the tags of this kind for a name or a list of names.
@@ -48,7 +50,7 @@ func (kind Tag) of(value any) (tags []Tag) {
 func (c *Collection) Tags(values map[string]any) []Tag {
 	w := c.Working()
 	tags := slices.Concat(tagHolder.of(values[c.AssignedField]), tagNamed.of(values[w.By]), tagNamed.of(values[w.With]),
-		tagDepartment.of(values[w.Department]), tagHamlet.of(values[w.Hamlet]))
+		tagDepartment.of(values[w.Department]), tagHamlet.of(values[w.Hamlet]), c.fieldTags(values))
 	if c.IsSecret(values) {
 		tags = append(append(tags, TagSecret), tagAbout.of(values[c.Secret.About])...)
 	}
@@ -59,6 +61,7 @@ func (c *Collection) Tags(values map[string]any) []Tag {
 type Viewer struct {
 	Names []string // the sign-in name, and the full name unless a colleague shares it
 	Roles []string
+	Limit *Limit // nil: she sees all fields of work
 }
 
 // Held returns the tags of what is given to the viewer.
@@ -81,10 +84,10 @@ func (v *Viewer) Cleared(s *Secret) bool { return share(v.Roles, s.Roles) }
 // Sees reports whether the viewer may see a record.
 func (v *Viewer) Sees(c *Collection, values map[string]any) bool {
 	if v == nil || !c.IsSecret(values) {
-		return true
+		return v.InFields(c, values)
 	}
 	tags := c.Tags(values)
-	return !share(tags, v.Barred()) && (v.Cleared(c.Secret) || share(tags, v.Named()))
+	return v.InFields(c, values) && !share(tags, v.Barred()) && (v.Cleared(c.Secret) || share(tags, v.Named()))
 }
 
 // Oversees reports whether one of the roles leads the whole office.

@@ -18,6 +18,9 @@ type WorkFields struct {
 	First      string   `yaml:"first"`    // the first deadline, once it has been put off
 	Approval   []string `yaml:"approval"` // statuses in which it waits for approval
 
+	// Field is a code that says which field of work a record belongs to. Its procedure says so too, if it has one.
+	Field string `yaml:"field" json:",omitempty"`
+
 	// Urgent is a bool: such a record has a short term and stands first. It is left out of JSON,
 	// from which the index of tags takes its digest.
 	Urgent string `yaml:"urgent" json:"-"`

@@ -31,6 +31,8 @@ type Scope struct {
 	Name        string         `json:"name" doc:"1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME."`
 	Rights      []schema.Right `json:"rights" enum:"read,write,figures" nullable:"false"`
 	Collections []string       `json:"collections" nullable:"false" doc:"Those that it may read or write."`
+	// A token never exports, so that right isn't among these.
+	Withheld []schema.Right `json:"withheld,omitempty" enum:"delete,deleted,fee" nullable:"false" doc:"Rights that it lacks."`
 
 	Commands  []string `json:"commands,omitempty" nullable:"false" doc:"Those that it may run on a protected machine."`
 	ExpiresMS int64    `json:"expires_ms,omitempty" doc:"When it ends. Absent: never."`
@@ -136,6 +138,9 @@ func (s Scope) String() string {
 	for _, command := range s.Commands {
 		rights = append(rights, "vungxa "+command)
 	}
+	for _, r := range s.Withheld {
+		rights = append(rights, "-"+string(r))
+	}
 	line := strings.TrimSuffix(s.Name+": "+strings.Join(rights, ", ")+"; "+strings.Join(s.Collections, ", "), "; ")
 	return line[:min(len(line), 300)]
 }
@@ -154,6 +159,13 @@ func (b *Book) checked(s Scope) (Scope, error) {
 	if slices.ContainsFunc(s.Commands, func(command string) bool { return !slices.Contains(Commands, command) }) {
 		return s, node.Errorf(node.Invalid, "Hãy chọn trong các lệnh: %s.", "choose among the commands %s",
 			strings.Join(Commands, ", "))
+	}
+	s.Withheld = slices.Compact(slices.Sorted(slices.Values(s.Withheld)))
+	for _, right := range s.Withheld {
+		if right != schema.Delete && right != schema.SeeDeleted && right != schema.ChangeFee {
+			return s, node.Errorf(node.Invalid, "Chỉ bớt được các quyền delete, deleted và fee.",
+				"only the rights delete, deleted and fee can be withheld")
+		}
 	}
 	rights := slices.Clone(s.Rights)
 	if slices.Contains(rights, schema.Write) {

@@ -33,11 +33,12 @@ type tokenNewCmd struct {
 	Collections []string       `placeholder:"ID" help:"What it may read or write, such as dossiers,petitions." vi:"Các sổ được đọc hoặc ghi, ví dụ dossiers,petitions."`
 	Commands    []string       `placeholder:"NAME" help:"Commands that it may run on a protected machine, from VUNGXA_TOKEN: audit, backup, dump, export, import, kpi, postgres." vi:"Các lệnh được chạy trên máy đã bảo vệ, qua VUNGXA_TOKEN: audit, backup, dump, export, import, kpi, postgres."`
 	Days        uint16         `placeholder:"N" help:"End the token after this many days." vi:"Mã hết hạn sau số ngày này."`
+	Without     []schema.Right `placeholder:"RIGHT" help:"Rights to withhold: delete, deleted (seeing deleted records) and fee (changing a fee)." vi:"Các quyền không cấp: delete (xóa), deleted (xem hồ sơ đã xóa), fee (sửa phí)."`
 	tokensAt
 }
 
 func (t tokenNewCmd) scope(now time.Time) *tokens.Scope {
-	scope := &tokens.Scope{Name: t.Name, Rights: t.Rights, Collections: t.Collections, Commands: t.Commands}
+	scope := &tokens.Scope{Name: t.Name, Rights: t.Rights, Collections: t.Collections, Withheld: t.Without, Commands: t.Commands}
 	if len(t.Commands) > 0 && len(t.Collections) == 0 { // The default right, read, would need collections.
 		scope.Rights = slices.DeleteFunc(scope.Rights, func(r schema.Right) bool { return r == schema.Read })
 	}

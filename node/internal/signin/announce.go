@@ -66,6 +66,9 @@ func (s *Service) announceChange(ctx context.Context, c officers.Change) error {
 	case isOwn && c.Before.Name != c.After.Name: // Records that are assigned by name would become hers.
 		text = sentence("%s đã tự đổi tên mình thành %s.", "%s has renamed their own account to %s.",
 			c.Before.Name, c.After.Name)
+	case isOwn && c.After.ExceedsLimitsOf(c.Before):
+		text = sentence("%s đã tự cấp thêm quyền hoặc lĩnh vực cho mình.",
+			"%s has granted further rights or fields of work to their own account.", c.Before.Name)
 	case leads(c.After) && !leads(c.Before):
 		text = sentence("%s đã cho %s (%s) quyền xem như lãnh đạo.", "%s has given %s (%s) a leader's access.",
 			c.By.Name, c.After.Name, c.After.ID)

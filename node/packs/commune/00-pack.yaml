@@ -13,16 +13,19 @@ pack:
   # database, Asia/Ho_Chi_Minh). Days, months and due dates are judged in it.
   utc_offset: "+07:00"
 
-# What an officer may be. Who is several may do what any of them may.
+# What an officer may be. Who is several may do what any of them may. A new officer lacks the rights that all of her
+# roles withhold, until an administrator gives them to her.
 roles:
   - id: mot-cua
     label: {vi: Một cửa, en: One-stop officer}
     hint: {vi: "Tiếp nhận, cập nhật và trả hồ sơ", en: "Receives, updates and hands over dossiers"}
     rights: [read, write, figures]
+    withholds: [delete, deleted]
   - id: chuyen-mon
     label: {vi: Chuyên môn, en: Specialist}
     hint: {vi: "Xử lý hồ sơ của lĩnh vực mình", en: "Works on the dossiers of a field"}
     rights: [read, write, figures]
+    withholds: [export, delete, deleted, fee]
   - id: lanh-dao
     label: {vi: Lãnh đạo, en: Leader}
     hint: {vi: "Xem tình hình, duyệt và giao việc", en: "Sees how things stand, approves and assigns"}
@@ -32,6 +35,7 @@ roles:
     label: {vi: Quản trị, en: Administrator}
     hint: {vi: "Quản lý cán bộ, danh mục, khóa và sao lưu; không xem được hồ sơ", en: "Manages officers, lists, keys and backups, and sees no dossiers"}
     rights: [manage]
+    withholds: [delete, deleted, fee]
   - id: tinh-quan-tri
     province: true
     label: {vi: Quản trị tỉnh, en: Administrator of the province}

@@ -116,7 +116,7 @@ collections:
     kpi: {received: NgayTiepNhan, resolved: NgayKetThucXuLy, due: NgayHenTra, closed: ["3", "7", "8", "9", "10"], waits: NgayYeuCauBoSung, complete: NgayDuGiayTo,
       dropped: {"3": {vi: Từ chối, en: Refused}, "7": {vi: Đã rút, en: Withdrawn}, "8": {vi: Đã dừng, en: Stopped}}}
     starts: "2"
-    work: {department: BoPhan, hamlet: Thon}
+    work: {department: BoPhan, hamlet: Thon, field: MaLinhVuc}
     person: {name: ChuHoSo, number: MaDoiTuong, phone: SoDienThoai, address: DiaChi, email: Email, born: NgaySinh}
     clock: {procedure: MaTTHC, elsewhere: NgayDenCoQuanGiaiQuyet, term: ThoiHan, steps: CachTinhHan, first: HenTraLanDau}
 

@@ -85,9 +85,11 @@ collections:
       - {id: 6, name: NgayThoi, label: {vi: Thôi làm việc từ ngày, en: Left on}, type: date, filter: true, sortable: true}
       - {id: 7, name: CapMa, label: {vi: Lần cuối được cấp mã đăng nhập, en: Last given a sign-in code}, type: datetime}
       - {id: 20, name: VaiTroTinh, label: {vi: Vai trò ở tỉnh, en: Roles at the province}, type: list, kind: set, kept_by: officers}
+      - {id: 30, name: KhongDuoc, label: {vi: Các quyền không có, en: Rights withheld}, type: list, kind: set}
+      - {id: 31, name: ChiLinhVuc, label: {vi: Chỉ xem lĩnh vực của mình, en: Sees only her fields}, type: bool}
     sections:
       - label: {vi: Cán bộ, en: Officer}
-        fields: [TenDangNhap, HoTen, VaiTro, LinhVuc, NguoiThay, NgayThoi, CapMa]
+        fields: [TenDangNhap, HoTen, VaiTro, KhongDuoc, ChiLinhVuc, LinhVuc, NguoiThay, NgayThoi, CapMa]
 
   - id: office_hours
     label: {vi: Giờ làm việc, en: Office hours}

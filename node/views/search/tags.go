@@ -28,7 +28,7 @@ func (s *search) tagged(tags ...schema.Tag) (all []crdt.RecordID, err error) {
 	return sorted(all), nil
 }
 
-// unseen returns the sorted ids of the records for which schema.Viewer.Sees is false.
+// unseen returns the sorted ids of the restricted records that a viewer may not see.
 func (s *search) unseen(v *schema.Viewer) ([]crdt.RecordID, error) {
 	if v == nil || s.c.Secret == nil {
 		return nil, nil
@@ -57,6 +57,13 @@ func (s *search) setsFor() (sets [][]crdt.RecordID, without []crdt.RecordID, err
 		}
 		sets = append(sets, ids)
 	}
+	if tags, limited := s.q.Viewer.Within(s.c); limited {
+		ids, err := s.tagged(tags...)
+		if err != nil {
+			return nil, nil, err
+		}
+		sets = append(sets, ids)
+	}
 	unseen, err := s.unseen(s.q.Viewer)
 	return sets, sorted(slices.Concat(without, unseen)), err
 }
@@ -67,6 +74,13 @@ func (s *search) wanted(w Work) (func(crdt.RecordID) bool, error) {
 	if err != nil {
 		return nil, err
 	}
+	fieldTags, limited := w.Viewer.Within(s.c)
+	inFields, err := s.tagged(fieldTags...)
+	if err != nil {
+		return nil, err
+	}
 	tagged, err := s.tagged(w.Tags...)
-	return func(id crdt.RecordID) bool { return !holds(unseen, id) && (w.Tags == nil || holds(tagged, id)) }, err
+	return func(id crdt.RecordID) bool {
+		return !holds(unseen, id) && (!limited || holds(inFields, id)) && (w.Tags == nil || holds(tagged, id))
+	}, err
 }

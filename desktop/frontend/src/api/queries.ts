@@ -4,7 +4,7 @@ import { keepPreviousData, QueryClient, useMutation, useQuery, useQueryClient } 
 import { createContext, useContext } from 'react'
 import type { Api } from './client'
 import { asProblem } from './problem'
-import type { Collection, Heap, InboxKind, Rec, Right, Search, Values, Whose } from './types'
+import type { Collection, Heap, InboxKind, Rec, Right, Search, SeparateRight, Values, Whose } from './types'
 
 const ApiContext = createContext<Api | null>(null)
 export const ApiProvider = ApiContext.Provider
@@ -82,6 +82,14 @@ export function useRights(): { may: (right: Right) => boolean; roles: string[]; 
   const api = useApi()
   const { data } = useQuery({ queryKey: ['session'], queryFn: api.session })
   return { may: (right) => data?.rights.includes(right) === true, roles: data?.roles ?? [], known: data !== undefined }
+}
+
+/** Whether an administrator has withheld any of these rights. In the settings' registers, only exporting can be. */
+export function useWithheld(collection: string | null, ...rights: SeparateRight[]): boolean {
+  const api = useApi()
+  const withheld = useQuery({ queryKey: ['session'], queryFn: api.session }).data?.withheld ?? []
+  const inSettings = useSchema().data?.collections.find(({ id }) => id === collection)?.place === 'settings'
+  return !inSettings && rights.some((right) => withheld.includes(right))
 }
 
 /** Whether this officer may only look at a register: by the node, by their roles, or since it has a page of its own. */

@@ -1,4 +1,4 @@
-// The access log and the daily backups.
+// The access log, the daily backups and the fields of work.
 import { at, type Http, type Run, type Schemas } from './calls'
 import type { operations } from './schema'
 
@@ -11,6 +11,7 @@ export const safetyCalls = (client: Http, run: Run) => ({
   accessLog: (query: AccessQuery) => run(client.GET('/api/v0/access', { params: { query } })),
   checkAccessLog: () => run(client.GET('/api/v0/access/check')),
   readers: (c: string, id: string) => run(client.GET('/api/v0/collections/{c}/records/{id}/readers', at({ c, id }))),
+  workFields: () => run(client.GET('/api/v0/office/fields')),
   backupAge: () => run(client.GET('/api/v0/office/backup/age')),
   dailyBackups: () => run(client.GET('/api/v0/office/backup/daily')),
   addDailyBackup: (body: NewDailyBackup) => run(client.POST('/api/v0/office/backup/daily', { body })),

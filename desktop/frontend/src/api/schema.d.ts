@@ -1160,6 +1160,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/office/fields": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The fields of work: the items of the list LinhVuc, and the fields of all procedures.
+         * @description Needs the right manage.
+         */
+        get: operations["work-fields"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/firewall": {
         parameters: {
             query?: never;
@@ -5365,6 +5385,8 @@ export interface components {
         OfficeOfficer: {
             /** @description Fields of work: codes of the list LinhVuc. */
             fields: string[];
+            /** @description She sees only the dossiers of her fields of work and those given to her. Absent: as before. */
+            fields_only?: boolean;
             /** @description The handle by which they sign in. */
             id: string;
             /**
@@ -5380,6 +5402,8 @@ export interface components {
             roles: string[];
             /** @description Handle of who stands in for them; empty: nobody. */
             stand_in: string;
+            /** @description Rights that she lacks although her roles allow them. Absent: as before, or by her roles if she is new. */
+            withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
         OfficePhase: {
             lacks: components["schemas"]["Lack"][];
@@ -5446,17 +5470,25 @@ export interface components {
         };
         OfficerChange: {
             fields?: string[];
+            /** @description She sees only the dossiers of her fields of work and those given to her. Absent: as before. */
+            fields_only?: boolean;
             /** @description As 2026-11-23; absent: they work here. */
             left?: string;
             name: string;
             roles: string[];
             stand_in?: string;
+            /** @description Rights that she lacks although her roles allow them. Absent: as before, or by her roles if she is new. */
+            withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
         OfficerFields: {
             fields?: string[];
+            /** @description She sees only the dossiers of her fields of work and those given to her. Absent: as before. */
+            fields_only?: boolean;
             name: string;
             roles: string[];
             stand_in?: string;
+            /** @description Rights that she lacks although her roles allow them. Absent: as before, or by her roles if she is new. */
+            withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
         OtherTerm: {
             term: components["schemas"]["Label"];
@@ -6631,6 +6663,8 @@ export interface components {
             id: string;
             label: components["schemas"]["Label"];
             rights: ("read" | "write" | "figures" | "manage")[];
+            /** @description From a new officer. */
+            withholds?: ("export" | "delete" | "deleted" | "fee")[];
         };
         RolloutEvent: {
             /** Format: int64 */
@@ -6836,6 +6870,8 @@ export interface components {
             /** @description 1 to 40 of a-z, 0-9, dot and hyphen. Histories say program:NAME. */
             name: string;
             rights: ("read" | "write" | "figures")[];
+            /** @description Rights that it lacks. */
+            withheld?: ("delete" | "deleted" | "fee")[];
         };
         SearchBody: {
             /** @description At a province: only the records of the commune with this code. */
@@ -6931,6 +6967,8 @@ export interface components {
             /** @description What needs another one is refused, and needn't be shown. */
             rights: ("read" | "write" | "figures" | "manage")[];
             roles: string[];
+            /** @description Refused too. */
+            withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
         Setup: {
             /** @description The machine has joined an office, and its records are coming. */
@@ -7047,6 +7085,8 @@ export interface components {
             roles: string[];
             /** @description For the header X-Vungxa-Session; keep it in this tab only. */
             secret: string;
+            /** @description Refused too. */
+            withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
         Silence: {
             /** @enum {string} */
@@ -7502,6 +7542,8 @@ export interface components {
             /** Format: int64 */
             revoked_ms?: number;
             rights: ("read" | "write" | "figures")[];
+            /** @description Rights that it lacks. */
+            withheld?: ("delete" | "deleted" | "fee")[];
         };
         TokenCollection: {
             id: string;
@@ -7621,6 +7663,12 @@ export interface components {
             size: number;
             /** Format: int64 */
             well: number;
+        };
+        WorkField: {
+            /** @description For an officer's fields. */
+            code: string;
+            /** @description In Vietnamese. */
+            name: string;
         };
         Written: {
             /** Format: int64 */
@@ -9977,6 +10025,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Promise"][];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "work-fields": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WorkField"][];
                 };
             };
             /** @description A problem */

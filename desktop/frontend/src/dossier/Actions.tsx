@@ -45,7 +45,7 @@ export function Actions({ record, take }: { record: Rec; take: (move: Move) => v
           {others.length > 0 && <Menu.Divider />}
           {takeBack.title !== null && <Menu.Item onClick={takeBack.ask}>{takeBack.title}</Menu.Item>}
           <Menu.Item onClick={edit}>{t('dossier.changeProcedure')}</Menu.Item>
-          <Menu.Item onClick={deletion.ask}>{t('deleted.delete')}</Menu.Item>
+          {deletion.allowed && <Menu.Item onClick={deletion.ask}>{t('deleted.delete')}</Menu.Item>}
         </Menu.Dropdown>
       </Menu>
       {next !== undefined && (

@@ -1,5 +1,6 @@
 // One dossier: who asks for what, how far it has got, what is missing, what to do next, and what has happened.
 import { useState, type ReactNode } from 'react'
+import { ReadersPanel } from '../access/ReadersPanel'
 import type { Field, Move, Rec } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
@@ -67,6 +68,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
           <Details {...dossier} />
           <Links {...dossier} />
           <HistoryPanel {...dossier} />
+          <ReadersPanel collection={collection} record={record} />
         </div>
         <div className={css.column}>
           <Story {...dossier} />

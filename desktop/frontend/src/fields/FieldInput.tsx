@@ -1,6 +1,7 @@
 // The input of any field of any pack, chosen by the field's type and list alone.
 import { Autocomplete, MultiSelect, Select, TagsInput, Textarea, TextInput } from '@mantine/core'
 import { memo } from 'react'
+import { useWithheld } from '../api/queries'
 import type { CodeList, Collection, Field } from '../api/types'
 import { pick, useWords } from '../i18n'
 import { dateKind, isDayKind, splitLines } from '../schema/fields'
@@ -23,7 +24,22 @@ type InputProps = Omit<FieldInputProps, 'onType'> & { onType: (typed: string) =>
 export const inputId = (name: string) => `field-${name}`
 
 /** Memoised: a key pressed in one field of a long form draws that field alone. */
-export const FieldInput = memo(function FieldInput({ onType, ...rest }: FieldInputProps) {
+export const FieldInput = memo(function FieldInput(props: FieldInputProps) {
+  const { fee } = props.collection
+  const isFee = props.field.name === fee?.amount || props.field.name === fee?.exemption
+  return isFee ? <FeeInput {...props} /> : <AnyInput {...props} />
+})
+
+/** An officer who may not change fees sees the amount, and can't type in it. */
+function FeeInput(props: FieldInputProps) {
+  return (
+    <fieldset disabled={useWithheld(props.collection.id, 'fee')} style={{ display: 'contents' }}>
+      <AnyInput {...props} />
+    </fieldset>
+  )
+}
+
+function AnyInput({ onType, ...rest }: FieldInputProps) {
   const { field, list } = rest
   const props: InputProps = { ...rest, onType: (typed) => onType(field.name, typed) }
   if (field.type === 'date' || field.type === 'datetime') return <DayInput {...props} />
@@ -34,7 +50,7 @@ export const FieldInput = memo(function FieldInput({ onType, ...rest }: FieldInp
   // Officers, departments and hamlets are chosen: a mistyped name would remind nobody.
   const chosen = list.records !== undefined && field.type === 'code'
   return list.open && !chosen ? <SuggestionInput {...props} list={list} /> : <ChoiceInput {...props} list={list} />
-})
+}
 
 /** What every input shares: its label, hint, error and the name that errors point to. */
 function useCommon({ field, error }: InputProps, format?: string) {

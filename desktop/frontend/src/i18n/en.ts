@@ -4,8 +4,8 @@ import { aiEn } from './ai'
 import { copiesEn } from './copies'
 import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
-import { accessEn, dailyEn } from './safety'
 import { protectionEn } from './protection'
+import { accessEn, dailyEn, limitsEn } from './safety'
 import { updateEn } from './update'
 import { figuresEn } from './figures'
 import { filesEn } from './files'
@@ -388,6 +388,7 @@ export const en: typeof vi = {
   protect: protectionEn,
   access: accessEn,
   daily: dailyEn,
+  limits: limitsEn,
   ...membersEn,
   ...officesEn,
   ...watchEn,

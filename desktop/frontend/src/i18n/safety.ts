@@ -1,4 +1,4 @@
-// The access log and the daily backups, in both languages.
+// The access log, the daily backups and officers' limits, in both languages.
 export const accessVi = {
   at: 'Lúc',
   who: 'Ai',
@@ -129,4 +129,32 @@ export const dailyEn: typeof dailyVi = {
   communes_other: '{{count}} communes have no backup, or only an old one.',
   communesShow: 'Show them',
   communesSearch: 'backup missing',
+}
+
+export const limitsVi = {
+  rights: 'Quyền riêng',
+  right: {
+    export: 'Xuất dữ liệu ra tệp',
+    delete: 'Xóa và khôi phục hồ sơ',
+    deleted: 'Xem hồ sơ đã xóa',
+    fee: 'Sửa hoặc miễn phí, lệ phí',
+  },
+  fieldsOnly: 'Chỉ xem hồ sơ thuộc lĩnh vực phụ trách',
+  fieldsOnlyHint: 'Hồ sơ được giao cho cán bộ này thì vẫn xem được. Các sổ khác không bị giới hạn.',
+  needField: 'Hãy chọn ít nhất một lĩnh vực.',
+  askColleague: 'Hãy nhờ người có quyền xóa và khôi phục hồ sơ.',
+}
+
+export const limitsEn: typeof limitsVi = {
+  rights: 'Separate rights',
+  right: {
+    export: 'Export data to files',
+    delete: 'Delete and restore records',
+    deleted: 'See deleted records',
+    fee: 'Change or waive fees',
+  },
+  fieldsOnly: 'Sees only the dossiers of these fields',
+  fieldsOnlyHint: 'Dossiers that are assigned to this officer stay visible. Other registers aren’t limited.',
+  needField: 'Choose at least one field of work.',
+  askColleague: 'Ask someone who may delete and restore records.',
 }

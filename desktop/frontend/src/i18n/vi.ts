@@ -4,8 +4,8 @@ import { aiVi } from './ai'
 import { copiesVi } from './copies'
 import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
-import { accessVi, dailyVi } from './safety'
 import { protectionVi } from './protection'
+import { accessVi, dailyVi, limitsVi } from './safety'
 import { updateVi } from './update'
 import { figuresVi } from './figures'
 import { filesVi } from './files'
@@ -377,6 +377,7 @@ export const vi = {
   protect: protectionVi,
   access: accessVi,
   daily: dailyVi,
+  limits: limitsVi,
   ...membersVi,
   ...officesVi,
   ...watchVi,

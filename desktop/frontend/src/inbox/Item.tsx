@@ -1,7 +1,7 @@
 // One thing that waits for a person: what happened, in a sentence, and the ways to settle it.
 import { Button } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
-import { useApi, useExistence } from '../api/queries'
+import { useApi, useExistence, useWithheld } from '../api/queries'
 import type { Collection, InboxItem, Said, Schema, Values } from '../api/types'
 import { useNotice } from '../app/notices'
 import { Link, navigate, paths } from '../app/router'
@@ -173,6 +173,7 @@ function EditedActions({ item, title }: { item: InboxItem; title: string }) {
     notice(record.deleted === undefined ? t('deleted.restored') : t('deleted.kept'), title)
     focusHeading()
   })
+  if (useWithheld(item.collection, 'delete', 'deleted')) return t('limits.askColleague')
   const of = { collection: item.collection, id: item.record, version: item.version }
   const go = (to: 'remove' | 'restore') => {
     if (!existence.isPending) existence.mutate({ to, of })

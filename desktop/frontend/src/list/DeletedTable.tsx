@@ -1,7 +1,7 @@
 // A register's deleted records, the newest deletion first: who deleted which, when, and the way back.
 import { Button } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { useExistence } from '../api/queries'
+import { useExistence, useWithheld } from '../api/queries'
 import type { Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { paths } from '../app/router'
@@ -16,6 +16,7 @@ type Props = CollectionProps & { records: Rec[]; readOnly: boolean; onOpen: (id:
 export function DeletedTable({ collection, records, readOnly, onOpen, footer }: Props) {
   const { t, label } = useWords()
   const notice = useNotice()
+  const mayRestore = !useWithheld(collection.id, 'delete') && !readOnly
   const existence = useExistence((record) => {
     notice(t('deleted.restored'), record.title)
     document.querySelector<HTMLElement>('h1')?.focus() // the button is gone with its row
@@ -39,7 +40,7 @@ export function DeletedTable({ collection, records, readOnly, onOpen, footer }: 
       header: '',
       kind: 'actions',
       cell: (record) =>
-        !readOnly &&
+        mayRestore &&
         record.damaged !== true && (
           <Button
             variant="default"

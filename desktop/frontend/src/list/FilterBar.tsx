@@ -2,7 +2,7 @@
 import { Button, NativeSelect, Select } from '@mantine/core'
 import { useState } from 'react'
 import { SuggestionMark } from '../ai/Suggested'
-import { useNode } from '../api/queries'
+import { useNode, useWithheld } from '../api/queries'
 import { useAtCentre } from '../centre/level'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
@@ -118,6 +118,7 @@ function Toggles({ collection, state, set, reset, atProvince }: PartProps) {
       {name}
     </button>
   )
+  const seesDeleted = !useWithheld(collection.id, 'deleted')
   const concerning = state.whose === 'concerning'
   return (
     <div className={css.bar}>
@@ -132,7 +133,7 @@ function Toggles({ collection, state, set, reset, atProvince }: PartProps) {
           !atProvince &&
           collection.assigned !== undefined &&
           toggle(t('whose.concerning'), concerning, { whose: concerning ? null : 'concerning' })}
-        {toggle(t('deleted.filter'), state.deleted, { deleted: !state.deleted })}
+        {(seesDeleted || state.deleted) && toggle(t('deleted.filter'), state.deleted, { deleted: !state.deleted })}
       </div>
       {!state.deleted && collection.place === undefined && (
         <Switch<ListState['view']>

@@ -8,6 +8,7 @@ import { dayMs, officeOffsetMs, readDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { byWhom } from '../settings/ActsPage'
+import { SeparateRights } from '../settings/OfficerLimits'
 import { Part } from '../settings/Part'
 import { useSetting } from '../settings/queries'
 import { DateField } from '../ui/DateField'
@@ -111,6 +112,9 @@ function useChange<T>(change: () => Promise<T>) {
   return useWrite(['office'], change, { gcTime: 0 })
 }
 
+/** The separate rights of a token. A new one has none of them until they are ticked. */
+const separate: NonNullable<TokenScope['withheld']> = ['delete', 'deleted', 'fee']
+
 function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void }) {
   const { t } = useWords()
   const api = useApi()
@@ -120,13 +124,14 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
   const [name, setName] = useState('')
   const [rights, setRights] = useState<TokenScope['rights']>(['read'])
   const [collections, setCollections] = useState<string[]>([])
+  const [withheld, setWithheld] = useState(separate)
   const reads = rights.some((right) => right !== 'figures')
   const [until, setUntil] = useState('')
   const [tried, setTried] = useState(false)
   const lastDay = readDay(until, useNow() ?? 0)
   const wrongDay = until.trim() !== '' && lastDay === null
   const expiry = lastDay === null ? {} : { expires_ms: Date.parse(lastDay) + dayMs - officeOffsetMs - 1 }
-  const scope = { name: name.trim(), rights, collections: reads ? collections : [], ...expiry }
+  const scope = { name: name.trim(), rights, collections: reads ? collections : [], withheld, ...expiry }
   const make = useChange(() => once(scope, (key) => api.makeToken(scope, key)))
   const submit = () => {
     setTried(true)
@@ -169,6 +174,13 @@ function NewToken({ offered, onDone }: { offered: Offered; onDone: () => void })
           ))}
         </div>
       </Checkbox.Group>
+      {reads && (
+        <SeparateRights
+          rights={rights.includes('write') ? separate : ['deleted']}
+          withheld={withheld}
+          onChange={(next) => setWithheld(rights.includes('write') ? next : ['delete', 'fee', ...next])}
+        />
+      )}
       {reads && (
         <Checkbox.Group
           label={t('programs.collections')}

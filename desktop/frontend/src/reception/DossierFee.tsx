@@ -3,7 +3,7 @@
 import { Button } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { useApi, useSaveValues } from '../api/queries'
+import { useApi, useSaveValues, useWithheld } from '../api/queries'
 import type { Collection, Preview, Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { useMoney } from '../copies/money'
@@ -27,13 +27,14 @@ export function DossierFee({ collection, record, readOnly }: Props) {
   // Without the exemption, so that the amount is known if it is taken back.
   const values = Object.fromEntries(Object.entries(record.values).filter(([name]) => name !== fields?.exemption))
   const preview = usePreview(collection.id, values, fields !== undefined && !readOnly)
+  const fixed = useWithheld(collection.id, 'fee')
   if (fields === undefined) return null
   const text = (name: string) => String(record.values[name] ?? '')
   const amount = text(fields.amount) === '' ? null : Number(text(fields.amount))
   const paid = text(fields.paid) !== ''
   const quoted = preview?.fee ?? null
   const toPay = !paid && (amount ?? quoted ?? 0) > 0
-  const button = !readOnly && (
+  const button = !readOnly && (!fixed || toPay || amount === null) && (
     <Button variant="default" size="compact-sm" onClick={() => setEditing(true)}>
       {t(toPay ? 'fee.take' : amount === null ? 'fee.enter' : 'fee.edit')}
     </Button>
@@ -114,7 +115,13 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
       disabled={now === null || officer === undefined || lacksAmount(draft, quoted)}
       onSubmit={submit}
     >
-      <FeeInputs collection={collection} draft={draft} set={setDraft} preview={preview} />
+      <FeeInputs
+        collection={collection}
+        draft={draft}
+        set={setDraft}
+        preview={preview}
+        recorded={text(fields.amount) !== ''}
+      />
     </FormDialog>
   )
 }

@@ -1,7 +1,7 @@
 // The inputs for a fee: its amount, an exemption, and its payment.
 import { Autocomplete, Checkbox, TextInput } from '@mantine/core'
 import { useState } from 'react'
-import { useSchema } from '../api/queries'
+import { useSchema, useWithheld } from '../api/queries'
 import type { Collection, Preview } from '../api/types'
 import { useMoney } from '../copies/money'
 import { useWords } from '../i18n'
@@ -15,14 +15,17 @@ type Props = {
   draft: FeeDraft
   set: (draft: FeeDraft) => void
   preview: Preview | undefined
+  /** The dossier has an amount already. */
+  recorded?: boolean
 }
 
-export function FeeInputs({ collection, draft, set, preview }: Props) {
+export function FeeInputs({ collection, draft, set, preview, recorded = false }: Props) {
   const { t } = useWords()
   const { bare } = useMoney()
   const reasons = useSchema().data?.code_lists[findField(collection, collection.fee?.exemption ?? '')?.list ?? '']
   const quoted = preview?.fee ?? null
   const exempt = draft.exemption.trim() !== ''
+  const fixed = useWithheld(collection.id, 'fee')
   return (
     <>
       <div className={css.grid}>
@@ -31,7 +34,7 @@ export function FeeInputs({ collection, draft, set, preview }: Props) {
           label={t('fee.amount')}
           inputMode="numeric"
           autoComplete="off"
-          disabled={exempt}
+          disabled={exempt || (fixed && (recorded || quoted !== null))}
           placeholder={bare(quoted)}
           value={exempt ? '0' : draft.amount}
           error={lacksAmount(draft, quoted) ? t('fee.badAmount') : undefined}
@@ -40,6 +43,7 @@ export function FeeInputs({ collection, draft, set, preview }: Props) {
         <Autocomplete
           name="fee-exemption"
           label={t('fee.exemption')}
+          disabled={fixed}
           openOnFocus={false}
           maxLength={200}
           data={(reasons?.items ?? []).map(({ code }) => code)}

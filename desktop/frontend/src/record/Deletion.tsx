@@ -2,7 +2,7 @@
 // hidden, and comes back by one button.
 import { Button } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
-import { useExistence } from '../api/queries'
+import { useExistence, useWithheld } from '../api/queries'
 import type { Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { useShortcuts } from '../app/shortcuts'
@@ -16,7 +16,8 @@ import css from './record.module.css'
 
 export function DeleteButton({ record }: { record: Rec }) {
   const { t } = useWords()
-  const { ask, dialog } = useDeletion(record)
+  const { allowed, ask, dialog } = useDeletion(record)
+  if (!allowed) return null
   return (
     <>
       <Button variant="default" onClick={ask} leftSection={<Icon name="trash" />} aria-keyshortcuts="Delete">
@@ -36,7 +37,8 @@ export function useDeletion(record: Rec) {
     setAsking(false)
     notice(t('deleted.done'), t('deleted.doneHint'))
   })
-  useShortcuts({ Delete: () => setAsking(true) })
+  const allowed = !useWithheld(record.collection, 'delete')
+  useShortcuts(allowed ? { Delete: () => setAsking(true) } : {})
   const close = () => setAsking(false)
   const dialog = (
     <Dialog opened={asking} onClose={close} title={t('deleted.ask')}>
@@ -59,7 +61,7 @@ export function useDeletion(record: Rec) {
       </div>
     </Dialog>
   )
-  return { ask: () => setAsking(true), dialog }
+  return { allowed, ask: () => setAsking(true), dialog }
 }
 
 /** What stands above a deleted record: who deleted it, and the ways on. */
@@ -70,6 +72,7 @@ export function DeletedNote({ record, readOnly }: { record: Rec; readOnly: boole
     notice(saved.deleted === undefined ? t('deleted.restored') : t('deleted.kept'))
     document.querySelector<HTMLElement>('h1')?.focus()
   })
+  const mayRestore = !useWithheld(record.collection, 'delete', 'deleted')
   const first = useFocusOnce(record.deleted !== undefined)
   if (record.deleted === undefined) return null
   const { officer, device_name, at_ms } = record.deleted
@@ -83,7 +86,8 @@ export function DeletedNote({ record, readOnly }: { record: Rec; readOnly: boole
         <p>{edited ? t('deleted.editedSince') : t('deleted.until')}</p>
         {readOnly && <p>{t('inbox.readOnly')}</p>}
         {existence.isError && <ProblemNote error={existence.error} title={t('problem.notSaved')} />}
-        {!readOnly && (
+        {!readOnly && !mayRestore && <p>{t('limits.askColleague')}</p>}
+        {!readOnly && mayRestore && (
           <div className={css.noteButtons}>
             <Button ref={first} onClick={() => go('restore')}>
               {edited ? t('inbox.restore') : t('deleted.restore')}

@@ -1,19 +1,18 @@
 // Who works at the office. Nobody is taken away: who leaves keeps their name beside what they saved.
-import { Button, Checkbox, MultiSelect, Select, TextInput } from '@mantine/core'
+import { Button, Checkbox, Select, TextInput } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import { useApi, useNode } from '../api/queries'
 import type { OfficeOfficer, OfficerFields, Schema, SignInCode } from '../api/types'
 import { useNotice } from '../app/notices'
-import { EmptyListOffer } from '../fields/FillList'
-import { byFolded } from '../format/fold'
 import { officeDay, showDate, showMoment } from '../format/time'
-import { pick, useWords } from '../i18n'
+import { useWords } from '../i18n'
 import { Dialog } from '../ui/Dialog'
 import { Form } from '../ui/Form'
 import { Icon } from '../ui/icons'
 import { Table, type Column } from '../ui/Table'
+import { OfficerLimits, type Limits } from './OfficerLimits'
 import { Part } from './Part'
 import { useSetting } from './queries'
 import css from './settings.module.css'
@@ -148,13 +147,15 @@ type FormProps = {
 }
 
 function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
-  const { t, label, language } = useWords()
+  const { t, label } = useWords()
   const api = useApi()
   const once = useSendOnce()
   const client = useQueryClient()
   const [name, setName] = useState(officer?.name ?? '')
   const [roles, setRoles] = useState(officer?.roles ?? [])
   const [fields, setFields] = useState(officer?.fields ?? [])
+  const [limits, setLimits] = useState<Limits>({})
+  const atProvince = useNode().data?.role === 'province'
   const [standIn, setStandIn] = useState(officer?.stand_in ?? '')
   const [tried, setTried] = useState(false)
   const change = useSaveOfficer(onDone)
@@ -168,7 +169,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
   const submit = () => {
     setTried(true)
     if (name.trim() === '' || roles.length === 0) return
-    const said = { name: name.trim(), roles, fields, stand_in: standIn }
+    const said = { name: name.trim(), roles, fields, stand_in: standIn, ...limits }
     if (officer === null) add.mutate(said)
     else change.mutate({ ...said, id: officer.id, ...(officer.left === null ? {} : { left: officer.left }) })
   }
@@ -198,18 +199,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
           <Checkbox key={role.id} value={role.id} label={label(role.label)} description={label(role.hint)} mt={6} />
         ))}
       </Checkbox.Group>
-      <MultiSelect
-        label={t('officers.fields')}
-        data={(schema.code_lists.LinhVuc?.items ?? []).map((item) => ({
-          value: item.code,
-          label: pick(item.label, language),
-        }))}
-        value={fields}
-        onChange={setFields}
-        searchable
-        filter={byFolded}
-      />
-      <EmptyListOffer list="LinhVuc" />
+      <OfficerLimits {...{ schema, officer, roles, fields, setFields, limits, setLimits, atProvince }} />
       <Select
         label={t('officers.standIn')}
         placeholder={t('officers.nobody')}

@@ -23,6 +23,7 @@ type Listing =
   | 'keys'
   | 'backups'
   | 'dailyBackups'
+  | 'workFields'
   | 'update'
   | 'tokens'
   | 'acts'

@@ -91,6 +91,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     runDailyBackups: vi.fn(refuse),
     accessLog: vi.fn(refuse),
     checkAccessLog: vi.fn(refuse),
+    workFields: vi.fn(() => Promise.resolve([])),
     readers: vi.fn(refuse),
     provinces: vi.fn(() => Promise.resolve([])),
     foundProvince: vi.fn(refuse),

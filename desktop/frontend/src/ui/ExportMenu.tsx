@@ -1,6 +1,7 @@
 // The one menu by which a list goes to the printer or into a file.
 import { Button, Menu } from '@mantine/core'
 import type { ReactNode } from 'react'
+import { useWithheld } from '../api/queries'
 import type { Format, Made, Watch, Written } from '../api/sheets'
 import { useNotice } from '../app/notices'
 import { showCount } from '../format/number'
@@ -31,6 +32,7 @@ const formats: Format[] = ['xlsx', 'csv']
 export function ExportMenu({ title, offers, scope, onPrint, children }: Props) {
   const { t, language } = useWords()
   const notice = useNotice()
+  const mayExport = !useWithheld(null, 'export')
   const work = useWork(async ({ offer, format }: { offer: Offer; format: Format }, watch) => {
     const { result, file, cut = false } = await offer.make(format, watch)
     saveFile(file, fileName(title, format))
@@ -40,6 +42,8 @@ export function ExportMenu({ title, offers, scope, onPrint, children }: Props) {
         : t(cut ? 'sheets.cut' : 'sheets.exported', { n: showCount(result.rows, language) }),
     )
   })
+  if (!mayExport && onPrint === undefined && !children) return null
+  const name = onPrint === undefined ? 'sheets.export' : 'table.printOrExport'
   return (
     <>
       {work.isPending && work.progress.done < work.progress.total && (
@@ -48,7 +52,7 @@ export function ExportMenu({ title, offers, scope, onPrint, children }: Props) {
       <Menu position="bottom-end">
         <Menu.Target>
           <Button variant="default" rightSection={<Icon name="down" size={12} />}>
-            {t(onPrint === undefined ? 'sheets.export' : 'table.printOrExport')}
+            {t(mayExport || children ? name : 'table.print')}
           </Button>
         </Menu.Target>
         <Menu.Dropdown>
@@ -58,7 +62,7 @@ export function ExportMenu({ title, offers, scope, onPrint, children }: Props) {
             </Menu.Label>
           )}
           {onPrint !== undefined && <Menu.Item onClick={onPrint}>{t('table.print')}</Menu.Item>}
-          {offers.map((offer) => (
+          {(mayExport ? offers : []).map((offer) => (
             <div key={offer.name} role="group" aria-label={offer.name}>
               <Menu.Label c="var(--ink-soft)">{offer.name}</Menu.Label>
               {formats.map((format) => (

@@ -1,0 +1,74 @@
+// The part of an officer's form that narrows her roles: the separate rights, and her fields of work.
+import { Checkbox, MultiSelect } from '@mantine/core'
+import type { OfficeOfficer, OfficerFields, Schema, SeparateRight } from '../api/types'
+import { byFolded } from '../format/fold'
+import { useWords } from '../i18n'
+import { useSetting } from './queries'
+
+/** Only what the administrator has touched. The node keeps the rest, or chooses it by the roles of a new officer. */
+export type Limits = Pick<OfficerFields, 'withheld' | 'fields_only'>
+
+const all: SeparateRight[] = ['export', 'delete', 'deleted', 'fee']
+
+type RightsProps<Right> = { rights: Right[]; withheld: Right[]; onChange: (withheld: Right[]) => void }
+
+/** A tick gives a right, although the node stores those that are withheld. */
+export function SeparateRights<Right extends SeparateRight>({ rights, withheld, onChange }: RightsProps<Right>) {
+  const { t } = useWords()
+  return (
+    <Checkbox.Group
+      label={t('limits.rights')}
+      value={rights.filter((right) => !withheld.includes(right))}
+      onChange={(given) => onChange(rights.filter((right) => !given.includes(right)))}
+    >
+      {rights.map((right: SeparateRight) => (
+        <Checkbox key={right} value={right} label={t(`limits.right.${right}`)} mt={6} />
+      ))}
+    </Checkbox.Group>
+  )
+}
+
+type Props = {
+  schema: Schema
+  officer: OfficeOfficer | null
+  roles: string[]
+  fields: string[]
+  setFields: (fields: string[]) => void
+  limits: Limits
+  setLimits: (limits: Limits) => void
+  atProvince: boolean
+}
+
+export function OfficerLimits({ schema, officer, roles, fields, setFields, limits, setLimits, atProvince }: Props) {
+  const { t } = useWords()
+  const known = useSetting('workFields').data ?? []
+  const chosen = schema.roles.filter(({ id }) => roles.includes(id))
+  const atFirst = all.filter((right) => chosen.every(({ withholds }) => withholds?.includes(right)))
+  const withheld = limits.withheld ?? (officer === null ? atFirst : (officer.withheld ?? []))
+  const fieldsOnly = limits.fields_only ?? officer?.fields_only ?? false
+  const unlisted = fields.filter((field) => !known.some(({ code }) => code === field))
+  return (
+    <>
+      <SeparateRights rights={all} withheld={withheld} onChange={(next) => setLimits({ ...limits, withheld: next })} />
+      {!atProvince && (
+        <>
+          <MultiSelect
+            label={t('officers.fields')}
+            data={[...known.map(({ code, name }) => ({ value: code, label: name })), ...unlisted]}
+            value={fields}
+            onChange={setFields}
+            searchable
+            filter={byFolded}
+            error={fieldsOnly && fields.length === 0 && t('limits.needField')}
+          />
+          <Checkbox
+            label={t('limits.fieldsOnly')}
+            description={t('limits.fieldsOnlyHint')}
+            checked={fieldsOnly}
+            onChange={(event) => setLimits({ ...limits, fields_only: event.currentTarget.checked })}
+          />
+        </>
+      )}
+    </>
+  )
+}

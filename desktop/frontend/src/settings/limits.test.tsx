@@ -1,0 +1,50 @@
+import { screen, waitFor } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../api/client'
+import type { Schema } from '../api/types'
+import { DeleteButton } from '../record/Deletion'
+import { boat, schema } from '../testing/pack'
+import { draw, fakeApi } from '../testing/render'
+import { ExportMenu } from '../ui/ExportMenu'
+import { OfficersPage } from './OfficersPage'
+
+const words = (text: string) => ({ vi: text, en: text })
+const office: Schema = {
+  ...schema,
+  roles: [
+    { id: 'a', label: words('Chuyên môn'), hint: words(''), rights: ['read'], withholds: ['export', 'delete'] },
+    { id: 'b', label: words('Một cửa'), hint: words(''), rights: ['read'], withholds: ['delete'] },
+  ],
+}
+
+it('proposes the rights of a new officer by her roles, and sends what the administrator changes', async () => {
+  const addOfficer = vi.fn<Api['addOfficer']>(() => new Promise(() => {}))
+  const api = fakeApi({ addOfficer, officeOfficers: () => Promise.resolve([]) })
+  await draw(<OfficersPage schema={office} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: /^Thêm cán bộ/ }))
+  await userEvent.type(await screen.findByLabelText('Họ tên'), 'Hoa')
+  const exports = screen.getByLabelText<HTMLInputElement>('Xuất dữ liệu ra tệp')
+  await userEvent.click(screen.getByLabelText('Chuyên môn'))
+  expect(exports.checked).toBe(false)
+  await userEvent.click(screen.getByLabelText('Một cửa'))
+  expect(exports.checked).toBe(true)
+  await userEvent.click(screen.getByLabelText('Sửa hoặc miễn phí, lệ phí'))
+  await userEvent.type(screen.getByLabelText('Họ tên'), '{Enter}')
+  expect(addOfficer.mock.calls[0]?.[0]).toMatchObject({ roles: ['a', 'b'], withheld: ['delete', 'fee'] })
+})
+
+it('hides exporting and deleting from an officer who may not', async () => {
+  const signedIn = await fakeApi().session()
+  const api = fakeApi({ session: () => Promise.resolve({ ...signedIn, withheld: ['export', 'delete'] }) })
+  const buttons = (
+    <>
+      <ExportMenu title="Sổ" offers={[{ name: 'Sổ', make: vi.fn() }]} />
+      <DeleteButton record={boat()} />
+    </>
+  )
+  await draw(buttons, { api })
+  await waitFor(() => expect(screen.queryAllByRole('button')).toEqual([]))
+  await userEvent.keyboard('{Delete}')
+  expect(screen.queryByRole('dialog')).toBeNull()
+})

@@ -1,0 +1,210 @@
+package api
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"net/http"
+	"slices"
+
+	"github.com/danielgtaylor/huma/v2"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/officers"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// This file applies what an administrator has withheld from an officer or a token: the separate rights, and the
+// dossiers outside an officer's fields of work.
+
+// fieldsOfWork is the code list that officers' and dossiers' fields of work come from.
+const fieldsOfWork = "LinhVuc"
+
+// separateRights are the rights that an operation needs beside the one that it is registered with.
+var separateRights = map[string][]schema.Right{
+	"export-list":  {schema.Export},
+	"export-table": {schema.Export},
+	"deleted":      {schema.SeeDeleted},
+	"delete":       {schema.Delete},
+	"restore":      {schema.Delete, schema.SeeDeleted},
+}
+
+var withheldErrors = map[schema.Right]error{
+	schema.Export:     withheldError("xuất dữ liệu", "export data"),
+	schema.Delete:     withheldError("xóa hoặc khôi phục hồ sơ", "delete or restore records"),
+	schema.SeeDeleted: withheldError("xem hồ sơ đã xóa", "see deleted records"),
+	schema.ChangeFee:  withheldError("sửa hoặc miễn phí, lệ phí", "change or waive a fee"),
+}
+
+func withheldError(vi, en string) error {
+	return node.Errorf(node.Forbidden, "Bạn không có quyền %[1]s. Hãy hỏi người quản trị.",
+		"you have no right to %[2]s; ask the administrator", vi, en)
+}
+
+// callerLimits are worked out once for each request.
+type callerLimits struct {
+	withheld []schema.Right
+	fields   *schema.Limit // nil: all fields of work
+}
+
+type limitsKey struct{}
+
+// limitsOf returns no limits for the command line.
+func limitsOf(ctx context.Context) callerLimits {
+	limits, _ := ctx.Value(limitsKey{}).(callerLimits)
+	return limits
+}
+
+// withLimits adds the caller's limits to a request, and refuses an operation that needs a withheld right.
+func (s *server) withLimits(ctx huma.Context, c *schema.Collection) (huma.Context, error) {
+	limits, err := s.findLimits(ctx.Context())
+	if err != nil {
+		return nil, err
+	}
+	ctx = huma.WithValue(ctx, limitsKey{}, limits)
+	for _, right := range separateRights[ctx.Operation().OperationID] {
+		if err := need(ctx.Context(), right, c); err != nil {
+			return nil, err
+		}
+	}
+	return ctx, nil
+}
+
+func (s *server) findLimits(ctx context.Context) (callerLimits, error) {
+	if program := programOf(ctx); program != nil {
+		return callerLimits{withheld: program.Withheld}, nil
+	}
+	if s.Office == nil {
+		return callerLimits{}, nil
+	}
+	officer, err := s.Office.Find(sessionOf(ctx).Officer.ID)
+	limits := callerLimits{withheld: officer.Withheld}
+	if err == nil && officer.FieldsOnly {
+		limits.fields, err = s.limitTo(officer.Fields)
+	}
+	return limits, err
+}
+
+// limitTo returns the limit to some fields of work. Each is an item of the code list, or the name of procedures' field.
+func (s *server) limitTo(fields []string) (*schema.Limit, error) {
+	names := map[string]bool{}
+	for _, field := range fields {
+		names[schema.Fold(field)] = true
+		if item, listed := s.Pack().CodeLists[fieldsOfWork].Item(field); listed {
+			names[schema.Fold(item.Label.VI)] = true
+		}
+	}
+	byField, err := s.desk().ProceduresByField()
+	var procedures []string
+	for name, codes := range byField {
+		if names[schema.Fold(name)] {
+			procedures = append(procedures, codes...)
+		}
+	}
+	return schema.NewLimit(fields, procedures), err
+}
+
+// need refuses a caller from whom a right is withheld, and tells the access log why. c may be nil. The settings are
+// governed by the right to manage, so only exporting them can be withheld.
+func need(ctx context.Context, right schema.Right, c *schema.Collection) error {
+	inSettings := c != nil && c.Place == schema.PlaceSettings
+	if !slices.Contains(limitsOf(ctx).withheld, right) || inSettings && right != schema.Export {
+		return nil
+	}
+	trailOf(ctx).refused(string(right))
+	return withheldErrors[right]
+}
+
+// OfficerLimits is what an administrator withholds from an officer.
+type OfficerLimits struct {
+	Withheld   []schema.Right `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false" doc:"Rights that she lacks although her roles allow them. Absent: as before, or by her roles if she is new."`
+	FieldsOnly *bool          `json:"fields_only,omitempty" doc:"She sees only the dossiers of her fields of work and those given to her. Absent: as before."`
+}
+
+// over returns an officer's limits after a request that may leave some of them out.
+func (l OfficerLimits) over(before officers.Limits) officers.Limits {
+	if l.Withheld != nil {
+		before.Withheld = l.Withheld
+	}
+	if l.FieldsOnly != nil {
+		before.FieldsOnly = *l.FieldsOnly
+	}
+	return before
+}
+
+// limitsText describes an officer's limits for the audit log.
+func limitsText(l OfficerLimits) (text string) {
+	for _, right := range l.Withheld {
+		text += " −" + string(right)
+	}
+	if l.FieldsOnly != nil && *l.FieldsOnly {
+		text += " (theo lĩnh vực)"
+	}
+	return text
+}
+
+type workField struct {
+	Code string `json:"code" doc:"For an officer's fields."`
+	Name string `json:"name" doc:"In Vietnamese."`
+}
+
+func (s *server) registerLimits(api huma.API) {
+	add(s, api, s.signedIn(schema.Manage, http.MethodGet, "/office/fields", "work-fields",
+		"The fields of work: the items of the list LinhVuc, and the fields of all procedures."), s.workFields)
+}
+
+func (s *server) workFields(context.Context, *struct{}) (*answered[list[workField]], error) {
+	byField, err := s.desk().ProceduresByField()
+	byName := map[string]workField{}
+	for _, name := range slices.Sorted(maps.Keys(byField)) {
+		byName[schema.Fold(name)] = workField{name, name}
+	}
+	for _, item := range s.Pack().CodeLists[fieldsOfWork].Items {
+		byName[schema.Fold(item.Label.VI)] = workField{item.Code, item.Label.VI}
+	}
+	fields := slices.SortedFunc(maps.Values(byName), func(a, b workField) int {
+		return cmp.Compare(schema.Fold(a.Name), schema.Fold(b.Name))
+	})
+	return answerWith[list[workField]](fields, err)
+}
+
+// checkFee refuses a save that changes a record's fee, if that right is withheld. before is empty for a new record.
+func (s *server) checkFee(ctx context.Context, c *schema.Collection, before, written map[string]any) error {
+	if c.Fee == nil || !slices.Contains(limitsOf(ctx).withheld, schema.ChangeFee) {
+		return nil
+	}
+	after := map[string]any{}
+	maps.Copy(after, before)
+	maps.Copy(after, written)
+	changes, err := s.desk().ChangesFee(c, before, after)
+	if changes && err == nil {
+		return need(ctx, schema.ChangeFee, c)
+	}
+	return err
+}
+
+// checkFees applies checkFee to each change of a save.
+func (s *server) checkFees(ctx context.Context, changes []engine.Change) error {
+	if !slices.Contains(limitsOf(ctx).withheld, schema.ChangeFee) {
+		return nil
+	}
+	for _, change := range changes {
+		c, ok := s.Pack().Collection(change.Collection)
+		if !ok || c.Fee == nil || len(change.Values) == 0 {
+			continue
+		}
+		var before map[string]any
+		if change.Record != nil {
+			v, err := s.sight.Engine.Get(ctx, c.ID, *change.Record)
+			if err != nil {
+				return err
+			}
+			before = v.Values
+		}
+		if err := s.checkFee(ctx, c, before, change.Values); err != nil {
+			return err
+		}
+	}
+	return nil
+}

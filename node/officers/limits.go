@@ -1,0 +1,82 @@
+package officers
+
+import (
+	"slices"
+	"sync"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// The fields of a record that limit an officer. An older program neither shows nor writes them, so they survive its
+// edits. A record without them has no limits.
+const (
+	fieldWithheld   = "KhongDuoc"
+	fieldFieldsOnly = "ChiLinhVuc"
+)
+
+// Limits are what an officer may not do although her roles would allow it.
+type Limits struct {
+	Withheld   []schema.Right // some of schema.SeparateRights
+	FieldsOnly bool           // she sees only the dossiers of her fields of work, and those that are given to her
+}
+
+func limitsOf(values map[string]any) (l Limits) {
+	withheld, _ := values[fieldWithheld].([]string)
+	for _, right := range schema.SeparateRights {
+		if slices.Contains(withheld, string(right)) {
+			l.Withheld = append(l.Withheld, right)
+		}
+	}
+	l.FieldsOnly, _ = values[fieldFieldsOnly].(bool)
+	return l
+}
+
+// addLimits adds an officer's limits to the values of her record, and reports what is wrong with them.
+func (f Officer) addLimits(values map[string]any, fault func(place, vi, en string)) {
+	values[fieldWithheld], values[fieldFieldsOnly] = nil, nil
+	var withheld []string
+	for _, right := range schema.SeparateRights {
+		if slices.Contains(f.Withheld, right) {
+			withheld = append(withheld, string(right))
+			values[fieldWithheld] = withheld
+		}
+	}
+	if f.FieldsOnly {
+		values[fieldFieldsOnly] = true
+	}
+	if f.FieldsOnly && len(f.Fields) == 0 {
+		fault("fields", "hãy chọn ít nhất một lĩnh vực, hoặc bỏ giới hạn", "choose a field of work, or lift the limit")
+	}
+}
+
+// ExceedsLimitsOf reports whether an officer has a separate right, or sees a field of work, that she didn't before.
+func (f Officer) ExceedsLimitsOf(before Officer) bool {
+	regained := func(right schema.Right) bool { return !slices.Contains(f.Withheld, right) }
+	isNew := func(field string) bool { return !slices.Contains(before.Fields, field) }
+	return slices.ContainsFunc(before.Withheld, regained) ||
+		before.FieldsOnly && (!f.FieldsOnly || slices.ContainsFunc(f.Fields, isNew))
+}
+
+// officerCache holds the officers as of one revision of their records.
+type officerCache struct {
+	mu       sync.Mutex
+	revision uint64
+	all      []Officer
+}
+
+// Find returns the officer with a handle, or the zero Officer. It is cheap enough for every request.
+func (o *Office) Find(id string) (Officer, error) {
+	o.cache.mu.Lock()
+	defer o.cache.mu.Unlock()
+	if revision := o.Engine.Revision(Collection); o.cache.all == nil || revision != o.cache.revision {
+		all, err := o.List()
+		if err != nil {
+			return Officer{}, err
+		}
+		o.cache.revision, o.cache.all = revision, all
+	}
+	if i := find(o.cache.all, id); i >= 0 {
+		return o.cache.all[i], nil
+	}
+	return Officer{}, nil
+}

@@ -1,0 +1,72 @@
+package reception
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+const attestationFeesCollection = "attestation_fees"
+
+// usualAttestationFee names the setting that gives a book's fee, unless a record's field Loai names another.
+var usualAttestationFee = map[string]string{"signatures": "ChuKy", "transactions": "GiaoDich"}
+
+// ChangesFee reports whether a save is more than ordinary work with a record's fee. Ordinary work is to record the
+// computed amount, to enter an amount that can't be computed for the first time, and to take the payment. It doesn't
+// include an exemption, or any correction once the fee is paid. before is empty for a new record.
+func (d *Desk) ChangesFee(c *schema.Collection, before, after map[string]any) (bool, error) {
+	fee := c.Fee
+	if fee == nil {
+		return false, nil
+	}
+	differs := func(name string) bool { return before[name] != after[name] }
+	switch {
+	case differs(fee.Exemption):
+		return true, nil
+	case before[fee.Paid] != nil:
+		return slices.ContainsFunc([]string{fee.Amount, fee.Paid, fee.Officer}, differs), nil
+	case !differs(fee.Amount) && (after[fee.Amount] != nil || after[fee.Paid] == nil):
+		return false, nil
+	}
+	quote, err := d.quote(c, after)
+	if quote.Amount == nil {
+		return before[fee.Amount] != nil, err
+	}
+	amount, _ := after[fee.Amount].(int64)
+	return amount != *quote.Amount, err
+}
+
+// quote is like [Desk.Fee], and also knows the fees of the books of certification.
+func (d *Desk) quote(c *schema.Collection, values map[string]any) (Quote, error) {
+	if usual := usualAttestationFee[c.ID]; usual != "" {
+		return d.attestationFee(cmp.Or(text(values, "Loai"), usual))
+	}
+	if c.Copies == nil {
+		return d.Fee(c, values)
+	}
+	pages, _ := values[c.Copies.Pages].(int64)
+	copies, _ := values[c.Copies.Copies].(int64)
+	if copies < 1 || copies > maxCopies {
+		return Quote{}, nil
+	}
+	return d.feeByPages(pages, copies)
+}
+
+// attestationFee returns today's fee for a kind of attestation. A kind without a fee is free.
+func (d *Desk) attestationFee(kind string) (Quote, error) {
+	c, ok := d.Pack().Collection(attestationFeesCollection)
+	if !ok || len(c.Defaults) == 0 {
+		return Quote{}, nil
+	}
+	fees, since, today := c.Defaults[0], "", d.day(d.Now().UnixMilli())
+	err := d.Engine.EachRecord(c.ID, func(_ crdt.RecordID, _ int64, values map[string]any) error {
+		if from := text(values, "TuNgay"); since <= from && from <= today {
+			fees, since = values, from
+		}
+		return nil
+	})
+	amount, _ := fees[kind].(int64)
+	return Quote{Amount: &amount}, err
+}

@@ -1,0 +1,28 @@
+package reception
+
+import (
+	"github.com/vungxa/vungxa/node/procedures"
+)
+
+// ProceduresByField returns the codes of all procedures, by the name of their field of work. What the province or the
+// office says about a procedure's field replaces what the program ships.
+func (d *Desk) ProceduresByField() (map[string][]string, error) {
+	list, err := procedures.All()
+	if err != nil {
+		return nil, err
+	}
+	fields := list.Fields()
+	own, err := d.own(d.day(d.Now().UnixMilli()))
+	for _, o := range own {
+		if o.Field != "" {
+			fields[o.Code] = o.Field
+		}
+	}
+	byField := map[string][]string{}
+	for code, field := range fields {
+		if field != "" {
+			byField[field] = append(byField[field], code)
+		}
+	}
+	return byField, err
+}

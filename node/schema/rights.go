@@ -1,0 +1,61 @@
+package schema
+
+import "slices"
+
+// The rights that an administrator can withhold from one officer or one token. Whoever has the right Read or Write has
+// those of them that go with it, unless they are withheld. So officers and tokens from before they existed keep them.
+const (
+	Export     Right = "export"  // write lists to files
+	Delete     Right = "delete"  // delete and restore records
+	SeeDeleted Right = "deleted" // see deleted records
+	ChangeFee  Right = "fee"     // charge another fee than the computed one, waive it, or change it afterwards
+)
+
+// SeparateRights are the rights that can be withheld.
+var SeparateRights = []Right{Export, Delete, SeeDeleted, ChangeFee}
+
+// WithheldAtFirst returns the rights that a new officer with these roles lacks: those that all of her roles withhold.
+func (p *Pack) WithheldAtFirst(roles []string) []Right {
+	return slices.DeleteFunc(slices.Clone(SeparateRights), func(right Right) bool {
+		return slices.ContainsFunc(p.Roles, func(r *Role) bool {
+			return slices.Contains(roles, r.ID) && !slices.Contains(r.Withholds, right)
+		})
+	})
+}
+
+// Limit narrows a viewer to her fields of work, in the collections that say which field a record belongs to. She also
+// sees the records that name her.
+type Limit struct{ tags []Tag }
+
+// NewLimit returns the limit to some fields of work, and to the procedures that belong to them.
+func NewLimit(fields, procedures []string) *Limit {
+	return &Limit{slices.Concat(tagField.of(fields), tagProcedure.of(procedures))}
+}
+
+// fieldTags returns the tags that say which field of work a record belongs to.
+func (c *Collection) fieldTags(values map[string]any) []Tag {
+	field := c.Working().Field
+	if field == "" {
+		return nil
+	}
+	tags := tagField.of(values[field])
+	if c.Clock != nil {
+		tags = append(tags, tagProcedure.of(values[c.Clock.Procedure])...)
+	}
+	return tags
+}
+
+// Within returns the tags of which a record needs one for the viewer to see it. It returns false if she has no limit in
+// the collection.
+func (v *Viewer) Within(c *Collection) ([]Tag, bool) {
+	if v == nil || v.Limit == nil || c.Working().Field == "" {
+		return nil, false
+	}
+	return slices.Concat(v.Limit.tags, v.Named()), true
+}
+
+// InFields reports whether a record is within the viewer's fields of work, or she has no such limit.
+func (v *Viewer) InFields(c *Collection, values map[string]any) bool {
+	tags, limited := v.Within(c)
+	return !limited || share(c.Tags(values), tags)
+}
