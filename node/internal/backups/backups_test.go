@@ -250,3 +250,21 @@ func TestTheWarningCountsEveryMachineOfTheOffice(t *testing.T) {
 	p.others = p.now.Add(-day)
 	equal(t, "with a colleague's backup", p.warning(), "")
 }
+
+func TestTheChecklistIsDoneOnlyWhileBackupsAreRecent(t *testing.T) {
+	p := newPC(t)
+	want := func(done bool, title string) {
+		t.Helper()
+		item := must(p.Checklist(t.Context()))[0]
+		equal(t, "the item", []any{item.Done, item.Title.EN}, []any{done, title})
+	}
+	want(false, "Set up daily backups")
+	p.others = p.now
+	want(true, "Another machine is backed up")
+	must(p.choose(t.TempDir()))
+	want(false, "Check the drive for backups")
+	p.after(0)
+	want(true, "Backups are made daily")
+	p.now = p.now.Add(4 * day)
+	want(false, "Check the drive for backups")
+}

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"time"
 
 	"filippo.io/age"
 
@@ -55,17 +54,6 @@ func (s *Scheduler) age(context.Context, route.Caller, *struct{}) (BackupAge, er
 		answer.Warning = officestatus.BackupOld
 	}
 	return answer, nil
-}
-
-// LastDaily returns whether daily backups are set up, and when the newest good one was made, or the zero time.
-func (s *Scheduler) LastDaily() (configured bool, newest time.Time, err error) {
-	plan, err := s.load()
-	for _, d := range plan.Destinations {
-		if made := time.UnixMilli(d.GoodMS); d.GoodMS != 0 && made.After(newest) {
-			newest = made
-		}
-	}
-	return len(plan.Destinations) > 0, newest, err
 }
 
 // DailyBackups is the state of a machine's daily backups.
