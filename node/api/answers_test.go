@@ -9,15 +9,17 @@ import (
 func TestExportedAnswersImportWithoutLossOrChange(t *testing.T) {
 	b := staffed(t).signIn("chairman")
 	typed := b.dossier("2026-12-04", fieldValues{
-		"MaTTHC": "1.001193", "NamSinh": 1990, "TenTre": "Lò Văn Páo", "GioiTinhTre": "nam", "DanTocTre": "08",
+		"MaTTHC": "1.001193", "TenTTHC": "Khai sinh", "NamSinh": 1990,
+		"TenTre": "Lò Văn Páo", "GioiTinhTre": "nam", "DanTocTre": "08",
 		"NgaySinhTre": "2026-10-12", "SoDinhDanhMe": "004190000123",
 	})
-	b.dossier("2026-12-04", fieldValues{"MaTTHC": "1.000656", "NoiDungKhai": []string{
+	b.dossier("2026-12-04", fieldValues{"MaTTHC": "1.000656", "TenTTHC": "Khai tử", "NoiDungKhai": []string{
 		"Họ tên người mất: Vàng A Sử", "Ngày sinh người mất: 1941", "Ngày mất (dương lịch): mùng ba", "Nơi mất: để sau",
 		"Quan hệ với người mất: con",
 	}})
 	byName := fieldValues{"sort": fieldValues{"field": "MaHoSo", "desc": false}}
-	x := &oldExport{tab: b, t: t, xlsx: b.exported("dossiers", "xlsx", byName), csv: b.exported("dossiers", "csv", byName)}
+	x := &oldExport{tab: b, t: t}
+	x.xlsx, x.csv = b.exported("dossiers", "xlsx", byName), b.exported("dossiers", "csv", byName)
 	rows := x.open()
 	for heading, want := range map[string]string{
 		"Năm sinh": "1990", "Giới tính của trẻ": "Nam", "Dân tộc của trẻ": "Mông", "Năm sinh người mất": "1941",

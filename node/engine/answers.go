@@ -42,7 +42,8 @@ func (x *reader) corrects(c *schema.Collection, lines crdt.Sibling, answer *sche
 			return false
 		}
 	}
-	return !slices.ContainsFunc(x.cell(answer).Siblings, func(s crdt.Sibling) bool { return s.Time.At >= lines.Time.At })
+	newer := func(s crdt.Sibling) bool { return s.Time.At >= lines.Time.At }
+	return !slices.ContainsFunc(x.cell(answer).Siblings, newer)
 }
 
 // completeAnswers adds to the values of a save what follows for the record's answers.

@@ -58,7 +58,8 @@ func TestStoredLinesAreReadAsAnswersAndLoseNothing(t *testing.T) {
 	}
 	id := box.Create("dossiers", dossier(birth, values{lines: stored}))
 	wantValues(t, view(t, box, id), values{
-		"TenTre": "Lò Văn Páo", "GioiTinhTre": "nu", "NgaySinhTre": nil, "NoiSinh": nil, "DanTocTre": "08", lines: stored,
+		"TenTre": "Lò Văn Páo", "GioiTinhTre": "nu", "NgaySinhTre": nil, "NoiSinh": nil, "DanTocTre": "08",
+		lines: stored,
 	})
 
 	version := view(t, box, id).Version
@@ -97,7 +98,8 @@ func TestOfficersWhoAnswerOfflineBothKeepTheirAnswers(t *testing.T) {
 			w.Sync(box, laptop)
 			for _, n := range []*enginetest.Node{box, laptop} {
 				v := view(t, n, id)
-				wantValues(t, v, values{"TenTre": "Lò Văn Pảo", "QueQuan": "Nà Mẫu", "NoiSinh": "Ở nhà", lines: []string{
+				wantValues(t, v, values{"TenTre": "Lò Văn Pảo", "QueQuan": "Nà Mẫu", "NoiSinh": "Ở nhà"})
+				wantValues(t, v, values{lines: []string{
 					"Họ, chữ đệm, tên trẻ: Lò Văn Pảo", "Giới tính: để sau", "Ngày sinh: để sau", "Nơi sinh: Ở nhà",
 					"Dân tộc: để sau", "Quê quán: Nà Mẫu",
 				}})

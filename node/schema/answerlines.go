@@ -127,7 +127,10 @@ func (c *Collection) WriteLines(values map[string]any, old []string) []string {
 		}
 		return found
 	}
-	for _, q := range questions {
+	// Answers that the procedure doesn't ask for get a new line only while the list has room.
+	asked := len(c.Questions(values))
+	room := MaxItems - asked - len(old)
+	for i, q := range questions {
 		text := c.answerText(q.Field, values)
 		kept := keep(func(line string, r answerLine) bool {
 			if r.value == nil {
@@ -137,18 +140,27 @@ func (c *Collection) WriteLines(values map[string]any, old []string) []string {
 		})
 		switch {
 		case kept:
-		case text != "":
+		case text != "" && i < asked:
 			lines = append(lines, q.Label+": "+text)
+		case text != "" && room > 0:
+			lines, room = append(lines, q.Label+": "+text), room-1
 		case q.Required:
 			lines = append(lines, q.Label+": "+later)
 		}
 	}
 	keep(func(_ string, r answerLine) bool { return r.question == "" })
-	if slices.Equal(slices.Sorted(slices.Values(lines)), slices.Sorted(slices.Values(old))) {
+	if sameLines(lines, old) {
 		return old
 	}
 	return lines
 }
+
+// sameLines ignores the order.
+func sameLines(a, b []string) bool {
+	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
+}
+
+func withoutOpen(lines []string) []string { return slices.DeleteFunc(slices.Clone(lines), isOpen) }
 
 // answerText returns an answer as people write it, or "".
 func (c *Collection) answerText(field string, values map[string]any) string {

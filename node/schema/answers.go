@@ -85,7 +85,8 @@ func (c *Collection) CompleteAnswers(before, saved map[string]any) {
 		return
 	}
 	old, lines := c.linesOf(before), c.linesOf(after())
-	if !slices.Equal(old, lines) { // the save has lines of its own, which answer what it doesn't answer otherwise
+	ownLines := !slices.Equal(old, lines)
+	if ownLines { // they answer what the save doesn't answer otherwise
 		for name, value := range c.ReadLines(after(), lines) {
 			if !changes(c.byName[name]) && value != before[name] {
 				saved[name] = value
@@ -97,9 +98,12 @@ func (c *Collection) CompleteAnswers(before, saved map[string]any) {
 	if otherProcedure {
 		c.clearUnasked(after(), saved)
 	}
-	if written := c.WriteLines(after(), lines); len(written) > 0 {
+	switch written := c.WriteLines(after(), lines); {
+	case ownLines && !otherProcedure && sameLines(withoutOpen(written), withoutOpen(lines)):
+		// They agree with the answers, as those of an exported file do, and stay exactly as they are.
+	case len(written) > 0:
 		saved[c.Answers.Lines] = written
-	} else {
+	default:
 		saved[c.Answers.Lines] = nil
 	}
 }

@@ -145,7 +145,8 @@ func (cash *Cash) add(day string, payment Payment) {
 	i := slices.IndexFunc(cash.Takings, func(t Takings) bool { return t.Day == day && t.Officer == payment.Officer })
 	if i < 0 {
 		i = len(cash.Takings)
-		cash.Takings = append(cash.Takings, Takings{Day: day, Officer: payment.Officer, ByCollection: map[string]int64{}})
+		first := Takings{Day: day, Officer: payment.Officer, ByCollection: map[string]int64{}}
+		cash.Takings = append(cash.Takings, first)
 	}
 	cash.Takings[i].ByCollection[payment.Collection] += payment.Amount
 	cash.Takings[i].Amount += payment.Amount

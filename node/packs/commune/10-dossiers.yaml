@@ -360,9 +360,9 @@ collections:
          max: 64, answer: true}
       - {id: 115, name: DanTocTre, label: {vi: Dân tộc của trẻ, en: Child's ethnicity}, type: code, list: DanToc,
          answer: true}
-      - {id: 116, name: NoiSinh, label: {vi: Nơi sinh của trẻ, en: Child's place of birth}, type: text, max: 450,
+      - {id: 116, name: NoiSinh, label: {vi: Nơi sinh của trẻ, en: Child's place of birth}, type: text, max: 400,
          answer: true}
-      - {id: 117, name: QueQuan, label: {vi: Quê quán của trẻ, en: Child's home town}, type: text, max: 450,
+      - {id: 117, name: QueQuan, label: {vi: Quê quán của trẻ, en: Child's home town}, type: text, max: 400,
          answer: true}
       - {id: 118, name: TenMe, label: {vi: Họ tên mẹ, en: Mother's name}, type: text, person: true, answer: true}
       - {id: 119, name: SoDinhDanhMe, label: {vi: Số định danh của mẹ, en: Mother's identity number}, type: text,
@@ -387,13 +387,13 @@ collections:
       - {id: 129, name: DanTocVoChong, label: {vi: Dân tộc người kết hôn cùng, en: Partner's ethnicity}, type: code,
          list: DanToc, answer: true}
       - {id: 130, name: NoiOVoChong, label: {vi: Nơi cư trú người kết hôn cùng, en: Partner's residence}, type: text,
-         max: 450, answer: true}
-      - {id: 131, name: TinhTrangHonNhan, label: {vi: Tình trạng hôn nhân, en: Marital status}, type: text, max: 450,
+         max: 400, answer: true}
+      - {id: 131, name: TinhTrangHonNhan, label: {vi: Tình trạng hôn nhân, en: Marital status}, type: text, max: 400,
          answer: true}
       - {id: 132, name: NgayTraoGiay, label: {vi: Ngày trao giấy kết hôn, en: Day of the ceremony}, type: date,
          answer: true}
       - {id: 133, name: NoiKetHon, label: {vi: Nơi dự định kết hôn, en: Intended place of marriage}, type: text,
-         max: 450, answer: true}
+         max: 400, answer: true}
       - {id: 134, name: TenNguoiMat, label: {vi: Họ tên người mất, en: Name of the deceased}, type: text, person: true,
          answer: true}
       - {id: 135, name: SoDinhDanhNguoiMat, label: {vi: Số định danh người mất, en: Identity number of the deceased},
@@ -403,13 +403,13 @@ collections:
       - {id: 137, name: NamSinhNguoiMat, label: {vi: Năm sinh người mất, en: Year of birth of the deceased},
          type: integer, answer: true}
       - {id: 138, name: NgayMat, label: {vi: Ngày mất, en: Date of death}, type: date, answer: true}
-      - {id: 139, name: GioMat, label: {vi: Giờ mất, en: Time of death}, type: text, max: 450, answer: true}
-      - {id: 140, name: NoiMat, label: {vi: Nơi mất, en: Place of death}, type: text, max: 450, answer: true}
-      - {id: 141, name: NguyenNhanMat, label: {vi: Nguyên nhân mất, en: Cause of death}, type: text, max: 450,
+      - {id: 139, name: GioMat, label: {vi: Giờ mất, en: Time of death}, type: text, max: 400, answer: true}
+      - {id: 140, name: NoiMat, label: {vi: Nơi mất, en: Place of death}, type: text, max: 400, answer: true}
+      - {id: 141, name: NguyenNhanMat, label: {vi: Nguyên nhân mất, en: Cause of death}, type: text, max: 400,
          answer: true}
-      - {id: 142, name: NoiOCuoi, label: {vi: Nơi cư trú cuối cùng, en: Last residence}, type: text, max: 450,
+      - {id: 142, name: NoiOCuoi, label: {vi: Nơi cư trú cuối cùng, en: Last residence}, type: text, max: 400,
          answer: true}
-      - {id: 143, name: GiayBaoTu, label: {vi: Giấy báo tử, en: Death notice}, type: text, max: 450, answer: true}
+      - {id: 143, name: GiayBaoTu, label: {vi: Giấy báo tử, en: Death notice}, type: text, max: 400, answer: true}
       - {id: 144, name: TenDuongSu, label: {vi: "Họ tên người hưởng, đương sự", en: Name of the person concerned},
          type: text, person: true, answer: true}
       - {id: 145, name: SoDinhDanhDuongSu,
@@ -425,83 +425,83 @@ collections:
          answer: true}
       - {id: 149, name: SoDinhDanhGiamHo, label: {vi: Số định danh người giám hộ, en: Guardian's identity number},
          type: text, max: 64, answer: true}
-      - {id: 150, name: LoaiGiamHo, label: {vi: Loại giám hộ, en: Kind of guardianship}, type: text, max: 450,
+      - {id: 150, name: LoaiGiamHo, label: {vi: Loại giám hộ, en: Kind of guardianship}, type: text, max: 400,
          answer: true}
-      - {id: 151, name: QuanHe, label: {vi: Quan hệ với đương sự, en: Relationship}, type: text, max: 450, answer: true}
-      - {id: 152, name: LyDoDeNghi, label: {vi: Lý do đề nghị, en: Reason for the request}, type: text, max: 450,
+      - {id: 151, name: QuanHe, label: {vi: Quan hệ với đương sự, en: Relationship}, type: text, max: 400, answer: true}
+      - {id: 152, name: LyDoDeNghi, label: {vi: Lý do đề nghị, en: Reason for the request}, type: text, max: 400,
          answer: true}
-      - {id: 153, name: MucDich, label: {vi: Mục đích sử dụng giấy, en: Purpose}, type: text, max: 450, answer: true}
-      - {id: 154, name: NoiDungDeNghi, label: {vi: Việc đề nghị, en: What is requested}, type: text, max: 450,
+      - {id: 153, name: MucDich, label: {vi: Mục đích sử dụng giấy, en: Purpose}, type: text, max: 400, answer: true}
+      - {id: 154, name: NoiDungDeNghi, label: {vi: Việc đề nghị, en: What is requested}, type: text, max: 400,
          answer: true}
-      - {id: 155, name: ChungCu, label: {vi: Chứng cứ đã nộp, en: Evidence}, type: text, max: 450, answer: true}
-      - {id: 156, name: NguoiLamChung, label: {vi: Người làm chứng, en: Witnesses}, type: text, max: 450, answer: true}
-      - {id: 157, name: TenGiayTo, label: {vi: Giấy tờ cần chứng thực, en: Paper to certify}, type: text, max: 450,
+      - {id: 155, name: ChungCu, label: {vi: Chứng cứ đã nộp, en: Evidence}, type: text, max: 400, answer: true}
+      - {id: 156, name: NguoiLamChung, label: {vi: Người làm chứng, en: Witnesses}, type: text, max: 400, answer: true}
+      - {id: 157, name: TenGiayTo, label: {vi: Giấy tờ cần chứng thực, en: Paper to certify}, type: text, max: 400,
          answer: true}
       - {id: 158, name: SoTrang, label: {vi: Số trang bản chính, en: Pages of the original}, type: integer,
          answer: true}
       - {id: 159, name: SoBan, label: {vi: Số bản xin cấp, en: Copies requested}, type: integer, answer: true}
-      - {id: 160, name: SoChungThuc, label: {vi: Số chứng thực, en: Certification number}, type: text, max: 450,
+      - {id: 160, name: SoChungThuc, label: {vi: Số chứng thực, en: Certification number}, type: text, max: 400,
          answer: true}
-      - {id: 161, name: QuyenSo, label: {vi: Quyển số, en: Book number}, type: text, max: 450, answer: true}
-      - {id: 162, name: NguoiKyChungThuc, label: {vi: Người ký chứng thực, en: Certified by}, type: text, max: 450,
+      - {id: 161, name: QuyenSo, label: {vi: Quyển số, en: Book number}, type: text, max: 400, answer: true}
+      - {id: 162, name: NguoiKyChungThuc, label: {vi: Người ký chứng thực, en: Certified by}, type: text, max: 400,
          answer: true}
       - {id: 163, name: SoGiayCu, label: {vi: Số của giấy đã cấp, en: Number of the earlier paper}, type: text,
-         max: 450, answer: true}
+         max: 400, answer: true}
       - {id: 164, name: NgayGiayCu, label: {vi: Ngày của giấy đã cấp, en: Date of the earlier paper}, type: date,
          answer: true}
-      - {id: 165, name: NoiDaDangKy, label: {vi: Nơi đã đăng ký, en: Place of registration}, type: text, max: 450,
+      - {id: 165, name: NoiDaDangKy, label: {vi: Nơi đã đăng ký, en: Place of registration}, type: text, max: 400,
          answer: true}
-      - {id: 166, name: SoSoDo, label: {vi: Số sổ đỏ, en: Land certificate number}, type: text, max: 450, answer: true}
-      - {id: 167, name: SoToBanDo, label: {vi: Số tờ bản đồ, en: Map sheet}, type: text, max: 450, answer: true}
-      - {id: 168, name: SoThua, label: {vi: Số thửa, en: Parcel number}, type: text, max: 450, answer: true}
+      - {id: 166, name: SoSoDo, label: {vi: Số sổ đỏ, en: Land certificate number}, type: text, max: 400, answer: true}
+      - {id: 167, name: SoToBanDo, label: {vi: Số tờ bản đồ, en: Map sheet}, type: text, max: 400, answer: true}
+      - {id: 168, name: SoThua, label: {vi: Số thửa, en: Parcel number}, type: text, max: 400, answer: true}
       - {id: 169, name: DiaChiNhaDat, label: {vi: "Địa chỉ nhà, đất", en: Address of the property}, type: text,
-         max: 450, answer: true}
+         max: 400, answer: true}
       - {id: 170, name: DienTich, label: {vi: Diện tích (m2), en: Area (m2)}, type: text, max: 64, answer: true}
       - {id: 171, name: SoThuaMoi, label: {vi: Số thửa sau khi làm, en: Parcels afterwards}, type: integer,
          answer: true}
-      - {id: 172, name: DoiChu, label: {vi: Có đổi chủ không, en: Change of owner}, type: text, max: 450, answer: true}
-      - {id: 173, name: DoLai, label: {vi: Có đo lại không, en: New survey}, type: text, max: 450, answer: true}
-      - {id: 174, name: TheChap, label: {vi: Sổ có đang thế chấp không, en: Mortgaged}, type: text, max: 450,
+      - {id: 172, name: DoiChu, label: {vi: Có đổi chủ không, en: Change of owner}, type: text, max: 400, answer: true}
+      - {id: 173, name: DoLai, label: {vi: Có đo lại không, en: New survey}, type: text, max: 400, answer: true}
+      - {id: 174, name: TheChap, label: {vi: Sổ có đang thế chấp không, en: Mortgaged}, type: text, max: 400,
          answer: true}
       - {id: 175, name: DatDangDung, label: {vi: Đất đang dùng vào việc gì, en: Present use of the land}, type: text,
-         max: 450, answer: true}
+         max: 400, answer: true}
       - {id: 176, name: DatSeDung, label: {vi: Đất sẽ dùng vào việc gì, en: Intended use of the land}, type: text,
-         max: 450, answer: true}
-      - {id: 177, name: NguonGocDat, label: {vi: Nguồn gốc đất, en: Origin of the land}, type: text, max: 450,
+         max: 400, answer: true}
+      - {id: 177, name: NguonGocDat, label: {vi: Nguồn gốc đất, en: Origin of the land}, type: text, max: 400,
          answer: true}
-      - {id: 178, name: DungDatTu, label: {vi: Dùng đất từ khi nào, en: Land used since}, type: text, max: 450,
+      - {id: 178, name: DungDatTu, label: {vi: Dùng đất từ khi nào, en: Land used since}, type: text, max: 400,
          answer: true}
       - {id: 179, name: TaiSanTrenDat, label: {vi: "Nhà, công trình trên đất", en: Buildings on the land}, type: text,
-         max: 450, answer: true}
-      - {id: 180, name: TranhChap, label: {vi: "Tranh chấp nhà, đất", en: Dispute}, type: text, max: 450, answer: true}
+         max: 400, answer: true}
+      - {id: 180, name: TranhChap, label: {vi: "Tranh chấp nhà, đất", en: Dispute}, type: text, max: 400, answer: true}
       - {id: 181, name: TenBenKia, label: {vi: Họ tên bên kia, en: Other party's name}, type: text, person: true,
          answer: true}
-      - {id: 182, name: DiaChiBenKia, label: {vi: Địa chỉ bên kia, en: Other party's address}, type: text, max: 450,
+      - {id: 182, name: DiaChiBenKia, label: {vi: Địa chỉ bên kia, en: Other party's address}, type: text, max: 400,
          answer: true}
       - {id: 183, name: SoNguoiO, label: {vi: Số người ở, en: Occupants}, type: integer, answer: true}
-      - {id: 184, name: HinhThucO, label: {vi: "Thuê, mượn hay ở nhờ", en: Tenure}, type: text, max: 450, answer: true}
+      - {id: 184, name: HinhThucO, label: {vi: "Thuê, mượn hay ở nhờ", en: Tenure}, type: text, max: 400, answer: true}
       - {id: 185, name: TenChuNha, label: {vi: Họ tên chủ nhà, en: House owner's name}, type: text, person: true,
          answer: true}
-      - {id: 186, name: DienHuong, label: {vi: Thuộc diện nào, en: Eligible group}, type: text, max: 450, answer: true}
+      - {id: 186, name: DienHuong, label: {vi: Thuộc diện nào, en: Eligible group}, type: text, max: 400, answer: true}
       - {id: 187, name: LoaiHo, label: {vi: Hộ nghèo hay cận nghèo, en: Poor or near-poor household}, type: text,
-         max: 450, answer: true}
-      - {id: 188, name: CheDoDangHuong, label: {vi: Chế độ đang hưởng, en: Current benefits}, type: text, max: 450,
+         max: 400, answer: true}
+      - {id: 188, name: CheDoDangHuong, label: {vi: Chế độ đang hưởng, en: Current benefits}, type: text, max: 400,
          answer: true}
-      - {id: 189, name: KhuyetTat, label: {vi: Tình trạng khuyết tật, en: Disability}, type: text, max: 450,
+      - {id: 189, name: KhuyetTat, label: {vi: Tình trạng khuyết tật, en: Disability}, type: text, max: 400,
          answer: true}
-      - {id: 190, name: ThanNhan, label: {vi: "Con, thân nhân", en: Children and relatives}, type: text, max: 450,
+      - {id: 190, name: ThanNhan, label: {vi: "Con, thân nhân", en: Children and relatives}, type: text, max: 400,
          answer: true}
       - {id: 191, name: NguoiNhanThay, label: {vi: Người nhận tiền thay, en: Payee}, type: text, person: true,
          answer: true}
-      - {id: 192, name: CachNhanTien, label: {vi: Cách nhận tiền, en: Method of payment}, type: text, max: 450,
+      - {id: 192, name: CachNhanTien, label: {vi: Cách nhận tiền, en: Method of payment}, type: text, max: 400,
          answer: true}
-      - {id: 193, name: TaiKhoan, label: {vi: Tài khoản nhận tiền, en: Bank account}, type: text, max: 450,
+      - {id: 193, name: TaiKhoan, label: {vi: Tài khoản nhận tiền, en: Bank account}, type: text, max: 400,
          answer: true}
-      - {id: 194, name: TruongLop, label: {vi: "Trường, lớp", en: School and class}, type: text, max: 450, answer: true}
-      - {id: 195, name: DenNha, label: {vi: Hội đồng cần đến nhà, en: Home visit}, type: text, max: 450, answer: true}
+      - {id: 194, name: TruongLop, label: {vi: "Trường, lớp", en: School and class}, type: text, max: 400, answer: true}
+      - {id: 195, name: DenNha, label: {vi: Hội đồng cần đến nhà, en: Home visit}, type: text, max: 400, answer: true}
       - {id: 196, name: CachTruong, label: {vi: Nhà cách trường (km), en: Distance to school (km)}, type: text, max: 64,
          answer: true}
-      - {id: 197, name: DiaHinh, label: {vi: Đường đến trường, en: Way to school}, type: text, max: 450, answer: true}
+      - {id: 197, name: DiaHinh, label: {vi: Đường đến trường, en: Way to school}, type: text, max: 400, answer: true}
 
     sections:
       - label: {vi: Hồ sơ, en: Dossier}

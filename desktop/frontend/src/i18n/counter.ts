@@ -1,7 +1,8 @@
 // The words for a dossier's answers, its fee and the day's cash, in both languages.
 export const answersVi = {
   title: 'Nội dung khai',
-  edit: 'Sửa',
+  edit: 'Đổi câu trả lời',
+  stillOpen: 'Còn câu hỏi bắt buộc chưa trả lời: {{n}}. Có thể để sau.',
   none: 'Chưa ghi câu trả lời nào.',
   noneHint: 'Nếu không có, ghi “không có”.',
   asWritten: 'Giữ nguyên như đã ghi:',
@@ -16,7 +17,8 @@ export const answersVi = {
 
 export const answersEn = {
   title: 'Answers',
-  edit: 'Edit',
+  edit: 'Change the answers',
+  stillOpen: 'Required questions without an answer: {{n}}. They can wait.',
   none: 'No answers are recorded.',
   noneHint: 'If there is none, write “none”.',
   asWritten: 'Kept as it was written:',
@@ -39,7 +41,7 @@ export const feeVi = {
   notRecorded: 'Chưa ghi mức phí',
   quoted: 'Theo thủ tục: {{amount}} ({{basis}})',
   enter: 'Ghi mức phí',
-  edit: 'Sửa phí',
+  edit: 'Điều chỉnh phí',
   take: 'Thu phí',
   taken: 'Đã thu tiền',
   unpaid: 'chưa thu',
@@ -60,7 +62,7 @@ export const feeEn = {
   notRecorded: 'No fee is recorded',
   quoted: 'By the procedure: {{amount}} ({{basis}})',
   enter: 'Enter the fee',
-  edit: 'Edit the fee',
+  edit: 'Change the fee',
   take: 'Take the fee',
   taken: 'Paid',
   unpaid: 'not paid yet',

@@ -64,6 +64,9 @@ export function DoubtsNote({ doubts }: { doubts: Doubts }) {
     ...doubts.warnings.map((warning) => label(warning)),
     ...doubts.unreadable.map((question) => t('answers.unreadable', { question })),
   ]
+  // The questions themselves are marked too, but the other messages take the page away from them.
+  if (doubts.open.length > 0 && sentences.length + doubts.papers.length > 0)
+    sentences.push(t('answers.stillOpen', { n: doubts.open.length }))
   if (sentences.length === 0) return null
   return (
     <div ref={bringIntoView}>

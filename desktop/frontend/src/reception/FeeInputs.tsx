@@ -85,17 +85,17 @@ export function FeeCard({ rules, ...inputs }: Props & { rules: string }) {
   const amount = amountOf(draft, preview?.fee ?? null)
   const typed = draft.amount !== '' || draft.exemption !== '' || draft.paid
   const shown = unfolded || typed || (amount ?? 0) > 0
-  const basis = preview === undefined || preview.fee === null ? rules : preview.fee_basis
+  const basis = draft.exemption || (preview === undefined || preview.fee === null ? rules : preview.fee_basis)
   const unfold = !shown && (
     <button type="button" className={css.why} onClick={() => setUnfolded(true)}>
-      {t(amount === null ? 'fee.enter' : 'answers.edit')}
+      {t(amount === null ? 'fee.enter' : 'fee.edit')}
     </button>
   )
   return (
     <Card title={t('fee.title')} aside={unfold}>
       <p data-fee={amount ?? ''}>
-        <b>{amount === null ? t('fee.unknown') : amount === 0 ? t('fee.free') : money(amount)}</b>{' '}
-        {draft.amount === '' && <span className={css.small}>{draft.exemption || basis}</span>}
+        <b>{amount === null ? t('fee.unknown') : amount === 0 ? t('fee.free') : money(amount)}</b>
+        {draft.amount === '' && basis !== '' && <span className={css.small}> · {basis}</span>}
       </p>
       {shown && (
         <div className={css.column} onFocus={() => setUnfolded(true)}>

@@ -181,7 +181,7 @@ it('records a payment without writing the fee again', async () => {
 })
 
 it('takes a payment back when the citizen turns out to be exempt', async () => {
-  const save = await editFee({ Phi: 8000, Luc: '2026-11-22T03:00:00Z', Thu: 'Sơn' }, 'Sửa phí')
+  const save = await editFee({ Phi: 8000, Luc: '2026-11-22T03:00:00Z', Thu: 'Sơn' }, 'Điều chỉnh phí')
   await userEvent.type(screen.getByLabelText('Lý do miễn phí', { selector: 'input' }), 'Hộ nghèo')
   expect(await save()).toEqual({ Phi: 0, Mien: 'Hộ nghèo', Luc: null, Thu: null })
 })

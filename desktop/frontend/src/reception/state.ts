@@ -159,7 +159,7 @@ const awaiting = (since: string): Values => ({
   LyDo: 'Hồ sơ chưa đủ thành phần theo quy định.',
 })
 
-/** The record that the draft becomes, without its fee. A date that an officer has typed comes before the computed one. */
+/** The record that the draft becomes, without its fee. A typed due date comes before the computed one. */
 export function toValues(
   collection: Collection,
   draft: Draft,
