@@ -27,6 +27,9 @@ func (l List) columns() (columns []sheet.Column, values []func(*engine.View) any
 	for _, f := range fields {
 		column := byType[f.Type]
 		column.Heading = l.heading(f)
+		if slices.ContainsFunc(l.Collection.Fields, func(date *schema.Field) bool { return date.Year == f.Name }) {
+			column.Look = sheet.AsDecimal // a year has no thousands separator
+		}
 		columns, values = append(columns, column), append(values, l.cellOf(f))
 	}
 	if !slices.ContainsFunc(fields, func(f *schema.Field) bool { return f.Name == l.Collection.CodeField && f.Generated != "" && f.Sortable }) {
