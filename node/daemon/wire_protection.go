@@ -19,7 +19,7 @@ import (
 
 // checklist lists what other features add to the checklist for real data, after the items about the keys.
 func (d *Daemon) checklist() []protection.Check {
-	return []protection.Check{d.dailyBackups().Checklist}
+	return []protection.Check{d.signIn.Checklist, d.dailyBackups().Checklist}
 }
 
 // protectionPart follows signInPart.

@@ -110,3 +110,17 @@ func TestATokenEndsWithItsMakerEvenIfItHasOnlyHerName(t *testing.T) {
 		}
 	}
 }
+
+func TestTheChecklistWantsAnAdministratorsPassword(t *testing.T) {
+	s := newOffice(t, true)
+	for _, officer := range []string{"hoa", "lan"} {
+		code, err := s.Auth.NewCode(officer)
+		nodetest.Must(t, err)
+		session, _, err := s.Auth.SignInByCode("here", code)
+		nodetest.Must(t, err)
+		nodetest.Must(t, s.Auth.SetPassword(t.Context(), session, "mùa lúa chín vàng", ""))
+		if items, err := s.Checklist(t.Context()); err != nil || len(items) != 1 || items[0].Done != (officer == "lan") {
+			t.Errorf("after %s has set a password: %+v, %v", officer, items, err)
+		}
+	}
+}

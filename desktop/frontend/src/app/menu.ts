@@ -82,7 +82,7 @@ function useRows(route: Route): Row[] {
     ({ missing }) => missing > 0,
   ).length
   const atCentre = useAtCentre()
-  const inbox = useInboxCounts(may('read')).data
+  const inbox = useInboxCounts(may('write')).data
   const road = useOfficeAsks().data?.roadmap
   const leads = useRights().roles.includes('lanh-dao')
   const readsAccessLog = useReadsAccessLog()
