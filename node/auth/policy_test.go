@@ -205,7 +205,8 @@ func TestIdentifyNeedsTheSecondFactorAndSlowsGuessing(t *testing.T) {
 	if _, err := d.Identify(t.Context(), []string{"lan"}, goodPassword, ""); !errors.Is(err, ErrSecondFactorNeeded) {
 		t.Fatalf("a password alone: %v", err)
 	}
-	if o, err := d.Identify(t.Context(), []string{"hung", "lan"}, goodPassword, printed[0]); err != nil || o.ID != "lan" {
+	o, err := d.Identify(t.Context(), []string{"hung", "lan"}, goodPassword, printed[0])
+	if err != nil || o.ID != "lan" {
 		t.Fatalf("identified %q, %v", o.ID, err)
 	}
 	for _, want := range []node.Code{node.Forbidden, node.Forbidden, node.Forbidden, node.RateLimited} {

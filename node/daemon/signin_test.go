@@ -244,6 +244,10 @@ func TestCommandsOnAProtectedNodeNeedAnAdministrator(t *testing.T) {
 	box.chairman.readNotices()
 	box.stop()
 	switchProtection(t, box.dir, false)
+	again := daemon.ProtectRequest{Officer: "hoa", Password: "mật khẩu do kẻ tò mò đặt"} // She has none here now.
+	if daemon.Protect(t.Context(), box.dir, restOptions(), again, func() { t.Fatal("it is converted again") }) == nil {
+		t.Error("protecting the node again has set an administrator's password")
+	}
 	atRest, err := daemon.OpenStore(box.dir, restOptions())
 	noError(t, err)
 	try := func(password string) (cmdguard.Admission, error) {
@@ -387,7 +391,8 @@ func everyRequest(t *testing.T, pack *schema.Pack, records map[string]string) (r
 			for _, path := range paths {
 				// The stream never ends and carries only positions. Signing out would end the walk.
 				if template != "events" && (template != "session" || method != "delete") {
-					requests = append(requests, [2]string{strings.ToUpper(method), parameter.ReplaceAllString(path, "01290")})
+					path = parameter.ReplaceAllString(path, "01290")
+					requests = append(requests, [2]string{strings.ToUpper(method), path})
 				}
 			}
 		}

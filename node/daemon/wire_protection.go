@@ -127,7 +127,8 @@ func (d *Daemon) confirmAdministrator(ctx context.Context, handle, password stri
 	if err != nil {
 		return "", err
 	}
-	if _, has := d.signIn.Auth.PasswordStamps()[who.ID]; has {
+	// On a store that was protected before, a clerk who has edited node.json must not get to choose that password.
+	if _, has := d.signIn.Auth.PasswordStamps()[who.ID]; has || d.signIn.Protected() {
 		err = d.signIn.Auth.Confirm(ctx, &auth.Session{Officer: who}, password)
 	} else {
 		err = d.setFirstPassword(ctx, who.ID, password)

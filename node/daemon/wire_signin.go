@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/signin"
+	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/node/tokens"
 )
 
@@ -39,10 +40,11 @@ func (d *Daemon) newGuard(accounts func() *auth.Auth, book *tokens.Book) *cmdgua
 // IsRecoveryCode reports whether a text is the code on the recovery sheet of the node in a directory.
 func IsRecoveryCode(dir, typed string) bool { return protection.IsRecoveryCode(dir, typed) }
 
-// NeedsRecoveryCode reports whether a node is protected, for a command that can't open its store.
+// NeedsRecoveryCode reports whether a node has a recovery sheet, which stands in for the passwords in a store that
+// can't be opened.
 func NeedsRecoveryCode(dir string) bool {
-	config, err := ReadConfig(dir)
-	return err == nil && config.Protected
+	slots, err := keyring.Read(dir)
+	return err == nil && slots.Has(keyring.Sheet) && !slots.Has(keyring.Beside)
 }
 
 func (d *Daemon) guardPart() part.Part {

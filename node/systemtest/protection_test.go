@@ -184,6 +184,8 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 	// The owner types one password for a command, and restores with it or with the sheet.
 	given(t, hoasPassword+"\n", "dump", "--dir", g.dir, "--password-stdin").says(t, 0, citizen)
 	given(t, hoasPassword+"\n", "keys", "add", "none", "--dir", g.dir, "--password-stdin").says(t, 1, "is protected")
+	given(t, hoasPassword+"\n", "restore", "--from", backups, "--dir", out, "--keys", g.dir, "--password-stdin").
+		says(t, 1, "--keys needs the recovery sheet")
 	given(t, g.sheet+"\n", "verify", "--backup", backups, "--password-stdin").says(t, 0, "")
 	for _, secret := range []string{hoasPassword, g.sheet} {
 		restored := &guarded{t: t, dir: filepath.Join(t.TempDir(), "restored")}

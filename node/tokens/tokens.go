@@ -173,7 +173,8 @@ func (b *Book) checked(s Scope) (Scope, error) {
 	}
 	s.Rights = append([]schema.Right{}, slices.Compact(slices.Sorted(slices.Values(rights)))...)
 	s.Collections = append([]string{}, slices.Compact(slices.Sorted(slices.Values(s.Collections)))...)
-	if len(rights)+len(s.Commands) == 0 || slices.ContainsFunc(rights, func(r schema.Right) bool { return r != schema.Read && r != schema.Write && r != schema.Figures }) {
+	isOther := func(r schema.Right) bool { return r != schema.Read && r != schema.Write && r != schema.Figures }
+	if len(rights)+len(s.Commands) == 0 || slices.ContainsFunc(rights, isOther) {
 		return s, node.Errorf(node.Invalid, "Hãy chọn quyền: read (đọc), write (ghi) hoặc figures (số liệu).", "choose among the rights read, write and figures")
 	}
 	var offered []string

@@ -65,7 +65,7 @@ func (r dumpCmd) salvaged(ctx context.Context, c *console, tell func(any) error)
 	return daemon.DumpSalvaged(ctx, r.Dir, opts, tell)
 }
 
-// admitSalvage wants the recovery sheet on a protected machine, since a store that can't be opened can't check a password.
+// admitSalvage wants the recovery sheet on a protected machine, whose passwords are in the damaged store.
 func (r dumpCmd) admitSalvage(c *console) error {
 	if !daemon.NeedsRecoveryCode(r.Dir) || daemon.IsRecoveryCode(r.Dir, c.typedPassword) {
 		return nil

@@ -6,6 +6,7 @@ import (
 
 	"filippo.io/age"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/store/backup"
@@ -25,6 +26,12 @@ func (r restoreCmd) planProtected(ask *asker, order *daemon.RestoreOrder) (more 
 	order.Secret = keyring.Secret{}
 	if r.Identity != "" || r.Keys != "" {
 		order.Who, err = r.who(ask)
+		// Any officer's password opens --keys, and a new sheet would let her run every command on the restored node.
+		if err == nil && r.Identity == "" && !daemon.IsRecoveryCode(r.Keys, ask.console.typedPassword) {
+			err = node.Errorf(node.Forbidden,
+				"Với máy đã được bảo vệ, --keys cần mã trên tờ khôi phục. Để dùng mật khẩu, hãy bỏ --keys.",
+				"for a protected machine, --keys needs the recovery sheet's code; to use a password, leave --keys out")
+		}
 	} else {
 		more, err = r.openKeyFile(ask, order)
 	}
