@@ -22,8 +22,8 @@ const tokenVariable = "VUNGXA_TOKEN"
 
 // input returns the one reader of standard input, so that no question swallows the answers to later ones.
 func (c *console) input() *bufio.Reader {
-	if c.lines == nil {
-		c.lines = bufio.NewReader(io.LimitReader(os.Stdin, keyTextMax))
+	if c.stdin != os.Stdin {
+		c.stdin, c.lines = os.Stdin, bufio.NewReader(io.LimitReader(os.Stdin, keyTextMax))
 	}
 	return c.lines
 }
