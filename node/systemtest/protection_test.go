@@ -177,7 +177,7 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 	}
 	given(t, "", "signin", "--dir", stolen.dir).says(t, 1, "is not running")
 	stolen.startLocked()
-	given(t, "", "signin", "--dir", stolen.dir).says(t, 1, "the machine is locked")
+	given(t, "", "signin", "--dir", stolen.dir).says(t, 1, "machine is locked")
 	wantStatus(t, http.StatusUnauthorized, stolen.page.ask("POST", "unlock", values{"password": "a thief's guess"}, nil))
 	wantStatus(t, http.StatusUnauthorized, stolen.page.ask("POST", "recovery", values{"code": g.sheet}, nil))
 
@@ -204,6 +204,11 @@ func TestAForgottenPasswordIsReplacedWithTheSheet(t *testing.T) {
 	renewal := values{"password": hoasPassword, "sheet": g.printSheet()}
 	nodetest.Must(t, g.page.ask("PUT", "protection/sheet", renewal, nil))
 	wantStatus(t, http.StatusUnauthorized, g.page.ask("POST", "recovery", values{"code": first}, nil))
+	g.process.stop(t, syscall.SIGTERM)
+	config, err := daemon.ReadConfig(g.dir)
+	nodetest.Must(t, err)
+	config.Protected = false // Editing node.json switches nothing off.
+	nodetest.Must(t, config.Write(g.dir))
 	g.startLocked()
 	g.recoverBy(g.sheet, chosen)
 	g.startLocked()
@@ -238,6 +243,7 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	}
 	nodetest.Must(t, g.page.ask("POST", "protection", values{"password": hoasPassword, "sheet": g.printSheet()}, nil))
 	wantProtection(t, g.page, true, "")
+	g.startLocked() // Its last heartbeat before it stops tells the province.
 	eventually(t, "the protected machine in the province's list", func() error {
 		var list struct{ Offices []struct{ Protected int } }
 		err := province.page.ask("GET", "province/offices", nil, &list)
@@ -247,7 +253,6 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 		return err
 	})
 
-	g.startLocked()
 	var request struct{ Request string }
 	nodetest.Must(t, g.page.ask("GET", "recovery/request", nil, &request))
 	question := values{"request": request.Request, "passphrase": "not the passphrase"}

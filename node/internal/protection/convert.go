@@ -49,7 +49,8 @@ func Holds(config *home.Config, slots keyring.Protection) bool {
 // MayBeLocked reports whether the node in a directory is protected, or was being converted when it stopped.
 func MayBeLocked(dir string) bool {
 	config, err := home.ReadConfig(dir)
-	return err == nil && (config.Protected || home.IsThere(dir, fileMarker))
+	slots, _ := keyring.Read(dir) // Opening the node reports a key file that can't be read.
+	return err == nil && (config.Protected || slots.Has(keyring.Sheet) || home.IsThere(dir, fileMarker))
 }
 
 // CheckConvertible returns the reason why the node in a directory can't be converted, if there is one.
@@ -125,7 +126,11 @@ func Settle(dir string, ring *keyring.Ring) error {
 	marker := filepath.Join(dir, fileMarker)
 	before, err := os.ReadFile(marker)
 	switch {
-	case errors.Is(err, fs.ErrNotExist), ring.Protection().Rotating:
+	case ring.Protection().Rotating:
+		return nil
+	case errors.Is(err, fs.ErrNotExist) && ring.Protection().Has(keyring.Sheet):
+		return markProtected(dir) // Any officer can edit node.json, which must not keep her slot from being removed.
+	case errors.Is(err, fs.ErrNotExist):
 		return nil
 	case err != nil:
 	case bytes.Equal(before, fingerprint(ring)):
@@ -144,7 +149,7 @@ func Settle(dir string, ring *keyring.Ring) error {
 
 func markProtected(dir string) error {
 	config, err := home.ReadConfig(dir)
-	if err != nil {
+	if err != nil || config.Protected {
 		return err
 	}
 	config.Protected = true

@@ -61,7 +61,6 @@ export const protectionVi = {
   locked: {
     title: 'Máy đang khóa',
     why: 'Chương trình vừa khởi động. Máy chưa gửi, nhận hay sao lưu gì cho tới khi có người đăng nhập.',
-    name: 'Họ tên hoặc tên đăng nhập',
     working: 'Đang mở khóa…',
     failed: 'Chưa mở được máy',
   },
@@ -166,7 +165,6 @@ export const protectionEn: typeof protectionVi = {
   locked: {
     title: 'This machine is locked',
     why: 'The program has just started. It doesn’t sync or make backups until someone signs in.',
-    name: 'Your name or sign-in name',
     working: 'Unlocking…',
     failed: 'The machine is still locked',
   },

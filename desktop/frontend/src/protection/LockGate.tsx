@@ -97,7 +97,7 @@ function UnlockForm({ api, onEnter, officer }: Omit<Props, 'children'>) {
       submitProps={wideButton}
     >
       <TextInput
-        label={t('protect.locked.name')}
+        label={t('signIn.name')}
         name="officer"
         autoComplete="username"
         value={name}
