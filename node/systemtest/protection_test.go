@@ -330,7 +330,7 @@ func TestAnOfficeIsProtectedMachineByMachine(t *testing.T) {
 		var link struct {
 			SignIn string `json:"sign_in"`
 		}
-		if err = json.Unmarshal([]byte(given(t, "", "signin", "--json", "--dir", second.dir).out.String()), &link); err == nil {
+		if err = given(t, "", "signin", "--json", "--dir", second.dir).tell(&link); err == nil {
 			second.page, err = signIn(link.SignIn)
 		}
 		return err
@@ -352,8 +352,14 @@ func TestAnOfficeIsProtectedMachineByMachine(t *testing.T) {
 	third.unlock(hoasPassword)
 }
 
-// protectByCommand runs `vungxa protect`, types the sheet back with one mistake first, and returns the key for systemd.
-func protectByCommand(t *testing.T, dir, password string) (key string) {
+// serverSecrets is what a command prints for a protected server.
+type serverSecrets struct {
+	Code string `json:"recovery_code"`
+	Key  string
+}
+
+// protectByCommand runs `vungxa protect`, and types the sheet back with one mistake first.
+func protectByCommand(t *testing.T, dir, password string) (printed serverSecrets) {
 	path, err := program()
 	nodetest.Must(t, err)
 	cmd := exec.CommandContext(t.Context(), path, "protect", "--dir", dir, "--password-stdin", "--json")
@@ -362,35 +368,47 @@ func protectByCommand(t *testing.T, dir, password string) (key string) {
 	nodetest.Must(t, err)
 	out, err := cmd.StdoutPipe()
 	nodetest.Must(t, errors.Join(err, cmd.Start()))
-	var printed struct {
-		Code string `json:"recovery_code"`
-		Key  string
-	}
 	lines := json.NewDecoder(bufio.NewReader(out))
 	_, err = io.WriteString(in, password+"\n")
 	nodetest.Must(t, errors.Join(err, lines.Decode(&printed)))
 	_, err = io.WriteString(in, printed.Code[1:]+"\n"+printed.Code+"\n")
 	nodetest.Must(t, errors.Join(err, lines.Decode(&printed), cmd.Wait()))
-	return printed.Key
+	return printed
 }
 
-func TestAProtectedServerStartsWithItsCredential(t *testing.T) {
+func TestAProtectedServerAndItsNewMemberStartWithCredentials(t *testing.T) {
 	server := &guarded{t: t, dir: filepath.Join(t.TempDir(), "province")}
 	told(t, hoasPassword+"\n"+passphrase+"\n", "province", "new", "--dir", server.dir, "--province", "04",
 		"--admin", "Nông Thị Hoa", "--password-stdin", "--listen", "127.0.0.1:0")
 	given(t, hoasPassword+"\n", "protect", "--dir", server.dir, "--password-stdin").says(t, 1, "wasn't typed back")
-	key, credentials := protectByCommand(t, server.dir, hoasPassword), t.TempDir()
+	secrets := protectByCommand(t, server.dir, hoasPassword)
 	given(t, "", "protect", "--dir", server.dir).says(t, 1, "already protected")
 	server.startLocked()
 	server.unlock(hoasPassword)
 	server.process.stop(t, syscall.SIGTERM)
 
+	startWithCredential(t, server.dir, secrets.Key)
+
+	var invitation struct{ Code string }
+	add := given(t, secrets.Code+"\n"+passphrase+"\n", "province", "member", "add", "--dir", server.dir,
+		"--address", "127.0.0.1", "--password-stdin", "--json")
+	nodetest.Must(t, add.tell(&invitation))
+	member := filepath.Join(t.TempDir(), "member")
+	nodetest.Must(t, given(t, "", "province", "member", "join", invitation.Code, "--dir", member, "--machine", "Máy hai",
+		"--listen", "127.0.0.1:0", "--json").tell(&secrets))
+	given(t, "", "verify", "--dir", member).says(t, 1, "systemd credential")
+	startWithCredential(t, member, secrets.Key)
+}
+
+func startWithCredential(t *testing.T, dir, key string) {
+	t.Helper()
+	credentials := t.TempDir()
 	nodetest.Must(t, os.WriteFile(filepath.Join(credentials, "vungxa-key-sealed"), []byte(key+"\n"), 0o600))
 	t.Setenv("CREDENTIALS_DIRECTORY", credentials)
 	var ready struct{ Role string }
-	nodetest.Must(t, spawn(t, "run", "--json", "--dir", server.dir, "--listen", "127.0.0.1:0").tell(&ready))
-	if ready.Role != "province" {
-		t.Error("the server waits for a password")
+	nodetest.Must(t, spawn(t, "run", "--json", "--dir", dir, "--listen", "127.0.0.1:0").tell(&ready))
+	if t.Setenv("CREDENTIALS_DIRECTORY", ""); ready.Role != "province" {
+		t.Fatal("the server waits for a password")
 	}
 }
 

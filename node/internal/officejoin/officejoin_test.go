@@ -307,3 +307,22 @@ func TestFirstSyncImportsTheDriveOnceAndEndsWhenAllHasArrived(t *testing.T) {
 		t.Error("the next start would wait for the records again")
 	}
 }
+
+func TestMachineJoinsAProtectedOfficeByDriveOnlyWithASheet(t *testing.T) {
+	v, _ := newInviter(t)
+	v.cfg.Self.Config.Protected = true
+	n, request := requestOnDrive(t)
+	must(v.InviteByStick(t.Context(), officer, request))
+	if _, _, err := n.ByStick(t.Context(), request.Path, ""); !errors.Is(err, ErrNeedsSheet) || home.IsNode(n.Dir) {
+		t.Fatalf("without a sheet: %v", err)
+	}
+	sheet := must(keyring.SheetSecret(must(keyring.NewSheet(rand.Reader))))
+	n.UseSheet(sheet)
+	if _, joined, err := n.ByStick(t.Context(), request.Path, ""); err != nil || !joined {
+		t.Fatalf("joined: %v, %v", joined, err)
+	}
+	ring := must(keyring.Open(n.Dir, rand.Reader, sheet))
+	if self := must(home.ReadSelf(n.Dir, ring.Keys())); !self.Config.Protected || ring.Protection().Has(keyring.Beside) {
+		t.Errorf("it isn't protected: %+v", ring.Protection())
+	}
+}

@@ -9,7 +9,8 @@ export const protectionVi = {
   withoutScreen: 'Máy không có màn hình sẽ không tự mở được: ở máy đó, hãy dùng lệnh vungxa protect --server.',
   protect: 'Bật bảo vệ',
   yourPassword: 'Mật khẩu của bạn',
-  pause: 'Máy sẽ mã hóa lại toàn bộ dữ liệu, và mọi người phải chờ tới khi xong. Mất điện giữa chừng không làm mất gì.',
+  pause:
+    'Máy sẽ mã hóa lại toàn bộ dữ liệu, và mọi người phải chờ tới khi xong. Mất điện giữa chừng không làm mất gì. Có thể bạn sẽ phải đăng nhập lại.',
   working: 'Đang làm, xin chờ…',
   converted: 'Máy này đã được bảo vệ.',
   oldBackups:
@@ -49,7 +50,7 @@ export const protectionVi = {
     print: 'In',
     printed: 'Tôi đã in hoặc chép xong',
     keep: 'Ai có tờ này cùng với máy hoặc bản sao lưu thì đọc được tất cả. Hãy cất trong két, không để cạnh máy, không chụp ảnh.',
-    use: 'Cách dùng: ở trang đăng nhập, bấm “Quên mật khẩu?” rồi gõ 48 chữ số này, từng hàng từ trái sang phải.',
+    use: 'Cách dùng: ở trang đăng nhập, bấm “Dùng tờ khôi phục” rồi gõ 48 chữ số này, từng hàng từ trái sang phải.',
     signature: 'Ngày in: ……………………    Người giữ: ……………………………………',
     typeBack: 'Gõ lại mã từ tờ giấy',
     howToType: 'Chỉ có chữ số; cách nhau bằng dấu gì cũng được.',
@@ -65,7 +66,7 @@ export const protectionVi = {
     failed: 'Chưa mở được máy',
   },
   recovery: {
-    open: 'Quên mật khẩu?',
+    open: 'Dùng tờ khôi phục',
     title: 'Dùng mã khôi phục',
     colleague: 'Dễ nhất là nhờ một đồng nghiệp đăng nhập trước. Nếu không có ai, hãy lấy tờ khôi phục của máy này.',
     administrator:
@@ -113,7 +114,7 @@ export const protectionEn: typeof protectionVi = {
   protect: 'Protect this machine',
   yourPassword: 'Your password',
   pause:
-    'The machine encrypts all its data again, and everybody has to wait until it is done. A power cut loses nothing.',
+    'The machine encrypts all its data again, and everybody has to wait until it is done. A power cut loses nothing. You may have to sign in again.',
   working: 'Working, please wait…',
   converted: 'This machine is protected.',
   oldBackups:
@@ -153,7 +154,7 @@ export const protectionEn: typeof protectionVi = {
     print: 'Print',
     printed: 'I have printed or copied it',
     keep: 'Anyone with this sheet and the machine or a backup can read everything. Keep it in the safe, not by the machine, and take no photo of it.',
-    use: 'To use it, press “Forgot your password?” on the sign-in page, and type these 48 digits row by row.',
+    use: 'To use it, press “Use the recovery sheet” on the sign-in page, and type these 48 digits row by row.',
     signature: 'Printed on: ……………………    Kept by: ……………………………………',
     typeBack: 'Type the code back from the paper',
     howToType: 'It has only digits. Separate them as you like.',
@@ -169,7 +170,7 @@ export const protectionEn: typeof protectionVi = {
     failed: 'The machine is still locked',
   },
   recovery: {
-    open: 'Forgot your password?',
+    open: 'Use the recovery sheet',
     title: 'Use a recovery code',
     colleague:
       'It is easiest to have a colleague sign in first. If there is none, fetch this machine’s recovery sheet.',

@@ -27,15 +27,15 @@ export function KeysPage() {
   const atCentre = useAtCentre()
   const status = useProtection()
   const holders = useQuery({ queryKey: ['office', 'keyHolders'], queryFn: api.keyHolders })
-  const [stage, setStage] = useState<'list' | 'sheet' | 'converted' | 'renewed'>('list')
+  const [stage, setStage] = useState<'list' | 'convert' | 'renew' | 'converted' | 'renewed'>('list')
   const isProtected = status.data?.protected === true
   return (
     <Part title={t('settings.keys')} hint={t('settings.keysHint')} narrow>
-      {stage === 'sheet' ? (
+      {stage === 'convert' || stage === 'renew' ? (
         <Card>
           <NewSheet
-            converts={!isProtected}
-            onDone={() => setStage(isProtected ? 'renewed' : 'converted')}
+            converts={stage === 'convert'}
+            onDone={() => setStage(stage === 'renew' ? 'renewed' : 'converted')}
             onCancel={() => setStage('list')}
           />
         </Card>
@@ -55,9 +55,9 @@ export function KeysPage() {
                 </Note>
               )}
               {status.data?.protected === false && (
-                <Unprotected demo={status.data.demo} onProtect={() => setStage('sheet')} />
+                <Unprotected demo={status.data.demo} onProtect={() => setStage('convert')} />
               )}
-              {isProtected && <Holders keys={keys} onRenew={() => setStage('sheet')} />}
+              {isProtected && <Holders keys={keys} onRenew={() => setStage('renew')} />}
               <OtherSlots numbers={keys.others} />
               {node?.role === 'province' && !atCentre && <ProvinceCards required={keys.required} />}
             </>
@@ -94,10 +94,13 @@ const retries = 600
 async function convert(api: Api, change: ProtectionChange) {
   await api.protect(change)
   for (let tried = 0; tried < retries; tried++) {
-    const status = await api.protection().catch((error: unknown) => {
-      if (error instanceof Problem && error.code === 'unauthenticated') throw error
-    })
-    if (status?.protected === true || (status?.failure !== undefined && tried > 0)) return
+    try {
+      const status = await api.protection()
+      if (status.protected || (status.failure !== undefined && tried > 0)) return
+    } catch (error) {
+      // The stricter rules end a session that began with a code, or that lacks a second factor.
+      if (error instanceof Problem && error.code === 'unauthenticated') return
+    }
     await new Promise((resolve) => setTimeout(resolve, retryMs))
   }
 }

@@ -37,7 +37,7 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
     refetchInterval: busy ? false : lookMs,
   })
   const [recovering, setRecovering] = useState(false)
-  if (!state.isFetched) return null
+  if (!state.isFetched && officer === null) return null // The end of a session is shown without waiting.
   const locked = state.data?.locked === true
   const recovery = (
     <button type="button" className={entrance.other} onClick={() => setRecovering(true)}>

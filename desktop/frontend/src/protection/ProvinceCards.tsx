@@ -19,7 +19,7 @@ export function ProvinceCards({ required }: { required: boolean }) {
   return (
     <>
       <Card title={t('protect.province.title')}>
-        {offices !== undefined && (
+        {offices !== undefined && offices.length > 0 && (
           <p>{t('protect.province.count', { n: offices.filter(isProtected).length, all: offices.length })}</p>
         )}
         <p role="status">{t(required ? 'protect.province.required' : 'protect.province.notRequired')}</p>

@@ -47,7 +47,7 @@ it('unlocks and signs in with one password, and lists no names', async () => {
 
 it('resets nobody’s password when the sheet only unlocks', async () => {
   const { api } = await drawLocked()
-  await userEvent.click(screen.getByRole('button', { name: 'Quên mật khẩu?' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Dùng tờ khôi phục' }))
   await userEvent.keyboard('000014')
   await userEvent.click(screen.getByRole('button', { name: 'Mở khóa' }))
   await screen.findByText('the sign-in page')
@@ -57,7 +57,7 @@ it('resets nobody’s password when the sheet only unlocks', async () => {
 
 it('lets in an administrator who has forgotten her password', async () => {
   const { api, onEnter } = await drawLocked()
-  await userEvent.click(screen.getByRole('button', { name: 'Quên mật khẩu?' }))
+  await userEvent.click(screen.getByRole('button', { name: 'Dùng tờ khôi phục' }))
   await userEvent.keyboard('000014')
   await userEvent.click(screen.getByRole('checkbox'))
   await userEvent.click(screen.getByRole('button', { name: 'Đặt lại mật khẩu' }))
