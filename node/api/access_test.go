@@ -39,7 +39,7 @@ func (l *accessEvents) take() (events []access.Event) {
 	return events
 }
 
-// Every route is tried, since TestSpec keeps the table of rights complete. So a new one is covered without a change here.
+// Every route is tried, since TestSpec keeps the table of rights complete. So a new one needs no change here.
 func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
 	o, log := loggedOffice(t)
 	o.must(o.auth.Follow(o.staff("tinh-xem")))

@@ -116,10 +116,11 @@ func need(ctx context.Context, right schema.Right, c *schema.Collection) error {
 	return withheldErrors[right]
 }
 
-// OfficerLimits is what an administrator withholds from an officer.
+// OfficerLimits is what an administrator withholds from an officer. What a request leaves out stays as it is, and a new
+// officer then lacks the rights that her roles withhold.
 type OfficerLimits struct {
-	Withheld   []schema.Right `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false" doc:"Rights that she lacks although her roles allow them. Absent: as before, or by her roles if she is new."`
-	FieldsOnly *bool          `json:"fields_only,omitempty" doc:"She sees only the dossiers of her fields of work and those given to her. Absent: as before."`
+	Withheld   []schema.Right `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false"`
+	FieldsOnly *bool          `json:"fields_only,omitempty" doc:"She sees only her fields' dossiers, and her own."`
 }
 
 // over returns an officer's limits after a request that may leave some of them out.

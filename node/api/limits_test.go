@@ -187,7 +187,8 @@ func TestRecordingTheComputedFeeIsOrdinaryWorkAndChangingItIsNot(t *testing.T) {
 		}
 	}
 
-	dossier := b.put("dossiers", fieldValues{"ChuHoSo": "A", "MaTTHC": "unknown", "MaHoSo": "K-1"}) // Nobody can compute its fee.
+	// Nobody can compute the fee of an unknown procedure.
+	dossier := b.put("dossiers", fieldValues{"ChuHoSo": "A", "MaTTHC": "unknown", "MaHoSo": "K-1"})
 	edit := func(who *tab, want int, values fieldValues) {
 		t.Helper()
 		who.edit(dossier, values).is(want)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 )
@@ -102,5 +103,28 @@ func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
 	}
 	if check := chairman.ask("GET", "access/check", nil); len(check["findings"].([]any)) > 0 || check["lines"] == 0.0 {
 		t.Errorf("the check of the log says %v", check)
+	}
+}
+
+// Every route is tried, so a new one that forgets the limit fails here.
+func TestNoRouteShowsASpecialistTheDossiersOfAnotherField(t *testing.T) {
+	box := open(t, filepath.Join(provision(t), "box"))
+	serve(t, box)
+	founder, specialist := newTab(t, box.URL()), newTab(t, box.URL())
+	founder.signIn(object{"code": consoleCode(t, box)})
+	dossier := founder.want(201, "POST", "collections/dossiers/records", object{"values": object{
+		"MaTTHC": "1.001193", "ChuHoSo": marker, "NgayTiepNhan": time.Now().AddDate(0, 0, -20).Format(time.RFC3339),
+	}})["id"].(string)
+	specialist.signIn(object{"code": founder.want(201, "POST", "office/officers", object{
+		"name": "Hùng", "roles": []string{"chuyen-mon"}, "fields": []string{"Trồng trọt"}, "fields_only": true,
+		"withheld": []string{},
+	})["code"]})
+	work := [2]string{"GET", "today?heap=official"}
+	founder.wantText(work[1], marker)
+	for _, request := range append(everyRequest(t, box.Pack(), map[string]string{"dossiers": dossier}), work) {
+		status, text := specialist.send(request[0], request[1], object{})
+		if status < 400 && strings.Contains(text, marker) {
+			t.Errorf("%s shows the dossier: %.300s", request, text)
+		}
 	}
 }

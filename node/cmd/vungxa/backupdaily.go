@@ -21,7 +21,11 @@ func (b backupCmd) runDaily(ctx context.Context, c *console) error {
 	}
 	at := atNode{ctx: ctx, console: c, dir: b.Dir, unlock: b.unlock, open: daemon.OpenStore}
 	stopped := func(d *daemon.Daemon) (daemon.BackupReport, error) { return d.ConfigureDailyBackups(ctx, request) }
-	report, err := ask(at, "backup-daily", request, stopped, nil)
+	job := backups.JobDaily
+	if b.StopDaily {
+		job = backups.JobStopDaily
+	}
+	report, err := ask(at, job, request, stopped, nil)
 	if recipient != "" {
 		if report.To != "" {
 			b.To = report.To // The folder that `vungxa verify --backup` takes.

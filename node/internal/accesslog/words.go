@@ -1,8 +1,6 @@
 package accesslog
 
 import (
-	"slices"
-
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/access"
 	"github.com/vungxa/vungxa/node/schema"
@@ -34,14 +32,33 @@ var reasonWords = map[string]node.Text{
 	string(schema.Manage):     {VI: "làm việc quản trị", EN: "administering"},
 }
 
-// backupOperations export everything that the machine holds.
-var backupOperations = []string{"back-up", "add-daily-backup", "vungxa backup", "vungxa backup-daily"}
+var (
+	backupWords = node.Text{VI: "Bản sao lưu", EN: "A backup"}
+	findWords   = node.Text{VI: "Ô tìm kiếm", EN: "The search bar"}
+	peopleWords = node.Text{VI: "Người dân", EN: "People"}
+)
+
+// operationWords say what an event is about if it names no register.
+var operationWords = map[string]node.Text{
+	"back-up": backupWords, "add-daily-backup": backupWords,
+	"vungxa backup": backupWords, "vungxa backup-daily": backupWords,
+	"find": findWords, "find-by-body": findWords,
+	"people": peopleWords, "people-by-body": peopleWords, "person": peopleWords, "person-by-body": peopleWords,
+
+	"vungxa dump":     {VI: "Mọi sổ", EN: "All registers"},
+	"today":           {VI: "Hôm nay", EN: "Today"},
+	"reminders":       {VI: "Nhắc việc", EN: "Reminders"},
+	"approvals":       {VI: "Chờ duyệt", EN: "Approvals"},
+	"figure-rows":     {VI: "Hồ sơ sau một số liệu", EN: "The records behind a figure"},
+	"report-workbook": {VI: "Báo cáo", EN: "A report"},
+	"changes":         {VI: "Các thay đổi", EN: "The change feed"},
+}
 
 // AccessLine is an event as the page and the command line show it.
 type AccessLine struct {
 	access.Event
 	What    AccessWords `json:"what"`
-	About   AccessWords `json:"about" doc:"The register's name; empty: none."`
+	About   AccessWords `json:"about" doc:"The register, or what else it is about; may be empty."`
 	Machine string      `json:"machine,omitempty" doc:"Of an event from a digest: its machine and office."`
 }
 
@@ -58,8 +75,8 @@ func describe(pack *schema.Pack, event access.Event) AccessLine {
 	}
 	if c, known := pack.Collection(event.Collection); known {
 		out.About = AccessWords(c.Label)
-	} else if event.Kind == access.Export && slices.Contains(backupOperations, event.Operation) {
-		out.About = AccessWords{"Bản sao lưu", "A backup"}
+	} else {
+		out.About = AccessWords(operationWords[event.Operation])
 	}
 	return out
 }

@@ -30,6 +30,7 @@ import (
 var audited = map[string]string{
 	"backup":                  acts.Backup,
 	"backup-daily":            acts.Backup,
+	"backup-stop-daily":       acts.DailyBackup,
 	"dump":                    acts.Export,
 	"export":                  acts.Export,
 	"join":                    acts.Join,

@@ -95,7 +95,7 @@ func (s *Scheduler) Part() part.Part {
 	return part.Part{
 		Name:   "daily backups",
 		Routes: Routes(s),
-		Jobs:   []part.Job{part.NewJob("backup-daily", s.Configure)},
+		Jobs:   []part.Job{part.NewJob(JobDaily, s.Configure), part.NewJob(JobStopDaily, s.Configure)},
 		Loops: []loop.Loop{
 			{Name: "backups.daily", Delay: 2 * time.Minute, Every: time.Minute, Wake: s.wake, Run: s.RunDue},
 		},
@@ -197,6 +197,9 @@ func (s *Scheduler) remove(matches func(destination) bool) (path string, err err
 	})
 	return path, err
 }
+
+// The jobs that take a [DailyRequest]. They are two, so that the logs don't show a stop as a backup.
+const JobDaily, JobStopDaily = "backup-daily", "backup-stop-daily"
 
 // DailyRequest is what `vungxa backup --daily` and `--stop-daily` ask for.
 type DailyRequest struct {

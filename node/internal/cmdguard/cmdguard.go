@@ -51,7 +51,7 @@ var openJobs = []string{
 // commandOfJob names the command of each job that is called differently.
 var commandOfJob = map[string]string{
 	"code-lists": "import", "database": "postgres", "invite-words": "invite",
-	"audit-access": "audit", "backup-daily": "backup",
+	"audit-access": "audit", "backup-daily": "backup", "backup-stop-daily": "backup",
 }
 
 // copyingCommands can hand out restricted records, which an administrator doesn't see on the page.

@@ -3319,7 +3319,7 @@ export interface components {
             lines: number;
         };
         AccessLine: {
-            /** @description The register's name; empty: none. */
+            /** @description The register, or what else it is about; may be empty. */
             about: components["schemas"]["AccessWords"];
             /**
              * Format: int64
@@ -5385,7 +5385,7 @@ export interface components {
         OfficeOfficer: {
             /** @description Fields of work: codes of the list LinhVuc. */
             fields: string[];
-            /** @description She sees only the dossiers of her fields of work and those given to her. Absent: as before. */
+            /** @description She sees only her fields' dossiers, and her own. */
             fields_only?: boolean;
             /** @description The handle by which they sign in. */
             id: string;
@@ -5402,7 +5402,6 @@ export interface components {
             roles: string[];
             /** @description Handle of who stands in for them; empty: nobody. */
             stand_in: string;
-            /** @description Rights that she lacks although her roles allow them. Absent: as before, or by her roles if she is new. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
         OfficePhase: {
@@ -5470,24 +5469,22 @@ export interface components {
         };
         OfficerChange: {
             fields?: string[];
-            /** @description She sees only the dossiers of her fields of work and those given to her. Absent: as before. */
+            /** @description She sees only her fields' dossiers, and her own. */
             fields_only?: boolean;
             /** @description As 2026-11-23; absent: they work here. */
             left?: string;
             name: string;
             roles: string[];
             stand_in?: string;
-            /** @description Rights that she lacks although her roles allow them. Absent: as before, or by her roles if she is new. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
         OfficerFields: {
             fields?: string[];
-            /** @description She sees only the dossiers of her fields of work and those given to her. Absent: as before. */
+            /** @description She sees only her fields' dossiers, and her own. */
             fields_only?: boolean;
             name: string;
             roles: string[];
             stand_in?: string;
-            /** @description Rights that she lacks although her roles allow them. Absent: as before, or by her roles if she is new. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
         OtherTerm: {

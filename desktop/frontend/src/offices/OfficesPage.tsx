@@ -133,9 +133,9 @@ function Province({ province }: { province: ProvinceOffices }) {
       ) : (
         <div className={css.columns}>
           <div className={css.left}>
-            <Needs offices={offices} now={now} />
             <BackupWarning />
             <BackupsNote offices={offices} show={(q) => change({ q })} />
+            <Needs offices={offices} now={now} />
             <Quiet province={province} show={(q) => change({ q })} />
             <Awaited />
           </div>

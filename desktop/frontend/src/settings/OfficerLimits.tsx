@@ -4,6 +4,7 @@ import type { OfficeOfficer, OfficerFields, Schema, SeparateRight } from '../api
 import { byFolded } from '../format/fold'
 import { useWords } from '../i18n'
 import { useSetting } from './queries'
+import css from './settings.module.css'
 
 /** Only what the administrator has touched. The node keeps the rest, or chooses it by the roles of a new officer. */
 export type Limits = Pick<OfficerFields, 'withheld' | 'fields_only'>
@@ -21,9 +22,11 @@ export function SeparateRights<Right extends SeparateRight>({ rights, withheld, 
       value={rights.filter((right) => !withheld.includes(right))}
       onChange={(given) => onChange(rights.filter((right) => !given.includes(right)))}
     >
-      {rights.map((right: SeparateRight) => (
-        <Checkbox key={right} value={right} label={t(`limits.right.${right}`)} mt={6} />
-      ))}
+      <div className={css.rights}>
+        {rights.map((right: SeparateRight) => (
+          <Checkbox key={right} value={right} label={t(`limits.right.${right}`)} />
+        ))}
+      </div>
     </Checkbox.Group>
   )
 }
