@@ -84,8 +84,8 @@ type Options struct {
 	Slots update.Slots
 	// AwaitLock is how long to wait for another command to release the data directory.
 	AwaitLock time.Duration
-	// HandOver keeps a protected node's data key in memory for the program that an update starts. If it is nil, the node
-	// updates itself only if Secrets will open it again.
+	// HandOver keeps a protected node's data key in memory for the program that an update starts. If it is nil,
+	// the node updates itself only if Secrets will open it again.
 	HandOver func(keyring.Secret) error
 
 	unlockedBy   []keyring.Secret // what has opened the node since the program started, besides Secrets

@@ -81,3 +81,27 @@ func TestAPowerCutAtEachStepOfProtectLosesNothing(t *testing.T) {
 		t.Errorf("%d cuts were undone and %d finished", outcomes[false], outcomes[true])
 	}
 }
+
+func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *testing.T) {
+	const password = "mùa lúa chín vàng"
+	code, err := keyring.NewSheet(rand.Reader)
+	nodetest.Must(t, err)
+	sheet, err := keyring.SheetSecret(code)
+	nodetest.Must(t, err)
+	dir, opts := filepath.Join(t.TempDir(), "province"), options()
+	_, err = daemon.FoundProvince(t.Context(), dir, daemon.ProvinceFounding{
+		Province: "04", Officer: "Lò Thị Mẫu", Password: password, Passphrase: "một câu dài của tỉnh", Sheet: sheet,
+		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+	}, opts)
+	nodetest.Must(t, err)
+	if _, err := daemon.New(dir, opts); node.CodeOf(err) != node.Unauthenticated {
+		t.Fatalf("without a password: %v", err)
+	}
+	opts.Secrets = []keyring.Secret{keyring.TypedPassword(password)}
+	d, err := daemon.New(dir, opts)
+	nodetest.Must(t, err)
+	defer closed(t, d)
+	if !d.Protected() {
+		t.Error("the stricter rules don't apply")
+	}
+}

@@ -45,7 +45,8 @@ func (d *Daemon) protectionPart() part.Part {
 func (d *Daemon) administrator(ctx context.Context, handle string) (auth.Officer, error) {
 	who, err := d.signIn.Office.Console(ctx, handle)
 	if err == nil && !slices.Contains(d.Pack().Rights(who.Roles), schema.Manage) {
-		err = node.Errorf(node.Forbidden, "Cán bộ này không phải người quản trị.", "this officer isn't an administrator")
+		err = node.Errorf(node.Forbidden, "Cán bộ này không phải người quản trị.",
+			"this officer isn't an administrator")
 	}
 	return auth.Officer{ID: who.ID, Name: who.Name, Roles: who.Roles}, err
 }

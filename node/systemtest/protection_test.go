@@ -178,7 +178,7 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 	given(t, "", "signin", "--dir", stolen.dir).says(t, 1, "is not running")
 	stolen.startLocked()
 	given(t, "", "signin", "--dir", stolen.dir).says(t, 1, "machine is locked")
-	wantStatus(t, http.StatusUnauthorized, stolen.page.ask("POST", "unlock", values{"password": "a thief's guess"}, nil))
+	wantStatus(t, http.StatusUnauthorized, stolen.page.ask("POST", "unlock", values{"password": "a guess"}, nil))
 	wantStatus(t, http.StatusUnauthorized, stolen.page.ask("POST", "recovery", values{"code": g.sheet}, nil))
 
 	// The owner types one password for a command, and restores with it or with the sheet.
@@ -189,7 +189,8 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 	given(t, g.sheet+"\n", "verify", "--backup", backups, "--password-stdin").says(t, 0, "")
 	for _, secret := range []string{hoasPassword, g.sheet} {
 		restored := &guarded{t: t, dir: filepath.Join(t.TempDir(), "restored")}
-		given(t, secret+"\n", "restore", "--from", backups, "--dir", restored.dir, "--password-stdin").says(t, 0, "Restored")
+		given(t, secret+"\n", "restore", "--from", backups, "--dir", restored.dir, "--password-stdin").
+			says(t, 0, "Restored")
 		restored.startLocked()
 		nodetest.Must(t, restored.page.ask("POST", "unlock", values{"code": g.sheet}, nil))
 		restored.signIn(hoasPassword)
@@ -243,16 +244,7 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	}
 	nodetest.Must(t, g.page.ask("POST", "protection", values{"password": hoasPassword, "sheet": g.printSheet()}, nil))
 	wantProtection(t, g.page, true, "")
-	g.startLocked() // Its last heartbeat before it stops tells the province.
-	eventually(t, "the protected machine in the province's list", func() error {
-		var list struct{ Offices []struct{ Protected int } }
-		err := province.page.ask("GET", "province/offices", nil, &list)
-		if err == nil && list.Offices[0].Protected != 1 {
-			err = fmt.Errorf("it has %+v", list)
-		}
-		return err
-	})
-
+	g.startLocked()
 	var request struct{ Request string }
 	nodetest.Must(t, g.page.ask("GET", "recovery/request", nil, &request))
 	question := values{"request": request.Request, "passphrase": "not the passphrase"}
@@ -266,6 +258,16 @@ func TestAProvinceRequiresProtectionAndRecoversALostSheet(t *testing.T) {
 	g.recoverBy(reply.Code, "đồi chè xanh ngát")
 	g.place().has(t, dossier)
 	wantStatus(t, http.StatusUnauthorized, g.page.ask("POST", "recovery", values{"code": reply.Code}, nil))
+	// A machine sends a heartbeat when it starts.
+	eventually(t, "the protected machine in the province's list", func() error {
+		var list struct{ Offices []struct{ Protected int } }
+		err := province.page.ask("GET", "province/offices", nil, &list)
+		if err == nil && list.Offices[0].Protected != 1 {
+			err = fmt.Errorf("it has %+v", list)
+		}
+		return err
+	})
+
 }
 
 // joinOffice adds a machine to the office of a page, as the wizard does.
@@ -394,8 +396,8 @@ func TestAProtectedServerAndItsNewMemberStartWithCredentials(t *testing.T) {
 		"--address", "127.0.0.1", "--password-stdin", "--json")
 	nodetest.Must(t, add.tell(&invitation))
 	member := filepath.Join(t.TempDir(), "member")
-	nodetest.Must(t, given(t, "", "province", "member", "join", invitation.Code, "--dir", member, "--machine", "Máy hai",
-		"--listen", "127.0.0.1:0", "--json").tell(&secrets))
+	nodetest.Must(t, given(t, "", "province", "member", "join", invitation.Code, "--dir", member,
+		"--machine", "Máy hai", "--listen", "127.0.0.1:0", "--json").tell(&secrets))
 	given(t, "", "verify", "--dir", member).says(t, 1, "systemd credential")
 	startWithCredential(t, member, secrets.Key)
 }

@@ -85,7 +85,7 @@ func (p protectCmd) request(ask *asker) (r daemon.ProtectRequest, key string, er
 func (protectCmd) stopped() node.Text {
 	return node.Text{
 		VI: "Đã dừng: máy chưa được bảo vệ, dữ liệu vẫn nguyên. Hãy hủy tờ khôi phục vừa in rồi chạy lại lệnh này.",
-		EN: "stopped: the machine isn't protected, and its data are unchanged. Destroy the new sheet, and run this again.",
+		EN: "stopped: the machine isn't protected, and nothing is lost. Destroy the new sheet, and run this again.",
 	}
 }
 
@@ -137,7 +137,7 @@ func (c *console) showSheet(code string, asJSON bool) error {
 	}
 	c.say("\nTỜ KHÔI PHỤC\n\n    %s\n", "\nRECOVERY SHEET\n\n    %s\n", code)
 	c.say("Hãy in hoặc chép mã này ra giấy, ghi tên máy, và cất vào két. Ai có mã và máy này thì đọc được tất cả.",
-		"Print or copy this code, name the machine on it, and put it in the safe. With it, anyone can read this machine.")
+		"Print or copy this code, name the machine on it, and put it in the safe. It opens all of the machine's data.")
 	return nil
 }
 
@@ -164,7 +164,8 @@ func (c *console) explainProtected(key string) {
 
 // explainCredential tells an operator how to give a protected server its key.
 func (c *console) explainCredential(key string) {
-	c.say("\nKhóa cho systemd, chỉ hiện một lần:\n\n    %s\n", "\nThe key for systemd, shown only once:\n\n    %s\n", key)
+	c.say("\nKhóa cho systemd, chỉ hiện một lần:\n\n    %s\n",
+		"\nThe key for systemd, shown only once:\n\n    %s\n", key)
 	c.say("Với quyền root, hãy chạy lệnh sau, dán khóa vào, rồi nhấn Enter và Ctrl-D:",
 		"As root, run this command, paste the key, and press Enter and Ctrl-D:")
 	fmt.Fprintf(c.out, "\n    mkdir -p /etc/credstore.encrypted && "+

@@ -99,7 +99,8 @@ func serverItem(slots keyring.Protection) ChecklistItem {
 	}
 	item.Title = node.Text{VI: "Đã tạo khóa cho systemd", EN: "There is a key for systemd"}
 	item.Detail = node.Text{
-		VI: "hãy thử khởi động lại để chắc máy chủ tự mở được", EN: "restart once to see that the server unlocks itself",
+		VI: "hãy thử khởi động lại để chắc máy chủ tự mở được",
+		EN: "restart once to see that the server unlocks itself",
 	}
 	return item
 }

@@ -53,8 +53,8 @@ func unlockRoute(unlock func(UnlockRequest) error) route.Route {
 	return route.New(route.Operation{
 		Method: http.MethodPost, Path: "/unlock", Public: true,
 		ID: "unlock", Summary: "Unlock a protected node. It signs nobody in, and does nothing if the node is open.",
-	}, func(_ context.Context, _ route.Caller, in *struct{ Body UnlockRequest }) (struct{}, error) {
-		return struct{}{}, unlock(in.Body)
+	}, func(_ context.Context, _ route.Caller, in *struct{ Body UnlockRequest }) (Acknowledged, error) {
+		return Acknowledged{}, unlock(in.Body)
 	})
 }
 

@@ -61,7 +61,7 @@ func (s *Service) recover(ctx context.Context, _ route.Caller, in *struct{ Body 
 
 // renewSheet replaces the machine's sheet. The old one then opens only older copies of the key file.
 func (s *Service) renewSheet(ctx context.Context, caller route.Caller, in *struct{ Body ProtectionChange }) (
-	done struct{}, err error,
+	done Acknowledged, err error,
 ) {
 	if !s.cfg.Self.Config.Protected {
 		return done, errUnprotected

@@ -119,6 +119,9 @@ func Routes(s *Service) []route.Route {
 	}
 }
 
+// Acknowledged answers a request that has no result.
+type Acknowledged struct{}
+
 // ProtectionStatus says whether a machine may hold real data.
 type ProtectionStatus struct {
 	Protected bool       `json:"protected"`
@@ -191,7 +194,7 @@ func (s *Service) confirm(ctx context.Context, caller route.Caller, c Protection
 }
 
 func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ Body ProtectionChange }) (
-	begun struct{}, err error,
+	begun Acknowledged, err error,
 ) {
 	if err := CheckConvertible(s.cfg.Dir); err != nil {
 		return begun, err
@@ -233,7 +236,8 @@ func (s *Service) holders(context.Context, route.Caller, *struct{}) (KeyHolders,
 	stamps, unlocking := s.cfg.Auth().PasswordStamps(), officerSlots(slots)
 	for _, officer := range s.cfg.Auth().Officers() {
 		if stamp, ok := stamps[officer.ID]; ok {
-			holders.Officers = append(holders.Officers, KeyHolder{officer.ID, officer.Name, slices.Contains(unlocking, stamp)})
+			holder := KeyHolder{officer.ID, officer.Name, slices.Contains(unlocking, stamp)}
+			holders.Officers = append(holders.Officers, holder)
 		}
 	}
 	for _, slot := range slots.Slots {

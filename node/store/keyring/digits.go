@@ -33,7 +33,8 @@ func formatDigits(b []byte) string {
 // resemble.
 func parseDigits(typed string, size int) ([]byte, error) {
 	var digits []int
-	for _, r := range strings.NewReplacer("O", "0", "I", "1", "L", "1").Replace(strings.ToUpper(norm.NFKC.String(typed))) {
+	lookalikes := strings.NewReplacer("O", "0", "I", "1", "L", "1")
+	for _, r := range lookalikes.Replace(strings.ToUpper(norm.NFKC.String(typed))) {
 		switch {
 		case r >= '0' && r <= '9':
 			digits = append(digits, int(r-'0'))

@@ -126,7 +126,7 @@ func writeCopies(dir string, raw []byte) error {
 	return nil
 }
 
-// Copy writes the key file of one directory into another, for a backup. It refuses a file that holds a key in the clear.
+// Copy writes the key file of one directory into another, for a backup. It refuses one with a key in the clear.
 func Copy(from, to string) error {
 	f, err := readFile(from)
 	if err != nil {

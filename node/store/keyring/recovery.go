@@ -174,7 +174,8 @@ func RecoverySecrets(typed string) ([]Secret, error) {
 
 // EscrowTo returns the secret from which a machine's slot for its province is made. It opens nothing.
 func EscrowTo(province ed25519.PublicKey, machine Subject) (Secret, error) {
-	// RFC 7748, section 4.1, maps an Edwards point to a Montgomery one by u = (1 + y) / (1 - y). Keys are little-endian.
+	// RFC 7748, section 4.1, maps an Edwards point to a Montgomery one by u = (1 + y) / (1 - y).
+	// Keys are little-endian.
 	if len(province) != pointSize {
 		return Secret{}, errors.New("the province's key isn't an Ed25519 key")
 	}

@@ -32,9 +32,9 @@ func (r *Ring) Rotating() (old, next Keys, is bool) {
 	return r.keys[n[0]], r.keys[n[1]], true
 }
 
-// Begin draws a new data key and wraps it in every slot that one of the secrets
-// opens, and in those of a sheet or a province; Settle(true) drops the others, whose numbers are given. A change that was
-// begun before goes on with its key. At least one slot must open.
+// Begin draws a new data key, and wraps it in every slot that one of the secrets opens, and in those of a sheet or a
+// province. Settle(true) drops the others, whose numbers it returns. A change that was begun before goes on with its
+// key. At least one slot must stay.
 func (r *Ring) Begin(secrets ...Secret) (dropped []int, err error) {
 	return r.begin(append([]Secret{BesideSecret()}, secrets...))
 }

@@ -3359,6 +3359,7 @@ export interface components {
             en: string;
             vi: string;
         };
+        Acknowledged: Record<string, never>;
         Act: {
             about: string;
             /**
@@ -5491,8 +5492,6 @@ export interface components {
             term: components["schemas"]["Label"];
             when: string;
         };
-        "OutputProtectionChange }Struct {}Body": Record<string, never>;
-        "OutputUnlockRequest }Struct {}Body": Record<string, never>;
         OverviewAbout: {
             /** @enum {string} */
             better?: "high" | "low";
@@ -11446,7 +11445,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["OutputProtectionChange }Struct {}Body"];
+                    "application/json": components["schemas"]["Acknowledged"];
                 };
             };
             /** @description A problem */
@@ -11537,7 +11536,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["OutputProtectionChange }Struct {}Body"];
+                    "application/json": components["schemas"]["Acknowledged"];
                 };
             };
             /** @description A problem */
@@ -14198,7 +14197,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["OutputUnlockRequest }Struct {}Body"];
+                    "application/json": components["schemas"]["Acknowledged"];
                 };
             };
             /** @description A problem */
