@@ -113,7 +113,7 @@ SYSTEM := node/systemtest
 JOBS := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))
 
 unit: bin/testsum ## the Go tests, except for `system`, `campaigns` and the Go names of `compat`
-	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3" || true # without it, the comparison with SQL is skipped
+	@bash -c ". $(WORKSHOP)/install.sh; installed sqlite3 swtpm" || true # without them, the tests that need them are skipped
 	@bash -c ". $(WORKSHOP)/install.sh; tesseract --list-langs 2>&1 | grep -qx vie || packages tesseract-ocr tesseract-ocr-vie" || true # without it, reading scans is skipped
 	$(call step,unit,$(WORKSHOP)/in-memory.sh $(gotest) $(JOBS) -skip "^($(CAMPAIGNS)|TestReleasedGoNames)$$" \
 	  $$(go list ./... | grep -v -e /deploy/ -e /$(SYSTEM)) | bin/testsum -o bin/test/unit)

@@ -131,6 +131,28 @@ var accelerator = flag.String("accel", "tcg", "qemu's accelerator: kvm, or tcg t
 
 func startAt(t *testing.T, clock time.Time, drive string, sticks ...string) *machine {
 	t.Helper()
+	return startWith(t, clock, nil, drive, sticks...)
+}
+
+// startWithTPM turns on a machine with a software TPM, whose memory is a directory.
+func startWithTPM(t *testing.T, memory, drive string) *machine {
+	t.Helper()
+	dir := must(os.MkdirTemp("", "tpm")) // A socket's path has to be short.
+	defer os.RemoveAll(dir)
+	socket := filepath.Join(dir, "socket")
+	check(os.MkdirAll(memory, 0o700))
+	talkTo(t, "swtpm", "socket", "--tpm2", "--terminate", "--tpmstate", "dir="+memory,
+		"--ctrl", "type=unixio,path="+socket)
+	eventually(t, "the TPM", func() bool { _, err := os.Stat(socket); return err == nil })
+	tpm := []string{
+		"-chardev", "socket,id=tpm,path=" + socket, "-tpmdev", "emulator,id=tpm,chardev=tpm",
+		"-device", "tpm-crb,tpmdev=tpm",
+	}
+	return startWith(t, time.Now(), tpm, drive)
+}
+
+func startWith(t *testing.T, clock time.Time, devices []string, drive string, sticks ...string) *machine {
+	t.Helper()
 	socket := filepath.Join(must(os.MkdirTemp("", "qemu")), "control")
 	defer os.RemoveAll(filepath.Dir(socket))
 	l := must(net.ListenUnix("unix", &net.UnixAddr{Name: socket}))
@@ -142,7 +164,7 @@ func startAt(t *testing.T, clock time.Time, drive string, sticks ...string) *mac
 	for i := range 2 {
 		network += fmt.Sprintf(forward, provinceAddress, 8740+i, at("busybox"), "127.0.0.1") + fmt.Sprintf(forward, pcAddress, 8790+i, at("busybox"), "127.0.0.2")
 	}
-	args = append(args, "-accel", *accelerator)
+	args = append(append(args, devices...), "-accel", *accelerator)
 	args = append(args, "-qmp", "unix:"+socket, "-netdev", network, "-rtc", "base="+clock.UTC().Format("2006-01-02T15:04:05"),
 		"-drive", "if=pflash,format=raw,readonly=on,file="+ovmf+"CODE_4M.fd", "-drive", "if=pflash,format=raw,snapshot=on,file="+ovmf+"VARS_4M.fd",
 		"-drive", "if=none,id=inside,format=raw,file="+drive, "-device", "ide-hd,drive=inside,bootindex=9")

@@ -35,6 +35,7 @@ func TestUnderQemu(t *testing.T) {
 	}{
 		{"asks before it erases", asksBeforeItErases},
 		{"installs itself", installsItself},
+		{"seals its key", sealsItsKey},
 		{"founds an office", foundsAnOffice},
 		{"is stolen", isStolen},
 		{"is replaced", isReplaced},
@@ -86,6 +87,77 @@ func installsItself(t *testing.T) {
 	wantSlots(t, at("installed.img"), "0001.efi")
 }
 
+// A box with a TPM is protected when it is founded. It starts unattended after a power cut, and its menu needs a
+// password. Its disk stays locked without that TPM, until the recovery sheet opens it and a USB drive gets a new key.
+func sealsItsKey(t *testing.T) {
+	box, tpm := at("sealed.img"), at("tpm")
+	check(os.RemoveAll(tpm))
+	run(t, "", "cp", "--sparse=always", at("installed.img"), box)
+	m := startWithTPM(t, tpm, box)
+	m.answer(`Địa chỉ: 10\.0\.2\.15`, "1")
+	m.answer("Tên xã", commune)
+	m.answer("Họ tên", admin)
+	m.answer("Mật khẩu", password)
+	m.answer("Gõ lại", password)
+	m.answer("Bảo vệ hộp ngay", "co")
+	m.answer("Giữ khóa trong TPM", "co")
+	sheet := m.typeSheetBack()
+	m.expect(joinCode)
+	m.kill()
+	wantLocked(t, box, copyOffice(t, box))
+
+	m = startWithTPM(t, tpm, box)
+	if m.expect("Văn phòng đang chạy|Hộp đang khóa") != "Văn phòng đang chạy" {
+		t.Fatal("the box doesn't start unattended")
+	}
+	for _, typed := range []string{"khong phai mat khau", password} {
+		m.typeIn("8")
+		m.answer("Mật khẩu của người quản trị", typed)
+		if admitted := m.expect("vungxa: |Ngày giờ") == "Ngày giờ"; admitted != (typed == password) {
+			t.Fatalf("with the password %q, the menu admits: %v", typed, admitted)
+		}
+	}
+	m.kill()
+
+	m = start(t, box)
+	if m.expect("Văn phòng đang chạy|Hộp đang khóa") != "Hộp đang khóa" {
+		t.Fatal("the disk opens without its TPM")
+	}
+	m.typeIn("2")
+	m.expect("Hộp đang khóa")
+	m.plug("key", emptyStick(t, "new-key.img"))
+	m.answer("Đã nhận USB1", "6")
+	m.answer("Mã trên tờ khôi phục", sheet)
+	m.answer("Cấp khóa mới", "co")
+	m.answer("Ghi khóa vào đó", "co")
+	m.expect("Hộp đã có khóa")
+	m.kill()
+
+	m = start(t, box)
+	m.expect("Hộp đang khóa")
+	m.plug("key", at("new-key.img"))
+	m.answer("Văn phòng đang chạy", "9")
+	m.ends("guest-shutdown")
+}
+
+// typeSheetBack finishes protecting a box, and returns the code of its recovery sheet.
+func (m *machine) typeSheetBack() string {
+	sheet := m.expect(`TỜ KHÔI PHỤC\s+(\d[\d -]+\d)\n`)
+	m.answer("Gõ lại mã", sheet)
+	m.expect("Hộp đã có khóa")
+	m.answer("xóa mã khỏi màn hình", "")
+	return sheet
+}
+
+// wantLocked checks that a disk has no key, not even in its free blocks, and that its copied directory doesn't open.
+func wantLocked(t *testing.T, drive, copied string) {
+	dump := exec.Command(at("vungxa"), "dump", "--dir", copied)
+	dump.Env = append(os.Environ(), "VUNGXA_TPM="+filepath.Join(copied, "no-tpm"))
+	if hasKey(dataOn(t, drive)) || dump.Run() == nil {
+		t.Fatal("the disk still has a key")
+	}
+}
+
 // As the helper's paper has it, up to the first backup. Then the power goes.
 func foundsAnOffice(t *testing.T) {
 	run(t, "", "cp", "--sparse=always", at("installed.img"), at("box.img"))
@@ -96,6 +168,7 @@ func foundsAnOffice(t *testing.T) {
 	m.answer("Mật khẩu", password)
 	m.answer("Gõ lại", password)
 	m.expect("Tên đăng nhập: " + handle)
+	m.answer("Bảo vệ hộp ngay", "khong")
 	code := m.expect(joinCode)
 	m.expect(`địa chỉ: +10\.0\.2\.15`)
 	m.photograph(at("code.png"))
@@ -274,23 +347,22 @@ func joinsAndLocks(t *testing.T) {
 	})
 	m.plug("key", emptyStick(t, "key.img"))
 	m.answer("Đã nhận USB1", "4")
-	m.answer("Chuyển khóa ra USB này", "co")
-	m.expect("Khóa đã ở trên USB")
-	m.expect("Khóa ở tệp để nơi khác")
+	m.answer("Ghi khóa vào đó", "co")
+	m.answer("Mật khẩu của người quản trị", password)
+	m.typeSheetBack()
+	m.expect("Văn phòng đang chạy")
 	m.kill()
 
 	stolen := copyOffice(t, box)
-	if hasKey(dataOn(t, box)) || exec.Command(at("vungxa"), "dump", "--dir", stolen).Run() == nil {
-		t.Fatal("the disk still has a key")
-	}
+	wantLocked(t, box, stolen)
 	key := filepath.Join(t.TempDir(), "key")
 	run(t, "", "mcopy", "-i", at("key.img"), "::VX*.KEY", key)
-	if !strings.Contains(vungxa(t, "", "dump", "--dir", stolen, "--key-file", key), citizen) {
+	if !strings.Contains(vungxa(t, password+"\n", "dump", "--dir", stolen, "--key-file", key), citizen) {
 		t.Fatal("disk and stick together lack the office's record")
 	}
 
 	m = start(t, box)
-	m.expect("Hãy cắm USB giữ khóa")
+	m.expect("Hộp đang khóa")
 	m.plug("key", at("key.img"))
 	m.answer("Văn phòng đang chạy", "9")
 	m.ends("guest-shutdown")

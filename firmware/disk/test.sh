@@ -11,7 +11,7 @@ missing() {
   printf '\n*** THE IMAGE WAS NOT TESTED: %s\n\n' "$1" >&2
   exit 3
 }
-installed qemu-system-x86_64:qemu-system-x86 unshare:util-linux debugfs:e2fsprogs || missing "qemu is missing"
+installed qemu-system-x86_64:qemu-system-x86 unshare:util-linux debugfs:e2fsprogs swtpm || missing "qemu or swtpm is missing"
 [ -e /usr/share/OVMF/OVMF_CODE_4M.fd ] || packages ovmf || missing "the UEFI firmware for qemu is missing"
 unshare -rn true || missing "this user can't have a network namespace (unshare -rn)"
 
@@ -27,7 +27,7 @@ kvm_works() {
 accelerator=kvm
 if ! kvm_works; then
   accelerator=tcg
-  echo "*** KVM is missing or doesn't work: the processor is emulated, and each of 15 starts takes a minute or more."
+  echo "*** KVM is missing or doesn't work: the processor is emulated, and each of 20 starts takes a minute or more."
 fi
 
 if [ -z "${STEPS:-}" ]; then
@@ -69,5 +69,5 @@ unshare -rn sh -c '"$0/busybox" ip link set lo up && exec "$0/test" -test.v -tes
   "$out" "${STEPS:-}" "$accelerator"
 cat <<'SAYS'
 
-*** NOT TRIED: any real board, disk, network card or watchdog; Secure Boot; a disk that loses what it has acknowledged.
+*** NOT TRIED: any real board, disk, network card, TPM or watchdog; Secure Boot; a disk that loses what it has acknowledged.
 SAYS

@@ -19,7 +19,9 @@ func (s *server) registerParts(api huma.API) {
 		r.Register(api, op, func(ctx context.Context, in any, handle route.Handler) (any, error) {
 			out, err := serve(ctx, s, r.ID, in, func(ctx context.Context) (*any, error) {
 				session := sessionOf(ctx)
-				confirm := func(ctx context.Context, password string) error { return s.Auth.Confirm(ctx, session, password) }
+				confirm := func(ctx context.Context, password string) error {
+					return s.Auth.Confirm(ctx, session, password)
+				}
 				out, err := handle(ctx, route.Caller{Officer: session.Officer, Records: s.sight, Confirm: confirm})
 				return &out, err
 			})

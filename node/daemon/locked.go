@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
@@ -54,12 +55,16 @@ func (l *Locked) Run(ctx context.Context) (*Daemon, error) {
 	d, opts := l.standIn, l.standIn.opts
 	d.front.serve()
 	d.front.setHandler(d.page)
+	looking, stopLooking := context.WithCancel(ctx)
+	defer stopLooking()
 	select {
 	case <-d.front.stopped:
 		return nil, errors.Join(d.front.err, d.Close())
 	case <-ctx.Done():
 		return nil, d.Close()
 	case opts.unlockedBy = <-l.gate.Opened():
+	case found := <-awaitBoxKey(looking, d.dir):
+		opts.Secrets = slices.Concat(opts.Secrets, found)
 	}
 	ending, cancel := context.WithTimeout(ctx, shutdownTimeout)
 	defer cancel()

@@ -9,6 +9,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/boxkey"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/places"
@@ -19,7 +20,7 @@ import (
 
 // checklist lists what other features add to the checklist for real data, after the items about the keys.
 func (d *Daemon) checklist() []protection.Check {
-	return []protection.Check{d.signIn.Checklist, d.dailyBackups().Checklist}
+	return []protection.Check{d.checkBoxKey, d.signIn.Checklist, d.dailyBackups().Checklist}
 }
 
 // protectionPart follows signInPart.
@@ -68,7 +69,8 @@ func (d *Daemon) checkReopens() error {
 	if d.self.Config.Protected && d.opts.HandOver != nil {
 		return nil
 	}
-	_, err := keyring.Open(d.dir, d.opts.Rand, d.opts.Secrets...)
+	ofBox, _ := boxkey.At(d.dir).Secrets() // If it is out of reach, Open says what is missing.
+	_, err := keyring.Open(d.dir, d.opts.Rand, slices.Concat(d.opts.Secrets, ofBox)...)
 	return err
 }
 

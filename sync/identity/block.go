@@ -32,7 +32,8 @@ type blockPayload struct {
 
 // IssueBlock signs a block with an office's key.
 func IssueBlock(key ed25519.PrivateKey, b Block) ([]byte, error) {
-	payload, err := wire.Marshal(blockPayload{Scope: string(b.Scope), Device: b.Device, Entries: b.Entries, AtMS: b.AtMS})
+	p := blockPayload{Scope: string(b.Scope), Device: b.Device, Entries: b.Entries, AtMS: b.AtMS}
+	payload, err := wire.Marshal(p)
 	if err != nil {
 		return nil, err
 	}

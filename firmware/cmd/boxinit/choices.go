@@ -3,7 +3,6 @@
 package main
 
 import (
-	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -29,15 +28,31 @@ func (b *box) found() {
 	var founded struct{ Officer string }
 	if b.result(&founded, password+"\n", "new", "--commune="+commune, "--officer="+name, "--machine=Hộp văn phòng", "--password-stdin") {
 		b.say("Đã lập văn phòng. Tên đăng nhập: %s", "The office is set up. Sign in as: %s", founded.Officer)
+		b.password = password + "\n"
+		defer func() { b.password = "" }()
+		if b.agrees("Bảo vệ hộp ngay? Hồ sơ thật cần việc này.", "Protect the box now? Real records need that.") {
+			b.protect()
+		}
 		b.startNode()
 		b.invite()
 	}
+}
+
+// admission returns the input that admits one of the node's guarded commands.
+func (b *box) admission() string {
+	if isProtected() {
+		return b.password
+	}
+	return ""
 }
 
 func (b *box) enter() {
 	code := b.ask("Trên máy đã lập văn phòng: Cài đặt, Các máy, Thêm máy. Gõ mã hiện ở đó:", "On the office's first machine: Settings, Machines, Add a machine. Type its code:")
 	address := b.ask("Địa chỉ máy kia (bỏ trống cũng được):", "The other machine's address (may be empty):")
 	if code != "" && b.talk("", "new", "--join="+code, "--address="+address, "--machine=Hộp văn phòng") {
+		if isProtected() {
+			b.hideSheet()
+		}
 		b.startNode()
 	}
 }
@@ -56,13 +71,13 @@ func (b *box) isUp() bool {
 func (b *box) invite() {
 	if b.isUp() {
 		b.say("Mã dùng được 10 phút. Gõ x rồi Enter để thôi.", "The code is good for 10 minutes. Type x, then Enter, to stop.")
-		b.talk("", "invite")
+		b.talk(b.admission(), "invite")
 	}
 }
 
 func (b *box) signIn() {
 	if b.isUp() {
-		b.talk("", "signin", "--elsewhere")
+		b.talk(b.admission(), "signin", "--elsewhere")
 	}
 }
 
@@ -76,7 +91,7 @@ func (b *box) joinProvince() {
 			Offer, Province string
 			Why             *struct{ VI, EN string }
 		}
-		if !b.result(&state, "", order...) {
+		if !b.result(&state, b.admission(), order...) {
 			return
 		}
 		if state.Why == nil {
@@ -148,70 +163,39 @@ func (b *box) restore() {
 		b.say("Hãy cắm USB có bản sao lưu (FAT32 hoặc exFAT), rồi chọn lại.", "Plug in the stick with the backup (FAT32 or exFAT), and choose again.")
 		return
 	}
+	if protected, _ := keyring.Exists(from); protected { // Otherwise the command says what is wrong with the drive.
+		b.restoreProtected(from)
+		return
+	}
 	const file = "/run/recovery"
 	defer os.Remove(file)
 	key := b.ask("%s\nGõ khóa khôi phục (AGE-SECRET-KEY-1…):", "%s\nType the recovery key (AGE-SECRET-KEY-1…):", dated(from))
 	if !b.fail(keepInMemory(file, strings.ToUpper(strings.Join(strings.Fields(key), "")))) && b.result(&struct{}{}, "", "restore", "--from", from, "--identity", file) {
-		b.say("Đã khôi phục. Đừng bật máy cũ nữa; nếu nó có thể ở tay người khác, hãy báo tỉnh.",
-			"Restored. Don't turn the old machine on again; if it may be in other hands, tell the province.")
-		b.startNode()
+		b.startRestored()
 	}
 }
 
-// moveKey leaves the stick as the only way into the store, and then changes the data key: the former one
-// may still lie in an SSD's spare blocks. Cut short, it is chosen again.
-func (b *box) moveKey() {
-	b.say("Sau việc này, mỗi lần bật hộp đều phải cắm USB đó; mất nó thì chỉ còn bản sao lưu. Hãy sao lưu trước.",
-		"From then on the box needs that stick at each start; without it, only a backup is left. Make one first.")
-	stick := b.pick(sticks())
-	if stick == "" {
-		b.say("Hãy cắm một USB (FAT32 hoặc exFAT), rồi chọn lại.", "Plug in a stick (FAT32 or exFAT), and choose again.")
-		return
-	}
-	if !b.agrees("Chuyển khóa ra USB này?", "Move the key to this stick?") {
-		return
-	}
-	b.stopNode()
-	defer b.startNode()
-	file := filepath.Join(stick, keyName())
-	var added struct {
-		Slot  int
-		Slots []keyring.Slot
-	}
-	if !b.changeKeys(&added, "add", "key-file", "--new-key-file", file) || b.fail(keepInMemory(keyInMemory, sysfs(file))) {
-		return
-	}
-	for _, s := range added.Slots {
-		if s.Number != added.Slot && !b.changeKeys(&struct{}{}, "remove", strconv.Itoa(s.Number)) {
-			return
-		}
-	}
-	if b.changeKeys(&struct{}{}, "rotate") {
-		b.say("Khóa đã ở trên USB. Khi hộp đã chạy, hãy rút ra và cất xa hộp. Rồi sao lưu lại, vào USB khác.",
-			"The key is on the stick. Once the box runs, take it out and keep it away from the box. Then back up again, to another stick.")
-	}
+func (b *box) startRestored() {
+	b.say("Đã khôi phục. Đừng bật máy cũ nữa; nếu nó có thể ở tay người khác, hãy báo tỉnh.",
+		"Restored. Don't turn the old machine on again; if it may be in other hands, tell the province.")
+	b.startNode()
 }
 
-// changeKeys overwrites the key files that a command has replaced. Left in the disk's free blocks, they
-// would open the former store, which lies there too.
-func (b *box) changeKeys(into any, args ...string) bool {
-	var former []*os.File
-	for _, name := range []string{keyring.FileName, keyring.CopyName} {
-		if f, err := os.OpenFile(filepath.Join(officeDir, name), os.O_WRONLY, 0); err == nil { // else the command says why
-			defer f.Close()
-			former = append(former, f)
-		}
+// restoreProtected restores a protected machine. The new box is locked until it has a key of its own.
+func (b *box) restoreProtected(from string) {
+	fmt.Fprintln(b, dated(from))
+	typed := b.askSecret("Mã trên tờ khôi phục của máy cũ, hoặc mật khẩu đã mở được máy đó:",
+		"The code on the old machine's recovery sheet, or a password that unlocked it:")
+	restored := b.talk(typed+"\n", "restore", "--from", from, "--password-stdin")
+	if b.hideSheet(); !restored { // After the province's code, the command has shown a new sheet.
+		return
 	}
-	done := b.result(into, "", keyed(append([]string{"keys"}, args...)...)...)
-	for _, f := range former {
-		var file unix.Stat_t
-		err := unix.Fstat(int(f.Fd()), &file)
-		if err == nil && file.Nlink == 0 {
-			_, err = f.Write(make([]byte, file.Size))
-		}
-		done = !b.fail(errors.Join(err, f.Sync())) && done
+	b.startRestored()
+	select {
+	case <-*b.node.settled.Load():
+		b.unlockWith(typed)
+	case <-b.lines:
 	}
-	return done
 }
 
 func (b *box) setClock() {

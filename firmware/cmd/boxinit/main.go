@@ -39,6 +39,9 @@ type box struct {
 	watchdog *watchdog
 	node     keeper
 
+	// password is the line that admits the commands of the current choice on a protected box. Only the menu uses it.
+	password string
+
 	// patience is how long the node may be silent, or a new system take to start. The kernel's
 	// command line may set it.
 	patience time.Duration

@@ -21,6 +21,9 @@ type choice struct {
 	do          func(*box)
 }
 
+// guarded makes a choice need an administrator's password on a protected box.
+func guarded(do func(*box)) func(*box) { return func(b *box) { b.asAdministrator(do) } }
+
 var (
 	beforeOffice = []choice{
 		{"1", "Lập văn phòng mới", "Set up a new office", (*box).found},
@@ -28,14 +31,16 @@ var (
 		{"3", "Khôi phục từ bản sao lưu", "Restore a backup", (*box).restore},
 	}
 	withOffice = []choice{
-		{"1", "Thêm máy", "Add a machine", (*box).invite},
-		{"2", "Mã đăng nhập", "Sign-in code", (*box).signIn},
-		{"3", "Kết nối với tỉnh", "Join the province", (*box).joinProvince},
-		{"4", "Chuyển khóa ra USB", "Move the key to a stick", (*box).moveKey},
-		{"5", "Cập nhật từ USB", "Update from a stick", (*box).updateFromStick},
+		{"1", "Thêm máy", "Add a machine", guarded((*box).invite)},
+		{"2", "Mã đăng nhập", "Sign-in code", guarded((*box).signIn)},
+		{"3", "Kết nối với tỉnh", "Join the province", guarded((*box).joinProvince)},
+		{"4", "Bảo vệ hộp, hoặc đổi khóa", "Protect the box, or change its key", guarded((*box).protect)},
+		{"5", "Cập nhật từ USB", "Update from a stick", guarded((*box).updateFromStick)},
+		{"6", "Mở khóa", "Unlock", (*box).unlock},
 	}
+	// Turning the box off needs no password, since its power button does the same.
 	always = []choice{
-		{"8", "Đặt giờ", "Set the clock", (*box).setClock},
+		{"8", "Đặt giờ", "Set the clock", guarded((*box).setClock)},
 		{"9", "Tắt hộp", "Turn the box off", func(b *box) { b.down(unix.LINUX_REBOOT_CMD_POWER_OFF) }},
 		{"e", "English", "Tiếng Việt", (*box).switchLanguage},
 	}
@@ -84,7 +89,12 @@ func (b *box) status(address string) {
 	}
 	b.say("\nHộp Vùng Xa %s, %s\n  Địa chỉ: %s", "\nVùng Xa box %s, %s\n  Address: %s", version, time.Now().In(vietnam).Format(clockLayout), address)
 	b.say("  Canh treo máy: %s", "  Watchdog: %s", b.watchdog.name)
-	if hasOffice() {
+	switch {
+	case b.node.locked.Load() != nil:
+		b.sayLocked()
+	case isProtected():
+		b.say("  Hộp đã được bảo vệ.", "  The box is protected.")
+	case hasOffice():
 		says := protection().Says()
 		fmt.Fprintln(b, " ", b.text(says.VI, says.EN))
 	}

@@ -3,12 +3,12 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"context"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"net/http"
 	"os"
 	"os/exec"
@@ -30,7 +30,9 @@ type keeper struct {
 	mu   sync.Mutex // guards stop
 	stop func()     // nil while none is wanted
 
-	up atomic.Pointer[chan struct{}] // closed once the node has answered
+	up      atomic.Pointer[chan struct{}] // closed once the node has answered
+	locked  atomic.Pointer[string]        // the page of a node that waits for its key; else nil
+	settled atomic.Pointer[chan struct{}] // closed once the node is locked or up
 }
 
 func hasOffice() bool {
@@ -78,8 +80,12 @@ func keepInMemory(file, secret string) error {
 	return errors.Join(os.RemoveAll(file), os.WriteFile(file, []byte(secret+"\n"), 0o600), os.Chown(file, officer, officer))
 }
 
-// waitForKey isn't the fault of a system on trial.
+// waitForKey waits for the key drive of a box that isn't protected. A protected node does that by itself. The wait
+// isn't the fault of a system on trial.
 func (b *box) waitForKey(ctx context.Context) {
+	if isProtected() {
+		return
+	}
 	for told := false; protection() == keyring.ClassKeyFile && sysfs(keyInMemory) == "" && ctx.Err() == nil; told = true {
 		changed := b.devices.next()
 		if takeKey() {
@@ -105,11 +111,14 @@ func (b *box) startNode() {
 	}
 	ctx, cancel := context.WithCancel(context.Background())
 	ended, up := make(chan struct{}), make(chan struct{})
+	settled := make(chan struct{})
 	b.node.up.Store(&up)
+	b.node.settled.Store(&settled)
+	settle := sync.OnceFunc(func() { close(settled) })
 	b.node.stop = func() { cancel(); <-ended }
 	go func() {
 		defer close(ended)
-		b.keep(ctx, sync.OnceFunc(func() { close(up) }))
+		b.keep(ctx, settle, sync.OnceFunc(func() { close(up); settle() }))
 	}()
 }
 
@@ -123,12 +132,12 @@ func (b *box) stopNode() {
 }
 
 // keep starts the node again whenever it ends, and ever more seldom.
-func (b *box) keep(ctx context.Context, up func()) {
+func (b *box) keep(ctx context.Context, locked, up func()) {
 	crashed := ""
 	for pause := 5 * time.Second; ; pause = min(2*pause, 5*time.Minute) {
 		b.waitForKey(ctx)
 		began := time.Now()
-		err := b.runNode(ctx, crashed, up)
+		err := b.runNode(ctx, crashed, locked, up)
 		b.watchdog.rest()
 		if ctx.Err() != nil {
 			return
@@ -161,10 +170,11 @@ func (b *box) keep(ctx context.Context, up func()) {
 }
 
 // runNode runs it once. A version that has proved itself may take any time to open its store.
-func (b *box) runNode(ctx context.Context, crashed string, up func()) error {
+func (b *box) runNode(ctx context.Context, crashed string, locked, up func()) error {
 	if b.onTrial() {
 		b.watchdog.expect(b.patience)
 	}
+	hasTPM()
 	cmd := b.command(ctx, keyed("run", "--json")...)
 	cmd.Env = append(cmd.Env, update.CrashedVariable+"="+crashed, update.FailedVariable+"="+sysfs(faultFile))
 	said := &lastWords{}
@@ -178,9 +188,8 @@ func (b *box) runNode(ctx context.Context, crashed string, up func()) error {
 	}
 	alive, ended := context.WithCancel(ctx)
 	var watching sync.WaitGroup
-	var ready struct{ URL string } // beside it stands a sign-in link, which is not for the screen
-	if line, err := bufio.NewReader(out).ReadBytes('\n'); err == nil && json.Unmarshal(line, &ready) == nil {
-		watching.Go(func() { b.watchPage(alive, ready.URL, up) })
+	if url := b.awaitOpen(out, locked); url != "" {
+		watching.Go(func() { b.watchPage(alive, url, up) })
 	}
 	err = cmd.Wait()
 	ended()
@@ -191,10 +200,30 @@ func (b *box) runNode(ctx context.Context, crashed string, up func()) error {
 	return err
 }
 
+// awaitOpen reads the node's announcements until it is open, and returns its page. It returns "" if the node ends
+// first. The time for which the node is locked isn't the fault of a system on trial.
+func (b *box) awaitOpen(out io.Reader, locked func()) string {
+	defer b.node.locked.Store(nil)
+	for lines := json.NewDecoder(out); ; {
+		var said struct { // It also has a sign-in link, which is not for the screen.
+			URL    string
+			Locked bool
+		}
+		if lines.Decode(&said) != nil || !said.Locked {
+			return said.URL
+		}
+		b.watchdog.rest()
+		b.node.locked.Store(&said.URL)
+		b.sayLocked()
+		locked()
+	}
+}
+
 // watchPage feeds the watchdog with the answers of the node's page.
 func (b *box) watchPage(ctx context.Context, url string, up func()) {
 	first := sync.OnceFunc(func() {
 		b.fail(os.RemoveAll(faultFile))
+		takeKey() // The drive may be taken away now, and the node may have to start again.
 		b.say("Văn phòng đang chạy, bản %s.", "The office is running, version %s.", version)
 		up()
 	})

@@ -84,6 +84,9 @@ func (s *screen) askSecret(vi, en string) string {
 	return <-s.lines
 }
 
+// clear wipes the screen and what has scrolled off it.
+func (s *screen) clear() { fmt.Fprint(s, "\x1b[H\x1b[2J\x1b[3J") }
+
 // echo also keeps a stray Ctrl-S from stopping all that writes to the screen.
 func (s *screen) echo(on bool) {
 	for _, t := range s.terminals {

@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/term"
 
+	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
@@ -81,7 +82,7 @@ func (c *console) admit(
 // askCredential asks at the terminal, or else reads a line of standard input.
 func (c *console) askCredential(vi, en string) (string, error) {
 	piped := !term.IsTerminal(int(os.Stdin.Fd()))
-	if piped {
+	if piped && os.Getenv(update.SlotVariable) == "" { // The menu of the box's image has asked already.
 		fmt.Fprintln(os.Stderr, c.text(node.Text{VI: vi, EN: en}))
 	}
 	line, err := newAsker(c, piped).line(vi, en)

@@ -22,6 +22,7 @@ import (
 type keysCmd struct {
 	List     keysList     `cmd:"" help:"Show the slots that open the store, and what they protect it from." vi:"Liệt kê các cách mở kho, và chúng bảo vệ khỏi điều gì."`
 	Add      keysAdd      `cmd:"" help:"Add a slot: password, key-file, environment or none." vi:"Thêm một cách mở: password (mật khẩu), key-file (tệp khóa), environment (môi trường) hoặc none (khóa cạnh đĩa)."`
+	Box      keysBox      `cmd:"" help:"Give a protected box the key that it starts with, in place of its former one." vi:"Cấp cho hộp đã được bảo vệ một khóa để tự khởi động, thay cho khóa cũ."`
 	Remove   keysRemove   `cmd:"" help:"Remove a slot; never the last that opens the store." vi:"Bỏ một cách mở; không bao giờ bỏ cách cuối cùng."`
 	Password keysPassword `cmd:"" help:"Change the password of a slot." vi:"Đổi mật khẩu của một cách mở."`
 	Rotate   keysRotate   `cmd:"" help:"Change the data key itself, and encrypt all data again. The node must not be running." vi:"Đổi chính khóa dữ liệu: ghi lại toàn bộ dữ liệu dưới khóa khác. Nút không được chạy."`

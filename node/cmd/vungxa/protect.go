@@ -20,6 +20,7 @@ type protectCmd struct {
 	Officer string `placeholder:"ID" help:"The administrator whose password is asked for; without it, the first one." vi:"Người quản trị sẽ gõ mật khẩu (tên đăng nhập); không có thì là người đầu tiên."`
 	Server  bool   `help:"Also make a key for systemd, so that the machine starts without a person. A province's server always gets one." vi:"Tạo thêm khóa cho systemd, để máy tự khởi động không cần người. Máy chủ tỉnh luôn có khóa này."`
 	JSON    bool   `help:"Print JSON objects: the recovery code, and then the result." vi:"In các đối tượng JSON: mã khôi phục, rồi kết quả."`
+	boxKey
 	unlock
 }
 
@@ -33,6 +34,10 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 			"Nút đang chạy. Hãy dừng nó trước, hoặc bấm Bật bảo vệ trong Cài đặt của trang.",
 			"the node is running; stop it first, or press the button in the settings of its page")
 	} else if err != nil {
+		return err
+	}
+	box, err := p.store(p.Dir) // first, so that a missing TPM or drive stops nothing halfway
+	if err != nil {
 		return err
 	}
 	ask := newAsker(c, p.PasswordStdin)
@@ -52,6 +57,9 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 	err = daemon.Protect(ctx, p.Dir, opts, request, func() {
 		c.warn("Đang ghi lại toàn bộ dữ liệu dưới khóa mới…", "Encrypting all data again with a new key…")
 	})
+	if err == nil {
+		err = addBoxKey(p.Dir, box, request.Sheet)
+	}
 	if err != nil {
 		return err
 	}
@@ -59,6 +67,7 @@ func (p protectCmd) Run(ctx context.Context, c *console) error {
 		return json.NewEncoder(c.out).Encode(map[string]any{"protected": true, "key": key})
 	}
 	c.explainProtected(key)
+	c.explainBoxKey(box)
 	return nil
 }
 

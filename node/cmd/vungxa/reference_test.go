@@ -63,7 +63,9 @@ func commandReference(root *kong.Node) string {
 
 	var overview []string
 	for _, command := range root.Children {
-		overview = append(overview, tableRow(fmt.Sprintf("[%s](#vungxa-%[1]s)", command.Name), command.Help))
+		if !command.Hidden {
+			overview = append(overview, tableRow(fmt.Sprintf("[%s](#vungxa-%[1]s)", command.Name), command.Help))
+		}
 	}
 	page.WriteString("## Overview\n\n")
 	writeTable(&page, "Command", overview)

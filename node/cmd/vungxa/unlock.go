@@ -15,6 +15,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/boxkey"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
@@ -54,6 +55,10 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 			return nil, err
 		}
 		secrets = append(secrets, s)
+	}
+	ofBox, err := boxkey.At(dir).Secrets()
+	if secrets = append(secrets, ofBox...); err != nil && len(secrets) == 0 {
+		ask.console.warn("%s", "%s", ask.console.text(node.Reason(err))) // A password or the sheet still opens it.
 	}
 	p, err := keyring.Read(dir)
 	if err != nil {

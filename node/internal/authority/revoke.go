@@ -70,8 +70,8 @@ func CannotRevoke(province string) error {
 			province)
 	}
 	return node.Errorf(node.Conflict,
-		"Văn phòng chưa kết nối với tỉnh thì chưa cắt được máy. Hãy chặn máy đó ở trang của máy chính, trong Cài đặt › "+
-			"Các máy; tỉnh sẽ cắt nó sau khi kết nối (vungxa join).",
+		"Văn phòng chưa kết nối với tỉnh thì chưa cắt được máy. Hãy chặn máy đó ở trang của máy chính, "+
+			"trong Cài đặt › Các máy; tỉnh sẽ cắt nó sau khi kết nối (vungxa join).",
 		"an office that is in no province can't revoke a machine; block it on the main machine's page, under "+
 			"Settings › Machines, and the province revokes it after the office has joined (vungxa join)")
 }

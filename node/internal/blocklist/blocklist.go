@@ -130,7 +130,8 @@ func (l *List) Follow(ctx context.Context) error {
 		if recorded[device] || l.resaved[device] {
 			continue
 		}
-		if b, err := l.cfg.Self.Directory.VerifyBlock(block.Signed); err != nil || l.cfg.Self.Directory.IsCut(b.Device) {
+		b, err := l.cfg.Self.Directory.VerifyBlock(block.Signed)
+		if err != nil || l.cfg.Self.Directory.IsCut(b.Device) {
 			continue // The province has revoked the key or the machine since.
 		}
 		if err := l.save(ctx, program, block.Signed); err != nil {

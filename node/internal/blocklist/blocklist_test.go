@@ -100,7 +100,8 @@ func TestDeletingTheRecordLiftsNoBlock(t *testing.T) {
 	newcomer := newMachine(t, key.Certify("New", identity.RoleLaptop, nodetest.CommuneScope))
 	newcomer.pull(main)
 	if !main.IsBlocked(lost.id) || !newcomer.IsBlocked(lost.id) {
-		t.Errorf("blocked at the main machine: %v; at a new one: %v", main.IsBlocked(lost.id), newcomer.IsBlocked(lost.id))
+		t.Errorf("blocked at the main machine: %v; at a new one: %v",
+			main.IsBlocked(lost.id), newcomer.IsBlocked(lost.id))
 	}
 }
 

@@ -82,13 +82,18 @@ func Convert(ctx context.Context, n *care.Node, c Conversion) error {
 	if err := durable.WriteFile(filepath.Join(n.Dir, fileMarker), fingerprint(n.Ring)); err != nil {
 		return fmt.Errorf("begin to protect the node: %w", err)
 	}
+	former, onStep := keyFiles{dir: n.Dir}, n.OnRotation
+	n.OnRotation = func(step string) {
+		former.hold()
+		onStep(step)
+	}
 	n.OnRotation("marked")
 	err := addSlots(n, c)
 	if err == nil {
 		err = n.RotateProtected(ctx)
 	}
 	n.OnRotation("before node.json")
-	return errors.Join(err, Settle(n.Dir, n.Ring))
+	return errors.Join(err, Settle(n.Dir, n.Ring), former.overwrite())
 }
 
 func fingerprint(ring *keyring.Ring) []byte {

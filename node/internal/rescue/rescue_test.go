@@ -68,7 +68,8 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	check(t, os.WriteFile(workbook, enginetest.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
 	petitions, _ := pack.Collection("petitions")
 	job := imports.Job{
-		File: imports.File(workbook), Collection: petitions, CodeLists: pack.CodeLists, Now: world.Now().In(pack.Zone()),
+		File: imports.File(workbook), Collection: petitions, CodeLists: pack.CodeLists,
+		Now: world.Now().In(pack.Zone()),
 	}
 	report, err := job.Run(t.Context(), imports.EngineSink{Engine: box.Engine, Officer: "lan", Collection: "petitions"})
 	check(t, err)

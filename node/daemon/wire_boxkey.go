@@ -1,0 +1,30 @@
+package daemon
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/internal/boxkey"
+	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// packagedDir is the data directory of the Debian package's service.
+const packagedDir = "/var/lib/vungxa"
+
+// checkBoxKey is the checklist's item about the key with which a box starts. A server has an item of its own.
+func (d *Daemon) checkBoxKey(context.Context) ([]protection.ChecklistItem, error) {
+	isBox := (d.opts.Slots != nil || d.dir == packagedDir) && d.self.Claims.Role != identity.RoleHub
+	return boxkey.At(d.dir).Checklist(isBox && d.self.Config.Protected)
+}
+
+// awaitBoxKey delivers a locked box's key once it is at hand. For any other node it delivers nothing.
+func awaitBoxKey(ctx context.Context, dir string) <-chan []keyring.Secret {
+	found := make(chan []keyring.Secret, 1)
+	go func() {
+		if secrets := boxkey.At(dir).Await(ctx); secrets != nil {
+			found <- secrets
+		}
+	}()
+	return found
+}
