@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
@@ -155,7 +156,7 @@ func obeyLater(ctx context.Context, s *store.Store, set *backup.Set, m *backup.M
 	if err == nil {
 		err = s.Load(func(put func(key, value []byte) error) error {
 			return set.Restore(ctx, newest, backup.Sink{Item: func(key, value []byte) error {
-				if kind, _, ok := store.LocalOf(key); !ok || kind != engine.KindErasure {
+				if kind, _, ok := store.LocalOf(key); !ok || kind != engine.KindErasure && kind != erasure.RuleKind {
 					return nil
 				}
 				return put(key, engine.Reorder(value))

@@ -48,6 +48,8 @@ type Post struct {
 	Machines func() ([]overview.Machine, error)
 	Envoy    *engine.Engine
 	Now      func() time.Time
+	// Erase, unless nil, has the text of withdrawn copies erased from the centre's history.
+	Erase func(ctx context.Context, copies []crdt.RecordID) error
 
 	mu      sync.Mutex // held while the envoy's records are compared and saved
 	checked *uint64    // the revision at which nothing was left to withdraw

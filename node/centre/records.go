@@ -189,7 +189,7 @@ func (p *Post) Send(ctx context.Context, marks []string) (sent int, err error) {
 	return len(changes), p.save(ctx, changes)
 }
 
-// Withdraw empties and deletes the copies of what may not go any more: it was deleted or
+// Withdraw erases and deletes the copies of what may not go any more: it was deleted or
 // restricted, or a field of it was erased, emptied or is no longer marked. That waits for nobody.
 func (p *Post) Withdraw(ctx context.Context) error {
 	p.mu.Lock()
@@ -202,12 +202,14 @@ func (p *Post) Withdraw(ctx context.Context) error {
 		return nil
 	}
 	var emptied, deleted []engine.Change
+	var withdrawn []crdt.RecordID
 	seen := map[string]bool{} // an envoy that replaces a lost one may have sent a record again
 	err := p.Envoy.EachPlaced(Records, func(r engine.Placed) error {
 		origin, _ := r.Values["Goc"].(string)
 		text, _ := r.Values["NoiDung"].(string)
 		stands, err := p.stands(ctx, pack, origin, text)
 		if err == nil && (!stands || seen[origin] || text == "") {
+			withdrawn = append(withdrawn, r.ID)
 			emptied = append(emptied, engine.Change{Collection: Records, Record: &r.ID, Values: map[string]any{"NoiDung": nil}})
 			deleted = append(deleted, engine.Change{Collection: Records, Record: &r.ID, Delete: true})
 			return nil
@@ -216,7 +218,10 @@ func (p *Post) Withdraw(ctx context.Context) error {
 		return err
 	})
 	if err == nil {
-		err = p.save(ctx, emptied)
+		err = p.save(ctx, emptied) // for a centre with an older program, which obeys no order
+	}
+	if err == nil && p.Erase != nil && len(withdrawn) > 0 {
+		err = p.Erase(ctx, withdrawn)
 	}
 	if err == nil {
 		err = p.save(ctx, deleted)

@@ -35,6 +35,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -151,6 +152,7 @@ type services struct {
 	notices     *notices.Board
 	access      *accesslog.Log     // see accessLog
 	scheduler   *backups.Scheduler // see dailyBackups
+	eraser      *erasures.Service  // see erasures
 	heartbeats  *heartbeat.Sender
 	usb         *usbdrive.Service
 	remotePages *remotepage.Service

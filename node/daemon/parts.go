@@ -41,6 +41,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.dataPart(),
 		d.newIntegrations().Part(),
 		d.newMaintenance().Part(),
+		d.erasures().Part(),
 		d.stuckLogsPart(),
 		d.discoveryPart(),
 		d.remotePagePart(),

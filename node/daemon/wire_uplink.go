@@ -6,6 +6,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
@@ -45,6 +46,8 @@ type uplinkNode struct{ *Daemon }
 
 func (n uplinkNode) Joiner() uplink.Joiner { return n.provinceJoiner() }
 
+func (n uplinkNode) Erasures() *erasures.Service { return n.erasures() }
+
 func (n uplinkNode) Connection() uplink.Connection {
 	c := uplink.Connection{Revoked: n.checkpoints.IsRevoked(n.self.Claims.Device) || n.revocation.RevokedAtMS() != 0}
 	for _, peer := range n.replica.Peers() {
@@ -54,7 +57,7 @@ func (n uplinkNode) Connection() uplink.Connection {
 }
 
 func (n uplinkNode) Run(ctx context.Context) error {
-	n.parts = []part.Part{n.newMaintenance().Part(), n.stuckLogsPart(), n.provinceJoiner().Part()}
+	n.parts = []part.Part{n.newMaintenance().Part(), n.stuckLogsPart(), n.provinceJoiner().Part(), n.erasures().Part()}
 	runner := loop.Runner{Log: n.opts.Log, Now: n.opts.Now, Records: n.engine}
 	return runner.Run(ctx, append(n.loops(), loop.Service("sync", n.replica.Run))...)
 }

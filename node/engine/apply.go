@@ -155,7 +155,7 @@ func (b *batch) apply(entry *crdt.Entry, raw []byte) error {
 	if err != nil {
 		return err
 	}
-	entry, raw, err = b.engine.erased.Obey(entry, raw)
+	entry, raw, err = b.engine.withoutErased(b.tx, entry, raw)
 	if err != nil {
 		return err
 	}

@@ -150,5 +150,8 @@ func (e *Engine) SetAside(s *wire.Segment) error {
 	if s.Log.Device == e.cfg.Device {
 		e.owe(jobSaveAgain)
 	}
-	return e.ledger.SetAside(s)
+	if err := e.ledger.SetAside(s); err != nil {
+		return err
+	}
+	return e.eraseAside()
 }

@@ -97,6 +97,9 @@ type Engine struct {
 	composed map[crdt.LogID]crdt.Head // what Compose made last, which comes back by raft; guarded by write
 	filling  int                      // bytes of entries that fill a transaction, by the last one; 0: none was; guarded by write
 
+	rules       erasure.Rules
+	erasedCount atomic.Int64 // of the operations in erased
+
 	deletedKeys map[string]*deletedKeys // by collection, for imports; guarded by write
 
 	state       sync.Mutex // guards what follows

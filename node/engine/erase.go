@@ -88,7 +88,7 @@ func (e *Engine) erase(er Erasure) (damage, err error) {
 	if err := erasure.Note(e.cfg.Store, er, erasure.Ordered); err != nil {
 		return nil, err
 	}
-	e.erased.Add(er)
+	e.addErased(er)
 	byEntry := map[entryName][]ErasedOp{}
 	for _, o := range er.Ops {
 		byEntry[entryName{o.Pos(), o.Entry}] = append(byEntry[entryName{o.Pos(), o.Entry}], o)
@@ -175,7 +175,7 @@ func (b *batch) eraseInRecord(o ErasedOp) error {
 		return err
 	}
 	payload, was := erasure.FromRecord(t.record, o.Dot())
-	t.dirty = t.dirty || was
+	t.dirty, b.moved = t.dirty || was, b.moved || was // so that whoever watches the collection is told
 	return refs.NoteErased(b.tx, payload)
 }
 
@@ -265,7 +265,10 @@ func (e *Engine) Erasures() (all []Erasure, err error) {
 // loadErased reads what is not to be stored.
 func (e *Engine) loadErased() error {
 	e.erased = erasure.Ops{}
-	return erasure.Each(e.cfg.Store, func(er Erasure, _ byte) { e.erased.Add(er) })
+	return errors.Join(
+		erasure.Each(e.cfg.Store, func(er Erasure, _ byte) { e.addErased(er) }),
+		erasure.EachRule(e.cfg.Store, func(rule erasure.Rule, _ byte) { e.rules.Add(rule) }),
+	)
 }
 
 // Obey tries again what was left of orders to erase. What still can't be is an error.
@@ -296,6 +299,10 @@ func (e *Engine) obeyConfigured() error {
 func (e *Engine) obey(due []Erasure) (left, err error) {
 	e.write.Lock()
 	defer e.write.Unlock()
+	if left, err = e.finishRules(); err != nil {
+		e.owe(jobErasures)
+		return left, err
+	}
 	due, obeyed := slices.Clone(due), []Erasure(nil)
 	err = erasure.Each(e.cfg.Store, func(er Erasure, state byte) {
 		switch state {

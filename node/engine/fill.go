@@ -72,6 +72,12 @@ func (e *Engine) heal(s *wire.Segment, entries []*crdt.Entry) (whole bool, err e
 func (e *Engine) fill(s *wire.Segment, entries []*crdt.Entry, l store.Log, vouched int) error {
 	filled := false
 	for i, entry := range entries[:vouched] {
+		if len(e.rules.Covered(entry, s.Entries[i]).Ops) > 0 {
+			err := e.cfg.Store.Update(func(tx *store.Tx) error { return e.orderLate(tx, entry, s.Entries[i]) })
+			if err != nil {
+				return err
+			}
+		}
 		entry, raw, err := e.erased.Obey(entry, s.Entries[i])
 		if err != nil {
 			return err

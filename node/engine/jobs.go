@@ -37,7 +37,7 @@ func (e *Engine) jobTable() []job {
 		{jobStaged, e.completeStaged},       // "staged": entries too large for one transaction
 		{jobPartings, e.settlePartings},     // "parting", "anew": a log that gives way, and its records
 		{jobSaveAgain, e.saveAsideAgain},    // "givenup": this device's entries that gave way
-		{jobErasures, e.finishErasures},     // "erasure", "erasedfile": orders not yet carried out
+		{jobErasures, e.finishErasures},     // "erasure", "erasure-rule", "erasedfile": unfinished orders
 		{jobJoined, e.finishJoining},        // "joined": records to recompute after jobForks
 		{jobGenerations, e.tendGenerations}, // store.Generations: an index to build, old ones to remove
 	}

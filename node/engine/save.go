@@ -291,6 +291,9 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		return id, err
 	}
 	completeAnswers(collection, t, values)
+	if err := w.leaveErased(collection, t, values); err != nil {
+		return id, err
+	}
 	if err := check(collection, t, values, creating); err != nil {
 		return id, err
 	}

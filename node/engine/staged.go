@@ -179,7 +179,7 @@ func (b *batch) appendOnce(t *taking, i int) (*crdt.Entry, error) {
 	if l.Head.Seq >= entry.Seq {
 		return ledger.Read(b.tx, *l, entry.Seq)
 	}
-	entry, raw, err := e.erased.Obey(entry, t.Entries[i])
+	entry, raw, err := e.withoutErased(b.tx, entry, t.Entries[i])
 	if err != nil {
 		return nil, err
 	}

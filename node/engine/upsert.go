@@ -177,7 +177,9 @@ func (w *writer) applyRow(
 	}
 	o.Created, o.Changed = creating, !creating && len(w.entry.Ops) > before
 	o.Flags = c.Flags(merged)
-	w.assign(t, sourceField, source, nil)
+	if len(w.engine.rules.Closed(t.record)) == 0 { // an erased record keeps no digest
+		w.assign(t, sourceField, source, nil)
+	}
 	return o, nil
 }
 

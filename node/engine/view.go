@@ -79,7 +79,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 		ID: id, Collection: collection, Scope: r.Scope, Version: seen, Values: read.Values, Flags: read.Flags, Edited: !read.Shown(), Imported: r.Ref.ByKey(),
 		Conflicts: read.Conflicts, Provisional: read.Provisional, Tick: e.recordTick(r), Carried: e.arrival.LoadsOf(r),
 	}
-	v.Origin = originOf(r)
+	v.Origin, v.Erased = originOf(r), e.closedFields(c, r)
 	setDates(v, r)
 	x := e.reader(tx, r, e.authorities())
 	if x.Whole = whole; whole {

@@ -110,6 +110,14 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 			return momentValue(first)
 		}
 	}
+	if erased, ok := of.Kept(KeeperErasures); ok && f.Type == Files { // erased files still count
+		return n, func(s Standing) formula.Value {
+			if s.Values[f.Name] == nil {
+				return formulaValue(s.Values[erased.Name])
+			}
+			return formulaValue(s.Values[f.Name])
+		}
+	}
 	return n, func(s Standing) formula.Value { return formulaValue(s.Values[f.Name]) }
 }
 

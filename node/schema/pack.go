@@ -162,6 +162,8 @@ type Collection struct {
 
 	UniqueTitle bool `yaml:"unique_title"` // a machine refuses to give two records the same title
 
+	Privacy Privacy `yaml:"privacy" json:"-"` // left out of the digests of views, which it doesn't change
+
 	Fee     *FeeFields `yaml:"fee"`     // nil: the records have no fee
 	Answers *Answers   `yaml:"answers"` // nil: procedures ask nothing
 

@@ -145,6 +145,7 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.want(c.Place == "" || c.Place == PlaceSettings, key+".place", "want %s or nothing, not %q", PlaceSettings, c.Place)
 	v.from(key, c)
 	v.centre(key, c, fields)
+	v.privacy(key+".privacy", c, fields)
 	v.defaults(key, c, fields)
 }
 

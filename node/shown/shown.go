@@ -21,6 +21,7 @@ type View struct {
 	Flags       []schema.Flag
 	Conflicts   []string // fields in which a person has to settle something
 	Provisional []string // fields that show a step which isn't confirmed yet
+	Erased      []string // fields that were erased for good, and take no value again
 	// Edited says that the record was deleted by someone who hadn't seen all that
 	// was written: it is in no list until a person restores it or deletes it again.
 	Edited bool

@@ -41,6 +41,7 @@ var localKinds = map[string]LocalKind{
 	"checkpointsigned": {true, Kept, NoValues},
 	"checkpointother":  {true, Kept, NoValues},
 	"erasure":          {true, Kept, NoValues},
+	"erasure-rule":     {true, Kept, NoValues},
 	"floor":            {true, Kept, NoValues},
 
 	// What the logs need beside their entries.
@@ -58,6 +59,9 @@ var localKinds = map[string]LocalKind{
 	"joined":      {true, Dropped, NoValues},
 	"erasedfile":  {true, Dropped, NoValues},
 	"fileindexed": {true, Dropped, NoValues},
+
+	// How far the last purge went. Without it, the node purges again.
+	"erasure-purged": {false, Dropped, NoValues},
 
 	// What follows from the entries.
 	"ahead":        {true, Dropped, NoValues},
@@ -96,7 +100,7 @@ var localKinds = map[string]LocalKind{
 	"joining":     {true, Kept, NoValues},
 	"envoy":       {true, Kept, NoValues},
 	"refused":     {true, Kept, NoValues},
-	"draft":       {true, Kept, Expires},
+	"draft":       {true, Kept, Obeys},
 	"draft-at":    {true, Kept, NoValues},
 	"act":         {true, Kept, NoValues},
 	"notice":      {true, Kept, NoValues},

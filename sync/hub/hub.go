@@ -107,6 +107,9 @@ type Hub struct {
 	epoch     uint64
 	group     *group // nil: alone
 	name      raft.ServerID
+	logDir    string
+
+	trailing sync.Mutex // held while Raft is set to keep no commands behind a snapshot
 
 	closing sync.Mutex // guards closed, and that nothing is added to work after it
 	closed  bool

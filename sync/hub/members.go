@@ -23,13 +23,10 @@ func (h *Hub) Members() map[string]bool {
 // the store may hold what raft's log never did, from a backup or from when it was alone.
 func (h *Hub) Admit(ctx context.Context, member string) error {
 	return h.await(ctx, func() error {
-		times := h.raft.ReloadableConfig()
-		none := times
-		none.TrailingLogs = 0
-		if err := errors.Join(h.raft.Barrier(0).Error(), h.raft.ReloadConfig(none)); err != nil {
+		if err := h.raft.Barrier(0).Error(); err != nil {
 			return err
 		}
-		if err := errors.Join(h.Snapshot(), h.raft.ReloadConfig(times)); err != nil {
+		if err := h.snapshotWithoutTrail(); err != nil {
 			return err
 		}
 		return h.raft.AddNonvoter(raft.ServerID(member), raft.ServerAddress(member), 0, patience).Error()

@@ -57,6 +57,7 @@ func (h *Hub) openWAL(c Config, config *raft.Config) (err error) {
 	if err := makeDir(dir); err != nil {
 		return err
 	}
+	h.logDir = dir
 	files := &patient{VFS: c.vfs}
 	if c.vfs == nil {
 		files.VFS = newFiles()

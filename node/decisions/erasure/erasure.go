@@ -1,6 +1,6 @@
 // Package erasure defines legal orders to erase data: which operations an [Order] covers, how it is stored, and what an
-// entry or a record looks like without the erased payloads. The engine carries orders out, but no command or route
-// issues one yet.
+// entry or a record looks like without the erased payloads. A [Rule] names fields instead of operations, and
+// yields an order on each node. The engine carries both out.
 package erasure
 
 import (

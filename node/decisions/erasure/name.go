@@ -15,14 +15,20 @@ import (
 // NameAll adds to an order what wrote fields of a record: by its entries, and where
 // they were compacted, by what stands in it.
 func NameAll(tx *store.Tx, er *Order, name ledger.RecordName, asked func(field uint32) bool) error {
-	ops, damaged, err := operations(tx, name)
+	damaged, err := nameReadable(tx, er, name, asked)
 	if err == nil && damaged {
 		err = node.Errorf(node.Unavailable,
 			"Có mục nhật ký của hồ sơ này không đọc được nên lệnh xoá sẽ thiếu. Hãy đồng bộ hoặc chạy `vungxa repair` rồi ra lệnh lại.",
 			"an entry that wrote this record can't be read, so an order to erase would be incomplete; sync, or run `vungxa repair`, and order it again")
 	}
+	return err
+}
+
+// nameReadable is NameAll for the entries that can be read, and reports whether there are others.
+func nameReadable(tx *store.Tx, er *Order, name ledger.RecordName, asked func(uint32) bool) (damaged bool, err error) {
+	ops, damaged, err := operations(tx, name)
 	if err != nil {
-		return err
+		return damaged, err
 	}
 	named := map[crdt.Dot]bool{}
 	for _, w := range ops {
@@ -33,7 +39,7 @@ func NameAll(tx *store.Tx, er *Order, name ledger.RecordName, asked func(field u
 	}
 	r, err := tx.Record(name.Collection, name.ID)
 	if err != nil || r == nil {
-		return err
+		return damaged, err
 	}
 	stands := func(field uint32, c crdt.Cell) {
 		for _, w := range c.Writes {
@@ -52,7 +58,7 @@ func NameAll(tx *store.Tx, er *Order, name ledger.RecordName, asked func(field u
 			stands(field, r.Sets[field][elem])
 		}
 	}
-	return err
+	return damaged, nil
 }
 
 // opAt is an operation of an entry as it was written.

@@ -26,18 +26,20 @@ const (
 
 // Note stores an order and how far it has got.
 func Note(s *store.Store, er Order, state byte) error {
+	if err := s.Update(func(tx *store.Tx) error { return NoteIn(tx, er, state) }); err != nil {
+		return fmt.Errorf("keep an order to erase: %w", err)
+	}
+	return nil
+}
+
+// NoteIn is like [Note], within a transaction.
+func NoteIn(tx *store.Tx, er Order, state byte) error {
 	b, err := encodeErasure(er)
 	if err != nil {
 		return err
 	}
 	sum := sha256.Sum256(b)
-	err = s.Update(func(tx *store.Tx) error {
-		return tx.PutLocal(Kind, hex.EncodeToString(sum[:]), append([]byte{state}, b...))
-	})
-	if err != nil {
-		return fmt.Errorf("keep an order to erase: %w", err)
-	}
-	return nil
+	return tx.PutLocal(Kind, hex.EncodeToString(sum[:]), append([]byte{state}, b...))
 }
 
 // Each calls f with every stored order and how far it has got.

@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
@@ -54,6 +55,8 @@ const (
 // Node is the uplink's own node.
 type Node interface {
 	Engine() *engine.Engine
+	// Erasures orders values erased at the centre.
+	Erasures() *erasures.Service
 	// Joiner takes the node into the centre.
 	Joiner() Joiner
 	// Connection returns the state of the connection to the centre. Changed is closed when that may next differ.
@@ -238,6 +241,7 @@ func (u *Uplink) node(create bool) (*openNode, error) {
 	n := &openNode{inner, &centre.Post{
 		Province: places.Province{Code: province.Code, Name: province.Name}, Pack: u.cfg.Pack,
 		From: u.cfg.Engine, Machines: u.cfg.Machines, Envoy: inner.Engine(), Now: u.cfg.Now,
+		Erase: inner.Erasures().EraseCopies,
 	}}
 	u.current.Store(n)
 	close(u.opened)

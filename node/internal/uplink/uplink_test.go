@@ -15,10 +15,12 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/members"
 	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
@@ -34,7 +36,12 @@ type scriptedNode struct {
 	runs       int
 }
 
-func (n *scriptedNode) Engine() *engine.Engine   { return n.engine }
+func (n *scriptedNode) Engine() *engine.Engine { return n.engine }
+func (n *scriptedNode) Erasures() *erasures.Service {
+	pack, _ := packs.Commune() // The engine was opened with it.
+	return erasures.New(erasures.Config{Engine: n.Engine(), Pack: pack})
+}
+
 func (n *scriptedNode) Joiner() Joiner           { return n }
 func (n *scriptedNode) Connection() Connection   { return n.connection }
 func (n *scriptedNode) Changed() <-chan struct{} { return nil }

@@ -258,6 +258,25 @@ collections:
 
     database: [MaHoSo, MaTTHC, MaLinhVuc, KenhThucHien, LoaiDoiTuong, MaDonViTiepNhan, TrangThaiHoSo, BoPhan, Thon, Phi,
       NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed, _extended]
+    privacy:
+      personal: [GiayToDinhKem, TaiLieuNop, GiayToDaNhan, GiayToConThieu, LyDo, NguoiNhan, CongTraLoi, YKien,
+        LyDoGiaHan]
+      disclosed: [MaHoSo, MaTrenCong, TenTTHC, Thon, NgayTiepNhan, NgayHenTra, NgayKetThucXuLy, NgayTra, TrangThaiHoSo,
+        MaKetQua, LyDo, GiayToDaNhan, GiayToConThieu, Phi, LyDoMienPhi, NgayThuPhi, SoBienLai, TinhTrangHonNhan,
+        MucDich, SoSoDo, SoToBanDo, SoThua, DiaChiNhaDat, DienTich, DatDangDung, DatSeDung, LoaiHo]
+      people:
+        - {name: TenTre, number: SoDinhDanhTre, born: NgaySinhTre}
+        - {name: TenMe, number: SoDinhDanhMe}
+        - {name: TenCha, number: SoDinhDanhCha}
+        - {name: TenChaMe, number: SoDinhDanhChaMe}
+        - {name: TenVoChong, number: SoDinhDanhVoChong, born: NgaySinhVoChong, address: NoiOVoChong}
+        - {name: TenNguoiMat, number: SoDinhDanhNguoiMat, born: NgaySinhNguoiMat, address: NoiOCuoi}
+        - {name: TenDuongSu, number: SoDinhDanhDuongSu, born: NgaySinhDuongSu}
+        - {name: TenGiamHo, number: SoDinhDanhGiamHo}
+        - {name: TenBenKia, address: DiaChiBenKia}
+        - {name: TenChuNha}
+        - {name: NguoiNhanThay}
+        - {name: NguoiNhan}
     fields:
       - {id: 1, name: MaHoSo, label: {vi: Mã hồ sơ, en: Dossier code}, type: text, max: 64, generated: number, sortable: true, search: true, policy: review,
          hint: {vi: "Mã của xã, được cấp tự động; mã trên Cổng ghi ở ô riêng", en: "The office's own number, made by the machine; the official code has a field of its own"}}
@@ -330,6 +349,7 @@ collections:
       - {id: 75, name: GuiBang, label: {vi: Kiểu kết nối đã dùng, en: Adapter used}, type: text, max: 64, kept_by: submissions, from: province}
       - {id: 76, name: CongTraLoi, label: {vi: Cổng trả lời, en: The authority's reason}, type: text, max: 500, kept_by: submissions, from: province}
       # The dossier's way through the office.
+      - {id: 79, name: SoTepDaXoa, label: {vi: Số tệp đã xóa, en: Files erased}, type: integer, kept_by: erasures}
       - {id: 80, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
       - {id: 81, name: YKien, label: {vi: Ý kiến của lãnh đạo, en: The leader's remark}, type: text, max: 500}
       - {id: 82, name: NguoiTra, label: {vi: Người trả kết quả, en: Handed over by}, type: text, max: 200}

@@ -59,6 +59,13 @@ collections:
         - {field: GhiChu}
 
     database: [SoChungThuc, NgayChungThuc, GiayTo, SoTrang, SoBan, Phi, _received]
+    privacy:
+      personal: [GhiChu]
+      disclosed: [SoChungThuc, NgayChungThuc, GiayTo, SoBan, Phi]
+      people: [{name: NguoiYeuCau}]
+      keep: forever
+      source: Nghị định 23/2015/NĐ-CP, Điều 13 và 14
+      confidence: V
     fields:
       # By NĐ 23/2015/NĐ-CP, article 13, from 1 each year without a gap, one number for one
       # paper. Each machine keeps a book of its own.

@@ -40,6 +40,13 @@ collections:
         - {field: Phi}
         - {field: GhiChu}
     database: [SoChungThuc, NgayChungThuc, Phi, _received]
+    privacy:
+      personal: [GiayTo, GhiChu]
+      disclosed: [SoChungThuc, NgayChungThuc, GiayTo, Phi]
+      people: [{name: NguoiYeuCau, number: SoGiayTo}]
+      keep: forever
+      source: Nghị định 23/2015/NĐ-CP, Điều 13 và 14
+      confidence: V
     fields:
       - {id: 1, name: SoChungThuc, label: {vi: Số chứng thực, en: Number}, type: text, max: 64, generated: yearly,
          sortable: true, search: true, policy: serial}
@@ -89,6 +96,13 @@ collections:
         - {field: Phi}
         - {field: GhiChu}
     database: [SoChungThuc, NgayChungThuc, Loai, Phi, _received]
+    privacy:
+      personal: [GiayTo, GhiChu]
+      disclosed: [SoChungThuc, NgayChungThuc, Loai, Phi]
+      people: [{name: BenA, number: SoGiayToA}, {name: BenB, number: SoGiayToB}]
+      keep: forever
+      source: Nghị định 23/2015/NĐ-CP, Điều 13 và 14
+      confidence: V
     fields:
       - {id: 1, name: SoChungThuc, label: {vi: Số chứng thực, en: Number}, type: text, max: 64, generated: yearly,
          sortable: true, search: true, policy: serial}

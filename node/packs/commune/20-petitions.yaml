@@ -139,6 +139,10 @@ collections:
     # what the office answers in its own name; lww for the rest.
     database: [MaPhanAnh, Kenh, LinhVuc, TrangThai, BoPhan, Thon, CongKhai, HaiLong, NgayTiepNhan, NgayChuyen, HanGiaiQuyet, HanDau, NgayGiaiQuyet,
       _received, _resolved, _due, _first_due, _closed, _extended]
+    privacy:
+      personal: [NoiDung, DiaDiem, TraLoi, LyDo]
+      disclosed: [MaPhanAnh, LinhVuc, Thon, NoiDung, DiaDiem, NgayTiepNhan, NgayGiaiQuyet, TrangThai, TraLoi, HaiLong]
+      keep: while_open
     fields:
       - {id: 1, name: MaPhanAnh, label: {vi: Mã phản ánh, en: Petition code}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: review,
          hint: {vi: "Được cấp tự động; 12-1/2026 là số 12, quyển số 1/2026", en: "12-1/2026 is number 12 of book 1/2026"}}

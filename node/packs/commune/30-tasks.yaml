@@ -54,6 +54,7 @@ collections:
       - {id: pause, label: {vi: Tạm dừng, en: Pause}, from: [accepted, doing], to: paused, asks: [LyDo]}
       - {id: pass, label: {vi: Chuyển nơi khác, en: Pass on}, from: [new, accepted, doing, paused], to: passed, asks: [LyDo], sets: [NgayXong], approves: true}
     database: [So, TrangThai, BoPhan, Thon, NgayGiao, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
+    privacy: {personal: [NoiDung, KetQua, LyDo, SanPham]}
     fields:
       - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}

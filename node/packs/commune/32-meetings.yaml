@@ -21,6 +21,7 @@ collections:
         - {field: ChuTri}
         - {field: ThuKy}
         - {field: PhoiHop}
+    privacy: {personal: [Ten, BienBan]}
     fields:
       - {id: 1, name: So, label: {vi: Số biên bản, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}
@@ -54,6 +55,7 @@ collections:
         - {field: ChuTri}
         - {field: BoPhan}
         - {field: Han}
+    privacy: {personal: [NoiDung]}
     fields:
       - {id: 1, name: CuocHop, label: {vi: Từ cuộc họp, en: From the meeting}, type: text, max: 64, required: true, filter: true,
          link: {to: meetings, label: {vi: Ghi kết luận, en: Add conclusions}, asks: [NoiDung], counts: ThuTu, copies: {Ngay: Ngay, ChuTri: ChuTri}}}

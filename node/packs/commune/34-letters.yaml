@@ -59,6 +59,10 @@ collections:
       - {id: pass, label: {vi: Chuyển cấp trên, en: Pass up}, from: [new, assigned, doing], to: passed, asks: [LyDo], sets: [NgayXong]}
       - {id: keep, label: {vi: Lưu đơn, en: Keep without action}, from: [new, assigned, doing], to: kept, asks: [LyDo], sets: [NgayXong]}
     database: [So, Loai, TrangThai, BoPhan, Thon, NgayNhan, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
+    privacy:
+      personal: [NoiDung, TraLoi, LyDo]
+      disclosed: [So, Loai, Thon, NoiDung, NgayNhan, NgayXong, TrangThai, TraLoi]
+      keep: while_open
     fields:
       - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
          hint: {vi: "Cấp tự động: 12-1/2026 là số 12 của quyển 1 năm 2026", en: "Given by the machine: 12-1/2026 is number 12 of book 1 of 2026"}}

@@ -40,6 +40,7 @@ collections:
     code_prefix: YK
     columns: [So, Ngay, NoiDung, LinhVuc, Thon]
     sort: {field: Ngay, desc: true}
+    privacy: {personal: [NoiDung]}
     fields:
       - {id: 1, name: So, label: {vi: Số, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial}
       - {id: 2, name: NoiDung, label: {vi: Nội dung, en: Content}, type: multiline, required: true, search: true, policy: review}
@@ -63,6 +64,7 @@ collections:
     moves:
       - {id: finish, label: {vi: Đã xong, en: Finish}, from: [open], to: done, sets: [NgayXong]}
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [open], asks: [Han], clock: extend}
+    privacy: {personal: [NoiDung]}
     fields:
       - {id: 1, name: NoiDung, label: {vi: Nội dung, en: What to do}, type: multiline, required: true, search: true, policy: review}
       - {id: 2, name: NguoiLam, label: {vi: Người thực hiện, en: Given to}, type: code, list: CanBo, filter: true, policy: review}

@@ -1,0 +1,206 @@
+package erasure
+
+import (
+	"crypto/sha256"
+	"encoding/hex"
+	"fmt"
+	"slices"
+	"sync"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// RuleKind is the kind of the local items that keep rules, each after a byte that is [Ordered] or [Done]. Older
+// programs ignore this kind, so they can still open the store.
+const RuleKind = "erasure-rule"
+
+// Rule asks for the values of some fields of one record to be erased. Unlike an [Order], it names no operations, so it
+// also covers those that its author hasn't seen. Each node turns it into orders for what it holds and receives.
+type Rule struct {
+	Number     string // names the order for people; no personal data
+	Scope      crdt.Scope
+	Collection string
+	Record     crdt.RecordID
+	Fields     []uint32
+	// Through limits the rule to the writes at or below these positions. If it is empty, the rule is permanent: it
+	// covers every write, and the fields take no value again.
+	Through []crdt.Pos
+}
+
+// Permanent reports whether the rule covers future writes too.
+func (r Rule) Permanent() bool { return len(r.Through) == 0 }
+
+func (r Rule) record() ledger.RecordName {
+	return ledger.RecordName{Collection: r.Collection, ID: r.Record}
+}
+
+func (r Rule) hasField(field uint32) bool {
+	return field != crdt.FieldExistence && slices.Contains(r.Fields, field)
+}
+
+func (r Rule) reaches(at crdt.Pos) bool {
+	return at.Log.Scope == r.Scope && (r.Permanent() || crdt.Covers(r.Through, at))
+}
+
+// Order returns the order that names all that the rule covers here. If damaged is true, an entry of the record can't
+// be read and the order may be incomplete.
+func (r Rule) Order(tx *store.Tx) (order Order, damaged bool, err error) {
+	order.Number = r.Number
+	if damaged, err = nameReadable(tx, &order, r.record(), r.hasField); err != nil {
+		return order, damaged, err
+	}
+	order.Ops = slices.DeleteFunc(order.Ops, func(o Op) bool { return !r.reaches(o.Pos()) })
+	var only Rules
+	only.Add(r)
+	aside, err := only.CoveredAside(tx)
+	order.Ops = append(order.Ops, aside.Ops...)
+	return order, damaged, err
+}
+
+// Rules is the set of rules that a node obeys. It is safe for concurrent use, and its zero value is empty.
+type Rules struct {
+	mu       sync.RWMutex
+	byRecord map[ledger.RecordName][]Rule
+}
+
+// Add adds a rule, unless it is there.
+func (all *Rules) Add(r Rule) {
+	all.mu.Lock()
+	defer all.mu.Unlock()
+	if all.byRecord == nil {
+		all.byRecord = map[ledger.RecordName][]Rule{}
+	}
+	same := func(other Rule) bool {
+		return other.Scope == r.Scope && slices.Equal(other.Fields, r.Fields) && slices.Equal(other.Through, r.Through)
+	}
+	if !slices.ContainsFunc(all.byRecord[r.record()], same) {
+		all.byRecord[r.record()] = append(all.byRecord[r.record()], r)
+	}
+}
+
+// Closed returns the fields of a record that permanent rules cover.
+func (all *Rules) Closed(record *crdt.Record) (fields []uint32) {
+	all.mu.RLock()
+	defer all.mu.RUnlock()
+	if len(all.byRecord) == 0 {
+		return nil
+	}
+	for _, r := range all.byRecord[ledger.NameOf(record)] {
+		if r.Permanent() && r.Scope == record.Scope {
+			fields = append(fields, r.Fields...)
+		}
+	}
+	return fields
+}
+
+// Covered returns the order that names an entry's operations which a rule covers and which still have their payload.
+func (all *Rules) Covered(entry *crdt.Entry, raw []byte) (order Order) {
+	all.mu.RLock()
+	defer all.mu.RUnlock()
+	if len(all.byRecord) == 0 {
+		return order
+	}
+	for i := range entry.Ops {
+		op := &entry.Ops[i]
+		rules := all.byRecord[ledger.RecordOf(op)]
+		at := slices.IndexFunc(rules, func(r Rule) bool { return r.hasField(op.Field) && r.reaches(entry.Pos()) })
+		if at >= 0 && op.Erased == (crdt.Hash{}) {
+			order.Number = rules[at].Number
+			order.Ops = append(order.Ops, operation{entry, i, wire.ChainHash(raw)}.erased(rules[at].record()))
+		}
+	}
+	return order
+}
+
+// CoveredAside is like Covered, for all entries from the losing sides of forked logs.
+func (all *Rules) CoveredAside(tx *store.Tx) (order Order, err error) {
+	err = ledger.EachAside(tx, func(a *ledger.Aside) error {
+		if len(a.Entry) == 0 {
+			return nil
+		}
+		entry, err := wire.DecodeEntry(a.Entry)
+		if err != nil {
+			return err
+		}
+		if covered := all.Covered(entry, a.Entry); len(covered.Ops) > 0 {
+			order.Number, order.Ops = covered.Number, append(order.Ops, covered.Ops...)
+		}
+		return nil
+	})
+	return order, err
+}
+
+type storedRule struct {
+	_          struct{} `cbor:",toarray"`
+	Number     string
+	Scope      crdt.Scope
+	Collection string
+	Record     crdt.RecordID
+	Fields     []uint32
+	Through    []byte // as wire.EncodePositions gives it; empty for a permanent rule
+}
+
+func (r Rule) encode() (name string, encoded []byte, err error) {
+	stored := storedRule{Number: r.Number, Scope: r.Scope, Collection: r.Collection, Record: r.Record, Fields: r.Fields}
+	if !r.Permanent() {
+		if stored.Through, err = wire.EncodePositions(r.Through); err != nil {
+			return "", nil, err
+		}
+	}
+	encoded, err = wire.Marshal(stored)
+	sum := sha256.Sum256(encoded)
+	return hex.EncodeToString(sum[:]), encoded, err
+}
+
+// Note stores the rule and how far it has got.
+func (r Rule) Note(s *store.Store, state byte) error {
+	name, encoded, err := r.encode()
+	if err == nil {
+		err = s.Update(func(tx *store.Tx) error { return tx.PutLocal(RuleKind, name, append([]byte{state}, encoded...)) })
+	}
+	if err != nil {
+		return fmt.Errorf("keep an order to erase: %w", err)
+	}
+	return nil
+}
+
+// IsDone reports whether the rule is stored, and was applied to all that is held.
+func (r Rule) IsDone(s *store.Store) (done bool, err error) {
+	name, _, err := r.encode()
+	if err != nil {
+		return false, err
+	}
+	err = s.View(func(tx *store.Tx) error {
+		stored, err := tx.Local(RuleKind, name)
+		done = len(stored) > 0 && stored[0] == Done
+		return err
+	})
+	return done, err
+}
+
+// EachRule calls f with every stored rule and how far it has got.
+func EachRule(s *store.Store, f func(r Rule, state byte)) error {
+	return s.View(func(tx *store.Tx) error {
+		return tx.Locals(RuleKind, func(name string, b []byte) error {
+			var stored storedRule
+			err := wire.Unmarshal(b[min(1, len(b)):], store.MaxValue, &stored)
+			r := Rule{
+				Number: stored.Number, Scope: stored.Scope, Collection: stored.Collection, Record: stored.Record,
+				Fields: stored.Fields,
+			}
+			if err == nil && len(stored.Through) > 0 {
+				r.Through, err = wire.DecodePositions(stored.Through)
+			}
+			if err != nil {
+				return node.Errorf(node.Damaged, "Lệnh xóa dữ liệu %s đã lưu bị hỏng: %w",
+					"the stored order to erase %s is damaged: %w", name, err)
+			}
+			f(r, b[0])
+			return nil
+		})
+	})
+}

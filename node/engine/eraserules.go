@@ -1,0 +1,313 @@
+package engine
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach/refs"
+	"github.com/vungxa/vungxa/node/decisions/erasure"
+	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+)
+
+// This file turns rules, which name fields, into the orders of erase.go, which name operations.
+
+// EraseFields erases what a rule covers from records, logs, indexes and drafts, and keeps the rule for entries that
+// arrive later. The caller has checked who gave it. Repeating a rule costs one read.
+//
+// Attachments and older copies in the store's files stay until [Engine.Obey], which is slow and can finish many rules
+// at once. If an entry of the record is damaged, the rest is erased, the error is node.Damaged, and Obey tries again.
+func (e *Engine) EraseFields(rule erasure.Rule) error {
+	// A short value could be guessed from the digest of an imported row.
+	rule.Fields = append(slices.Clone(rule.Fields), fieldSource)
+	e.write.Lock()
+	defer e.write.Unlock()
+	if done, err := rule.IsDone(e.cfg.Store); done || err != nil {
+		return err
+	}
+	if err := rule.Note(e.cfg.Store, erasure.Ordered); err != nil {
+		return err
+	}
+	e.rules.Add(rule)
+	damage, err := e.applyRule(rule)
+	return errors.Join(err, damage)
+}
+
+// ErasedCount returns how many operations were erased here. It only grows, also across restarts.
+func (e *Engine) ErasedCount() int64 { return e.erasedCount.Load() }
+
+// addErased remembers the operations of an order. The caller holds e.write.
+func (e *Engine) addErased(order Erasure) {
+	for _, op := range order.Ops {
+		if at := op.Pos(); !slices.Contains(e.erased[at], op) {
+			e.erased[at] = append(e.erased[at], op)
+			e.erasedCount.Add(1)
+		}
+	}
+}
+
+// applyRule erases all that a stored rule covers here. The caller holds e.write.
+func (e *Engine) applyRule(rule erasure.Rule) (damage, err error) {
+	if err := errors.Join(e.payOwed(), e.dropDrafts(rule)); err != nil {
+		return nil, err
+	}
+	var order Erasure
+	var incomplete bool
+	err = e.cfg.Store.View(func(tx *store.Tx) (err error) {
+		order, incomplete, err = rule.Order(tx)
+		return err
+	})
+	if node.CodeOf(err) == node.Damaged {
+		damage, err = err, nil
+	}
+	if incomplete {
+		damage = errors.Join(damage, errors.New("an entry of the record can't be read"))
+	}
+	if err == nil && len(order.Ops) > 0 {
+		var met error
+		met, err = e.erase(order)
+		damage = errors.Join(damage, met)
+	}
+	switch {
+	case err != nil:
+		return nil, err
+	case damage != nil:
+		return unfinished(order, damage), nil
+	}
+	return nil, rule.Note(e.cfg.Store, erasure.Done)
+}
+
+// finishRules applies the rules that a crash, a restore or damage has left unfinished. The caller holds e.write.
+func (e *Engine) finishRules() (damage, err error) {
+	var due []erasure.Rule
+	err = erasure.EachRule(e.cfg.Store, func(rule erasure.Rule, state byte) {
+		if state != erasure.Done {
+			due = append(due, rule)
+		}
+	})
+	for _, rule := range due {
+		if err != nil {
+			break
+		}
+		var met error
+		met, err = e.applyRule(rule)
+		damage = errors.Join(damage, met)
+	}
+	return damage, err
+}
+
+// withoutErased returns an arriving entry without the values that orders and rules cover, so that they are never
+// stored. The caller holds e.write.
+func (e *Engine) withoutErased(tx *store.Tx, entry *crdt.Entry, raw []byte) (*crdt.Entry, []byte, error) {
+	if err := e.orderLate(tx, entry, raw); err != nil {
+		return nil, nil, err
+	}
+	return e.erased.Obey(entry, raw)
+}
+
+// orderLate stores an order for what the rules cover of an arriving entry. The order isn't done until the next purge,
+// because the entry may have been staged on its way here.
+func (e *Engine) orderLate(tx *store.Tx, entry *crdt.Entry, raw []byte) error {
+	order := e.rules.Covered(entry, raw)
+	if len(order.Ops) == 0 {
+		return nil
+	}
+	e.addErased(order)
+	return errors.Join(
+		erasure.NoteIn(tx, order, erasure.Obeyed), refs.NoteErasedIn(tx, raw, order.Ops), ledger.DropSalt(tx, entry.Pos()),
+	)
+}
+
+// eraseAside applies the rules to the entries that were set aside. The caller holds e.write.
+func (e *Engine) eraseAside() error {
+	var order Erasure
+	err := e.cfg.Store.View(func(tx *store.Tx) (err error) {
+		order, err = e.rules.CoveredAside(tx)
+		return err
+	})
+	if err != nil || len(order.Ops) == 0 {
+		return err
+	}
+	damage, err := e.erase(order)
+	return errors.Join(err, damage)
+}
+
+// minIdentifier is the length from which a number or an address in a draft is taken to mean one person.
+const minIdentifier = 8
+
+// dropDrafts removes the unsaved forms of a rule's record. A permanent rule also removes those with the person's
+// identity number, telephone or e-mail address. Her name alone isn't enough, since others have it too.
+func (e *Engine) dropDrafts(rule erasure.Rule) error {
+	marks := [][]byte{[]byte(rule.Record.String())}
+	var gone []string
+	err := e.cfg.Store.View(func(tx *store.Tx) error {
+		c, known := e.cfg.Pack.Collection(rule.Collection)
+		if known && c.Person != nil && rule.Permanent() {
+			held, _ := e.held(tx, c, rule.Record) // Without the record, only its own forms are found.
+			for _, name := range []string{c.Person.Number, c.Person.Phone, c.Person.Email} {
+				if text, _ := held.Values[name].(string); len(text) >= minIdentifier {
+					marks = append(marks, []byte(text))
+				}
+			}
+		}
+		return tx.Locals(localDraft, func(name string, form []byte) error {
+			text := append([]byte(name), form...)
+			if slices.ContainsFunc(marks, func(mark []byte) bool { return bytes.Contains(text, mark) }) {
+				gone = append(gone, name)
+			}
+			return nil
+		})
+	})
+	if err != nil && node.CodeOf(err) != node.Damaged || len(gone) == 0 {
+		return unlessDamaged(err)
+	}
+	return e.cfg.Store.Update(func(tx *store.Tx) (err error) {
+		for _, name := range gone {
+			err = errors.Join(err, tx.DeleteLocal(localDraftAt, name), tx.DeleteLocal(localDraft, name))
+		}
+		return err
+	})
+}
+
+func unlessDamaged(err error) error {
+	if node.CodeOf(err) == node.Damaged {
+		return nil
+	}
+	return err
+}
+
+// closedFields returns the fields of a record that were erased for good.
+func (e *Engine) closedFields(c *schema.Collection, r *crdt.Record) (names []string) {
+	closed := e.rules.Closed(r)
+	if len(closed) == 0 {
+		return nil
+	}
+	for _, f := range c.Fields {
+		if slices.Contains(closed, f.ID) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
+}
+
+// leaveErased refuses a save that gives a value to a field that was erased for good. What only empties such a field
+// is dropped, and so is what the program notes there by itself, so that the record can still move on.
+func (w *writer) leaveErased(c *schema.Collection, t *touched, values map[string]any) error {
+	var refused []node.FieldError
+	for _, name := range w.engine.closedFields(c, t.record) {
+		f, _ := c.Field(name)
+		if values[name] != nil && (f.KeptBy == "" || f.Type == schema.Files) {
+			refused = append(refused, node.FieldError{Field: name, Message: node.Text{
+				VI: "Ô này đã bị xóa vĩnh viễn, không ghi lại được.", EN: "this was erased for good, and takes no value",
+			}})
+		}
+		delete(values, name)
+	}
+	if len(refused) == 0 {
+		return nil
+	}
+	return &node.Error{Code: node.Invalid, Fields: refused, Message: node.Text{
+		VI: "Dữ liệu cá nhân của hồ sơ này đã bị xóa vĩnh viễn theo lệnh, nên không ghi lại được.",
+		EN: "the personal data of this record were erased for good by an order, so they can't be saved again",
+	}}
+}
+
+// Held is a record that this node holds, whether it is deleted or not.
+type Held struct {
+	ID      crdt.RecordID
+	Scope   crdt.Scope
+	MadeMS  int64
+	Version string
+	Values  map[string]any
+	Deleted bool
+	Erased  []string // the fields that were erased for good
+}
+
+// EachHeld calls f with every record of a collection in a scope, or in all scopes if that is empty. It includes the
+// deleted ones, whose values are still stored.
+func (e *Engine) EachHeld(c *schema.Collection, scope crdt.Scope, f func(Held)) error {
+	return e.cfg.Store.View(func(tx *store.Tx) error {
+		return tx.Records(c.ID, func(r *crdt.Record) error {
+			if scope != "" && r.Scope != scope {
+				return nil
+			}
+			held, err := e.readHeld(tx, c, r)
+			if err == nil {
+				f(held)
+			}
+			return err
+		})
+	})
+}
+
+// GetHeld returns one record, whether it is deleted or not.
+func (e *Engine) GetHeld(c *schema.Collection, id crdt.RecordID) (held Held, err error) {
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		held, err = e.held(tx, c, id)
+		return err
+	})
+	return held, err
+}
+
+func (e *Engine) held(tx *store.Tx, c *schema.Collection, id crdt.RecordID) (Held, error) {
+	r, err := tx.Record(c.ID, id)
+	if err != nil {
+		return Held{}, err
+	}
+	if r == nil {
+		return Held{}, notFound()
+	}
+	return e.readHeld(tx, c, r)
+}
+
+func (e *Engine) readHeld(tx *store.Tx, c *schema.Collection, r *crdt.Record) (Held, error) {
+	x := e.reader(tx, r, e.authorities())
+	read := x.reading(c)
+	if !read.Shown() {
+		x.readDeleted(&View{Values: read.Values}, c)
+	}
+	seen, err := version(r)
+	return Held{
+		ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Version: seen, Values: read.Values, Deleted: !read.Shown(),
+		Erased: e.closedFields(c, r),
+	}, errors.Join(err, x.err)
+}
+
+// EverWritten returns the distinct values that a record's history holds of each field, as they are encoded. For a set
+// these are its items, including those that were removed.
+func (e *Engine) EverWritten(collection string, id crdt.RecordID) (values map[uint32][]string, err error) {
+	values = map[uint32][]string{}
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		return tx.History(id, func(l store.Log, seq uint64) (bool, error) {
+			entry, err := ledger.Read(tx, l, seq)
+			if errors.Is(err, store.ErrDropped) {
+				return true, nil
+			}
+			if err != nil {
+				return false, fmt.Errorf("read the history of record %v: %w", id, err)
+			}
+			for _, op := range entry.Ops {
+				value := string(op.Value)
+				if op.Kind == crdt.Set {
+					value = string(op.Elem)
+				}
+				ours := op.Collection == collection && op.Record.ID() == id
+				if ours && value != "" && value != cborNull && !slices.Contains(values[op.Field], value) {
+					values[op.Field] = append(values[op.Field], value)
+				}
+			}
+			return true, nil
+		})
+	})
+	return values, err
+}
+
+const cborNull = "\xf6"
+
+// ParseVersion returns the positions that a record's version stands for.
+func ParseVersion(version string) ([]crdt.Pos, error) { return parseVersion(version) }
