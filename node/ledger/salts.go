@@ -42,8 +42,19 @@ func (led *Ledger) DrawSalt(log crdt.LogID) error {
 	if _, err := io.ReadFull(led.Rand, salt); err != nil {
 		return fmt.Errorf("draw a salt: %w", err)
 	}
-	return led.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(KindSalt, name, salt) })
+	return led.Store.Update(func(tx *store.Tx) error {
+		if have != nil {
+			if err := tx.PutLocal(kindRedrawn, name, []byte{1}); err != nil {
+				return err
+			}
+		}
+		return tx.PutLocal(KindSalt, name, salt)
+	})
 }
+
+// kindRedrawn marks the spans that got a second salt after an erasure. That salt is never sent: a peer may still have
+// the first, and refuses a salt that comes with an erased entry.
+const kindRedrawn = "salt-redrawn"
 
 var errNoSalt = errors.New("the span's salt is not stored")
 
@@ -78,7 +89,11 @@ func Salts(tx *store.Tx, s *wire.Segment) (map[uint64]wire.Salt, error) {
 		if err != nil {
 			return nil, err
 		}
-		if len(b) == len(wire.Salt{}) {
+		redrawn, err := tx.Local(kindRedrawn, SaltName(s.Log, span))
+		if err != nil {
+			return nil, err
+		}
+		if len(b) == len(wire.Salt{}) && redrawn == nil {
 			have[span] = wire.Salt(b)
 		}
 	}

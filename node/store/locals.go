@@ -60,6 +60,9 @@ var localKinds = map[string]LocalKind{
 	"erasedfile":  {true, Dropped, NoValues},
 	"fileindexed": {true, Dropped, NoValues},
 
+	// Which spans' salts stay on this machine.
+	"salt-redrawn": {true, Kept, NoValues},
+
 	// How far the last purge went. Without it, the node purges again.
 	"erasure-purged": {false, Dropped, NoValues},
 
