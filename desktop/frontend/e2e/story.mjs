@@ -651,6 +651,8 @@ const story = [
     'the laptop is lost: the province cuts it off with a reason, and the office hears of it',
     async ({ province, box, laptop }) => {
       const { page } = province
+      // A revoked machine ends its sessions, which the browser would log as errors.
+      await laptop.page.goto('about:blank')
       await setPassword(page)
       await as.toSection(province, 'Cài đặt')
       await page.getByRole('link', { name: /^Máy của các xã/ }).click()
