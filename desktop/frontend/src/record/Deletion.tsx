@@ -73,7 +73,6 @@ export function DeletedNote({ record, readOnly }: { record: Rec; readOnly: boole
     document.querySelector<HTMLElement>('h1')?.focus()
   })
   const mayRestore = !useWithheld(record.collection, 'delete', 'deleted')
-  const first = useFocusOnce(record.deleted !== undefined)
   if (record.deleted === undefined) return null
   const { officer, device_name, at_ms } = record.deleted
   const edited = record.edited === true
@@ -89,9 +88,7 @@ export function DeletedNote({ record, readOnly }: { record: Rec; readOnly: boole
         {!readOnly && !mayRestore && <p>{t('limits.askColleague')}</p>}
         {!readOnly && mayRestore && (
           <div className={css.noteButtons}>
-            <Button ref={first} onClick={() => go('restore')}>
-              {edited ? t('inbox.restore') : t('deleted.restore')}
-            </Button>
+            <Button onClick={() => go('restore')}>{edited ? t('inbox.restore') : t('deleted.restore')}</Button>
             {edited && (
               <Button variant="default" onClick={() => go('remove')}>
                 {t('inbox.keepDeleted')}
@@ -104,13 +101,13 @@ export function DeletedNote({ record, readOnly }: { record: Rec; readOnly: boole
   )
 }
 
-/** The way back is under the keyboard as soon as a record on the page is deleted, and not when the page opens on one. */
-function useFocusOnce(deleted: boolean) {
-  const ref = useRef<HTMLButtonElement>(null)
-  const before = useRef(deleted)
+/** Focuses the way back when the record on the page is deleted, but not when the page opens on a deleted one. */
+export function useFocusAfterDeletion(record: Rec | undefined) {
+  const before = useRef(record)
   useEffect(() => {
-    if (deleted && !before.current) ref.current?.focus()
-    before.current = deleted
-  }, [deleted])
-  return ref
+    const justDeleted = record?.deleted !== undefined && before.current?.deleted === undefined
+    if (justDeleted && before.current?.id === record.id)
+      document.querySelector<HTMLElement>('[data-deleted] button')?.focus()
+    before.current = record
+  }, [record])
 }

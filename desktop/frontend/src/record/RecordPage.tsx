@@ -18,7 +18,7 @@ import { Note } from '../ui/Note'
 import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
-import { DeleteButton } from './Deletion'
+import { DeleteButton, useFocusAfterDeletion } from './Deletion'
 import { takePrefill } from './prefill'
 import { RecordForm } from './RecordForm'
 import { RecordView } from './RecordView'
@@ -94,6 +94,7 @@ type RecordPageProps = CollectionProps & { id: string; editing: boolean }
 export function RecordPage({ schema, collection, id, editing }: RecordPageProps) {
   const { t, label } = useWords()
   const record = useRecord(collection.id, id)
+  useFocusAfterDeletion(record.data)
   const readOnly = useReadOnly(collection)
   const onSaved = useSaved()
   const here = paths.record(collection.id, id)
