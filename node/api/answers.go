@@ -36,6 +36,7 @@ type fieldQuestion struct {
 	Field    string `json:"field"`
 	Label    string `json:"label" doc:"In Vietnamese."`
 	Required bool   `json:"required"`
+	Formerly string `json:"formerly,omitempty" doc:"An earlier label, which stored lines may have."`
 }
 
 type applicantRole struct {

@@ -212,11 +212,17 @@ func load() (*List, error) {
 	return l, nil
 }
 
+// textTypes gives the [Ask.Type] of the answers that are stored as text but entered as a code or a number.
+var textTypes = map[string]string{
+	"GiayBaoTu": "code", "QuyenSo": "code", "SoGiayCu": "code", "SoSoDo": "code", "SoThua": "code",
+	"SoToBanDo": "code", "TaiKhoan": "code", "CachTruong": "number", "DienTich": "number", "SoChungThuc": "number",
+}
+
 // asksOf returns what the pack's dossiers ask for a procedure.
 func asksOf(pack *schema.Pack, code string) (asks []Ask) {
 	dossiers, _ := pack.Collection("dossiers")
 	for _, q := range dossiers.Answers.Procedures[code].Questions {
-		ask := Ask{Name: q.ID, Label: q.Label, Type: "text", Required: q.Required}
+		ask := Ask{Name: q.ID, Label: q.Label, Type: cmp.Or(textTypes[q.Field], "text"), Required: q.Required}
 		switch f, _ := dossiers.Field(q.Field); {
 		case f.Type == schema.Date:
 			ask.Type = "date"

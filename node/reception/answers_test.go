@@ -2,6 +2,8 @@ package reception_test
 
 import (
 	"maps"
+	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -9,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -69,6 +72,30 @@ func TestStoredLinesAreReadAsAnswersAndLoseNothing(t *testing.T) {
 	box.Edit("dossiers", id, values{"NoiSinh": "Ở nhà", "QueQuan": nil})
 	stored[3], stored[5] = "Nơi sinh: Ở nhà", "Quê quán: để sau"
 	wantValues(t, view(t, box, id), values{"TenTre": "Lò Văn Páo", "QueQuan": nil, lines: stored})
+}
+
+// The file has a line for each question that a release has asked: procedure, name, type and label.
+func TestReleasedQuestionsKeepTheirTypesAndTheirLinesAreRead(t *testing.T) {
+	desk, _ := deskOf(t)
+	dossiers, _ := desk.Pack().Collection("dossiers")
+	for row := range strings.Lines(string(enginetest.Must(os.ReadFile("testdata/released-questions.tsv")))) {
+		cells := strings.Split(strings.TrimSpace(row), "\t")
+		code, name, kind, label := cells[0], cells[1], cells[2], cells[3]
+		asks := enginetest.Must(desk.Procedure(code)).Asks
+		i := slices.IndexFunc(asks, func(a procedures.Ask) bool { return a.Name == name && a.Type == kind })
+		if i < 0 {
+			t.Errorf("%s no longer asks for %s as a %s", code, name, kind)
+			continue
+		}
+		record := dossier(code, nil)
+		field := dossiers.Questions(record)[i].Field
+		isRead := func(answer string) bool {
+			return dossiers.ReadLines(record, []string{label + ": " + answer})[field] != nil
+		}
+		if !slices.ContainsFunc([]string{"2", "20/11/2026", "Nam", "Mông"}, isRead) {
+			t.Errorf("%s no longer reads the line %q", code, label)
+		}
+	}
 }
 
 func TestOlderProgramCorrectsAnAnswerByItsLine(t *testing.T) {

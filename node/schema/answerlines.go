@@ -49,10 +49,12 @@ type answerLine struct {
 
 func (c *Collection) readLine(questions []Question, line string) answerLine {
 	for _, q := range questions {
-		text, ok := strings.CutPrefix(line, q.Label)
-		if text, colon := strings.CutPrefix(text, ": "); ok && colon {
-			field, value := c.byName[q.Field].readAnswer(text)
-			return answerLine{q.Field, field, value}
+		for _, label := range [...]string{q.Label, q.Formerly} {
+			text, ok := strings.CutPrefix(line, label)
+			if text, colon := strings.CutPrefix(text, ": "); ok && colon && label != "" {
+				field, value := c.byName[q.Field].readAnswer(text)
+				return answerLine{q.Field, field, value}
+			}
 		}
 	}
 	return answerLine{}

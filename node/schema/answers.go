@@ -34,6 +34,7 @@ type Question struct {
 	Field    string `yaml:"field"`
 	Label    string `yaml:"label"` // in Vietnamese; loading fills in the field's label where this is empty
 	Required bool   `yaml:"required"`
+	Formerly string `yaml:"formerly"` // an earlier label, under which stored lines are still read
 }
 
 // ApplicantRole names the answers about somebody who may be the applicant, such as a child's mother. If she is, they
@@ -127,7 +128,7 @@ func (c *Collection) followApplicant(before, saved map[string]any) {
 			value, given := saved[from]
 			own, answered := saved[to]
 			corrected := given && value != before[from] && before[to] == before[from]
-			if corrected && c.asks(before, to) && (!answered || own == before[to]) {
+			if corrected && c.Asked(before, to) && (!answered || own == before[to]) {
 				saved[to] = value
 			}
 		}
@@ -141,13 +142,14 @@ func (c *Collection) clearUnasked(after, saved map[string]any) {
 		return
 	}
 	for _, f := range c.Fields {
-		if f.Answer && after[f.Name] != nil && !c.asks(after, f.Name) {
+		if f.Answer && after[f.Name] != nil && !c.Asked(after, f.Name) {
 			saved[f.Name] = nil
 		}
 	}
 }
 
-func (c *Collection) asks(values map[string]any, field string) bool {
+// Asked reports whether a record's procedure asks for a field, or for the date whose year the field holds.
+func (c *Collection) Asked(values map[string]any, field string) bool {
 	return field != "" && slices.ContainsFunc(c.Questions(values), func(q Question) bool {
 		return q.Field == field || c.yearOf(q.Field) == field
 	})

@@ -538,7 +538,7 @@ collections:
     fee: {amount: Phi, paid: NgayThuPhi, officer: NguoiThuPhi, receipt: SoBienLai, exemption: LyDoMienPhi,
       copies: SoBan, pages: SoTrang}
 
-    # What each procedure asks. Stored dossiers are read by these labels, so a label is never reworded.
+    # What each procedure asks. Stored dossiers are read by these labels, so a reworded one stays under formerly.
     answers:
       lines: NoiDungKhai
       roles:
@@ -564,12 +564,12 @@ collections:
             - {id: father_id, field: SoDinhDanhCha}
         "1.000894": # Kết hôn
           questions:
-            - {id: partner_name, field: TenVoChong, required: true}
+            - {id: partner_name, field: TenVoChong, required: true, formerly: Họ tên người kia}
             - {id: partner_sex, field: GioiTinhVoChong}
-            - {id: partner_birth_date, field: NgaySinhVoChong, required: true}
-            - {id: partner_id, field: SoDinhDanhVoChong, required: true}
-            - {id: partner_ethnicity, field: DanTocVoChong, required: true}
-            - {id: partner_residence, field: NoiOVoChong, required: true}
+            - {id: partner_birth_date, field: NgaySinhVoChong, required: true, formerly: Ngày sinh người kia}
+            - {id: partner_id, field: SoDinhDanhVoChong, required: true, formerly: Số định danh người kia}
+            - {id: partner_ethnicity, field: DanTocVoChong, required: true, formerly: Dân tộc người kia}
+            - {id: partner_residence, field: NoiOVoChong, required: true, formerly: Nơi cư trú người kia}
             - {id: status_check, field: TinhTrangHonNhan, label: Kết quả tra cứu hôn nhân của hai bên}
             - {id: handover_date, field: NgayTraoGiay, label: Ngày trao giấy chứng nhận}
         "1.000656": # Khai tử

@@ -3,7 +3,7 @@ import type { Collection, Field, Rec, Values } from '../api/types'
 import { readDay } from '../format/time'
 import { findField, fromTyped, toTyped } from '../schema/fields'
 
-export type Question = { id: string; field: Field; label: string; required: boolean }
+export type Question = { id: string; field: Field; label: string; required: boolean; formerly?: string }
 
 /** Answers as they are typed, by field. */
 export type Said = Record<string, string>
@@ -77,11 +77,16 @@ export function linesOf(collection: Collection, values: Values): string[] {
   return Array.isArray(lines) ? lines : []
 }
 
+/** Whether a line belongs to a question, under its present label or an earlier one. */
+function isLineOf({ label, formerly = label }: Question, line: string): boolean {
+  return line.startsWith(`${label}: `) || line.startsWith(`${formerly}: `)
+}
+
 /** What a dossier says that no answer holds: text that can't be read as its type, or that belongs to no question. */
 export function unreadLines(collection: Collection, values: Values): string[] {
   const answered = questionsIn(collection, values).filter(({ field }) => typedAnswer(field, values) !== '')
   return linesOf(collection, values).filter(
-    (line) => !line.endsWith(later) && !answered.some(({ label }) => line.startsWith(`${label}: `)),
+    (line) => !line.endsWith(later) && !answered.some((question) => isLineOf(question, line)),
   )
 }
 
@@ -94,6 +99,6 @@ export function openAnswers(collection: Collection, { values }: Pick<Rec, 'value
   const said = Object.fromEntries(questions.map(({ field }) => [field.name, typedAnswer(field, values)]))
   const asked = linesOf(collection, values).length > 0 || Object.values(said).some((answer) => answer !== '')
   const unread = unreadLines(collection, values)
-  const isWritten = ({ label }: Question) => unread.some((line) => line.startsWith(`${label}: `))
+  const isWritten = (question: Question) => unread.some((line) => isLineOf(question, line))
   return asked ? unanswered(questions, said).filter((question) => !isWritten(question)) : []
 }
