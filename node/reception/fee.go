@@ -23,6 +23,14 @@ type Quote struct {
 	Basis  string // the rule that gives it, in Vietnamese
 }
 
+// Value returns the amount as a field holds it: an int64, or nil.
+func (q Quote) Value() any {
+	if q.Amount == nil {
+		return nil
+	}
+	return *q.Amount
+}
+
 // Fee works out a dossier's fee from its procedure and its answers, by the rules of the day of receipt.
 func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 	if c.Fee == nil || c.Clock == nil {

@@ -31,11 +31,18 @@ func (d *Desk) ChangesFee(c *schema.Collection, before, after map[string]any) (b
 		return false, nil
 	}
 	quote, err := d.quote(c, after)
+	if err != nil {
+		return false, err
+	}
+	if quote.Amount == nil && after[fee.Amount] == nil && before[fee.Amount] != nil {
+		was, err := d.quote(c, before) // a computed amount lapses with the procedure that gave it
+		return was.Value() != before[fee.Amount], err
+	}
 	if quote.Amount == nil {
-		return before[fee.Amount] != nil, err
+		return before[fee.Amount] != nil, nil
 	}
 	amount, _ := after[fee.Amount].(int64)
-	return amount != *quote.Amount, err
+	return amount != *quote.Amount, nil
 }
 
 // quote is like [Desk.Fee], and also knows the fees of the books of certification.

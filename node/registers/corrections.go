@@ -4,6 +4,8 @@ import (
 	"context"
 	"maps"
 	"slices"
+
+	"github.com/vungxa/vungxa/node/engine"
 )
 
 // settlePapers takes the papers that a save adds to the received ones off the list of those that are missing.
@@ -29,7 +31,7 @@ func (s *saving) settlePapers(context.Context) error {
 // officer gives one with the correction, if it was extended, or if the procedure has no known term.
 func (s *saving) redate(context.Context) error {
 	clock, after := s.c.Clock, s.after()
-	if s.id == nil || clock == nil || s.c.KPI == nil || !s.changes(clock.Procedure) || s.c.Done(after) {
+	if !s.correctsProcedure() || s.c.KPI == nil || s.c.Done(after) {
 		return nil
 	}
 	computed, err := s.Desk.Recompute(s.c, after)
@@ -46,4 +48,58 @@ func (s *saving) redate(context.Context) error {
 	maps.Copy(s.said, computed)
 	delete(s.said, "") // a pack needn't have fields for the term and its explanation
 	return nil
+}
+
+// correctsProcedure reports whether the save gives a stored record another procedure.
+func (s *saving) correctsProcedure() bool {
+	return s.id != nil && s.c.Clock != nil && s.changes(s.c.Clock.Procedure)
+}
+
+// restoreAnswers brings back the answers that a change of procedure has cleared, when the dossier returns to the
+// procedure that it had. An answer that the other procedure asks for too was never cleared, and stays as it is now.
+func (s *saving) restoreAnswers(ctx context.Context) error {
+	if !s.correctsProcedure() || s.c.Answers == nil || s.History == nil {
+		return nil
+	}
+	history, err := s.History(ctx, s.c.ID, *s.id, "", engine.MaxPage)
+	after := s.after()
+	for _, save := range history.Saves {
+		if replaced(save, s.c.Clock.Procedure) != after[s.c.Clock.Procedure] {
+			continue
+		}
+		lines, _ := replaced(save, s.c.Answers.Lines).([]string)
+		for name, value := range s.c.ReadLines(after, lines) {
+			if s.before[name] == nil && !s.c.Asked(s.before, name) {
+				s.fill(name, value)
+			}
+		}
+		break
+	}
+	return err
+}
+
+// replaced returns the value that a save replaced in a field, or nil.
+func replaced(save engine.Saved, field string) any {
+	for _, wrote := range save.Wrote {
+		if wrote.Field == field && len(wrote.Replaced) > 0 {
+			return wrote.Replaced[0].Value
+		}
+	}
+	return nil
+}
+
+// requote gives a dossier whose procedure is corrected the fee of the right one, or none if that isn't known. An amount
+// that was paid, or that an officer set herself, stays.
+func (s *saving) requote(context.Context) error {
+	fee, after := s.c.Fee, s.after()
+	if !s.correctsProcedure() || fee == nil || s.changes(fee.Amount) || after[fee.Paid] != nil || s.c.Done(after) {
+		return nil
+	}
+	was, err := s.Desk.Fee(s.c, s.before)
+	if err != nil || was.Value() != s.before[fee.Amount] {
+		return err
+	}
+	quote, err := s.Desk.Fee(s.c, after)
+	s.said[fee.Amount] = quote.Value()
+	return err
 }

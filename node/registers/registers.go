@@ -32,6 +32,9 @@ type Office struct {
 	Officers []auth.Officer // all who work here today
 	Me       auth.Officer
 	Relays   bool // the request reports what was decided elsewhere: by another program, or on the portal
+
+	// History reads a record's saves, as [engine.Engine.History] does. If it is nil, no answers are restored.
+	History func(ctx context.Context, collection string, id crdt.RecordID, cursor string, n int) (engine.History, error)
 }
 
 func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }

@@ -39,8 +39,8 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 	}
 	for _, step := range []func(context.Context) error{
 		s.refuseFixed, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.refuseAccused, s.locate, s.place,
-		s.settlePapers, s.endRequests, s.guardDeadline, s.redate, s.keepFirst, s.date, s.noteExtension,
-		s.markOrigin, s.hide,
+		s.settlePapers, s.endRequests, s.guardDeadline, s.redate, s.restoreAnswers, s.requote,
+		s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

@@ -65,7 +65,9 @@ func (r *record) giveField(to auth.Officer, field string) {
 
 func (r *record) office(me auth.Officer) *registers.Office {
 	desk := &reception.Desk{Engine: r.node, Pack: func() *schema.Pack { return enginetest.Pack(r.t) }, Now: r.world.Now}
-	return &registers.Office{Engine: r.node, Whole: r.node, Desk: desk, Officers: r.staff, Me: me}
+	return &registers.Office{
+		Engine: r.node, Whole: r.node, Desk: desk, Officers: r.staff, Me: me, History: r.node.History,
+	}
 }
 
 func (r *record) view() *engine.View { return enginetest.Must(r.node.Get(r.t.Context(), r.c.ID, r.id)) }

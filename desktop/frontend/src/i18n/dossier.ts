@@ -73,7 +73,7 @@ export const dossierVi = {
     },
     corrected: {
       title: 'Thủ tục đã đổi',
-      fee: 'Phí không tự đổi theo. Hãy xem lại phí trên hồ sơ.',
+      fee: 'Khi lưu, phí được tính lại, trừ khoản đã thu hoặc do bạn tự ghi. Hãy xem lại phí trên hồ sơ.',
       due: 'Ngày hẹn theo thủ tục mới: trước {{at}}. Sau khi lưu, hãy in lại giấy tiếp nhận.',
       onSave: 'Khi lưu, ngày hẹn được tính lại theo thời hạn của thủ tục mới.',
       noTerm: 'Chưa biết thời hạn của thủ tục mới, nên ngày hẹn giữ nguyên. Hãy xem lại.',
@@ -184,7 +184,7 @@ export const dossierEn: typeof dossierVi = {
     },
     corrected: {
       title: 'The procedure has changed',
-      fee: 'The fee does not change by itself. Check it on the dossier.',
+      fee: 'Saving recomputes the fee, unless it was paid or typed in. Check it on the dossier.',
       due: 'By the new procedure it is due before {{at}}. Print the receipt again after saving.',
       onSave: 'Saving recomputes the due date from the term of the new procedure.',
       noTerm: 'The term of the new procedure is not known, so the due date stays. Check it.',

@@ -57,7 +57,7 @@ function stillNeeded(procedure: Procedure, held: string[]): string[] {
   return papersToKeep(procedure, variant).filter((name) => required.includes(name))
 }
 
-/** Fills in the new procedure's due date and papers, and puts the earlier ones back when the old one is chosen again. */
+/** Fills in the new procedure's due date and papers, and puts the earlier ones back with the old procedure. */
 function OtherTerms({ collection, form, opened }: Props & { opened: Draft }) {
   const { t } = useWords()
   const api = useApi()

@@ -1,0 +1,59 @@
+package registers_test
+
+import (
+	"maps"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+)
+
+const birth, death, extract, parentage = "1.001193", "1.000656", "2.000635", "1.001022"
+
+func TestReturningToAProcedureRestoresItsAnswers(t *testing.T) {
+	for name, answers := range map[string]values{
+		"typed":  {"TenTre": "Lò Văn Páo", "NoiSinh": "Ở nhà", "DanTocTre": "08"},
+		"stored": {"NoiDungKhai": []string{"Họ, chữ đệm, tên trẻ: Lò Văn Páo", "Nơi sinh: Ở nhà", "Dân tộc: Mông"}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := newDossier(t, clerk)
+			enginetest.Check(t, r.edit(clerk, answers))
+			for _, wrong := range []string{death, extract} {
+				enginetest.Check(t, r.edit(clerk, values{"MaTTHC": wrong}))
+			}
+			r.has(values{"TenTre": nil, "NoiSinh": nil})
+			enginetest.Check(t, r.edit(clerk, values{"MaTTHC": birth}))
+			r.has(values{"TenTre": "Lò Văn Páo", "NoiSinh": "Ở nhà", "DanTocTre": "08"})
+
+			enginetest.Check(t, r.edit(clerk, values{"MaTTHC": parentage}))
+			enginetest.Check(t, r.edit(clerk, values{"TenTre": nil})) // both procedures ask for it
+			enginetest.Check(t, r.edit(clerk, values{"MaTTHC": birth, "NoiSinh": "Trạm y tế"}))
+			r.has(values{"TenTre": nil, "NoiSinh": "Trạm y tế", "DanTocTre": "08"})
+		})
+	}
+}
+
+func TestUnpaidComputedFeeFollowsACorrectedProcedure(t *testing.T) {
+	for name, c := range map[string]struct {
+		from, to string
+		fee      values
+		want     any
+	}{
+		"computed":       {birth, extract, values{"NgaySinhTre": "2026-11-20", "Phi": int64(0)}, int64(8000)},
+		"unknown before": {"KHAC", extract, nil, int64(8000)},
+		"unknown after":  {extract, "KHAC", values{"Phi": int64(8000)}, nil},
+		"set by hand":    {extract, "KHAC", values{"Phi": int64(5000)}, int64(5000)},
+		"paid":           {extract, "KHAC", values{"Phi": int64(8000), "NgayThuPhi": in(0)}, int64(8000)},
+		"exempt":         {birth, extract, values{"Phi": int64(0), "LyDoMienPhi": "Hộ nghèo"}, int64(0)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			said := values{"MaTTHC": c.from, "ChuHoSo": "Vàng Thị Thử", "TrangThaiHoSo": "2", "NgayTiepNhan": in(0)}
+			maps.Copy(said, c.fee)
+			r := newRecord(t, "dossiers", said, clerk)
+			before := r.view().Values
+			enginetest.Check(t, r.edit(clerk, values{"MaTTHC": c.to}))
+			r.has(values{"Phi": c.want})
+			needsRight := enginetest.Must(r.office(clerk).Desk.ChangesFee(r.c, before, r.view().Values))
+			enginetest.Equal(t, "needs the right to change fees", needsRight, false)
+		})
+	}
+}
