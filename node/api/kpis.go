@@ -35,7 +35,7 @@ type kpiSet struct {
 }
 
 type figure struct {
-	ID          string   `json:"id" doc:"received, resolved, open, overdue, on_time or undated."`
+	ID          string   `json:"id" doc:"received, resolved, open, overdue, on_time or undated. resolved includes dropped work."`
 	Label       label    `json:"label"`
 	Unit        string   `json:"unit" enum:"count,share"`
 	Value       *float64 `json:"value" doc:"null: not known, which is not 0."`
@@ -64,10 +64,11 @@ type coveredDevice struct {
 
 type kpisOutput struct{ Body kpisAnswer }
 
-// figureLabels name the measures of package kpi on screen.
+// figureLabels name the measures of package kpi on screen. kpi.Resolved counts all that has ended, with a result or
+// without, so its label differs from that of the pack's figure resolved.
 var figureLabels = map[kpi.Measure]label{
 	kpi.Received: {"Tiếp nhận trong tháng", "Received in the month"},
-	kpi.Resolved: {"Giải quyết trong tháng", "Resolved in the month"},
+	kpi.Resolved: {"Kết thúc trong tháng", "Ended in the month"},
 	kpi.Open:     {"Đang giải quyết", "Open"},
 	kpi.Overdue:  {"Quá hạn", "Overdue"},
 	kpi.OnTime:   {"Đúng hạn", "On time"},

@@ -36,6 +36,14 @@ type Payment struct {
 	Officer    string `json:"officer" doc:"Empty if the record doesn't say."`
 	Amount     int64  `json:"amount" doc:"In đồng."`
 	Receipt    string `json:"receipt" doc:"The number of the electronic receipt; may be empty."`
+
+	// Both kinds of doubt leave the payment in the sums, because only an officer can tell what was really taken.
+	Repeats  string `json:"repeats,omitempty" doc:"The number of an entry in a book that may be the same payment."`
+	Conflict bool   `json:"conflict,omitempty" doc:"Machines recorded it differently. Only one version is counted."`
+
+	day    string
+	payer  string // the citizen's name, folded
+	inBook bool   // it is an entry in a book of certification
 }
 
 // Takings is what one officer took on one day.
@@ -89,8 +97,9 @@ func (s *Service) Count(ctx context.Context, caller route.Caller, period *Period
 	}
 	slices.SortStableFunc(cash.Payments, func(a, b Payment) int { return cmp.Compare(a.PaidMS, b.PaidMS) })
 	for _, payment := range cash.Payments {
-		cash.add(time.UnixMilli(payment.PaidMS).In(pack.Zone()).Format(time.DateOnly), payment)
+		cash.add(payment)
 	}
+	markRepeats(cash.Payments)
 	slices.SortFunc(cash.Takings, func(a, b Takings) int {
 		return cmp.Or(cmp.Compare(a.Day, b.Day), cmp.Compare(a.Officer, b.Officer))
 	})
@@ -138,10 +147,42 @@ func paymentOf(c *schema.Collection, record *engine.View) Payment {
 	p.Officer, _ = record.Values[c.Fee.Officer].(string)
 	p.Amount, _ = record.Values[c.Fee.Amount].(int64)
 	p.Receipt, _ = record.Values[c.Fee.Receipt].(string)
+	p.Conflict = slices.ContainsFunc(record.Conflicts, func(field string) bool {
+		return slices.Contains([]string{c.Fee.Amount, c.Fee.Paid, c.Fee.Officer}, field)
+	})
+	p.day = time.UnixMilli(p.PaidMS).In(c.Zone()).Format(time.DateOnly)
+	var payer string
+	if p.inBook = c.Copies != nil; p.inBook {
+		payer, _ = record.Values[c.Copies.Name].(string)
+	} else if c.Person != nil {
+		payer, _ = record.Values[c.Person.Name].(string)
+	}
+	p.payer = schema.Fold(payer)
 	return p
 }
 
-func (cash *Cash) add(day string, payment Payment) {
+// markRepeats marks each dossier's payment for which a book has an entry of the same citizen, day and amount. That is
+// what an officer leaves who records one fee in both places.
+func markRepeats(payments []Payment) {
+	type key struct {
+		day, payer string
+		amount     int64
+	}
+	entries := map[key]string{}
+	for _, p := range payments {
+		if p.inBook && p.payer != "" {
+			entries[key{p.day, p.payer, p.Amount}] = p.Code
+		}
+	}
+	for i, p := range payments {
+		if !p.inBook {
+			payments[i].Repeats = entries[key{p.day, p.payer, p.Amount}]
+		}
+	}
+}
+
+func (cash *Cash) add(payment Payment) {
+	day := payment.day
 	i := slices.IndexFunc(cash.Takings, func(t Takings) bool { return t.Day == day && t.Officer == payment.Officer })
 	if i < 0 {
 		i = len(cash.Takings)

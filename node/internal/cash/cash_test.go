@@ -49,3 +49,34 @@ func TestCountAddsDossiersAndCopiesByDayAndOfficer(t *testing.T) {
 		enginetest.Refused(t, "a bad period", err, node.Invalid)
 	}
 }
+
+func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
+	pack, world := enginetest.Pack(t), enginetest.New(t)
+	box, laptop := world.Box("00001"), world.Laptop("00001")
+	now := enginetest.Start.UnixMilli()
+	dossier := func(name string, paid any) map[string]any {
+		return map[string]any{"MaTTHC": "2.000815", "ChuHoSo": name, "Phi": int64(4000), "NgayThuPhi": paid}
+	}
+	box.Create("copies", map[string]any{
+		"NguoiYeuCau": "lo thi mai", "GiayTo": "Học bạ", "SoBan": int64(1), "Phi": int64(4000), "NgayChungThuc": now,
+	})
+	box.Create("dossiers", dossier("Lò Thị Mai", now+1))
+	paidTwice := box.Create("dossiers", dossier("Lò Văn Sơn", nil))
+	world.Sync(box, laptop)
+	box.Edit("dossiers", paidTwice, map[string]any{"NgayThuPhi": now + 2, "NguoiThuPhi": "Hoa"})
+	laptop.Edit("dossiers", paidTwice, map[string]any{"NgayThuPhi": now + 3, "NguoiThuPhi": "Lan"})
+	world.Sync(box, laptop)
+
+	service := &Service{Pack: func() *schema.Pack { return pack }}
+	cash := enginetest.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+	enginetest.Equal(t, "the total", cash.Total, int64(12000))
+	entry := cash.Payments[0].Code
+	enginetest.Equal(t, "the entry has a number", entry != "", true)
+	var repeats []string
+	var conflicts []bool
+	for _, payment := range cash.Payments {
+		repeats, conflicts = append(repeats, payment.Repeats), append(conflicts, payment.Conflict)
+	}
+	enginetest.Equal(t, "repeats", repeats, []string{"", entry, ""})
+	enginetest.Equal(t, "conflicts", conflicts, []bool{false, false, true})
+}

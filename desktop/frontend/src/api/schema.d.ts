@@ -4398,6 +4398,8 @@ export interface components {
         };
         FieldQuestion: {
             field: string;
+            /** @description An earlier label, which stored lines may have. */
+            formerly?: string;
             /** @description Its name among the procedure's asks. */
             id: string;
             /** @description In Vietnamese. */
@@ -4407,7 +4409,7 @@ export interface components {
         Figure: {
             /** Format: int64 */
             denominator?: number;
-            /** @description received, resolved, open, overdue, on_time or undated. */
+            /** @description received, resolved, open, overdue, on_time or undated. resolved includes dropped work. */
             id: string;
             label: components["schemas"]["Label"];
             /** Format: int64 */
@@ -5797,6 +5799,8 @@ export interface components {
             /** @description The record's number. */
             code: string;
             collection: string;
+            /** @description Machines recorded it differently. Only one version is counted. */
+            conflict?: boolean;
             id: string;
             /** @description Empty if the record doesn't say. */
             officer: string;
@@ -5804,6 +5808,8 @@ export interface components {
             paid_ms: number;
             /** @description The number of the electronic receipt; may be empty. */
             receipt: string;
+            /** @description The number of an entry in a book that may be the same payment. */
+            repeats?: string;
         };
         Peer: {
             connected: boolean;

@@ -92,6 +92,9 @@ export const cashVi = {
   paid: 'Thu lúc',
   none: 'Chưa thu khoản nào.',
   damaged: 'Có {{n}} mục bị hỏng, chưa được cộng vào.',
+  doubtful: 'Hãy xem lại các khoản sau',
+  repeats: '{{code}} trùng người, ngày và số tiền với số chứng thực {{repeats}}, nên có thể bị cộng hai lần.',
+  conflict: '{{code}}: hai máy ghi khoản thu này khác nhau. Ở đây chỉ cộng một lần thu.',
 }
 
 export const cashEn = {
@@ -113,4 +116,7 @@ export const cashEn = {
   paid: 'Paid',
   none: 'No fees were taken.',
   damaged: 'Damaged records that are missing from the sums: {{n}}.',
+  doubtful: 'Check these payments',
+  repeats: '{{code}} has the citizen, day and amount of certification {{repeats}}, so it may be counted twice.',
+  conflict: '{{code}}: two machines recorded this payment differently. Only one version is counted.',
 }

@@ -83,6 +83,7 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
   return (
     <>
       {cash.damaged > 0 && <Note tone="bad" title={t('cash.damaged', { n: cash.damaged })} />}
+      <Doubtful payments={cash.payments} />
       <p className={css.big} data-cash={cash.total}>
         {t('cash.total', { amount: money(cash.total) })}
       </p>
@@ -105,5 +106,19 @@ function Sums({ schema, cash }: { schema: Schema; cash: Cash }) {
         />
       )}
     </>
+  )
+}
+
+/** The payments that may make the sums wrong. */
+function Doubtful({ payments }: Pick<Cash, 'payments'>) {
+  const { t } = useWords()
+  const doubtful = payments.filter(({ repeats, conflict }) => repeats !== undefined || conflict === true)
+  if (doubtful.length === 0) return null
+  return (
+    <Note tone="wait" title={t('cash.doubtful')}>
+      {doubtful.map(({ id, code, repeats }) => (
+        <p key={id}>{repeats === undefined ? t('cash.conflict', { code }) : t('cash.repeats', { code, repeats })}</p>
+      ))}
+    </Note>
   )
 }

@@ -7,8 +7,9 @@ import type { Collection, Procedure, Values } from '../api/types'
 import { entriesOf, nextOf, readLine } from '../portal/entry'
 import { boat, boats, field, nodeState, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
-import { openAnswers } from './answers'
+import { openAnswers, unreadLines } from './answers'
 import { roleOf, rolesOf } from './applicant'
+import { CashPage } from './CashPage'
 import { DossierAnswers } from './DossierAnswers'
 import { DossierFee } from './DossierFee'
 import { nobody } from './person'
@@ -42,7 +43,7 @@ const dossiers: Collection = {
         questions: [
           { id: 'born', field: 'SinhNgay', label: 'Trẻ sinh ngày', required: true },
           { id: 'place', field: 'Ben', label: 'Nơi sinh', required: false },
-          { id: 'mother', field: 'TenMe', label: 'Họ tên mẹ', required: true },
+          { id: 'mother', field: 'TenMe', label: 'Họ tên mẹ', required: true, formerly: 'Tên mẹ' },
           { id: 'mother_id', field: 'SoMe', label: 'Số của mẹ', required: false },
         ],
       },
@@ -196,4 +197,21 @@ it('asks for a straight photo when no QR code was read', async () => {
   const input = document.querySelector('input[type="file"]') as HTMLInputElement
   await userEvent.upload(input, new File(['x'], 'card.jpg', { type: 'image/jpeg' }))
   await screen.findByText(/chụp thẳng/)
+})
+
+it('does not repeat an answer whose stored line has an earlier label', () => {
+  const values = { MaTTHC: '1.1', TenMe: 'Lò Thị Mai', [fields.said]: ['Tên mẹ: Lò Thị Mai', 'Bà ngoại đi thay'] }
+  expect(unreadLines(dossiers, values)).toEqual(['Bà ngoại đi thay'])
+})
+
+it('names the payments that may make the day’s cash wrong', async () => {
+  const paid = { collection: 'dossiers', paid_ms: 0, officer: 'Hoa', amount: 4000, receipt: '' }
+  const payments = [
+    { ...paid, id: 'a', code: 'HS-1', repeats: '12/2026' },
+    { ...paid, id: 'b', code: 'HS-2', conflict: true },
+  ]
+  const cash = () => Promise.resolve({ total: 8000, takings: [], payments, damaged: 0 })
+  await draw(<CashPage schema={schema} />, { api: fakeApi({ cash, node: () => Promise.resolve(nodeState) }) })
+  expect(await screen.findByText(/HS-1.*12\/2026.*hai lần/)).toBeTruthy()
+  expect(screen.getByText(/HS-2.*hai máy/)).toBeTruthy()
 })
