@@ -107,7 +107,9 @@ func (v *converter) propose() {
 	t := v.table
 	samples := t.samples()
 	for i, heading := range t.headings {
-		v.proposed = append(v.proposed, Proposal{Letter: sheet.Letter(i), Heading: heading, Samples: samples[i], serial: isSerial(heading)})
+		v.proposed = append(v.proposed, Proposal{
+			Letter: sheet.Letter(i), Heading: heading, Samples: samples[i], serial: isSerial(heading),
+		})
 	}
 	for name, i := range t.columns {
 		p := &v.proposed[i]

@@ -135,7 +135,7 @@ function Remarks({ record }: { record: Rec }) {
 const ofCitizen = ['ChuHoSo', 'MaDoiTuong', 'NgaySinh', 'NamSinh', fields.phone, 'Email', 'DiaChi', 'Thon']
 const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fields.handedOver, fields.collector]
 
-/** The citizen and the few facts that an officer looks for. The others are folded, unless something is wrong with them. */
+/** The citizen and the few facts that an officer looks for. The others are folded, unless they are amiss. */
 function Details({ schema, collection, record }: DossierProps) {
   const { t } = useWords()
   const [whole, setWhole] = useState(false)

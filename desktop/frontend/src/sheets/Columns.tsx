@@ -108,6 +108,10 @@ function Target({ column, ...props }: Props & { column: PreviewColumn }) {
   const codes = useCodes(props, field)
   const mean = (word: string, code: string) =>
     choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
+  const options = (answers: boolean) =>
+    collection.fields
+      .filter(({ answer = false }) => answer === answers)
+      .map((known) => ({ value: known.name, label: label(known.label) }))
   return (
     <>
       <NativeSelect
@@ -115,7 +119,8 @@ function Target({ column, ...props }: Props & { column: PreviewColumn }) {
         aria-label={t('sheets.fieldOf', { column: heading })}
         data={[
           { value: '', label: t('sheets.skip') },
-          ...collection.fields.map((known) => ({ value: known.name, label: label(known.label) })),
+          ...options(false),
+          ...(collection.answers === undefined ? [] : [{ group: t('answers.title'), items: options(true) }]),
         ]}
         value={choices.columns?.[letter] ?? field}
         onChange={(e) => choose({ ...choices, columns: { ...choices.columns, [letter]: e.currentTarget.value } })}
