@@ -39,6 +39,7 @@ const (
 	Certify        = "certify"
 	Cut            = "cut"
 	Block          = "block"
+	Erase          = "erase"
 	Officer        = "officer"
 	OfficerCode    = "officer-code"
 	Export         = "export"

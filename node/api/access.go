@@ -25,6 +25,7 @@ var operationKinds = map[string]access.Kind{
 	"export-list": access.Export, "export-table": access.Export, "report-workbook": access.Export,
 	"file": access.Download, "print": access.Download,
 	"back-up": access.Export, "add-daily-backup": access.Export, // Whoever has its key can read all of a backup.
+	"person-extract": access.Export, "erasure-search": access.Search, "erasure-plan": access.Search,
 	"inbox": access.Search, // It needs the right to write, and quotes records that it reads from the logs.
 }
 

@@ -53,6 +53,7 @@ func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
 			}
 		}
 	}
+	known["person-extract"], known["erasure-search"], known["erasure-plan"] = true, true, true // package privacy
 	for operation, right := range needs {
 		method, path, _ := strings.Cut(operation, " ")
 		item := o.doc.Paths[path]

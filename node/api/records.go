@@ -76,6 +76,8 @@ type recordAnswer struct {
 	Commune string `json:"commune,omitempty" doc:"At a province: the name of the commune whose record it is."`
 	Task    *task  `json:"task,omitempty" doc:"In lists that ask for it."`
 
+	Erased list[string] `json:"erased,omitempty" doc:"Fields that were erased for good, and take no value again."`
+
 	Secret   bool          `json:"secret,omitempty" doc:"Only a few may see it."`
 	Progress *linkProgress `json:"progress,omitempty" doc:"How much of what came from it is done. In lists that ask for it."`
 
@@ -434,6 +436,7 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 		ID: v.ID.String(), Collection: v.Collection, Version: v.Version, Title: titleOf(c, v.Values), Values: map[string]any{}, Secret: c.IsSecret(v.Values),
 		Conflicts: v.Conflicts, Damaged: v.Damaged, Edited: v.Edited, Tick: v.Tick.String(), Carried: s.loadsOf(v.Carried), CreatedMS: v.CreatedMS, UpdatedMS: v.UpdatedMS, UpdatedBy: v.UpdatedBy,
 	}
+	r.Erased = v.Erased
 	for _, f := range c.Fields {
 		if f.KeptBy == "" {
 			r.Values[f.Name] = f.Present(v.Values[f.Name])

@@ -3,6 +3,7 @@ package daemon
 import (
 	"slices"
 
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/accesslog"
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/backups"
@@ -14,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/privacy"
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/internal/signin"
@@ -42,6 +44,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.newIntegrations().Part(),
 		d.newMaintenance().Part(),
 		d.erasures().Part(),
+		d.newPrivacy(func() *auth.Auth { return d.signIn.Auth }).Part(),
 		d.stuckLogsPart(),
 		d.discoveryPart(),
 		d.remotePagePart(),
@@ -136,6 +139,7 @@ func describedRoutes() []route.Route {
 		signin.Routes(nil),
 		backups.Routes(nil),
 		blocklist.Routes(nil),
+		privacy.Routes(nil),
 		protection.Routes(nil),
 	)
 }

@@ -58,6 +58,7 @@ type cli struct {
 	KPI      kpiCmd      `cmd:"" name:"kpi" help:"Figures: list them, work them out, explain one, check definitions." vi:"Chỉ số: liệt kê, tính, giải thích, kiểm định nghĩa."`
 	Audit    auditCmd    `cmd:"" help:"List what administrators have done, and verify that nobody has changed the list." vi:"Liệt kê việc quản trị đã làm, và kiểm rằng không ai sửa nhật ký."`
 	BoxMenu  boxMenuCmd  `cmd:"" hidden:"" help:"Check a password for the menu of the box's image." vi:"Kiểm tra mật khẩu cho bảng chọn của hộp."`
+	Erase    eraseCmd    `cmd:"" help:"Show what would go, and erase the personal data of records for good, on every machine." vi:"Xem trước rồi xóa vĩnh viễn dữ liệu cá nhân của các hồ sơ, trên mọi máy."`
 	Rescue   rescueCmd   `cmd:"" help:"Take the unsent work out of a revoked or blocked machine. Not encrypted." vi:"Lấy những việc chưa gửi ra khỏi một máy đã bị cắt hoặc chặn. Không mã hóa."`
 	Dump     dumpCmd     `cmd:"" help:"Write what a node has stored as lines of JSON. Not encrypted." vi:"Ghi những gì nút lưu ra các dòng JSON. Không mã hóa."`
 	AI       aiCmd       `cmd:"" name:"ai" help:"Suggest something for each line of standard input, as one JSON object a line." vi:"Gợi ý cho từng dòng của đầu vào chuẩn, mỗi dòng một đối tượng JSON."`

@@ -37,6 +37,7 @@ type Caller struct {
 // Records reads and saves records on a caller's behalf.
 type Records interface {
 	Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error)
+	DeletedRecord(ctx context.Context, collection string, id crdt.RecordID) (*engine.Deleted, error)
 	Search(context.Context, engine.Query) (engine.Page, error)
 	Save(context.Context, engine.Save) ([]crdt.RecordID, error)
 }

@@ -7,6 +7,7 @@ import { figureCalls } from './figures'
 import { keyed } from './idempotency'
 import { closeSession, sendInSession, sessionHeader } from './inSession'
 import { asProblem, Problem, problemFrom } from './problem'
+import { privacyCalls } from './privacy'
 import { programCalls } from './programs'
 import { protectionCalls, unlockCalls, type RecoverySheet } from './protection'
 import { reportCalls } from './reports'
@@ -161,6 +162,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...unlockCalls(anonymous, knock),
     ...safetyCalls(client, run),
     ...blockingCalls(client, run),
+    ...privacyCalls(client, run),
     ...submissionCalls(client, run),
     ...roadmapCalls(client, run),
     offices: () => run(client.GET('/api/v0/province/offices')),

@@ -424,6 +424,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/records/{id}/person/erasure-request": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask the administrator to erase the chosen records.
+         * @description Needs the right write.
+         */
+        post: operations["request-erasure"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/records/{id}/person/extract": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * What the chosen records hold about her, without other people's data.
+         * @description Needs the right read.
+         */
+        post: operations["person-extract"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/records/{id}/person/holdings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The records that may be about the person of a record, without restricted ones.
+         * @description Needs the right read.
+         */
+        get: operations["person-holdings"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/records/{id}/readers": {
         parameters: {
             query?: never;
@@ -671,6 +731,90 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/erasures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Citizens' requests, retention terms, and the orders to erase with the machines that haven't obeyed.
+         * @description Needs the right manage.
+         */
+        get: operations["erasures"];
+        put?: never;
+        /**
+         * Erase the personal data of some records for good, on every machine.
+         * @description Needs the right manage.
+         */
+        post: operations["erase"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/erasures/plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * What an order for some records would erase. It changes nothing.
+         * @description Needs the right manage.
+         */
+        post: operations["erasure-plan"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/erasures/requests/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take a citizen's request off the list, without erasing anything.
+         * @description Needs the right manage.
+         */
+        delete: operations["dismiss-erasure-request"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/erasures/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The records with a number, or of the person with an identity number. They name nobody.
+         * @description Needs the right manage.
+         */
+        post: operations["erasure-search"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/events": {
         parameters: {
             query?: never;
@@ -895,6 +1039,26 @@ export interface paths {
          * @description Needs the right figures.
          */
         get: operations["kpis"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/machines/{id}/holdings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Which kinds of data and how many people a machine held, and whether it was protected.
+         * @description Needs the right manage.
+         */
+        get: operations["lost-machine-report"];
         put?: never;
         post?: never;
         delete?: never;
@@ -3604,6 +3768,30 @@ export interface components {
             /** @description Worked in exchange; else a day off. */
             work: boolean;
         };
+        Candidate: {
+            /**
+             * Format: int64
+             * @description When it was received, or else created; 0 if that isn't known.
+             */
+            at_ms: number;
+            /** @description How the record describes the person. Not for administrators. */
+            details?: string;
+            /**
+             * @description Why it is offered.
+             * @enum {string}
+             */
+            match: "record" | "same" | "mentioned" | "number_only" | "namesake";
+            number: string;
+            /** @description COLLECTION/ID. */
+            ref: string;
+            register: components["schemas"]["Text"];
+            status: components["schemas"]["Text"];
+            /** @description Otherwise a person has to choose it. */
+            sure: boolean;
+        };
+        Candidates: {
+            records: components["schemas"]["Candidate"][];
+        };
         Cash: {
             /**
              * Format: int64
@@ -3756,6 +3944,9 @@ export interface components {
             page?: string;
             /** @description What has been done, or what is to do, in a few words. */
             title: components["schemas"]["Text"];
+        };
+        ChosenRecords: {
+            records: string[];
         };
         CloseReportInputBody: {
             closed: boolean;
@@ -4157,6 +4348,18 @@ export interface components {
             /** @description At a province. None: all. */
             communes?: string[] | null;
         };
+        DisclosedFact: {
+            label: components["schemas"]["Text"];
+            value: string;
+        };
+        DisclosedRecord: {
+            /** @description It was deleted from the lists, and is still stored. */
+            deleted: boolean;
+            facts: components["schemas"]["DisclosedFact"][];
+            register: components["schemas"]["Text"];
+            /** @description Fields left out, which may be about other people. */
+            withheld: components["schemas"]["Text"][];
+        };
         Doubt: {
             /**
              * Format: int64
@@ -4273,6 +4476,61 @@ export interface components {
              */
             state: "none" | "looking" | "words" | "waiting" | "stick" | "joined" | "failed";
             words: string[];
+        };
+        ErasureOrder: {
+            /** @description Of the plan. */
+            mark: string;
+            /** @description Of the administrator who is signed in. */
+            password: string;
+            /** @description For the audit log; no personal data. */
+            reason: string;
+            records: string[];
+        };
+        ErasureOrdered: {
+            /** @description The orders' numbers; many records take several. */
+            orders: string[];
+            /**
+             * Format: int64
+             * @description How many were erased.
+             */
+            records: number;
+        };
+        ErasureOverview: {
+            /** @description The oldest 200 records that are past their term. */
+            expired: components["schemas"]["RecordSummary"][];
+            /** @description The newest first. */
+            orders: components["schemas"]["ErasureStatus"][];
+            requests: components["schemas"]["ErasureRequest"][];
+            terms: components["schemas"]["RetentionTerm"][];
+        };
+        ErasurePlan: {
+            /** @description The order must repeat it. It changes when one of the records does. */
+            mark: string;
+            records: components["schemas"]["PlannedRecord"][];
+            /** @description Chosen records that stay as they are. */
+            refused: components["schemas"]["RefusedRecord"][];
+        };
+        ErasureRequest: {
+            /** Format: int64 */
+            at_ms: number;
+            /** @description The officer who passed it on. */
+            by: string;
+            id: string;
+            /** @description Those that aren't erased yet. */
+            records: components["schemas"]["RecordSummary"][];
+        };
+        ErasureSearch: {
+            text: string;
+        };
+        ErasureStatus: {
+            /** Format: int64 */
+            at_ms: number;
+            by: string;
+            number: string;
+            reason: string;
+            /** Format: int64 */
+            records: number;
+            waiting: components["schemas"]["WaitingMachine"][];
         };
         EscrowQuestion: {
             passphrase: string;
@@ -4528,6 +4786,17 @@ export interface components {
              * @enum {string}
              */
             id: "today" | "overdue" | "papers" | "ready" | "official" | "mine";
+        };
+        HeldRegister: {
+            /** Format: int64 */
+            files: number;
+            /** @description The personal fields that have a value in some record. */
+            kinds: components["schemas"]["Text"][];
+            /** Format: int64 */
+            records: number;
+            register: components["schemas"]["Text"];
+            /** Format: int64 */
+            restricted: number;
         };
         HelpRequest: {
             answer: string;
@@ -5089,6 +5358,40 @@ export interface components {
             /** @description Empty where it isn't known: the province alone keeps it. */
             reason: string;
         };
+        LostMachineReport: {
+            /**
+             * Format: int64
+             * @description Records up to then are counted: its revocation or block, or now.
+             */
+            as_of_ms: number;
+            /**
+             * Format: int64
+             * @description Its last heartbeat; 0 if none has arrived here.
+             */
+            heard_ms: number;
+            machine: string;
+            /**
+             * Format: int64
+             * @description Distinct people, by identity number or else by name and telephone.
+             */
+            people: number;
+            /**
+             * @description By that heartbeat.
+             * @enum {string}
+             */
+            protection: "protected" | "unprotected" | "unknown";
+            registers: components["schemas"]["HeldRegister"][];
+            /**
+             * Format: int64
+             * @description Records whose people can't be counted here: restricted, or erased since.
+             */
+            unnamed: number;
+            /**
+             * Format: int64
+             * @description Saves that the province lacked then. They may be missing here.
+             */
+            unsent: number;
+        };
         MachineState: {
             /**
              * Format: int64
@@ -5494,6 +5797,8 @@ export interface components {
             term: components["schemas"]["Label"];
             when: string;
         };
+        "OutputChoiceInputStruct {}Body": Record<string, never>;
+        "OutputIdInputStruct {}Body": Record<string, never>;
         OverviewAbout: {
             /** @enum {string} */
             better?: "high" | "low";
@@ -5853,6 +6158,9 @@ export interface components {
              */
             times: number;
         };
+        PersonExtract: {
+            records: components["schemas"]["DisclosedRecord"][];
+        };
         PersonFields: {
             address: string;
             born: string;
@@ -5894,6 +6202,29 @@ export interface components {
             done?: number;
             /** Format: int64 */
             total?: number;
+        };
+        PlannedRecord: {
+            /**
+             * Format: int64
+             * @description When it was received, or else created; 0 if that isn't known.
+             */
+            at_ms: number;
+            /** @description It was created from a chosen record, and may quote it. */
+            derived: boolean;
+            /** @description The personal fields with a value, now or in the history. */
+            fields: components["schemas"]["Text"][];
+            /**
+             * Format: int64
+             * @description Including those that were removed from the record.
+             */
+            files: number;
+            number: string;
+            /** @description The office hasn't finished it. */
+            open: boolean;
+            /** @description COLLECTION/ID. */
+            ref: string;
+            register: components["schemas"]["Text"];
+            status: components["schemas"]["Text"];
         };
         Policy: {
             /**
@@ -6301,6 +6632,8 @@ export interface components {
             due?: components["schemas"]["DueState"];
             /** @description It was deleted by someone who hadn't seen all of it; it is in no list. */
             edited?: boolean;
+            /** @description Fields that were erased for good, and take no value again. */
+            erased?: string[];
             /** @description Its scans and other files, by name. Not in lists; absent where its collection keeps none. */
             files?: components["schemas"]["RecordFile"][];
             flags: components["schemas"]["Flag"][];
@@ -6362,6 +6695,18 @@ export interface components {
             collection: string;
             id: string;
         };
+        RecordSummary: {
+            /**
+             * Format: int64
+             * @description When it was received, or else created; 0 if that isn't known.
+             */
+            at_ms: number;
+            number: string;
+            /** @description COLLECTION/ID. */
+            ref: string;
+            register: components["schemas"]["Text"];
+            status: components["schemas"]["Text"];
+        };
         Recovered: {
             sign_in_code: string;
         };
@@ -6380,6 +6725,19 @@ export interface components {
             code: string;
             /** @description As a person has typed it from the paper. */
             typed: string;
+        };
+        RefusedRecord: {
+            /**
+             * Format: int64
+             * @description When it was received, or else created; 0 if that isn't known.
+             */
+            at_ms: number;
+            number: string;
+            reason: components["schemas"]["Text"];
+            /** @description COLLECTION/ID. */
+            ref: string;
+            register: components["schemas"]["Text"];
+            status: components["schemas"]["Text"];
         };
         Reminder: {
             /** Format: int64 */
@@ -6612,6 +6970,21 @@ export interface components {
             note: string;
             /** @description Needed only in the case that the note describes. */
             optional?: boolean;
+        };
+        RetentionTerm: {
+            /**
+             * Format: int64
+             * @description How many records are past it.
+             */
+            expired: number;
+            forever: boolean;
+            register: components["schemas"]["Text"];
+            source: string;
+            /**
+             * Format: int64
+             * @description 0 if no term is known.
+             */
+            years: number;
         };
         RevokeInputBody: {
             /** @description Its number or name, or its name, a comma and its office's. */
@@ -7649,6 +8022,13 @@ export interface components {
             /** @description Its page, at this machine alone; officers of the other node sign in there. */
             url: string;
         };
+        WaitingMachine: {
+            /** @description It is revoked or blocked, so the order doesn't reach it. */
+            lost: boolean;
+            name: string;
+            /** @description Its version, if that isn't this machine's. */
+            program?: string;
+        };
         Wave: {
             /**
              * Format: int64
@@ -8575,6 +8955,110 @@ export interface operations {
             };
         };
     };
+    "request-erasure": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChosenRecords"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutputChoiceInputStruct {}Body"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "person-extract": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChosenRecords"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PersonExtract"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "person-holdings": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Candidates"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     readers: {
         parameters: {
             query?: never;
@@ -9115,6 +9599,165 @@ export interface operations {
             };
         };
     };
+    erasures: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ErasureOverview"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    erase: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ErasureOrder"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ErasureOrdered"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "erasure-plan": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChosenRecords"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ErasurePlan"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "dismiss-erasure-request": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OutputIdInputStruct {}Body"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "erasure-search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ErasureSearch"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Candidates"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     events: {
         parameters: {
             query?: never;
@@ -9540,6 +10183,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Kpis"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "lost-machine-report": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LostMachineReport"];
                 };
             };
             /** @description A problem */

@@ -8,6 +8,7 @@ import { valueText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
 import { DossierAnswers } from '../reception/DossierAnswers'
 import { DossierFee } from '../reception/DossierFee'
+import { ErasedNote } from '../privacy/ErasedNote'
 import { ConflictPanel } from '../record/ConflictPanel'
 import { FilesPanel } from '../record/FilesPanel'
 import { HistoryPanel } from '../record/HistoryPanel'
@@ -55,6 +56,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
       }
     >
       {step.asking}
+      <ErasedNote record={record} />
       <ConflictPanel {...dossier} readOnly={readOnly} />
       <div className={css.columns}>
         <div className={css.column}>

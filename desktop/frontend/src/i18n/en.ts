@@ -4,6 +4,7 @@ import { aiEn } from './ai'
 import { copiesEn } from './copies'
 import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
+import { privacyEn } from './privacy'
 import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
 import { updateEn } from './update'
@@ -387,6 +388,7 @@ export const en: typeof vi = {
   update: updateEn,
   protect: protectionEn,
   access: accessEn,
+  privacy: privacyEn,
   daily: dailyEn,
   limits: limitsEn,
   ...membersEn,

@@ -4,6 +4,7 @@ import { aiVi } from './ai'
 import { copiesVi } from './copies'
 import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
+import { privacyVi } from './privacy'
 import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
 import { updateVi } from './update'
@@ -376,6 +377,7 @@ export const vi = {
   update: updateVi,
   protect: protectionVi,
   access: accessVi,
+  privacy: privacyVi,
   daily: dailyVi,
   limits: limitsVi,
   ...membersVi,

@@ -1,11 +1,13 @@
 // A person: how they are reached, and all that they have here.
 import { Button } from '@mantine/core'
+import { useState } from 'react'
 import { useNode, usePersonOf } from '../api/queries'
 import type { Schema, Task } from '../api/types'
 import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { showDate } from '../format/time'
 import { useWords } from '../i18n'
+import { CitizenRequest } from '../privacy/CitizenRequest'
 import { receives } from '../reception/state'
 import { ExportTasks } from '../sheets/ExportTasks'
 import { Tasks } from '../today/Tasks'
@@ -17,9 +19,10 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
   const { t } = useWords()
   const person = usePersonOf(collection, id)
   const node = useNode().data
+  const [asked, setAsked] = useState(false)
   const receiving = schema.collections.find(receives)
   const receive = () => receiving !== undefined && navigate(paths.receiveFor(receiving.id, collection, id))
-  useShortcuts({ Escape: () => navigate(paths.home), n: receive })
+  useShortcuts(asked ? {} : { Escape: () => navigate(paths.home), n: receive })
   const data = person.data
   if (data === undefined)
     return (
@@ -43,6 +46,9 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
       actions={
         <>
           <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
+          {node !== undefined && node.role !== 'province' && (
+            <Button variant="default" onClick={() => setAsked(true)}>{t('privacy.request')}</Button>
+          )}
           {receiving !== undefined && node?.read_only === false && (
             <Button onClick={receive} aria-keyshortcuts="n">
               {t('reception.title')}
@@ -51,6 +57,7 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
         </>
       }
     >
+      {asked && <CitizenRequest collection={collection} id={id} name={data.name} close={() => setAsked(false)} />}
       <SharedNumber name={data.name} number={data.number} />
       <Tasks
         ofOne

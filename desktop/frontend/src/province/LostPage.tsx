@@ -8,6 +8,7 @@ import type { ProvinceMachine, Revoked } from '../api/types'
 import { folded } from '../format/fold'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { LostReportButton } from '../privacy/LostReport'
 import { byWhom } from '../settings/ActsPage'
 import { Part } from '../settings/Part'
 import { Dialog } from '../ui/Dialog'
@@ -65,6 +66,7 @@ export function LostPage() {
           <WhoHeard cut={machine.cut} />
         ),
     },
+    { id: 'report', header: '', kind: 'actions', cell: (machine) => machine.cut !== null && <LostReportButton machine={machine} /> },
   ]
   return (
     <Part title={t('settings.lost')} hint={t('settings.lostHint')}>

@@ -12,6 +12,7 @@ import { DossierAnswers } from '../reception/DossierAnswers'
 import { isConflicted, isDayKind, layout } from '../schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Icon } from '../ui/icons'
+import { ErasedNote } from '../privacy/ErasedNote'
 import { Note } from '../ui/Note'
 import { TickSteps } from '../ui/Tick'
 import { DeletedNote } from './Deletion'
@@ -51,6 +52,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   return (
     <div className={css.view}>
       <div className={css.main}>
+        <ErasedNote record={record} />
         <DeletedNote record={record} readOnly={readOnly} />
         {!deleted && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}

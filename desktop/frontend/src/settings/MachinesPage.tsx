@@ -8,6 +8,7 @@ import type { CoveredDevice } from '../api/types'
 import { showMoment } from '../format/time'
 import { useWords, type Translate } from '../i18n'
 import { roleText } from '../node/role'
+import { LostReportButton } from '../privacy/LostReport'
 import { Note } from '../ui/Note'
 import { Table, type Column } from '../ui/Table'
 import { AddMachine } from './AddMachine'
@@ -37,11 +38,11 @@ export function MachinesPage() {
       header: '',
       kind: 'actions',
       cell: (machine) =>
-        !machine.self &&
-        machine.lost === undefined && (
+        !machine.self && (
           <Group gap="xs" justify="flex-end" wrap="nowrap">
-            <OpenPage machine={machine} />
-            {machine.role !== 'province' && <LostButton machine={machine} onClick={() => setLost(machine)} />}
+            {machine.lost === undefined && <OpenPage machine={machine} />}
+            {machine.role !== 'province' && <LostReportButton machine={machine} />}
+            {machine.role !== 'province' && machine.lost === undefined && <LostButton machine={machine} onClick={() => setLost(machine)} />}
           </Group>
         ),
     },

@@ -7,6 +7,7 @@ import { SendPage } from '../centre/SendPage'
 import { AlarmsPage } from '../offices/AlarmsPage'
 import { SitesPage } from '../offices/Sites'
 import { OrderPage } from '../portal/OrderPage'
+import { ErasurePage, ErasureState } from '../privacy/ErasurePage'
 import { ApiPage } from '../programs/ApiPage'
 import { TokensPage } from '../programs/TokensPage'
 import { KeysPage } from '../protection/KeysPage'
@@ -44,6 +45,7 @@ export const parts = {
   backup: { Page: BackupPage, State: states.BackupState, at: everywhere },
   acts: { Page: ActsPage, State: states.AuditState, at: everywhere },
   access: { Page: AccessPage, State: states.AccessState, at: everywhere },
+  erasure: { Page: ErasurePage, State: ErasureState, at: offices },
   update: { Page: UpdatePage, State: states.UpdateState, at: offices },
   machines: { Page: MachinesPage, State: states.MachinesState, at: offices },
   province: { Page: JoinPage, State: states.ProvinceState, at: ['commune'] },
@@ -80,7 +82,7 @@ export const groups = {
     '*',
   ],
   communes: ['rules', 'lost', 'sites', 'alarms'],
-  safety: ['keys', 'signin', 'backup', 'acts', 'access', 'update'],
+  safety: ['keys', 'signin', 'backup', 'acts', 'access', 'erasure', 'update'],
   connections: ['machines', 'members', 'province', 'centre', 'portal', 'submissions', 'suggestions', 'tokens', 'api'],
 } as const
 

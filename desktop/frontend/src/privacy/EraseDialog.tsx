@@ -1,0 +1,112 @@
+// What an order would erase, and the order itself.
+import { PasswordInput, TextInput } from '@mantine/core'
+import { useQuery } from '@tanstack/react-query'
+import { useState } from 'react'
+import type { ErasurePlan } from '../api/privacy'
+import { asProblem } from '../api/problem'
+import { useApi, useWrite } from '../api/queries'
+import { pick, useWords } from '../i18n'
+import { Dialog } from '../ui/Dialog'
+import { Form } from '../ui/Form'
+import { Note } from '../ui/Note'
+import { Loaded } from '../ui/Page'
+import { Table, type Column } from '../ui/Table'
+import { useRecordName, useSummaryColumn } from './RecordChoice'
+
+type Props = { records: string[]; close: () => void; done: (count: number) => void }
+type Planned = ErasurePlan['records'][number]
+
+export function EraseDialog(props: Props) {
+  const { t } = useWords()
+  const api = useApi()
+  // The plan is read once. If a record changes meanwhile, the node refuses the order, and the plan is read again.
+  const plan = useQuery({
+    queryKey: ['erasure-plan', props.records],
+    queryFn: () => api.planErasure(props.records),
+    staleTime: Infinity,
+    gcTime: 0,
+  })
+  return (
+    <Dialog onClose={props.close} title={t('privacy.planTitle')} size="xl" closeOnClickOutside={false}>
+      <Loaded query={plan}>{(data) => <OrderForm {...props} plan={data} readAgain={plan.refetch} />}</Loaded>
+    </Dialog>
+  )
+}
+
+function OrderForm({ records, close, done, plan, readAgain }: Props & { plan: ErasurePlan; readAgain: () => unknown }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [reason, setReason] = useState('')
+  const [password, setPassword] = useState('')
+  const send = () =>
+    api.erase({ records, mark: plan.mark, reason: reason.trim(), password }).catch((error: unknown) => {
+      if (asProblem(error).code === 'conflict') readAgain()
+      throw error
+    })
+  const erase = useWrite(['erasures'], send, { onSuccess: (ordered) => done(ordered.records) })
+  const wrong = erase.isError
+    ? asProblem(erase.error).errors.find(({ location }) => location === 'password')?.message
+    : undefined
+  if (plan.records.length === 0) return <Plan plan={plan} />
+  return (
+    <Form
+      busy={erase.isPending}
+      error={wrong === undefined ? erase.error : null}
+      disabled={reason.trim() === '' || password === ''}
+      submitLabel={t('privacy.submit', { count: plan.records.length })}
+      submitProps={{ color: 'red' }}
+      onCancel={close}
+      onSubmit={() => erase.mutate()}
+    >
+      <Plan plan={plan} />
+      <Note tone="bad" title={t('privacy.forGood')}>
+        {t('privacy.effect')}
+      </Note>
+      <TextInput
+        label={t('lost.reason')}
+        description={t('privacy.reasonHint')}
+        name="reason"
+        maxLength={300}
+        required
+        value={reason}
+        onChange={(event) => setReason(event.currentTarget.value)}
+      />
+      <PasswordInput
+        label={t('lost.password')}
+        name="password"
+        autoComplete="current-password"
+        required
+        value={password}
+        error={wrong}
+        onChange={(event) => setPassword(event.currentTarget.value)}
+      />
+    </Form>
+  )
+}
+
+function Plan({ plan }: { plan: ErasurePlan }) {
+  const { t, language } = useWords()
+  const nameOf = useRecordName()
+  const columns: Column<Planned>[] = [
+    useSummaryColumn<Planned>(),
+    {
+      id: 'fields',
+      header: t('privacy.goes'),
+      value: ({ fields }) => fields.map((field) => pick(field, language)).join(', '),
+      detail: ({ open, derived }) => [derived && t('privacy.derived'), open && t('privacy.open')].filter(Boolean).join(' '),
+    },
+    { id: 'files', header: t('privacy.files'), kind: 'number', value: ({ files }) => files },
+  ]
+  return (
+    <>
+      {plan.records.length > 0 && (
+        <Table plain allRows label={t('privacy.goes')} columns={columns} rows={plan.records} rowKey={({ ref }) => ref} />
+      )}
+      {plan.refused.map((record) => (
+        <Note key={record.ref} tone="wait" title={t('privacy.stays', { name: nameOf(record) })}>
+          {pick(record.reason, language)}
+        </Note>
+      ))}
+    </>
+  )
+}

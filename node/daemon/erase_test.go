@@ -1,0 +1,220 @@
+package daemon_test
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"net/http"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/hub"
+)
+
+// stoppable runs a node until stop is called or the test ends.
+func stoppable(t *testing.T, dir string) (d *daemon.Daemon, stop func()) {
+	t.Helper()
+	d = enginetest.Must(daemon.New(dir, inviting()))
+	ctx, cancel := context.WithCancel(context.Background())
+	ended := make(chan error, 1)
+	go func() { ended <- errors.Join(d.Run(ctx), d.Close()) }()
+	stop = sync.OnceFunc(func() {
+		cancel()
+		if err := <-ended; err != nil {
+			t.Error(err)
+		}
+	})
+	t.Cleanup(stop)
+	return d, stop
+}
+
+// patiently is like eventually, and allows for the rest that a node takes between two purges.
+func patiently(t *testing.T, what string, holds func() error) {
+	t.Helper()
+	late := time.After(time.Minute)
+	for err := holds(); err != nil; err = holds() {
+		select {
+		case <-time.After(50 * time.Millisecond):
+		case <-late:
+			t.Fatalf("%s: %v", what, err)
+		}
+	}
+}
+
+// purged returns an error unless a node has erased something, and has purged its files since.
+func purged(d *daemon.Daemon) error {
+	mark, err := d.Engine().Local("erasure-purged", "count")
+	if count := d.Engine().ErasedCount(); err == nil && string(mark) != fmt.Sprint(count) {
+		err = fmt.Errorf("%s has purged %q of %d operations", d.ClaimsOf().Name, mark, count)
+	}
+	return err
+}
+
+// raftStore is an empty store that Raft's files are replayed into. It looks for a word in what they bring.
+type raftStore struct {
+	word    string
+	applied uint64
+	found   bool
+}
+
+func (s *raftStore) Applied() (uint64, error)                 { return s.applied, nil }
+func (s *raftStore) Segments(func(*wire.Segment) error) error { return nil }
+func (s *raftStore) Knows(string) bool                        { return true }
+func (s *raftStore) Item(string, string) ([]byte, error)      { return nil, nil }
+func (s *raftStore) PutItem(hub.Item) error                   { return nil }
+func (s *raftStore) Items(func(hub.Item) error) error         { return nil }
+
+func (s *raftStore) ApplySegments(index uint64, segments []*wire.Segment) error {
+	s.applied = index
+	for _, segment := range segments {
+		s.found = s.found || bytes.Contains(bytes.Join(segment.Entries, nil), []byte(s.word))
+	}
+	return nil
+}
+
+func inRaft(t *testing.T, dir, word string) bool {
+	t.Helper()
+	s, ring := &raftStore{word: word}, enginetest.Must(keyring.Open(dir, rand.Reader))
+	enginetest.Check(t, hub.Drain(hub.Config{
+		Dir: filepath.Join(dir, home.DirRaft), Store: s, Items: s, Sealer: home.RaftSealer{Keys: ring.Keys()},
+		Log: inviting().Log,
+	}))
+	return s.found
+}
+
+func copyOf(t *testing.T, dir string) string {
+	t.Helper()
+	to := filepath.Join(t.TempDir(), "copy")
+	enginetest.Check(t, os.CopyFS(to, os.DirFS(dir)))
+	enginetest.Check(t, filepath.WalkDir(to, func(name string, _ fs.DirEntry, err error) error {
+		return errors.Join(err, os.Chmod(name, 0o700))
+	}))
+	return to
+}
+
+// An office has three machines and a province. One laptop is away while a dossier is erased, and edits it meanwhile.
+// Another gets the office's records only afterwards, from a USB drive.
+func TestErasedWordsAreNowhere(t *testing.T) {
+	const word, kept = "uaggamarker", "kapimarker" // The search index has them in lower case.
+	t.Cleanup(http.DefaultClient.CloseIdleConnections)
+	dirs := map[string]string{"box": filepath.Join(t.TempDir(), "box"), "province": filepath.Join(t.TempDir(), "hub")}
+	enginetest.Must(daemon.Found(t.Context(), dirs["box"], founding(), foundingOptions()))
+	config := enginetest.Must(daemon.ReadConfig(dirs["box"]))
+	config.Sync = nobodyThere(t) // Otherwise the first invitation reopens the node.
+	enginetest.Check(t, config.Write(dirs["box"]))
+	enginetest.Must(daemon.FoundProvince(t.Context(), dirs["province"], daemon.ProvinceFounding{
+		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
+		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+	}, foundingOptions()))
+	box, stopBox := stoppable(t, dirs["box"])
+	page := signIn(t, box)
+	for _, name := range []string{"away", "stick"} {
+		code, address := page.invited()
+		n := newcomer(t)
+		enginetest.Must(n.Join(t.Context(), daemon.EnterOrder{Code: code, Address: address, Machine: name}, page.agreeing))
+		dirs[name] = n.Dir
+	}
+	province, stopProvince := stoppable(t, dirs["province"])
+	joinProvince(t, province, box)
+	away, stopAway := stoppable(t, dirs["away"])
+
+	scan := schema.File{Hash: putFile(t, box, "scan of Q"+word), Size: 20, Type: "text/plain", Name: word + ".txt"}
+	write := func(d *daemon.Daemon, id *crdt.RecordID, values map[string]any) crdt.RecordID {
+		change := engine.Change{Collection: "dossiers", Record: id, Values: values}
+		return enginetest.Must(d.Engine().Save(t.Context(), engine.Save{
+			Officer: "hoa", Class: crdt.ClassRecords, Changes: []engine.Change{change},
+		}))[0]
+	}
+	id := write(box, nil, map[string]any{"ChuHoSo": "Q" + word, "MaTTHC": "1.001193", "TepDinhKem": []string{scan.Item()}})
+	write(box, nil, map[string]any{"ChuHoSo": "O" + kept, "MaTTHC": "1.001193"})
+	enginetest.Check(t, box.Engine().PutDraft("hoa", "dossiers."+id.String(), []byte(word)))
+	patiently(t, "the scan, at the laptop and the province", func() error {
+		if !enginetest.Must(away.Attachments().Has(scan.Hash)) || !enginetest.Must(province.Attachments().Has(scan.Hash)) {
+			return errors.New("not yet")
+		}
+		return nil
+	})
+	stopAway()
+	enginetest.Equal(t, "the search finds the word before", len(found(t, dirs["away"], word)) > 0, true)
+	away = office(t, dirs["away"])
+	write(away, &id, map[string]any{"DiaChi": "Bản " + word, "Phi": int64(8000)})
+	closed(t, away)
+	key, backups, oldImage := recoveryKey(t), filepath.Join(t.TempDir(), "backups"), copyOf(t, dirs["away"])
+	backUp(t, box, backups, key.Recipient().String())
+
+	order := map[string]any{"records": []string{"dossiers/" + id.String()}}
+	order["mark"] = page.ask("POST", "erasures/plan", order)["mark"]
+	order["reason"], order["password"] = "theo đơn đề nghị", founding().Password
+	page.ask("POST", "erasures", order)
+	waitingAre := func(want ...string) {
+		t.Helper()
+		patiently(t, "the receipts", func() error {
+			var names []string
+			for _, m := range page.ask("GET", "erasures", nil)["orders"].([]any)[0].(map[string]any)["waiting"].([]any) {
+				names = append(names, m.(map[string]any)["name"].(string))
+			}
+			if fmt.Sprint(names) != fmt.Sprint(want) {
+				return fmt.Errorf("waiting for %q", names)
+			}
+			return nil
+		})
+	}
+	waitingAre("away", "stick")
+	_, stopAway = stoppable(t, dirs["away"])
+	waitingAre("stick")
+	patiently(t, "the late edit, purged at the province", func() error {
+		v, err := province.Engine().Get(t.Context(), "dossiers", id)
+		if err == nil && v.Values["Phi"] == nil {
+			err = errors.New("it hasn't arrived")
+		}
+		return errors.Join(err, purged(box), purged(province))
+	})
+	feed, _ := json.Marshal(page.ask("GET", "changes", nil))
+	enginetest.Equal(t, "the change feed has the erased and the kept word",
+		[]bool{bytes.Contains(feed, []byte(word)), bytes.Contains(feed, []byte(kept))}, []bool{false, true})
+
+	byStick, drive := office(t, dirs["stick"]), t.TempDir()
+	to := []string{byStick.ClaimsOf().Device.String()}
+	closed(t, byStick)
+	enginetest.Must(box.ExportStick(t.Context(), daemon.StickOrder{Path: drive, To: to}))
+	backUp(t, box, backups)
+	stopAway()
+	stopBox()
+	stopProvince()
+
+	// Nothing runs for the drive's reader, so it obeys no order: it holds exactly what the drive had.
+	byStick = enginetest.Must(daemon.New(dirs["stick"], inviting()))
+	enginetest.Must(byStick.ImportStick(t.Context(), daemon.StickOrder{Path: drive}))
+	enginetest.Check(t, byStick.Close())
+	dirs["later backup"] = filepath.Join(t.TempDir(), "restored")
+	enginetest.Must(restore(dirs["later backup"], backups, key))
+	for name, dir := range dirs {
+		enginetest.Equal(t, name+" has the erased word in", found(t, dir, word), []string{})
+		enginetest.Equal(t, name+" has the kept word", len(found(t, dir, kept)) > 0, true)
+	}
+	enginetest.Equal(t, "Raft's files have the erased and the kept word",
+		[]bool{inRaft(t, dirs["province"], word), inRaft(t, dirs["province"], kept)}, []bool{false, true})
+
+	// A machine that is put back to before the order obeys it at its first contact.
+	stoppable(t, dirs["box"])
+	restored, stopRestored := stoppable(t, oldImage)
+	patiently(t, "the restored machine's purge", func() error { return purged(restored) })
+	stopRestored()
+	enginetest.Equal(t, "the restored machine has the word in", strings.Join(found(t, oldImage, word), " "), "")
+}
