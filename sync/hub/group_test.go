@@ -100,6 +100,17 @@ func TestASecondMember(t *testing.T) {
 		})
 	}
 
+	// Both go on, and the second starts again below, with a scrubbed log.
+	for _, h := range []*Hub{first, second} {
+		err := h.Scrub(ctx)
+		for tries := 0; errors.Is(err, ErrLogInUse) && tries < 500; tries++ { // The leader's barrier isn't applied yet.
+			err = h.Scrub(ctx)
+		}
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+
 	older, later := configs[1].Items.(*someItems), Item{Kind: "later", Name: "n", Value: []byte("v")}
 	configs[0].Items.(*someItems).later.Store(true)
 	before := first.Index()

@@ -36,7 +36,7 @@ type LostMachineReport struct {
 	Protection string         `json:"protection" enum:"protected,unprotected,unknown" doc:"By that heartbeat."`
 	Unsent     int            `json:"unsent" doc:"Saves that the province lacked then. They may be missing here."`
 	People     int            `json:"people" doc:"Distinct people, by identity number or else by name and telephone."`
-	Unnamed    int            `json:"unnamed" doc:"Records whose people can't be counted here: restricted, or erased since."`
+	Unnamed    int            `json:"unnamed" doc:"Records whose people aren't counted: restricted, or erased since."`
 	Registers  []HeldRegister `json:"registers" nullable:"false"`
 }
 

@@ -47,7 +47,9 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
         <>
           <ExportTasks title={t('sheets.ofPerson')} read={() => ({ items: data.tasks, cut: false })} />
           {node !== undefined && node.role !== 'province' && (
-            <Button variant="default" onClick={() => setAsked(true)}>{t('privacy.request')}</Button>
+            <Button variant="default" onClick={() => setAsked(true)}>
+              {t('privacy.request')}
+            </Button>
           )}
           {receiving !== undefined && node?.read_only === false && (
             <Button onClick={receive} aria-keyshortcuts="n">

@@ -93,14 +93,22 @@ function Plan({ plan }: { plan: ErasurePlan }) {
       id: 'fields',
       header: t('privacy.goes'),
       value: ({ fields }) => fields.map((field) => pick(field, language)).join(', '),
-      detail: ({ open, derived }) => [derived && t('privacy.derived'), open && t('privacy.open')].filter(Boolean).join(' '),
+      detail: ({ open, derived }) =>
+        [derived && t('privacy.derived'), open && t('privacy.open')].filter(Boolean).join(' '),
     },
     { id: 'files', header: t('privacy.files'), kind: 'number', value: ({ files }) => files },
   ]
   return (
     <>
       {plan.records.length > 0 && (
-        <Table plain allRows label={t('privacy.goes')} columns={columns} rows={plan.records} rowKey={({ ref }) => ref} />
+        <Table
+          plain
+          allRows
+          label={t('privacy.goes')}
+          columns={columns}
+          rows={plan.records}
+          rowKey={({ ref }) => ref}
+        />
       )}
       {plan.refused.map((record) => (
         <Note key={record.ref} tone="wait" title={t('privacy.stays', { name: nameOf(record) })}>

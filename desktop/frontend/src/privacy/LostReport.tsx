@@ -24,7 +24,12 @@ export function LostReportButton({ machine }: { machine: { device: string; name:
   const label = t('privacy.report')
   return (
     <>
-      <Button size="compact-sm" variant="subtle" aria-label={`${label} ${machine.name}`} onClick={() => setOpened(true)}>
+      <Button
+        size="compact-sm"
+        variant="subtle"
+        aria-label={`${label} ${machine.name}`}
+        onClick={() => setOpened(true)}
+      >
         {label}
       </Button>
       <Dialog opened={opened} onClose={close} title={t('privacy.reportTitle')} size="xl">
@@ -45,7 +50,9 @@ function Report({ report }: { report: LostMachineReport }) {
   return (
     <Sheet title={t('privacy.reportTitle')} below={`${report.machine} · ${showMoment(report.as_of_ms)}`}>
       <h3>{t(`privacy.protection.${report.protection}`)}</h3>
-      {report.heard_ms > 0 && <div>{t('privacy.heard', { at: showMoment(report.heard_ms), unsent: report.unsent })}</div>}
+      {report.heard_ms > 0 && (
+        <div>{t('privacy.heard', { at: showMoment(report.heard_ms), unsent: report.unsent })}</div>
+      )}
       <h3>{t('privacy.people', { people: report.people })}</h3>
       {report.unnamed > 0 && <div>{t('privacy.unnamed', { records: report.unnamed })}</div>}
       <div>{t('privacy.reportLimit')}</div>

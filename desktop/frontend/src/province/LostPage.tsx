@@ -66,7 +66,12 @@ export function LostPage() {
           <WhoHeard cut={machine.cut} />
         ),
     },
-    { id: 'report', header: '', kind: 'actions', cell: (machine) => machine.cut !== null && <LostReportButton machine={machine} /> },
+    {
+      id: 'report',
+      header: '',
+      kind: 'actions',
+      cell: (machine) => machine.cut !== null && <LostReportButton machine={machine} />,
+    },
   ]
   return (
     <Part title={t('settings.lost')} hint={t('settings.lostHint')}>

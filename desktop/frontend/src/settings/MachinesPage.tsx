@@ -42,7 +42,9 @@ export function MachinesPage() {
           <Group gap="xs" justify="flex-end" wrap="nowrap">
             {machine.lost === undefined && <OpenPage machine={machine} />}
             {machine.role !== 'province' && <LostReportButton machine={machine} />}
-            {machine.role !== 'province' && machine.lost === undefined && <LostButton machine={machine} onClick={() => setLost(machine)} />}
+            {machine.role !== 'province' && machine.lost === undefined && (
+              <LostButton machine={machine} onClick={() => setLost(machine)} />
+            )}
           </Group>
         ),
     },
