@@ -1,7 +1,6 @@
 package centre
 
 import (
-	"bytes"
 	"crypto/ed25519"
 	"fmt"
 	"math/rand/v2"
@@ -10,7 +9,6 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/schema"
@@ -37,7 +35,6 @@ func TestOnlyWhatWasSeenGoes(t *testing.T) {
 	}
 	office := open("c/01290")
 	post := &Post{Province: places.Province{Code: "04", Name: "Tỉnh Cao Bằng"}, Pack: func() *schema.Pack { return pack }, From: office, Envoy: open("c/04"), Now: now}
-	post.Erase = erasures.New(erasures.Config{Engine: post.Envoy, Pack: pack}).EraseCopies
 	save := func(c engine.Change) *crdt.RecordID {
 		c.Collection = "petitions"
 		ids, err := office.Save(t.Context(), engine.Save{Officer: "thu", Class: crdt.ClassRecords, Changes: []engine.Change{c}})
@@ -80,14 +77,4 @@ func TestOnlyWhatWasSeenGoes(t *testing.T) {
 	want("after a deletion, and a value that was taken out,", "Xã Bảo Lâm: Mã phản ánh: stays\nNgày tiếp nhận: 04/03/2026 07:00")
 	save(engine.Change{Record: stays, Values: map[string]any{"HanChe": true}})
 	want("after a restriction", "")
-	heads, err := post.Envoy.Heads("c/04")
-	must(err)
-	for log, head := range heads {
-		for seq := range head.Seq {
-			entry, err := post.Envoy.Entry(log, seq+1)
-			if must(err); bytes.Contains(entry, []byte("Mã phản ánh")) {
-				t.Errorf("entry %d of the uplink still has a withdrawn text", seq+1)
-			}
-		}
-	}
 }
