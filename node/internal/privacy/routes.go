@@ -31,6 +31,9 @@ type PersonExtract struct {
 	Records []DisclosedRecord `json:"records" nullable:"false"`
 }
 
+// RequestSaved is the empty answer to passing a request on, and to dismissing it.
+type RequestSaved struct{}
+
 // ErasureSearch asks for records by their number or by a person's identity number.
 type ErasureSearch struct {
 	Text string `json:"text" minLength:"1" maxLength:"120"`
@@ -103,8 +106,8 @@ func administratorRoutes(s *Service) []route.Route {
 			}),
 		route.New(operation(http.MethodDelete, "/erasures/requests/{id}", schema.Manage, "dismiss-erasure-request",
 			"Take a citizen's request off the list, without erasing anything."),
-			func(ctx context.Context, caller route.Caller, in *idInput) (struct{}, error) {
-				return struct{}{}, s.Dismiss(ctx, caller.Officer, in.ID)
+			func(ctx context.Context, caller route.Caller, in *idInput) (RequestSaved, error) {
+				return RequestSaved{}, s.Dismiss(ctx, caller.Officer, in.ID)
 			}),
 		route.New(operation(http.MethodGet, "/machines/{id}/holdings", schema.Manage, "lost-machine-report",
 			"Which kinds of data and how many people a machine held, and whether it was protected."),
@@ -141,8 +144,8 @@ func officerRoutes(s *Service) []route.Route {
 			}),
 		route.New(operation(http.MethodPost, person+"/erasure-request", schema.Write, "request-erasure",
 			"Ask the administrator to erase the chosen records."),
-			func(ctx context.Context, caller route.Caller, in *choiceInput) (struct{}, error) {
-				return struct{}{}, s.PassOn(ctx, caller.Officer, in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
+			func(ctx context.Context, caller route.Caller, in *choiceInput) (RequestSaved, error) {
+				return RequestSaved{}, s.PassOn(ctx, caller.Officer, in.C+"/"+in.ID, in.Body.Records, sightOf(ctx, caller))
 			}),
 	}
 }
