@@ -5383,7 +5383,7 @@ export interface components {
             registers: components["schemas"]["HeldRegister"][];
             /**
              * Format: int64
-             * @description Records whose people can't be counted here: restricted, or erased since.
+             * @description Records whose people aren't counted: restricted, or erased since.
              */
             unnamed: number;
             /**
@@ -5797,8 +5797,6 @@ export interface components {
             term: components["schemas"]["Label"];
             when: string;
         };
-        "OutputChoiceInputStruct {}Body": Record<string, never>;
-        "OutputIdInputStruct {}Body": Record<string, never>;
         OverviewAbout: {
             /** @enum {string} */
             better?: "high" | "low";
@@ -6956,6 +6954,7 @@ export interface components {
             en: string;
             vi: string;
         };
+        RequestSaved: Record<string, never>;
         RequiredPaper: {
             /** Format: int64 */
             copies: number;
@@ -8977,7 +8976,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["OutputChoiceInputStruct {}Body"];
+                    "application/json": components["schemas"]["RequestSaved"];
                 };
             };
             /** @description A problem */
@@ -9711,7 +9710,7 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["OutputIdInputStruct {}Body"];
+                    "application/json": components["schemas"]["RequestSaved"];
                 };
             };
             /** @description A problem */
