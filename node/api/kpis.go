@@ -35,7 +35,7 @@ type kpiSet struct {
 }
 
 type figure struct {
-	ID          string   `json:"id" doc:"received, resolved, open, overdue, on_time or undated. resolved includes dropped work."`
+	ID          string   `json:"id" doc:"received, resolved, open, overdue, on_time or undated. resolved includes dropped."`
 	Label       label    `json:"label"`
 	Unit        string   `json:"unit" enum:"count,share"`
 	Value       *float64 `json:"value" doc:"null: not known, which is not 0."`

@@ -303,7 +303,8 @@ func (v *verifier) sections(key string, c *Collection, fields map[string]*Field)
 	}
 	for i, f := range c.Fields {
 		v.want(f == nil || f.KeptBy != "" || f.Link != nil || f.Answer || placed[f.Name],
-			fmt.Sprintf("%s.fields[%d]", key, i), "the field stands in no section; add it to one, or nobody can fill it")
+			fmt.Sprintf("%s.fields[%d]", key, i),
+			"the field stands in no section; add it to one, or nobody can fill it")
 		v.want(f == nil || f.KeptBy == "" || !placed[f.Name], fmt.Sprintf("%s.fields[%d].kept_by", key, i), "the program alone writes this field; take it out of its section")
 	}
 }

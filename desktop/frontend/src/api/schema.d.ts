@@ -4667,7 +4667,7 @@ export interface components {
         Figure: {
             /** Format: int64 */
             denominator?: number;
-            /** @description received, resolved, open, overdue, on_time or undated. resolved includes dropped work. */
+            /** @description received, resolved, open, overdue, on_time or undated. resolved includes dropped. */
             id: string;
             label: components["schemas"]["Label"];
             /** Format: int64 */
