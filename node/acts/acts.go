@@ -40,6 +40,8 @@ const (
 	Cut            = "cut"
 	Block          = "block"
 	Erase          = "erase"
+	Mark           = "mark" // a machine may read restricted records
+	Unmark         = "unmark"
 	Officer        = "officer"
 	OfficerCode    = "officer-code"
 	Export         = "export"

@@ -30,7 +30,9 @@ var operationKinds = map[string]access.Kind{
 }
 
 // impersonalOperations need the right to read, but show no citizen's data.
-var impersonalOperations = []string{"procedures", "procedure", "due", "next", "suggest-accents", "reports", "preview"}
+var impersonalOperations = []string{
+	"procedures", "procedure", "due", "next", "suggest-accents", "reports", "preview", "record-encryption",
+}
 
 // trail is what is known about one request. Its methods may be called from several goroutines.
 type trail struct {

@@ -195,6 +195,8 @@ type Config struct {
 	Access func(access.Event)
 	// Routes are served beside those that this package declares.
 	Routes []route.Route
+	// EncryptedFiles may be nil. No attachment is then encrypted, or decrypted.
+	EncryptedFiles EncryptedFiles
 	// Done ends the event streams when it is closed, so that a shutdown need not
 	// wait for them.
 	Done <-chan struct{}

@@ -62,6 +62,7 @@ type RecordFile struct {
 	Picture bool   `json:"picture" doc:"It can be shown."`
 	Here    bool   `json:"here" doc:"Its content is on this machine. Else it comes behind the records."`
 	There   bool   `json:"at_province" doc:"The province is known to have its content."`
+	Locked  bool   `json:"locked,omitempty" doc:"It is encrypted, and this machine can't read it or its name."`
 }
 
 // kept are the files of a record, and their field; nil where its collection has none.
@@ -80,13 +81,13 @@ func kept(c *schema.Collection, values map[string]any) (f *schema.Field, files [
 	return f, files
 }
 
-func (s *server) filesOf(c *schema.Collection, values map[string]any) (*list[RecordFile], error) {
-	f, files := kept(c, values)
+func (s *server) filesOf(c *schema.Collection, v *engine.View) (*list[RecordFile], error) {
+	f, files := kept(c, v.Values)
 	if f == nil {
 		return nil, nil
 	}
 	out := &list[RecordFile]{}
-	for _, file := range files {
+	for i, file := range files {
 		here, err := s.Files.Has(file.Hash)
 		if err != nil {
 			return nil, err
@@ -95,9 +96,19 @@ func (s *server) filesOf(c *schema.Collection, values map[string]any) (*list[Rec
 		if err != nil {
 			return nil, err
 		}
+		if i > 0 && sameOriginal(files[i-1], file) {
+			if (*out)[len(*out)-1].Here {
+				continue
+			}
+			*out = (*out)[:len(*out)-1]
+		}
+		file, locked, err := s.describe(v, file)
+		if err != nil {
+			return nil, err
+		}
 		*out = append(*out, RecordFile{
 			Hash: attach.Hash(file.Hash).String(), Name: upload.SafeName(file.Name), Size: file.Size,
-			Picture: upload.IsPicture(file.Type), Here: here, There: there,
+			Picture: upload.IsPicture(file.Type), Here: here, There: there, Locked: locked,
 		})
 	}
 	return out, nil
@@ -138,7 +149,7 @@ func (s *server) attach(ctx context.Context, in *attachInput) (*recordOutput, er
 			return nil, err
 		}
 	}
-	file, err := s.take(ctx, in)
+	file, err := s.take(ctx, in, c.IsSecret(v.Values))
 	if err != nil {
 		return nil, err
 	}
@@ -152,7 +163,7 @@ func (s *server) attach(ctx context.Context, in *attachInput) (*recordOutput, er
 }
 
 // take checks an upload's name and content, and stores the content.
-func (s *server) take(ctx context.Context, in *attachInput) (file schema.File, err error) {
+func (s *server) take(ctx context.Context, in *attachInput, restricted bool) (file schema.File, err error) {
 	encoded, err := url.PathUnescape(in.EncodedName)
 	if err != nil {
 		return file, node.Errorf(node.Invalid, "X-File-Name phải được mã hóa như trong địa chỉ web.",
@@ -174,8 +185,7 @@ func (s *server) take(ctx context.Context, in *attachInput) (file schema.File, e
 		return file, upload.ErrTooManyPixels
 	}
 	file.Type = content.Type
-	file.Hash, file.Size, err = s.Files.Put(ctx, content)
-	return file, err
+	return s.putFile(ctx, file, content, restricted)
 }
 
 func (s *server) keep(ctx context.Context, c *schema.Collection, id crdt.RecordID, seen *engine.View, f *schema.Field, files []schema.File) error {
@@ -228,7 +238,7 @@ func (s *server) content(ctx context.Context, in *fileInput) (*huma.StreamRespon
 	if err != nil {
 		return nil, err
 	}
-	content, err := s.Files.Open(files[i].Hash)
+	file, content, err := s.openFile(v, files[i])
 	if err != nil {
 		return nil, err
 	}
@@ -239,8 +249,8 @@ func (s *server) content(ctx context.Context, in *fileInput) (*huma.StreamRespon
 	return &huma.StreamResponse{Body: func(ctx huma.Context) {
 		defer func() { _ = content.Close() }() // it was read
 		_, w := humago.Unwrap(ctx)
-		alone(w.Header(), upload.SafeName(files[i].Name), inspected.Type)
-		w.Header().Set("Content-Length", fmt.Sprint(content.Size))
+		alone(w.Header(), upload.SafeName(file.Name), inspected.Type)
+		w.Header().Set("Content-Length", fmt.Sprint(file.Size))
 		if _, err := io.Copy(w, inspected); err != nil {
 			panic(http.ErrAbortHandler) // half a file must not look like a whole one
 		}
@@ -269,7 +279,9 @@ func (s *server) detach(ctx context.Context, in *fileInput) (*recordOutput, erro
 	if err != nil {
 		return nil, err
 	}
-	if err := s.keep(ctx, c, id, v, f, slices.Delete(files, i, i+1)); err != nil {
+	gone := files[i]
+	files = slices.DeleteFunc(files, func(other schema.File) bool { return other == gone || sameOriginal(other, gone) })
+	if err := s.keep(ctx, c, id, v, f, files); err != nil {
 		return nil, err
 	}
 	return s.read(ctx, c, id)

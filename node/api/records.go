@@ -79,6 +79,7 @@ type recordAnswer struct {
 	Erased list[string] `json:"erased,omitempty" doc:"Fields that were erased for good, and take no value again."`
 
 	Secret   bool          `json:"secret,omitempty" doc:"Only a few may see it."`
+	Locked   bool          `json:"locked,omitempty" doc:"It is encrypted, and can't be read or changed here."`
 	Progress *linkProgress `json:"progress,omitempty" doc:"How much of what came from it is done. In lists that ask for it."`
 
 	Due   *dueState           `json:"due,omitempty" doc:"How it stands to its due date; absent: nothing is due."`
@@ -403,6 +404,9 @@ func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View
 	if out.Body.Moves, err = s.movesOf(ctx, c, v); err != nil {
 		return nil, err
 	}
+	if v.Locked {
+		out.Body.Moves = &list[possibleMove]{}
+	}
 	if err := s.addSteps(ctx, c, v, &out.Body); err != nil {
 		return nil, err
 	}
@@ -412,7 +416,7 @@ func (s *server) whole(ctx context.Context, c *schema.Collection, v *engine.View
 	if c.Slips != nil {
 		out.Body.Printed = printedOf(c, v)
 	}
-	if out.Body.Files, err = s.filesOf(c, v.Values); err != nil {
+	if out.Body.Files, err = s.filesOf(c, v); err != nil {
 		return nil, err
 	}
 	if v.Edited {
@@ -442,6 +446,7 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 			r.Values[f.Name] = f.Present(v.Values[f.Name])
 		}
 	}
+	r.Locked = v.Locked
 	if s.Communes != nil {
 		r.Commune = communeOf(v)
 	}

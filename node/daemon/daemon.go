@@ -43,6 +43,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/remotepage"
+	"github.com/vungxa/vungxa/node/internal/restricted"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/uplink"
@@ -124,6 +125,7 @@ type Daemon struct {
 	checkpoints *checkpoints.Follower
 	revocation  *checkpoints.Notices
 	blocks      *blocklist.List
+	vault       *restricted.Vault
 	cluster     *cluster.Cluster
 	writer      *authority.Writer
 

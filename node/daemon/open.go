@@ -123,6 +123,7 @@ func (d *Daemon) openEngine() (err error) {
 	if err := d.openLost(); err != nil {
 		return err
 	}
+	d.openVault()
 	d.transfer = d.newReleaseTransfer()
 	d.numbers = &reception.Numbers{
 		Engine: d.engine, Device: d.self.Claims.Device.String(), Founder: d.self.Keys.Office != nil,

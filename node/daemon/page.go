@@ -41,10 +41,11 @@ func (d *Daemon) apiConfig() api.Config {
 	cfg := api.Config{
 		Hosts: hosts(d.front.listener),
 		UI:    d.opts.UI, Engine: d.engine, Files: d.attachments, Pack: d.Pack, Numbers: d.numbers, Node: d,
-		Control:  api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
-		Proxy:    d.self.Config.Proxy,
-		Adapters: submissions.Adapters(),
-		Now:      d.opts.Now, Log: d.opts.Log, Done: d.closing,
+		EncryptedFiles: d.vault,
+		Control:        api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
+		Proxy:          d.self.Config.Proxy,
+		Adapters:       submissions.Adapters(),
+		Now:            d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
 	if d.self.Config.Demo {
 		cfg.Lines = d

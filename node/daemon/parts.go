@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/privacy"
 	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/internal/restricted"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
@@ -49,6 +50,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.discoveryPart(),
 		d.remotePagePart(),
 		d.revokedPart(),
+		d.vault.Part(),
 		d.loopStatusPart(),
 	}
 }
@@ -140,6 +142,7 @@ func describedRoutes() []route.Route {
 		backups.Routes(nil),
 		blocklist.Routes(nil),
 		privacy.Routes(nil),
+		restricted.Routes(nil),
 		protection.Routes(nil),
 	)
 }

@@ -40,7 +40,8 @@ func (d *Daemon) revokedPart() part.Part {
 
 // Rescue sends the work that no other machine has, as the pieces of a ZIP archive.
 func (d *Daemon) Rescue(ctx context.Context, r rescue.Request, send func(any) error) (rescue.Result, error) {
-	return rescue.Source{Pack: d.Pack(), Engine: d.engine, Attachments: d.attachments}.Send(ctx, r, send)
+	source := rescue.Source{Pack: d.Pack(), Engine: d.engine, Attachments: d.attachments, Decrypt: d.vault.OpenFile}
+	return source.Send(ctx, r, send)
 }
 
 // askWhyRefused asks a peer that has refused this machine for proof of a revocation.

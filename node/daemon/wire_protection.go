@@ -20,7 +20,7 @@ import (
 
 // checklist lists what other features add to the checklist for real data, after the items about the keys.
 func (d *Daemon) checklist() []protection.Check {
-	return []protection.Check{d.checkBoxKey, d.signIn.Checklist, d.dailyBackups().Checklist}
+	return []protection.Check{d.checkBoxKey, d.signIn.Checklist, d.dailyBackups().Checklist, d.vault.Checklist}
 }
 
 // protectionPart follows signInPart.

@@ -18,7 +18,7 @@ func (x *reader) readAnswers(c *schema.Collection, values map[string]any) {
 	versions := x.cell(field).Siblings
 	var all []string
 	for _, version := range slices.Backward(versions) { // the one that is shown comes last, and wins
-		lines, _ := valueOf(field, version.Write).([]string)
+		lines, _ := x.valueOf(field, version.Write).([]string)
 		all = append(slices.Clone(lines), all...)
 		for name, value := range c.ReadLines(values, lines) {
 			f, _ := c.Field(name)

@@ -88,6 +88,7 @@ type Engine struct {
 	arrival *ticks.Tracker
 	inbox   *inbox.Inbox
 	files   *refs.Index
+	cipher  atomic.Pointer[Cipher] // nil until UseCipher
 
 	write    sync.Mutex // held by whoever writes the store; guards clock
 	clock    crdt.Clock

@@ -25,6 +25,9 @@ import (
 func (e *Engine) EraseFields(rule erasure.Rule) error {
 	// A short value could be guessed from the digest of an imported row.
 	rule.Fields = append(slices.Clone(rule.Fields), fieldSource)
+	if rule.Permanent() {
+		rule.Fields = append(rule.Fields, FieldPast) // It has encrypted copies of the old values.
+	}
 	e.write.Lock()
 	defer e.write.Unlock()
 	if done, err := rule.IsDone(e.cfg.Store); done || err != nil {

@@ -13,7 +13,6 @@ import (
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/shown"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -102,6 +101,8 @@ type history struct {
 	total      int
 	older      bool
 	damaged    int
+	reader     *reader           // decrypts, if this machine can read the record
+	past       map[string]pastOp // copies of erased operations, by origin
 }
 
 // track is the places of one log that wrote the record, oldest first, and how many
@@ -192,6 +193,7 @@ func (h *history) page(limit int) (History, error) {
 	if err := h.stand(); err != nil {
 		return History{}, err
 	}
+	h.unlock()
 	out := History{Total: h.total, Older: h.older}
 	for len(out.Saves) < limit {
 		entry, err := h.take()
@@ -204,6 +206,10 @@ func (h *history) page(limit int) (History, error) {
 		saved, err := h.saved(entry)
 		if err != nil {
 			return out, err
+		}
+		if len(saved.Wrote) == 0 && entry.Officer == CopyAuthor {
+			out.Total--
+			continue
 		}
 		out.Saves = append(out.Saves, saved)
 	}
@@ -283,11 +289,11 @@ func (h *history) saved(entry *crdt.Entry) (Saved, error) {
 	}
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
-		if !h.ours(op) {
+		if !h.ours(op) || isCopy(op) {
 			continue
 		}
 		w := written{entry, i}
-		wrote := Wrote{Said: shown.SaidBy(h.collection, op)}
+		wrote := Wrote{Said: h.said(w)}
 		at := h.standing[entry.Dot(i)]
 		_, wrote.Stands = h.standing[entry.Dot(i)]
 		t, why := h.judge(w)
@@ -342,7 +348,7 @@ func (h *history) replaced(out *Wrote, op *crdt.Op) error {
 			continue
 		}
 		out.Replaced = append(out.Replaced, Past{
-			Said: shown.SaidBy(h.collection, w.op()), Officer: w.entry.Officer, Device: w.entry.Log.Device, AtMS: w.entry.Stamp.Millis(),
+			Said: h.said(w), Officer: w.entry.Officer, Device: w.entry.Log.Device, AtMS: w.entry.Stamp.Millis(),
 		})
 	}
 	return nil

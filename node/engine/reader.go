@@ -2,7 +2,6 @@ package engine
 
 import (
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/crdt/normal"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/decisions"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -23,11 +22,13 @@ type reader struct {
 	past []*crdt.Entry // every entry held that wrote the record, once it was asked for
 	read bool
 	err  error
+
+	decrypts bool // reveal has found that this machine can read the record
 }
 
 func (e *Engine) reader(tx *store.Tx, r *crdt.Record, under decisions.Authorities) *reader {
 	x := &reader{
-		Reader: crdt.Reader{Authority: under[r.Scope], Same: normal.Same},
+		Reader: crdt.Reader{Authority: under[r.Scope], Same: sameValue},
 		engine: e, tx: tx, record: r, under: under,
 	}
 	if r.Ref.ByKey() { // what a deletion took stays away from who makes the record anew

@@ -56,6 +56,7 @@ func (x *reader) reading(c *schema.Collection) reading {
 		readField(&v, x, f)
 	}
 	x.readAnswers(c, v.Values)
+	x.keepRestricted(c, v.Values)
 	slices.Sort(v.Conflicts)
 	v.Flags = c.Flags(v.Values)
 	return v

@@ -58,6 +58,9 @@ func (e *Engine) Save(ctx context.Context, s Save) ([]crdt.RecordID, error) {
 	if err := e.mayWriteAll(s, schema.FromOffice); err != nil {
 		return nil, err
 	}
+	if err := e.prepareCipher(ctx, s.Changes...); err != nil {
+		return nil, err
+	}
 	ids, entry, err := e.saveEntry(ctx, s)
 	if err != nil {
 		return nil, err
@@ -294,6 +297,10 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 	if err := w.leaveErased(collection, t, values); err != nil {
 		return id, err
 	}
+	secret, err := w.restrict(collection, t, values)
+	if err != nil {
+		return id, err
+	}
 	if err := check(collection, t, values, creating); err != nil {
 		return id, err
 	}
@@ -318,7 +325,12 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		if creating && values[name] == nil {
 			continue
 		}
-		if err := w.write(t, f, values[name], seen, c.Anew); err != nil {
+		if secret.cipher != nil && collection.Encrypts(f) && values[name] != nil {
+			err = w.writeEncrypted(secret, t, f, values[name], seen, c.Anew)
+		} else {
+			err = w.write(t, f, values[name], seen, c.Anew)
+		}
+		if err != nil {
 			return id, err
 		}
 	}
@@ -391,6 +403,8 @@ func (w *writer) existence(collection *schema.Collection, c Change) (crdt.Record
 		return *c.Record, err
 	}
 	switch {
+	case w.engine.reader(w.tx, t.record, w.now).reveal(collection, map[string]any{}):
+		return *c.Record, ErrLocked
 	case c.Delete && (t.before.Shown() || t.before.Existence == crdt.EditedAfter):
 		w.add(t.record.Delete(seen))
 	case c.Restore && !t.before.Shown() && t.record.Closed(w.now[t.record.Scope].Passed()):

@@ -50,17 +50,17 @@ type Page struct {
 // Search answers a query from the index; only the page's own records are read whole.
 func (e *Engine) Search(_ context.Context, q Query) (Page, error) {
 	now := e.nowMS()
-	return e.page(now, func(tx *store.Tx) (search.Found, error) { return e.search.Find(tx, q, now) })
+	return e.page(now, q.Viewer, func(tx *store.Tx) (search.Found, error) { return e.search.Find(tx, q, now) })
 }
 
 // Work is the records of some collections that are asked for, the earliest moment first, and
 // how many there are.
 func (e *Engine) Work(_ context.Context, w Work) (Page, error) {
-	return e.page(e.nowMS(), func(tx *store.Tx) (search.Found, error) { return e.search.Work(tx, w) })
+	return e.page(e.nowMS(), w.Viewer, func(tx *store.Tx) (search.Found, error) { return e.search.Work(tx, w) })
 }
 
-// page reads what is found.
-func (e *Engine) page(nowMS int64, find func(*store.Tx) (search.Found, error)) (Page, error) {
+// page reads what is found. The index can't know whom an encrypted complaint is about, so it is kept from her here.
+func (e *Engine) page(nowMS int64, viewer *schema.Viewer, find func(*store.Tx) (search.Found, error)) (Page, error) {
 	page := Page{AsOfMS: nowMS}
 	err := e.cfg.Store.View(func(tx *store.Tx) error {
 		found, err := find(tx)
@@ -72,6 +72,10 @@ func (e *Engine) page(nowMS int64, find func(*store.Tx) (search.Found, error)) (
 			v, err := e.listed(tx, hit.Collection, hit.ID)
 			if err != nil {
 				return err
+			}
+			if c, ok := e.cfg.Pack.Collection(hit.Collection); ok && !viewer.Sees(c, v.Values) {
+				page.Total--
+				continue
 			}
 			page.Items = append(page.Items, v)
 		}

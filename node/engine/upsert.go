@@ -66,6 +66,9 @@ func (e *Engine) Upsert(ctx context.Context, officer, collection string, rows []
 	if err := e.mayWriteAll(Save{Changes: []Change{{Collection: collection}}}, schema.FromOffice); err != nil {
 		return nil, err
 	}
+	if err := e.prepareCipher(ctx, Change{Collection: collection}); err != nil {
+		return nil, err
+	}
 	e.write.Lock()
 	defer e.write.Unlock()
 	if err := ctx.Err(); err != nil {
@@ -154,6 +157,9 @@ func (w *writer) applyRow(
 	source, repeated, err := said.after(w.visible(t, sourceField))
 	if err != nil || repeated {
 		return Outcome{Record: o.Record, Flags: t.before.Flags}, err
+	}
+	if len(encryptedFields(c, t.record)) > 0 {
+		return Outcome{Record: o.Record, Err: errImportEncrypted}, nil
 	}
 	if !creating && row.Allow != nil {
 		if err := row.Allow(t.before.Values, merged); err != nil {

@@ -82,6 +82,7 @@ func (e *Engine) view(tx *store.Tx, collection string, id crdt.RecordID, whole b
 	v.Origin, v.Erased = originOf(r), e.closedFields(c, r)
 	setDates(v, r)
 	x := e.reader(tx, r, e.authorities())
+	v.Locked = x.reveal(c, v.Values)
 	if x.Whole = whole; whole {
 		v.Cells = map[string]CellView{}
 		for _, f := range c.Fields {
@@ -106,6 +107,7 @@ func (x *reader) readDeleted(v *View, c *schema.Collection) {
 		readField(&read, x, f)
 	}
 	v.Conflicts = read.Conflicts
+	x.keepRestricted(c, v.Values)
 }
 
 // setDates says when the record was made, and by whom and when it was last written.
@@ -140,15 +142,17 @@ func (e *Engine) cell(x *reader, f *schema.Field) CellView {
 
 func (e *Engine) sibling(x *reader, f *schema.Field, w crdt.Write) Sibling {
 	s := Sibling{
-		Value: valueOf(f, w), Officer: w.Officer, Device: w.Dot.Log.Device, AtMS: w.Stamp.Millis(), EffectiveMS: w.Stamp.Millis(),
-		Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()),
+		Value: x.valueOf(f, w), Officer: w.Officer, Device: w.Dot.Log.Device, AtMS: w.Stamp.Millis(),
+		EffectiveMS: w.Stamp.Millis(), Erased: len(w.Value) == 0, Tick: e.arrival.At(w.Pos()),
 	}
 	if len(w.Over) == 0 {
 		return s
 	}
 	for _, old := range x.prior(f.ID, "") {
 		if slices.Contains(w.Over, old.Pos()) {
-			s.Replaced = append(s.Replaced, Replaced{Value: valueOf(f, old), Officer: old.Officer, Device: old.Dot.Log.Device, AtMS: old.Stamp.Millis()})
+			s.Replaced = append(s.Replaced, Replaced{
+				Value: x.valueOf(f, old), Officer: old.Officer, Device: old.Dot.Log.Device, AtMS: old.Stamp.Millis(),
+			})
 		}
 	}
 	return s
@@ -156,8 +160,8 @@ func (e *Engine) sibling(x *reader, f *schema.Field, w crdt.Write) Sibling {
 
 // valueOf is a write's value; nil of another pack's form, which is kept and not
 // shown, and where it was erased.
-func valueOf(f *schema.Field, w crdt.Write) any {
-	value, err := f.Decode(w.Value)
+func (x *reader) valueOf(f *schema.Field, w crdt.Write) any {
+	value, err := f.Decode(x.plain(f.ID, w.Value))
 	if err != nil {
 		return nil
 	}

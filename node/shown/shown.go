@@ -25,6 +25,8 @@ type View struct {
 	// Edited says that the record was deleted by someone who hadn't seen all that
 	// was written: it is in no list until a person restores it or deletes it again.
 	Edited bool
+	// Locked says that the record's text is encrypted and this machine can't read it. Those fields are missing.
+	Locked bool
 	// Damaged says that the record is here and can't be read; nothing else is set.
 	Damaged   bool
 	Imported  bool // it has the key of another system, from which it came

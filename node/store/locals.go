@@ -94,6 +94,7 @@ var localKinds = map[string]LocalKind{
 	"officers":    {true, Newest, NoValues},
 	"cut":         {true, Newest, NoValues},
 	"blocked":     {true, Kept, NoValues},
+	"restricted":  {true, Kept, NoValues},
 	"revoked":     {true, Kept, NoValues},
 	"watch":       {true, Newest, NoValues},
 	"expected":    {true, Newest, NoValues},

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -26,8 +27,8 @@ type Rule struct {
 	Collection string
 	Record     crdt.RecordID
 	Fields     []uint32
-	// Through limits the rule to the writes at or below these positions. If it is empty, the rule is permanent: it
-	// covers every write, and the fields take no value again.
+	// Through limits the rule to the readable writes at or below these positions; encrypted ones stay. If it is empty,
+	// the rule is permanent: it covers every write, and the fields take no value again.
 	Through []crdt.Pos
 }
 
@@ -46,6 +47,42 @@ func (r Rule) reaches(at crdt.Pos) bool {
 	return at.Log.Scope == r.Scope && (r.Permanent() || crdt.Covers(r.Through, at))
 }
 
+// spares reports whether a payload stays although the rule reaches it.
+func (r Rule) spares(elem, value []byte) bool {
+	return !r.Permanent() && !schema.IsReadable(elem, value)
+}
+
+// spared returns the record's operations that the rule spares.
+func (r Rule) spared(tx *store.Tx) (map[crdt.Dot]bool, error) {
+	dots := map[crdt.Dot]bool{}
+	if r.Permanent() {
+		return dots, nil
+	}
+	ops, _, err := operations(tx, r.record())
+	if err != nil {
+		return nil, err
+	}
+	for _, o := range ops {
+		op := &o.entry.Ops[o.index]
+		dots[o.dot()] = op.Erased == (crdt.Hash{}) && r.spares(op.Elem, op.Value)
+	}
+	record, err := tx.Record(r.Collection, r.Record)
+	if err != nil || record == nil {
+		return dots, err
+	}
+	for _, field := range r.Fields { // Their entries may be damaged.
+		for _, w := range record.Cells[field].Writes {
+			dots[w.Dot] = len(w.Value) > 0 && r.spares(nil, w.Value)
+		}
+		for elem, cell := range record.Sets[field] {
+			for _, w := range cell.Writes {
+				dots[w.Dot] = r.spares([]byte(elem), w.Value)
+			}
+		}
+	}
+	return dots, nil
+}
+
 // Order returns the order that names all that the rule covers here. If damaged is true, an entry of the record can't
 // be read and the order may be incomplete.
 func (r Rule) Order(tx *store.Tx) (order Order, damaged bool, err error) {
@@ -53,7 +90,11 @@ func (r Rule) Order(tx *store.Tx) (order Order, damaged bool, err error) {
 	if damaged, err = nameReadable(tx, &order, r.record(), r.hasField); err != nil {
 		return order, damaged, err
 	}
-	order.Ops = slices.DeleteFunc(order.Ops, func(o Op) bool { return !r.reaches(o.Pos()) })
+	spared, err := r.spared(tx)
+	if err != nil {
+		return order, damaged, err
+	}
+	order.Ops = slices.DeleteFunc(order.Ops, func(o Op) bool { return !r.reaches(o.Pos()) || spared[o.Dot()] })
 	var only Rules
 	only.Add(r)
 	aside, err := only.CoveredAside(tx)
@@ -107,7 +148,9 @@ func (all *Rules) Covered(entry *crdt.Entry, raw []byte) (order Order) {
 	for i := range entry.Ops {
 		op := &entry.Ops[i]
 		rules := all.byRecord[ledger.RecordOf(op)]
-		at := slices.IndexFunc(rules, func(r Rule) bool { return r.hasField(op.Field) && r.reaches(entry.Pos()) })
+		at := slices.IndexFunc(rules, func(r Rule) bool {
+			return r.hasField(op.Field) && r.reaches(entry.Pos()) && !r.spares(op.Elem, op.Value)
+		})
 		if at >= 0 && op.Erased == (crdt.Hash{}) {
 			order.Number = rules[at].Number
 			order.Ops = append(order.Ops, operation{entry, i, wire.ChainHash(raw)}.erased(rules[at].record()))

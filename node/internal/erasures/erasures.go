@@ -93,8 +93,8 @@ type Target struct {
 	Record     crdt.RecordID
 	// Fields are field names. Naming a field of files erases the files too, unless another record has the same file.
 	Fields []string
-	// Through is a version of the record ([engine.View.Version]). Only what was written up to that version is erased,
-	// and the fields can be written again. If it is empty, later edits are erased too and the fields stay empty.
+	// Through is a version of the record ([engine.View.Version]). Only what was written readable up to that version is
+	// erased, and the fields can be written again. If it is empty, later edits are erased too and the fields stay empty.
 	Through string
 	// Note, unless empty, are values that are saved in the record together with the order.
 	Note map[string]any

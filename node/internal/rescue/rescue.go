@@ -43,6 +43,8 @@ type Source struct {
 	Pack        *schema.Pack
 	Engine      *engine.Engine
 	Attachments *attach.Store
+	// Decrypt, unless nil, opens an encrypted attachment.
+	Decrypt func(schema.File) (schema.File, io.ReadCloser, error)
 }
 
 // Send writes the archive as the pieces of a job.
@@ -160,26 +162,33 @@ func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, liste
 			w.result.Damaged++
 			continue
 		}
+		file, content, err := w.open(file)
+		switch {
+		case node.CodeOf(err) == node.NotFound, errors.Is(err, engine.ErrLocked):
+			continue // It was attached on another machine, which has it, or only a marked machine can read it.
+		case node.CodeOf(err) == node.Damaged:
+			w.result.Damaged++
+			continue
+		case err != nil:
+			return err
+		}
 		name := strings.NewReplacer("/", "_", `\`, "_").Replace(upload.SafeName(file.Name))
-		if err := w.addFile(file.Hash, path.Join(folder, fmt.Sprintf("%d-%s", i+1, name))); err != nil {
+		if err := w.addFile(content, path.Join(folder, fmt.Sprintf("%d-%s", i+1, name))); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (w *writer) addFile(hash attach.Hash, name string) error {
-	content, err := w.Attachments.Open(hash)
-	switch {
-	case err == nil:
-	case node.CodeOf(err) == node.NotFound:
-		return nil // It was attached on another machine, which has it.
-	case node.CodeOf(err) == node.Damaged:
-		w.result.Damaged++
-		return nil
-	default:
-		return err
+func (w *writer) open(file schema.File) (schema.File, io.ReadCloser, error) {
+	if file.Type == schema.EncryptedType && w.Decrypt != nil {
+		return w.Decrypt(file)
 	}
+	content, err := w.Attachments.Open(file.Hash)
+	return file, content, err
+}
+
+func (w *writer) addFile(content io.ReadCloser, name string) error {
 	file, err := w.archive.Create(name)
 	if err == nil {
 		_, err = io.Copy(file, content)

@@ -16,6 +16,8 @@ code_lists:
       - {code: cut, label: {vi: Cắt máy, en: Cut a machine off}}
       - {code: block, label: {vi: Chặn máy, en: Blocked a machine}}
       - {code: erase, label: {vi: Ra lệnh xóa dữ liệu cá nhân, en: Ordered personal data erased}}
+      - {code: mark, label: {vi: Cho máy đọc hồ sơ hạn chế, en: Marked a machine for restricted records}}
+      - {code: unmark, label: {vi: Thôi cho máy đọc hồ sơ hạn chế, en: Unmarked a machine}}
       - {code: officer, label: {vi: Thêm hoặc sửa cán bộ và vai trò, en: Added or changed an officer and their roles}}
       - {code: officer-code, label: {vi: Cấp mã đăng nhập, en: Gave out a sign-in code}}
       - {code: token, label: {vi: Cấp mã truy cập cho chương trình, en: Gave a program a token}}

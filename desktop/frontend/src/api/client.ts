@@ -44,6 +44,7 @@ import type {
 } from './types'
 import { submissionCalls } from './submissions'
 import { blockingCalls } from './blocking'
+import { restrictedCalls } from './restricted'
 import { firewallCalls } from './firewall'
 import { watchCalls } from './watch'
 
@@ -163,6 +164,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...safetyCalls(client, run),
     ...blockingCalls(client, run),
     ...privacyCalls(client, run),
+    ...restrictedCalls(client, run),
     ...submissionCalls(client, run),
     ...roadmapCalls(client, run),
     offices: () => run(client.GET('/api/v0/province/offices')),

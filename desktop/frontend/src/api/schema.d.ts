@@ -2947,6 +2947,66 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/restricted": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Which machines can read restricted records.
+         * @description Needs the right manage.
+         */
+        get: operations["marking"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/restricted/machines/{device}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Let a machine read restricted records, or stop it.
+         * @description Needs the right manage.
+         */
+        put: operations["mark-machine"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/restricted/records/{record}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * On which machines a restricted record can be read.
+         * @description Needs the right read.
+         */
+        get: operations["record-encryption"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/roadmap/{id}/trouble": {
         parameters: {
             query?: never;
@@ -4835,6 +4895,13 @@ export interface components {
              */
             total: number;
         };
+        HoldingMachine: {
+            /** @description It is blocked or revoked, so no order reaches it. */
+            lost: boolean;
+            name: string;
+            /** @description The version that it last reported, if it isn't this machine's. */
+            program?: string;
+        };
         ImportBody: {
             /** @description Only say what would happen. */
             dry_run?: boolean;
@@ -5427,6 +5494,41 @@ export interface components {
             /** @description It is due today. */
             urgent: boolean;
             vi: string;
+        };
+        MarkRequest: {
+            marked: boolean;
+            /** @description Of the administrator who is signed in. */
+            password: string;
+        };
+        Marking: {
+            /**
+             * Format: int64
+             * @description Restricted records that this machine still holds readable.
+             */
+            exposed: number;
+            /** @description This one; at a province, those that need help. */
+            offices: components["schemas"]["MarkingOffice"][];
+            /** @description Not known to have erased the readable values. */
+            waiting: components["schemas"]["HoldingMachine"][];
+        };
+        MarkingMachine: {
+            /** @description It is marked, and has been granted every key. */
+            all_keys: boolean;
+            device: string;
+            marked: boolean;
+            name: string;
+            self: boolean;
+        };
+        MarkingOffice: {
+            /** @description It has marked a machine, now or earlier. */
+            encrypts: boolean;
+            machines: components["schemas"]["MarkingMachine"][];
+            /** @description Only at a province. */
+            name?: string;
+            /** @description Why the marks can't be changed from this machine. */
+            obstacle?: components["schemas"]["Text"];
+            /** @description A server of the province has been granted every key. */
+            province: boolean;
         };
         MetricsTokenOutputBody: {
             /** @description The bearer token for /metrics. It is shown only once. */
@@ -6636,6 +6738,8 @@ export interface components {
             files?: components["schemas"]["RecordFile"][];
             flags: components["schemas"]["Flag"][];
             id: string;
+            /** @description It is encrypted, and can't be read or changed here. */
+            locked?: boolean;
             /** @description Steps that are possible now. Not in lists. */
             moves?: components["schemas"]["PossibleMove"][];
             /** @description Slips that were printed of it, newest first. Not in lists; absent where none is printed of its collection. */
@@ -6667,6 +6771,13 @@ export interface components {
             /** @description What a reader of this answer has seen. */
             version: string;
         };
+        RecordEncryption: {
+            /** @description This office has marked a machine. */
+            encrypts: boolean;
+            marked: components["schemas"]["MarkingMachine"][];
+            /** @description Not known to have erased its readable values. */
+            waiting: components["schemas"]["HoldingMachine"][];
+        };
         RecordFile: {
             /** @description The province is known to have its content. */
             at_province: boolean;
@@ -6674,6 +6785,8 @@ export interface components {
             hash: string;
             /** @description Its content is on this machine. Else it comes behind the records. */
             here: boolean;
+            /** @description It is encrypted, and this machine can't read it or its name. */
+            locked?: boolean;
             name: string;
             /** @description It can be shown. */
             picture: boolean;
@@ -13844,6 +13957,101 @@ export interface operations {
                 };
                 content: {
                     "application/json": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    marking: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Marking"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "mark-machine": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                device: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MarkRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Marking"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "record-encryption": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                record: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RecordEncryption"];
                 };
             };
             /** @description A problem */

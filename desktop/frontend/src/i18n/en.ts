@@ -5,6 +5,7 @@ import { copiesEn } from './copies'
 import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
 import { privacyEn } from './privacy'
+import { restrictedEn } from './restricted'
 import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
 import { updateEn } from './update'
@@ -389,6 +390,7 @@ export const en: typeof vi = {
   protect: protectionEn,
   access: accessEn,
   privacy: privacyEn,
+  restricted: restrictedEn,
   daily: dailyEn,
   limits: limitsEn,
   ...membersEn,

@@ -39,6 +39,8 @@ export const officeVi = {
     tokensHint: 'Mã truy cập để phần mềm khác đọc hoặc ghi các sổ trên máy này.',
     api: 'Giao diện lập trình (API)',
     apiHint: 'Tài liệu cho người viết phần mềm, xem được cả khi mất mạng.',
+    restricted: 'Máy được đọc hồ sơ hạn chế',
+    restrictedHint: 'Đơn tố cáo và các hồ sơ hạn chế người xem chỉ đọc được trên máy được đánh dấu và ở tỉnh.',
     access: 'Nhật ký truy cập',
     accessHint: 'Ai đã đăng nhập, mở hồ sơ, tìm, xuất dữ liệu hay bị từ chối trên máy này.',
     erasure: 'Xóa dữ liệu cá nhân',
@@ -284,6 +286,9 @@ export const officeEn = {
     apiHint: 'Documentation for programmers, available with no network.',
     erasure: 'Erase personal data',
     erasureHint: 'Erase for good at a citizen’s request, or when the retention term has ended.',
+    restricted: 'Machines for restricted records',
+    restrictedHint:
+      'Denunciations and other restricted records can be read only on marked machines and at the province.',
     access: 'Access log',
     accessHint: 'Who has signed in, opened records, searched, exported or been refused on this machine.',
     acts: 'Audit log',

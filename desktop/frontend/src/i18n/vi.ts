@@ -5,6 +5,7 @@ import { copiesVi } from './copies'
 import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
 import { privacyVi } from './privacy'
+import { restrictedVi } from './restricted'
 import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
 import { updateVi } from './update'
@@ -378,6 +379,7 @@ export const vi = {
   protect: protectionVi,
   access: accessVi,
   privacy: privacyVi,
+  restricted: restrictedVi,
   daily: dailyVi,
   limits: limitsVi,
   ...membersVi,

@@ -157,10 +157,10 @@ function Opened({
         {t(file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming')}
       </p>
       <div className={dialog.buttons}>
-        <Button disabled={!file.here} onClick={() => download.mutate()}>
+        <Button disabled={!file.here || file.locked === true} onClick={() => download.mutate()}>
           {t('files.save')}
         </Button>
-        {!readOnly && (
+        {!readOnly && record.locked !== true && (
           <Button variant="default" onClick={() => remove.mutate()}>
             {t('files.remove')}
           </Button>

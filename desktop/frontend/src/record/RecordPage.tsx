@@ -113,7 +113,8 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
     )
   }
   const deleted = record.data.deleted !== undefined
-  if (editing && !readOnly && !deleted)
+  const fixed = readOnly || deleted || record.data.locked === true
+  if (editing && !fixed)
     return (
       <Frame collection={collection} title={`${t('record.edit')}: ${record.data.title}`} focus={false}>
         <EditForm
@@ -134,7 +135,7 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
       collection={collection}
       title={record.data.title}
       about={aboutOf(collection, record.data)}
-      action={readOnly || deleted ? undefined : <Actions edit={edit} record={record.data} />}
+      action={fixed ? undefined : <Actions edit={edit} record={record.data} />}
     >
       <RecordView schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
     </Frame>

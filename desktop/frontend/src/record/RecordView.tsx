@@ -9,11 +9,11 @@ import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { DossierAnswers } from '../reception/DossierAnswers'
+import { RestrictedNote } from '../restricted/RestrictedNote'
 import { isConflicted, isDayKind, layout } from '../schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Icon } from '../ui/icons'
 import { ErasedNote } from '../privacy/ErasedNote'
-import { Note } from '../ui/Note'
 import { TickSteps } from '../ui/Tick'
 import { DeletedNote } from './Deletion'
 import { FilesPanel } from './FilesPanel'
@@ -32,6 +32,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   const { t, label } = useWords()
   const [whole, setWhole] = useState(false)
   const deleted = record.deleted !== undefined
+  const locked = record.locked === true
   const all = layout(collection)
   const shown = (field: Field) =>
     whole ||
@@ -54,7 +55,9 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
       <div className={css.main}>
         <ErasedNote record={record} />
         <DeletedNote record={record} readOnly={readOnly} />
-        {!deleted && <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />}
+        {!deleted && !locked && (
+          <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />
+        )}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
         <DossierAnswers collection={collection} record={record} readOnly={readOnly || deleted} />
         {!deleted &&
@@ -63,12 +66,8 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
           record.moves?.some(({ id }) => id === petitions.move) === true && (
             <SavedSorting key={record.id} schema={schema} collection={collection} record={record} />
           )}
-        {record.secret === true && (
-          <Note tone="plain" title={t('links.secret')}>
-            {t('links.secretHint')}
-          </Note>
-        )}
-        {!deleted && <Links schema={schema} collection={collection} record={record} />}
+        {record.secret === true && <RestrictedNote record={record} />}
+        {!deleted && !locked && <Links schema={schema} collection={collection} record={record} />}
         {!deleted && <FilesPanel record={record} readOnly={readOnly} />}
         {sections.map((section, i) => (
           <section
@@ -93,16 +92,16 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
             </dl>
           </section>
         ))}
-        {empty > 0 && (
+        {empty > 0 && !locked && (
           <button type="button" className={css.empty} onClick={() => setWhole(true)}>
             {t('reception.showEmpty', { count: empty })}
           </button>
         )}
-        <HistoryPanel schema={schema} collection={collection} record={record} />
+        {!locked && <HistoryPanel schema={schema} collection={collection} record={record} />}
         <ReadersPanel collection={collection} record={record} />
       </div>
       <aside className={css.aside}>
-        {!readOnly && !deleted && <StatusMoves schema={schema} collection={collection} record={record} />}
+        {!readOnly && !deleted && !locked && <StatusMoves schema={schema} collection={collection} record={record} />}
         {record.submission !== undefined && (
           <SubmissionCard dossier={record} submission={record.submission} readOnly={readOnly} />
         )}

@@ -14,6 +14,7 @@ import { KeysPage } from '../protection/KeysPage'
 import { JoinPage } from '../province/JoinPage'
 import { LostPage } from '../province/LostPage'
 import { MembersPage } from '../province/MembersPage'
+import { MarkingPage, MarkingState } from '../restricted/MarkingPage'
 import { SignInRulesPage, SignInRulesState } from '../signin/RulesPage'
 import { SubmissionsPage } from '../submit/SubmissionsPage'
 import { ActsPage } from './ActsPage'
@@ -42,6 +43,7 @@ export const parts = {
   calendar: { Page: CalendarPage, State: states.CalendarState, at: offices },
   keys: { Page: KeysPage, State: states.KeysState, at: everywhere },
   signin: { Page: SignInRulesPage, State: SignInRulesState, at: everywhere },
+  restricted: { Page: MarkingPage, State: MarkingState, at: ['commune', 'province'] },
   backup: { Page: BackupPage, State: states.BackupState, at: everywhere },
   acts: { Page: ActsPage, State: states.AuditState, at: everywhere },
   access: { Page: AccessPage, State: states.AccessState, at: everywhere },
@@ -82,7 +84,7 @@ export const groups = {
     '*',
   ],
   communes: ['rules', 'lost', 'sites', 'alarms'],
-  safety: ['keys', 'signin', 'backup', 'acts', 'access', 'erasure', 'update'],
+  safety: ['keys', 'signin', 'restricted', 'backup', 'acts', 'access', 'erasure', 'update'],
   connections: ['machines', 'members', 'province', 'centre', 'portal', 'submissions', 'suggestions', 'tokens', 'api'],
 } as const
 

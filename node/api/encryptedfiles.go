@@ -1,0 +1,71 @@
+package api
+
+import (
+	"context"
+	"errors"
+	"io"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// EncryptedFiles keeps the attachments of restricted records, so that only marked machines can read them.
+type EncryptedFiles interface {
+	// PutFile stores a file encrypted. If the office doesn't encrypt, it reads nothing and returns false.
+	PutFile(ctx context.Context, file schema.File, content io.Reader) (schema.File, bool, error)
+	// OpenFile returns the file with its own name and type, and its content.
+	OpenFile(file schema.File) (schema.File, io.ReadCloser, error)
+}
+
+// putFile stores the content of a file, encrypted if its record is restricted.
+func (s *server) putFile(
+	ctx context.Context, file schema.File, content io.Reader, restricted bool,
+) (schema.File, error) {
+	if restricted && s.EncryptedFiles != nil {
+		if encrypted, done, err := s.EncryptedFiles.PutFile(ctx, file, content); done || err != nil {
+			return encrypted, err
+		}
+	}
+	var err error
+	file.Hash, file.Size, err = s.Files.Put(ctx, content)
+	return file, err
+}
+
+// openFile returns a file of a record, decrypted if need be.
+func (s *server) openFile(v *engine.View, file schema.File) (schema.File, io.ReadCloser, error) {
+	switch {
+	case file.Type != schema.EncryptedType:
+		content, err := s.Files.Open(file.Hash)
+		if err != nil {
+			return file, nil, err
+		}
+		file.Size = content.Size
+		return file, content, nil
+	case v.Locked || s.EncryptedFiles == nil:
+		return file, nil, engine.ErrLocked
+	}
+	return s.EncryptedFiles.OpenFile(file)
+}
+
+// describe returns a file with its own name and type, and reports whether it is encrypted and can't be read here.
+func (s *server) describe(v *engine.View, file schema.File) (described schema.File, locked bool, err error) {
+	if file.Type != schema.EncryptedType {
+		return file, false, nil
+	}
+	described, content, err := s.openFile(v, file)
+	switch code := node.CodeOf(err); {
+	case err == nil:
+		return described, false, content.Close()
+	case errors.Is(err, engine.ErrLocked):
+		return file, true, nil
+	case code == node.NotFound || code == node.Damaged:
+		return file, false, nil
+	}
+	return file, false, err
+}
+
+// sameOriginal reports whether two files are encrypted copies of one, which two marked machines have each made.
+func sameOriginal(a, b schema.File) bool {
+	return a.Type == schema.EncryptedType && b.Type == a.Type && a.Name == b.Name && a.Name != schema.EncryptedName
+}

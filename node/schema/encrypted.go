@@ -1,0 +1,50 @@
+package schema
+
+import (
+	"bytes"
+	"slices"
+)
+
+// What a record says of an attachment whose own name, type and content only marked machines can read.
+const (
+	EncryptedType = "application/vnd.vungxa.encrypted"
+	EncryptedName = "Tệp mã hóa"
+)
+
+// EncryptedMark begins the array that an encrypted value is.
+const EncryptedMark = "vxr1"
+
+// IsEncrypted reports whether an encoded value is an encrypted one.
+func IsEncrypted(value []byte) bool { return bytes.HasPrefix(value, []byte("\x83\x44"+EncryptedMark)) }
+
+// IsReadable reports whether the payload of an operation tells something to a machine that has no key. elem is empty
+// unless the operation is on a set.
+func IsReadable(elem, value []byte) bool {
+	if item, err := decodeFile(elem); err == nil {
+		file, _ := ParseFile(item)
+		return file.Type != EncryptedType
+	}
+	return len(value) > 0 && !IsEncrypted(value) && !bytes.Equal(value, cborNull)
+}
+
+// Encrypts reports whether a field of a restricted record is encrypted once the office has marked a machine.
+//
+// That holds for the officer complained of, and for all free text. It doesn't hold for what every machine needs in
+// order to count the record and to say who may see it: numbers, links, dates, codes and those who work on it.
+// Attachments are encrypted as files, not as values; see [EncryptedType].
+func (c *Collection) Encrypts(f *Field) bool {
+	if c.Secret == nil || f.IsSet() {
+		return false
+	}
+	if f.Name == c.Secret.About {
+		return true
+	}
+	work := c.Working()
+	needed := []string{
+		c.CodeField, c.KeyField, c.OfficialField, c.StatusField, c.AssignedField,
+		work.By, work.With, work.Department, work.Hamlet, work.Kind,
+	}
+	decides := slices.ContainsFunc(c.Secret.When, func(q Condition) bool { return q.Field == f.Name })
+	isText := f.Type == Text || f.Type == Multiline || f.Type == List
+	return isText && f.Link == nil && f.Generated == "" && !decides && !slices.Contains(needed, f.Name)
+}
