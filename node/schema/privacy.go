@@ -13,6 +13,9 @@ type Privacy struct {
 	Disclosed []string `yaml:"disclosed"`
 	// People are the further people whom a record names, besides the collection's person.
 	People []PersonFields `yaml:"people"`
+	// Reusable marks records that outlive their people. An erasure takes what is there, and the fields can be filled
+	// again.
+	Reusable bool `yaml:"reusable"`
 	// Keep is KeepForever, KeepWhileOpen or empty.
 	Keep string `yaml:"keep"`
 	// Years is the retention term, counted from the day on which a record was finished. 0 means that none is known.

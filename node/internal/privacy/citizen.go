@@ -23,6 +23,8 @@ const (
 	requests     = "erasure_requests"
 	fieldRecords = "HoSo"
 	fieldBy      = "NguoiChuyen"
+
+	recordsPerRequest = 64 // as many as a list holds
 )
 
 // sight reports whether an officer may see a record.
@@ -162,9 +164,11 @@ func (s *Service) PassOn(ctx context.Context, by auth.Officer, ref string, refs 
 	if _, err := s.chosen(ref, refs, sees); err != nil {
 		return err
 	}
-	err := s.saveRequest(ctx, by, engine.Change{Values: map[string]any{fieldRecords: refs, fieldBy: by.Name}})
-	if err != nil {
-		return err
+	for some := range slices.Chunk(refs, recordsPerRequest) {
+		values := map[string]any{fieldRecords: some, fieldBy: by.Name}
+		if err := s.saveRequest(ctx, by, engine.Change{Values: values}); err != nil {
+			return err
+		}
 	}
 	return s.cfg.Notify(ctx, notices.Notice{Officers: s.cfg.Administrators(), Text: node.Text{
 		VI: fmt.Sprintf("%s chuyển đề nghị xóa dữ liệu của một người dân. Hãy mở Cài đặt, Xóa dữ liệu cá nhân.", by.Name),

@@ -183,6 +183,9 @@ func (s *Service) Order(
 // target names all personal fields, including the empty ones, which an edit on its way may fill.
 func (r record) target() erasures.Target {
 	t := erasures.Target{Collection: r.c.ID, Record: r.ID}
+	if r.c.Privacy.Reusable {
+		t.Through = r.Version
+	}
 	counter, counts := r.c.Kept(schema.KeeperErasures)
 	for _, f := range r.c.PersonalFields() {
 		t.Fields = append(t.Fields, f.Name)

@@ -134,6 +134,15 @@ func TestOpenComplaintsAndBooksAreRefusedAndTasksGoWithTheirOrigin(t *testing.T)
 	equal(t, "the book", o.record(book).Values["NguoiYeuCau"], name)
 }
 
+func TestAHamletGetsANewHeadAfterTheOldOneIsErased(t *testing.T) {
+	o := newOffice(t)
+	hamlet := o.add("hamlets", map[string]any{"Ten": "Bản Mới", "TruongThon": name})
+	check(t, o.erase("theo đơn", hamlet))
+	equal(t, "the old head", o.record(hamlet).Values["TruongThon"], nil)
+	o.box.Edit("hamlets", o.record(hamlet).ID, map[string]any{"TruongThon": "Vàng A Sử"})
+	equal(t, "the new head", o.record(hamlet).Values["TruongThon"], "Vàng A Sử")
+}
+
 func TestOnlyThePersonsOwnRecordsAreSure(t *testing.T) {
 	o := newOffice(t)
 	own := o.dossier(name, "MaDoiTuong", number, "SoDienThoai", "0912345678", "TenTre", "Lò Văn Bé")
