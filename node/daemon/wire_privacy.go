@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/privacy"
@@ -39,6 +40,11 @@ func (d *Daemon) newPrivacy(accounts func() *auth.Auth) *privacy.Service {
 
 // EraseAtRest does the work of `vungxa erase` on a node that isn't running. The order travels when it next runs.
 func (d *Daemon) EraseAtRest(ctx context.Context, command privacy.Command) (privacy.Answer, error) {
+	if command.Mark != "" && d.operator.ID == "" { // At rest, only a protected node's guard checks passwords.
+		return privacy.Answer{}, node.Errorf(node.Unavailable,
+			"Chưa xóa gì: nút phải đang chạy mới kiểm tra được mật khẩu. Hãy khởi động nút rồi chạy lại lệnh.",
+			"nothing was erased: the node must be running to check the password; start it, and repeat the command")
+	}
 	accounts, err := signin.AtRest(d.self, d.store, d.pack, d.opts.Now, d.opts.Rand)
 	if err != nil {
 		return privacy.Answer{}, err
