@@ -51,7 +51,9 @@ func TestFoundAsPeopleSay(t *testing.T) {
 	for text, want := range map[string]string{
 		"khai sinh": "1.001193", "KET HON": "1.000894", "chung thuc ban": "2.000815", "1.000894": "1.000894",
 		"xac nhan doc than": "1.004873", "ho kinh doanh": "1.001612", "nhap khau": "1.004222", "mat cccd": "1.014064", "lam so do": "1.013978",
-		"hop cho": "X1", "tách thửa": "1.012784", "khai tu": "", "giấy phép trên trời": "",
+		"dang ky dat dai lan dau": "1.013978", "so do lan dau": "1.013978", "cap so lan dau": "1.013978",
+		"so do cho to chuc": "1.012753",
+		"hop cho":           "X1", "tách thửa": "1.012784", "khai tu": "", "giấy phép trên trời": "",
 	} {
 		got := all(t).Find(text, own, 5)
 		if want == "" {
