@@ -71,6 +71,9 @@ async function settle<T>(call: Promise<Answer>, onSignedOut: () => void): Promis
 /** A question that was asked anew, or whose page is gone, is not waited for. */
 const until = (signal: AbortSignal | undefined) => (signal === undefined ? {} : { signal })
 
+/** Browsers finish a request after the window has closed only if its body is small: 64 KiB for all of them. */
+const canOutlivePage = (body: object) => JSON.stringify(body).length < 8_000
+
 export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, onSignedOut }: ApiOptions) {
   const send = (request: Request, secret?: string) => {
     request.headers.set('Accept-Language', language())
@@ -242,8 +245,14 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     draft: async (key: string) =>
       (await run<{ form: object | null }>(client.GET('/api/v0/drafts/{key}', at({ key })))).form,
     keepDraft: (key: string, form: object) =>
-      run(client.PUT('/api/v0/drafts/{key}', { ...at({ key }), body: { form: form as Record<string, never> } })),
-    dropDraft: (key: string) => run(client.DELETE('/api/v0/drafts/{key}', at({ key }))),
+      run(
+        client.PUT('/api/v0/drafts/{key}', {
+          ...at({ key }),
+          body: { form: form as Record<string, never> },
+          keepalive: canOutlivePage(form),
+        }),
+      ),
+    dropDraft: (key: string) => run(client.DELETE('/api/v0/drafts/{key}', { ...at({ key }), keepalive: true })),
     attachFile: (c: string, id: string, file: File) =>
       run<Rec>(
         client.POST('/api/v0/collections/{c}/records/{id}/files', {

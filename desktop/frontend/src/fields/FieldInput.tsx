@@ -1,8 +1,9 @@
 // The input of any field of any pack, chosen by the field's type and list alone.
 import { Autocomplete, MultiSelect, Select, TagsInput, Textarea, TextInput } from '@mantine/core'
-import { memo } from 'react'
+import { memo, type KeyboardEvent } from 'react'
 import { useWithheld } from '../api/queries'
 import type { CodeList, Collection, Field } from '../api/types'
+import { folded } from '../format/fold'
 import { pick, useWords } from '../i18n'
 import { dateKind, isDayKind, splitLines } from '../schema/fields'
 import { DateField } from '../ui/DateField'
@@ -165,9 +166,17 @@ function ChoiceInput(props: WithList) {
   const { t } = useWords()
   const common = useCommon(props)
   const data = useChoices(props.list, props.typed === '' ? [] : [props.typed])
+  // Tab takes the only item that the typed letters leave. Otherwise they would be dropped without a word.
+  const takeOnTab = (event: KeyboardEvent<HTMLInputElement>) => {
+    const search = folded(event.currentTarget.value.trim())
+    if (event.key !== 'Tab' || search === '') return
+    const [only, another] = data.filter(({ label }) => folded(label).includes(search))
+    if (only !== undefined && another === undefined && only.value !== props.typed) props.onType(only.value)
+  }
   const select = (
     <Select
       {...common}
+      onKeyDown={takeOnTab}
       data={data}
       searchable={data.length > 8 || props.list.records !== undefined}
       selectFirstOptionOnChange={props.list.records !== undefined}

@@ -17,9 +17,11 @@ type Props = {
   preview: Preview | undefined
   /** The dossier has an amount already. */
   recorded?: boolean
+  /** Puts the cursor in the amount when the inputs appear. */
+  focused?: boolean
 }
 
-export function FeeInputs({ collection, draft, set, preview, recorded = false }: Props) {
+export function FeeInputs({ collection, draft, set, preview, recorded = false, focused = false }: Props) {
   const { t } = useWords()
   const { bare } = useMoney()
   const reasons = useSchema().data?.code_lists[findField(collection, collection.fee?.exemption ?? '')?.list ?? '']
@@ -31,6 +33,7 @@ export function FeeInputs({ collection, draft, set, preview, recorded = false }:
       <div className={css.grid}>
         <TextInput
           name="fee-amount"
+          autoFocus={focused}
           label={t('fee.amount')}
           inputMode="numeric"
           autoComplete="off"
@@ -99,7 +102,7 @@ export function FeeCard({ rules, ...inputs }: Props & { rules: string }) {
       </p>
       {shown && (
         <div className={css.column} onFocus={() => setUnfolded(true)}>
-          <FeeInputs {...inputs} />
+          <FeeInputs {...inputs} focused={unfolded} />
         </div>
       )}
     </Card>

@@ -153,6 +153,20 @@ it('shows what is open and what can’t be read, and saves only the answer that 
   expect(change.mock.calls[0]?.[2].values).toEqual({ TenMe: 'không có' })
 })
 
+it('puts the cursor in the amount when the fee is opened', async () => {
+  await receive({})
+  await userEvent.click(screen.getByRole('button', { name: 'Ghi mức phí' }))
+  expect(document.activeElement?.getAttribute('name')).toBe('fee-amount')
+})
+
+it('keeps the last keys when the window closes', async () => {
+  const keepDraft = vi.fn<Api['keepDraft']>(() => new Promise(() => undefined))
+  await receive({}, { keepDraft })
+  await userEvent.type(screen.getByLabelText('Địa chỉ'), 'Nà')
+  window.dispatchEvent(new Event('pagehide'))
+  expect(keepDraft.mock.lastCall?.[1]).toMatchObject({ person: { address: 'Nà' } })
+})
+
 it('copies no choice and no fee of 0 to the portal', () => {
   const order = ['NgaySinh Sinh', 'NoiDungKhai', 'Phi'].map(readLine)
   const entries = entriesOf(schema, dossiers, stored, order, () => '')

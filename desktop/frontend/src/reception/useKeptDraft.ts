@@ -48,6 +48,11 @@ export function useKeptDraft<D extends object>(key: string, empty: D, worthKeepi
     if (latest.current !== null) timer.current ??= setTimeout(keep, pauseMs)
   }, [draft, tries, keep])
   useEffect(() => keep, [keep]) // leaving the page keeps the rest
+  useEffect(() => {
+    // Closing or reloading the window unmounts nothing.
+    window.addEventListener('pagehide', keep)
+    return () => window.removeEventListener('pagehide', keep)
+  }, [keep])
   const set = useCallback((change: Partial<D>) => {
     setKept(false)
     setDraft((last) => {

@@ -1,0 +1,22 @@
+import { screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { CodeList } from '../api/types'
+import { boats, field, schema } from '../testing/pack'
+import { draw } from '../testing/render'
+import { FieldInput } from './FieldInput'
+
+it.each([
+  ['na m', [['Thon', 'Nà Mẫu']]],
+  ['na', []],
+  ['', []],
+])('takes a hamlet on Tab only if the letters %j leave one', async (letters, chosen) => {
+  const names = ['Nà Mẫu', 'Nà Pồng', ...Array.from({ length: 8 }, (_, n) => `Tổ ${n + 1}`)]
+  const items = names.map((name) => ({ code: name, label: { vi: name, en: name } }))
+  const list = { ...schema.code_lists.Ben, items } as CodeList
+  const onType = vi.fn()
+  const props = { collection: boats, field: field('Thon', 'code'), list, onType }
+  await draw(<FieldInput {...props} typed="" error={undefined} />)
+  await userEvent.type(screen.getByRole('combobox'), `${letters}{Tab}`)
+  expect(onType.mock.calls).toEqual(chosen)
+})
