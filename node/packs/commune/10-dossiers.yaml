@@ -298,7 +298,7 @@ collections:
       - {id: 15, name: NgayHenTra, label: {vi: Ngày hẹn trả, en: Due}, type: datetime, filter: true, sortable: true, policy: review,
          hint: {vi: "Ngày giờ ghi trên giấy hẹn", en: "Day and hour as on the slip"}}
       - {id: 16, name: NgayKetThucXuLy, label: {vi: Ngày kết thúc xử lý, en: Finished}, type: datetime, filter: true, sortable: true, policy: review,
-         hint: {vi: "Là lúc bấm “Xử lý xong”; sửa được nếu xong từ trước", en: "When it was marked as finished; change it if it was earlier"}}
+         hint: {vi: "Sửa lại nếu việc đã kết thúc từ trước", en: "Change it if the work ended earlier"}}
       - {id: 17, name: NgayTra, label: {vi: Ngày trả kết quả, en: Result handed over}, type: datetime, filter: true, sortable: true, policy: review}
       - {id: 18, name: TrangThaiHoSo, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiHoSo, filter: true, sortable: true, policy: review}
       - {id: 19, name: ThanhPhanHoSo, label: {vi: Thành phần hồ sơ, en: Papers required}, type: list, max: 300, policy: lww}
@@ -310,7 +310,7 @@ collections:
       - {id: 23, name: MaKetQua, label: {vi: Mã kết quả, en: Result number}, type: text, max: 64, sortable: true, search: true, policy: review}
       # Ours, not a national field: every return to a citizen carries a reason.
       - {id: 24, name: LyDo, label: {vi: Lý do, en: Reason}, type: multiline, max: 2000, policy: lww,
-         hint: {vi: "Bắt buộc nêu khi không tiếp nhận, yêu cầu bổ sung hoặc dừng xử lý", en: "To be given when a dossier is not accepted, sent back for papers or stopped"}}
+         hint: {vi: "Ghi ngắn gọn, để người dân đọc cũng hiểu", en: "Keep it short, in words that the citizen understands"}}
       # Ours too: what a reception at the counter needs.
       - {id: 25, name: MaTrenCong, label: {vi: Mã trên Cổng, en: Official code}, type: text, max: 64, filter: true, sortable: true, search: true, policy: review, from: both,
          hint: {vi: "Mã của Cổng dịch vụ công, khi đã có", en: "The code of the national portal, once it is known"}}

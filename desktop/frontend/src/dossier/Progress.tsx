@@ -67,7 +67,7 @@ function useStages({ schema, collection, record }: DossierProps): Stage[] {
       : t(`dossier.stage.${words}`, { at: (words === 'before' ? deadline : when)(ms) })
   }
   const stage = (
-    id: 'received' | 'papers' | 'work' | 'sign' | 'handOver',
+    id: 'received' | 'papers' | 'work' | 'sign' | 'finished' | 'handOver',
     detail: string | null,
     reached: boolean,
   ) => ({
@@ -85,10 +85,12 @@ function useStages({ schema, collection, record }: DossierProps): Stage[] {
   const request = signatureRequest(record)
   const signed =
     request === undefined ? at(fields.finished) : t('dossier.stage.waitsSince', { at: when(request.since_ms) })
+  // A dossier can be finished without a signature, so the time of finishing is never shown as one of signing.
+  const finished = request === undefined && signed !== null
   return [
     ...begun,
     stage('work', shown(fields.holder), ['4', '6'].includes(status)),
-    stage('sign', signed, request !== undefined || status === statuses.finished),
+    stage(finished ? 'finished' : 'sign', signed, request !== undefined || status === statuses.finished),
     stage('handOver', at(fields.handedOver) ?? at(fields.due, 'before'), status === statuses.handedOver),
   ]
 }

@@ -5,7 +5,7 @@ import type { Api } from '../api/client'
 import type { Cell, Collection, Field, Move, Rec, Saved, TakenStep, Values, Wrote } from '../api/types'
 import { boat, boats, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
-import { fields, papersOf, punctuality } from './dossier'
+import { fields, papersOf, punctuality, statuses } from './dossier'
 import { DossierPage } from './DossierPage'
 
 const words = (text: string) => ({ vi: text, en: text })
@@ -87,6 +87,12 @@ it('asks before handing over with required answers open', async () => {
   expect(api.move).not.toHaveBeenCalled()
   await userEvent.click(dialog.getByRole('button', { name: 'Vẫn trả kết quả' }))
   expect(api.move).toHaveBeenCalledTimes(1)
+})
+
+it('claims no signature for a dossier that was just finished', async () => {
+  await open(dossier({ [fields.status]: statuses.finished, [fields.finished]: '2026-11-23T03:00:00Z' }))
+  screen.getByText('Xử lý xong', { selector: 'li' })
+  expect(screen.queryByText('Ký')).toBeNull()
 })
 
 it('takes a step back only with a reason', async () => {
