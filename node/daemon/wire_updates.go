@@ -5,6 +5,7 @@ import (
 	"iter"
 
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/readonly"
 	"github.com/vungxa/vungxa/node/internal/updater"
@@ -21,9 +22,18 @@ func (d *Daemon) newReleaseTransfer() *updater.Transfer {
 }
 
 func (d *Daemon) updatesConsole() updater.Console {
-	return updater.Console{Name: d.atConsole(), Audit: func(ctx context.Context, event acts.Act) error {
-		return readonly.Ignore(d.acts().Note(ctx, event))
-	}}
+	return updater.Console{
+		Name: d.atConsole(),
+		Audit: func(ctx context.Context, event acts.Act) error {
+			return readonly.Ignore(d.acts().Note(ctx, event))
+		},
+		CheckTrust: func(ctx context.Context) error {
+			if d.Protected() && cmdguard.OperatorOf(ctx).Name == "" {
+				return cmdguard.ErrNotAdmitted
+			}
+			return nil
+		},
+	}
 }
 
 func (d *Daemon) officeUpdatesPart() part.Part {

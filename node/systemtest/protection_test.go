@@ -198,6 +198,34 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 	}
 }
 
+func TestOnlyAnAdministratorChangesTheSlots(t *testing.T) {
+	const clerks, further = "đồi chè xanh ngát", "một câu khác hẳn\n"
+	g := foundProtected(t)
+	var hired struct{ Code string }
+	nodetest.Must(t, g.page.ask("POST", "office/officers", values{"name": "Mai", "roles": []string{"mot-cua"}}, &hired))
+	clerk := pageAt(g.page.url)
+	nodetest.Must(t, clerk.enter(values{"code": hired.Code}))
+	nodetest.Must(t, clerk.ask("PUT", "session/password", values{"password": clerks}, nil))
+	keys := func(input string, args ...string) *process {
+		return given(t, input, append([]string{"keys"}, append(args, "--dir", g.dir, "--password-stdin")...)...)
+	}
+	const refusal = "not the password of any administrator"
+
+	keys(clerks+"\n"+further, "add", "password").says(t, 1, refusal)
+	keys(hoasPassword+"\n"+further, "add", "password", "--label", "safe").says(t, 0, "safe")
+	g.process.stop(t, syscall.SIGTERM)
+	for _, args := range [][]string{{"remove", "1"}, {"password", "--slot", "1"}, {"rotate", "--drop"}} {
+		keys(clerks+"\n"+further, args...).says(t, 1, refusal)
+	}
+	keys(clerks+"\n"+hoasPassword+"\n", "add", "environment").says(t, 0, "systemd")
+
+	// A locked node can't check a password, but the sheet still serves.
+	g.process = nil
+	g.startLocked()
+	keys(clerks+"\n"+further, "add", "password").says(t, 1, "not the recovery sheet's code")
+	keys(g.sheet+"\n", "add", "environment").says(t, 0, "systemd")
+}
+
 func TestAForgottenPasswordIsReplacedWithTheSheet(t *testing.T) {
 	const chosen = "đồi chè xanh ngát"
 	g := foundProtected(t)

@@ -3,6 +3,7 @@ package main
 import (
 	"bufio"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -49,6 +50,38 @@ func (c *console) door(ctx context.Context, running *daemon.Control, job string)
 // admitAtRest is like door, for a node that the command has opened itself.
 func (c *console) admitAtRest(ctx context.Context, d *daemon.Daemon, job string) error {
 	_, err := c.admit(job, func(r cmdguard.Request) (cmdguard.Admission, error) { return d.AdmitAtRest(ctx, r) })
+	return err
+}
+
+// admitOnly gets past the guard for a command that works on the node's files, whether the node is running or not.
+func (c *console) admitOnly(ctx context.Context, dir string, opts daemon.Options, job string) error {
+	running, err := daemon.Running(dir)
+	if err != nil {
+		return err
+	}
+	if running != nil {
+		if _, err = c.door(ctx, running, job); node.CodeOf(err) != node.Unauthenticated {
+			return err
+		}
+	} else {
+		var d *daemon.Daemon
+		if d, err = daemon.OpenStore(dir, opts); err == nil {
+			return errors.Join(c.admitAtRest(ctx, d, job), d.Close())
+		}
+	}
+	c.warn("%s", "%s", c.text(node.Reason(err))) // The node is locked, or its store can't be opened.
+	return c.admitBySheet(dir)
+}
+
+// admitBySheet wants the recovery sheet on a protected machine whose passwords, which are in the store, can't be read.
+func (c *console) admitBySheet(dir string) error {
+	if !daemon.NeedsRecoveryCode(dir) || daemon.IsRecoveryCode(dir, c.typedPassword) {
+		return nil
+	}
+	code, err := c.askCredential("Mã trên tờ khôi phục: ", "The recovery sheet's code: ")
+	if err == nil && !daemon.IsRecoveryCode(dir, code) {
+		err = node.Errorf(node.Forbidden, "Đó không phải mã trên tờ khôi phục.", "that is not the recovery sheet's code")
+	}
 	return err
 }
 

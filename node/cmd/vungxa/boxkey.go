@@ -56,12 +56,12 @@ type keysBox struct {
 }
 
 // Run gives a protected box a key, in place of the one that it had.
-func (k keysBox) Run(c *console) error {
+func (k keysBox) Run(ctx context.Context, c *console) error {
 	if !k.TPM && k.KeyDrive == "" {
 		return node.Errorf(node.Invalid, "Hãy chọn nơi giữ khóa: --tpm hoặc --key-drive USB.",
 			"say where the key is kept: --tpm or --key-drive DRIVE")
 	}
-	ring, _, err := k.open(c)
+	ring, _, err := k.open(ctx, c)
 	if err != nil {
 		return err
 	}

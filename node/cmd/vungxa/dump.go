@@ -58,23 +58,11 @@ func (r dumpCmd) salvaged(ctx context.Context, c *console, tell func(any) error)
 	if err != nil {
 		return daemon.Dumped{}, err
 	}
-	if err := r.admitSalvage(c); err != nil {
+	if err := c.admitBySheet(r.Dir); err != nil {
 		return daemon.Dumped{}, err
 	}
 	c.warn("Kho không mở được; đây là những gì còn đọc được từ đĩa.", "The store can't be opened; this is what can be read from the disk.")
 	return daemon.DumpSalvaged(ctx, r.Dir, opts, tell)
-}
-
-// admitSalvage wants the recovery sheet on a protected machine, whose passwords are in the damaged store.
-func (r dumpCmd) admitSalvage(c *console) error {
-	if !daemon.NeedsRecoveryCode(r.Dir) || daemon.IsRecoveryCode(r.Dir, c.typedPassword) {
-		return nil
-	}
-	code, err := c.askCredential("Mã trên tờ khôi phục: ", "The recovery sheet's code: ")
-	if err == nil && !daemon.IsRecoveryCode(r.Dir, code) {
-		err = node.Errorf(node.Forbidden, "Đó không phải mã trên tờ khôi phục.", "that is not the recovery sheet's code")
-	}
-	return err
 }
 
 // out is where the lines go. A file is new: nothing is written over, and nobody else

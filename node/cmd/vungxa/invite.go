@@ -28,7 +28,8 @@ func (i inviteCmd) Run(ctx context.Context, c *console) error {
 	answers := c.input()
 	for looks := 0; ; looks++ {
 		door, err := i.door(ctx, c)
-		if err != nil && node.CodeOf(err) != node.Forbidden && looks > 0 && looks < openingLooks && pause(ctx, openingLook) == nil {
+		mayPass := err != nil && node.CodeOf(err) != node.Forbidden
+		if mayPass && looks > 0 && looks < openingLooks && pause(ctx, openingLook) == nil {
 			continue // while it opens anew, the node has no door
 		}
 		if err != nil {

@@ -41,14 +41,29 @@ type changing struct {
 	unlock
 }
 
-func (k changing) open(c *console) (*keyring.Ring, *asker, error) {
+func (k changing) open(ctx context.Context, c *console) (*keyring.Ring, *asker, error) {
 	ask := newAsker(c, k.PasswordStdin)
 	secrets, err := k.secrets(ask, k.Dir)
 	if err != nil {
 		return nil, nil, err
 	}
-	ring, err := keyring.Open(k.Dir, rand.Reader, secrets...)
+	ring, err := k.openAdmitted(ctx, c, secrets...)
 	return ring, ask, err
+}
+
+// openAdmitted opens the key file for a change. On a protected node that takes an administrator, because any officer's
+// password opens the file, and a slot that she added would stay after she has left.
+func (k changing) openAdmitted(ctx context.Context, c *console, secrets ...keyring.Secret) (*keyring.Ring, error) {
+	ring, err := keyring.Open(k.Dir, rand.Reader, secrets...)
+	if err != nil || !protection.MayBeLocked(k.Dir) {
+		return ring, err
+	}
+	opts := options(c, nil)
+	opts.Secrets = append(slices.Clone(secrets), ring.Secret())
+	if err := c.admitOnly(ctx, k.Dir, opts, "keys"); err != nil {
+		return nil, err
+	}
+	return keyring.Open(k.Dir, rand.Reader, opts.Secrets...) // The node may have changed the file meanwhile.
 }
 
 type keysList struct{ keysFlags }
@@ -123,12 +138,12 @@ type keysAdd struct {
 }
 
 // Run adds a slot.
-func (k keysAdd) Run(c *console) error {
+func (k keysAdd) Run(ctx context.Context, c *console) error {
 	if k.Kind == keyring.Beside.String() && protection.MayBeLocked(k.Dir) {
 		return node.Errorf(node.Conflict, "Máy này được bảo vệ, nên khóa không được nằm cạnh dữ liệu.",
 			"this machine is protected, so its key must not lie beside the data")
 	}
-	ring, ask, err := k.open(c)
+	ring, ask, err := k.open(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -200,8 +215,8 @@ type keysRemove struct {
 }
 
 // Run removes a slot.
-func (k keysRemove) Run(c *console) error {
-	ring, _, err := k.open(c)
+func (k keysRemove) Run(ctx context.Context, c *console) error {
+	ring, _, err := k.open(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -226,13 +241,13 @@ type keysPassword struct {
 }
 
 // Run changes a password.
-func (k keysPassword) Run(c *console) error {
+func (k keysPassword) Run(ctx context.Context, c *console) error {
 	ask := newAsker(c, k.PasswordStdin)
 	old, err := ask.password("Mật khẩu hiện nay: ", "Current password: ")
 	if err != nil {
 		return err
 	}
-	ring, err := keyring.Open(k.Dir, rand.Reader, old)
+	ring, err := k.openAdmitted(ctx, c, old)
 	if err != nil {
 		return err
 	}
@@ -262,7 +277,7 @@ type keysRotate struct {
 // Run changes the data key: everything is written anew under another one. The node
 // must not run.
 func (k keysRotate) Run(ctx context.Context, c *console) error {
-	opts, err := k.all(c)
+	opts, err := k.all(ctx, c)
 	if err != nil {
 		return err
 	}
@@ -282,7 +297,7 @@ func (k keysRotate) Run(ctx context.Context, c *console) error {
 }
 
 // all asks for the password of each slot that nothing given opens.
-func (k keysRotate) all(c *console) (daemon.Options, error) {
+func (k keysRotate) all(ctx context.Context, c *console) (daemon.Options, error) {
 	opts := options(c, nil)
 	ask := newAsker(c, k.PasswordStdin)
 	secrets, err := k.secrets(ask, k.Dir)
@@ -290,7 +305,7 @@ func (k keysRotate) all(c *console) (daemon.Options, error) {
 		return opts, err
 	}
 	opts.Secrets = secrets
-	ring, err := keyring.Open(k.Dir, rand.Reader, secrets...)
+	ring, err := k.openAdmitted(ctx, c, secrets...)
 	if err != nil {
 		return opts, err
 	}

@@ -38,7 +38,9 @@ type tokenNewCmd struct {
 }
 
 func (t tokenNewCmd) scope(now time.Time) *tokens.Scope {
-	scope := &tokens.Scope{Name: t.Name, Rights: t.Rights, Collections: t.Collections, Withheld: t.Without, Commands: t.Commands}
+	scope := &tokens.Scope{
+		Name: t.Name, Rights: t.Rights, Collections: t.Collections, Withheld: t.Without, Commands: t.Commands,
+	}
 	if len(t.Commands) > 0 && len(t.Collections) == 0 { // The default right, read, would need collections.
 		scope.Rights = slices.DeleteFunc(scope.Rights, func(r schema.Right) bool { return r == schema.Read })
 	}

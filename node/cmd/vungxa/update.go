@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -42,6 +43,11 @@ func (a atRunning) order(ctx context.Context, c *console, o daemon.UpdateOrder, 
 	}
 	var answer daemon.UpdateAnswer
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}
+	if o.Do == "trust" && serverIn(a.Dir) == "" { // A province asks for its key's passphrase instead.
+		if door, err = c.door(ctx, running, cmdguard.TrustReleases); err != nil {
+			return err
+		}
+	}
 	if err := door.Do(ctx, "update", o, nil, &answer); err != nil {
 		return err
 	}

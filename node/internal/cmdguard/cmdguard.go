@@ -40,6 +40,10 @@ import (
 // Job is the job that exchanges credentials for a grant.
 const Job = "authenticate"
 
+// TrustReleases stands for the one request of the open job "update" that needs an operator. Whoever chooses a machine's
+// release keys can have it start a program of her own, and that program is handed the data key.
+const TrustReleases = "update-trust"
+
 // grantIdle is how long a grant lasts after its last use. An invitation waits up to ten minutes between two jobs.
 const grantIdle = 15 * time.Minute
 
@@ -51,7 +55,7 @@ var openJobs = []string{
 // commandOfJob names the command of each job that is called differently.
 var commandOfJob = map[string]string{
 	"code-lists": "import", "database": "postgres", "invite-words": "invite",
-	"audit-access": "audit", "backup-daily": "backup", "backup-stop-daily": "backup",
+	"audit-access": "audit", "backup-daily": "backup", "backup-stop-daily": "backup", TrustReleases: "update",
 }
 
 // copyingCommands can hand out restricted records, which an administrator doesn't see on the page.
@@ -286,11 +290,10 @@ var ErrNotAdmitted = node.Errorf(node.Forbidden,
 
 // Authorize implements the function of that name in [api.Control].
 func (g *Guard) Authorize(ctx context.Context, job, secret string) (_ context.Context, name string, err error) {
-	if !g.guards(job) {
-		return ctx, "", nil
-	}
 	held, ok := g.useGrant(secret, commandOf(job))
 	switch {
+	case !ok && !g.guards(job):
+		return ctx, "", nil
 	case !ok || held.operator.ID != "" && !slices.Contains(g.administrators(), held.operator.ID):
 		err = ErrNotAdmitted
 	case held.token != "":

@@ -166,11 +166,16 @@ func (o *Office) checkPage(ctx context.Context) error {
 }
 
 // handle carries out a request. In an office without a province, whoever has the console decides what is installed.
-func (o *Office) handle(_ context.Context, r Request) (response Response, err error) {
+func (o *Office) handle(ctx context.Context, r Request) (response Response, err error) {
 	node := o.cfg.Transfer.cfg
 	own := updates.Province{Shelf: node.Shelf, Keys: o.host.ProvinceKeys(), Now: o.cfg.Now}
 	switch standalone := len(o.host.provinces()) == 0; {
 	case r.Do == "trust" && standalone:
+		if check := o.cfg.Console.CheckTrust; check != nil {
+			if err := check(ctx); err != nil {
+				return Response{}, err
+			}
+		}
 		err = own.Trust(node.Self.Keys.Seal, r.Keys)
 	case r.Do == "add" && standalone:
 		response.Added = &updates.Release{}

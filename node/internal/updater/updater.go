@@ -55,6 +55,8 @@ type Console struct {
 	Name string
 	// Audit records an event in the audit log.
 	Audit func(context.Context, acts.Act) error
+	// CheckTrust, unless nil, returns why the user may not choose the release keys of a machine without a province.
+	CheckTrust func(context.Context) error
 }
 
 // job returns the job that runs handle, and audits each request that has changed something.
