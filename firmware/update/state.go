@@ -199,6 +199,21 @@ func (s *Shelf) Forgive() error {
 	})
 }
 
+// CloseWayBack notes that the programs before the running one may no longer be able to open the node, so that neither
+// [Shelf.Back] nor an older launcher returns to them. The next update opens a way back to the running one.
+func (s *Shelf) CloseWayBack() error {
+	if state, _ := s.State(); state.Running == nil { // What can't be read is the installed program's turn.
+		return nil
+	}
+	return s.change(func(state *State) error {
+		state.Installed.Reads = nil
+		if state.Former != nil {
+			state.Former.Reads = nil
+		}
+		return nil
+	})
+}
+
 // Before is the program that runs after Back.
 func (state State) Before() Program {
 	if state.Former != nil {

@@ -2,16 +2,20 @@ package daemon_test
 
 import (
 	"crypto/rand"
+	"encoding/json"
+	"errors"
 	"os"
 	"path/filepath"
 	"slices"
 	"testing"
 
+	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/node/updates"
 )
 
 // A power cut is played by a copy of the directory. Each copy must then start as `vungxa run` starts it: either without
@@ -103,5 +107,40 @@ func TestAProvinceFoundedWithASheetOpensOnlyWithItsAdministratorsPassword(t *tes
 	defer closed(t, d)
 	if !d.Protected() {
 		t.Error("the stricter rules don't apply")
+	}
+}
+
+func TestAProtectedMachineDoesNotReturnToAProgramFromBeforeItsConversion(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "office")
+	_, err := daemon.Found(t.Context(), dir, founding(), options())
+	nodetest.Must(t, err)
+	code, err := keyring.NewSheet(rand.Reader)
+	nodetest.Must(t, err)
+	sheet, err := keyring.SheetSecret(code)
+	nodetest.Must(t, err)
+	protect := func() error {
+		return daemon.Protect(t.Context(), dir, options(), daemon.ProtectRequest{Sheet: sheet}, func() {})
+	}
+	const format = 1
+	program := func(version string) *update.Program {
+		return &update.Program{Version: version, Reads: []uint32{format}}
+	}
+	state, err := json.Marshal(update.State{
+		Installed: *program("1.0.0"), Running: program("1.1.0"), Next: program("1.2.0"), Trial: true,
+	})
+	nodetest.Must(t, errors.Join(err, os.MkdirAll(filepath.Join(dir, updates.Dir), 0o700),
+		os.WriteFile(filepath.Join(dir, updates.Dir, "state.json"), state, 0o600)))
+	if err := protect(); err == nil || node.CodeOf(err) != node.Conflict {
+		t.Fatalf("converting during a trial: %v", err)
+	}
+
+	shelf := daemon.ShelfOf(dir, options())
+	nodetest.Must(t, shelf.Prove())
+	nodetest.Must(t, protect())
+	if err := shelf.Back(format, "", ""); !errors.Is(err, update.ErrNoWayBack) {
+		t.Errorf("going back to 1.1.0: %v", err)
+	}
+	if after, err := shelf.State(); err != nil || len(after.Installed.Reads) > 0 || len(after.Running.Reads) == 0 {
+		t.Errorf("only the running program should be one to return to: %+v, %v", after, err)
 	}
 }

@@ -9,10 +9,12 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/store/durable"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -69,6 +71,9 @@ func CheckConvertible(dir string) error {
 			"the demo has only generated data; for real work, found an office in a new directory")
 	case Holds(config, slots):
 		return node.Errorf(node.Conflict, "Máy này đã được bảo vệ.", "this machine is already protected")
+	case updater.OnTrial(updater.OpenShelf(dir, time.Now)): // A failed trial returns to the former program.
+		return node.Errorf(node.Conflict, "Máy đang chạy thử bản cập nhật. Hãy để máy chạy thêm mười phút rồi thử lại.",
+			"an update is on trial; let the node run for ten minutes, and try again")
 	}
 	return nil
 }
@@ -78,6 +83,10 @@ func CheckConvertible(dir string) error {
 func Convert(ctx context.Context, n *care.Node, c Conversion) error {
 	if err := CheckConvertible(n.Dir); err != nil {
 		return err
+	}
+	// An earlier release can't open a protected directory, and a machine that returned to one would not start.
+	if err := updater.OpenShelf(n.Dir, n.Now).CloseWayBack(); err != nil {
+		return fmt.Errorf("begin to protect the node: %w", err)
 	}
 	if err := durable.WriteFile(filepath.Join(n.Dir, fileMarker), fingerprint(n.Ring)); err != nil {
 		return fmt.Errorf("begin to protect the node: %w", err)
