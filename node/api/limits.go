@@ -119,8 +119,8 @@ func need(ctx context.Context, right schema.Right, c *schema.Collection) error {
 	return withheldErrors[right]
 }
 
-// OfficerLimits is what an administrator withholds from an officer. What a request leaves out stays as it is, and a new
-// officer then lacks the rights that her roles withhold.
+// OfficerLimits is what an administrator withholds from an officer. What a request leaves out stays as it is. A new
+// officer then has all four rights, except on a protected machine, where she lacks those that her roles withhold.
 type OfficerLimits struct {
 	Withheld   []schema.Right `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false"`
 	FieldsOnly *bool          `json:"fields_only,omitempty" doc:"She sees only her fields' dossiers, and her own."`

@@ -36,7 +36,7 @@ func (b *tab) wantWithheld(want string) {
 func TestEachSeparateRightIsRefusedOnItsOwn(t *testing.T) {
 	lan := newOffice(t).signIn("lan")
 	b := lan.specialist(nil)
-	b.wantWithheld("[export delete deleted fee]")
+	b.wantWithheld("<nil>") // A caller from before the rights existed gets what it always got.
 	gone := lan.put("petitions", fieldValues{"NoiDung": "Đường hỏng"})
 	lan.ask("POST", gone.path()+"/delete", fieldValues{"version": gone.Version}).is(200)
 
@@ -164,7 +164,7 @@ func TestASpecialistSeesOnlyTheDossiersOfHerFields(t *testing.T) {
 
 func TestRecordingTheComputedFeeIsOrdinaryWorkAndChangingItIsNot(t *testing.T) {
 	lan := newOffice(t).signIn("lan")
-	b := lan.specialist(nil)
+	b := lan.specialist(fieldValues{"withheld": []string{"fee"}})
 	const paidAt = "2026-11-23T02:00:00Z"
 	for _, try := range []struct {
 		collection string

@@ -220,7 +220,10 @@ func (s *server) officerOf(o officers.Officer) officeOfficer {
 func (s *server) addOfficer(ctx context.Context, in *addOfficerInput) (*addOfficerOutput, error) {
 	by := sessionOf(ctx).Officer.Name
 	o := in.Body.officer("")
-	o.Limits = in.Body.over(officers.Limits{Withheld: s.Pack().WithheldAtFirst(o.Roles)})
+	if _, protected := s.Auth.Policy(); protected {
+		o.Withheld = s.Pack().WithheldAtFirst(o.Roles)
+	}
+	o.Limits = in.Body.over(o.Limits)
 	o, err := s.Office.Add(ctx, by, o)
 	if err != nil {
 		return nil, err

@@ -30,11 +30,12 @@ func (b *browser) gets(status int, method, path string, body any) {
 	enginetest.Equal(b.t, method+" "+path, answer.StatusCode, status)
 }
 
-// hires adds an officer, and signs her in.
+// hires adds an officer, who signs in and sets a password.
 func (b *browser) hires(officer map[string]any) *browser {
 	hired := &browser{t: b.t, url: b.url}
 	code := b.ask("POST", "office/officers", officer)["code"]
 	hired.secret = hired.ask("POST", "session", map[string]any{"code": code})["secret"].(string)
+	hired.ask("PUT", "session/password", map[string]any{"password": otherPassword})
 	return hired
 }
 
@@ -50,9 +51,12 @@ func (b *browser) readsLog(path string) (lines []string) {
 
 func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
 	type values = map[string]any
-	box := open(t, filepath.Join(provision(t), "box"))
+	dir := filepath.Join(provision(t), "box")
+	switchProtection(t, dir, true)
+	box := open(t, dir)
 	serve(t, box)
 	founder := signIn(t, box)
+	founder.ask("PUT", "session/password", values{"password": adminPassword})
 	chairman := founder.hires(values{"name": "Thắng", "roles": []string{"lanh-dao"}})
 	create := func(collection string, fields values) (path string, record values) {
 		path = "collections/" + collection + "/records"
@@ -92,7 +96,8 @@ func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
 	for path, want := range map[string][]string{
 		"access?only=refusals": {
 			"hung refused field", "hung refused export", "hung refused delete", "hung refused fee",
-			"hung refused restricted", "hung refused", "lan refused read", "lan refused ended", "program:cu refused ended",
+			"hung refused restricted", "hung refused", "lan refused read", "lan refused ended",
+			"program:cu refused ended",
 		},
 		"access?only=exports":  {"lan export"},
 		complaint + "/readers": {"hung refused restricted", "lan refused read", "lan open"},
@@ -100,6 +105,9 @@ func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
 		if got := chairman.readsLog(path); !slices.Equal(got, want) {
 			t.Errorf("%s: got %q, want %q", path, got, want)
 		}
+	}
+	if told := fmt.Sprint(chairman.ask("GET", "notices", nil)); !strings.Contains(told, "Lan has granted the role") {
+		t.Errorf("the chairman's notices are %s", told)
 	}
 	if check := chairman.ask("GET", "access/check", nil); len(check["findings"].([]any)) > 0 || check["lines"] == 0.0 {
 		t.Errorf("the check of the log says %v", check)

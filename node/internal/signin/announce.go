@@ -93,9 +93,12 @@ func (s *Service) gainedRoles(c officers.Change) (labels node.Text) {
 	return labels
 }
 
-// MakerDisabled reports whether the officer who made a token has left. An older token has only her name, and ends if
-// everyone of that name has left.
+// MakerDisabled reports whether the officer who made a token has left. A token from an earlier release has only her
+// name. It goes on working until the machine is protected, and then ends if everyone of that name has left.
 func (s *Service) MakerDisabled(t tokens.Token) (bool, error) {
+	if t.ByID == "" && !s.protected {
+		return false, nil
+	}
 	all, err := s.Office.List()
 	makers := slices.DeleteFunc(all, func(o officers.Officer) bool {
 		return o.ID != t.ByID && (t.ByID != "" || o.Name != t.By)

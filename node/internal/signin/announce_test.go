@@ -96,7 +96,7 @@ func TestAnUnprotectedMachineHasNoPolicyAndPostsNothing(t *testing.T) {
 }
 
 func TestATokenEndsWithItsMakerEvenIfItHasOnlyHerName(t *testing.T) {
-	s := newOffice(t, false)
+	s := newOffice(t, true)
 	change(t, s, "hoa", "Hoa", "2020-01-01", "mot-cua")
 	for _, c := range []struct {
 		token tokens.Token
@@ -107,6 +107,16 @@ func TestATokenEndsWithItsMakerEvenIfItHasOnlyHerName(t *testing.T) {
 	} {
 		if got, err := s.MakerDisabled(c.token); err != nil || got != c.want {
 			t.Errorf("made by %q (%q): disabled is %t, %v", c.token.By, c.token.ByID, got, err)
+		}
+	}
+}
+
+func TestAnEarlierReleasesTokenOutlivesItsMakerOnAnUnprotectedMachine(t *testing.T) {
+	s := newOffice(t, false)
+	change(t, s, "hoa", "Hoa", "2020-01-01", "mot-cua")
+	for handle, want := range map[string]bool{"": false, "hoa": true} {
+		if got, err := s.MakerDisabled(tokens.Token{By: "Hoa", ByID: handle}); err != nil || got != want {
+			t.Errorf("with the handle %q: disabled is %t, %v", handle, got, err)
 		}
 	}
 }

@@ -4,12 +4,11 @@ import type { OfficeOfficer, OfficerFields, Schema, SeparateRight } from '../api
 import { byFolded } from '../format/fold'
 import { useWords } from '../i18n'
 import { useSetting } from './queries'
+import { separateRights, withheldAtFirst } from './rights'
 import css from './settings.module.css'
 
-/** Only what the administrator has touched. The node keeps the rest, or chooses it by the roles of a new officer. */
+/** Only what the administrator has touched. The rest stays as it is, or follows the roles of a new officer. */
 export type Limits = Pick<OfficerFields, 'withheld' | 'fields_only'>
-
-const all: SeparateRight[] = ['export', 'delete', 'deleted', 'fee']
 
 type RightsProps<Right> = { rights: Right[]; withheld: Right[]; onChange: (withheld: Right[]) => void }
 
@@ -45,14 +44,12 @@ type Props = {
 export function OfficerLimits({ schema, officer, roles, fields, setFields, limits, setLimits, atProvince }: Props) {
   const { t } = useWords()
   const known = useSetting('workFields').data ?? []
-  const chosen = schema.roles.filter(({ id }) => roles.includes(id))
-  const atFirst = all.filter((right) => chosen.every(({ withholds }) => withholds?.includes(right)))
-  const withheld = limits.withheld ?? (officer === null ? atFirst : (officer.withheld ?? []))
+  const withheld = limits.withheld ?? (officer === null ? withheldAtFirst(schema, roles) : (officer.withheld ?? []))
   const fieldsOnly = limits.fields_only ?? officer?.fields_only ?? false
   const unlisted = fields.filter((field) => !known.some(({ code }) => code === field))
   return (
     <>
-      <SeparateRights rights={all} withheld={withheld} onChange={(next) => setLimits({ ...limits, withheld: next })} />
+      <SeparateRights rights={separateRights} withheld={withheld} onChange={(next) => setLimits({ ...limits, withheld: next })} />
       {!atProvince && (
         <>
           <MultiSelect

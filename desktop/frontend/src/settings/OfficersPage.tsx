@@ -15,6 +15,7 @@ import { Table, type Column } from '../ui/Table'
 import { OfficerLimits, type Limits } from './OfficerLimits'
 import { Part } from './Part'
 import { useSetting } from './queries'
+import { withheldAtFirst } from './rights'
 import css from './settings.module.css'
 
 type Open = { what: 'form' | 'leave' | 'code'; officer: OfficeOfficer | null; code?: SignInCode }
@@ -170,7 +171,7 @@ function OfficerForm({ schema, officer, others, onDone, onAdded }: FormProps) {
     setTried(true)
     if (name.trim() === '' || roles.length === 0) return
     const said = { name: name.trim(), roles, fields, stand_in: standIn, ...limits }
-    if (officer === null) add.mutate(said)
+    if (officer === null) add.mutate({ withheld: withheldAtFirst(schema, roles), ...said })
     else change.mutate({ ...said, id: officer.id, ...(officer.left === null ? {} : { left: officer.left }) })
   }
   return (

@@ -34,6 +34,16 @@ it('proposes the rights of a new officer by her roles, and sends what the admini
   expect(addOfficer.mock.calls[0]?.[0]).toMatchObject({ roles: ['a', 'b'], withheld: ['delete', 'fee'] })
 })
 
+it('sends the proposed rights also if the administrator touches none', async () => {
+  const addOfficer = vi.fn<Api['addOfficer']>(() => new Promise(() => {}))
+  const api = fakeApi({ addOfficer, officeOfficers: () => Promise.resolve([]) })
+  await draw(<OfficersPage schema={office} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: /^Thêm cán bộ/ }))
+  await userEvent.click(await screen.findByLabelText('Chuyên môn'))
+  await userEvent.type(screen.getByLabelText('Họ tên'), 'Hoa{Enter}')
+  expect(addOfficer.mock.calls[0]?.[0]).toMatchObject({ withheld: ['export', 'delete'] })
+})
+
 it('hides exporting and deleting from an officer who may not', async () => {
   const signedIn = await fakeApi().session()
   const api = fakeApi({ session: () => Promise.resolve({ ...signedIn, withheld: ['export', 'delete'] }) })
