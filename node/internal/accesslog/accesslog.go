@@ -9,7 +9,7 @@
 // The lines form a hash chain, and the machine signs its two ends (chain.go). A line that was changed, removed or added
 // therefore fails [Log.Check]. Old lines expire by moving the signed start forward.
 //
-// Every few hours, sign-ins, refusals, exports and views of restricted records are summed up in a digest (digest.go).
+// Once or twice a day, sign-ins, refusals, exports and views of restricted records go into a digest (digest.go).
 // It is an ordinary record in the bulk class, so it reaches the office's other machines and the province after all
 // other records. A digest also quotes the chain's end. Whoever holds the machine's key can sign another chain, but that
 // chain won't match the digests, which are in the sealed logs.

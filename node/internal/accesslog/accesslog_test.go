@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -164,7 +165,7 @@ func TestCheckFindsEveryKindOfTampering(t *testing.T) {
 
 func TestDigestsExposeALogThatWasRewrittenWithTheMachinesKey(t *testing.T) {
 	m := newLaptop(t)
-	m.signIns(3, 2*time.Hour)
+	m.signIns(3, digestAfter/2)
 	nodetest.Must(t, m.SendDigest(t.Context()))
 	m.wantIntact(3)
 	nodetest.Must(t, m.engine.Store.Update(func(tx *store.Tx) error {
@@ -208,16 +209,25 @@ func (m *machine) send(to *machine) (size int) {
 	return size
 }
 
-// The day is that of a whole office at one machine. Twelve officers sign in five times each, because idle sessions end.
+// Twelve officers sign in five times each, because idle sessions end. Each machine pays for its own digests.
 func TestAnOrdinaryDayReachesTheProvinceWithin2KB(t *testing.T) {
+	for _, machines := range []int{1, 6} {
+		t.Run(fmt.Sprint(machines, " machines"), func(t *testing.T) { sendOrdinaryDay(t, machines) })
+	}
+}
+
+func sendOrdinaryDay(t *testing.T, machines int) {
 	authority := nodetest.NewAuthority(t)
-	m := newMachine(t, authority, "Máy một cửa", identity.RoleBox, nodetest.CommuneScope)
+	office := make([]*machine, machines)
+	for i := range office {
+		office[i] = newMachine(t, authority, "Máy một cửa", identity.RoleBox, nodetest.CommuneScope)
+	}
 	province := newMachine(t, authority, "Tỉnh", identity.RoleHub, nodetest.ProvinceScope, nodetest.CommuneScope)
 	officers := strings.Fields(`nguyen-thi-lan hoang-van-thang tran-van-hung nong-thi-mai ly-van-pao dam-thi-hue
 		trieu-van-son be-thi-nga ma-van-tuan luc-thi-hoa vuong-van-dinh sung-thi-my`)
 	size, sent := 0, 0
 	note := func(event access.Event) {
-		m.Note(event)
+		office[slices.Index(officers, event.Officer)%machines].Note(event)
 		if event.ForProvince() {
 			sent++
 		}
@@ -242,9 +252,11 @@ func TestAnOrdinaryDayReachesTheProvinceWithin2KB(t *testing.T) {
 				note(complaint)
 			}
 		}
-		m.now = m.now.Add(8 * time.Minute)
-		nodetest.Must(t, m.SendDigest(t.Context()))
-		size += m.send(province)
+		for _, m := range office {
+			m.now = m.now.Add(8 * time.Minute)
+			nodetest.Must(t, m.SendDigest(t.Context()))
+			size += m.send(province)
+		}
 	}
 	t.Logf("%d events took %d bytes", sent, size)
 	if size == 0 || size > 2000 {
@@ -257,7 +269,13 @@ func TestAnOrdinaryDayReachesTheProvinceWithin2KB(t *testing.T) {
 	export := province.lines(listRequest{Elsewhere: true, Only: "exports", From: "2026-03-04", To: "2026-03-04"})[2]
 	enginetest.Equal(t, "the first export", []any{export.Officer, export.About.EN, export.Machine, export.AtMS},
 		[]any{officers[11], "Dossiers", "Máy một cửa, Test", nodetest.Now().Add(56 * time.Minute).UnixMilli()})
-	m.wantIntact(sent + 60*8)
+	kept := 0
+	for _, m := range office {
+		lines, findings := m.checked()
+		enginetest.Equal(t, "the findings", findings, "")
+		kept += lines
+	}
+	enginetest.Equal(t, "the lines kept", kept, sent+60*8)
 }
 
 func TestABusyDayIsSplitIntoSeveralDigests(t *testing.T) {

@@ -24,8 +24,9 @@ const (
 )
 
 const (
-	// digestAfter is how long an event may wait. Each digest costs an entry and a seal, so they are kept few.
-	digestAfter   = 4 * time.Hour
+	// digestAfter is how long an event may wait. Each digest costs some 200 bytes for its entry and its seal, so a
+	// machine's working day goes into one.
+	digestAfter   = 12 * time.Hour
 	maxDigest     = 8000 // bytes of text, as in the pack
 	quotedHashLen = 16
 	minuteMS      = 60_000
@@ -207,7 +208,8 @@ func (l *Log) quotedEnds(ctx context.Context) (map[uint64]string, error) {
 	since := now.Add(-(keepDays - 2) * 24 * time.Hour).UnixMilli()
 	err := l.eachDigest(ctx, l.cfg.Self.Config.Scopes[0], since, now.AddDate(100, 0, 0).UnixMilli(),
 		func(digest *engine.View) bool {
-			own := digest.Origin.Device == l.cfg.Self.Claims.Device && digest.Origin.Incarnation == l.cfg.Engine.Incarnation()
+			origin := digest.Origin
+			own := origin.Device == l.cfg.Self.Claims.Device && origin.Incarnation == l.cfg.Engine.Incarnation()
 			end, _ := digest.Values[fieldEnd].(string)
 			number, hash, _ := strings.Cut(end, " ")
 			if line, err := strconv.ParseUint(number, 10, 64); own && err == nil {

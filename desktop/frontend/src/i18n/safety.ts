@@ -12,7 +12,7 @@ export const accessVi = {
   here: 'Máy này',
   others: 'Các máy khác',
   communes: 'Các xã',
-  othersHint: 'Các máy khác chỉ gửi việc đăng nhập, xuất dữ liệu, xem hồ sơ hạn chế và bị từ chối, chậm vài giờ.',
+  othersHint: 'Các máy khác chỉ gửi việc đăng nhập, xuất dữ liệu, xem hồ sơ hạn chế và bị từ chối, chậm nửa ngày.',
   all: 'Tất cả',
   filter: { only: 'Loại việc', officer: 'Cán bộ', commune: 'Xã', from: 'Từ ngày', to: 'Đến ngày' },
   only: {
@@ -45,7 +45,7 @@ export const accessEn: typeof accessVi = {
   here: 'This machine',
   others: 'Other machines',
   communes: 'Communes',
-  othersHint: 'Other machines send only sign-ins, exports, views of restricted records and refusals, some hours later.',
+  othersHint: 'Other machines send only sign-ins, exports, views of restricted records and refusals, half a day later.',
   all: 'All',
   filter: { only: 'Kind', officer: 'Officer', commune: 'Commune', from: 'From', to: 'To' },
   only: {
