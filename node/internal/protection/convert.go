@@ -9,7 +9,6 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/care"
@@ -71,7 +70,7 @@ func CheckConvertible(dir string) error {
 			"the demo has only generated data; for real work, found an office in a new directory")
 	case Holds(config, slots):
 		return node.Errorf(node.Conflict, "Máy này đã được bảo vệ.", "this machine is already protected")
-	case updater.OnTrial(updater.OpenShelf(dir, time.Now)): // A failed trial returns to the former program.
+	case updater.OnTrial(updater.OpenShelf(dir, nil)): // Reading needs no clock. A failed trial would go back.
 		return node.Errorf(node.Conflict, "Máy đang chạy thử bản cập nhật. Hãy để máy chạy thêm mười phút rồi thử lại.",
 			"an update is on trial; let the node run for ten minutes, and try again")
 	}

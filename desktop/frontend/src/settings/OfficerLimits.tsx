@@ -49,7 +49,11 @@ export function OfficerLimits({ schema, officer, roles, fields, setFields, limit
   const unlisted = fields.filter((field) => !known.some(({ code }) => code === field))
   return (
     <>
-      <SeparateRights rights={separateRights} withheld={withheld} onChange={(next) => setLimits({ ...limits, withheld: next })} />
+      <SeparateRights
+        rights={separateRights}
+        withheld={withheld}
+        onChange={(next) => setLimits({ ...limits, withheld: next })}
+      />
       {!atProvince && (
         <>
           <MultiSelect
