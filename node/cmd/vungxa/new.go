@@ -62,6 +62,8 @@ func (n newCmd) Run(ctx context.Context, c *console) error {
 	c.say("Đã lập văn phòng %s (%s) trong %s.", "Founded the office of %s (%s) in %s.", founded.Office.Commune.Name, commune.Province.Name, n.Dir)
 	c.say("Chạy nó:            vungxa run --dir %s", "Run it:              vungxa run --dir %s", shell.Quote(n.Dir))
 	c.say("Tên đăng nhập:      %s", "Sign in as:          %s", founded.Officer)
+	c.say("Để dùng thật:       vungxa protect --dir %s", "Before real data:    vungxa protect --dir %s",
+		shell.Quote(n.Dir))
 	c.say("Nên làm ngay:       vungxa backup --dir %s --to USB --new-recovery TỆP_KHÓA", "Do that soon:        vungxa backup --dir %s --to STICK --new-recovery KEY_FILE", shell.Quote(n.Dir))
 	return nil
 }

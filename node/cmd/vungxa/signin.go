@@ -25,8 +25,8 @@ func (s signInCmd) Run(ctx context.Context, c *console) error {
 		return err
 	}
 	if running == nil {
-		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó: vungxa run --dir %[1]s; nó in một liên kết đăng nhập mới.",
-			"the node in %[1]s is not running; start it: vungxa run --dir %[1]s; it prints a new sign-in link", shell.Quote(s.Dir))
+		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó: vungxa run --dir %[1]s",
+			"the node in %[1]s is not running; start it: vungxa run --dir %[1]s", shell.Quote(s.Dir))
 	}
 	if s.Page {
 		return s.printPage(c, running.URL)
