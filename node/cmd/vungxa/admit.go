@@ -89,6 +89,9 @@ func (c *console) admitBySheet(dir string) error {
 func (c *console) admit(
 	job string, try func(cmdguard.Request) (cmdguard.Admission, error),
 ) (cmdguard.Admission, error) {
+	if cmdguard.Continues(job, c.admittedJob) { // A second factor works only once, so don't ask for another.
+		return c.admission, nil
+	}
 	r := cmdguard.Request{Job: job}
 	if r.Token = os.Getenv(tokenVariable); r.Token == "" {
 		r.Password, r.Unlocked = c.typedPassword, true
@@ -96,8 +99,11 @@ func (c *console) admit(
 	for {
 		admission, err := try(r)
 		switch {
-		case err != nil || admission.Needs == "":
+		case err != nil:
 			return admission, err
+		case admission.Needs == "":
+			c.admittedJob, c.admission = job, admission
+			return admission, nil
 		case admission.Needs == cmdguard.NeedsSecondFactor:
 			r.SecondFactor, err = c.askCredential("Mã trong ứng dụng xác thực, hoặc mã dự phòng: ",
 				"The authenticator app's code, or a printed code: ")

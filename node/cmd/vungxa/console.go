@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/level"
 )
 
@@ -25,6 +26,9 @@ type console struct {
 	stdin         *os.File      // what lines reads from
 	lines         *bufio.Reader // see input
 	typedPassword string        // the last one typed, which isn't asked for a second time
+
+	admittedJob string             // the last job that a protected node has allowed
+	admission   cmdguard.Admission // its answer
 }
 
 // say prints a line in the console's language, numbers by its habit.

@@ -56,6 +56,7 @@ var openJobs = []string{
 var commandOfJob = map[string]string{
 	"code-lists": "import", "database": "postgres", "invite-words": "invite",
 	"audit-access": "audit", "backup-daily": "backup", "backup-stop-daily": "backup", TrustReleases: "update",
+	"province-letters": "province-invite",
 }
 
 // copyingCommands can hand out restricted records, which an administrator doesn't see on the page.
@@ -65,6 +66,11 @@ var copyingCommands = []string{"backup", "dump", "export", "rescue"}
 func IsGuarded(job string) bool { return !slices.Contains(openJobs, job) }
 
 func commandOf(job string) string { return cmp.Or(commandOfJob[job], job) }
+
+// Continues reports whether a job is a further step of the command that an earlier job began. They share a grant.
+func Continues(job, earlier string) bool {
+	return IsGuarded(earlier) && job != earlier && commandOf(job) == earlier
+}
 
 // Credentials are what a command presents. Password may also be the code on the recovery sheet.
 type Credentials struct {
