@@ -191,16 +191,22 @@ func (k copier) flag() error {
 }
 
 // toCopy returns all values that stand in a field if one of them is exposed. The one that is shown comes last, so that
-// its copy is the newest and is shown in turn.
+// its copy is the newest and is shown in turn. Earlier copies come first: they are newer than what they repeat, and
+// would otherwise win over an edit that was made before the copying and has arrived since.
 func (x *reader) toCopy(c *schema.Collection, f *schema.Field) (writes []crdt.Write) {
 	if !c.Encrypts(f) {
 		return nil
 	}
+	var originals []crdt.Write
 	for _, s := range slices.Backward(x.cell(f).Siblings) {
-		if !s.Erased() {
+		switch v, _ := envelopeOf(s.Value); {
+		case len(v.Origin) > 0:
 			writes = append(writes, s.Write)
+		case !s.Erased():
+			originals = append(originals, s.Write)
 		}
 	}
+	writes = append(writes, originals...)
 	if !slices.ContainsFunc(writes, func(w crdt.Write) bool { return isExposed(c, f.ID, nil, w.Value) }) {
 		return nil
 	}
@@ -253,10 +259,16 @@ func (k copier) replaceFiles(copies map[string]string) error {
 	})
 }
 
+// keepsPast reports whether the record's FieldPast takes values. It doesn't once the record was erased for good.
+func (x *reader) keepsPast() bool { return !slices.Contains(x.engine.rules.Closed(x.record), FieldPast) }
+
 // copyPast adds to FieldPast the exposed operations that it lacks.
 func (k copier) copyPast() error {
 	var batches [][]pastOp
 	err := k.read(func(x *reader) {
+		if !x.keepsPast() {
+			return
+		}
 		past, size := k.engine.pastOf(x.record), 0
 		for _, w := range x.exposed(k.collection) {
 			op := pastOp{Origin: originOfDot(w.entry.Dot(w.index)), Elem: append([]byte{}, w.op().Elem...)}
@@ -302,7 +314,7 @@ func (k copier) erasable() (fields []string, through string, err error) {
 		past, exposed := k.engine.pastOf(x.record), x.exposed(k.collection)
 		needed := func(w written) bool {
 			_, copied := past[string(originOfDot(w.entry.Dot(w.index)))]
-			return !copied || x.shows(k.collection, w)
+			return !copied && x.keepsPast() || x.shows(k.collection, w)
 		}
 		for _, f := range k.collection.Fields {
 			ops := slices.DeleteFunc(slices.Clone(exposed), func(w written) bool { return w.op().Field != f.ID })

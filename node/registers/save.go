@@ -121,6 +121,9 @@ func (s *saving) inherit(ctx context.Context) (err error) {
 	if s.from.View == nil {
 		return refuse(s.from.Field.Name, "không có hồ sơ này trên máy này", "there is no such record on this device")
 	}
+	if s.from.View.Locked { // The new record couldn't be kept from the officer complained of.
+		return engine.ErrLocked
+	}
 	link := schema.Backlink{Collection: s.c, Field: s.from.Field}
 	values, err := s.Propose(link, s.from.View)
 	if err != nil {

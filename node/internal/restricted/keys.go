@@ -8,6 +8,7 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 
@@ -222,18 +223,38 @@ func (v *Vault) share(ctx context.Context, o *office) error {
 	if err := v.tellOfProvince(ctx, o); err != nil {
 		return err
 	}
-	if err := v.reconcile(ctx, o); err != nil || len(o.private) == 0 {
+	if err := v.reconcile(ctx, o); err != nil || len(o.grants) == 0 {
 		return err
 	}
 	readers := v.readers(o)
 	if v.isServer() && o.Marks.Restarted {
 		readers = slices.DeleteFunc(readers, func(c identity.Claims) bool { return c.Role != identity.RoleHub })
 	}
-	var keys []*ecdh.PrivateKey
-	for _, key := range o.private {
-		keys = append(keys, key)
+	keys := slices.Collect(maps.Values(o.private))
+	if !v.reads(o) {
+		keys = v.strandedKeys(o, readers)
 	}
 	return v.grant(ctx, o, readers, keys...)
+}
+
+// strandedKeys returns the keys that were granted to this machine, which is no longer marked, and to none of the
+// readers. They come from a machine that was away while the marks changed, whose complaints nobody could read
+// otherwise. Marks that the office's key has begun again get no older keys.
+func (v *Vault) strandedKeys(o *office, readers []identity.Claims) (keys []*ecdh.PrivateKey) {
+	self := v.cfg.Self.Claims.Device
+	if o.Marks.Restarted || v.isLost(self) {
+		return nil
+	}
+	for _, g := range o.grants {
+		holds := func(c identity.Claims) bool { return o.isGranted(g.key(), c.Device) }
+		if g.reader() != self || slices.ContainsFunc(readers, holds) {
+			continue
+		}
+		if key, ok := g.open(o.scope, v.cfg.Self.Keys.HPKE); ok {
+			keys = append(keys, key)
+		}
+	}
+	return keys
 }
 
 // Active implements [engine.Cipher].

@@ -14,6 +14,8 @@ import (
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
 	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -61,6 +63,20 @@ func TestAnUnmarkedMachineTakesAComplaintDownAndCannotReadIt(t *testing.T) {
 	equal(t, "its file", enginetest.Must(main.readFile(file.Item())), marker+": scan")
 	equal(t, "a log has the marker", pc.holdsMarker() || main.holdsMarker(), false)
 	equal(t, "the state", enginetest.Must(pc.engine.StateHash()), enginetest.Must(main.engine.StateHash()))
+}
+
+func TestNoTaskIsMadeFromALockedComplaint(t *testing.T) {
+	w, main := newWorld(t)
+	pc, pack := w.laptop("pc"), nodetest.Pack(t)
+	main.mark(main)
+	id := main.complain("one")
+	w.meet(main, pc)
+	desk := &reception.Desk{Engine: pc.engine, Pack: func() *schema.Pack { return pack }, Now: nodetest.Now}
+	office := registers.Office{Engine: pc.engine, Whole: pc.engine, Desk: desk, Me: admin}
+	tasks, _ := pack.Collection("tasks")
+	values := map[string]any{"NoiDung": "look into it", "TuPhanAnh": id.String()}
+	_, err := office.Complete(t.Context(), tasks, engine.Change{Collection: tasks.ID, Values: values})
+	equal(t, "the task", err, engine.ErrLocked)
 }
 
 func TestListsKeepAnEncryptedComplaintFromTheAccusedLeader(t *testing.T) {
@@ -208,6 +224,67 @@ func TestOldValuesAreCopiedWithTheirHistoryAndErasedEverywhere(t *testing.T) {
 	target := erasures.Target{Collection: "petitions", Record: id, Fields: []string{"NoiDung", "NguoiGui", "TraLoi"}}
 	enginetest.Must(a.eraser.Order(t.Context(), erasures.Request{Officer: "hoa", Targets: []erasures.Target{target}}))
 	equal(t, "the history, once erased for good", strings.Contains(history(a), marker), false)
+}
+
+func TestALateEditWinsOverTheCopyOfTheValueThatItReplaced(t *testing.T) {
+	w, main := newWorld(t)
+	away := w.laptop("away")
+	id := main.complain("one")
+	main.edit(id, map[string]any{"DiaDiem": "old"})
+	main.push(away)
+	away.edit(id, map[string]any{"DiaDiem": "corrected"})
+	main.mark(main)
+	w.meet(main)
+	w.meet(main, away)
+	equal(t, "the place", main.get(id).Values["DiaDiem"], "corrected")
+}
+
+func TestAComplaintThatWasErasedForGoodIsEncryptedOnce(t *testing.T) {
+	w, main := newWorld(t)
+	id := main.complain("one")
+	target := erasures.Target{Collection: "petitions", Record: id, Fields: []string{"NoiDung", "NguoiGui"}}
+	request := erasures.Request{Officer: "hoa", Targets: []erasures.Target{target}}
+	enginetest.Must(main.eraser.Order(t.Context(), request))
+	main.mark(main)
+	w.meet(main) // It fails if the machine keeps writing.
+	equal(t, "the officer complained of", main.get(id).Values["VeCanBo"], "minh")
+	equal(t, "exposed records", enginetest.Must(main.Marking()).Exposed, 0)
+}
+
+func TestALostMachineCopiesAndErasesNothing(t *testing.T) {
+	w, main := newWorld(t)
+	safe := w.laptop("safe")
+	main.complain("one")
+	main.mark(safe)
+	w.lose(safe)
+	w.meet(main, safe)
+	equal(t, "orders", len(enginetest.Must(safe.eraser.Orders())), 0)
+}
+
+func TestAnUnmarkedMachineHandsOnAKeyThatNoReaderHas(t *testing.T) {
+	for how, want := range map[string]any{"replaced": "one", "begun again": nil} {
+		t.Run(how, func(t *testing.T) {
+			w, main := newWorld(t)
+			old, successor, away := w.laptop("old"), w.laptop("successor"), w.laptop("away")
+			main.mark(old)
+			w.meet(main, old, successor, away)
+			id := away.complain("one")
+			if how == "replaced" {
+				old.mark(successor)
+				w.meet(main, old, successor)
+				check(t, successor.Unmark(t.Context(), admin, old.id))
+				w.meet(main, old, successor)
+			} else {
+				w.lose(old)
+				main.mark(successor)
+				w.meet(main, old, successor)
+				clear(w.lost)
+			}
+			w.meet(main, old, successor, away)
+			equal(t, "at the successor", successor.text(id), want)
+			equal(t, "locked at the old machine", old.get(id).Locked, true)
+		})
+	}
 }
 
 func TestReadableValuesStayWhileAFileIsMissing(t *testing.T) {

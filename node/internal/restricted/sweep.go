@@ -70,7 +70,7 @@ func (v *Vault) registers() (all []*schema.Collection) {
 func (v *Vault) Sweep(ctx context.Context) (err error) {
 	v.mu.Lock()
 	err = v.refresh()
-	marked := v.own().Marks.has(v.self())
+	marked := v.own().Marks.has(v.self()) && !v.isLost(v.cfg.Self.Claims.Device) // A lost one's copies don't count.
 	v.mu.Unlock()
 	if err != nil || !marked {
 		return err
