@@ -72,8 +72,10 @@ func (o *office) view(n *enginetest.Node) *engine.View {
 }
 
 func (o *office) waiting() (names []string) {
-	for _, m := range enginetest.Must(o.service(o.box).Waiting(o.petition)) {
-		names = append(names, m.Name)
+	for _, status := range enginetest.Must(o.service(o.box).Statuses()) {
+		for _, m := range status.Waiting {
+			names = append(names, m.Name)
+		}
 	}
 	return names
 }

@@ -202,18 +202,3 @@ func (s *Service) Statuses() (all []Status, err error) {
 	}
 	return all, err
 }
-
-// Waiting returns the machines that aren't known to have obeyed every order about a record.
-func (s *Service) Waiting(record crdt.RecordID) (waiting []Machine, err error) {
-	statuses, err := s.Statuses()
-	for _, status := range statuses {
-		for _, rule := range status.Rules {
-			for _, m := range status.Waiting {
-				if rule.Record == record && !slices.Contains(waiting, m) {
-					waiting = append(waiting, m)
-				}
-			}
-		}
-	}
-	return waiting, err
-}
