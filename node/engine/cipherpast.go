@@ -260,7 +260,9 @@ func (k copier) replaceFiles(copies map[string]string) error {
 }
 
 // keepsPast reports whether the record's FieldPast takes values. It doesn't once the record was erased for good.
-func (x *reader) keepsPast() bool { return !slices.Contains(x.engine.rules.Closed(x.record), FieldPast) }
+func (x *reader) keepsPast() bool {
+	return !slices.Contains(x.engine.rules.Closed(x.record), FieldPast)
+}
 
 // copyPast adds to FieldPast the exposed operations that it lacks.
 func (k copier) copyPast() error {

@@ -229,6 +229,8 @@ type Held struct {
 	Values  map[string]any
 	Deleted bool
 	Erased  []string // the fields that were erased for good
+	// Encrypted are the fields with an encrypted value, which Values leaves out.
+	Encrypted []*schema.Field
 }
 
 // EachHeld calls f with every record of a collection in a scope, or in all scopes if that is empty. It includes the
@@ -277,7 +279,7 @@ func (e *Engine) readHeld(tx *store.Tx, c *schema.Collection, r *crdt.Record) (H
 	seen, err := version(r)
 	return Held{
 		ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Version: seen, Values: read.Values, Deleted: !read.Shown(),
-		Erased: e.closedFields(c, r),
+		Erased: e.closedFields(c, r), Encrypted: encryptedFields(c, r),
 	}, errors.Join(err, x.err)
 }
 

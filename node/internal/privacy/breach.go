@@ -107,7 +107,7 @@ func (t *tally) addRegister(s *Service, c *schema.Collection, scopes []crdt.Scop
 		}
 		t.addPeople(r)
 		for _, f := range personal {
-			filled[f.Name] = filled[f.Name] || r.Values[f.Name] != nil
+			filled[f.Name] = filled[f.Name] || r.Values[f.Name] != nil || r.isEncrypted(f)
 			if files, _ := r.Values[f.Name].([]string); f.Type == schema.Files {
 				held.Files += len(files)
 			}

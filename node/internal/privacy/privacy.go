@@ -12,6 +12,7 @@ package privacy
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"sync"
 	"time"
@@ -76,6 +77,10 @@ func (r record) text(field string) string {
 }
 
 func (r record) restricted() bool { return r.c.IsSecret(r.Values) }
+
+func (r record) isEncrypted(f *schema.Field) bool {
+	return slices.ContainsFunc(r.Encrypted, func(other *schema.Field) bool { return other.ID == f.ID })
+}
 
 // unfinished reports whether the record's work isn't done. Deleting it doesn't finish it, since that can be undone.
 func (r record) unfinished() bool {

@@ -2,17 +2,20 @@ package restricted
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/privacy"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -77,6 +80,24 @@ func TestNoTaskIsMadeFromALockedComplaint(t *testing.T) {
 	values := map[string]any{"NoiDung": "look into it", "TuPhanAnh": id.String()}
 	_, err := office.Complete(t.Context(), tasks, engine.Change{Collection: tasks.ID, Values: values})
 	equal(t, "the task", err, engine.ErrLocked)
+}
+
+func TestALostMachinesReportNamesTheKindsOfEncryptedData(t *testing.T) {
+	_, main := newWorld(t)
+	main.mark(main)
+	main.complain("one")
+	reporter := privacy.New(privacy.Config{
+		Engine: main.engine.Engine, Pack: func() *schema.Pack { return nodetest.Pack(t) }, Erasures: main.eraser,
+		Machine: func(crdt.Device) (privacy.MachineFacts, bool) {
+			return privacy.MachineFacts{Scopes: []crdt.Scope{scope}, LostMS: math.MaxInt64}, true
+		},
+		Now: nodetest.Now,
+	})
+	var kinds []string
+	for _, kind := range enginetest.Must(reporter.Report(main.id)).Registers[0].Kinds {
+		kinds = append(kinds, kind.EN)
+	}
+	equal(t, "the kinds of data", kinds, []string{"Sender", "Content"})
 }
 
 func TestListsKeepAnEncryptedComplaintFromTheAccusedLeader(t *testing.T) {
