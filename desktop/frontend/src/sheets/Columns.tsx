@@ -6,6 +6,7 @@ import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, listOf } from '../schema/fields'
 import { Table, type Column } from '../ui/Table'
+import { FieldChooser } from './FieldChooser'
 import { Converted } from './Outcome'
 import css from './sheets.module.css'
 
@@ -102,28 +103,19 @@ const isDoubtful = ({ by, field, unknown }: PreviewColumn, { words }: Choices) =
 
 /** The field that a column goes into, and the questions about it. */
 function Target({ column, ...props }: Props & { column: PreviewColumn }) {
-  const { t, label } = useWords()
+  const { t } = useWords()
   const { collection, preview, choices, choose } = props
   const { letter, heading, field } = column
   const codes = useCodes(props, field)
   const mean = (word: string, code: string) =>
     choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
-  const options = (answers: boolean) =>
-    collection.fields
-      .filter(({ answer = false }) => answer === answers)
-      .map((known) => ({ value: known.name, label: label(known.label) }))
   return (
     <>
-      <NativeSelect
-        size="xs"
-        aria-label={t('sheets.fieldOf', { column: heading })}
-        data={[
-          { value: '', label: t('sheets.skip') },
-          ...options(false),
-          ...(collection.answers === undefined ? [] : [{ group: t('answers.title'), items: options(true) }]),
-        ]}
+      <FieldChooser
+        collection={collection}
+        heading={heading}
         value={choices.columns?.[letter] ?? field}
-        onChange={(e) => choose({ ...choices, columns: { ...choices.columns, [letter]: e.currentTarget.value } })}
+        onChange={(name) => choose({ ...choices, columns: { ...choices.columns, [letter]: name } })}
       />
       {column.by === 'content' && <small>{t('sheets.guessed')}</small>}
       {field !== '' && preview.columns.some((other) => other !== column && other.field === field) && (
