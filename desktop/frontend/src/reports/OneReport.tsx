@@ -140,6 +140,7 @@ function PeriodicFacts({ kind, report }: PeriodicProps) {
       <span>{showPeriod(report)}</span>
       {now !== null && report.to >= officeDay(now) && <b>{t('reports.periodic.running')}</b>}
       {kind === 'dossiers' && <span>{t('reports.periodic.compare')}</span>}
+      {kind === 'dossiers' && <span>{t('reports.periodic.twice')}</span>}
     </p>
   )
 }
