@@ -325,16 +325,23 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		if creating && values[name] == nil {
 			continue
 		}
+		anew := c.Anew || isAmountPaid(collection, name, t.before.Values, values)
 		if secret.cipher != nil && collection.Encrypts(f) && values[name] != nil {
-			err = w.writeEncrypted(secret, t, f, values[name], seen, c.Anew)
+			err = w.writeEncrypted(secret, t, f, values[name], seen, anew)
 		} else {
-			err = w.write(t, f, values[name], seen, c.Anew)
+			err = w.write(t, f, values[name], seen, anew)
 		}
 		if err != nil {
 			return id, err
 		}
 	}
 	return id, nil
+}
+
+// isAmountPaid reports whether a field is the amount in a save that records a fee's payment. It is written even if it
+// is unchanged, so that it conflicts with an amount that another machine has entered meanwhile.
+func isAmountPaid(c *schema.Collection, field string, before, values map[string]any) bool {
+	return c.Fee != nil && field == c.Fee.Amount && before[c.Fee.Paid] == nil && values[c.Fee.Paid] != nil
 }
 
 func (w *writer) write(t *touched, f *schema.Field, value any, seen []crdt.Pos, anew bool) error {

@@ -291,6 +291,7 @@ func (l *List) Get(code string) (*Procedure, bool, error) {
 // portal is a line of the other files.
 type portal struct {
 	Code, Name, Field, Fee, Result, Source string
+	Short                                  string
 	Term                                   *Term
 	Papers                                 []struct{ Name, Case string }
 	PapersIncomplete                       bool `json:"papers_incomplete"`
@@ -305,9 +306,14 @@ func (e *entry) read() (*Procedure, error) {
 		return nil, fmt.Errorf("read procedure %s: %w", e.code, err)
 	}
 	p := &Procedure{
-		Code: raw.Code, Name: raw.Name, Field: raw.Field, Term: raw.Term, Result: raw.Result,
+		Code: raw.Code, Name: raw.Name, Short: raw.Short, Field: raw.Field, Term: raw.Term, Result: raw.Result,
 		Source: map[string]string{"default": raw.Source}, PapersIncomplete: raw.PapersIncomplete,
 	}
+	pack, err := packs.Commune()
+	if err != nil {
+		return nil, err
+	}
+	p.Asks = asksOf(pack, p.Code)
 	if raw.Fee != "" {
 		p.Fees = []Fee{{Text: raw.Fee}}
 	}

@@ -248,3 +248,11 @@ func TestFeeFollowsFromProcedureAndAnswers(t *testing.T) {
 	want(12000, "2.000635", values{"SoBan": int64(3)})
 	want(unknown, death, values{"NgayMat": "2026-01-01"})
 }
+
+func TestHouseholdsAreAskedTheSameAsOrganizationsForAFirstLandTitle(t *testing.T) {
+	desk, _ := deskOf(t)
+	household := enginetest.Must(desk.Procedure("1.013978"))
+	enginetest.Equal(t, "the number of questions", len(household.Asks), 8)
+	enginetest.Equal(t, "the questions", household.Asks, enginetest.Must(desk.Procedure("1.012753")).Asks)
+	enginetest.Equal(t, "the short name", household.Short, "Cấp sổ đỏ lần đầu")
+}

@@ -80,3 +80,22 @@ func TestCountMarksRepeatedAndConflictingPayments(t *testing.T) {
 	enginetest.Equal(t, "repeats", repeats, []string{"", entry, ""})
 	enginetest.Equal(t, "conflicts", conflicts, []bool{false, false, true})
 }
+
+func TestCountMarksAPaymentWhoseAmountWasChangedElsewhere(t *testing.T) {
+	pack, world := enginetest.Pack(t), enginetest.New(t)
+	box, laptop := world.Box("00001"), world.Laptop("00001")
+	id := box.Create("dossiers", map[string]any{"MaTTHC": "2.000635", "ChuHoSo": "Lò Thị Mai", "Phi": int64(8000)})
+	world.Sync(box, laptop)
+	box.Edit("dossiers", id, map[string]any{"Phi": int64(8000), "NgayThuPhi": enginetest.Start.UnixMilli()})
+	laptop.Edit("dossiers", id, map[string]any{"Phi": int64(16000)})
+	world.Sync(box, laptop)
+
+	service := &Service{Pack: func() *schema.Pack { return pack }}
+	conflicts := func() bool {
+		cash := enginetest.Must(service.Count(t.Context(), route.Caller{Records: box}, &Period{From: "2026-11-23"}))
+		return cash.Payments[0].Conflict
+	}
+	enginetest.Equal(t, "a conflict", conflicts(), true)
+	box.Edit("dossiers", id, map[string]any{"Phi": int64(8000)})
+	enginetest.Equal(t, "a conflict after an officer has chosen", conflicts(), false)
+}

@@ -328,7 +328,7 @@ collections:
          hint: {vi: "Nơi người dân đã nộp, nếu không phải ở đây", en: "Where the citizen handed it in, if it wasn't here"}}
       - {id: 34, name: NgayDenCoQuanGiaiQuyet, label: {vi: Đến cơ quan giải quyết ngày, en: Came to the competent office}, type: datetime, policy: review}
       - {id: 35, name: GiaoCho, label: {vi: Giao cho, en: Given to}, type: text, list: CanBo, max: 64, filter: true, policy: lww}
-      - {id: 36, name: Phi, label: {vi: "Phí, lệ phí (đồng)", en: Fee (đồng)}, type: integer, policy: lww,
+      - {id: 36, name: Phi, label: {vi: "Phí, lệ phí (đồng)", en: Fee (đồng)}, type: integer, policy: review,
          hint: {vi: "0 là miễn phí", en: "0: free of charge"}}
       - {id: 37, name: ThoiHan, label: {vi: Thời hạn theo quy định, en: Term}, type: text, max: 100, policy: lww,
          hint: {vi: "Như quy định lúc tiếp nhận, ví dụ 3 ngày làm việc", en: "As it was at the receipt, in Vietnamese"}}
@@ -433,7 +433,7 @@ collections:
       - {id: 144, name: TenDuongSu, label: {vi: "Họ tên người hưởng, đương sự", en: Name of the person concerned},
          type: text, person: true, answer: true}
       - {id: 145, name: SoDinhDanhDuongSu,
-         label: {vi: "Số định danh người hưởng, đương sự", en: Identity number of the person concerned}, type: text,
+         label: {vi: Số định danh của đương sự, en: Identity number of the person concerned}, type: text,
          max: 64, answer: true}
       - {id: 146, name: NgaySinhDuongSu,
          label: {vi: "Ngày sinh người hưởng, đương sự", en: Date of birth of the person concerned}, type: date,
@@ -703,7 +703,17 @@ collections:
             - {id: owner_name, field: TenChuNha, required: true}
             - {id: dispute, field: TranhChap, label: "Nhà, đất có tranh chấp không", required: true}
             - {id: purpose, field: MucDich, label: Để đăng ký thường trú hay tạm trú, required: true}
-        "1.012753": # Cấp sổ lần đầu
+        "1.012753": # Cấp sổ lần đầu cho tổ chức
+          questions:
+            - {id: map_sheet, field: SoToBanDo}
+            - {id: plot_number, field: SoThua}
+            - {id: plot_address, field: DiaChiNhaDat, label: Địa chỉ thửa đất, required: true}
+            - {id: area_m2, field: DienTich, required: true}
+            - {id: land_use, field: DatDangDung, label: Đang dùng vào việc gì, required: true}
+            - {id: land_origin, field: NguonGocDat, required: true}
+            - {id: used_since, field: DungDatTu, label: Dùng từ khi nào, required: true}
+            - {id: assets, field: TaiSanTrenDat}
+        "1.013978": # Cấp sổ lần đầu cho hộ gia đình, cá nhân
           questions:
             - {id: map_sheet, field: SoToBanDo}
             - {id: plot_number, field: SoThua}
@@ -872,7 +882,7 @@ collections:
         severity: flag
         advisory: true
         message:
-          vi: "cần đủ 12 chữ số; nếu không có, hãy ghi “không có”"
+          vi: "phải có đủ 12 chữ số; nếu không có, hãy ghi “không có”"
           en: "should have 12 digits; if there is none, write “không có”"
       - id: measure
         each: [DienTich, CachTruong]

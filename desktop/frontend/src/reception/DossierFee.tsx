@@ -101,8 +101,11 @@ function FeeDialog({ collection, record: current, fields, preview, paying, close
       at: text(fields.paid) || new Date(now ?? 0).toISOString(),
       officer: text(fields.officer) || (officer ?? ''),
     }
-    const changed = Object.entries(feeValues(fields, draft, quoted, taken)).filter(
-      ([name, value]) => value !== (record.values[name] ?? null),
+    const values = feeValues(fields, draft, quoted, taken)
+    // A payment carries its amount, so that it conflicts with a change of the fee on another machine.
+    const pays = text(fields.paid) === '' && values[fields.paid] !== null
+    const changed = Object.entries(values).filter(
+      ([name, value]) => value !== (record.values[name] ?? null) || (pays && name === fields.amount),
     )
     if (changed.length === 0) close()
     else save.mutate(Object.fromEntries(changed))

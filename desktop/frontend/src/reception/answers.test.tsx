@@ -185,10 +185,11 @@ async function editFee(values: Values, button: string) {
   }
 }
 
-it('records a payment without writing the fee again', async () => {
+it('records a payment with the amount that was paid', async () => {
   const save = await editFee({ Phi: 8000 }, 'Thu phí')
   await userEvent.type(screen.getByLabelText('Số biên lai điện tử'), '0042')
   expect(await save()).toEqual({
+    Phi: 8000,
     Luc: expect.stringMatching(/^2026-11-23/) as string,
     Thu: 'Lò Thị Hòa',
     BienLai: '0042',
