@@ -13,6 +13,7 @@ import { ConflictPanel } from '../record/ConflictPanel'
 import { FilesPanel } from '../record/FilesPanel'
 import { HistoryPanel } from '../record/HistoryPanel'
 import { Links } from '../record/Links'
+import { useProcedure } from '../record/MissingPapers'
 import { useTakeStep } from '../record/NextSteps'
 import shared from '../record/record.module.css'
 import type { CollectionProps } from '../record/RecordPage'
@@ -39,8 +40,10 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
   const step = useTakeStep(dossier)
   const take = (move: Move) => step.take(prepared(move, record))
   const code = findField(collection, fields.code)
-  const procedure =
-    textOf(record, fields.what) || (code && valueText(schema, code, record.values[code.name], language, t))
+  const name = textOf(record, fields.what) || (code && valueText(schema, code, record.values[code.name], language, t))
+  const listed = useProcedure(textOf(record, fields.code))
+  // What an officer wrote in her own words is not shortened.
+  const procedure = listed !== null && listed.name === name ? listed.short || name : name
   return (
     <Page
       title={record.title}
@@ -103,7 +106,7 @@ function Lead({ record }: { record: Rec }) {
     textOf(record, fields.number),
     official === '' ? t('dossier.noOfficialCode') : t('dossier.officialCode', { code: official }),
     received !== null && t('dossier.received', { at: when(received) }),
-    due !== null && t('dossier.promised', { at: deadline(due) }),
+    due !== null && t('dossier.promised', { by: deadline(due) }),
   ]
     .filter(Boolean)
     .join(' · ')

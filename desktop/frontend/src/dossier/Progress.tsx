@@ -62,9 +62,8 @@ function useStages({ schema, collection, record }: DossierProps): Stage[] {
   const at = (field: string, words?: 'since' | 'complete' | 'before') => {
     const ms = momentOf(record, field)
     if (ms === null) return null
-    return words === undefined
-      ? when(ms)
-      : t(`dossier.stage.${words}`, { at: (words === 'before' ? deadline : when)(ms) })
+    if (words === 'before') return deadline(ms)
+    return words === undefined ? when(ms) : t(`dossier.stage.${words}`, { at: when(ms) })
   }
   const stage = (
     id: 'received' | 'papers' | 'work' | 'sign' | 'finished' | 'handOver',

@@ -17,8 +17,9 @@ export function Story({ schema, collection, record }: DossierProps) {
       <Loaded query={history}>
         {({ saves, next, older }) => (
           <ol className={css.story}>
-            {saves.map((save) => {
-              const { sentence, consequences } = sentenceOf({ schema, collection, t, language }, save)
+            {saves.map((save, i) => {
+              const earlier = saves.slice(i + 1)
+              const { sentence, consequences } = sentenceOf({ schema, collection, t, language, earlier }, save)
               return (
                 <li key={save.id}>
                   <time title={showMoment(save.at_ms)}>{when(save.at_ms)}</time>

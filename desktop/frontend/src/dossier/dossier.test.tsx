@@ -2,7 +2,8 @@ import { screen, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../api/client'
-import type { Cell, Collection, Field, Move, Rec, Saved, TakenStep, Values, Wrote } from '../api/types'
+import type { Cell, Collection, Field, Move, Procedure, Rec, Saved, TakenStep, Values, Wrote } from '../api/types'
+import type { FeeFields } from '../reception/payment'
 import { boat, boats, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { fields, papersOf, punctuality, statuses } from './dossier'
@@ -19,6 +20,7 @@ const types: Record<string, Field['type']> = {
 const collection: Collection = {
   ...boats,
   title: 'ChuHoSo',
+  fee: { amount: 'Phi', paid: fields.feePaid, officer: '', receipt: '', exemption: '' } as FeeFields,
   person: { name: 'ChuHoSo', number: '', phone: fields.phone, address: '', email: '', born: '' },
   answers: {
     lines: fields.said,
@@ -131,13 +133,25 @@ it('tells the history in sentences', async () => {
   const save = (id: string, wrote: Partial<Wrote>[], taken?: TakenStep) =>
     ({ id, officer: 'Hoa', at_ms: 0, step: taken, wrote: wrote.map((w) => ({ replaced: [], lost: 0, ...w })) }) as Saved
   const saves = [
+    save('9', [], step('', 'Chuyển trạng thái', 'Hoa', { back: true })),
+    save('8', [{ field: 'ChuHoSo', value: 'Mai', replaced: [{ value: 'Mài' }] as Wrote['replaced'] }]),
+    save('7', [{ field: 'Phi', value: 9000 }]),
+    save('6', [{ field: fields.feePaid, value: '2026-11-23T03:00:00Z' }]),
+    save('5', [{ field: 'Phi', value: 8000 }]),
     save('4', [], step('hand-over', 'Trả kết quả', 'Hoa', { back: true, note: 'Nhầm người' })),
     save('3', [], step('assign', 'Phân công', 'Hoa', { to: 'Sơn' })),
     save('2', [{ what: 'written', field: fields.phone, value: '0912000118', lost: 1 }]),
     save('1', [{ what: 'created' }]),
   ]
   await open(dossier({}), { history: () => Promise.resolve({ saves, total: 4, next: null, older: false, damaged: 0 }) })
-  for (const sentence of ['Thu hồi bước “Trả kết quả”: Nhầm người', 'Giao cho Sơn', 'Sửa số điện thoại'])
+  for (const sentence of [
+    'Thu hồi bước “Trả kết quả”: Nhầm người',
+    'Giao cho Sơn',
+    'Sửa số điện thoại',
+    'Thu phí 8.000 đ',
+    'Sửa chuHoSo từ “Mài” thành “Mai”',
+    'Thu hồi lần đổi trạng thái',
+  ])
     await screen.findByText(sentence)
 })
 
@@ -160,4 +174,27 @@ it('prints a control slip with a row for each handover, judged by the first prom
     '1. Giao: Páo2. Nhận: 26/11/2026 10:00Quá hạnKý duyệt',
   ])
   expect(punctuality(record, Date.parse('2026-11-25T09:00:00Z'))).toBe('onTime')
+})
+
+it.each([
+  ['2', 1],
+  ['3', 0],
+  ['7', 0],
+  ['8', 0],
+])('lists open questions unless dropped: status %s', async (status, notes) => {
+  await open(dossier({ [fields.code]: '1.001193', [fields.said]: ['Họ tên mẹ: để sau'], [fields.status]: status }))
+  await screen.findByRole('button', { name: 'Ghi câu trả lời' })
+  expect(screen.queryAllByText('Còn phải hỏi')).toHaveLength(notes)
+})
+
+it('heads the page with the short name of the procedure', async () => {
+  const procedure = () => Promise.resolve({ name: 'Đăng ký khai sinh', short: 'Khai sinh' } as Procedure)
+  await open(dossier({ [fields.code]: '1.001193' }), { procedure })
+  await screen.findByRole('heading', { level: 1, name: /Thử ?· Khai sinh$/ })
+})
+
+it('gives no hour for a due date that has none', async () => {
+  await open(dossier({ [fields.due]: '2026-11-30T23:59:00+07:00' }))
+  screen.getByText(/hẹn trong ngày 30\/11\/2026/)
+  expect(screen.queryByText(/trước 23:59/)).toBeNull()
 })

@@ -79,3 +79,6 @@ export function punctuality(record: Rec, atMs: number): 'early' | 'onTime' | 'la
   const wholeDay = officeDay(due - 1) !== officeDay(due) // a deadline of 00:00 ends with its day
   return atMs <= due || (wholeDay && officeDay(atMs) === officeDay(due)) ? 'onTime' : 'late'
 }
+
+/** Matches the end of a written deadline that stands for its whole day. */
+export const noHour = / (00:00|23:59)$/

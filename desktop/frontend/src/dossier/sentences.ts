@@ -1,13 +1,15 @@
 // One save of a dossier, told in a plain sentence.
 import type { Saved, Wrote } from '../api/types'
+import { showCount } from '../format/number'
 import { pick, type Language, type Translate } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { saidText, stepSentence } from '../record/said'
 import { findField } from '../schema/fields'
 import { states } from '../submit/state'
-import { fields, statuses } from './dossier'
+import { fields, noHour, statuses } from './dossier'
 
-type Context = CollectionProps & { t: Translate; language: Language }
+/** `earlier` holds the saves before the one that is told, newest first. */
+type Context = CollectionProps & { t: Translate; language: Language; earlier: Saved[] }
 
 /** These follow from other fields, which say it better. */
 const derived: string[] = [fields.said, 'CachTinhHan', 'ThoiHan']
@@ -27,7 +29,7 @@ export function sentenceOf(context: Context, save: Saved): { sentence: string; c
   const consequences = [
     missing !== null && pauses && t('dossier.story.missing', { what: lowerFirst(missing) }),
     pauses && t('dossier.story.paused'),
-    due !== null && t('dossier.story.due', { at: due }),
+    due !== null && t('dossier.story.due', { at: due.replace(noHour, '') }),
     save.wrote.some(({ hidden }) => hidden !== undefined) && t('dossier.story.hidden'),
   ].filter((part) => part !== false)
   return { sentence: mainSentence(context, save, written(fields.status)), consequences }
@@ -41,7 +43,7 @@ function mainSentence(context: Context, { step, wrote }: Saved, status: string |
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
   if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
   if (status !== null) return t('dossier.story.status', { what: status })
-  if (to(fields.feePaid)?.value) return t('dossier.story.paid')
+  if (to(fields.feePaid)?.value) return payment(context, wrote)
   for (const what of ['printed', 'attached', 'detached'] as const) {
     const name = String(did(what)?.value ?? '')
     if (did(what)) return t(`dossier.story.${what}`, { what: what === 'printed' ? lowerFirst(name) : name })
@@ -53,16 +55,30 @@ function mainSentence(context: Context, { step, wrote }: Saved, status: string |
   return edits(context, wrote)
 }
 
+/** The amount is the one that stood when it was paid, which a later correction doesn't change. */
+function payment({ collection, earlier, t, language }: Context, wrote: Wrote[]): string {
+  const amount = [...wrote, ...earlier.flatMap((save) => save.wrote)].find(
+    ({ field }) => field !== undefined && field === collection.fee?.amount,
+  )?.value
+  return typeof amount === 'number'
+    ? t('dossier.story.paidAmount', { amount: showCount(amount, language) })
+    : t('dossier.story.paid')
+}
+
 function added(wrote: Wrote | undefined): string[] {
   const before = wrote?.replaced.flatMap(({ value }) => (Array.isArray(value) ? value : [])) ?? []
   return Array.isArray(wrote?.value) ? wrote.value.filter((item) => !before.includes(item)) : []
 }
 
 function edits({ collection, t, language }: Context, wrote: Wrote[]): string {
-  const edited = wrote.flatMap(({ field = '', replaced, lost }) => {
+  const edited = wrote.flatMap(({ field = '', value: to, replaced, lost }) => {
     const known = derived.includes(field) ? undefined : findField(collection, field)
     const corrects = lost > 0 || replaced.some(({ value }) => value !== undefined && value !== null)
-    return known === undefined ? [] : [{ name: lowerFirst(pick(known.label, language)), corrects }]
+    if (known === undefined) return []
+    const what = lowerFirst(pick(known.label, language))
+    const from = replaced[0]?.value
+    const renames = field === collection.person?.name && typeof from === 'string' && typeof to === 'string'
+    return [{ name: renames ? t('dossier.story.fromTo', { what, from, to }) : what, corrects }]
   })
   if (edited.length === 0) return t('dossier.story.other')
   const named = edited

@@ -1,5 +1,7 @@
-import { showMoment, showSince } from '../format/time'
+import { showDay, showMoment, showSince } from '../format/time'
+import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
+import { noHour } from './dossier'
 
 /** Words a moment as briefly as today allows, such as "8:40" or "8:40, 5/11". */
 export function useWhen(): (ms: number) => string {
@@ -7,8 +9,12 @@ export function useWhen(): (ms: number) => string {
   return (ms) => (now === null ? showMoment(ms) : showSince(ms, now))
 }
 
-/** As useWhen, for a deadline. One of 00:00 is a day without an hour, and ends with that day. */
+/** Words a deadline, such as "trước 8:40, 5/11". One of 00:00 or 23:59 is a day without an hour. */
 export function useDeadline(): (ms: number) => string {
+  const { t } = useWords()
   const when = useWhen()
-  return (ms) => when(showMoment(ms).endsWith('00:00') ? ms + 86_399_999 : ms)
+  return (ms) =>
+    noHour.test(showMoment(ms))
+      ? t('dossier.stage.onDay', { day: showDay(ms) })
+      : t('dossier.stage.before', { at: when(ms) })
 }

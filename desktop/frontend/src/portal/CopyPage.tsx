@@ -5,6 +5,7 @@ import { useState } from 'react'
 import { useRecord, useToday } from '../api/queries'
 import type { Schema, Task } from '../api/types'
 import { Link, paths } from '../app/router'
+import { isDropped } from '../dossier/dossier'
 import { useWords } from '../i18n'
 import { openAnswers } from '../reception/answers'
 import { underWay } from '../submit/state'
@@ -89,7 +90,7 @@ function Dossier({ schema, which, order, more, pass }: DossierProps) {
   const collection = schema.collections.find(({ id }) => id === which.collection)
   if (error !== null) return <ProblemNote error={error} />
   if (record === undefined || collection === undefined) return <Reading />
-  const open = openAnswers(collection, record).map(({ label }) => label)
+  const open = isDropped(record) ? [] : openAnswers(collection, record).map(({ label }) => label)
   const says = (name: string | null) => (name === null ? '' : String(record.values[name] ?? ''))
   const asked = collection.fields.find(({ label_of }) => label_of !== null)?.name ?? null
   return (

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { useSaveValues, useSchema } from '../api/queries'
 import type { Collection, Rec } from '../api/types'
 import { useNotice } from '../app/notices'
+import { isDropped } from '../dossier/dossier'
 import { codeText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
@@ -36,7 +37,7 @@ export function DossierAnswers({ collection, record, readOnly }: Props) {
   const questions = questionsIn(collection, record.values)
   const unread = unreadLines(collection, record.values)
   if (schema === undefined || questions.length + unread.length === 0) return null
-  const open = openAnswers(collection, record)
+  const open = isDropped(record) ? [] : openAnswers(collection, record)
   const answered = questions.filter(({ field }) => typedAnswer(field, record.values) !== '')
   const warningsOn = ({ field }: Question) =>
     record.flags.filter(({ fields }) => fields[0] === field.name || fields[0] === field.year)

@@ -8,6 +8,7 @@ import { useNotice } from '../app/notices'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { FormDialog } from '../ui/Form'
+import { takeBackTitle } from './said'
 
 type Last = NonNullable<Rec['take_back']>
 
@@ -27,19 +28,19 @@ export function TakeBackButton({ record }: { record: Rec }) {
 
 /** `title` is null if the officer has no step to take back. `dialog` has to be drawn. */
 export function useTakeBack(record: Rec) {
-  const { t, label } = useWords()
+  const { t, language } = useWords()
   // The dialog keeps to the step that it was opened for, even if a colleague takes another one meanwhile.
   const [chosen, setChosen] = useState<Last | null>(null)
   const last = record.take_back
   return {
-    title: last === undefined ? null : t('takeBack.title', { step: label(last.step.label) }),
+    title: last === undefined ? null : takeBackTitle(last.step, t, language),
     ask: () => setChosen(last ?? null),
     dialog: chosen && <TakeBackDialog record={record} last={chosen} close={() => setChosen(null)} />,
   }
 }
 
 function TakeBackDialog({ record, last: { id, step }, close }: { record: Rec; last: Last; close: () => void }) {
-  const { t, label } = useWords()
+  const { t, language } = useWords()
   const api = useApi()
   const accept = useAcceptRecord()
   const notice = useNotice()
@@ -56,7 +57,7 @@ function TakeBackDialog({ record, last: { id, step }, close }: { record: Rec; la
   const given = reason.trim() !== ''
   return (
     <FormDialog
-      title={t('takeBack.title', { step: label(step.label) })}
+      title={takeBackTitle(step, t, language)}
       onClose={close}
       onSubmit={() => (given ? takeBack.mutate() : setTried(true))}
       mutation={takeBack}

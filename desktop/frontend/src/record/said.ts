@@ -18,8 +18,14 @@ export function saidText(
 }
 
 /** A step in one sentence, with whom it gave the record to and why it was taken, or taken back. */
-export function stepSentence({ label, to, note, back }: TakenStep, t: Translate, language: Language): string {
-  const step = pick(label, language)
-  const what = back === true ? t('takeBack.title', { step }) : to === undefined ? step : t('dossier.givenTo', { to })
+export function stepSentence(step: TakenStep, t: Translate, language: Language): string {
+  const { label, to, note, back } = step
+  const taken = to === undefined ? pick(label, language) : t('dossier.givenTo', { to })
+  const what = back === true ? takeBackTitle(step, t, language) : taken
   return note === undefined ? what : `${what}: ${note}`
+}
+
+/** A change of status without a move has no name to quote. */
+export function takeBackTitle({ move, label }: TakenStep, t: Translate, language: Language): string {
+  return move === '' ? t('takeBack.status') : t('takeBack.title', { step: pick(label, language) })
 }
