@@ -213,6 +213,8 @@ export const en: typeof vi = {
     notFound: 'This record is not on this device.',
     nothingChanged: 'Nothing has changed that could be saved.',
     untitled: '(no content yet)',
+    untitledEncrypted: '(encrypted)',
+    untitledErased: '(personal data erased)',
     moreFields: 'More details',
     moreFilled: '({{n}} filled in)',
   },

@@ -209,6 +209,8 @@ export const vi = {
     notFound: 'Không tìm thấy mục này trên máy này.',
     nothingChanged: 'Chưa có gì thay đổi để lưu.',
     untitled: '(chưa có nội dung)',
+    untitledEncrypted: '(đã mã hóa)',
+    untitledErased: '(đã xóa dữ liệu cá nhân)',
     moreFields: 'Thông tin khác',
     moreFilled: '(đã điền {{n}} ô)',
   },

@@ -51,6 +51,14 @@ describe('a list', () => {
     expect(screen.getAllByText('TH 7-1/2026')).toHaveLength(2)
   })
 
+  it('says why an encrypted or an erased record shows no content', async () => {
+    const items = [boat({ Ten: null }, { id: 'a', locked: true }), boat({ Ten: null }, { id: 'b', erased: ['Ten'] })]
+    const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms })
+    await draw(page, { api: fakeApi({ search }) })
+    expect(await screen.findByText('(đã mã hóa)')).toBeDefined()
+    expect(screen.getByText('(đã xóa dữ liệu cá nhân)')).toBeDefined()
+  })
+
   it('opens on unfinished work, the urgent first and once, with seven controls', async () => {
     const fields = boats.fields.map((field) => (field.name === 'GioRoi' ? { ...field, sortable: true } : field))
     const work = { ...boats, fields, due: 'GioRoi', urgent: 'CoDen', assigned: 'Hang' }

@@ -49,6 +49,11 @@ export function RecordTable({ schema, collection, records, sort, onSort, onOpen,
 
 const isUrgent = ({ task }: Rec) => task?.urgent === true && task.due?.done !== true
 
+function whyUntitled({ locked, erased }: Rec) {
+  if (locked === true) return 'record.untitledEncrypted'
+  return (erased?.length ?? 0) > 0 ? 'record.untitledErased' : 'record.untitled'
+}
+
 const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 
 function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Column<Rec>[] {
@@ -81,7 +86,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
       primary: true,
       cell: (record) => (
         <span className={css.content}>
-          {record.damaged === true ? t('list.damaged') : (text(record, title) ?? t('record.untitled'))}
+          {record.damaged === true ? t('list.damaged') : (text(record, title) ?? t(whyUntitled(record)))}
         </span>
       ),
       detail: (record) => (
@@ -188,6 +193,7 @@ function NextStep({ schema, collection, record }: CollectionProps & { record: Re
     onDone: () => setTimeout(() => rowBelow.current?.focus()),
   })
   const next = record.task?.next as Move | null | undefined
+  if (record.locked === true) return null
   // Only a dossier has a step left when its work is done: handing over the result.
   if (!next || (record.task?.due?.done === true && !receives(collection))) return null
   return (
