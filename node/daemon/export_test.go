@@ -95,7 +95,7 @@ func (d *Daemon) ClaimsOf() identity.Claims { return d.self.Claims }
 
 // Neighbours is of how many machines the node takes sign-in codes.
 func (d *Daemon) Neighbours() int {
-	return len(signin.New(signin.Config{Self: d.self, Engine: d.engine}).Pairs())
+	return len(signin.New(signin.Config{Self: d.self, Engine: d.engine, IsMarked: d.vault.IsMarked}).Pairs())
 }
 
 // Letter is what stands on a commune's letter of invitation.

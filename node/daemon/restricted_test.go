@@ -144,11 +144,21 @@ func TestComplaintsAreReadableOnlyOnMarkedMachinesAndAtTheProvince(t *testing.T)
 	away.stop()
 	saveText(t, pc.Daemon, markerPublic)
 
+	codeAtMarked := "office/officers/" + pc.ask("GET", "session", nil)["officer"].(object)["id"].(string) + "/code"
+	forMarked := `{"device": "` + marked.ClaimsOf().Device.String() + `"}`
+	early := pc.ask("POST", codeAtMarked, object{"device": marked.ClaimsOf().Device.String()})["code"].(string)
+
 	mark := "restricted/machines/" + marked.ClaimsOf().Device.String()
 	marked.raw("PUT", mark, `{"marked": true, "password": "sai"}`)
 	marked.comesToSay("restricted", `"encrypts":false`)
 	marked.ask("PUT", mark, object{"marked": true, "password": founding().Password})
 	pc.comesToSay(old, `"locked":true`)
+	if answer := marked.raw("POST", "session", `{"code": "`+early+`"}`); !strings.Contains(answer, "unauthenticated") {
+		t.Errorf("the marked machine took a code from an unmarked PC: %s", answer)
+	}
+	if answer := pc.raw("POST", codeAtMarked, forMarked); !strings.Contains(answer, `"conflict"`) {
+		t.Errorf("an unmarked PC gave a code for the marked machine: %s", answer)
+	}
 	taken := pc.complain(markerAfter)
 	pc.comesToSay(taken, `"locked":true`, `"NoiDung":null`, `"TrangThai":"new"`)
 	marked.wantScan(taken, markerAfter)

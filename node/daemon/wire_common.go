@@ -74,6 +74,7 @@ func (d *Daemon) signInPart() part.Part {
 		Self: d.self, Engine: d.engine, Pack: d.Pack, Previous: d.previousAuth, OrLater: d.orLater, PageURL: d.URL,
 		IsMember: d.cluster.InGroup, Notices: d.noticeBoard(), Acts: d.acts(),
 		ConsoleUser: d.opts.Importer, Now: d.opts.Now, Rand: d.opts.Rand,
+		IsMarked: func(device crdt.Device) bool { return d.vault.IsMarked(device) },
 	})
 	return d.signIn.Part()
 }

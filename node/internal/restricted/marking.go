@@ -11,6 +11,9 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
+// IsMarked reports whether a machine of this office may read restricted records.
+func (v *Vault) IsMarked(device crdt.Device) bool { return v.marked.Load().has(device.String()) }
+
 // obstacle returns why an office's marks can't be changed from this machine, or nil.
 func (v *Vault) obstacle(o *office) error {
 	switch {

@@ -92,6 +92,8 @@ type Vault struct {
 	writing atomic.Pointer[ecdh.PublicKey]
 	private atomic.Pointer[map[keyID]*ecdh.PrivateKey]
 
+	marked atomic.Pointer[marks] // of this machine's own office; signing in reads it under a lock of its own
+
 	mu      sync.Mutex // guards offices
 	offices map[crdt.Scope]*office
 
@@ -103,6 +105,7 @@ type Vault struct {
 func Open(cfg Config) (*Vault, error) {
 	v := &Vault{cfg: cfg, offices: map[crdt.Scope]*office{}}
 	v.private.Store(&map[keyID]*ecdh.PrivateKey{})
+	v.marked.Store(&marks{})
 	cfg.Engine.UseCipher(v)
 	return v, v.refresh()
 }
@@ -158,6 +161,7 @@ func (v *Vault) refresh() error {
 	}
 	v.private.Store(&private)
 	v.active.Store(v.own().Marks.Version > 0)
+	v.marked.Store(&marks{Machines: slices.Clone(v.own().Marks.Machines)})
 	if err != nil {
 		return fmt.Errorf("read the keys to restricted records: %w", err)
 	}

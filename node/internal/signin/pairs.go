@@ -26,6 +26,12 @@ func (s *Service) isColleague(c identity.Claims) bool {
 	return !revoked && !s.cfg.Self.Directory.IsBlocked(c.Device) && c.Covers(scope)
 }
 
+// takesCodes reports whether one machine accepts the codes that another makes. Whoever owns a PC can make a code in a
+// leader's name, so a machine that reads restricted records trusts only its like and the main machine.
+func (s *Service) takesCodes(to, from identity.Claims) bool {
+	return !s.cfg.IsMarked(to.Device) || s.cfg.IsMarked(from.Device) || from.Role == identity.RoleBox
+}
+
 // pairTo returns the key with which this machine makes codes for another one.
 func (s *Service) pairTo(device string) (auth.Pair, error) {
 	self := s.cfg.Self
@@ -36,6 +42,11 @@ func (s *Service) pairTo(device string) (auth.Pair, error) {
 	claims, ok := self.Directory.ByDevice(id)
 	if !ok || !s.isColleague(claims) {
 		return auth.Pair{}, errNoMachine
+	}
+	if !s.takesCodes(claims, self.Claims) {
+		return auth.Pair{}, node.Errorf(node.Conflict,
+			"Máy đó đọc được hồ sơ hạn chế người xem. Hãy lấy mã cho nó trên máy chính hoặc một máy đã được đánh dấu.",
+			"that machine reads restricted records; get a code for it on the main machine or on a marked one")
 	}
 	if claims.NoiseKey == nil || self.Keys.Noise == nil {
 		return auth.Pair{}, node.Errorf(node.Unavailable,
@@ -51,7 +62,7 @@ func (s *Service) pairTo(device string) (auth.Pair, error) {
 func (s *Service) Pairs() (all []auth.Pair) {
 	self := s.cfg.Self
 	for _, c := range self.Directory.All() {
-		if !s.isColleague(c) || c.NoiseKey == nil {
+		if !s.isColleague(c) || !s.takesCodes(self.Claims, c) || c.NoiseKey == nil {
 			continue
 		}
 		for _, own := range []*ecdh.PrivateKey{self.Keys.Noise, self.Keys.NoiseBefore} {

@@ -49,6 +49,8 @@ type Config struct {
 	ConsoleUser string
 	// IsMember reports whether a device is one of this province's servers.
 	IsMember func(crdt.Device) bool
+	// IsMarked reports whether a machine of this office may read restricted records.
+	IsMarked func(crdt.Device) bool
 	Notices  *notices.Board
 	Acts     *acts.Log
 	Now      func() time.Time
@@ -194,7 +196,7 @@ func (s *Service) codesForOtherMachines(ctx context.Context, officer string) (Li
 	}
 	link := Link{Officer: who.Name}
 	for _, c := range s.cfg.Self.Directory.All() {
-		if !s.isColleague(c) || c.NoiseKey == nil {
+		if !s.isColleague(c) || !s.takesCodes(c, s.cfg.Self.Claims) || c.NoiseKey == nil {
 			continue
 		}
 		by := cmp.Or(cmdguard.OperatorOf(ctx).Name, s.cfg.ConsoleUser)
@@ -205,8 +207,9 @@ func (s *Service) codesForOtherMachines(ctx context.Context, officer string) (Li
 		link.Codes = append(link.Codes, MachineCode{Machine: c.Name, Code: code.Code})
 	}
 	if link.Codes == nil {
-		return link, node.Errorf(node.NotFound, "Văn phòng chưa có máy nào khác. Hãy thêm máy trước.",
-			"the office has no other machine yet; add one first")
+		return link, node.Errorf(node.NotFound,
+			"Chưa có máy nào khác nhận mã của máy này. Máy đã đánh dấu chỉ nhận mã của máy chính và các máy đã đánh dấu.",
+			"no other machine takes this one's codes; a marked machine takes only those of the main and the marked machines")
 	}
 	return link, nil
 }
