@@ -25,7 +25,6 @@ type inviteCmd struct {
 
 // Run invites another machine into the office, and waits until it has joined.
 func (i inviteCmd) Run(ctx context.Context, c *console) error {
-	answers := c.input()
 	for looks := 0; ; looks++ {
 		door, err := i.door(ctx, c)
 		mayPass := err != nil && node.CodeOf(err) != node.Forbidden
@@ -35,21 +34,7 @@ func (i inviteCmd) Run(ctx context.Context, c *console) error {
 		if err != nil {
 			return err
 		}
-		var last api.Invitation
-		err = door.Do(ctx, "invite", struct{}{}, func(line json.RawMessage) error {
-			var now api.Invitation
-			if err := json.Unmarshal(line, &now); err != nil {
-				return err
-			}
-			if err := i.tell(c, now); err != nil || now.State != "words" {
-				return err
-			}
-			same, err := c.sameWords(answers, now.Words)
-			if err != nil {
-				return err
-			}
-			return door.Do(ctx, "invite-words", daemon.WordsOrder{Same: same}, nil, &struct{}{})
-		}, &last)
+		last, err := i.follow(ctx, c, door.Do)
 		if err != nil {
 			return err
 		}
@@ -60,6 +45,94 @@ func (i inviteCmd) Run(ctx context.Context, c *console) error {
 			return err
 		}
 	}
+}
+
+// doJob is [client.Door.Do].
+type doJob func(ctx context.Context, job string, order any, told func(json.RawMessage) error, result any) error
+
+// follow starts an invitation, shows its states, and returns the last one. The other machine may hang up and return
+// with other words while a question is open, so an answer counts for the words that are shown when it is given.
+func (i inviteCmd) follow(ctx context.Context, c *console, do doJob) (api.Invitation, error) {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	var last api.Invitation
+	lines, ended := make(chan json.RawMessage), make(chan error, 1)
+	go func() {
+		ended <- do(ctx, "invite", struct{}{}, func(line json.RawMessage) error {
+			select {
+			case lines <- slices.Clone(line):
+				return nil
+			case <-ctx.Done():
+				return ctx.Err()
+			}
+		}, &last)
+	}()
+	question := wordsQuestion{console: c, input: c.input()}
+	for {
+		var err error
+		select {
+		case err := <-ended:
+			return last, err
+		case line := <-lines:
+			var now api.Invitation
+			if err = json.Unmarshal(line, &now); err == nil {
+				err = i.tell(c, now)
+				question.update(now)
+			}
+		case answer := <-question.answered:
+			question.answered = nil
+			if err = answer.err; err == nil && question.words != nil {
+				err = do(ctx, "invite-words", daemon.WordsOrder{Same: answer.same}, nil, &struct{}{})
+			}
+			if node.CodeOf(err) == node.Conflict { // The other machine has just hung up. The next state says so.
+				err = nil
+			}
+		}
+		if err != nil {
+			return api.Invitation{}, err
+		}
+	}
+}
+
+// wordsQuestion asks about an invitation's four words without blocking.
+type wordsQuestion struct {
+	console  *console
+	input    *bufio.Reader
+	words    []string         // those to compare now; nil if there are none
+	answered chan wordsAnswer // nil unless an answer is being read
+}
+
+type wordsAnswer struct {
+	same bool
+	err  error
+}
+
+// update withdraws words that no longer count, and asks about new ones.
+func (q *wordsQuestion) update(now api.Invitation) {
+	if now.State != "words" {
+		now.Words = nil
+	}
+	if slices.Equal(now.Words, q.words) {
+		return
+	}
+	if q.words != nil {
+		q.console.warn("Bốn từ ở trên không còn dùng nữa. Hãy chờ bốn từ mới.",
+			"The four words above no longer count. Wait for new ones.")
+	}
+	if q.words = now.Words; q.words == nil {
+		return
+	}
+	q.console.showWords(q.words)
+	if q.answered != nil {
+		q.console.promptYesOrNo()
+		return
+	}
+	answered := make(chan wordsAnswer, 1)
+	q.answered = answered
+	go func() { // A read that nobody answers is left to the end of the process.
+		same, err := q.console.yes(q.input)
+		answered <- wordsAnswer{same, err}
+	}()
 }
 
 // openingLook is how long a node is left alone that opens its port for others.
@@ -118,14 +191,21 @@ func (i inviteCmd) end(c *console, last api.Invitation) error {
 
 // sameWords asks whether another machine shows the same words.
 func (c *console) sameWords(answers *bufio.Reader, words []string) (bool, error) {
-	c.warn("\nBốn từ này có giống hệt trên máy kia không?\n\n    %s\n", "\nDoes the other machine show these same four words?\n\n    %s\n", strings.Join(words, "  ·  "))
+	c.showWords(words)
 	return c.yes(answers)
 }
+
+func (c *console) showWords(words []string) {
+	c.warn("\nBốn từ này có giống hệt trên máy kia không?\n\n    %s\n",
+		"\nDoes the other machine show these same four words?\n\n    %s\n", strings.Join(words, "  ·  "))
+}
+
+func (c *console) promptYesOrNo() { c.warn("Gõ “có” hoặc “không”:", "Type yes or no:") }
 
 // yes reads whether somebody agrees.
 func (c *console) yes(answers *bufio.Reader) (bool, error) {
 	for {
-		c.warn("Gõ “có” hoặc “không”:", "Type yes or no:")
+		c.promptYesOrNo()
 		line, err := answers.ReadString('\n')
 		said := strings.Join(schema.Words(line), " ")
 		switch {

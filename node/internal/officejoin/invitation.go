@@ -139,6 +139,9 @@ func (i *invitation) serve(ctx context.Context, l net.Listener) {
 func (i *invitation) handle(ctx context.Context, conn *join.Conn) {
 	verdict := make(chan bool, 1)
 	err := i.converse(ctx, conn, verdict)
+	if errors.Is(err, errDisconnected) && i.inviter.cfg.Self.Config.Protected {
+		err = errMayReturn // A newcomer hangs up when it learns that it needs a recovery sheet.
+	}
 	i.update(func(s *api.Invitation) {
 		if i.verdict != verdict {
 			return // The words that are shown belong to another connection.

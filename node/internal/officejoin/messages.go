@@ -33,6 +33,11 @@ var (
 		"the code's 10 minutes are over, and no machine has joined; get a new one")
 	errDisconnected = node.Errorf(node.Unavailable, "Máy kia đã ngắt giữa chừng. Hãy gõ lại mã trên máy đó.",
 		"the other machine has gone; type the code there again")
+	errMayReturn = node.Errorf(node.Unavailable,
+		"Máy kia đã ngắt. Nếu nó đang hiện tờ khôi phục, hãy làm xong ở đó rồi nó sẽ tự nối lại. "+
+			"Nếu không, hãy gõ lại mã trên máy đó.",
+		"the other machine has hung up. If it shows its recovery sheet, finish that there, and it connects again; "+
+			"otherwise type the code there again")
 	errRevoked = node.Errorf(node.Forbidden,
 		"Máy này đã bị cắt vì được báo mất, nên không vào lại được. "+
 			"Hãy xóa thư mục dữ liệu của nó rồi thêm nó như một máy mới.",

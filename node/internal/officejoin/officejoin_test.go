@@ -308,6 +308,24 @@ func TestFirstSyncImportsTheDriveOnceAndEndsWhenAllHasArrived(t *testing.T) {
 	}
 }
 
+func TestInvitationWaitsWhileTheNewcomerPrintsItsSheet(t *testing.T) {
+	v, _ := newInviter(t)
+	v.cfg.Self.Config.Protected = true
+	n, request := newNewcomer(t.TempDir()), invite(t, v)
+	if _, err := n.Join(t.Context(), request, nil); !errors.Is(err, ErrNeedsSheet) {
+		t.Fatalf("without a sheet: %v", err)
+	}
+	state, changed := v.latest().snapshot()
+	for ; state.State == stateWords; state, changed = v.latest().snapshot() {
+		<-changed
+	}
+	if problem, _ := state.Problem.Get(); node.Text(problem) != node.Reason(errMayReturn) {
+		t.Errorf("the inviter says %+v", problem)
+	}
+	n.UseSheet(must(keyring.SheetSecret(must(keyring.NewSheet(rand.Reader)))))
+	must(n.Join(t.Context(), request, verdicts(t, v, true, true)))
+}
+
 func TestMachineJoinsAProtectedOfficeByDriveOnlyWithASheet(t *testing.T) {
 	v, _ := newInviter(t)
 	v.cfg.Self.Config.Protected = true

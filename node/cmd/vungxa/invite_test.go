@@ -1,0 +1,80 @@
+package main
+
+import (
+	"bufio"
+	"context"
+	"encoding/json"
+	"io"
+	"os"
+	"slices"
+	"testing"
+	"testing/synctest"
+
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/nodetest"
+	"github.com/vungxa/vungxa/node/internal/officejoin"
+)
+
+func TestInviteGoesOnWaitingWhenTheOtherMachineHangsUp(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		input, keyboard := io.Pipe()
+		c := &console{out: io.Discard, stdin: os.Stdin, lines: bufio.NewReader(input)}
+		states := make(chan api.Invitation)
+		var verdicts []bool
+		var refusal error
+		do := func(_ context.Context, _ string, order any, told func(json.RawMessage) error, result any) error {
+			if verdict, ok := order.(daemon.WordsOrder); ok {
+				verdicts = append(verdicts, verdict.Same)
+				return refusal
+			}
+			for state := range states {
+				line, err := json.Marshal(state)
+				if err != nil {
+					return err
+				}
+				if err := told(line); err != nil {
+					return err
+				}
+			}
+			result.(*api.Invitation).State = "joined"
+			return nil
+		}
+		show := func(state string, words ...string) {
+			states <- api.Invitation{State: state, Words: words}
+			synctest.Wait()
+		}
+		answer := func(line string, want ...bool) {
+			t.Helper()
+			_, err := io.WriteString(keyboard, line+"\n")
+			nodetest.Must(t, err)
+			if synctest.Wait(); !slices.Equal(verdicts, want) {
+				t.Errorf("the node has got the verdicts %v; want %v", verdicts, want)
+			}
+		}
+		go func() {
+			if last, err := (inviteCmd{}).follow(t.Context(), c, do); err != nil || last.State != "joined" {
+				t.Errorf("the command has ended with %+v, %v", last, err)
+			}
+		}()
+
+		// An answer to words that were withdrawn goes nowhere.
+		show("words", "one")
+		show("waiting")
+		answer("no")
+
+		// The node knows of the hang-up before the command does.
+		show("words", "two")
+		refusal = officejoin.ErrNoWords
+		answer("yes", true)
+		show("waiting")
+
+		// Words are replaced while the question is open.
+		show("words", "three")
+		show("words", "four")
+		refusal = nil
+		answer("yes", true, true)
+		close(states)
+		synctest.Wait()
+	})
+}
