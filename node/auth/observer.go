@@ -11,7 +11,8 @@ import (
 type Observer interface {
 	// PasswordEntered is called when an officer has set a password, or has typed it correctly.
 	PasswordEntered(stamp, password string)
-	// PasswordRemoved is called when an officer has lost her password. It must not block, or call the Auth.
+	// PasswordRemoved is called when an officer has lost her password, or has one and her roles have changed. It must
+	// not block, or call the Auth.
 	PasswordRemoved()
 }
 
@@ -40,10 +41,12 @@ func (a *Auth) observeEntered(hash, password string) {
 	}
 }
 
-// observeRemovals reports the passwords that next no longer has. a.mu is held.
+// observeRemovals reports the passwords that next no longer has with the same roles. a.mu is held.
 func (a *Auth) observeRemovals(next []account) {
 	for _, before := range a.accounts {
-		keepsOne := func(c account) bool { return c.ID == before.ID && c.Hash != "" }
+		keepsOne := func(c account) bool {
+			return c.ID == before.ID && c.Hash != "" && slices.Equal(c.Roles, before.Roles)
+		}
 		if a.Observer != nil && before.Hash != "" && !slices.ContainsFunc(next, keepsOne) {
 			a.Observer.PasswordRemoved()
 		}

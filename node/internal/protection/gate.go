@@ -89,9 +89,9 @@ func (g *Gate) openByPassword(password string) ([]keyring.Secret, error) {
 	g.failures, g.failedAt = g.failures+1, g.now()
 	return nil, node.Errorf(node.Unauthenticated,
 		"Mật khẩu này không mở được máy. Nếu bạn chưa đăng nhập ở máy này từ khi nó được bảo vệ, hãy nhờ một đồng "+
-			"nghiệp mở trước, hoặc dùng tờ khôi phục.",
+			"nghiệp mở trước, hoặc dùng tờ khôi phục. Máy chủ tỉnh chỉ mở bằng mật khẩu của người quản trị.",
 		"this password doesn't unlock the machine. If you haven't signed in here since it was protected, ask a "+
-			"colleague to unlock it first, or use the recovery sheet")
+			"colleague to unlock it first, or use the recovery sheet. At a province, only administrators can unlock")
 }
 
 // IsRecoveryCode reports whether a text is the sheet's code, or the province's answer, for the node in a directory.

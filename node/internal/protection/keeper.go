@@ -40,7 +40,7 @@ type KeeperConfig struct {
 	Dir     string
 	Key     keyring.Secret  // opens the key file
 	Machine keyring.Subject // this machine, as its province finds it
-	// Stamps returns the stamps of the officers' current passwords, by handle.
+	// Stamps returns the stamps of the current passwords that may have a slot, by handle.
 	Stamps func() map[string]string
 	// Province returns the key of the province that the office has joined, or nil.
 	Province func() ed25519.PublicKey
@@ -73,7 +73,7 @@ func (k *Keeper) change(apply func(*keyring.Ring) error) error {
 	return apply(ring)
 }
 
-// stale returns a test for the slots of passwords that no longer sign anyone in.
+// stale returns a test for the slots of passwords that may no longer have one.
 func (k *Keeper) stale() func(keyring.Slot) bool {
 	current := slices.Collect(maps.Values(k.cfg.Stamps()))
 	return func(slot keyring.Slot) bool {
@@ -84,6 +84,9 @@ func (k *Keeper) stale() func(keyring.Slot) bool {
 // PasswordEntered gives a password a slot if it has none and there is room, in place of those that are stale. A failure
 // doesn't keep the officer from working: the settings show that she has no slot, and her next sign-in tries again.
 func (k *Keeper) PasswordEntered(stamp, password string) {
+	if !slices.Contains(slices.Collect(maps.Values(k.cfg.Stamps())), stamp) {
+		return
+	}
 	err := k.change(func(ring *keyring.Ring) error {
 		stale, slots := k.stale(), ring.Protection()
 		slots.Slots = slices.DeleteFunc(slots.Slots, stale)
@@ -112,7 +115,7 @@ func (k *Keeper) Loops(changed func() <-chan struct{}) []loop.Loop {
 	}
 }
 
-// RemoveStale removes the slots of passwords that were replaced, or whose officer has left.
+// RemoveStale removes the slots of passwords that were replaced, or whose officer has left or may no longer unlock.
 func (k *Keeper) RemoveStale() error {
 	return k.change(func(ring *keyring.Ring) error { return removeSlots(ring, k.stale()) })
 }

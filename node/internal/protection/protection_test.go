@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
 	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 func sure[T any](value T, err error) T {
@@ -103,6 +104,25 @@ func TestSlotsFollowPasswords(t *testing.T) {
 	m.wantRemoval(func() { m.useCode(hoa.ID) })
 	m.wantUnlocks(false, UnlockRequest{Password: second})
 	m.wantUnlocks(true, UnlockRequest{Code: m.sheet})
+}
+
+func TestOnlyAdministratorsUnlockAServer(t *testing.T) {
+	m, pack, password := newMachine(t), nodetest.Pack(t), "mùa lúa chín vàng"
+	m.keeper.cfg.Stamps = func() map[string]string { return unlockingStamps(m.auth, pack, identity.RoleHub) }
+	become := func(role string) {
+		nodetest.Must(t, m.auth.Follow([]auth.Officer{{ID: hoa.ID, Name: hoa.Name, Roles: []string{role}}}))
+	}
+	become("tinh-xem")
+	nodetest.Must(t, m.auth.SetPassword(t.Context(), m.useCode(hoa.ID), password, ""))
+	m.wantUnlocks(false, UnlockRequest{Password: password})
+
+	become("tinh-quan-tri")
+	_, _, err := m.auth.SignInByPassword(t.Context(), "test", hoa.ID, password)
+	nodetest.Must(t, err)
+	m.wantUnlocks(true, UnlockRequest{Password: password})
+
+	m.wantRemoval(func() { become("tinh-giam-sat") })
+	m.wantUnlocks(false, UnlockRequest{Password: password})
 }
 
 func TestAPasswordFromBeforeTheConversionGetsItsSlotAtSignIn(t *testing.T) {

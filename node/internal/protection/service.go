@@ -60,7 +60,7 @@ type Service struct {
 func New(cfg Config) *Service {
 	return &Service{cfg: cfg, keeper: NewKeeper(KeeperConfig{
 		Dir: cfg.Dir, Key: cfg.Key, Machine: SubjectOf(cfg.Self.Claims.Device), Rand: cfg.Rand, Log: cfg.Log,
-		Stamps: func() map[string]string { return cfg.Auth().PasswordStamps() },
+		Stamps: func() map[string]string { return unlockingStamps(cfg.Auth(), cfg.Pack, cfg.Self.Claims.Role) },
 		Province: func() ed25519.PublicKey {
 			above := cfg.Self.Directory.Above(identity.AuthorityProvince)
 			if len(above) == 0 || cfg.Self.Claims.Role == identity.RoleHub {
@@ -69,6 +69,22 @@ func New(cfg Config) *Service {
 			return above[0].Key
 		},
 	})}
+}
+
+// unlockingStamps returns the stamps of the passwords that may unlock a machine, by handle. A server of a province or
+// the centre holds many offices' data, so there only administrators' passwords do.
+func unlockingStamps(accounts *auth.Auth, pack *schema.Pack, machine identity.Role) map[string]string {
+	stamps := accounts.PasswordStamps()
+	if machine != identity.RoleHub {
+		return stamps
+	}
+	administrators := map[string]string{}
+	for _, officer := range accounts.Officers() {
+		if stamp, ok := stamps[officer.ID]; ok && slices.Contains(pack.Rights(officer.Roles), schema.Manage) {
+			administrators[officer.ID] = stamp
+		}
+	}
+	return administrators
 }
 
 // Part returns what protection adds to a node. It must follow the part that signs officers in.
@@ -209,7 +225,7 @@ func (s *Service) protect(ctx context.Context, caller route.Caller, in *struct{ 
 
 // KeyHolders says who and what can unlock a machine.
 type KeyHolders struct {
-	Officers    []KeyHolder `json:"officers" nullable:"false" doc:"Those who have a password on this machine."`
+	Officers    []KeyHolder `json:"officers" nullable:"false" doc:"Who has a password here and may unlock."`
 	MaxOfficers int         `json:"max_officers" doc:"How many of them can unlock it."`
 	SheetDay    string      `json:"sheet_day,omitempty" doc:"When the recovery sheet was printed."`
 	Province    bool        `json:"province" doc:"The province's key can recover the store."`
@@ -233,7 +249,7 @@ func (s *Service) holders(context.Context, route.Caller, *struct{}) (KeyHolders,
 		Officers: []KeyHolder{}, MaxOfficers: MaxOfficers, SheetDay: sheetDay(slots),
 		Province: slots.Has(keyring.Escrow), Others: []int{},
 	}
-	stamps, unlocking := s.cfg.Auth().PasswordStamps(), officerSlots(slots)
+	stamps, unlocking := s.keeper.cfg.Stamps(), officerSlots(slots)
 	for _, officer := range s.cfg.Auth().Officers() {
 		if stamp, ok := stamps[officer.ID]; ok {
 			holder := KeyHolder{officer.ID, officer.Name, slices.Contains(unlocking, stamp)}

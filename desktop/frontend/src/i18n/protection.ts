@@ -35,6 +35,7 @@ export const protectionVi = {
     open: 'Chưa xong',
     doIt: 'Làm ngay',
   },
+  guessable: 'Mật khẩu này quá dễ đoán. Đừng dùng tên, ngày sinh hay từ quen thuộc; hãy chọn một câu riêng.',
   holders: {
     title: 'Cán bộ mở được máy này',
     officer: 'Cán bộ',
@@ -42,6 +43,7 @@ export const protectionVi = {
     yes: 'Được',
     afterSignIn: 'Được sau lần đăng nhập tới',
     full: 'Chưa, vì đã đủ số người',
+    howAtProvince: 'Chỉ người quản trị đã đặt mật khẩu ở máy chủ này mới mở được máy, tối đa {{max}} người.',
     how: 'Tối đa {{max}} cán bộ đã đặt mật khẩu ở máy này mở được máy. Người khác nhờ đồng nghiệp mở trước.',
   },
   sheet: {
@@ -139,6 +141,7 @@ export const protectionEn: typeof protectionVi = {
     open: 'Open',
     doIt: 'Do it now',
   },
+  guessable: 'This password is too easy to guess. Avoid names, dates and usual words; choose a phrase.',
   holders: {
     title: 'Officers who can unlock this machine',
     officer: 'Officer',
@@ -146,6 +149,7 @@ export const protectionEn: typeof protectionVi = {
     yes: 'Yes',
     afterSignIn: 'After her next sign-in',
     full: 'No, all places are taken',
+    howAtProvince: 'Only administrators with a password here can unlock this server, up to {{max}} of them.',
     how: 'Up to {{max}} officers with a password here can unlock the machine. The others ask a colleague to do it first.',
   },
   sheet: {

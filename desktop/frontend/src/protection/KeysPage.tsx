@@ -145,6 +145,7 @@ function NewSheet({ converts, onDone, onCancel }: { converts: boolean; onDone: (
 
 function Holders({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) {
   const { t } = useWords()
+  const atProvince = useNode().data?.role === 'province'
   const full = keys.officers.filter(({ unlocks }) => unlocks).length >= keys.max_officers
   const columns: Column<KeyHolders['officers'][number]>[] = [
     { id: 'name', header: t('protect.holders.officer'), value: ({ name }) => name },
@@ -161,7 +162,7 @@ function Holders({ keys, onRenew }: { keys: KeyHolders; onRenew: () => void }) {
         columns={columns}
         rows={keys.officers}
         rowKey={({ id }) => id}
-        footer={t('protect.holders.how', { max: keys.max_officers })}
+        footer={t(atProvince ? 'protect.holders.howAtProvince' : 'protect.holders.how', { max: keys.max_officers })}
       />
       <Card title={t('protect.sheet.title')}>
         <p>
