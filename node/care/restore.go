@@ -3,7 +3,9 @@ package care
 import (
 	"context"
 	"crypto/ed25519"
+	"encoding/json"
 	"errors"
+	"io"
 	"path/filepath"
 	"strings"
 
@@ -97,6 +99,37 @@ func Restore(ctx context.Context, dir string, o RestoreOrder, opts Options) (r R
 		Items: m.Items, Bytes: m.Bytes, Dir: dir,
 	}
 	return r, home.Finish(dir)
+}
+
+// IsProtectedBackup reports whether the backup that an order names is a protected machine's, by the node.json in it.
+func IsProtectedBackup(ctx context.Context, o RestoreOrder) (protected bool, err error) {
+	set, err := backup.Open(o.From, o.Who...)
+	if err != nil {
+		return false, err
+	}
+	defer func() { err = errors.Join(err, set.Close()) }()
+	m, err := set.Manifest(o.Number)
+	if err != nil {
+		return false, err
+	}
+	if err := set.Present(m); err != nil {
+		return false, err
+	}
+	var config *home.Config
+	files := nodeFiles{}
+	err = set.Restore(ctx, m, backup.Sink{File: func(name string, offset uint64, piece []byte) error {
+		if name != home.FileConfig {
+			return nil
+		}
+		if err := files.piece(name, offset, piece); err != nil || json.Unmarshal(files[name], &config) != nil {
+			return err // More pieces may follow. Restore refuses a node.json that can't be read.
+		}
+		return io.EOF // The rest of the backup needn't be read.
+	}})
+	if config != nil {
+		return config.Protected, nil
+	}
+	return false, err
 }
 
 // restoreStore fills the new store, and gives the files that lay beside the old one.

@@ -12,6 +12,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/care"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/shell"
@@ -39,10 +40,16 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
+	if !protected || r.Identity != "" || r.Keys != "" {
+		order.Who, err = r.who(asker)
+	}
+	if err == nil && !protected { // Anyone can remove the key file that lies beside the backups.
+		protected, err = care.IsProtectedBackup(ctx, order)
+	}
 	var more []newSlot
-	if protected {
+	if err == nil && protected {
 		more, err = r.planProtected(asker, &order)
-	} else if order.Who, err = r.who(asker); err == nil && r.NewPassword {
+	} else if err == nil && r.NewPassword {
 		order.Secret, err = asker.newPassword()
 	}
 	if err != nil {

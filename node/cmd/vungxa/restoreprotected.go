@@ -19,18 +19,19 @@ type newSlot struct {
 	label  string
 }
 
-// planProtected completes the request to restore a protected node, whose key file lies beside its backups. The new
-// node opens with the secret that has opened the backup, and with the same recovery sheet. If a recovery key's file or
-// the province has opened the backup, the sheet counts as lost, and a new one is made.
+// planProtected completes the request to restore a protected node. The new node opens with the secret that has opened
+// the key file beside the backups, and with the same recovery sheet. If --identity, --keys or the province has opened
+// the backup, the sheet counts as lost, and a new one is made.
 func (r restoreCmd) planProtected(ask *asker, order *daemon.RestoreOrder) (more []newSlot, err error) {
 	order.Secret = keyring.Secret{}
-	if r.Identity != "" || r.Keys != "" {
-		order.Who, err = r.who(ask)
+	if order.Who != nil {
 		// Any officer's password opens --keys, and a new sheet would let her run every command on the restored node.
-		if err == nil && r.Identity == "" && !daemon.IsRecoveryCode(r.Keys, ask.console.typedPassword) {
+		if r.Identity == "" && !daemon.IsRecoveryCode(r.Keys, ask.console.typedPassword) {
 			err = node.Errorf(node.Forbidden,
-				"Với máy đã được bảo vệ, --keys cần mã trên tờ khôi phục. Để dùng mật khẩu, hãy bỏ --keys.",
-				"for a protected machine, --keys needs the recovery sheet's code; to use a password, leave --keys out")
+				"Với máy đã được bảo vệ, --keys cần mã trên tờ khôi phục. Để dùng mật khẩu, hãy bỏ --keys: "+
+					"khi đó thư mục sao lưu phải có tệp keys.",
+				"for a protected machine, --keys needs the recovery sheet's code; to use a password, leave --keys out, "+
+					"which needs the file keys in the directory of backups")
 		}
 	} else {
 		more, err = r.openKeyFile(ask, order)
