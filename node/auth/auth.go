@@ -83,7 +83,7 @@ type Auth struct {
 	Observer Observer
 	// BeforeReset is called under a policy, before a one-time code signs an officer in. An error refuses the sign-in.
 	// It may be nil, and is set before the first sign-in.
-	BeforeReset func(o Officer, source string) error
+	BeforeReset func(o Officer, source string, issuer Issuer) error
 
 	mu       sync.Mutex // guards all below
 	rand     io.Reader

@@ -412,7 +412,7 @@ func TestCodes(t *testing.T) {
 
 func TestCodesAreReadAsMeant(t *testing.T) {
 	d := newDesk(t)
-	d.codes[sha("01A1B2C3D0E1")] = code{"lan", d.clock}
+	d.codes[sha("01A1B2C3D0E1")] = code{officer: "lan", made: d.clock}
 	_, _, err := d.SignInByCode("s", "oia1-b2c3-dOeL")
 	d.must(err)
 }

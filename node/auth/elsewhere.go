@@ -71,9 +71,9 @@ func (p Pair) code(officer string, day int64, drawn string) string {
 
 // fromElsewhere finds whom another machine of the office has given a code, and uses it up.
 // a.mu is held.
-func (a *Auth) fromElsewhere(symbols string) (account, bool, error) {
+func (a *Auth) fromElsewhere(symbols string) (owner account, from crdt.Device, fresh bool, err error) {
 	if a.Neighbours == nil || len(symbols) != codeSymbols {
-		return account{}, false, nil
+		return owner, from, false, nil
 	}
 	today := dayOf(a.now())
 	for _, pair := range a.Neighbours() {
@@ -81,12 +81,12 @@ func (a *Auth) fromElsewhere(symbols string) (account, bool, error) {
 			for day := today - 1; day <= today; day++ {
 				if subtle.ConstantTimeCompare([]byte(pair.code(c.ID, day, symbols[:drawnSymbols])), []byte(symbols)) == 1 {
 					fresh, err := a.useUp(symbols, day, today)
-					return c, fresh, err
+					return c, pair.From, fresh, err
 				}
 			}
 		}
 	}
-	return account{}, false, nil
+	return owner, from, false, nil
 }
 
 // useUp durably remembers a code; false if it was used before.

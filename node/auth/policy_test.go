@@ -133,7 +133,7 @@ func TestACodeReplacesThePasswordAndEndsTheSessions(t *testing.T) {
 	d.enrolLan()
 	hers, _ := d.signInWith("lan", goodPassword)
 
-	d.BeforeReset = func(Officer, string) error { return node.Errorf(node.ReadOnly, "đầy", "full") }
+	d.BeforeReset = func(Officer, string, Issuer) error { return node.Errorf(node.ReadOnly, "đầy", "full") }
 	code, err := d.NewCode("lan")
 	d.must(err)
 	_, _, err = d.SignInByCode("here", code)
@@ -143,7 +143,7 @@ func TestACodeReplacesThePasswordAndEndsTheSessions(t *testing.T) {
 	}
 
 	var told Officer
-	d.BeforeReset = func(o Officer, _ string) error { told = o; return nil }
+	d.BeforeReset = func(o Officer, _ string, _ Issuer) error { told = o; return nil }
 	s, _ := d.signIn("lan")
 	d.wantStep(s, StepPassword)
 	if !told.PasswordSet || d.Live(hers) || d.Officer(s).SecondFactorSet {

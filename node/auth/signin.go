@@ -9,6 +9,7 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -28,10 +29,20 @@ type digest [sha256.Size]byte
 type code struct {
 	officer string
 	made    time.Time
+	issuer  string
+}
+
+// Issuer is what a machine knows of who made a code. A code from another machine carries no name.
+type Issuer struct {
+	Name    string      // as the audit log names her; empty if it isn't known
+	Machine crdt.Device // zero for this machine
 }
 
 // NewCode makes a one-time code for an officer: three groups of four symbols.
-func (a *Auth) NewCode(officer string) (string, error) {
+func (a *Auth) NewCode(officer string) (string, error) { return a.NewCodeBy("", officer) }
+
+// NewCodeBy is like NewCode, and remembers the name of whoever issues the code.
+func (a *Auth) NewCodeBy(issuer, officer string) (string, error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if _, ok := a.find(officer); !ok {
@@ -43,7 +54,7 @@ func (a *Auth) NewCode(officer string) (string, error) {
 	}
 	symbols := spell(b)
 	a.dropCodes(officer, MaxCodes-1)
-	a.codes[sha256.Sum256([]byte(symbols))] = code{officer, a.now()}
+	a.codes[sha256.Sum256([]byte(symbols))] = code{officer, a.now(), issuer}
 	return grouped(symbols), nil
 }
 
@@ -84,9 +95,9 @@ var asMeant = strings.NewReplacer("-", "", " ", "", "O", "0", "I", "1", "L", "1"
 // SignInByCode uses up a code. A right code of this machine is never delayed; source is
 // where the request came from.
 func (a *Auth) SignInByCode(source, typed string) (*Session, Proof, error) {
-	c, err := a.redeem(source, symbolsOf(typed))
+	c, issuer, err := a.redeem(source, symbolsOf(typed))
 	if _, enforced := a.Policy(); err == nil && enforced && a.BeforeReset != nil {
-		err = a.BeforeReset(c.officer(), source)
+		err = a.BeforeReset(c.officer(), source, issuer)
 	}
 	if err != nil {
 		return nil, Proof{}, err
@@ -94,29 +105,29 @@ func (a *Auth) SignInByCode(source, typed string) (*Session, Proof, error) {
 	return a.openByCode(c.ID)
 }
 
-// redeem uses up a code, and returns whose it was.
-func (a *Auth) redeem(source, symbols string) (account, error) {
+// redeem uses up a code, and returns whose it was and who made it.
+func (a *Auth) redeem(source, symbols string) (account, Issuer, error) {
 	d := digest(sha256.Sum256([]byte(symbols)))
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	c, ok := a.codes[d]
 	delete(a.codes, d)
 	if i, known := a.find(c.officer); ok && known && elapsed(a.now(), c.made) <= CodeLifetime {
-		return a.accounts[i], nil
+		return a.accounts[i], Issuer{Name: c.issuer}, nil
 	}
 	from := mark{byCode, source}
 	if wait := a.pace.enter(a.now(), from); wait > 0 {
-		return account{}, &Delayed{wait}
+		return account{}, Issuer{}, &Delayed{wait}
 	}
-	owner, known, err := a.fromElsewhere(symbols)
+	owner, machine, known, err := a.fromElsewhere(symbols)
 	if err != nil {
-		return account{}, err
+		return account{}, Issuer{}, err
 	}
 	if known {
 		a.pace.undo(from)
-		return owner, nil
+		return owner, Issuer{Machine: machine}, nil
 	}
-	return account{}, node.Errorf(node.Unauthenticated,
+	return account{}, Issuer{}, node.Errorf(node.Unauthenticated,
 		"Mã đăng nhập không đúng, đã dùng, đã hết hạn, hoặc là của máy khác. Hãy xem ngày giờ của máy này có đúng không, rồi xin người quản trị mã mới, hoặc lấy ở máy đang chạy chương trình: `vungxa signin --dir THƯ_MỤC`.",
 		"the sign-in code is wrong, used up, too old or for another machine; see whether this machine's date is right, and ask an administrator for a new one, or get it at the machine that runs the program: `vungxa signin --dir DIR`")
 }

@@ -174,7 +174,7 @@ func (o *Office) NewCode(ctx context.Context, by, id, device string) (c Code, er
 	}
 	if device == "" {
 		c.Until = o.Now().Add(auth.CodeLifetime)
-		c.Code, err = o.Auth.NewCode(id)
+		c.Code, err = o.Auth.NewCodeBy(by, id)
 	} else {
 		var pair auth.Pair
 		if pair, err = o.Pair(device); err == nil {

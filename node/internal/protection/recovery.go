@@ -52,7 +52,7 @@ func (s *Service) recover(ctx context.Context, _ route.Caller, in *struct{ Body 
 	if err := s.cfg.Audit.Note(ctx, event); err != nil {
 		return Recovered{}, err
 	}
-	code, err := s.cfg.Auth().NewCode(administrator.ID)
+	code, err := s.cfg.Auth().NewCodeBy(event.Why, administrator.ID)
 	if province := s.keeper.cfg.Province(); err == nil && notSheet != nil && province != nil {
 		err = s.keeper.escrow(province, true)
 	}

@@ -31,7 +31,7 @@ func (s *Service) IsLeader(handle string) bool {
 
 // announceCode reports that a one-time code is about to open an officer's account. She is always told. The leaders are
 // told too if it replaces her password, or if she is one of them.
-func (s *Service) announceCode(o auth.Officer, source string) error {
+func (s *Service) announceCode(o auth.Officer, source string, issuer auth.Issuer) error {
 	if source == SourceFounding {
 		return nil
 	}
@@ -45,11 +45,24 @@ func (s *Service) announceCode(o auth.Officer, source string) error {
 			"A sign-in code replaced the password of %[1]s on %[2]s. If that wasn't %[1]s, report it at once.",
 			o.Name, s.cfg.Self.Claims.Name)
 	}
+	origin := s.describeIssuer(issuer)
+	text.VI, text.EN = text.VI+origin.VI, text.EN+origin.EN
 	notice := notices.Notice{Text: text, Officers: []string{o.ID}, Leaders: o.PasswordSet || s.IsLeader(o.ID)}
 	if err := s.cfg.Notices.Post(context.Background(), notice); err != nil {
 		return err
 	}
 	return s.cfg.Notices.ForgetRead(o.ID)
+}
+
+// describeIssuer returns a further sentence about where a code came from, or nothing if that isn't known.
+func (s *Service) describeIssuer(issuer auth.Issuer) node.Text {
+	if issuer.Name != "" {
+		return sentence(" Mã do %s cấp.", " The code was issued by %s.", issuer.Name)
+	}
+	if machine, known := s.cfg.Self.Directory.ByDevice(issuer.Machine); known {
+		return sentence(" Mã được cấp tại %s.", " The code was issued on %s.", machine.Name)
+	}
+	return node.Text{}
 }
 
 // announceChange reports an administrator who widens her own access, and every change in who is a leader.

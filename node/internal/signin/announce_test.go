@@ -87,6 +87,23 @@ func TestAFirstCodeIsReportedToItsOfficerAndForALeaderToAllLeaders(t *testing.T)
 	}
 }
 
+func TestTheNoticeOfACodeNamesItsIssuerOrElseItsMachine(t *testing.T) {
+	s := newOffice(t, true)
+	local, err := s.Office.NewCode(t.Context(), "Lan", "hoa", "")
+	nodetest.Must(t, err)
+	pair := auth.Pair{From: s.cfg.Self.Claims.Device, Shared: []byte("shared")}
+	s.Auth.Neighbours = func() []auth.Pair { return []auth.Pair{pair} }
+	remote, _, err := s.Auth.NewCodeElsewhere(pair, "hoa")
+	nodetest.Must(t, err)
+	for _, c := range []struct{ code, want string }{{local.Code, "issued by Lan."}, {remote, "issued on Máy một."}} {
+		_, _, err = s.Auth.SignInByCode("here", c.code)
+		nodetest.Must(t, err)
+		if told := takeNotices(t, s, "hoa"); !strings.HasSuffix(told, c.want) {
+			t.Errorf("she is told %q; want it to end in %q", told, c.want)
+		}
+	}
+}
+
 func TestAnUnprotectedMachineHasNoPolicyAndPostsNothing(t *testing.T) {
 	s := newOffice(t, false)
 	change(t, s, "lan", "Lan", "", "quan-tri", "lanh-dao")

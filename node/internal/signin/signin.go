@@ -184,7 +184,7 @@ func (s *Service) NewLink(ctx context.Context, officer string) (Link, error) {
 	if err != nil {
 		return Link{}, err
 	}
-	code, err := s.Auth.NewCode(who.ID)
+	code, err := s.Auth.NewCodeBy(cmdguard.OperatorOf(ctx).Name, who.ID)
 	return Link{URL: s.cfg.PageURL() + "#code=" + code, Officer: who.Name}, err
 }
 
