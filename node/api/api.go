@@ -150,8 +150,10 @@ type Config struct {
 	Lines   Lines  // nil: this is no demonstration
 	Sticks  Sticks // nil: nothing is carried
 	Care    Care
-	Joining Joining
-	Upwards Upwards // nil but on a province's hub
+	// BeforeBackup is told which officer asks for a backup, and an error refuses it. It may be nil.
+	BeforeBackup func(ctx context.Context, officer string) error
+	Joining      Joining
+	Upwards      Upwards // nil but on a province's hub
 	// Province is nil but on a province's hub.
 	Province Province
 	Members  Members           // likewise

@@ -84,6 +84,11 @@ func (s *server) registerCare(api huma.API) {
 	op := s.signedIn(schema.Manage, http.MethodPost, "/office/backup", "back-up", "Back the node up; it works meanwhile.")
 	op.Middlewares = append(op.Middlewares, unhurried)
 	add(s, api, op, func(ctx context.Context, in *backupInput) (*backupOutput, error) {
+		if s.BeforeBackup != nil {
+			if err := s.BeforeBackup(ctx, sessionOf(ctx).Officer.Name); err != nil {
+				return nil, err
+			}
+		}
 		made, err := s.Care.BackUp(ctx, in.Body)
 		return &backupOutput{made}, err
 	})

@@ -106,7 +106,8 @@ func TestTheChairmanFindsOutWhatCuriousColleaguesTried(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", path, got, want)
 		}
 	}
-	if told := fmt.Sprint(chairman.ask("GET", "notices", nil)); !strings.Contains(told, "Lan has granted the role") {
+	told := fmt.Sprint(chairman.ask("GET", "notices", nil))
+	if !strings.Contains(told, "Lan has granted the role") || !strings.Contains(told, "Lan asked for a backup") {
 		t.Errorf("the chairman's notices are %s", told)
 	}
 	if check := chairman.ask("GET", "access/check", nil); len(check["findings"].([]any)) > 0 || check["lines"] == 0.0 {

@@ -56,6 +56,11 @@ func (d *Daemon) announceToken(ctx context.Context, t tokens.Token) error {
 	return d.newGuard(nil, nil).AnnounceToken(ctx, t)
 }
 
+// announceBackup tells the leaders of a backup that is asked for on the page.
+func (d *Daemon) announceBackup(ctx context.Context, officer string) error {
+	return d.newGuard(func() *auth.Auth { return d.signIn.Auth }, nil).AnnounceBackup(ctx, officer)
+}
+
 // makerDisabled reports whether the officer who made a token has left. A running node asks the records.
 func (d *Daemon) makerDisabled(t tokens.Token) (bool, error) {
 	if d.signIn == nil || d.signIn.Office == nil {

@@ -130,6 +130,11 @@ func (s *Scheduler) addPlace(ctx context.Context, caller route.Caller, in *addRe
 	if err := s.cfg.Audit(ctx, caller.Officer.Name, "+ "+in.Body.Path); err != nil {
 		return answer, err
 	}
+	if s.cfg.Announce != nil {
+		if err := s.cfg.Announce(ctx, caller.Officer.Name); err != nil {
+			return answer, err
+		}
+	}
 	err := s.edit(func(plan *schedule) error {
 		recoverable := len(plan.Recipients) > 0 || s.cfg.sheetOpens()
 		if _, err := s.add(plan, in.Body.Path); err != nil || recoverable && !in.Body.NewKey {

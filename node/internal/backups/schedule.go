@@ -58,6 +58,8 @@ func (d destination) isAt(root string) bool {
 type SchedulerConfig struct {
 	Service
 	Zone *time.Location // in which days are counted
+	// Announce tells the leaders that an officer adds a destination on the page. It may be nil.
+	Announce func(ctx context.Context, officer string) error
 	// SameDisk reports whether two paths lie on one physical disk.
 	SameDisk func(a, b string) bool
 	// Colleagues returns when another machine with the same records was last backed up, or the zero time.

@@ -164,7 +164,7 @@ func New(cfg Config) *Guard { return &Guard{cfg: cfg, grants: map[[sha256.Size]b
 func (g *Guard) Part() part.Part {
 	return part.Part{
 		Name: "command guard", Jobs: []part.Job{part.NewJob(Job, g.issueGrant)},
-		API: func(cfg *api.Config) { cfg.Control.Authorize = g.Authorize },
+		API: func(cfg *api.Config) { cfg.Control.Authorize, cfg.BeforeBackup = g.Authorize, g.AnnounceBackup },
 	}
 }
 
@@ -255,6 +255,18 @@ func (g *Guard) copyNotice(o Operator, command string) notices.Notice {
 		EN: fmt.Sprintf("%s ran “vungxa %s” on %s. That command can copy restricted records too.",
 			who.EN, command, g.cfg.Machine),
 	}}
+}
+
+// AnnounceBackup tells the leaders of a protected node that an officer asks for a backup on the page, which copies as
+// much as the command does.
+func (g *Guard) AnnounceBackup(ctx context.Context, officer string) error {
+	if !g.guards("backup") {
+		return nil
+	}
+	return readonly.Ignore(g.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Text{
+		VI: fmt.Sprintf("%s đã yêu cầu sao lưu tại %s. Bản sao lưu có cả hồ sơ hạn chế.", officer, g.cfg.Machine),
+		EN: fmt.Sprintf("%s asked for a backup on %s. It holds restricted records too.", officer, g.cfg.Machine),
+	}}))
 }
 
 // AnnounceToken tells the leaders of a new token that can copy restricted records.
