@@ -4,7 +4,7 @@ import type { OfficeOfficer, OfficerFields, Schema, SeparateRight } from '../api
 import { byFolded } from '../format/fold'
 import { useWords } from '../i18n'
 import { useSetting } from './queries'
-import { separateRights, withheldAtFirst } from './rights'
+import { provinceRights, separateRights, withheldAtFirst } from './rights'
 import css from './settings.module.css'
 
 /** Only what the administrator has touched. The rest stays as it is, or follows the roles of a new officer. */
@@ -50,7 +50,7 @@ export function OfficerLimits({ schema, officer, roles, fields, setFields, limit
   return (
     <>
       <SeparateRights
-        rights={separateRights}
+        rights={atProvince ? provinceRights : separateRights}
         withheld={withheld}
         onChange={(next) => setLimits({ ...limits, withheld: next })}
       />

@@ -7,6 +7,7 @@ import { DeleteButton } from '../record/Deletion'
 import { boat, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
 import { ExportMenu } from '../ui/ExportMenu'
+import { OfficerLimits } from './OfficerLimits'
 import { OfficersPage } from './OfficersPage'
 
 const words = (text: string) => ({ vi: text, en: text })
@@ -42,6 +43,12 @@ it('sends the proposed rights also if the administrator touches none', async () 
   await userEvent.click(await screen.findByLabelText('Chuyên môn'))
   await userEvent.type(screen.getByLabelText('Họ tên'), 'Hoa{Enter}')
   expect(addOfficer.mock.calls[0]?.[0]).toMatchObject({ withheld: ['export', 'delete'] })
+})
+
+it('offers neither deleting nor fees at a province', async () => {
+  const form = { schema: office, officer: null, roles: [], fields: [], limits: {} }
+  await draw(<OfficerLimits {...form} setFields={vi.fn()} setLimits={vi.fn()} atProvince />, { api: fakeApi() })
+  expect(screen.getAllByRole<HTMLInputElement>('checkbox').map(({ value }) => value)).toEqual(['export', 'deleted'])
 })
 
 it('hides exporting and deleting from an officer who may not', async () => {
