@@ -9,6 +9,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/places"
 )
 
@@ -88,6 +89,19 @@ type foundedAnswer struct {
 
 type foundedOutput struct{ Body foundedAnswer }
 
+type firstPassword struct {
+	Name     string `json:"name" maxLength:"256" doc:"The first officer's."`
+	Password string `json:"password" maxLength:"256"`
+}
+
+type firstPasswordInput struct{ Body firstPassword }
+
+type passwordVerdict struct {
+	Guessable bool `json:"guessable" doc:"A protected machine refuses it."`
+}
+
+type passwordVerdictOutput struct{ Body passwordVerdict }
+
 // communesShown is how many communes are proposed.
 const communesShown = 20
 
@@ -118,6 +132,12 @@ func (s *server) registerSetup(api huma.API) {
 			}
 			return out, nil
 		})
+	check := s.atSetup(http.MethodPost, "/setup/password-check", "setup-password-check",
+		"Whether the first officer's password is too easy to guess. Nothing is stored.")
+	check.MaxBodyBytes = maxSignIn
+	add(s, api, check, func(_ context.Context, in *firstPasswordInput) (*passwordVerdictOutput, error) {
+		return &passwordVerdictOutput{passwordVerdict{auth.RefuseCommon(in.Body.Password, in.Body.Name) != nil}}, nil
+	})
 	s.registerSetupProvince(api)
 	op := s.atSetup(http.MethodPost, "/setup", "found", "Found an office on this machine.")
 	op.MaxBodyBytes = maxSignIn

@@ -196,6 +196,26 @@ func TestAThiefGetsNothingFromACopyOrABackup(t *testing.T) {
 		restored.signIn(hoasPassword)
 		restored.place().has(t, dossier)
 	}
+
+	// A backup that has lost its key file is still a protected one.
+	nodetest.Must(t, os.Remove(filepath.Join(backups, "keys")))
+	byKeys := []string{"restore", "--from", backups, "--dir", out, "--keys", g.dir, "--password-stdin"}
+	given(t, hoasPassword+"\n", byKeys...).says(t, 1, "--keys needs the recovery sheet")
+	given(t, g.sheet+"\n", byKeys...).code(t) // Nobody types the new sheet back.
+	if _, err := os.Stat(filepath.Join(out, "keys")); !errors.Is(err, os.ErrNotExist) {
+		t.Errorf("a copy was made without a recovery sheet: %v", err)
+	}
+}
+
+func TestTheWizardJudgesAPasswordBeforeAnythingIsFounded(t *testing.T) {
+	ask := (&guarded{t: t, dir: filepath.Join(t.TempDir(), "office")}).wizard()
+	for password, want := range map[string]bool{"nongthihoa1990": true, hoasPassword: false} {
+		var verdict struct{ Guessable bool }
+		officer := values{"name": "Nông Thị Hoa", "password": password}
+		if err := ask("POST", "setup/password-check", officer, &verdict); err != nil || verdict.Guessable != want {
+			t.Errorf("%q: %+v, %v", password, verdict, err)
+		}
+	}
 }
 
 func TestOnlyAnAdministratorChangesTheSlots(t *testing.T) {

@@ -3250,6 +3250,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/setup/password-check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Whether the first officer's password is too easy to guess. Nothing is stored. */
+        post: operations["setup-password-check"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/setup/province": {
         parameters: {
             query?: never;
@@ -4797,6 +4814,11 @@ export interface components {
              */
             state: "clear" | "closed" | "blocked" | "asking" | "declined" | "failed";
         };
+        FirstPassword: {
+            /** @description The first officer's. */
+            name: string;
+            password: string;
+        };
         Flag: {
             check: string;
             fields: string[];
@@ -5186,7 +5208,7 @@ export interface components {
              * @description How many of them can unlock it.
              */
             max_officers: number;
-            /** @description Those who have a password on this machine. */
+            /** @description Who has a password here and may unlock. */
             officers: components["schemas"]["KeyHolder"][];
             /** @description The numbers of the key file's other slots. */
             others: number[];
@@ -6179,6 +6201,10 @@ export interface components {
             /** @description Needed if a password is set. */
             current?: string;
             password: string;
+        };
+        PasswordVerdict: {
+            /** @description A protected machine refuses it. */
+            guessable: boolean;
         };
         Past: {
             /** Format: int64 */
@@ -14636,6 +14662,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Entering"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "setup-password-check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FirstPassword"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PasswordVerdict"];
                 };
             };
             /** @description A problem */

@@ -13,6 +13,7 @@ import { wideButton } from '../signin/Entrance'
 import { shortestPassword } from '../signin/PasswordDialog'
 import { Form } from '../ui/Form'
 import { ProblemNote } from '../ui/ProblemNote'
+import { usePasswordCheck } from './usePasswordCheck'
 
 type Props = { api: Api; secret: string; opened: (api: Api) => Promise<void>; onFounded: (signedIn: SignedIn) => void }
 
@@ -40,9 +41,13 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
     },
     onSuccess: (signedIn) => onFounded(signedIn),
   })
+  const check = usePasswordCheck(api, secret, { name: name.trim(), password }, () => {
+    found.reset()
+    setFilledIn(true)
+  })
   const submit = () => {
     setTried(true)
-    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) setFilledIn(true)
+    if (province !== null && name.trim() !== '' && !short(password) && !short(passphrase)) check.run()
   }
   if (filledIn)
     return (
@@ -61,7 +66,7 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
   const say = (wrong: boolean, words: string) => (tried && wrong ? words : undefined)
   const tooShort = t('password.short', { min: shortestPassword })
   return (
-    <Form onSubmit={submit} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
+    <Form onSubmit={submit} mutation={check.mutation} submitLabel={t('protect.sheet.next')} submitProps={wideButton}>
       <p>{t('foundProvince.about')}</p>
       {provinces.isError && <ProblemNote error={provinces.error} />}
       <Select
@@ -89,7 +94,7 @@ export function ProvinceSetup({ api, secret, opened, onFounded }: Props) {
         autoComplete="new-password"
         value={password}
         onChange={(e) => setPassword(e.currentTarget.value)}
-        error={say(short(password), tooShort)}
+        error={say(short(password), tooShort) ?? check.refusal}
       />
       <PasswordInput
         label={t('foundProvince.passphrase')}

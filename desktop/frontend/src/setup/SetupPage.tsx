@@ -18,6 +18,7 @@ import { Note } from '../ui/Note'
 import { JoinForm } from './JoinForm'
 import { opened } from './opened'
 import { ProvinceSetup } from './ProvinceSetup'
+import { usePasswordCheck } from './usePasswordCheck'
 
 type Props = { api: Api; secret: string | null; onFounded: (signedIn: SignedIn) => void; onJoined: () => void }
 
@@ -84,9 +85,13 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
     },
     onSuccess: (signedIn) => onFounded(signedIn),
   })
+  const check = usePasswordCheck(api, secret, { name: name.trim(), password }, () => {
+    found.reset()
+    setFilledIn(true)
+  })
   const submit = () => {
     setTried(true)
-    if (!Object.values(faults).some(Boolean)) setFilledIn(true)
+    if (!Object.values(faults).some(Boolean)) check.run()
   }
   if (filledIn)
     return (
@@ -106,6 +111,7 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
   return (
     <Form
       onSubmit={submit}
+      mutation={check.mutation}
       submitLabel={t('protect.sheet.next')}
       submitProps={wideButton}
       actions={<p className={css.hint}>{t('setup.later')}</p>}
@@ -161,7 +167,7 @@ function SetupForm({ api, secret, onFounded }: Omit<Props, 'onJoined'> & { secre
           onChange={(e) => setPassword(e.currentTarget.value)}
           name="password"
           autoComplete="new-password"
-          error={say(faults.short, t('password.short', { min: shortestPassword }))}
+          error={say(faults.short, t('password.short', { min: shortestPassword })) ?? check.refusal}
         />
         <PasswordInput
           label={t('setup.again')}

@@ -45,6 +45,24 @@ it('founds an office by keys alone, waits for the node, and signs in', async () 
   expect(api.signIn).toHaveBeenCalledWith({ officer: 'nong-thi-hoa', password: 'mùa lúa chín vàng' })
 })
 
+it('refuses a guessable password before the sheet, until it is changed', async () => {
+  const api = fakeApi({
+    communes: () => Promise.resolve([place]),
+    checkFirstPassword: (_, { password }) => Promise.resolve({ guessable: password === 'matkhau1' }),
+  })
+  await draw(<SetupPage api={api} secret="xyz" onFounded={vi.fn()} onJoined={vi.fn()} />, { api })
+  await userEvent.keyboard('bao lam')
+  await screen.findByRole('option', { name: /Xã Bảo Lâm/ })
+  await userEvent.keyboard('{Enter}{Tab}{Tab}Hoa{Tab}matkhau1')
+  await userEvent.type(screen.getByLabelText('Nhập lại mật khẩu'), 'matkhau1{Enter}')
+  await screen.findByText(/quá dễ đoán/)
+  expect(screen.queryByText('006697')).toBeNull()
+  await userEvent.type(screen.getByLabelText('Mật khẩu'), ' đồi chè')
+  expect(screen.queryByText(/quá dễ đoán/)).toBeNull()
+  await userEvent.type(screen.getByLabelText('Nhập lại mật khẩu'), ' đồi chè{Enter}')
+  await screen.findAllByText('006697')
+})
+
 it('says what is missing before it asks the node, and how to open the page without the link', async () => {
   const api = fakeApi()
   const { unmount } = await draw(

@@ -22,6 +22,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     whose: vi.fn(() => Promise.resolve('Xã Mường Pồn · Hộp xã')),
     communes: vi.fn(() => Promise.resolve([])),
     found: vi.fn(refuse),
+    checkFirstPassword: vi.fn(() => Promise.resolve({ guessable: false })),
     arriving: vi.fn(() => Promise.resolve(null)),
     revoked: vi.fn(() => Promise.resolve(null)),
     enterOffice: vi.fn(refuse),
