@@ -19,8 +19,10 @@ var needs = map[string]schema.Right{
 
 	"POST /api/v0/session": openDoor, "GET /api/v0/officers": openDoor, "POST /api/v0/import/{collection}": commandLine,
 	"GET /api/v0/setup": openDoor, "GET /api/v0/setup/communes": openDoor, "POST /api/v0/setup": openDoor,
+
 	"POST /api/v0/setup/password-check": openDoor,
-	"GET /api/v0/setup/join":            openDoor, "POST /api/v0/setup/join": openDoor, "PUT /api/v0/setup/join/words": openDoor,
+
+	"GET /api/v0/setup/join": openDoor, "POST /api/v0/setup/join": openDoor, "PUT /api/v0/setup/join/words": openDoor,
 	"GET /api/v0/setup/sticks": openDoor, "POST /api/v0/setup/join/stick": openDoor,
 	"GET /api/v0/setup/provinces": openDoor, "POST /api/v0/setup/province": openDoor,
 

@@ -30,8 +30,8 @@ func (r restoreCmd) planProtected(ask *asker, order *daemon.RestoreOrder) (more 
 			err = node.Errorf(node.Forbidden,
 				"Với máy đã được bảo vệ, --keys cần mã trên tờ khôi phục. Để dùng mật khẩu, hãy bỏ --keys: "+
 					"khi đó thư mục sao lưu phải có tệp keys.",
-				"for a protected machine, --keys needs the recovery sheet's code; to use a password, leave --keys out, "+
-					"which needs the file keys in the directory of backups")
+				"for a protected machine, --keys needs the recovery sheet's code; to use a password, leave --keys "+
+					"out, which needs the file keys in the directory of backups")
 		}
 	} else {
 		more, err = r.openKeyFile(ask, order)
