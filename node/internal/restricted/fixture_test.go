@@ -27,8 +27,8 @@ import (
 )
 
 const (
-	scope  crdt.Scope = "c/01290"
-	marker            = "quagga"
+	scope  = crdt.Scope("c/01290")
+	marker = "quagga"
 )
 
 var (

@@ -25,6 +25,8 @@ export const privacyVi = {
   files: 'Số tệp',
   derived: 'Được lập từ một hồ sơ đã chọn.',
   open: 'Hồ sơ này chưa xong.',
+  someOpen: 'Có hồ sơ chưa giải quyết xong',
+  finishFirst: 'Xóa rồi thì không còn biết hồ sơ của ai. Hãy nhờ cán bộ trả kết quả hoặc ghi rút hồ sơ trước.',
   stays: 'Giữ nguyên: {{name}}',
   forGood: 'Không thể hoàn tác.',
   effect:
@@ -108,6 +110,8 @@ export const privacyEn = {
   files: 'Files',
   derived: 'Created from a chosen record.',
   open: 'This record is still open.',
+  someOpen: 'Some of these records aren’t finished',
+  finishFirst: 'Once erased, nobody can tell whose they are. Have an officer finish or withdraw them first.',
   stays: 'Stays: {{name}}',
   forGood: 'This can’t be undone.',
   effect:

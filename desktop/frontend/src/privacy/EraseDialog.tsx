@@ -110,6 +110,11 @@ function Plan({ plan }: { plan: ErasurePlan }) {
           rowKey={({ ref }) => ref}
         />
       )}
+      {plan.records.some(({ open }) => open) && (
+        <Note tone="wait" title={t('privacy.someOpen')}>
+          {t('privacy.finishFirst')}
+        </Note>
+      )}
       {plan.refused.map((record) => (
         <Note key={record.ref} tone="wait" title={t('privacy.stays', { name: nameOf(record) })}>
           {pick(record.reason, language)}
