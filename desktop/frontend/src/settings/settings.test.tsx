@@ -151,7 +151,7 @@ it('adds an officer and shows the code to be read to them', async () => {
   await userEvent.click(within(dialog).getByRole('button', { name: 'Thêm cán bộ' }))
   expect(await screen.findByText('AAAA-BBBB-CCCC')).toBeDefined()
   expect(addOfficer).toHaveBeenCalledWith(
-    { name: 'Vàng A Páo', roles: ['mot-cua'], fields: [], stand_in: '' },
+    { name: 'Vàng A Páo', roles: ['mot-cua'], fields: [], stand_in: '', withheld: [] },
     expect.any(String),
   )
 })
