@@ -98,8 +98,9 @@ func TestTheNoticeOfACodeNamesItsIssuerOrElseItsMachine(t *testing.T) {
 	for _, c := range []struct{ code, want string }{{local.Code, "issued by Lan."}, {remote, "issued on Máy một."}} {
 		_, _, err = s.Auth.SignInByCode("here", c.code)
 		nodetest.Must(t, err)
-		if told := takeNotices(t, s, "hoa"); !strings.HasSuffix(told, c.want) {
-			t.Errorf("she is told %q; want it to end in %q", told, c.want)
+		// A code makes her earlier notices unread again, and under a fixed clock they come in any order.
+		if told := takeNotices(t, s, "hoa"); strings.Count(told, c.want) != 1 {
+			t.Errorf("she is told %q; want %q once", told, c.want)
 		}
 	}
 }
