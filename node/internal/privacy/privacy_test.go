@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"testing/fstest"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -210,7 +211,7 @@ func TestWhatIsPastItsTermIsOnlyProposed(t *testing.T) {
 	o.dossier(name)
 	equal(t, "without a term", len(enginetest.Must(o.Overview()).Expired), 0)
 
-	pack := enginetest.Must(packs.Commune())
+	pack := enginetest.Must(packs.Commune(fstest.MapFS{})) // An overlay makes it a pack of its own.
 	dossiers, _ := pack.Collection("dossiers")
 	dossiers.Privacy.Years = 5
 	o.cfg.Pack = func() *schema.Pack { return pack }
