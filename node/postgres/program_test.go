@@ -99,15 +99,19 @@ func (c caller) figures(year string) (set figureSet) {
 	return set
 }
 
-// figuresInSQL are the page's figures; IN_YEAR stands for the last 360 days.
+// figuresInSQL are the page's figures; IN_YEAR stands for the last 360 days, and DROPPED for work that ended
+// without a result.
 var figuresInSQL = map[string]string{
 	"received":         "count(*) FILTER (WHERE _received IN_YEAR)",
-	"resolved":         "count(*) FILTER (WHERE _resolved IN_YEAR)",
+	"resolved":         "count(*) FILTER (WHERE _resolved IN_YEAR AND NOT DROPPED)",
+	"withdrawn":        "count(*) FILTER (WHERE _resolved IN_YEAR AND TrangThaiHoSo = '7')",
+	"refused":          "count(*) FILTER (WHERE _resolved IN_YEAR AND TrangThaiHoSo = '3')",
+	"stopped":          "count(*) FILTER (WHERE _resolved IN_YEAR AND TrangThaiHoSo = '8')",
 	"open":             "count(*) FILTER (WHERE _received <= now() AND (_resolved > now() OR _resolved IS NULL AND NOT _closed))",
 	"overdue":          "count(*) FILTER (WHERE _received IS NOT NULL AND _first_due < now() AND (_resolved > now() OR _resolved IS NULL AND NOT _closed))",
 	"on_time":          "100 * avg((_resolved <= _first_due)::int) FILTER (WHERE _resolved IN_YEAR)",
 	"extended":         "count(_extended) FILTER (WHERE _resolved IN_YEAR OR _received IS NOT NULL AND _extended < now() AND (_resolved > now() OR _resolved IS NULL AND NOT _closed))",
-	"days":             "avg(floor(extract(epoch FROM _resolved - _received) / 60)) FILTER (WHERE _resolved IN_YEAR AND _resolved >= _received) / 1440",
+	"days":             "avg(floor(extract(epoch FROM _resolved - _received) / 60)) FILTER (WHERE _resolved IN_YEAR AND _resolved >= _received AND NOT DROPPED) / 1440",
 	"online_share":     "100 * avg((KenhThucHien IS NOT DISTINCT FROM '2')::int) FILTER (WHERE _received IN_YEAR)",
 	"supplement_share": "100 * avg((NgayYeuCauBoSung IS NOT NULL)::int) FILTER (WHERE _received IN_YEAR)",
 	"made":             "sum(SoBan) FILTER (WHERE _received IN_YEAR)",
@@ -137,12 +141,17 @@ func TestSQLGivesTheFiguresOfTheProvincesPage(t *testing.T) {
 	for _, group := range board.Groups {
 		table, _, _ := strings.Cut(group.Cards[0].ID, ".")
 		restricted := listed(t, dirs["province"], table, "--restricted") - listed(t, dirs["province"], table)
+		dropped := "false"
+		if table == "dossiers" {
+			dropped = "coalesce(TrangThaiHoSo IN ('3', '7', '8'), false)"
+		}
+		expand := strings.NewReplacer("IN_YEAR", "BETWEEN current_date - 360 AND now()", "DROPPED", dropped)
 		for _, card := range group.Cards {
 			figure := strings.TrimPrefix(card.ID, table+".")
 			if restricted > 0 && figure != "received" {
 				continue // the page counts them, and the database doesn't have them
 			}
-			said := s.sql("SELECT " + strings.ReplaceAll(figuresInSQL[figure], "IN_YEAR", "BETWEEN current_date - 360 AND now()") + " FROM " + table)
+			said := s.sql("SELECT " + expand.Replace(figuresInSQL[figure]) + " FROM " + table)
 			if card.Now.Value == nil && said == "" {
 				continue
 			}
