@@ -156,9 +156,13 @@ func TestComplaintsAreReadableOnlyOnMarkedMachinesAndAtTheProvince(t *testing.T)
 	if answer := marked.raw("POST", "session", `{"code": "`+early+`"}`); !strings.Contains(answer, "unauthenticated") {
 		t.Errorf("the marked machine took a code from an unmarked PC: %s", answer)
 	}
-	if answer := pc.raw("POST", codeAtMarked, forMarked); !strings.Contains(answer, `"conflict"`) {
-		t.Errorf("an unmarked PC gave a code for the marked machine: %s", answer)
-	}
+	// The PC reads the marks in the background, so it may make useless codes for a moment longer.
+	eventually(t, "the unmarked PC makes no code for the marked machine", func() error {
+		if answer := pc.raw("POST", codeAtMarked, forMarked); !strings.Contains(answer, `"conflict"`) {
+			return fmt.Errorf("it answers %s", answer)
+		}
+		return nil
+	})
 	taken := pc.complain(markerAfter)
 	pc.comesToSay(taken, `"locked":true`, `"NoiDung":null`, `"TrangThai":"new"`)
 	marked.wantScan(taken, markerAfter)
