@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 )
 
@@ -112,7 +113,7 @@ func (l *Log) List() (all []Act, err error) {
 		})
 		return nil
 	})
-	slices.SortFunc(all, func(a, b Act) int {
+	order.Sort(all, func(a, b Act) int {
 		return cmp.Or(cmp.Compare(b.AtMS, a.AtMS), slices.Compare(b.Record[:], a.Record[:]))
 	})
 	return all, err

@@ -17,6 +17,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
@@ -77,7 +78,7 @@ func kept(c *schema.Collection, values map[string]any) (f *schema.Field, files [
 			files = append(files, file)
 		}
 	}
-	slices.SortStableFunc(files, func(a, b schema.File) int { return strings.Compare(a.Name, b.Name) })
+	order.Stable(files, func(a, b schema.File) int { return strings.Compare(a.Name, b.Name) })
 	return f, files
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/officers"
@@ -167,7 +168,7 @@ func (s *server) workFields(context.Context, *struct{}) (*answered[list[workFiel
 	for _, item := range s.Pack().CodeLists[fieldsOfWork].Items {
 		byName[schema.Fold(item.Label.VI)] = workField{item.Code, item.Label.VI}
 	}
-	fields := slices.SortedFunc(maps.Values(byName), func(a, b workField) int {
+	fields := order.Sorted(maps.Values(byName), func(a, b workField) int {
 		return cmp.Compare(schema.Fold(a.Name), schema.Fold(b.Name))
 	})
 	return answerWith[list[workField]](fields, err)

@@ -12,6 +12,7 @@ import (
 
 	"github.com/danielgtaylor/huma/v2"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/rules"
@@ -194,7 +195,7 @@ func (s *server) listOfficers(context.Context, *struct{}) (*officerListOutput, e
 	}
 	if c, ok := s.Pack().Collection(officers.Collection); ok {
 		name, _ := c.Field(c.TitleField)
-		slices.SortStableFunc(all, func(a, b officers.Officer) int { return bytes.Compare(name.SortKey(a.Name), name.SortKey(b.Name)) })
+		order.Stable(all, func(a, b officers.Officer) int { return bytes.Compare(name.SortKey(a.Name), name.SortKey(b.Name)) })
 	}
 	out := &officerListOutput{}
 	for _, o := range all {

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"context"
 	"net/http"
-	"slices"
 
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/infer"
@@ -172,6 +172,6 @@ func (s *server) byRisk(ctx context.Context, views []*engine.View) error {
 			chances[v] = 1 + chance.Score
 		}
 	}
-	slices.SortStableFunc(views, func(a, b *engine.View) int { return cmp.Compare(chances[b], chances[a]) })
+	order.Stable(views, func(a, b *engine.View) int { return cmp.Compare(chances[b], chances[a]) })
 	return nil
 }

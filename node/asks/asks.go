@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/downlink"
@@ -123,7 +124,7 @@ func (r Reader) Asks(commune string) ([]*Ask, error) {
 	for _, copies := range downlink.Group(records, requests.Batch.Get) {
 		all = append(all, askOf(copies, replied, r.today()))
 	}
-	slices.SortFunc(all, func(a, b *Ask) int {
+	order.Sort(all, func(a, b *Ask) int {
 		return cmp.Or(trueFirst(a.Open, b.Open), cmp.Compare(b.AtMS, a.AtMS), cmp.Compare(a.ID, b.ID))
 	})
 	return all, err
@@ -170,7 +171,7 @@ type replyKey struct {
 // replies returns all replies, the oldest first.
 func (r Reader) replies() (map[replyKey][]AskReply, error) {
 	records, err := replies.List(r.Records)
-	slices.SortFunc(records, func(a, b engine.Placed) int { return cmp.Compare(a.MadeMS, b.MadeMS) })
+	order.Sort(records, func(a, b engine.Placed) int { return cmp.Compare(a.MadeMS, b.MadeMS) })
 	all := map[replyKey][]AskReply{}
 	for _, p := range records {
 		v := p.Values

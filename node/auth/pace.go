@@ -3,9 +3,9 @@ package auth
 import (
 	"fmt"
 	"maps"
-	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -100,7 +100,7 @@ func (p pacer) undo(marks ...mark) {
 // shrink drops the quarter that was tried longest ago: a whole quarter, so that a
 // flood of sources doesn't pay for sorting at every try.
 func (p pacer) shrink() {
-	oldest := slices.SortedFunc(maps.Keys(p), func(a, b mark) int { return p[a].last.Compare(p[b].last) })
+	oldest := order.Sorted(maps.Keys(p), func(a, b mark) int { return p[a].last.Compare(p[b].last) })
 	for _, m := range oldest[:len(oldest)/4] {
 		delete(p, m)
 	}

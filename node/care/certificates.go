@@ -13,6 +13,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/store"
@@ -70,7 +71,7 @@ func (n *Node) verifyCertificates(count func(Finding)) error {
 	if node.CodeOf(err) == node.Damaged {
 		err = nil // on the store's list
 	}
-	for _, device := range slices.SortedFunc(maps.Keys(wanted), func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) }) {
+	for _, device := range order.Sorted(maps.Keys(wanted), func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) }) {
 		if _, known := now.Directory.ByDevice(device); !known {
 			count(Finding{Part: "certificates", Kind: "missing", Place: device.String(), Do: certificateDo, What: node.Text{
 				VI: "Không có chứng thư của máy này, nên không kết nối được với nó và không kiểm được chữ ký niêm phong của nó.",

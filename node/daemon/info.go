@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
@@ -69,7 +70,7 @@ func (d *Daemon) Info() api.Info {
 			peer.WhyNot = &refusedReason.VI
 		}
 		// A peer that refuses a log still syncs the others.
-		for _, log := range slices.SortedFunc(maps.Keys(s.Held), crdt.LogID.Compare) {
+		for _, log := range order.Sorted(maps.Keys(s.Held), crdt.LogID.Compare) {
 			why := s.Held[log].Reason.VI
 			peer.WhyNot = &why
 			info.Stuck = append(info.Stuck, api.Stuck{

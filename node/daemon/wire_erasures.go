@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -49,6 +50,6 @@ func (d *Daemon) machinesHolding(scope crdt.Scope) (machines []erasures.Machine)
 		}
 		machines = append(machines, m)
 	}
-	slices.SortFunc(machines, func(a, b erasures.Machine) int { return cmp.Compare(a.Name, b.Name) })
+	order.Sort(machines, func(a, b erasures.Machine) int { return cmp.Compare(a.Name, b.Name) })
 	return machines
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -119,7 +120,7 @@ func (places again) today(over []crdt.Pos, of *ledger.Aside) (all []crdt.Pos) {
 		into := a.SavedAt() // of what isn't saved yet nothing: it stays beside
 		furthest[into.Log] = max(furthest[into.Log], into.Seq)
 	}
-	for _, log := range slices.SortedFunc(maps.Keys(furthest), crdt.LogID.Compare) {
+	for _, log := range order.Sorted(maps.Keys(furthest), crdt.LogID.Compare) {
 		if furthest[log] > 0 {
 			all = append(all, crdt.Pos{Log: log, Seq: furthest[log]})
 		}

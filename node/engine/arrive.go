@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
@@ -80,7 +81,7 @@ func waitsOf(r *crdt.Record) []store.Wait {
 			waits = append(waits, store.Wait{For: crdt.Pos{Log: p.Over.Log, Seq: max(p.Over.Seq, p.Pin.Seq)}, Place: place})
 		}
 	})
-	slices.SortFunc(waits, compareWaits)
+	order.Sort(waits, compareWaits)
 	return slices.Compact(waits)
 }
 

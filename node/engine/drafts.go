@@ -3,10 +3,10 @@ package engine
 import (
 	"cmp"
 	"encoding/binary"
-	"slices"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -74,7 +74,7 @@ func forgetDrafts(tx *store.Tx, officer, written string, now int64) error {
 		}
 		return nil
 	})
-	slices.SortFunc(own, func(a, b draft) int { return cmp.Compare(b.atMS, a.atMS) })
+	order.Sort(own, func(a, b draft) int { return cmp.Compare(b.atMS, a.atMS) })
 	for i, d := range own {
 		if i >= draftsEach-1 {
 			gone = append(gone, d.name)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -36,7 +37,7 @@ func (s *snapshot) noteFloor(tx *store.Tx) error {
 		furthest[id] = max(furthest[id], base.Head.Seq)
 	}
 	all = all[:0]
-	for _, id := range slices.SortedFunc(maps.Keys(furthest), crdt.LogID.Compare) {
+	for _, id := range order.Sorted(maps.Keys(furthest), crdt.LogID.Compare) {
 		if furthest[id] > 0 {
 			all = append(all, crdt.Pos{Log: id, Seq: furthest[id]})
 		}
@@ -107,7 +108,7 @@ func (s *snapshot) finish(ctx context.Context) error {
 // arrivals looks again at the records that waited for entries, now that all are
 // known that are held, and notes what they still wait for.
 func (s *snapshot) arrivals() error {
-	slices.SortFunc(s.waiting, func(a, b ledger.RecordName) int { return slices.Compare(a.ID[:], b.ID[:]) })
+	order.Sort(s.waiting, func(a, b ledger.RecordName) int { return slices.Compare(a.ID[:], b.ID[:]) })
 	s.waiting = slices.Compact(s.waiting)
 	for block := range slices.Chunk(s.waiting, maxBlock) {
 		err := s.engine.cfg.Store.Update(func(tx *store.Tx) error {
@@ -158,7 +159,7 @@ func (s *snapshot) commit(tx *store.Tx) error {
 	if g.Build.Number != s.number {
 		return fmt.Errorf("generation %d was given up", s.number)
 	}
-	for _, id := range slices.SortedFunc(maps.Keys(s.floor), crdt.LogID.Compare) {
+	for _, id := range order.Sorted(maps.Keys(s.floor), crdt.LogID.Compare) {
 		l, err := tx.Log(id)
 		if err != nil {
 			return err

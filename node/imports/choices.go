@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -127,7 +128,7 @@ func (j Job) Look() (*Preview, error) {
 
 // examples are a few different cells, converted ones first.
 func examples(cells []sheet.Cell) (few []sheet.Cell) {
-	slices.SortStableFunc(cells, func(a, b sheet.Cell) int { return cmp.Compare(min(1, len(b.Was)), min(1, len(a.Was))) })
+	order.Stable(cells, func(a, b sheet.Cell) int { return cmp.Compare(min(1, len(b.Was)), min(1, len(a.Was))) })
 	for _, c := range cells {
 		if t, ok := asDate(c); ok {
 			c.Text = showDate(t)

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -85,7 +86,7 @@ func (l lexicon) headed(row, above sheet.Row) *table {
 		t.headings = append(t.headings, cmp.Or(heading, sheet.Letter(i)))
 		claims = append(claims, l.claims(i, heading)...)
 	}
-	slices.SortStableFunc(claims, func(a, b claim) int { return a.rank - b.rank })
+	order.Stable(claims, func(a, b claim) int { return a.rank - b.rank })
 	ranks, taken := map[string]int{}, map[int]bool{}
 	for _, c := range claims {
 		if rank, found := ranks[c.wanted]; !found && !taken[c.column] {

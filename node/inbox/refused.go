@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/shown"
@@ -34,7 +35,7 @@ const localRefused = "refused"
 // eachRefused calls f with what is stuck after a cursor.
 func (in *Inbox) eachRefused(tx *store.Tx, stuck []Stuck, after string, f visit) error {
 	stuck = slices.Clone(stuck)
-	slices.SortFunc(stuck, func(a, b Stuck) int { return strings.Compare(a.Log.String(), b.Log.String()) })
+	order.Sort(stuck, func(a, b Stuck) int { return strings.Compare(a.Log.String(), b.Log.String()) })
 	for _, s := range stuck {
 		l, err := tx.Log(s.Log)
 		if err != nil {
@@ -86,7 +87,7 @@ func (in *Inbox) refusedAt(tx *store.Tx, s stuckLog, seq uint64, after string, f
 		return err
 	}
 	records := ledger.RecordsOf(entry)
-	slices.SortFunc(records, func(a, b ledger.RecordName) int { return strings.Compare(a.ID.String(), b.ID.String()) })
+	order.Sort(records, func(a, b ledger.RecordName) int { return strings.Compare(a.ID.String(), b.ID.String()) })
 	for _, ref := range records {
 		at := refusedPlace(s.ID, seq) + "#" + ref.ID.String()
 		if at <= after {
@@ -156,7 +157,7 @@ func (in *Inbox) unlessSeen(tx *store.Tx, out *Item, dots []crdt.Dot) (*Item, er
 }
 
 func refusedID(collection string, id crdt.RecordID, dots []crdt.Dot) string {
-	slices.SortFunc(dots, crdt.Dot.Compare)
+	order.Sort(dots, crdt.Dot.Compare)
 	h := sha256.New()
 	for _, d := range dots {
 		fmt.Fprintln(h, d.Log, d.Seq, d.Index)
@@ -165,7 +166,7 @@ func refusedID(collection string, id crdt.RecordID, dots []crdt.Dot) string {
 }
 
 func sortSaid(all []shown.Said) {
-	slices.SortFunc(all, func(a, b shown.Said) int {
+	order.Sort(all, func(a, b shown.Said) int {
 		if a.FieldID != b.FieldID {
 			return int(a.FieldID) - int(b.FieldID)
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 )
@@ -54,7 +55,7 @@ func (in *Inbox) Twins() (all []Twin, err error) {
 		}
 		return nil
 	})
-	slices.SortFunc(all, func(a, b Twin) int { return slices.Compare(a.Device[:], b.Device[:]) })
+	order.Sort(all, func(a, b Twin) int { return slices.Compare(a.Device[:], b.Device[:]) })
 	return all, err
 }
 
@@ -132,7 +133,7 @@ func stampAt(tx *store.Tx, l store.Log, seq uint64) (int64, error) {
 
 // together is when two machines were last in use; 0 where it was one after the other.
 func together(spans []span) (ms int64) {
-	slices.SortFunc(spans, func(a, b span) int { return cmp.Compare(a.first, b.first) })
+	order.Sort(spans, func(a, b span) int { return cmp.Compare(a.first, b.first) })
 	before := int64(0) // until when those were in use that began before
 	for _, s := range spans {
 		if before > s.first+TwinMargin.Milliseconds() {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
@@ -204,7 +205,7 @@ func (o *Office) Console(ctx context.Context, id string) (Officer, error) {
 		}
 		return Officer{}, errUnknown
 	}
-	slices.SortStableFunc(all, func(a, b Officer) int { return o.place(a) - o.place(b) })
+	order.Stable(all, func(a, b Officer) int { return o.place(a) - o.place(b) })
 	if i := slices.IndexFunc(all, func(f Officer) bool {
 		return f.works(today) && slices.Contains(o.Pack().Rights(f.Roles), schema.Manage)
 	}); i >= 0 {

@@ -2,8 +2,8 @@ package overview
 
 import (
 	"cmp"
-	"slices"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
 
@@ -46,7 +46,7 @@ func (d *Desk) coverageOf(machines []Machine) *Coverage {
 			c.Gaps = append(c.Gaps, Gap{code, CommuneName(code), reason, contact.LastMS, saves})
 		}
 	}
-	slices.SortFunc(c.Gaps, func(a, b Gap) int {
+	order.Sort(c.Gaps, func(a, b Gap) int {
 		return cmp.Or(cmp.Compare(orZero(a.LastMS), orZero(b.LastMS)), cmp.Compare(a.Code, b.Code))
 	})
 	return c

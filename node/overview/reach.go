@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -43,7 +44,7 @@ func (d *Desk) Reach(q figures.Query) Reach {
 			r.Missing = append(r.Missing, m)
 		}
 	}
-	slices.SortStableFunc(r.Missing, func(a, b Machine) int { return cmp.Compare(orZero(a.HeardMS), orZero(b.HeardMS)) })
+	order.Stable(r.Missing, func(a, b Machine) int { return cmp.Compare(orZero(a.HeardMS), orZero(b.HeardMS)) })
 	r.Coverage = d.coverageOf(machines)
 	return r
 }

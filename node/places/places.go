@@ -10,6 +10,7 @@ import (
 	"sync"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -107,7 +108,7 @@ func Search(text string, most int) []Commune {
 			found = append(found, hit{c, far})
 		}
 	}
-	slices.SortStableFunc(found, func(a, b hit) int { return a.far - b.far })
+	order.Stable(found, func(a, b hit) int { return a.far - b.far })
 	out := make([]Commune, 0, most)
 	for _, h := range found[:min(most, len(found))] {
 		out = append(out, h.Commune)

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/places"
@@ -129,7 +130,7 @@ func (d *Desk) invitations() (all []*Invitation, err error) {
 		all = append(all, i)
 		return err
 	})
-	slices.SortStableFunc(all, func(a, b *Invitation) int { return int(a.MadeMS - b.MadeMS) })
+	order.Stable(all, func(a, b *Invitation) int { return int(a.MadeMS - b.MadeMS) })
 	return all, err
 }
 

@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
@@ -81,7 +82,7 @@ func (d *Desk) Records(ctx context.Context, of Person) (views []*engine.View, er
 			return nil, err
 		}
 	}
-	slices.SortStableFunc(views, newestFirst)
+	order.Stable(views, newestFirst)
 	return views, nil
 }
 

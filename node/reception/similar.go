@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -59,7 +60,7 @@ func (d *Desk) Similar(ctx context.Context, c *schema.Collection, values map[str
 			}
 		}
 	}
-	slices.SortStableFunc(found, func(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) })
+	order.Stable(found, func(a, b *engine.View) int { return cmp.Compare(b.CreatedMS, a.CreatedMS) })
 	return found, nil
 }
 

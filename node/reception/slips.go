@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/rules"
@@ -47,7 +48,7 @@ func Printed(c *schema.Collection, v *engine.View) (all []slips.Slip) {
 			all = append(all, s)
 		}
 	}
-	slices.SortStableFunc(all, func(a, b slips.Slip) int { return b.Printed.Compare(a.Printed) })
+	order.Stable(all, func(a, b slips.Slip) int { return b.Printed.Compare(a.Printed) })
 	return all
 }
 

@@ -6,6 +6,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -78,7 +79,7 @@ func (o *Office) Reminders(ctx context.Context, everyone bool) (all []Reminder, 
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b Reminder) int {
+	order.Stable(all, func(a, b Reminder) int {
 		return cmp.Or(cmp.Compare(o.rank(a), o.rank(b)), cmp.Compare(a.SinceMS, b.SinceMS))
 	})
 	return all, partial, nil

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/rules"
@@ -41,7 +42,7 @@ func (p *Province) readRollouts() ([]*rollout, error) {
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(records, func(a, b engine.Placed) int {
+	order.Sort(records, func(a, b engine.Placed) int {
 		first := eventRecords.First
 		return cmp.Or(cmp.Compare(first.Get(a.Values), first.Get(b.Values)), cmp.Compare(a.MadeMS, b.MadeMS))
 	})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -101,7 +102,7 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 		return nil, err
 	}
 	byAge := func(a, b Word) int { return cmp.Compare(a.madeMS, b.madeMS) }
-	slices.SortStableFunc(all, byAge)
+	order.Stable(all, byAge)
 	firstOwn := len(all)
 	err = records.EachRecord(collection, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
 		w := kind.own(values, dayOf(pack, madeMS))
@@ -109,8 +110,8 @@ func Words(records Records, pack *schema.Pack, collection string) ([]Word, error
 		all = append(all, w)
 		return nil
 	})
-	slices.SortStableFunc(all[firstOwn:], byAge) // of the office's own for one day, the latest counts
-	slices.SortStableFunc(all, func(a, b Word) int { return cmp.Compare(a.said, b.said) })
+	order.Stable(all[firstOwn:], byAge) // of the office's own for one day, the latest counts
+	order.Stable(all, func(a, b Word) int { return cmp.Compare(a.said, b.said) })
 	return all, err
 }
 

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -61,7 +62,7 @@ func Office(seed uint64, now time.Time, pack *schema.Pack, scope crdt.Scope) []R
 	o.documents()
 	o.letters()
 	o.number(pack)
-	slices.SortStableFunc(o.records, func(a, b Record) int { return a.At.Compare(b.At) })
+	order.Stable(o.records, func(a, b Record) int { return a.At.Compare(b.At) })
 	return o.records
 }
 
@@ -166,7 +167,7 @@ func (o *office) number(pack *schema.Pack) {
 	numbered := slices.DeleteFunc(slices.Clone(o.records), func(r Record) bool {
 		return !slices.Contains([]string{"petitions", "tasks", "meetings", "letters", "documents"}, r.Collection)
 	})
-	slices.SortStableFunc(numbered, func(a, b Record) int { return came(a).Compare(came(b)) })
+	order.Stable(numbered, func(a, b Record) int { return came(a).Compare(came(b)) })
 	counts := map[string]int{}
 	for _, r := range numbered {
 		year := came(r).Format("2006")

@@ -18,6 +18,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -73,7 +74,7 @@ func generate(seed uint64, now time.Time, pack *schema.Pack) []Record {
 			out = append(out, m.copies(feesOf(pack)))
 		}
 	}
-	slices.SortStableFunc(out, func(a, b Record) int { return a.At.Compare(b.At) })
+	order.Stable(out, func(a, b Record) int { return a.At.Compare(b.At) })
 	return out
 }
 

@@ -20,6 +20,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/schema"
@@ -214,7 +215,7 @@ func (b *Book) Revoke(ctx context.Context, by, name string) error {
 func (b *Book) List() ([]Token, error) {
 	all := []Token{}
 	err := b.Store.View(func(tx *store.Tx) error { return each(tx, func(_ string, t Token) { all = append(all, t) }) })
-	slices.SortFunc(all, func(a, b Token) int {
+	order.Sort(all, func(a, b Token) int {
 		return cmp.Or(cmp.Compare(min(a.RevokedMS, 1), min(b.RevokedMS, 1)), cmp.Compare(b.RevokedMS, a.RevokedMS), strings.Compare(a.Name, b.Name))
 	})
 	return all, err

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -39,7 +40,7 @@ func (s *survey) findNeeds() {
 				o.Needs = append(o.Needs, need)
 			}
 		}
-		slices.SortStableFunc(o.Needs, func(a, b officestatus.OfficeNeed) int {
+		order.Stable(o.Needs, func(a, b officestatus.OfficeNeed) int {
 			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
 		})
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -36,7 +37,7 @@ func (s site) on(now time.Time) officestatus.Site {
 // add replaces the period that begins on the same day. One without dates replaces all.
 func (s *site) add(p period) {
 	s.Regions = append(slices.DeleteFunc(s.Regions, func(old period) bool { return old.From == p.From || p.From+p.Until == "" }), p)
-	slices.SortFunc(s.Regions, func(a, b period) int { return strings.Compare(a.From, b.From) })
+	order.Sort(s.Regions, func(a, b period) int { return strings.Compare(a.From, b.From) })
 }
 
 // plain is a name without accents, case and punctuation.

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/sync/fleet"
 )
@@ -115,7 +116,7 @@ func (s *survey) silences() (all []officestatus.Silence) {
 		g.Communes, g.Over = append(g.Communes, o.Code), g.Over && o.over
 		g.FirstMS, g.LastMS = min(g.FirstMS, ms), max(g.LastMS, ms)
 	}
-	slices.SortStableFunc(all, func(a, b officestatus.Silence) int { return cmp.Compare(len(b.Communes), len(a.Communes)) })
+	order.Stable(all, func(a, b officestatus.Silence) int { return cmp.Compare(len(b.Communes), len(a.Communes)) })
 	return all
 }
 

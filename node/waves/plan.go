@@ -5,6 +5,8 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"slices"
+
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Candidate is a commune that is to get something.
@@ -20,7 +22,7 @@ type Candidate struct {
 // isn't always the same offices that run the risk.
 func Plan(p Policy, seed string, all []Candidate) (placed []RolloutEvent) {
 	draw := func(c Candidate) []byte { sum := sha256.Sum256([]byte(seed + c.Code)); return sum[:] }
-	all = slices.SortedFunc(slices.Values(all), func(a, b Candidate) int { return bytes.Compare(draw(a), draw(b)) })
+	all = order.Sorted(slices.Values(all), func(a, b Candidate) int { return bytes.Compare(draw(a), draw(b)) })
 	for _, hard := range []bool{true, false} {
 		sort := slices.DeleteFunc(slices.Clone(all), func(c Candidate) bool { return c.Hard != hard })
 		sizes := p.sizes(len(sort))
@@ -35,7 +37,7 @@ func Plan(p Policy, seed string, all []Candidate) (placed []RolloutEvent) {
 			}
 		}
 	}
-	slices.SortFunc(placed, func(a, b RolloutEvent) int {
+	order.Sort(placed, func(a, b RolloutEvent) int {
 		return cmp.Or(cmp.Compare(a.Wave, b.Wave), cmp.Compare(a.Commune, b.Commune))
 	})
 	return placed

@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -84,7 +85,7 @@ func (b *Bundles) Swap(ctx context.Context, s *Stick, to []crdt.Device, after bo
 			to = append(to, d)
 		}
 	}
-	slices.SortFunc(to, func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
+	order.Sort(to, func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
 	for _, d := range slices.Compact(to) {
 		if err := ctx.Err(); err != nil {
 			return out, err
@@ -113,7 +114,7 @@ func (b *Bundles) removeArrived(s *Stick, out *Both) error {
 			ours = append(ours, &out.Files[i])
 		}
 	}
-	slices.SortFunc(ours, func(a, b *File) int { return cmp.Compare(b.Part, a.Part) })
+	order.Sort(ours, func(a, b *File) int { return cmp.Compare(b.Part, a.Part) })
 	for _, f := range ours {
 		arrived, err := b.arrived(f, out)
 		if err != nil {

@@ -11,6 +11,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -80,7 +81,7 @@ func (b *Bundles) imports(ctx context.Context, s *Stick) (out Imported, err erro
 // long as something has come on which other parts may rest.
 func (b *Bundles) takeAll(ctx context.Context, all []source, out *Imported) error {
 	all = slices.DeleteFunc(all, func(f source) bool { return f.State != Ready })
-	slices.SortStableFunc(all, func(a, b source) int {
+	order.Stable(all, func(a, b source) int {
 		return cmp.Or(bytes.Compare(a.By[:], b.By[:]), cmp.Compare(a.Counter, b.Counter), cmp.Compare(a.Part, b.Part))
 	})
 	for again := true; again; {

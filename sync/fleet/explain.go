@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"time"
+
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Cause is a reason for silence.
@@ -161,8 +163,8 @@ func busiest(open []Witness) (at time.Time) {
 	for _, w := range open {
 		begins, ends = append(begins, w.Last), append(ends, w.failedBy())
 	}
-	slices.SortFunc(begins, time.Time.Compare)
-	slices.SortFunc(ends, time.Time.Compare)
+	order.Sort(begins, time.Time.Compare)
+	order.Sort(ends, time.Time.Compare)
 	most := 0
 	for i, begin := range begins {
 		ended, _ := slices.BinarySearchFunc(ends, begin, time.Time.Compare)
@@ -187,7 +189,7 @@ func (q inquiry) byProvince() {
 // bySupply blames feeders and lines, the best fit first.
 func (q inquiry) bySupply() {
 	found := append(q.outagesBy(CausePower, feederOf), q.outagesBy(CauseLine, lineOf)...)
-	slices.SortStableFunc(found, func(a, b outage) int { return cmp.Compare(len(b.hit)-b.against, len(a.hit)-a.against) })
+	order.Stable(found, func(a, b outage) int { return cmp.Compare(len(b.hit)-b.against, len(a.hit)-a.against) })
 	for _, o := range found {
 		rival := func(other outage) bool {
 			return other.Cause != o.Cause && other.against == o.against && slices.Equal(other.hit, o.hit)

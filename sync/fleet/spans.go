@@ -1,6 +1,10 @@
 package fleet
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/vungxa/vungxa/internal/order"
+)
 
 // Span is a row of numbers, both ends included.
 type Span struct {
@@ -21,7 +25,7 @@ func (s Spans) Add(first, last uint64) (Spans, bool) {
 		return s, false
 	}
 	all := append(slices.Clone(s), Span{First: first, Last: last})
-	slices.SortFunc(all, func(a, b Span) int { return int(int64(a.First) - int64(b.First)) })
+	order.Sort(all, func(a, b Span) int { return int(int64(a.First) - int64(b.First)) })
 	out := all[:1]
 	for _, x := range all[1:] {
 		if end := &out[len(out)-1]; x.First <= end.Last+1 {

@@ -3,6 +3,8 @@ package fleet
 import (
 	"cmp"
 	"slices"
+
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Kind says what is known of a machine for a while.
@@ -29,7 +31,7 @@ const silentMin = 25 * 60
 // touchMin. A machine whose clock goes back has what it said last.
 func Timeline(beats []Heard, touchMin, nowMin uint64) (all []Stretch) {
 	beats = slices.Clone(beats)
-	slices.SortFunc(beats, func(a, b Heard) int { return cmp.Compare(a.Number, b.Number) })
+	order.Sort(beats, func(a, b Heard) int { return cmp.Compare(a.Number, b.Number) })
 	add := func(kind Kind, from, until uint64) {
 		switch last := len(all) - 1; {
 		case until <= from:

@@ -11,6 +11,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Directory is what a node believes about devices: the certificates it has
@@ -220,7 +221,7 @@ func (d *Directory) All() []Claims {
 	for _, r := range d.byDevice {
 		all = append(all, r[0].claims)
 	}
-	slices.SortFunc(all, func(a, b Claims) int { return bytes.Compare(a.Device[:], b.Device[:]) })
+	order.Sort(all, func(a, b Claims) int { return bytes.Compare(a.Device[:], b.Device[:]) })
 	return all
 }
 

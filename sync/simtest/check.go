@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // What holds at any time.
@@ -148,6 +149,6 @@ func sortedLogs(heads map[crdt.LogID]crdt.Head) []crdt.LogID {
 	for log := range heads {
 		logs = append(logs, log)
 	}
-	slices.SortFunc(logs, crdt.LogID.Compare)
+	order.Sort(logs, crdt.LogID.Compare)
 	return logs
 }

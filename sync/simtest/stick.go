@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/bundle"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -145,7 +146,7 @@ func (w *World) readers(m *Machine, self Self) (to []crdt.Device) {
 		}
 		shared, to = both, append(to, c.Device)
 	}
-	slices.SortFunc(to, func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) })
+	order.Sort(to, func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) })
 	return to
 }
 

@@ -30,6 +30,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 )
@@ -165,7 +166,7 @@ func (v *Visits) Dial(ctx context.Context, to string) (net.Conn, []Found, error)
 // lines are the lines to try, the device itself first.
 func (v *Visits) lines(to string) []Line {
 	all := v.Lines()
-	slices.SortStableFunc(all, func(a, b Line) int { return v.rank(a, to) - v.rank(b, to) })
+	order.Stable(all, func(a, b Line) int { return v.rank(a, to) - v.rank(b, to) })
 	return all
 }
 

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math"
 	"slices"
+
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // beam is how many readings of the last two words are followed up.
@@ -65,7 +67,7 @@ func (m *Model) weigh(sentence [][]reading) (logChance float64) {
 		}
 	}
 	for _, readings := range sentence {
-		slices.SortStableFunc(readings, func(a, b reading) int { return cmp.Compare(b.chance, a.chance) })
+		order.Stable(readings, func(a, b reading) int { return cmp.Compare(b.chance, a.chance) })
 	}
 	return logChance
 }
@@ -82,7 +84,7 @@ func (m *Model) advance(column []*state, readings []reading) (next []*state, tot
 		}
 		m.link(from, next[first:first+len(readings)])
 	}
-	slices.SortFunc(next, func(a, b *state) int { return cmp.Compare(b.forward.dot(anyStyle), a.forward.dot(anyStyle)) })
+	order.Sort(next, func(a, b *state) int { return cmp.Compare(b.forward.dot(anyStyle), a.forward.dot(anyStyle)) })
 	kept := 0
 	for ; kept < min(beam, len(next)) && next[kept].forward.dot(anyStyle) > total*1e-6; kept++ {
 		total += next[kept].forward.dot(anyStyle)

@@ -14,6 +14,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/infer"
 	"github.com/vungxa/vungxa/node/infer/models"
@@ -204,7 +205,7 @@ func (r reading) why(question int, answer string) node.Text {
 	class := len(slices.Concat(Classes[:question]...)) + slices.Index(Classes[question], answer)
 	weight := func(t term) float64 { return t.value * float64(int8(t.weights[class])) }
 	terms := slices.DeleteFunc(slices.Clone(r.terms), func(t term) bool { return t.weights == "" || weight(t) <= 0 || t.Key[:1] == KindWord })
-	slices.SortStableFunc(terms, func(a, b term) int { return cmp.Compare(weight(b), weight(a)) })
+	order.Stable(terms, func(a, b term) int { return cmp.Compare(weight(b), weight(a)) })
 	var quoted []string
 	for _, t := range terms {
 		overlaps := func(word string) bool { return strings.Contains(strings.Join(quoted, " "), word) }

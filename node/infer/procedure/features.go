@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/infer/words"
 )
 
@@ -79,6 +80,6 @@ func (n Notions) In(words []Word) (found []Feature) {
 }
 
 func distinct(all []Feature) []Feature {
-	slices.SortStableFunc(all, func(a, b Feature) int { return strings.Compare(a.Key, b.Key) })
+	order.Stable(all, func(a, b Feature) int { return strings.Compare(a.Key, b.Key) })
 	return slices.CompactFunc(all, func(a, b Feature) bool { return a.Key == b.Key })
 }

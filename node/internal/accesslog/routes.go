@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/access"
@@ -139,7 +140,7 @@ func (l *Log) digestLines(ctx context.Context, f filter) (lines []AccessLine, er
 				lines = append(lines, line)
 			}
 		}
-		slices.SortStableFunc(lines, func(a, b AccessLine) int { return cmp.Compare(b.AtMS, a.AtMS) })
+		order.Stable(lines, func(a, b AccessLine) int { return cmp.Compare(b.AtMS, a.AtMS) })
 		lines = lines[:min(len(lines), maxLines+1)]
 		return true
 	})

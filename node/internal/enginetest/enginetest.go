@@ -19,6 +19,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/packs"
@@ -201,7 +202,7 @@ func (n *Node) Receipt(scope crdt.Scope) *identity.Receipt {
 	for log, head := range Must(n.Heads(scope)) {
 		receipt.Heads = append(receipt.Heads, identity.LogHead{Log: log, Head: head})
 	}
-	slices.SortFunc(receipt.Heads, func(a, b identity.LogHead) int { return a.Log.Compare(b.Log) })
+	order.Sort(receipt.Heads, func(a, b identity.LogHead) int { return a.Log.Compare(b.Log) })
 	Check(n.world.t, receipt.Sign(n.Sign))
 	return receipt
 }

@@ -21,6 +21,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/part"
@@ -161,7 +162,7 @@ func (b *Board) Unread(officer string) ([]UnreadNotice, error) {
 		}
 		return nil
 	})
-	slices.SortStableFunc(unread, func(a, b UnreadNotice) int { return cmp.Compare(b.AtMS, a.AtMS) })
+	order.Stable(unread, func(a, b UnreadNotice) int { return cmp.Compare(b.AtMS, a.AtMS) })
 	return unread, err
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"unicode"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -92,7 +93,7 @@ func (s *Service) recordsOf(p person) (hits []hit, err error) {
 			hits = append(hits, slices.MinFunc(places, surerFirst))
 		}
 	})
-	slices.SortStableFunc(hits, surerFirst)
+	order.Stable(hits, surerFirst)
 	return hits, err
 }
 

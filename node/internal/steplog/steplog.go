@@ -15,6 +15,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -48,7 +49,7 @@ func lines(f *schema.Field, v *engine.View) (all []string) {
 		list, _ := sibling.Value.([]string)
 		all = append(all, list...)
 	}
-	slices.SortFunc(all, func(a, b string) int {
+	order.Sort(all, func(a, b string) int {
 		x, _ := parse(a)
 		y, _ := parse(b)
 		return cmp.Or(cmp.Compare(x.N, y.N), cmp.Compare(x.AtMS, y.AtMS), cmp.Compare(a, b))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/sync/bundle"
@@ -47,7 +48,7 @@ func (s *Service) recipients() (all []api.StickReader, err error) {
 		all = append(all, r)
 	}
 	propose(all)
-	slices.SortStableFunc(all, func(a, b api.StickReader) int {
+	order.Stable(all, func(a, b api.StickReader) int {
 		return cmp.Or(-cmp.Compare(a.Role, b.Role), strings.Compare(a.Name, b.Name))
 	})
 	return all, nil

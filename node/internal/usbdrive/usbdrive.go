@@ -15,6 +15,7 @@ import (
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/part"
@@ -177,7 +178,7 @@ func (s *Service) SwapStick(ctx context.Context, r api.StickOrder) (result api.S
 			written := s.describeExport([]crdt.Device{device}, exported, swap.Failed[device])
 			result.Written = append(result.Written, written)
 		}
-		slices.SortFunc(result.Written, func(a, b api.StickWritten) int { return strings.Compare(a.Name, b.Name) })
+		order.Sort(result.Written, func(a, b api.StickWritten) int { return strings.Compare(a.Name, b.Name) })
 		return nil
 	})
 	return result, err

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -169,7 +170,7 @@ func (f *Form) correct(marks Values) {
 		}
 	}
 	f.inputs = slices.DeleteFunc(f.inputs, func(in *Input) bool { return in.Mark == MarkFixed })
-	slices.SortFunc(f.inputs, func(a, b *Input) int { return a.compare(b.Ref) })
+	order.Sort(f.inputs, func(a, b *Input) int { return a.compare(b.Ref) })
 }
 
 func (f *Form) writable(r Ref) bool {
@@ -212,7 +213,7 @@ func (f *Form) expand(cells []*Input, v Values) []*Input {
 			all = append(all, &added)
 		}
 	}
-	slices.SortFunc(all, func(a, b *Input) int { return a.compare(b.Ref) })
+	order.Sort(all, func(a, b *Input) int { return a.compare(b.Ref) })
 	return all
 }
 

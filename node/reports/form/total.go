@@ -10,6 +10,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Part is one commune's latest report.
@@ -78,7 +80,7 @@ func combine(in *Input, parts []Part) string {
 	case in.Kind == Rate:
 		return "xem từng xã"
 	case in.Kind == Moment:
-		slices.SortFunc(values, func(a, b string) int {
+		order.Sort(values, func(a, b string) int {
 			x, _ := parseMoment(a)
 			y, _ := parseMoment(b)
 			return x.Compare(y)

@@ -6,7 +6,6 @@ import (
 	"maps"
 	"math"
 	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 	"unicode"
@@ -15,6 +14,7 @@ import (
 	"github.com/xuri/excelize/v2"
 	"golang.org/x/text/unicode/norm"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -83,7 +83,7 @@ var (
 func (v Values) Encode() string {
 	var out strings.Builder
 	var next Ref
-	for _, r := range slices.SortedFunc(maps.Keys(v), func(a, b Ref) int { return cmp.Or(a.Sheet-b.Sheet, a.Col-b.Col, a.compare(b)) }) {
+	for _, r := range order.Sorted(maps.Keys(v), func(a, b Ref) int { return cmp.Or(a.Sheet-b.Sheet, a.Col-b.Col, a.compare(b)) }) {
 		switch {
 		case v[r] == "":
 			continue

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -53,7 +54,7 @@ type reading struct {
 
 // Read answers a query without waiting.
 func (j Journal) Read(tx *store.Tx, of views.Source, q Query) (Page, error) {
-	q.Collections = slices.SortedFunc(slices.Values(q.Collections), func(a, b *schema.Collection) int { return strings.Compare(a.ID, b.ID) })
+	q.Collections = order.Sorted(slices.Values(q.Collections), func(a, b *schema.Collection) int { return strings.Compare(a.ID, b.ID) })
 	now, err := j.now(tx, of.Pack, q)
 	if err != nil {
 		return Page{}, err

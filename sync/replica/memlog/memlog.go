@@ -15,6 +15,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 )
@@ -370,7 +371,7 @@ func (n *Node) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
 	all := slices.Collect(maps.Values(n.receipts[scope]))
-	slices.SortFunc(all, func(a, b *identity.Receipt) int { return bytes.Compare(a.Signer[:], b.Signer[:]) })
+	order.Sort(all, func(a, b *identity.Receipt) int { return bytes.Compare(a.Signer[:], b.Signer[:]) })
 	return all, nil
 }
 
