@@ -66,7 +66,7 @@ func TestCheckCommandLineFindsMistakes(t *testing.T) {
 // checkCommandLine checks a line against the command tree. The parser itself can't be used, because it looks at the
 // files that a line names.
 func checkCommandLine(command *kong.Node, line string, complete bool) error {
-	words := shellWord.FindAllString(line, -1)
+	words := withVersionFlag(shellWord.FindAllString(line, -1))
 	for len(words) > 0 && !command.Leaf() {
 		i := slices.IndexFunc(command.Children, func(child *kong.Node) bool { return child.Name == words[0] })
 		switch {

@@ -50,9 +50,15 @@ This page lists every command with the program's own help texts, which ` + "`--h
 
 ## Common flags
 
-Every command takes ` + "`--lang`" + `. The other three open the store, and apply where a command below says so.
+Every command takes the first two. The other three open the store, and apply where a command below says so.
 
 `
+
+const referenceEnvironment = "## Environment and completion\n\n" +
+	"`VUNGXA_DIR` stands in for `--dir` in every command but `demo` and `bench`. `vungxa --version` prints the version.\n" +
+	"To complete commands and flags with the Tab key, add this line to `~/.bashrc`, or its like to `~/.zshrc`:\n\n" +
+	"```sh\nsource <(vungxa completion bash)\n```\n\n" +
+	"In fish, the line is `vungxa completion fish`, piped to `source`.\n\n"
 
 // commandReference renders the command tree as Markdown. The flags that open the store are listed only once.
 func commandReference(root *kong.Node) string {
@@ -61,14 +67,15 @@ func commandReference(root *kong.Node) string {
 	storeFlags := flagRows(kong.Must(&unlock{}).Model.Node)
 	writeTable(&page, "Flag", append(flagRows(root), storeFlags...))
 
-	var overview []string
-	for _, command := range root.Children {
-		if !command.Hidden {
+	page.WriteString(referenceEnvironment + "## Overview\n\n")
+	for _, group := range commandGroups {
+		var overview []string
+		for _, command := range commandsOf(root, group.key) {
 			overview = append(overview, tableRow(fmt.Sprintf("[%s](#vungxa-%[1]s)", command.Name), command.Help))
 		}
+		fmt.Fprintf(&page, "### %s\n\n", group.title.EN)
+		writeTable(&page, "Command", overview)
 	}
-	page.WriteString("## Overview\n\n")
-	writeTable(&page, "Command", overview)
 
 	for _, command := range root.Children {
 		writeCommand(&page, command, "##", storeFlags)

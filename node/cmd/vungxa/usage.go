@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"errors"
 	"os"
 	"reflect"
@@ -21,13 +20,11 @@ func newParser(c *console) *kong.Kong {
 		EN: "Vùng Xa: an offline-first node for the commune office.",
 	}
 	options := []kong.Option{
-		kong.Name("vungxa"), kong.Description(c.text(description)), kong.UsageOnError(),
+		kong.Name("vungxa"), kong.Description(c.text(description)), kong.UsageOnError(), kong.Bind(c),
 		kong.NamedMapper("path", pathMapper(nil)),
 		kong.NamedMapper("existingfile", pathMapper(func(i os.FileInfo) bool { return !i.IsDir() })),
 		kong.NamedMapper("existingdir", pathMapper(os.FileInfo.IsDir)),
-	}
-	if !c.english {
-		options = append(options, kong.Help(vietnameseHelp))
+		kong.Help(c.printHelp), kong.ExplicitGroups(c.helpGroups()), kong.Resolvers(kong.ResolverFunc(fromEnvironment)),
 	}
 	parser := kong.Must(&cli{}, options...)
 	if !c.english {
@@ -35,6 +32,69 @@ func newParser(c *console) *kong.Kong {
 	}
 	fillHelp(parser.Model.Node, level.Province)
 	return parser
+}
+
+// withVersionFlag turns a leading --version into the command. It can't be a flag of the root, because "update sign"
+// has one of the same name.
+func withVersionFlag(args []string) []string {
+	if len(args) > 0 && args[0] == "--version" {
+		return append([]string{"version"}, args[1:]...)
+	}
+	return args
+}
+
+// Environment variables that stand in for flags.
+const (
+	dirVariable      = "VUNGXA_DIR"
+	logLevelVariable = "VUNGXA_LOG_LEVEL"
+)
+
+// fromEnvironment returns the value of a flag that the command line has left out, or nil.
+func fromEnvironment(_ *kong.Context, parent *kong.Path, flag *kong.Flag) (any, error) {
+	var value string
+	switch {
+	case flag.Name == "log-level":
+		value = os.Getenv(logLevelVariable)
+	case flag.Name == "dir" && takesNodeDirectory(parent.Node()):
+		value = os.Getenv(dirVariable)
+	}
+	if value == "" {
+		return nil, nil
+	}
+	return value, nil
+}
+
+// takesNodeDirectory reports whether a command's --dir is a node's. The demo and the benchmarks make their own nodes.
+func takesNodeDirectory(command *kong.Node) bool {
+	top, _, _ := strings.Cut(command.Path(), " ")
+	return top != "demo" && top != "bench"
+}
+
+// announceDirectory says which directory a command works on, unless its command line names it.
+func (c *console) announceDirectory(parsed *kong.Context, dir string) {
+	for _, step := range parsed.Path {
+		if step.Flag != nil && step.Flag.Name == "dir" && !step.Resolved {
+			return
+		}
+	}
+	if os.Getenv(dirVariable) != "" {
+		c.warn("Thư mục của nút: %s (theo VUNGXA_DIR).", "The node's directory: %s (from VUNGXA_DIR).", dir)
+		return
+	}
+	c.warn("Thư mục của nút: %s (hộp của bản chạy thử). Chọn thư mục khác bằng --dir hoặc VUNGXA_DIR.",
+		"The node's directory: %s (the demo's box). Choose another with --dir or VUNGXA_DIR.", dir)
+}
+
+// AfterApply is called by the parser.
+func (r importCmd) AfterApply(parsed *kong.Context, c *console) error {
+	c.announceDirectory(parsed, r.Dir)
+	return nil
+}
+
+// AfterApply is called by the parser.
+func (r exportCmd) AfterApply(parsed *kong.Context, c *console) error {
+	c.announceDirectory(parsed, r.Dir)
+	return nil
 }
 
 // inVietnamese puts the texts of the tags vi in the place of the English ones.
@@ -56,25 +116,6 @@ func vietnameseOf(v *kong.Value) string {
 		return "Hiện phần trợ giúp này."
 	}
 	return v.Tag.Get("vi")
-}
-
-// headings are what kong writes around the texts of a help page.
-var headings = strings.NewReplacer(
-	"Usage: ", "Cách dùng: ", "\nArguments:\n", "\nĐối số:\n", "\nFlags:\n", "\nTùy chọn:\n", "\nCommands:\n", "\nCác lệnh:\n",
-	"<command>", "<lệnh>", "[flags]", "[tùy chọn]",
-	`Run "vungxa <command> --help" for more information on a command.`, "Xem một lệnh: vungxa <lệnh> --help",
-)
-
-func vietnameseHelp(options kong.HelpOptions, ctx *kong.Context) error {
-	out := ctx.Stdout
-	defer func() { ctx.Stdout = out }()
-	var page bytes.Buffer
-	ctx.Stdout = &page
-	if err := kong.DefaultHelpPrinter(options, ctx); err != nil {
-		return err
-	}
-	_, err := headings.WriteString(out, page.String())
-	return err
 }
 
 // pathMapper reads a path; where fits is given, there is something there that does.

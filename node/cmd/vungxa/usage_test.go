@@ -23,7 +23,9 @@ func TestMistakesAreToldInBothLanguages(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, m := range []struct{ line, vi, en string }{
-		{"", `Hãy nói cần làm gì, chẳng hạn "new", "run", "demo", "signin", "import".` + "\nTrợ giúp: vungxa --help", "expected one of"},
+		{"", `Hãy nói cần làm gì, chẳng hạn "run", `, "expected one of"},
+		{"--lang vi", "\nTrợ giúp: vungxa --help", "Help: vungxa --help"},
+		{"version --log-level loud", "--log-level phải là một trong", "must be one of"},
 		{"verify --foo", "Không có tùy chọn --foo.\nTrợ giúp: vungxa verify --help", "unknown flag"},
 		{"verify --bakup x", `Có phải ý bạn là "--backup"?`, "did you mean"},
 		{"verify --dir x y", "Không hiểu đối số y.", "unexpected argument"},
@@ -79,7 +81,7 @@ func TestHelpIsInVietnamese(t *testing.T) {
 		}
 	}
 	walk(newParser(&console{english: true}).Model.Node)
-	for line, want := range map[string][]string{"--help": {"Các lệnh:", "Tùy chọn:", "Xem một lệnh: vungxa <lệnh> --help"}, "import --help": {"Cách dùng: vungxa import", "Đối số:"}} {
+	for line, want := range map[string][]string{"--help": {"Cho mọi người:", "Tùy chọn:", "Xem một lệnh: vungxa <lệnh> --help"}, "keys --help": {"Các lệnh:"}, "import --help": {"Cách dùng: vungxa import", "Đối số:"}} {
 		var page bytes.Buffer
 		parser := newParser(&console{})
 		parser.Stdout, parser.Exit = &page, func(int) { panic(page.String()) }
