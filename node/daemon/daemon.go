@@ -48,6 +48,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/uplink"
 	"github.com/vungxa/vungxa/node/internal/usbdrive"
+	"github.com/vungxa/vungxa/node/internal/ways"
 	"github.com/vungxa/vungxa/node/journal"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/roadmap"
@@ -119,6 +120,7 @@ type Daemon struct {
 	hub         *hub.Hub   // nil in an office
 	replica     *replica.Replica
 	refusals    *carrier.Refusals
+	router      *ways.Router // the ways to the province; any node with an engine has one
 	files       *attachsync.Files
 	transfer    *updater.Transfer
 	health      *health.Keeper

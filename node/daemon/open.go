@@ -120,6 +120,7 @@ func (d *Daemon) openEngine() (err error) {
 	}
 	d.onClose(d.engine.Close)
 	d.makeCluster()
+	d.makeRouter()
 	if err := d.openLost(); err != nil {
 		return err
 	}

@@ -29,7 +29,7 @@ func (d *Daemon) listenSync() (err error) {
 	address := d.self.Config.Sync
 	c := link.Config{
 		Key: d.self.Keys.Peer, Listen: address, Allow: d.self.Directory.Allows, MaxConns: maxPeers, Log: d.opts.Log,
-		Notices: d.revocation,
+		Notices: d.revocation, Tunnel: d.router.Tunnel,
 	}
 	if d.cluster.Clustered() {
 		c.Streams = cluster.Streams
@@ -154,8 +154,9 @@ func (d *Daemon) listenThin() (err error) {
 func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 	d.refusals = carrier.CountRefusals(replica.Over(d.host))
 	d.refusals.AskWhy = d.askWhyRefused
+	fast := d.router.Fast(d.refusals)
 	if d.thin == nil {
-		return d.refusals
+		return fast
 	}
 	thinAddresses := map[string]string{}
 	for i, p := range d.self.Config.Peers {
@@ -163,7 +164,9 @@ func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 			thinAddresses[string(peers[i].PeerKey)] = p.Thin
 		}
 	}
-	return carrier.NewFallback(d.refusals, replica.Over(d.thin), thinAddresses, d.opts.Now, d.opts.Log)
+	both := carrier.NewFallback(fast, d.router.Thin(replica.Over(d.thin)), thinAddresses, d.opts.Now, d.opts.Log)
+	both.Ways = d.router.Count
+	return both
 }
 
 // contactRecorder notes each contact with a peer, for the engine and for the province's list of machines.

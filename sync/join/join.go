@@ -158,6 +158,11 @@ func Dial(ctx context.Context, address string, code Code) (*Conn, error) {
 	if err != nil {
 		return nil, fmt.Errorf("call %s: %w: %w", address, ErrUnreachable, err)
 	}
+	return Call(ctx, line, code)
+}
+
+// Call is like [Dial], over a connection that is already open. It closes the connection if it fails.
+func Call(ctx context.Context, line net.Conn, code Code) (*Conn, error) {
 	stop := context.AfterFunc(ctx, func() { line.Close() })
 	c, err := call(line, code)
 	if err != nil {

@@ -10,6 +10,9 @@
 // key. Limits on connections, streams and memory apply both before and after that. A peer that is refused can at most
 // read one of the [Notices].
 //
+// A connection may also run through a tunnel that the caller provides, such as a WebSocket; see [Config.Tunnel] and
+// [Host.AcceptTunnel].
+//
 // Package replica, not this one, decides when to dial and when to retry.
 package link
 
@@ -96,6 +99,9 @@ type Config struct {
 	Streams  int                               // of one peer; 16 when 0
 	Stall    time.Duration                     // how long a line may stand still; DefaultStall when 0
 	Log      *slog.Logger                      // slog.Default() when nil
+
+	// Tunnel opens a byte stream to an address with a scheme, such as "https://host". It may be nil.
+	Tunnel func(ctx context.Context, address string) (net.Conn, error)
 }
 
 // Host accepts connections and makes them.
@@ -223,22 +229,21 @@ func (h *Host) Dial(ctx context.Context, addr string, key ed25519.PublicKey) (Co
 	return h.newConn(s)
 }
 
-// open connects to a peer, or takes the connection that there is, and opens a
-// stream on it. The swarm's memory of failures is set aside: when to try again is
-// for replica to say.
-func (h *Host) open(ctx context.Context, addr string, id peer.ID, p protocol.ID) (network.Stream, error) {
-	to, err := multiaddr(addr)
-	if err != nil {
-		return nil, err
-	}
-	if !h.parts.gate.allows(id) {
-		return nil, ErrNotAllowed
-	}
+// dialPeer sets the swarm's memory of failures aside: when to try again is for replica to say.
+func (h *Host) dialPeer(ctx context.Context, to ma.Multiaddr, id peer.ID) (network.Conn, error) {
 	sw := h.parts.swarm
 	sw.Backoff().Clear(id)
 	sw.Peerstore().ClearAddrs(id)
 	sw.Peerstore().AddAddr(id, to, peerstore.TempAddrTTL)
-	conn, err := sw.DialPeer(ctx, id)
+	return sw.DialPeer(ctx, id)
+}
+
+// open connects to a peer, or takes the connection that there is, and opens a stream on it.
+func (h *Host) open(ctx context.Context, addr string, id peer.ID, p protocol.ID) (network.Stream, error) {
+	if !h.parts.gate.allows(id) {
+		return nil, ErrNotAllowed
+	}
+	conn, err := h.connect(ctx, addr, id)
 	if err != nil {
 		return nil, err
 	}

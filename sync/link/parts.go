@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"io"
 	"net/netip"
+	"sync"
 	"time"
 
 	"github.com/libp2p/go-libp2p/core/control"
@@ -24,6 +25,7 @@ import (
 	"github.com/libp2p/go-libp2p/p2p/transport/tcp"
 	"github.com/libp2p/go-libp2p/x/rate"
 	ma "github.com/multiformats/go-multiaddr"
+	manet "github.com/multiformats/go-multiaddr/net"
 )
 
 // Times and limits of the carrier.
@@ -45,6 +47,8 @@ type parts struct {
 	limits network.ResourceManager
 	gate   *gate
 	secure *noise.Transport
+
+	tunnels *tunnels
 }
 
 func assemble(c Config) (*parts, error) {
@@ -74,6 +78,9 @@ func assemble(c Config) (*parts, error) {
 	if err := p.addTCP(key, c.Stall); err != nil {
 		return nil, errors.Join(err, p.Close())
 	}
+	if err := p.addTunnels(c.Stall); err != nil {
+		return nil, errors.Join(err, p.Close())
+	}
 	return p, nil
 }
 
@@ -95,6 +102,21 @@ func (p *parts) addTCP(key crypto.PrivKey, stall time.Duration) error {
 		return err
 	}
 	return p.swarm.AddTransport(t)
+}
+
+// addTunnels adds tunnels, with the Noise of addTCP and more frequent keep-alives.
+func (p *parts) addTunnels(stall time.Duration) error {
+	mux := muxer{dialler: newYamux(stall, keepAliveTunnel), listener: newYamux(stall, keepAliveListener)}
+	up, err := upgrader.New([]sec.SecureTransport{p.secure}, []upgrader.StreamMuxer{{ID: yamux.ID, Muxer: mux}}, nil,
+		p.limits, p.gate, upgrader.WithAcceptTimeout(dialTimeout))
+	if err != nil {
+		return err
+	}
+	p.tunnels = &tunnels{
+		upgrader: up, limits: p.limits, incoming: make(chan manet.Conn), closed: make(chan struct{}),
+		startListening: sync.OnceValue(func() error { return p.swarm.AddListenAddr(tunnelsAddress) }),
+	}
+	return p.swarm.AddTransport(p.tunnels)
 }
 
 // newYamux is yamux where a write may take as long as a line may stand still, and

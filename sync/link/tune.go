@@ -46,7 +46,8 @@ func tune(c net.Conn) error {
 const (
 	keepAliveDialler  = 60 * time.Second
 	keepAliveListener = 90 * time.Second
-	rttInterval       = 24 * time.Hour // yamux measures round trips for windows larger than ours
+	keepAliveTunnel   = 45 * time.Second // the dialler's: nginx and others end what is silent for a minute
+	rttInterval       = 24 * time.Hour   // yamux measures round trips for windows larger than ours
 )
 
 // muxer is yamux for slow lines.

@@ -19,9 +19,11 @@ import (
 // ThinOnly is the prefix of the address of a peer that can be reached only by the thin link.
 const ThinOnly = "thin/"
 
+// WayTimeout is how long connecting may take where another way could be tried instead.
+const WayTimeout = 20 * time.Second
+
 const (
-	fastTimeout = 20 * time.Second // for a TCP connection, where the thin link could be tried instead
-	fastPause   = 10 * time.Minute // after TCP has failed, the thin link is tried first for this long
+	fastPause = 10 * time.Minute // after TCP has failed, the thin link is tried first for this long
 
 	acceptBackoffMin = time.Second
 	acceptBackoffMax = 5 * time.Minute
@@ -30,6 +32,9 @@ const (
 // Fallback is a [replica.Carrier] that tries one carrier when the other can't reach a peer. After the fast carrier has
 // failed it goes second for a while, so that a place with only a slow connection doesn't wait for it at each call.
 type Fallback struct {
+	// Ways, unless nil, returns how many addresses the fast carrier tries in turn. Each gets the whole timeout.
+	Ways func(address string, peer ed25519.PublicKey) int
+
 	fast, thin    replica.Carrier
 	thinAddresses map[string]string // by peer key; never changed
 	now           func() time.Time
@@ -85,7 +90,11 @@ func (f *Fallback) dialFast(
 	ctx context.Context, address string, peer ed25519.PublicKey, hasThin bool,
 ) (replica.Conn, error) {
 	if hasThin {
-		limited, cancel := context.WithTimeout(ctx, fastTimeout)
+		timeout := WayTimeout
+		if f.Ways != nil {
+			timeout *= time.Duration(f.Ways(address, peer))
+		}
+		limited, cancel := context.WithTimeout(ctx, timeout)
 		defer cancel()
 		ctx = limited
 	}
@@ -104,7 +113,7 @@ func (f *Fallback) dialThin(ctx context.Context, address string, peer ed25519.Pu
 	if err != nil {
 		return nil, err
 	}
-	return &unprovenConn{Conn: conn, failed: func() { f.setThinFirst(peer, time.Time{}) }}, nil
+	return IfSilent(conn, func() { f.setThinFirst(peer, time.Time{}) }), nil
 }
 
 func (f *Fallback) thinFirst(peer ed25519.PublicKey) bool {
@@ -119,7 +128,11 @@ func (f *Fallback) setThinFirst(peer ed25519.PublicKey, until time.Time) {
 	f.thinFirstUntil[string(peer)] = until
 }
 
-// unprovenConn calls failed if it ends before any frame has arrived.
+// IfSilent returns a connection that calls failed if it ends before any frame has arrived.
+func IfSilent(conn replica.Conn, failed func()) replica.Conn {
+	return &unprovenConn{Conn: conn, failed: failed}
+}
+
 type unprovenConn struct {
 	replica.Conn
 	received bool // used only by the reading goroutine
