@@ -170,6 +170,32 @@ func (s *search) packed(bands []band) (*found, error) {
 	return &found{others: others}, err
 }
 
+// having returns the records that lie in a band, however many they are. Unlike all, it never names the others instead.
+func (s *search) having(r band) ([]crdt.RecordID, error) {
+	if err := s.current(r.prefix); err != nil {
+		return nil, err
+	}
+	if !isPacked(r.prefix) {
+		r.every = nil
+		ids, _, err := s.all([]band{r})
+		return ids, err
+	}
+	slots, _, err := readNumber(s.tx, itemSlots+s.c.ID)
+	if err != nil {
+		return nil, err
+	}
+	m := make(bitmap, (slots+7)/8)
+	add := func(_ []byte, first uint32, stored []byte) error { return m.add(first, stored) }
+	if err := eachBlock(s.tx, r.prefix, add); err != nil {
+		return nil, err
+	}
+	f, err := s.inSlots(m)
+	if err != nil {
+		return nil, err
+	}
+	return f.ids, nil
+}
+
 // inSlots finds the shown records of some slots. For many, one walk over all pages is quicker
 // than looking each up.
 func (s *search) inSlots(m bitmap) (*found, error) {

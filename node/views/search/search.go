@@ -316,12 +316,7 @@ func (s *search) anyOf(f Filter) (ids []crdt.RecordID, err error) {
 	field, _ := s.c.Field(f.Field) // filter has checked it
 	values, _ := f.Value.([]string)
 	for _, value := range values {
-		rows := s.equalRows(field, value)
-		if err := s.current(rows.prefix); err != nil {
-			return nil, err
-		}
-		rows.every = nil // so that the answer lists the records that fit, and never those that don't
-		some, _, err := s.all([]band{rows})
+		some, err := s.having(s.equalRows(field, value))
 		if err != nil {
 			return nil, err
 		}
