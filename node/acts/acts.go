@@ -45,6 +45,7 @@ const (
 	Unmark         = "unmark"
 	Officer        = "officer"
 	OfficerCode    = "officer-code"
+	Merger         = "merger" // communes or hamlets were renamed or merged, or that was taken back
 	Export         = "export"
 	Backup         = "backup"
 	DailyBackup    = "daily-backup"

@@ -33,19 +33,23 @@ func (s *server) registerCommunes(api huma.API) {
 			all, err := s.chosen(nil)
 			out := &joinedOutput{}
 			for _, c := range all {
-				out.Body = append(out.Body, Commune{Code: c.Code, Name: c.Name})
+				joined := Commune{Code: c.Code, Name: c.Name}
+				if changed := s.Pack().Successors.Communes; changed.IsMerged(c.Code) {
+					joined.Successor, joined.SuccessorName = changed.Successor(c.Code), changed.Name(c.Code, c.Name)
+				}
+				out.Body = append(out.Body, joined)
 			}
 			return out, err
 		})
 }
 
-// communeOf returns the name of the commune whose record it is. It is empty for a province's own record.
-func communeOf(v *engine.View) string {
+// communeOf returns the name of the office whose record it is. It is empty for a province's own record.
+func (s *server) communeOf(v *engine.View) string {
 	code, ok := strings.CutPrefix(string(v.Scope), "c/")
 	if !ok {
 		return ""
 	}
-	return overview.CommuneName(code)
+	return overview.OfficeName(s.Pack(), code)
 }
 
 // chosen finds joined communes by their codes, each once. No codes mean all of them.

@@ -9,7 +9,10 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
@@ -40,9 +43,9 @@ func (s *server) exportList(ctx context.Context, in *exportListInput) (*huma.Str
 	}
 	l := exports.List{Pack: s.Pack(), Collection: c, Columns: in.Body.Columns, Format: in.Body.Format, English: in.Body.English}
 	if s.Communes != nil && c.Place == "" {
-		l.CommuneOf = communeOf
+		l.CommuneOf = func(v *engine.View) string { return overview.SuccessorName(l.Pack, downlink.CommuneOf(v.Scope)) }
 	}
-	if l.Query, err = queryOf(c, in.Body.Search); err != nil {
+	if l.Query, err = s.queryOf(c, in.Body.Search); err != nil {
 		return nil, at("search.", err)
 	}
 	if l.Query.Tags, err = s.registers(ctx).Tags(registers.Whose(in.Body.Search.Whose)); err != nil {

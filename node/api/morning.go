@@ -4,11 +4,9 @@ import (
 	"context"
 	"math"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -35,7 +33,7 @@ type leaderInput struct {
 func (s *server) leaderRow(c *schema.Collection, v *engine.View) leaderRow {
 	row := leaderRow{Task: s.taskWords(c, v)}
 	if s.Communes != nil {
-		row.Commune = overview.CommuneName(strings.TrimPrefix(string(v.Scope), "c/"))
+		row.Commune = s.communeOf(v)
 	}
 	return row
 }

@@ -68,6 +68,9 @@ type Certified struct {
 type Commune struct {
 	Code string `json:"code"`
 	Name string `json:"name"`
+
+	Successor     string `json:"successor,omitempty" doc:"At a province: the code of the commune that it was merged into."`
+	SuccessorName string `json:"successor_name,omitempty"`
 }
 
 // Peer is another device, as this node sees it.
@@ -408,6 +411,8 @@ type codeItem struct {
 	Code  string `json:"code"`
 	Label label  `json:"label"`
 	Ended bool   `json:"ended,omitempty" doc:"It names a code in old records, and is no longer suggested."`
+
+	Successor string `json:"successor,omitempty" doc:"The code of the hamlet that this one was merged into."`
 }
 
 func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer {
@@ -504,7 +509,7 @@ func fieldOf(f *schema.Field) field {
 func codeListOf(l *schema.CodeList) codeList {
 	out := codeList{Label: labelOf(l.Label), Source: orNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open, Records: l.Records}
 	for _, i := range l.Items {
-		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended})
+		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor})
 	}
 	return out
 }

@@ -82,7 +82,7 @@ func (s *server) countOf(ctx context.Context, r ask.Reading) (_ *int, err error)
 			return nil, err
 		}
 	}
-	page, err := s.Engine.Search(ctx, q)
+	page, err := s.Engine.Search(ctx, q.WithPredecessors(s.Pack()))
 	if node.CodeOf(err) == node.Unavailable {
 		return nil, nil
 	}

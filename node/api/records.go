@@ -181,7 +181,7 @@ func (s *server) search(ctx context.Context, in *searchInput) (*pageOutput, erro
 	if err != nil {
 		return nil, err
 	}
-	q, err := queryOf(c, in.Body)
+	q, err := s.queryOf(c, in.Body)
 	if err != nil {
 		return nil, err
 	}
@@ -213,7 +213,7 @@ func (s *server) search(ctx context.Context, in *searchInput) (*pageOutput, erro
 	return out, nil
 }
 
-func queryOf(c *schema.Collection, b searchBody) (engine.Query, error) {
+func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, error) {
 	q := engine.Query{
 		Collection: c.ID, Text: b.Text, Flagged: b.Flagged, Conflicted: b.Conflicted,
 		Open: b.Open, Overdue: b.Overdue, Cursor: b.Cursor, Limit: b.Limit,
@@ -238,7 +238,7 @@ func queryOf(c *schema.Collection, b searchBody) (engine.Query, error) {
 		asked := engine.Filter{Field: f.Field, Op: engine.Op(f.Op), Value: value}
 		q.Filters = append(q.Filters, reception.WithFormerCodes(c, asked))
 	}
-	return q, nil
+	return q.WithPredecessors(s.Pack()), nil
 }
 
 func filterValue(c *schema.Collection, f filter) (any, error) {
@@ -448,7 +448,7 @@ func (s *server) recordOf(c *schema.Collection, v *engine.View) recordAnswer {
 	}
 	r.Locked = v.Locked
 	if s.Communes != nil {
-		r.Commune = communeOf(v)
+		r.Commune = s.communeOf(v)
 	}
 	if standing := s.desk().Standing(c, v.Values); standing != nil {
 		r.Due = &dueState{standing.Says.VI, standing.Says.EN, standing.Late}

@@ -116,7 +116,7 @@ func (p *Post) waiting() (items []Item, sent int, err error) {
 				item.copy = &held.ID
 			}
 			if names[r.Scope] == "" {
-				names[r.Scope] = overview.CommuneName(codeOf(r.Scope))
+				names[r.Scope] = overview.SuccessorName(pack, codeOf(r.Scope))
 			}
 			item.Commune, item.Mark = names[r.Scope], fmt.Sprintf("%.12x", sha256.Sum256([]byte(item.origin+"\n"+item.Text)))
 			items = append(items, item)

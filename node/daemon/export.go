@@ -21,7 +21,9 @@ func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any)
 		return exports.Written{}, err
 	}
 	if d.self.Claims.Role == identity.RoleHub && list.Collection.Place == "" && len(o.Columns) == 0 {
-		list.CommuneOf = func(v *engine.View) string { return overview.CommuneName(downlink.CommuneOf(v.Scope)) }
+		list.CommuneOf = func(v *engine.View) string {
+			return overview.SuccessorName(list.Pack, downlink.CommuneOf(v.Scope))
+		}
 	}
 	return list.Send(ctx, d.engine, tell)
 }

@@ -44,6 +44,7 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 	if d.isCentre() {
 		return d.provinces()
 	}
+	pack := d.Pack()
 	devices, err := d.engine.Devices()
 	held, beats, connected := map[crdt.Device]engine.Device{}, d.health.Machines(), d.cluster.Connected()
 	for _, of := range devices {
@@ -57,7 +58,7 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 				continue
 			}
 			m := overview.Machine{
-				Name: c.Name, Commune: code, Office: overview.CommuneName(code), Connected: connected[c.Device],
+				Name: c.Name, Commune: code, Office: overview.OfficeName(pack, code), Connected: connected[c.Device],
 			}
 			m.Hear(held[c.Device], beats[c.Device], d.opts.Now())
 			// Only a province can bound its figures, since an office may lack other saves than the province does.

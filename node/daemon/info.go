@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -47,7 +48,7 @@ func (d *Daemon) Info() api.Info {
 		Protection: d.protection(), Damage: d.damage(),
 	}
 	if commune := d.self.Config.Commune; commune != nil {
-		info.Commune = &api.Commune{Code: commune.Code, Name: commune.Name}
+		info.Commune = &api.Commune{Code: commune.Code, Name: cmp.Or(d.Pack().Successors.OfficeName, commune.Name)}
 	}
 	info.Lost = d.checkpoints.RevokedAtMS(c) != 0 || d.revocation.RevokedAtMS() != 0
 	info.Checking.Left, info.Checking.Total = d.store.Checking()

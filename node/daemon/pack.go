@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/mergers"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/registers"
 	"github.com/vungxa/vungxa/node/rules"
@@ -38,11 +39,13 @@ type packCache struct {
 	day      string // the province's items are valid for a range of days
 }
 
-// Pack returns the pack, with the province's and the office's own items in its open code lists.
+// Pack returns the pack, with the province's and the office's own items in its open code lists, and with the
+// successors of communes and hamlets.
 func (d *Daemon) Pack() *schema.Pack {
 	d.packCache.Lock()
 	defer d.packCache.Unlock()
 	revision := d.engine.Revision(packs.CodeItems) + d.engine.Revision(rules.Collection)
+	revision += mergers.Revision(d.engine.Revision)
 	ownUnits := d.self.Claims.Role != identity.RoleHub // A province holds the units of all its communes.
 	if ownUnits {
 		revision += registers.ItemsRevision(d.engine.Revision, d.pack)
@@ -57,11 +60,15 @@ func (d *Daemon) Pack() *schema.Pack {
 		units, err = registers.Items(d.engine, d.pack, day)
 		items = append(items, units...)
 	}
+	var pack *schema.Pack
+	if err == nil {
+		pack, err = mergers.AddTo(d.pack.WithItems(items), d.engine, day, !ownUnits)
+	}
 	if err != nil {
 		// The lists without the office's items still take its codes.
 		d.opts.Log.Error("code items can't be read", "error", err)
 		return d.pack
 	}
-	d.packCache.pack, d.packCache.revision, d.packCache.day = d.pack.WithItems(items), revision, day
+	d.packCache.pack, d.packCache.revision, d.packCache.day = pack, revision, day
 	return d.packCache.pack
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
+	"github.com/vungxa/vungxa/node/internal/mergers"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/privacy"
@@ -64,6 +65,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.firstSyncPart(),
 		d.blocks.Part(),
 		d.numberingPart(),
+		d.mergersPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
@@ -76,6 +78,7 @@ func (d *Daemon) officeParts() []part.Part {
 func (d *Daemon) provinceParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
 		d.submissionsPart(),
+		d.mergersPart(),
 		d.uplinkPart(),
 	})
 }
@@ -135,6 +138,7 @@ func (d *Daemon) withoutAuthority() []part.Part {
 func describedRoutes() []route.Route {
 	return slices.Concat(
 		cash.Routes(nil),
+		mergers.Routes(nil),
 		loopstatus.Routes(nil),
 		accesslog.Routes(nil),
 		notices.Routes(nil),

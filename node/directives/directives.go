@@ -115,7 +115,7 @@ func (b *Book) read(collection string, records []engine.Placed) *Directive {
 	d.issued, d.deadline = dayOf(d.Issued), tally.DayOf(time.UnixMilli(fields.DeadlineMS.Get(v)).In(b.Pack.Zone()))
 	d.Deadline = d.deadline.String()
 	for _, p := range records {
-		d.Copies = append(d.Copies, copyOf(p))
+		d.Copies = append(d.Copies, b.copyOf(p))
 	}
 	return d
 }
@@ -129,10 +129,10 @@ func dayOf(date string) tally.Day {
 	return tally.DayOf(t)
 }
 
-func copyOf(p engine.Placed) Copy {
+func (b *Book) copyOf(p engine.Placed) Copy {
 	code, acknowledged := downlink.CommuneOf(p.Scope), fields.AcknowledgedMS.Has(p.Values)
 	c := Copy{
-		Record: p.ID.String(), Commune: code, Name: overview.CommuneName(code), scope: p.Scope,
+		Record: p.ID.String(), Commune: code, Name: overview.OfficeName(b.Pack, code), scope: p.Scope,
 		Arrived:        downlink.StatusOf(p, acknowledged) != downlink.Queued,
 		AcknowledgedBy: fields.AcknowledgedBy.Get(p.Values),
 	}

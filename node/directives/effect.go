@@ -140,7 +140,9 @@ func (b *Book) others(ctx context.Context, d *Directive, q figures.Query, f *sch
 	units, err := b.Units(ctx, both, f)
 	for _, unit := range units {
 		if !slices.ContainsFunc(alongside, func(other *Directive) bool {
-			return other.Copies[0].scope == d.Copies[0].scope && slices.Contains(other.keys, unit.Key)
+			return other.Copies[0].scope == d.Copies[0].scope && slices.ContainsFunc(other.keys, func(key string) bool {
+				return key == unit.Key || d.By == "hamlet" && b.Pack.Successors.Hamlets.Successor(key) == unit.Key
+			})
 		}) {
 			q.Keys = append(q.Keys, unit.Key)
 		}

@@ -55,6 +55,10 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 		columns = append(columns, sheet.Column{Heading: l.say(imports.CommuneColumn), Width: 24})
 		values = append(values, func(record *engine.View) any { return l.CommuneOf(record) })
 	}
+	if hamlet := l.hamletToday(); hamlet != nil {
+		columns = append(columns, sheet.Column{Heading: l.say(imports.HamletTodayColumn), Width: 24})
+		values = append(values, hamlet)
+	}
 	var marks func(*engine.View, []any) (string, error)
 	if l.Format == sheet.XLSX {
 		if marks, err = l.marks(); err != nil {

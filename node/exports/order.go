@@ -43,6 +43,7 @@ func (o Order) List(pack *schema.Pack, now time.Time) (List, error) {
 		}
 		l.Query.Filters = append(l.Query.Filters, filters...)
 	}
+	l.Query = l.Query.WithPredecessors(pack)
 	return l, nil
 }
 

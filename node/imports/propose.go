@@ -17,6 +17,9 @@ const RecordColumn = "Mã bản ghi (ID)"
 // CommuneColumn heads the communes in a province's export. An import never guesses a field for it.
 var CommuneColumn = node.Text{VI: "Thuộc xã", EN: "Of commune"}
 
+// HamletTodayColumn heads the successors of hamlets in an export. An import never guesses a field for it either.
+var HamletTodayColumn = node.Text{VI: "Sau sáp nhập thuộc", EN: "Now part of"}
+
 // Proposal says which field a column goes into.
 type Proposal struct {
 	Letter, Heading string
@@ -154,7 +157,8 @@ func (v *converter) guess(field string, fits func(Proposal) bool) {
 		if p.Field == field {
 			return
 		}
-		ours := i == v.table.marks || slices.Contains([]string{RecordColumn, CommuneColumn.VI, CommuneColumn.EN}, p.Heading)
+		added := []string{RecordColumn, CommuneColumn.VI, CommuneColumn.EN, HamletTodayColumn.VI, HamletTodayColumn.EN}
+		ours := i == v.table.marks || slices.Contains(added, p.Heading)
 		if p.Field == "" && !p.serial && !ours && fits(p) {
 			found = append(found, &v.proposed[i])
 		}

@@ -158,15 +158,15 @@ type Office struct {
 	Reach  Reach    `json:"reach"`
 }
 
-// Offices returns some figures for each commune.
+// Offices returns some figures for each of today's communes.
 func (d *Desk) Offices(ctx context.Context, r tally.Range, ids []string) (offices []Office, err error) {
-	for _, code := range d.Communes() {
-		q := d.Within(figures.Query{Range: r}, []string{code})
+	for _, code := range d.successors() {
+		q := d.Within(figures.Query{Range: r}, d.Pack.Successors.Communes.Members(code))
 		values, err := d.Values(ctx, q, r, ids...)
 		if err != nil {
 			return nil, err
 		}
-		office := Office{Code: code, Name: CommuneName(code), Reach: d.Reach(q)}
+		office := Office{Code: code, Name: SuccessorName(d.Pack, code), Reach: d.Reach(q)}
 		for _, v := range values {
 			office.Values = append(office.Values, AmountOf(v))
 		}

@@ -11,7 +11,8 @@ type Cover struct {
 	AsOfMS    int64  `json:"as_of_ms" doc:"When the province added them up; of several, the earliest. 0: none has."`
 	Provinces int    `json:"provinces" doc:"Those that have sent sums."`
 	Heard     int    `json:"heard" doc:"Communes that their province has heard from. The others are in no figure."`
-	Communes  int    `json:"communes" doc:"Of how many in the national list."`
+	Communes  int    `json:"communes" doc:"Of how many in the national list, less the merged ones."`
+	Merged    int    `json:"merged,omitempty" doc:"Communes that were merged into others."`
 	Behind    int    `json:"behind" doc:"Of those heard from, communes with a machine that was out of touch or had unsent saves."`
 	SinceMS   int64  `json:"since_ms" doc:"When the longest silent of those machines was last heard from; 0: not known."`
 	Unread    uint64 `json:"unread" doc:"Damaged records, which are in no figure."`
@@ -22,9 +23,9 @@ type Cover struct {
 // missing, and whether each of those changes at most one record.
 func (d *Desk) Cover() (c Cover, unsent int, single bool) {
 	q := d.Within(figures.Query{}, nil)
-	c = Cover{AsOfMS: d.Clock.NowMS, Provinces: 1, Unread: d.unread}
-	for _, code := range d.Communes() {
-		reach := d.Reach(figures.Query{Scopes: []string{scopePrefix + code}})
+	c = Cover{AsOfMS: d.Clock.NowMS, Provinces: 1, Unread: d.unread, Merged: d.Pack.Successors.Communes.MergedCount()}
+	for _, code := range d.successors() {
+		reach := d.Reach(d.Within(figures.Query{}, d.Pack.Successors.Communes.Members(code)))
 		if reach.Unheard() {
 			continue
 		}
@@ -57,10 +58,12 @@ func (d *Desk) coverOf(q figures.Query, provinces []Machine) *Cover {
 		all.Provinces, all.Heard, all.Behind = all.Provinces+c.Provinces, all.Heard+c.Heard, all.Behind+c.Behind
 		all.Unread, all.Differs = all.Unread+c.Unread, all.Differs || c.Differs
 		all.Communes += places.Count(m.Commune)
+		all.Merged += min(max(c.Merged, 0), places.Count(m.Commune))
 	}
 	if q.Scopes == nil {
 		all.Communes = places.Count(places.Country.Code)
 	}
+	all.Communes -= all.Merged
 	return all
 }
 

@@ -2,6 +2,7 @@ package overview
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -39,15 +40,24 @@ func (d *Desk) coverageOf(machines []Machine) *Coverage {
 	for _, m := range machines {
 		unsent[m.Commune] += orZero(m.Unsent)
 	}
-	c := &Coverage{Communes: len(unsent), Gaps: []Gap{}}
+	c := &Coverage{Gaps: []Gap{}}
+	successors := map[string]bool{} // whether each has a gap yet
 	for code, saves := range unsent {
+		successors[d.Pack.Successors.Communes.Successor(code)] = false
 		contact := d.Contacts[code]
 		if reason := contact.gapReason(saves); reason != "" {
-			c.Gaps = append(c.Gaps, Gap{code, CommuneName(code), reason, contact.LastMS, saves})
+			c.Gaps = append(c.Gaps, Gap{code, OfficeName(d.Pack, code), reason, contact.LastMS, saves})
 		}
 	}
 	order.Sort(c.Gaps, func(a, b Gap) int {
 		return cmp.Or(cmp.Compare(orZero(a.LastMS), orZero(b.LastMS)), cmp.Compare(a.Code, b.Code))
+	})
+	// A merged commune has several offices, and the one that has been silent the longest stands for it.
+	c.Communes, c.Gaps = len(successors), slices.DeleteFunc(c.Gaps, func(gap Gap) bool {
+		successor := d.Pack.Successors.Communes.Successor(gap.Code)
+		repeated := successors[successor]
+		successors[successor] = true
+		return repeated
 	})
 	return c
 }

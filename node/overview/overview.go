@@ -5,6 +5,7 @@ package overview
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/kpi/formula"
@@ -51,7 +52,7 @@ func Open(records Records, pack *schema.Pack, machines []Machine) (d *Desk, err 
 // Question says which records figures are wanted of.
 type Question struct {
 	Period  string `json:"period" query:"period" maxLength:"24" doc:"2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month."`
-	Commune string `json:"commune" query:"commune" maxLength:"8" doc:"A commune's code. Absent: all that are here."`
+	Commune string `json:"commune" query:"commune" maxLength:"8" doc:"A commune's code, with those merged into it. Absent: all that are here."`
 	By      string `json:"by" query:"by" enum:"hamlet,department,kind,officer"`
 	Key     string `json:"key" query:"key" maxLength:"300" doc:"Only records with this value of the dimension; a hyphen for those without one."`
 }
@@ -78,10 +79,11 @@ func (d *Desk) Query(ask Question) (q figures.Query, err error) {
 	if ask.Commune == "" {
 		return d.Within(q, nil), nil
 	}
-	if !slices.ContainsFunc(d.machines, func(m Machine) bool { return m.Commune == ask.Commune }) {
+	members := d.Pack.Successors.Communes.Members(ask.Commune)
+	if !slices.ContainsFunc(d.machines, func(m Machine) bool { return slices.Contains(members, m.Commune) }) {
 		return q, node.Errorf(node.NotFound, "Máy này không có số liệu của xã %q.", "this machine has no figures of the commune %q", ask.Commune)
 	}
-	return d.Within(q, []string{ask.Commune}), nil
+	return d.Within(q, members), nil
 }
 
 // Within narrows a query to some communes, or with nil to none in particular, and notes what
@@ -101,7 +103,7 @@ func (d *Desk) Within(q figures.Query, communes []string) figures.Query {
 		}
 	}
 	q.Unbounded = slices.ContainsFunc(reach.Missing, func(m Machine) bool { return orZero(m.Unsent) > 0 && !m.Single })
-	return q
+	return d.groupHamlets(q)
 }
 
 const scopePrefix = "c/"
@@ -159,13 +161,15 @@ func (d *Desk) readTargets(records Records) error {
 }
 
 // target returns the one in force at the end of a range: the office's, or else the pack's.
-// One commune's target says nothing about another, nor about several together.
+// One commune's target says nothing about another, nor about several together, unless they were merged into it.
 func (d *Desk) target(f *schema.Figure, q figures.Query) *float64 {
 	if q.Scopes == nil {
 		q = d.Within(q, d.Communes())
 	}
 	for _, t := range d.targets {
-		if t.figure == f.ID && t.from <= q.Range.To.String() && !slices.ContainsFunc(q.Scopes, func(scope string) bool { return scope != t.scope }) {
+		covered := d.Pack.Successors.Communes.Members(strings.TrimPrefix(t.scope, scopePrefix))
+		isOther := func(scope string) bool { return !slices.Contains(covered, strings.TrimPrefix(scope, scopePrefix)) }
+		if t.figure == f.ID && t.from <= q.Range.To.String() && !slices.ContainsFunc(q.Scopes, isOther) {
 			return t.value
 		}
 	}

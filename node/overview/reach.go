@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/views/figures"
 	"github.com/vungxa/vungxa/sync/fleet"
@@ -33,6 +34,8 @@ type Reach struct {
 	Unread   uint64    `json:"unread" doc:"Damaged records, which are in no figure."`
 	Cover    *Cover    `json:"cover,omitempty" doc:"Only at the centre, where the machines are provinces."`
 	Coverage *Coverage `json:"coverage,omitempty" doc:"Only at a province, where communes are counted."`
+
+	Mergers []node.Text `json:"mergers,omitempty" doc:"Mergers by which the figures are grouped, in earlier periods too."`
 }
 
 // Reach returns what a query's figures cover. A missing save may correct any period.
@@ -45,7 +48,7 @@ func (d *Desk) Reach(q figures.Query) Reach {
 		}
 	}
 	order.Stable(r.Missing, func(a, b Machine) int { return cmp.Compare(orZero(a.HeardMS), orZero(b.HeardMS)) })
-	r.Coverage = d.coverageOf(machines)
+	r.Coverage, r.Mergers = d.coverageOf(machines), d.mergersIn(q)
 	return r
 }
 

@@ -118,8 +118,7 @@ func Money(v int64) string {
 // Office is what stands of it on paper, as it has set it: name, above (whom it is under),
 // place, address, phone, signer, position.
 func (d *Desk) Office() (map[string]string, error) {
-	place := strings.TrimSpace(strings.TrimPrefix(strings.TrimPrefix(d.Commune, "Xã "), "Phường "))
-	office := map[string]string{"name": strings.ToUpper("Ủy ban nhân dân " + d.Commune), "place": place}
+	office := map[string]string{"name": strings.ToUpper("Ủy ban nhân dân " + d.Commune), "place": placeOf(d.Commune)}
 	err := d.Engine.EachRecord(officeCollection, func(_ crdt.RecordID, _ int64, values map[string]any) error {
 		for name, field := range map[string]string{
 			"name": "TenCoQuan", "above": "CoQuanCapTren", "place": "DiaDanh", "address": "DiaChi", "phone": "DienThoai", "signer": "NguoiKy", "position": "ChucVuNguoiKy",
@@ -128,6 +127,7 @@ func (d *Desk) Office() (map[string]string, error) {
 		}
 		return nil
 	})
+	d.followRenaming(office)
 	return office, err
 }
 

@@ -221,7 +221,7 @@ func (s *saving) locate(context.Context) error {
 	}
 	for part := range strings.SplitSeq(text(s.said, s.c.Person.Address), ",") {
 		if code := codeOf(s.Desk.Pack(), s.c, f.Name, part); s.Desk.Pack().CodeLists[f.List].Has(code) {
-			s.fill(f.Name, code)
+			s.fill(f.Name, s.Desk.Pack().Successors.Hamlets.Successor(code))
 		}
 	}
 	return nil

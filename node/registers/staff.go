@@ -47,6 +47,12 @@ func (o *Office) staff() (s staff, err error) {
 	if s.departments, err = o.units(departments); err == nil {
 		s.hamlets, err = o.units(hamlets)
 	}
+	for i, hamlet := range s.hamlets { // Whoever is in charge of a merged hamlet's successor has its records too.
+		successor := o.Desk.Pack().Successors.Hamlets.Successor(hamlet.code)
+		if j := slices.IndexFunc(s.hamlets, func(u unit) bool { return u.code == successor }); j >= 0 {
+			s.hamlets[i].head = s.hamlets[j].head
+		}
+	}
 	return s, err
 }
 

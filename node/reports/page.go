@@ -229,7 +229,7 @@ func (d *Desk) sentPage(ctx context.Context, r *report, p *part, a answer, today
 			delete(today, ref)
 		}
 	}
-	_, name := p.commune()
+	_, name := p.commune(d.Pack())
 	book, err := f.Fill(cmp.Or(d.Office, name), d.at(a.atMS), v)
 	if err != nil {
 		return nil, err

@@ -1,7 +1,6 @@
 package reports
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"maps"
@@ -13,9 +12,10 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/downlink"
-	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 var errOnlyProvince = node.Errorf(node.NotFound, "Việc này làm ở máy chủ của tỉnh.", "this is done on the province's server")
@@ -143,31 +143,30 @@ func (d *Desk) tell(ctx context.Context, officer, id string, v downlink.Value, w
 	return out.Send(ctx, d.SaveIn)
 }
 
-func (p *part) commune() (code, name string) {
+func (p *part) commune(pack *schema.Pack) (code, name string) {
 	code = downlink.CommuneOf(p.scope)
-	c, _ := places.Find(code)
-	return code, cmp.Or(c.Name, code)
+	return code, overview.OfficeName(pack, code)
 }
 
 // total adds up each commune's latest answer. One that can't be read counts as missing.
 func (d *Desk) total(ctx context.Context, r *report, f *form.Form) (*form.Book, []ReportCommune, error) {
-	var parts []form.Part
+	parts := map[string]form.Part{}
 	var missing []string
 	var communes []ReportCommune
 	for _, scope := range slices.Sorted(maps.Keys(r.parts)) {
 		p := r.parts[scope]
 		c := ReportCommune{Missing: d.owes(r, p), Arrived: p.arrived, SentMS: p.latest().atMS, RemindedMS: p.remindedMS, Final: p.latest().final}
-		c.Code, c.Name = p.commune()
+		c.Code, c.Name = p.commune(d.Pack())
 		switch v, err := d.sent(ctx, p.latest()); {
 		case len(p.answers) == 0 || node.CodeOf(err) == node.Invalid:
 			missing, c.SentMS = append(missing, c.Name), 0
 		case err != nil:
 			return nil, nil, err
 		default:
-			parts = append(parts, form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: v})
+			parts[c.Code] = form.Part{Commune: c.Name, At: d.at(c.SentMS), Values: v}
 		}
 		communes = append(communes, c)
 	}
-	book, err := f.Total(d.now(), parts, missing)
+	book, err := f.Total(d.now(), d.bySuccessor(f, parts), missing)
 	return book, communes, err
 }

@@ -26,6 +26,8 @@ type Pack struct {
 	Figures    []*Figure
 	FigureSets []FigureSet
 	Counted    map[string]*Counted // the collections that figures count, by id
+
+	Successors Successors // of renamed and merged communes and hamlets
 }
 
 // Right is what a role may do. One is enough for each route of the API.
@@ -499,6 +501,9 @@ type Item struct {
 	Confidence Confidence `yaml:"confidence"`
 
 	Ended bool `yaml:"-" json:"-"` // by a rule of the province or CodeList.Ends: it is no longer suggested
+
+	Successor string `yaml:"-" json:"-"` // of a hamlet that was merged into another one
+	Listed    string `yaml:"-" json:"-"` // a hamlet's name in its register, if a decision may have changed the label
 }
 
 // Has says whether the list has an item with that code.

@@ -84,6 +84,7 @@ func caseOf(p *schema.Pack, c *schema.Collection, values map[string]any) petitio
 			one.Hamlet = hamlets[i].Code
 		}
 	}
+	one.Hamlet = p.Successors.Hamlets.Successor(one.Hamlet)
 	return one
 }
 

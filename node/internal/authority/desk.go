@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/join"
 )
@@ -51,6 +52,9 @@ var ErrNoProvince = level.Errorf(node.NotFound,
 
 // DeskConfig is what a Desk needs.
 type DeskConfig struct {
+	// Pack gives the communes' present names. If it is nil, they have those of the national list.
+	Pack func() *schema.Pack
+
 	Dir         string // the data directory
 	Self        *home.Self
 	Store       *store.Store

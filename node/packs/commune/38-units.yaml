@@ -51,3 +51,24 @@ collections:
     sections:
       - label: {vi: Bộ phận, en: Department}
         fields: [Ten, Thuoc, Truong, ThanhVien, Ma]
+
+  # Package node/internal/mergers writes it. Hamlets are named by their codes.
+  - id: hamlet_changes
+    label: {vi: "Đổi tên, sáp nhập thôn", en: Changes to hamlets}
+    place: settings
+    kept_by: mergers
+    title: Vao
+    columns: [TuNgay, SapNhap, Vao, TenMoi, DaRut]
+    sort: {field: TuNgay}
+    database: [TuNgay, SapNhap, Vao, TenMoi, DaRut]
+    fields:
+      - {id: 1, name: TuNgay, label: {vi: Từ ngày, en: From}, type: date, sortable: true}
+      - {id: 2, name: SapNhap, label: {vi: Thôn được sáp nhập, en: Merged hamlets}, type: list, max: 64}
+      - {id: 3, name: Vao, label: {vi: Thôn tiếp tục, en: Continuing hamlet}, type: text, max: 64}
+      - {id: 4, name: TenMoi, label: {vi: Tên mới, en: New name}, type: text, max: 64}
+      - {id: 5, name: TenCu, label: {vi: Tên lúc ghi, en: Name when it was saved}, type: text, max: 64}
+      - {id: 6, name: CanCu, label: {vi: Căn cứ, en: Basis}, type: text, max: 200}
+      - {id: 7, name: DaRut, label: {vi: Đã thu hồi, en: Withdrawn}, type: bool, policy: lww}
+    sections:
+      - label: {vi: Thay đổi, en: Change}
+        fields: [TuNgay, SapNhap, Vao, TenMoi, TenCu, CanCu, DaRut]

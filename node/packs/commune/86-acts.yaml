@@ -22,6 +22,7 @@ code_lists:
       - {code: officer-code, label: {vi: Cấp mã đăng nhập, en: Gave out a sign-in code}}
       - {code: token, label: {vi: Cấp mã truy cập cho chương trình, en: Gave a program a token}}
       - {code: token-revoked, label: {vi: Thu hồi mã truy cập, en: Revoked a token}}
+      - {code: merger, label: {vi: "Đổi tên, sáp nhập xã hoặc thôn", en: Renamed or merged communes or hamlets}}
       - {code: export, label: {vi: Xuất dữ liệu, en: Exported data}}
       - {code: update, label: {vi: Cập nhật chương trình, en: Updated the program}}
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}

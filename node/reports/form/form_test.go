@@ -105,7 +105,7 @@ Số cán bộ:||`
 func total(f *Form, answers ...string) *Book {
 	var parts []Part
 	for i, a := range answers {
-		parts = append(parts, Part{fmt.Sprint("Xã ", i+1), day, must(Decode(a))})
+		parts = append(parts, Part{Commune: fmt.Sprint("Xã ", i+1), At: day, Values: must(Decode(a))})
 	}
 	return must(f.Total(day, parts, []string{"Xã Vắng"}))
 }

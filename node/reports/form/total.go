@@ -19,6 +19,8 @@ type Part struct {
 	Commune string
 	At      time.Time
 	Values  Values
+
+	atLeast map[Ref]bool // sums of merged offices, one of which doesn't know its number yet
 }
 
 // Total is the template with the communes' reports added up. Each number is a formula over
@@ -34,7 +36,9 @@ func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, erro
 	fixed := slices.DeleteFunc(f.Inputs(nil), func(in *Input) bool { return in.Table != nil && in.Table.Shape != Fixed })
 	for _, in := range fixed {
 		v[in.Ref] = combine(in, parts)
-		atLeast[in.Ref] = in.Kind == Number && slices.ContainsFunc(parts, func(p Part) bool { return unknown(p.Values[in.Ref]) })
+		atLeast[in.Ref] = in.Kind == Number && slices.ContainsFunc(parts, func(p Part) bool {
+			return unknown(p.Values[in.Ref]) || p.atLeast[in.Ref]
+		})
 	}
 	b, err := f.newBook(v)
 	if err != nil {
@@ -114,7 +118,7 @@ func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
 			to, value := t.At(next, in.Col), p.Values[in.Ref]
 			switch {
 			case t.Shape == OwnRow:
-				v[to] = value
+				v[to], atLeast[to] = value, p.atLeast[in.Ref]
 			case in.Kind == Number:
 				sum, _ := ParseNumber(v[to])
 				n, _ := ParseNumber(value)

@@ -156,7 +156,11 @@ func (c *counter) count(r *register, cells []*tally) error {
 			if x.sector = ""; r != t.register {
 				x.sector = t.books.sector
 			}
-			if !c.counts(t.Source, x) || t.hamlet != "" && t.hamlet != form.Plain(c.text(r, cmp.Or(r.collection.Working().Hamlet, hamletName), x.values)) {
+			if !c.counts(t.Source, x) || t.hamlet != "" && t.hamlet != form.Plain(c.hamletToday(r, x.values)) {
+				continue
+			}
+			// A merged hamlet's households count for its successor, until they are entered there and cleared here.
+			if c.isMergedHamlet(r, x.values) && (t.sum == "" || x.values[t.sum] == nil) {
 				continue
 			}
 			c.since[x.id] = *cmp.Or(x.received, &x.madeMS)
@@ -297,7 +301,7 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 	s := c.Of(columns[0].Ref)
 	var rows []*record
 	err := c.each(s.register, func(x *record) {
-		if c.counts(s, x) && !s.register.collection.IsSecret(x.values) {
+		if c.counts(s, x) && !s.register.collection.IsSecret(x.values) && !c.isMergedHamlet(s.register, x.values) {
 			rows = append(rows, x)
 		}
 	})
@@ -311,6 +315,9 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 	for i, x := range rows {
 		for _, in := range columns {
 			r, text := t.At(i, in.Col), c.text(s.register, c.Of(in.Ref).shows, x.values)
+			if s.register.ID == hamlets && c.Of(in.Ref).shows == hamletName {
+				text = c.hamletToday(s.register, x.values)
+			}
 			if text != "" && (!begun || typed[r] == text) {
 				c.found[r] = Found{Value: text, Collection: s.register.ID, Records: []crdt.RecordID{x.id}}
 			}

@@ -104,8 +104,14 @@ func (f *Figures) hit(tx *store.Tx, q Query, clock tally.Clock, count *schema.Fi
 	}
 	record, err := f.of.Read(tx, stored)
 	row := f.rowOf(&record)
-	if err != nil || row == nil || q.By != "" && !q.takes(row.Keys[q.dimension()]) {
+	if err != nil || row == nil {
 		return Hit{}, err
 	}
-	return Hit{&record, count, count.Measure.Amount(row, q.Range, clock), row.Keys}, nil
+	keys := row.Keys
+	if q.By != "" {
+		if keys[q.dimension()] = q.group(string(stored.Scope), keys[q.dimension()]); !q.takes(keys[q.dimension()]) {
+			return Hit{}, nil
+		}
+	}
+	return Hit{&record, count, count.Measure.Amount(row, q.Range, clock), keys}, nil
 }

@@ -25,6 +25,26 @@ type Query struct {
 	UnsentIn map[string]int
 	// Unbounded says that one of those saves may change many records, as an import does.
 	Unbounded bool
+	// Regroup, unless nil, returns the value of By under which a scope's value is counted. Keys are its results.
+	Regroup func(scope, key string) string
+}
+
+func (q Query) group(scope, key string) string {
+	if q.Regroup == nil {
+		return key
+	}
+	return q.Regroup(scope, key)
+}
+
+// sumBy returns a count for each value of q.By.
+func (q Query) sumBy(t *tally.Table, count *tally.Measure, scopes []string) map[string]int64 {
+	sums := map[string]int64{}
+	for _, scope := range scopes {
+		for key, n := range t.SumBy(count, q.Range, []string{scope}, q.dimension()) {
+			sums[q.group(scope, key)] += n
+		}
+	}
+	return sums
 }
 
 // Part is a figure for one value of a dimension.
@@ -129,7 +149,7 @@ func (f *Figures) sum(ctx context.Context, q Query, figures []*schema.Figure) (*
 			if q.By == "" {
 				s.of[count] = map[string]int64{"": t.Sum(count.Measure, q.Range, scopes)}
 			} else if t.Splits() {
-				s.of[count] = t.SumBy(count.Measure, q.Range, scopes, q.dimension())
+				s.of[count] = q.sumBy(t, count.Measure, scopes)
 			}
 		}
 	})

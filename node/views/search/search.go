@@ -21,6 +21,7 @@ type Query struct {
 	Text       string // every word of it, the last as far as it goes, without diacritics
 	Filters    []Filter
 	Scope      crdt.Scope     // unless empty, only this commune's records
+	MoreScopes []crdt.Scope   // and those of these, which were merged into it
 	Flagged    bool           // only records that a check marks
 	Conflicted bool           // only records in which a person has to settle something
 	Tick       *node.Tick     // only records that have got just so far; Province: at least
@@ -221,6 +222,13 @@ func (s *search) sets() (sets [][]crdt.RecordID, without []crdt.RecordID, err er
 		}
 		sets = append(sets, ids)
 	}
+	if len(s.q.MoreScopes) > 0 {
+		ids, err := s.inScopes()
+		if err != nil {
+			return nil, nil, err
+		}
+		sets = append(sets, ids)
+	}
 	if s.q.Tick == nil {
 		return sets, nil, nil
 	}
@@ -248,7 +256,7 @@ func (s *search) bands() (within band, all []band, err error) {
 	if schema.Number(s.q.Text) == "" {
 		all = append(all, s.words()...)
 	}
-	if s.q.Scope != "" {
+	if s.q.Scope != "" && len(s.q.MoreScopes) == 0 {
 		all = append(all, s.exact(indexScope, []byte(s.q.Scope), []byte{0}))
 	}
 	if s.q.Flagged {

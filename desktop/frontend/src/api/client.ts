@@ -9,6 +9,7 @@ import { closeSession, sendInSession, sessionHeader } from './inSession'
 import { asProblem, Problem, problemFrom } from './problem'
 import { privacyCalls } from './privacy'
 import { programCalls } from './programs'
+import { mergerCalls } from './mergers'
 import { protectionCalls, unlockCalls, type RecoverySheet } from './protection'
 import { reportCalls } from './reports'
 import { roadmapCalls } from './roadmap'
@@ -163,6 +164,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     joinedCommunes: () => run(client.GET('/api/v0/province/joined')),
     ...askCalls(client, run),
     ...watchCalls(client, run),
+    ...mergerCalls(client, run),
     ...firewallCalls(client, run),
     ...protectionCalls(client, run),
     ...unlockCalls(anonymous, knock),

@@ -1067,6 +1067,70 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/mergers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A province's communes or an office's hamlets, and the decisions to rename and merge them.
+         * @description Needs the right manage.
+         */
+        get: operations["mergers"];
+        put?: never;
+        /**
+         * Rename or merge communes or hamlets from a day on.
+         * @description Needs the right manage.
+         */
+        post: operations["add-merger"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/mergers/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check a decision and show what it would do, without saving it.
+         * @description Needs the right manage.
+         */
+        post: operations["preview-merger"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/mergers/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take a decision back, as if it had never been made.
+         * @description Needs the right manage.
+         */
+        delete: operations["withdraw-merger"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/node": {
         parameters: {
             query?: never;
@@ -4041,6 +4105,8 @@ export interface components {
             /** @description It names a code in old records, and is no longer suggested. */
             ended?: boolean;
             label: components["schemas"]["Label"];
+            /** @description The code of the hamlet that this one was merged into. */
+            successor?: string;
         };
         CodeList: {
             /** @enum {string|null} */
@@ -4115,6 +4181,9 @@ export interface components {
         Commune: {
             code: string;
             name: string;
+            /** @description At a province: the code of the commune that it was merged into. */
+            successor?: string;
+            successor_name?: string;
         };
         CommunePhase: {
             code: string;
@@ -5552,6 +5621,60 @@ export interface components {
             /** @description A server of the province has been granted every key. */
             province: boolean;
         };
+        MergerDecision: {
+            basis: string;
+            from: string;
+            id: string;
+            says: components["schemas"]["Text"];
+            /**
+             * @description skipped: it contradicts an earlier one.
+             * @enum {string}
+             */
+            state: "in_force" | "planned" | "skipped" | "withdrawn";
+            /** @description Affected communes whose offices haven't received their new name yet. */
+            waiting?: string[] | null;
+        };
+        MergerDraft: {
+            /** @description The resolution that orders it. */
+            basis?: string;
+            /** @description Its first day, as 2027-01-01. It may be in the past. */
+            from: string;
+            /** @description The code of the unit that continues. */
+            into: string;
+            /** @description Codes of the units that cease to exist. */
+            merged?: string[];
+            /** @description Its new name. Absent: it keeps its name. */
+            name?: string;
+        };
+        MergerPreview: {
+            /** @description None for an officer without the right to figures. */
+            figures: components["schemas"]["OverviewAbout"][];
+            /** @description Each unit as it is, and lastly the result. */
+            rows: components["schemas"]["MergerRow"][];
+            says: components["schemas"]["Text"];
+            /**
+             * Format: int64
+             * @description The year that the figures are of.
+             */
+            year: number;
+        };
+        MergerRow: {
+            name: string;
+            values: components["schemas"]["OverviewAmount"][];
+        };
+        MergerUnit: {
+            code: string;
+            name: string;
+            /** @description The code of the unit that it is now a part of. */
+            successor?: string;
+        };
+        Mergers: {
+            /** @description The latest day first; withdrawn ones last. */
+            decisions: components["schemas"]["MergerDecision"][];
+            /** @enum {string} */
+            kind: "communes" | "hamlets";
+            units: components["schemas"]["MergerUnit"][];
+        };
         MetricsTokenOutputBody: {
             /** @description The bearer token for /metrics. It is shown only once. */
             token: string;
@@ -5997,7 +6120,7 @@ export interface components {
             behind: number;
             /**
              * Format: int64
-             * @description Of how many in the national list.
+             * @description Of how many in the national list, less the merged ones.
              */
             communes: number;
             /** @description The province's pack defines its counts otherwise than the centre's. */
@@ -6007,6 +6130,11 @@ export interface components {
              * @description Communes that their province has heard from. The others are in no figure.
              */
             heard: number;
+            /**
+             * Format: int64
+             * @description Communes that were merged into others.
+             */
+            merged?: number;
             /**
              * Format: int64
              * @description Those that have sent sums.
@@ -6133,6 +6261,8 @@ export interface components {
             coverage?: components["schemas"]["OverviewCoverage"];
             /** Format: int64 */
             machines: number;
+            /** @description Mergers by which the figures are grouped, in earlier periods too. */
+            mergers?: components["schemas"]["Text"][] | null;
             /** @description Out of touch, or with saves that aren't here; the longest silent first. */
             missing: components["schemas"]["OverviewMachine"][];
             /**
@@ -9968,7 +10098,7 @@ export interface operations {
             query?: {
                 /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
                 period?: string;
-                /** @description A commune's code. Absent: all that are here. */
+                /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
                 by?: "hamlet" | "department" | "kind" | "officer";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */
@@ -10007,7 +10137,7 @@ export interface operations {
             query?: {
                 /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
                 period?: string;
-                /** @description A commune's code. Absent: all that are here. */
+                /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
                 by?: "hamlet" | "department" | "kind" | "officer";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */
@@ -10352,6 +10482,132 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LostMachineReport"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    mergers: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Mergers"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "add-merger": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MergerDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Mergers"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-merger": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["MergerDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MergerPreview"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "withdraw-merger": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Mergers"];
                 };
             };
             /** @description A problem */
@@ -11852,7 +12108,7 @@ export interface operations {
             query?: {
                 /** @description 2026-11-05, 2026-W45, 2026-11, 2026-Q4, 2026-H2, 2026, or FIRST..LAST. Absent: this month. */
                 period?: string;
-                /** @description A commune's code. Absent: all that are here. */
+                /** @description A commune's code, with those merged into it. Absent: all that are here. */
                 commune?: string;
                 by?: "hamlet" | "department" | "kind" | "officer";
                 /** @description Only records with this value of the dimension; a hyphen for those without one. */

@@ -6,6 +6,7 @@ import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
 import { privacyEn } from './privacy'
 import { restrictedEn } from './restricted'
+import { mergersEn } from './mergers'
 import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
 import { updateEn } from './update'
@@ -389,6 +390,7 @@ export const en: typeof vi = {
   centre: centreEn,
   ...cuttingEn,
   update: updateEn,
+  mergers: mergersEn,
   protect: protectionEn,
   access: accessEn,
   privacy: privacyEn,

@@ -6,6 +6,7 @@ import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
 import { privacyVi } from './privacy'
 import { restrictedVi } from './restricted'
+import { mergersVi } from './mergers'
 import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
 import { updateVi } from './update'
@@ -378,6 +379,7 @@ export const vi = {
   centre: centreVi,
   ...cuttingVi,
   update: updateVi,
+  mergers: mergersVi,
   protect: protectionVi,
   access: accessVi,
   privacy: privacyVi,

@@ -7,7 +7,7 @@ import { useCoverText } from '../centre/Cover'
 import { useAtCentre } from '../centre/level'
 import { folded } from '../format/fold'
 import { useWords } from '../i18n'
-import { useJoined } from '../province/useJoined'
+import { useJoined, useSuccessors } from '../province/useJoined'
 import { Table, type Column } from '../ui/Table'
 import { Value } from './Cards'
 import { GapMark, gapText } from './Coverage'
@@ -102,7 +102,7 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
 /** Names the one commune that a province's page is about, and leads back to all. */
 export function OneCommune({ code, ask }: { code: string; ask: Ask }) {
   const { t } = useWords()
-  const name = useJoined().data?.find((commune) => commune.code === code)?.name
+  const name = [...useSuccessors(), ...(useJoined().data ?? [])].find((commune) => commune.code === code)?.name
   return (
     <div className={css.line}>
       <h2>{name ?? code}</h2>

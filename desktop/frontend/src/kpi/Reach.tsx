@@ -19,7 +19,7 @@ type Props = { reach: Reach; cards?: Card[]; children?: string | undefined }
 
 /** A province counts communes, the centre provinces, and an office its own machines. */
 export function ReachLine({ reach, cards = [], children }: Props) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const { cover, coverage, missing, unread } = reach
   if (cover !== undefined)
     return (
@@ -27,6 +27,7 @@ export function ReachLine({ reach, cards = [], children }: Props) {
         {children}
       </CoverLine>
     )
+  const mergers = (reach.mergers ?? []).map(label)
   const lacking = (coverage?.gaps ?? missing).length + unread
   const asOf = coverage && t('figures.coverage.asOf', { at: showMoment(reach.as_of_ms) })
   const note = [asOf, children].filter(Boolean).join(' ')
@@ -34,6 +35,12 @@ export function ReachLine({ reach, cards = [], children }: Props) {
     <p className={css.reach} title={note} data-coverage={lacking === 0 ? 'complete' : 'incomplete'}>
       {coverage === undefined ? <Machines reach={reach} /> : <CoverageLine coverage={coverage} cards={cards} />}{' '}
       {unread > 0 && <b className={css.doubt}>{t('figures.reach.unread', { n: unread })}</b>}{' '}
+      {mergers.length > 0 && (
+        <span title={mergers.join('\n')} data-mergers>
+          · {mergers.length === 1 ? mergers[0] : t('mergers.several', { n: mergers.length })}{' '}
+          {t('mergers.regrouped')}{' '}
+        </span>
+      )}
       <span className={css.onPaper}>{note}</span>
     </p>
   )

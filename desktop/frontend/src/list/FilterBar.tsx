@@ -6,7 +6,7 @@ import { useNode, useWithheld } from '../api/queries'
 import { useAtCentre } from '../centre/level'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
-import { useJoined } from '../province/useJoined'
+import { useSuccessors } from '../province/useJoined'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
 import { countFilters, isNarrowed, tabOf, toSearch, type ListState, type QuickFilter, type Tab } from '../schema/search'
@@ -90,7 +90,7 @@ function Tabs({ collection, state, set, counts, atProvince }: PartProps) {
 
 function CommuneFilter({ state, set }: Props) {
   const { t } = useWords()
-  const communes = useJoined().data ?? []
+  const communes = useSuccessors()
   return (
     <Select
       className={css.commune}

@@ -8,6 +8,7 @@ import { useShortcuts } from '../app/shortcuts'
 import { EmptyListOffer, listFilledBy } from '../fields/FillList'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
+import { HamletsNote } from '../mergers/HamletsNote'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, linksTo } from '../schema/fields'
 import { firstState, isNarrowed, pageSize, tabOf, toSearch, type ListState } from '../schema/search'
@@ -92,6 +93,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       }
     >
       <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
+      {collection.id === 'hamlets' && <HamletsNote schema={pack.schema} />}
       <EmptyListOffer list={listFilledBy(collection.id) ?? null} />
       <div ref={rows} className={css.rows} data-total={query.data?.total}>
         <Loaded<Found | DeletedPage> query={query}>{draw}</Loaded>

@@ -7,6 +7,13 @@ export function useJoined(enabled = true) {
   return useQuery({ queryKey: ['joined'], queryFn: api.joinedCommunes, enabled })
 }
 
+/** Today's communes. The offices of merged ones count as their successor, which may have no office of its own yet. */
+export function useSuccessors(): { code: string; name: string }[] {
+  const offices = useJoined().data ?? []
+  const names = new Map(offices.map((o) => [o.successor ?? o.code, o.successor_name ?? o.name]))
+  return [...names].map(([code, name]) => ({ code, name }))
+}
+
 /** Names a joined commune by its code. */
 export function useCommuneName(): (code: string) => string {
   const names = new Map(useJoined().data?.map(({ code, name }) => [code, name]))

@@ -28,7 +28,7 @@ export function HamletInput({ collection, draft, set }: Props) {
       collection={collection}
       field={field}
       list={list}
-      typed={draft.hamlet || (named?.code ?? '')}
+      typed={draft.hamlet || (named?.successor ?? named?.code ?? '')}
       onType={choose}
       error={undefined}
     />

@@ -4,6 +4,7 @@ import { AccessPage } from '../access/AccessPage'
 import { SwitchesPage } from '../ai/SwitchesPage'
 import type { Schema } from '../api/types'
 import { SendPage } from '../centre/SendPage'
+import { MergersPage, MergersState } from '../mergers/MergersPage'
 import { AlarmsPage } from '../offices/AlarmsPage'
 import { SitesPage } from '../offices/Sites'
 import { OrderPage } from '../portal/OrderPage'
@@ -57,6 +58,8 @@ export const parts = {
   centre: { Page: SendPage, State: states.CentreState, at: ['province'] },
   submissions: { Page: SubmissionsPage, State: states.SubmissionsState, at: ['province'] },
   lost: { Page: LostPage, State: states.FleetState, at: ['province', 'centre'] },
+  communeMergers: { Page: MergersPage, State: MergersState, at: ['province'] },
+  hamletMergers: { Page: MergersPage, State: MergersState, at: offices },
   sites: { Page: SitesPage, State: states.SitesState, at: ['province'] },
   alarms: { Page: AlarmsPage, State: states.AlarmsState, at: ['province'] },
   tokens: { Page: TokensPage, State: states.TokensState, at: belowCentre },
@@ -72,7 +75,7 @@ export const isPart = (id: string | undefined): id is PartId => id !== undefined
  * rules, and "*" stands for every register that isn't named here, such as those that a province's pack adds.
  */
 export const groups = {
-  office: ['office', 'officers', 'departments', 'hamlets', 'hours', 'calendar', 'code_items'],
+  office: ['office', 'officers', 'departments', 'hamlets', 'hamletMergers', 'hours', 'calendar', 'code_items'],
   work: [
     'own_procedures',
     'terms',
@@ -83,7 +86,7 @@ export const groups = {
     'targets',
     '*',
   ],
-  communes: ['rules', 'lost', 'sites', 'alarms'],
+  communes: ['rules', 'lost', 'sites', 'communeMergers', 'alarms'],
   safety: ['keys', 'signin', 'restricted', 'backup', 'acts', 'access', 'erasure', 'update'],
   connections: ['machines', 'members', 'province', 'centre', 'portal', 'submissions', 'suggestions', 'tokens', 'api'],
 } as const

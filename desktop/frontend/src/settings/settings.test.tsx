@@ -202,5 +202,5 @@ it('leads to the hamlets', async () => {
     api: fakeApi({ calendar }),
   })
   await userEvent.type(await screen.findByRole('searchbox'), 'thôn')
-  expect(addresses()).toEqual(['/c/hamlets'])
+  expect(addresses()).toEqual(['/c/hamlets', '/settings/hamletMergers'])
 })

@@ -1,0 +1,14 @@
+// Above the register of hamlets, which keeps a row for each of them: the ones that were merged.
+import type { Schema } from '../api/types'
+import { useWords } from '../i18n'
+import { Note } from '../ui/Note'
+
+export function HamletsNote({ schema }: { schema: Schema }) {
+  const { t, label } = useWords()
+  const hamlets = schema.code_lists['Thon']?.items ?? []
+  const sentences = hamlets.flatMap((hamlet) => {
+    const successor = hamlets.find(({ code }) => code === hamlet.successor)
+    return successor ? [t('mergers.nowPartOf', { name: label(hamlet.label), successor: label(successor.label) })] : []
+  })
+  return sentences.length > 0 && <Note tone="plain">{sentences.join(' ')}</Note>
+}

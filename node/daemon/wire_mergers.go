@@ -1,0 +1,16 @@
+package daemon
+
+import (
+	"github.com/vungxa/vungxa/node/internal/mergers"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/places"
+)
+
+func (d *Daemon) mergersPart() part.Part {
+	cfg := mergers.Config{Engine: d.engine, Pack: d.Pack, Audit: d.acts(), Now: d.opts.Now}
+	if province := d.self.Config.Province; province != nil {
+		_, communes, _ := places.Members(province.Code)
+		cfg.Province = &mergers.Province{Scope: d.self.Config.Scopes[0], Communes: communes, SaveIn: d.SaveIn}
+	}
+	return mergers.New(cfg).Part()
+}

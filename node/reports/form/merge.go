@@ -1,0 +1,38 @@
+package form
+
+import "slices"
+
+// Merge makes one part of the reports of several offices whose communes were merged. Numbers are added up, and lists
+// get the rows of all. A rate that the template computes follows from the sums, and a typed one is never averaged.
+func (f *Form) Merge(commune string, offices []Part) Part {
+	merged := Part{Commune: commune, At: offices[0].At, Values: Values{}, atLeast: map[Ref]bool{}}
+	if len(offices) == 1 {
+		merged.Values = offices[0].Values
+		return merged
+	}
+	nextRow := map[*Table]int{}
+	for _, office := range offices {
+		if office.At.After(merged.At) {
+			merged.At = office.At
+		}
+		rows := map[*Table]int{}
+		for _, in := range f.Inputs(office.Values) {
+			if value := office.Values[in.Ref]; in.Table.Grows() && value != "" {
+				row := in.Table.Index(in.Ref)
+				merged.Values[in.Table.At(nextRow[in.Table]+row, in.Col)] = value
+				rows[in.Table] = max(rows[in.Table], row+1)
+			}
+		}
+		for table, n := range rows {
+			nextRow[table] += n
+		}
+	}
+	for _, in := range f.Inputs(nil) {
+		if !in.Table.Grows() {
+			merged.Values[in.Ref] = combine(in, offices)
+			merged.atLeast[in.Ref] = in.Kind == Number &&
+				slices.ContainsFunc(offices, func(p Part) bool { return unknown(p.Values[in.Ref]) })
+		}
+	}
+	return merged
+}
