@@ -90,7 +90,7 @@ func (s *Store) short() (bool, error) {
 	if err != nil {
 		return false, fmt.Errorf("ask how much room the disk has: %w", err)
 	}
-	return room.Free < room.low(), nil
+	return room.Free < s.space.low(room), nil
 }
 
 // Limits of one transaction of Load.

@@ -29,7 +29,7 @@ import (
 const (
 	headsMagic = "VXHEADS1"
 	headsAlign = 64
-	headsSpace = 256 << 10 // for frames after the first
+	headsSpace = 256 << 10 // at least, for frames after the first
 )
 
 // frame is a frame's body.
@@ -126,7 +126,7 @@ func readFrame(mac *digester, nonce, b []byte, at int) (f frame, size int, ok bo
 		return f, 0, false
 	}
 	body, sum := b[4:4+n], b[4+n:4+n+macSize]
-	if !mac.is(sum, frameHead(nonce, at), body) || wire.Unmarshal(body, n, &f) != nil {
+	if !mac.is(sum, frameHead(nonce, at), body) || decodeOwn(body, &f) != nil {
 		return f, 0, false
 	}
 	return f, aligned(4 + n + macSize), true
@@ -218,11 +218,12 @@ func (h *headsFile) restart(f frame) (err error) {
 		return err
 	}
 	b := append(h.header(), first...)
-	h.at, h.size = int64(len(b)), int64(len(b)+headsSpace)
+	space := max(headsSpace, 4*len(first)) // The more logs there are, the more seldom their heads are all written.
+	h.at, h.size = int64(len(b)), int64(len(b)+space)
 	if err := h.close(); err != nil {
 		return err
 	}
-	if err := replaceFile(h.name, append(b, make([]byte, headsSpace)...)); err != nil {
+	if err := replaceFile(h.name, append(b, make([]byte, space)...)); err != nil {
 		return fmt.Errorf("write the heads anew: %w", err)
 	}
 	h.f, err = osfile.OpenFile(h.name, os.O_RDWR, 0)

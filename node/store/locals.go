@@ -77,6 +77,7 @@ var localKinds = map[string]LocalKind{
 	"fileunsure":   {true, Dropped, NoValues},
 	"changed":      {false, Dropped, NoValues},
 	"view":         {false, Dropped, Expires},
+	"view-log":     {false, Dropped, Expires},
 
 	// What is known of other machines.
 	"heard":   {true, Kept, NoValues},

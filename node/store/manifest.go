@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"io"
+	"os"
 	"path/filepath"
 
 	"github.com/dgraph-io/badger/v4"
@@ -24,8 +25,10 @@ const manifestHeader = 8
 
 // manifest is what a MANIFEST says.
 type manifest struct {
-	live  map[uint64]manifestTable
-	whole int64 // bytes up to the last whole change
+	live map[uint64]manifestTable
+	// deleted are the tables that it removes. It matters only where the beginning was left out.
+	deleted []uint64
+	whole   int64 // bytes up to the last whole change
 	// flushed counts the tables that were made of write-ahead logs past the length
 	// that was asked about.
 	flushed int
@@ -51,8 +54,13 @@ func parseManifest(b []byte, past int64) (manifest, error) {
 		return m, errManifest
 	}
 	m.whole = manifestHeader
-	for first := true; len(b)-int(m.whole) >= 8; first = false {
-		head := b[m.whole:]
+	err := m.readChanges(b[manifestHeader:], past)
+	return m, err
+}
+
+// readChanges takes in the bytes that follow m.whole.
+func (m *manifest) readChanges(head []byte, past int64) error {
+	for len(head) >= 8 {
 		n := int(binary.BigEndian.Uint32(head))
 		if n > len(head)-8 {
 			break // it ends within a change
@@ -60,21 +68,21 @@ func parseManifest(b []byte, past int64) (manifest, error) {
 		var set pb.ManifestChangeSet
 		body := head[8 : 8+n]
 		if crc32.Checksum(body, castagnoli) != binary.BigEndian.Uint32(head[4:]) {
-			return m, errManifest
+			return errManifest
 		}
 		if err := proto.Unmarshal(body, &set); err != nil {
-			return m, fmt.Errorf("%w: %w", errManifest, err)
+			return fmt.Errorf("%w: %w", errManifest, err)
 		}
-		m.rewritten = m.rewritten || first && len(set.Changes) > 0
+		m.rewritten = m.rewritten || m.whole == manifestHeader && len(set.Changes) > 0
 		for _, c := range set.Changes {
 			m.apply(c)
 		}
 		if m.whole >= past && flush(set.Changes) {
 			m.flushed++
 		}
-		m.whole += int64(8 + n)
+		m.whole, head = m.whole+int64(8+n), head[8+n:]
 	}
-	return m, nil
+	return nil
 }
 
 // flush says whether a change is a memory table becoming a table. A compaction
@@ -86,6 +94,7 @@ func flush(changes []*pb.ManifestChange) bool {
 func (m *manifest) apply(c *pb.ManifestChange) {
 	if c.Op == pb.ManifestChange_DELETE {
 		delete(m.live, c.Id)
+		m.deleted = append(m.deleted, c.Id)
 		return
 	}
 	m.live[c.Id] = manifestTable{c.Level, c.KeyId, c.Compression}
@@ -109,6 +118,31 @@ func encodeManifest(tables []tableMark) ([]byte, error) {
 	b = binary.BigEndian.AppendUint32(b, crc32.Checksum(body, castagnoli))
 	return append(b, body...), nil
 }
+
+// readManifestEnd reads what was added to a MANIFEST since it was followed, and returns those bytes too. The error is
+// errReplaced if it is another file by now.
+func readManifestEnd(dir string, since followed) (m manifest, added []byte, err error) {
+	f, err := openShared(manifestName(dir))
+	if err != nil {
+		return m, nil, err
+	}
+	defer f.Close() // nothing was written
+	info, err := f.Stat()
+	if err != nil {
+		return m, nil, err
+	}
+	if !os.SameFile(info, since.info) || info.Size() < since.len {
+		return m, nil, errReplaced
+	}
+	if added, err = io.ReadAll(io.NewSectionReader(f, since.len, info.Size()-since.len)); err != nil {
+		return m, nil, err
+	}
+	m = manifest{live: map[uint64]manifestTable{}, whole: since.len}
+	err = m.readChanges(added, since.len)
+	return m, added, err
+}
+
+var errReplaced = errors.New("the MANIFEST was replaced")
 
 func readManifest(dir string, past int64) (manifest, []byte, error) {
 	f, err := openShared(manifestName(dir))

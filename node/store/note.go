@@ -6,6 +6,7 @@ import (
 	"hash"
 	"io/fs"
 	"os"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/osfile"
@@ -15,15 +16,16 @@ import (
 // journal follows what Badger does to its files, so that the heads file can say
 // how they were after a commit. Guarded by Store.write.
 type journal struct {
-	commit   uint64
-	wals     []*wal // those that hold a commit
-	lastWAL  uint64
-	manifest followed
-	tables   tablesFile
-	heads    *headsFile
-	pending  bool  // the heads file is kept as it was found until the next commit
-	broken   error // why nothing more is written
-	piece    []byte
+	commit    uint64
+	wals      []*wal // those that hold a commit
+	lastWAL   uint64
+	manifest  followed
+	tables    tablesFile
+	tablesOut tablesWriter
+	heads     *headsFile
+	pending   bool  // the heads file is kept as it was found until the next commit
+	broken    error // why nothing more is written
+	piece     []byte
 }
 
 // buffer is what Badger's files are read with, piece by piece, by whoever writes.
@@ -36,17 +38,18 @@ func (j *journal) buffer() []byte {
 
 // followed is a file that grows, up to a length.
 type followed struct {
-	info os.FileInfo // of the file, to see that it was replaced
-	size int64       // of the file when it was looked at
-	len  int64
-	sum  hash.Hash
+	info   os.FileInfo // of the file, to see that it was replaced
+	size   int64       // of the file when it was looked at
+	len    int64
+	digest []byte    // of the first len bytes
+	sum    hash.Hash // has taken in those bytes; nil if the file must be read from its beginning
 }
 
 func (f followed) prefix() prefix {
-	if f.sum == nil {
+	if f.digest == nil {
 		return prefix{}
 	}
-	return prefix{Len: f.len, Sum: f.sum.Sum(nil)}
+	return prefix{Len: f.len, Sum: f.digest}
 }
 
 // note makes a commit part of the heads file; with it Update may return.
@@ -98,18 +101,33 @@ func (s *Store) followManifest() error {
 	return errors.New("it changes faster than it is read")
 }
 
-// readOn reads the whole MANIFEST and writes the tables file. gone says that
-// Badger has changed it meanwhile.
+// readOn reads what is new in the MANIFEST, and writes the tables file. gone reports that Badger has changed the
+// MANIFEST meanwhile.
 func (s *Store) readOn(info os.FileInfo) (gone bool, err error) {
 	wals := s.goneWALs() // a log that is gone by now is a table in what is read next
-	m, b, err := readManifest(s.gen, s.manifest.len)
+	replaced := s.manifest.info != nil && !os.SameFile(info, s.manifest.info)
+	if replaced {
+		wals = len(s.wals) // it was written anew, and doesn't say what was flushed
+	}
+	var m manifest
+	var read []byte
+	var known map[uint64]tableMark
+	next, kept := s.manifest, s.tables.Tables
+	fromStart := replaced || next.sum == nil
+	if fromStart {
+		next, kept, known = followed{sum: s.files.hasher()}, nil, s.tables.byID()
+		m, read, err = readManifest(s.gen, s.manifest.len)
+	} else {
+		m, read, err = readManifestEnd(s.gen, s.manifest)
+	}
+	if errors.Is(err, errReplaced) {
+		s.manifest.sum = nil
+		return true, nil
+	}
 	if err != nil {
 		return false, err
 	}
-	if s.manifest.info != nil && !os.SameFile(info, s.manifest.info) {
-		wals = len(s.wals) // it was written anew, and doesn't say what was flushed
-	}
-	marks, gone, err := s.markTables(m)
+	marks, gone, err := s.markTables(m, known)
 	if err != nil || gone {
 		return gone, err
 	}
@@ -117,25 +135,47 @@ func (s *Store) readOn(info os.FileInfo) (gone bool, err error) {
 	if err := osfile.SyncFile(manifestName(s.gen)); err != nil {
 		return false, err
 	}
-	sum := s.files.hasher()
-	sum.Write(b[:m.whole]) // a hash.Hash never fails
-	s.manifest = followed{info: info, size: int64(len(b)), len: m.whole, sum: sum}
+	next.sum.Write(read[:m.whole-next.len]) // a hash.Hash never fails
+	s.manifest = followed{
+		info: info, size: next.len + int64(len(read)), len: m.whole, sum: next.sum, digest: next.sum.Sum(nil),
+	}
 	s.forgetWALs(max(wals, m.flushed))
-	s.tables.Tables, s.tables.Manifest = marks, s.manifest.prefix()
-	return false, s.writeTables()
+	slices.Sort(m.deleted)
+	change := &tablesChange{Removed: m.deleted, Added: marks}
+	s.tables.Tables, s.tables.Manifest = change.with(kept), s.manifest.prefix()
+	s.noteSize()
+	if fromStart {
+		change = nil
+	}
+	return false, s.writeTables(change)
 }
 
-func (s *Store) writeTables() error {
+// noteSize remembers the most that the tables have taken, which decides the store's sizes.
+func (s *Store) noteSize() {
+	var total int64
+	for i := range s.tables.Tables {
+		total += s.tables.Tables[i].Size
+	}
+	s.largest = max(s.largest, total)
+}
+
+// writeTables makes s.tables durable. Unless change is nil, it has the tables that came and went since the last time.
+func (s *Store) writeTables(change *tablesChange) error {
 	s.tables.Number++
 	s.state.Lock()
 	s.tables.Damage = storeDamage(s.damage)
 	s.unwritten = false
 	s.state.Unlock()
-	replace := s.opts.replace
-	if replace == nil {
-		replace = replaceFile
+	if s.opts.Unconverted {
+		change = nil // The former program may not know the log.
 	}
-	if err := s.tables.write(s.path(fileTables), s.opts.Keys, replace); err != nil {
+	if change != nil {
+		change.Number, change.Manifest, change.Damage = s.tables.Number, s.tables.Manifest, s.tables.Damage
+	}
+	if s.tablesOut.replace = s.opts.replace; s.opts.replace == nil {
+		s.tablesOut.replace = replaceFile
+	}
+	if err := s.tablesOut.write(s.tables, change); err != nil {
 		return fmt.Errorf("write what is known of the tables: %w", err)
 	}
 	return nil
@@ -157,12 +197,17 @@ func (s *Store) noteClosed() error {
 	if err := s.followManifest(); err != nil {
 		return fmt.Errorf("follow the MANIFEST: %w", err)
 	}
+	if s.tablesOut.logLen > 0 { // A closed store has no log of the tables file, so an older program can read it.
+		if err := s.writeTables(nil); err != nil {
+			return err
+		}
+	}
 	return s.heads.put(s.frame(true), nil)
 }
 
 // noteDamage makes the damage list durable.
 func (s *Store) noteDamage() error {
-	if err := s.writeTables(); err != nil || s.pending {
+	if err := s.writeTables(nil); err != nil || s.pending {
 		return err
 	}
 	return s.heads.put(s.frame(false), nil)

@@ -40,6 +40,9 @@ type Options struct {
 	// much then waits, by Pause, a second at most for each MiB. nil: never.
 	Busy  func() bool
 	Pause func() // nil: 20 ms
+	// ServerMemory is how many bytes of memory a server has. With it, a growing store takes larger tables and caches.
+	// It is 0 on an office's machine.
+	ServerMemory uint64
 	// Without switches rules off, for tests only: deploy/tidy sees to that.
 	Without Rules
 	// Unconverted opens a store of an older format as it is, so that the former program can still read it.
@@ -89,6 +92,7 @@ func openAs(dir string, opts Options) (*Store, error) {
 		name: s.path(fileHeads), keys: opts.Keys, mac: newDigester(opts.Keys, purposeHeads), sync: (*os.File).Sync,
 		heads: map[crdt.LogID]crdt.Head{},
 	}
+	s.tablesOut = tablesWriter{name: s.path(fileTables), keys: opts.Keys}
 	if err := s.open(); err != nil {
 		if noBlock(err) && node.CodeOf(err) == node.Internal {
 			err = noRoomToOpen(dir, err)
@@ -308,7 +312,9 @@ func (s *Store) openBadger() (err error) {
 			err = openError(s.dir, fmt.Errorf("badger: %v", r))
 		}
 	}()
-	o := badgerOptions(s.gen, s.badgerKey(), s.opts)
+	s.sizes = s.wantedSizes().fitting(s.gen)
+	s.manifest.sum = nil // Badger may have shortened or replaced it, so all of it is read next.
+	o := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts)
 	if s.distrusted() || s.space.resting {
 		// They would read what can't be believed, or write where there is no room.
 		o = o.WithNumCompactors(0).WithNumLevelZeroTablesStall(math.MaxInt32)

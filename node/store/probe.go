@@ -74,6 +74,7 @@ type order struct {
 	Key       []byte   // Badger's; empty: none
 	ReadOnly  bool     // no compaction
 	Without   Rules
+	Memory    uint64 // Options.ServerMemory
 }
 
 func readOrder(r io.Reader) ([]byte, error) {
@@ -92,7 +93,7 @@ func try(b []byte) error {
 	if err := wire.Unmarshal(b, 1<<16, &o); err != nil {
 		return err
 	}
-	opts := badgerOptions(o.Directory, o.Key, Options{Without: o.Without})
+	opts := badgerOptions(o.Directory, o.Key, Options{Without: o.Without, ServerMemory: o.Memory})
 	if o.ReadOnly {
 		opts = opts.WithNumCompactors(0)
 	}
@@ -126,7 +127,10 @@ func (s *Store) probe() error {
 	if err != nil {
 		return fmt.Errorf("find the program: %w", err)
 	}
-	in, err := wire.Marshal(order{Directory: s.gen, Key: s.badgerKey(), ReadOnly: s.distrusted() || s.space.full, Without: s.opts.Without})
+	in, err := wire.Marshal(order{
+		Directory: s.gen, Key: s.badgerKey(), ReadOnly: s.distrusted() || s.space.full, Without: s.opts.Without,
+		Memory: s.opts.ServerMemory,
+	})
 	if err != nil {
 		return err
 	}

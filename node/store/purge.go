@@ -65,6 +65,9 @@ func (s *Store) Purge() (removed []string, err error) {
 	return removed, s.space.restock(s.dir)
 }
 
+// ErrPurgeLater is for whoever puts a purge off, as a large province does until the night. It is no failure.
+var ErrPurgeLater = errors.New("older copies of erased values stay until the nightly purge")
+
 // aloneTries is how often Purge looks whether nobody reads, 20 ms apart: it doesn't
 // queue for the gate, because a reader who reads within reading would then wait for it.
 const aloneTries = 500
@@ -126,7 +129,7 @@ const mergeRounds = 1000
 // here, before anything is merged. By itself it drops older versions only up to a mark
 // that it moves in a goroutine: merged before that, they would all stay.
 func (s *Store) mergeOnce() (merged bool, err error) {
-	merging := badgerOptions(s.gen, s.badgerKey(), s.opts).WithCompactL0OnClose(true).WithNumCompactors(0)
+	merging := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts).WithCompactL0OnClose(true).WithNumCompactors(0)
 	err = guard(func() error {
 		db, err := tryAgain(badger.OpenManaged, merging)
 		if err != nil {

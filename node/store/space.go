@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"log/slog"
 	"os"
+	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -28,6 +29,13 @@ const (
 	defaultBallast = 24 << 20
 )
 
+// A large store needs more room for the same reasons.
+const (
+	largeLowWater = 1 << 30
+	largeOpenRoom = 48 << 20
+	largeBallast  = 96 << 20
+)
+
 // Room is how much of a disk is there, in bytes.
 type Room struct{ Free, Total uint64 }
 
@@ -42,6 +50,32 @@ type space struct {
 	resting bool // Badger is open without compactors: it writes nothing by itself
 	idle    bool // there is nothing to compact
 	calm    calm
+	total   uint64       // the disk's size
+	large   *atomic.Bool // the store has a server's sizes; it may be read without the lock
+}
+
+// low returns how much must be free for this store to write anything.
+func (s *space) low(r Room) uint64 {
+	if s.large.Load() {
+		return largeLowWater
+	}
+	return r.low()
+}
+
+// toOpen returns how much must be free for Badger to open or close.
+func (s *space) toOpen() uint64 {
+	if s.large.Load() {
+		return largeOpenRoom
+	}
+	return openRoom
+}
+
+// enlarge keeps more room free from now on, for a store that has become large.
+func (s *space) enlarge() {
+	s.large.Store(true)
+	if s.ballast.size == defaultBallast {
+		s.ballast.size = largeBallast
+	}
 }
 
 // calm is how long nothing was written, as Tend sees it.
@@ -57,6 +91,7 @@ const calmLooks = 240
 
 func newSpace(dir string, o Options) space {
 	s := space{ballast: ballast{name: dir + string(os.PathSeparator) + fileBallast, size: o.Ballast}, ask: o.Room}
+	s.large = new(atomic.Bool)
 	if o.Ballast == 0 {
 		s.ballast.size = defaultBallast
 	}
@@ -75,7 +110,7 @@ func (s *space) find(dir string) (room Room, err error) {
 	}
 	switch {
 	case !s.full:
-		s.full = room.Free < room.low()
+		s.full = room.Free < s.low(room)
 	case room.Free >= s.enough(room):
 		s.full = s.ballast.make() != nil // an error: somebody else was faster
 	}
@@ -84,13 +119,13 @@ func (s *space) find(dir string) (room Room, err error) {
 
 // enough is how much must be free for writing to go on.
 func (s *space) enough(r Room) uint64 {
-	return r.low() + highWater + uint64(s.ballast.size-min(s.ballast.size, s.ballast.held()))
+	return s.low(r) + highWater + uint64(s.ballast.size-min(s.ballast.size, s.ballast.held()))
 }
 
 // reserve gives the ballast up where there is no room for Badger to open or close.
 func (s *space) reserve(dir string) (room Room, err error) {
 	room, err = s.ask(dir)
-	if err == nil && room.Free < openRoom {
+	if err == nil && room.Free < s.toOpen() {
 		if err = s.ballast.release(); err == nil {
 			room, err = s.ask(dir)
 		}
@@ -123,6 +158,12 @@ func (s *space) refusal(room Room) error {
 // prepareRoom is called before Badger is opened, which writes.
 func (s *Store) prepareRoom() error {
 	s.space = newSpace(s.dir, s.opts)
+	if room, err := s.space.ask(s.dir); err == nil { // find reports an error.
+		s.space.total = room.Total
+	}
+	if s.largest = tableBytes(s.gen); s.wantedSizes().large {
+		s.space.enlarge()
+	}
 	room, err := s.space.find(s.dir)
 	if err == nil && !s.space.full {
 		s.space.full = s.space.ballast.make() != nil // without it nothing is to be written
@@ -131,7 +172,7 @@ func (s *Store) prepareRoom() error {
 	if err == nil && s.space.full {
 		room, err = s.space.reserve(s.dir)
 	}
-	if err == nil && s.space.full && room.Free < openRoom {
+	if err == nil && s.space.full && room.Free < s.space.toOpen() {
 		err = node.Errorf(node.Unavailable,
 			"Ổ đĩa đã đầy (còn %d MiB), không đủ chỗ để mở kho dữ liệu %s. Những gì đã lưu vẫn còn nguyên. Hãy xóa bớt tệp khác cho đến khi còn trống %d MiB rồi mở lại chương trình.",
 			"the disk is full (%d MiB left), without room even to open the store %s; what was saved is all there: remove other files until %d MiB are free, then start the program again",
@@ -201,11 +242,16 @@ func (s *Store) tend() error {
 	if s.db == nil {
 		return errClosed
 	}
+	wanted := s.wantedSizes()
+	if wanted.large {
+		s.space.enlarge()
+	}
 	room, err := s.space.find(s.dir)
 	if err != nil {
 		return err
 	}
-	if rest := s.rests(); rest != s.space.resting && s.broken == nil && !s.distrusted() {
+	resize := wanted != s.sizes && !s.space.full
+	if rest := s.rests(); (rest != s.space.resting || resize) && s.broken == nil && !s.distrusted() {
 		if err := s.change(rest); err != nil {
 			return err
 		}
@@ -218,9 +264,9 @@ func (s *Store) tend() error {
 
 // rests says whether Badger is to be open without compactors: where the disk is full,
 // while tables have to be checked that compactors would read, and when there is no work for
-// them.
+// them. A large store keeps its compactors, because opening it again reads every table's index and empties the caches.
 func (s *Store) rests() bool {
-	return s.space.full || s.unreadNow() != nil || s.space.idle && !s.crowded()
+	return s.space.full || s.unreadNow() != nil || s.space.idle && !s.Large() && !s.crowded()
 }
 
 // crowded says whether level 0 has more tables than Badger leaves there: one more, since
@@ -298,6 +344,7 @@ func (s *Store) noteWithRoom(moved map[crdt.LogID]crdt.Head) error {
 		return err
 	}
 	s.manifest, s.tables, s.wals, s.lastWAL = before.manifest, before.tables, before.wals, before.lastWAL
+	s.manifest.sum = nil // It has taken in more than that.
 	s.state.Lock()
 	s.unwritten = true // so that the next note tries again
 	s.state.Unlock()
@@ -341,7 +388,7 @@ func (s *Store) backWALs() error {
 			return err
 		}
 		info, err := f.Stat()
-		if err == nil && info.Size() == 2*memTableSize {
+		if err == nil && info.Size() == 2*s.sizes.memTable {
 			err = back(f, info.Size())
 		}
 		if err = errors.Join(err, f.Close()); err != nil && !DiskFull(err) {

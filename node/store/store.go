@@ -12,13 +12,12 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
-	"math"
 	"strings"
 	"sync"
 	"sync/atomic"
 
 	"github.com/dgraph-io/badger/v4"
-	"github.com/dgraph-io/badger/v4/options"
+	"github.com/dgraph-io/badger/v4/skl"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -50,9 +49,11 @@ type Store struct {
 
 	gate sync.RWMutex // readers share it; whoever has it alone may change db
 
-	write     sync.Mutex // held by whoever writes; guards journal, space, first and ingested
+	write     sync.Mutex // held by whoever writes; guards journal, space, sizes, largest, first and ingested
 	journal              // what the files beside Badger say
 	space     space
+	sizes     sizes           // that Badger is open with
+	largest   int64           // the most bytes of tables since Open
 	stirs     chan struct{}   // holds a word when Badger has compactors again
 	first     func(*Tx) error // writes before anything else is written; nil: nothing has to
 	ingested  int             // bytes written since memory was last looked at
@@ -70,49 +71,6 @@ type Store struct {
 	unread     atomic.Pointer[unread] // tables that are still to be held to their digests; nil: none
 	behind     <-chan struct{}        // closed when they have been, or stopBehind was called; set by Open
 	stopBehind context.CancelFunc
-}
-
-// Sizes that Badger's memory depends on. A memory table of 4 MiB takes 5.2, and
-// there may be four. A table is built in a buffer of
-// twice its size, rounded up to a power of two, to which one of double the size is added
-// when it is full. It holds each block as it is, compressed and encrypted: 2 and 4 MiB are
-// enough for a table of 0.9.
-// While a disk is slow, as many tables wait for it as one compaction makes, up to 13,
-// and there are two compactions; a level of 4 times the one above keeps them short.
-const (
-	memTableSize = 4 << 20
-	tableSize    = 900 << 10
-	baseLevel    = 5 << 20
-	levelGrowth  = 4
-
-	levelZeroTables = 2 // so many are compacted
-)
-
-func badgerOptions(dir string, key []byte, opts Options) badger.Options {
-	o := badger.DefaultOptions(dir)
-	o.TableSizeMultiplier = 1
-	return o.
-		WithLogger(badgerLog{opts.Log}).
-		WithSyncWrites(opts.keeps(RuleSync)).
-		WithEncryptionKey(key).
-		WithEncryptionKeyRotationDuration(math.MaxInt64). // see makeBadgerKey
-		WithMetricsEnabled(false).
-		WithDetectConflicts(false). // the engine has one writer
-		WithValueThreshold(valueThreshold).
-		WithValueLogFileSize(1 << 20). // nothing is in it
-		WithMemTableSize(memTableSize).
-		WithNumMemtables(2).
-		WithNumLevelZeroTables(levelZeroTables).
-		WithNumLevelZeroTablesStall(4).
-		WithNumCompactors(2).
-		WithBaseTableSize(tableSize).
-		WithBaseLevelSize(baseLevel).
-		WithLevelSizeMultiplier(levelGrowth).
-		WithCompression(options.Snappy).
-		WithBlockSize(blockSize).
-		WithBlockCacheSize(4 << 20).
-		WithIndexCacheSize(12 << 20).
-		WithNumGoroutines(1)
 }
 
 // ErrTooBig is wrapped by errors about a key, a value or a transaction that this
@@ -235,6 +193,14 @@ type change struct {
 	room  error                    // why nothing can be written now
 }
 
+// fits refuses what Badger would refuse with an office's sizes. A server must not write what an office can't apply.
+func (t *Tx) fits() error {
+	if t.store.Large() && (t.does.size > maxWritten || t.does.keys > maxWritten/skl.MaxNodeSize) {
+		return fmt.Errorf("write the store: %w", refusal(badger.ErrTxnTooBig))
+	}
+	return nil
+}
+
 func (c *change) row(key []byte) {
 	if key[0] == keyIndex {
 		c.rows = append(c.rows, key)
@@ -331,6 +297,9 @@ func (t *Tx) Put(key, value []byte) error {
 	t.does.row(key)
 	t.store.ingested += len(key) + len(value)
 	t.does.keys, t.does.size = t.does.keys+1, t.does.size+len(key)+len(value)+macSize+keyOverhead
+	if err := t.fits(); err != nil {
+		return err
+	}
 	if err := t.txn.Set(key, t.store.macs.seal(key, value)); err != nil {
 		return fmt.Errorf("write the store: %w", refusal(err))
 	}
@@ -359,6 +328,9 @@ func (t *Tx) Delete(key []byte) error {
 	}
 	t.does.row(key)
 	t.does.keys, t.does.size = t.does.keys+1, t.does.size+len(key)+keyOverhead
+	if err := t.fits(); err != nil {
+		return err
+	}
 	if err := t.txn.Delete(key); err != nil {
 		return fmt.Errorf("write the store: %w", refusal(err))
 	}

@@ -15,26 +15,7 @@ import (
 	"github.com/dgraph-io/badger/v4/pb"
 	"github.com/dgraph-io/badger/v4/table"
 	"github.com/dgraph-io/ristretto/v2"
-
-	"github.com/vungxa/vungxa/crdt/wire"
-	"github.com/vungxa/vungxa/node/store/keyring"
-	"github.com/vungxa/vungxa/node/store/sealed"
 )
-
-// The tables file is what the store knows of Badger's other files and of its own
-// damage: one sealed item (node/store/sealed), because keys of a table's first and
-// last row can be personal. It is written anew before the heads file tells of a
-// change of the MANIFEST.
-
-// tablesFile is its content.
-type tablesFile struct {
-	_        struct{} `cbor:",toarray"`
-	Number   uint64   // counts how often it was written
-	Registry []byte   // a copy of Badger's KEYREGISTRY, which never changes
-	Manifest prefix   // the MANIFEST that names the tables
-	Tables   []tableMark
-	Damage   []storedDamage
-}
 
 // tableMark is a table: what the MANIFEST says of it, the digest of its file, and
 // the range of its keys.
@@ -47,48 +28,6 @@ type tableMark struct {
 	Size        int64
 	Sum         []byte
 	First, Last []byte
-}
-
-const maxTablesFile = 64 << 20
-
-func readTables(name string, keys keyring.Keys) (tablesFile, error) {
-	var t tablesFile
-	b, err := os.ReadFile(name)
-	if err != nil {
-		return t, err
-	}
-	plain, err := sealed.Open(keys, purposeTables, b)
-	if err != nil {
-		return t, err
-	}
-	return t, wire.Unmarshal(plain, maxTablesFile, &t)
-}
-
-// errTablesLater says that the disk has no room for the tables file just now.
-var errTablesLater = errors.New("no room for the tables file")
-
-func (t tablesFile) write(name string, keys keyring.Keys, replace func(name string, b []byte) error) error {
-	plain, err := wire.Marshal(t)
-	if err != nil {
-		return err
-	}
-	b, err := sealed.Seal(keys, purposeTables, plain)
-	if err != nil {
-		return err
-	}
-	err = replace(name, b)
-	if DiskFull(err) {
-		return fmt.Errorf("%w: %w", errTablesLater, err)
-	}
-	return err
-}
-
-func (t tablesFile) byID() map[uint64]tableMark {
-	m := map[uint64]tableMark{}
-	for _, mark := range t.Tables {
-		m[mark.ID] = mark
-	}
-	return m
 }
 
 // fileSum is the size and digest of a whole file.
@@ -104,11 +43,9 @@ func (d *digester) fileSum(name string, buffer []byte) (size int64, sum []byte, 
 	return size, h.Sum(nil), err
 }
 
-// markTables are the tables that a MANIFEST names. Digests of known ones stay: a
-// table never changes. gone says that one isn't there any more, so that Badger has
-// moved on since.
-func (s *Store) markTables(m manifest) (marks []tableMark, gone bool, err error) {
-	before := s.tables.byID()
+// markTables returns the marks of the tables that a MANIFEST names. Those in before keep their digests, since a table
+// never changes. gone reports that one isn't there any more, so that Badger has moved on since.
+func (s *Store) markTables(m manifest, before map[uint64]tableMark) (marks []tableMark, gone bool, err error) {
 	for _, id := range slices.Sorted(maps.Keys(m.live)) {
 		entry := m.live[id]
 		mark, known := before[id]
@@ -200,7 +137,10 @@ func (i *inspection) checkTables() error {
 	ids := slices.Sorted(maps.Keys(m.live))
 	if left := i.calm(m, marks); left != nil {
 		i.leaveUnread(left)
-		ids = slices.DeleteFunc(ids, func(id uint64) bool { return m.live[id].level > 0 })
+		ids = slices.DeleteFunc(ids, func(id uint64) bool {
+			_, known := marks[id]
+			return known && m.live[id].level > 0
+		})
 		i.tables.Tables = left
 	}
 	sound := make([]bool, len(ids))
@@ -233,16 +173,20 @@ func (i *inspection) checkTables() error {
 	return nil
 }
 
-// calm gives the tables that can be held to their digests later: all below level 0,
-// where the store was closed, nothing is wrong with anything else, and each table
-// has its size and ends as it should. Of level 0 there are a few, which every read
-// goes through.
+// calm returns the tables that can be checked against their digests later: those below level 0, provided that nothing
+// else is wrong, and that each has its size and ends as it should. Level 0 has a few, which every read goes through.
+//
+// After a crash only a large store puts the check off, because reading it all would keep a province waiting for
+// minutes. Its newest tables have no digest yet, and are checked at once.
 func (i *inspection) calm(m manifest, marks map[uint64]tableMark) (left []tableMark) {
-	if !i.known.Clean || i.suspect || i.lost || len(i.Damage()) > 0 || i.opts.early {
+	if !i.known.Clean && !i.Large() || i.suspect || i.lost || len(i.Damage()) > 0 || i.opts.early {
 		return nil
 	}
 	for id, t := range m.live {
 		mark, known := marks[id]
+		if !known && !i.known.Clean {
+			continue
+		}
 		if !known || mark.Last == nil || t != (manifestTable{mark.Level, mark.Key, mark.Compression}) {
 			return nil
 		}

@@ -99,18 +99,15 @@ func tailKeys(name string, size int64, key *pb.DataKey, buffer []byte) (first, l
 	if info, err := f.Stat(); err != nil || info.Size() != size {
 		return nil, nil, errors.Join(errTail, err)
 	}
-	from := max(0, size-int64(len(buffer)))
-	b := buffer[:size-from]
-	if _, err := f.ReadAt(b, from); err != nil {
-		return nil, nil, fmt.Errorf("%w: %w", errTail, err)
-	}
-	first, last, more, err := ends(b, from, key)
-	if more { // an unusually long index
-		b = make([]byte, size)
-		if _, err := f.ReadAt(b, 0); err != nil {
+	for more := false; ; buffer = make([]byte, min(size, 4*int64(len(buffer)))) { // A large table has a long index.
+		from := max(0, size-int64(len(buffer)))
+		b := buffer[:size-from]
+		if _, err := f.ReadAt(b, from); err != nil {
 			return nil, nil, fmt.Errorf("%w: %w", errTail, err)
 		}
-		first, last, _, err = ends(b, 0, key)
+		if first, last, more, err = ends(b, from, key); !more {
+			break
+		}
 	}
 	return first, last, err
 }

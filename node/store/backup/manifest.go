@@ -22,8 +22,8 @@ import (
 	"github.com/vungxa/vungxa/node/store/sealed"
 )
 
-// maxManifest bounds a manifest, in bytes: 1.5 million parts, some 200 GB.
-const maxManifest = 64 << 20
+// maxManifest bounds a manifest, in bytes: 24 million parts, some 3 TB.
+const maxManifest = 1 << 30
 
 // magic begins every manifest's file.
 const magic = "vungxa backup 1\n"
