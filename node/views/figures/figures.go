@@ -4,7 +4,8 @@
 //
 // The table is filled from the records in the background, and from then on follows each change. Changes add up in any
 // order, so those that arrive during the reading are applied at once. At a clean shutdown the table is stored with the
-// store's position, and the next start resumes it if the store still stands there (kept.go).
+// store's position, and the next start resumes it if the store still stands there (kept.go). A province also
+// logs its changes, so that it needn't count again after a crash (log.go).
 package figures
 
 import (
@@ -19,18 +20,26 @@ import (
 
 // Figures is a views.View.
 type Figures struct {
-	of      views.Source
-	index   Index
-	monthly map[string]*tally.Register // by collection
+	of       views.Source
+	index    Index
+	monthly  map[string]*tally.Register // by collection
+	digested []byte                     // what of the pack the figures are made of
+	logging  bool
+	keeper   sync.WaitGroup // stores the table in the background
+	keepMu   sync.Mutex     // held while the stored table changes
 
-	mu       sync.Mutex // guards what follows
-	table    *tally.Table
-	measures map[string]*tally.Measure // by their figures' ids; only for sums
-	ready    bool
-	position uint64 // of the store, up to which the changes are in
-	read     uint64 // records, while they are being read
-	unread   uint64 // records that are damaged, and in no figure
-	err      error
+	mu        sync.Mutex // guards what follows
+	table     *tally.Table
+	measures  map[string]*tally.Measure // by their figures' ids; only for sums
+	ready     bool
+	position  uint64 // of the store, up to which the changes are in
+	read      uint64 // records, while they are being read
+	unread    uint64 // records that are damaged, and in no figure
+	err       error
+	logBytes  int    // since the table was last stored
+	keptBytes int    // its size then
+	keptIn    string // the name of its pieces
+	keeping   bool
 
 	done chan struct{} // of the last start
 	quit chan struct{}
@@ -49,8 +58,12 @@ var errStopped = errors.New("the figures are closing")
 // Open takes up the figures that were kept, or begins to compute them.
 func Open(of views.Source) (*Figures, error) {
 	f := &Figures{of: of, monthly: monthlyRegisters(of.Pack), quit: make(chan struct{})}
-	err := f.resume()
-	if err != nil {
+	var err error
+	if f.digested, err = f.digest(); err != nil {
+		return nil, err
+	}
+	f.logging = f.logs()
+	if err = f.resume(); err != nil {
 		return nil, err
 	}
 	if f.table == nil {
@@ -71,11 +84,18 @@ func (f *Figures) Renew() {
 	before := f.done
 	f.table, f.ready, f.done, f.read, f.unread, f.err = fresh, false, done, 0, 0, nil
 	f.mu.Unlock()
+	if f.logging && before != nil {
+		f.dropKept()
+	}
 	began := make(chan struct{})
 	go func() {
 		defer close(done)
 		err := f.of.Store.View(func(tx *store.Tx) error {
+			err := f.notePosition(tx)
 			close(began)
+			if err != nil {
+				return err
+			}
 			return f.eachCounted(tx, func(r *views.Record) error { return f.take(fresh, r) }, f.skip)
 		})
 		f.finish(fresh, err)
@@ -85,6 +105,15 @@ func (f *Figures) Renew() {
 		}
 	}()
 	<-began
+}
+
+// notePosition takes the store's position, which a switch to a snapshot moves without telling of changes.
+func (f *Figures) notePosition(tx *store.Tx) error {
+	position, err := views.Position(tx)
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.position = max(f.position, position)
+	return err
 }
 
 // Wait waits until the records have been read.
@@ -99,6 +128,7 @@ func (f *Figures) Wait() {
 func (f *Figures) Close() error {
 	close(f.quit)
 	f.Wait()
+	f.keeper.Wait()
 	if f.of.Store.ReadOnly() {
 		return nil
 	}
@@ -153,13 +183,14 @@ func (f *Figures) skip([]byte, error) {
 func (f *Figures) finish(of *tally.Table, err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.table == of {
-		f.ready, f.err = err == nil, err
+	if f.table != of {
+		return
+	}
+	f.ready, f.err = err == nil, err
+	if f.logging && f.read >= minCounted {
+		f.keepSoon()
 	}
 }
-
-// Write writes nothing: the figures are in memory until the end.
-func (f *Figures) Write(*store.Tx, []views.Change) error { return nil }
 
 // Publish adds the changes up.
 func (f *Figures) Publish(changes []views.Change, position uint64) {
@@ -175,6 +206,9 @@ func (f *Figures) Publish(changes []views.Change, position uint64) {
 		f.addSums(c.After, +1)
 	}
 	f.position = position
+	if f.logBytes > max(minLogBytes, f.keptBytes) {
+		f.keepSoon()
+	}
 }
 
 // State is how far the figures are: they may be ahead of what the transaction sees.

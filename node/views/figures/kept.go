@@ -3,12 +3,14 @@ package figures
 import (
 	"bytes"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strconv"
 
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -20,8 +22,12 @@ const (
 	keptKind  = "view"
 	keptHead  = "kpi"
 	keptPiece = 256 << 10
-	keptMax   = 64 << 20
+	keptMax   = 1 << 30
 )
+
+// The pieces are written under two names in turn, so that a crash leaves the former ones whole. The head's digest tells
+// which belong to it.
+const keptFirst, keptSecond = keptHead + "/", keptHead + "/second/"
 
 // keptLayout is part of the digest. A release that stores another layout therefore counts the records again.
 const keptLayout = "one table"
@@ -74,102 +80,118 @@ func (f *Figures) counting() []any {
 	return all
 }
 
-// resume notes the store's position and takes up what was kept. It leaves f.table nil if that
-// was computed at another position, by another pack or version, or under a clock ahead of today's.
+// resume notes the store's position and takes up what was kept. It leaves f.table nil if that can't be brought to this
+// position, or was computed by another pack or version, or under a clock ahead of today's.
 func (f *Figures) resume() error {
 	return f.of.Store.View(func(tx *store.Tx) (err error) {
 		if f.position, err = views.Position(tx); err != nil {
 			return err
 		}
-		kept, err := f.keptState(tx, f.position)
-		if err != nil && node.CodeOf(err) != node.Damaged {
-			return err
+		kept, at, err := f.keptState(tx)
+		table := f.newTable()
+		if kept != nil && table.Resume(kept, f.registers()) == nil && table.Clock().NowMS <= f.of.NowMS()+leap {
+			if err = f.replay(tx, table, at); err == nil {
+				f.table, f.keptBytes = table, len(kept)
+			}
 		}
-		if kept != nil {
-			f.takeUp(kept)
+		if errors.Is(err, errGap) || node.CodeOf(err) == node.Damaged {
+			return nil
 		}
-		return nil
+		return err
 	})
 }
 
-func (f *Figures) takeUp(kept []byte) {
+func (f *Figures) registers() []*tally.Register {
 	registers := slices.Collect(maps.Values(f.monthly))
 	for _, c := range f.of.Pack.Counted {
 		registers = append(registers, &c.Register)
 	}
-	table := f.newTable()
-	if table.Resume(kept, registers) == nil && table.Clock().NowMS <= f.of.NowMS()+leap {
-		f.table = table
-	}
+	return registers
 }
 
-func (f *Figures) keptState(tx *store.Tx, at uint64) ([]byte, error) {
+// keptState returns the stored table and its position, or nil if there is none of use.
+func (f *Figures) keptState(tx *store.Tx) (state []byte, at uint64, err error) {
 	b, err := tx.Local(keptKind, keptHead)
 	if err != nil || b == nil {
-		return nil, err
+		return nil, 0, err
 	}
 	var head keptView
-	if err := wire.Unmarshal(b, 1024, &head); err != nil {
-		return nil, node.Errorf(node.Damaged, "Số liệu đã lưu không đọc được: %w", "the figures that were kept can't be read: %w", err)
+	if wire.Unmarshal(b, 1024, &head) != nil || !bytes.Equal(head.Of, f.digested) || head.Size > keptMax {
+		return nil, 0, nil
 	}
-	of, err := f.digest()
-	if err != nil || head.Position != at || !bytes.Equal(head.Of, of) || head.Size > keptMax {
-		return nil, err
+	if head.Position != f.position && !f.logging {
+		return nil, 0, nil
 	}
-	var all []byte
-	for i := range head.Pieces {
-		piece, err := tx.Local(keptKind, pieceName(i))
-		if err != nil {
-			return nil, err
+	for _, name := range []string{keptFirst, keptSecond} {
+		state = make([]byte, 0, head.Size)
+		for i := range head.Pieces {
+			piece, err := tx.Local(keptKind, pieceName(name, i))
+			if err != nil {
+				return nil, 0, err
+			}
+			state = append(state, piece...)
 		}
-		if all = append(all, piece...); len(all) > keptMax {
-			return nil, nil
+		if sha256.Sum256(state) == head.Digest {
+			f.keptIn = name
+			return state, head.Position, nil
 		}
 	}
-	if sha256.Sum256(all) != head.Digest {
-		return nil, nil // from two different ends: a crash cut the second off
-	}
-	return all, nil
+	return nil, 0, nil
 }
 
-func pieceName(i uint32) string { return keptHead + "/" + strconv.FormatUint(uint64(i), 10) }
+func pieceName(name string, i uint32) string { return name + strconv.FormatUint(uint64(i), 10) }
 
-// keep writes the view down, if it is whole. Nothing changes records any more.
+// keep stores the table, if it is complete. Records may change meanwhile.
 func (f *Figures) keep() error {
-	if s, err := f.State(nil); err != nil || !s.Ready || s.Unread > 0 {
-		return err
-	}
-	of, err := f.digest()
-	if err != nil {
-		return err
-	}
+	f.keepMu.Lock()
+	defer f.keepMu.Unlock()
 	f.mu.Lock()
-	all := f.table.State()
-	f.mu.Unlock()
-	if len(all) > keptMax {
+	if !f.ready || f.unread > 0 {
+		f.mu.Unlock()
 		return nil
 	}
-	head := keptView{Of: of, Size: uint64(len(all)), Digest: sha256.Sum256(all)}
-	for rest := all; len(rest) > 0; head.Pieces++ {
-		piece := rest[:min(keptPiece, len(rest))]
-		rest = rest[len(piece):]
-		err := f.of.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(keptKind, pieceName(head.Pieces), piece) })
-		if err != nil {
-			return fmt.Errorf("keep the figures: %w", err)
-		}
+	state, position, name := f.table.State(), f.position, keptFirst
+	if f.logging && f.keptIn == keptFirst {
+		name = keptSecond
 	}
-	err = f.of.Store.Update(func(tx *store.Tx) error {
-		if head.Position, err = views.Position(tx); err != nil {
-			return err
-		}
-		b, err := wire.Marshal(head)
-		if err != nil {
-			return err
-		}
-		return tx.PutLocal(keptKind, keptHead, b)
-	})
+	f.keptBytes = len(state)
+	f.mu.Unlock()
+	if len(state) > keptMax {
+		return nil
+	}
+	err := f.writeKept(name, state, position)
+	if err == nil {
+		f.mu.Lock()
+		f.keptIn = name
+		f.mu.Unlock()
+		err = f.trimLog(position)
+	}
 	if err != nil {
 		return fmt.Errorf("keep the figures: %w", err)
 	}
 	return nil
+}
+
+// dropKept keeps the next start from taking up a table that is being replaced.
+func (f *Figures) dropKept() {
+	f.keepMu.Lock()
+	defer f.keepMu.Unlock()
+	// A store that takes no writes has taken no outdated table either.
+	_ = f.of.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(keptKind, keptHead) })
+}
+
+func (f *Figures) writeKept(name string, state []byte, position uint64) error {
+	head := keptView{Position: position, Of: f.digested, Size: uint64(len(state)), Digest: sha256.Sum256(state)}
+	for piece := range slices.Chunk(state, keptPiece) {
+		put := func(tx *store.Tx) error { return tx.PutLocal(keptKind, pieceName(name, head.Pieces), piece) }
+		if err := f.of.Store.Update(put); err != nil {
+			return err
+		}
+		head.Pieces++
+	}
+	b, err := wire.Marshal(head)
+	if err != nil {
+		return err
+	}
+	return f.of.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(keptKind, keptHead, b) })
 }

@@ -61,13 +61,20 @@ func (f *Figures) each(ctx context.Context, q Query, count *schema.Figure, yield
 		return err
 	}
 	return f.of.Store.View(func(tx *store.Tx) error {
+		if len(days) == 0 {
+			return nil
+		}
+		candidates, err := f.candidatesFor(tx, q, count, clock.Today())
+		if err != nil {
+			return err
+		}
 		for _, day := range days {
 			from, to := f.ends(day, count.Date)
 			ids, err := f.index.Between(tx, count.Counted.Collection, count.Date, from, to)
 			if err != nil {
 				return err
 			}
-			for _, id := range ids {
+			for _, id := range slices.DeleteFunc(ids, candidates.lack) {
 				if err := ctx.Err(); err != nil {
 					return err
 				}

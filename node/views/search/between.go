@@ -28,3 +28,16 @@ func (x *Index) Between(tx *store.Tx, c *schema.Collection, f *schema.Field, fro
 	err = s.readOn(found, math.MaxInt32)
 	return found.ids, err
 }
+
+// InScope returns the records of a scope. If most are in it, it returns the others instead.
+func (x *Index) InScope(tx *store.Tx, c *schema.Collection, scope string) (ids []crdt.RecordID, others bool, err error) {
+	s, err := x.search(tx, c)
+	if err != nil {
+		return nil, false, err
+	}
+	rows := s.exact(indexScope, []byte(scope), []byte{0})
+	if err := s.current(rows.prefix); err != nil {
+		return nil, false, err
+	}
+	return s.all([]band{rows})
+}

@@ -1,0 +1,81 @@
+package tally
+
+import "slices"
+
+// A change is written as varints and texts: the scope and the register, and then each span that goes or comes, with
+// its measure. The list of spans ends in a zero.
+
+// AppendChange appends what [Table.Apply] would do with the rows to a table that keeps no sums by dimension. It has
+// moments and amounts, and nothing that names a record or a person.
+func AppendChange(b []byte, before, after *Row) []byte {
+	w := writer{out: b}
+	if before != nil && after != nil && before.Register == after.Register && before.Scope == after.Scope {
+		w.move(after, before, after)
+		return w.out
+	}
+	if before != nil {
+		w.move(before, before, nil)
+	}
+	if after != nil {
+		w.move(after, nil, after)
+	}
+	return w.out
+}
+
+func (w *writer) move(of, before, after *Row) {
+	w.text(of.Scope)
+	w.text(of.Register.ID)
+	var date int64 // Most spans of a record have the same.
+	write := func(measure int64, s span) {
+		if s.amount == 0 {
+			return
+		}
+		lasts := s.until - s.from
+		if s.until == never {
+			lasts = 0
+		}
+		w.numbers(measure, s.date-date, s.from-s.date, lasts, s.amount)
+		date = s.date
+	}
+	for i, m := range of.Register.Measures {
+		if was, is := m.span(before), m.span(after); was != is {
+			write(-int64(i+1), was)
+			write(int64(i+1), is)
+		}
+	}
+	w.numbers(0)
+}
+
+// Replay takes in changes that [AppendChange] wrote with the same registers. After an error the table is useless.
+func (t *Table) Replay(changes []byte, registers []*Register) error {
+	r := reader{rest: changes, into: t}
+	for len(r.rest) > 0 && !r.bad {
+		scope, id := r.text(), r.text()
+		i := slices.IndexFunc(registers, func(r *Register) bool { return r.ID == id })
+		if i < 0 || t.split {
+			return errState
+		}
+		b, measures := t.book(&Row{Scope: scope, Register: registers[i]}), registers[i].Measures
+		var s span
+		for measure := r.number(); measure != 0 && !r.bad; measure = r.number() {
+			sign := int64(1)
+			if measure < 0 {
+				sign, measure = -1, -measure
+			}
+			if measure < 1 || measure > int64(len(measures)) {
+				return errState
+			}
+			s.date += r.number()
+			s.from, s.until = s.date+r.number(), never
+			if lasts := r.number(); lasts != 0 {
+				s.until = s.from + lasts
+			}
+			s.amount = r.number()
+			t.add(b, [][]series{b.Total}, measures[measure-1], s, sign)
+		}
+	}
+	if r.bad {
+		return errState
+	}
+	return nil
+}
