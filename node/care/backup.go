@@ -68,10 +68,10 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 		left = append(left, ofFile(lacks))
 	}
 	r.To, r.Recipients, r.LeftOut = o.To, set.Recipients(), left
-	if r.Report, err = set.Add(ctx, about, backup.Node(files, n.Store.Export)); err != nil {
+	if r.Report, err = set.Add(ctx, about, n.throttled(ctx, backup.Node(files, n.Store.Export))); err != nil {
 		return r, err
 	}
-	if err := ReadBack(ctx, set, r.Number); err != nil {
+	if err := readBack(ctx, set, r.Number, n.rester(ctx)); err != nil {
 		return r, err
 	}
 	if o.Keep > 0 {
@@ -80,11 +80,37 @@ func (n *Node) Backup(ctx context.Context, o BackupOrder) (r BackupReport, err e
 	return r, err
 }
 
+// restAfter is how many bytes a backup handles between two rests.
+const restAfter = 4 << 20
+
+// rester returns a function to call with each item of a backup, which rests from time to time.
+func (n *Node) rester(ctx context.Context) func(key, value []byte) error {
+	handled := 0
+	return func(key, value []byte) error {
+		if handled += len(key) + len(value); handled >= restAfter && n.Rest != nil {
+			handled = 0
+			n.Rest(ctx)
+		}
+		return nil
+	}
+}
+
+func (n *Node) throttled(ctx context.Context, items backup.Items) backup.Items {
+	rest := n.rester(ctx)
+	return func(yield func(key, value []byte) error) error {
+		return items(func(key, value []byte) error { return errors.Join(rest(key, value), yield(key, value)) })
+	}
+}
+
 // ReadBack reads a whole backup as a restore would, and returns an error if any of it is missing or damaged.
 func ReadBack(ctx context.Context, set *backup.Set, number uint64) error {
+	return readBack(ctx, set, number, func(_, _ []byte) error { return nil })
+}
+
+func readBack(ctx context.Context, set *backup.Set, number uint64, each func(key, value []byte) error) error {
 	manifest, err := set.Manifest(number)
 	if err == nil {
-		err = set.Items(ctx, manifest, func(_, _ []byte) error { return nil })
+		err = set.Items(ctx, manifest, each)
 	}
 	if err != nil && ctx.Err() == nil {
 		return node.Errorf(node.Damaged,

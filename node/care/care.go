@@ -4,6 +4,7 @@
 package care
 
 import (
+	"context"
 	"io"
 	"log/slog"
 	"time"
@@ -21,8 +22,9 @@ type Options struct {
 	Now        func() time.Time
 	Rand       io.Reader
 	Log        *slog.Logger
-	Busy       func() bool       // whether heavy writers should wait for memory
-	OnRotation func(step string) // told of each step of a change of the data key
+	Busy       func() bool           // whether heavy writers should wait for memory
+	Rest       func(context.Context) // unless nil, is called between pieces of a backup, and may wait
+	OnRotation func(step string)     // told of each step of a change of the data key
 }
 
 // Node is the open parts of a node whose directory is locked.

@@ -103,13 +103,21 @@ func (n *Node) verifyErasures(count func(Finding)) error {
 	if err != nil {
 		return err
 	}
+	advice := node.Text{
+		VI: "Khởi động lại nút: nó sẽ làm tiếp. Nếu kho hỏng, hãy sửa bằng `vungxa repair`.",
+		EN: "Start the node again, and it continues. If the store is damaged, run `vungxa repair`.",
+	}
+	if n.Store.Large() {
+		advice = node.Text{
+			VI: "Máy chủ này dọn bản cũ mỗi đêm, từ 22 giờ. Nếu sáng hôm sau lệnh vẫn còn ở đây, hãy xem nhật ký của máy.",
+			EN: "This server purges every night from 22:00. If the order is still listed in the morning, see its log.",
+		}
+	}
 	for _, er := range left {
 		count(Finding{Part: "erasure", Kind: "unfinished", Place: er.Number, What: node.Text{
 			VI: "Lệnh xóa này chưa thực hiện trọn vẹn: bản cũ, tệp đính kèm hoặc chỗ hỏng của dữ liệu đã xóa có thể còn trên đĩa.",
 			EN: "This order to erase isn't completely carried out: older copies, attachments or damaged pieces of what it names may still be on the disk.",
-		}, Do: node.Text{
-			VI: "Khởi động lại nút: nó sẽ làm tiếp. Nếu kho hỏng, hãy sửa bằng `vungxa repair`.", EN: "Start the node again, and it continues. If the store is damaged, run `vungxa repair`.",
-		}})
+		}, Do: advice})
 	}
 	aside, err := store.Aside(filepath.Join(n.Dir, home.DirStore))
 	for _, name := range aside {

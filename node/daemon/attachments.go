@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/attachsync"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -41,6 +42,9 @@ func (d *Daemon) Attachments() *attach.Store { return d.attachments }
 // forget carries an erasure beyond the records: to attachments, to older copies in the store's files, and to copies
 // of the store that were set aside. The log names the copies that it removes.
 func (d *Daemon) forget(erased []attach.Hash) error {
+	if d.purgesAtNight() && (d.eraser == nil || !d.eraser.Purging()) {
+		return store.ErrPurgeLater
+	}
 	for _, h := range erased {
 		if err := d.files.Erase(h); err != nil {
 			return err

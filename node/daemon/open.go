@@ -64,6 +64,14 @@ func (d *Daemon) limitsMemory() bool {
 	return d.self.Claims.Role != identity.RoleHub && !d.isUplink
 }
 
+// serverMemory returns the machine's memory on a province's or the centre's server, and otherwise 0.
+func (d *Daemon) serverMemory() uint64 {
+	if d.self.Claims.Role != identity.RoleHub {
+		return 0
+	}
+	return maintenance.MachineMemory()
+}
+
 func (d *Daemon) memoryBusy() bool { return d.limitsMemory() && maintenance.OverMemoryLimit() }
 
 func (d *Daemon) limitMemory() error {
@@ -88,7 +96,7 @@ func (d *Daemon) openStoreOnly() (err error) {
 	}
 	d.store, err = store.Open(filepath.Join(d.dir, home.DirStore), store.Options{
 		Log: d.opts.Log, Keys: d.ring.Keys(), Now: d.opts.Now, Busy: d.memoryBusy,
-		Room:        d.opts.Room,
+		Room: d.opts.Room, ServerMemory: d.serverMemory(),
 		Unconverted: updater.OnTrial(ShelfOf(d.dir, d.opts)),
 	})
 	if err != nil {

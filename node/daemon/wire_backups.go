@@ -9,14 +9,21 @@ import (
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/node/internal/maintenance"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // dailyBackups returns the scheduler. A running node makes it with its parts, and a command when it first needs it.
 func (d *Daemon) dailyBackups() *backups.Scheduler {
 	if d.scheduler == nil {
+		service, halfSpeed := d.backups(), maintenance.HalfSpeed(time.Now)
+		service.Node.Rest = func(ctx context.Context) {
+			if d.forRunning && d.store.Large() {
+				halfSpeed(ctx)
+			}
+		}
 		d.scheduler = backups.NewScheduler(backups.SchedulerConfig{
-			Service: d.backups(), Zone: due.Vietnam, SameDisk: home.SameDisk, Colleagues: d.colleaguesBackup,
+			Service: service, Zone: due.Vietnam, SameDisk: home.SameDisk, Colleagues: d.colleaguesBackup,
 			Announce: d.announceBackup,
 			Audit: func(ctx context.Context, by, about string) error {
 				about = fmt.Sprintf("%.300s", about) // A path can be longer than an event has room for.

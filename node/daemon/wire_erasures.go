@@ -24,10 +24,14 @@ func (d *Daemon) erasures() *erasures.Service {
 	if d.self.Claims.Role == identity.RoleHub {
 		cfg.Scrub = func(ctx context.Context) error { return d.currentHub().Scrub(ctx) }
 		cfg.SaveIn, cfg.Silent = d.writer.SaveIn, d.isCentre()
+		cfg.Nightly = d.purgesAtNight
 	}
 	d.eraser = erasures.New(cfg)
 	return d.eraser
 }
+
+// purgesAtNight reports whether a purge would keep too many offices waiting by day. A command purges at once.
+func (d *Daemon) purgesAtNight() bool { return d.forRunning && d.store.Large() }
 
 // machinesHolding returns the machines that are certified for a scope, without servers that have left the province.
 func (d *Daemon) machinesHolding(scope crdt.Scope) (machines []erasures.Machine) {

@@ -6,7 +6,8 @@
 //  1. It erases the values from its records, logs and indexes, at once. The engine keeps the order as a rule, and
 //     strips the entries that arrive later.
 //  2. It purges what lies beside them: attachments, older versions in the store's files, and Raft's log and snapshot.
-//     That rewrites the store, so orders that follow each other closely share one purge.
+//     That rewrites the store, so orders that follow each other closely share one purge. A large province purges
+//     once a night.
 //  3. It saves a receipt, which tells the office that this machine has obeyed.
 //
 // An older program passes orders on without understanding them. It saves no receipt, so it stays listed as waiting,
@@ -23,6 +24,7 @@ import (
 	"strconv"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -67,13 +69,16 @@ type Config struct {
 	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
 	// Silent is set on a server that can't write to those who give it orders, and so saves no receipts.
 	Silent bool
-	Now    func() time.Time
+	// Nightly, unless nil, reports whether purges wait for the night.
+	Nightly func() bool
+	Now     func() time.Time
 }
 
 // Service gives orders, obeys them, and knows who else has.
 type Service struct {
 	cfg     Config
 	applied loop.Signal // wakes the purge
+	purging atomic.Bool
 
 	mu       sync.Mutex                   // guards erased
 	erased   map[crdt.RecordID]crdt.Scope // the orders whose values are gone from records and logs

@@ -25,6 +25,7 @@ type office struct {
 	box, laptop, province *enginetest.Node
 	petition              crdt.RecordID
 	scrub                 func(context.Context) error
+	nightly               bool
 }
 
 // newOffice has a petition on the box, which no other machine has yet.
@@ -40,6 +41,7 @@ func newOffice(t *testing.T) *office {
 func (o *office) service(n *enginetest.Node) *erasures.Service {
 	cfg := erasures.Config{
 		Engine: n.Engine, Pack: enginetest.Pack(o.t), Device: n.ID, Now: o.Now, Scrub: o.scrub,
+		Nightly: func() bool { return o.nightly },
 		Machines: func(crdt.Scope) []erasures.Machine {
 			return []erasures.Machine{
 				{Device: o.box.ID, Name: "box"}, {Device: o.laptop.ID, Name: "laptop"}, {Device: o.province.ID, Name: "province"},
@@ -226,6 +228,34 @@ func TestTheReceiptWaitsForThePurgeWhichRestsBetweenTries(t *testing.T) {
 	check(t, s.Purge(t.Context()))
 	equal(t, "tries", tries, 2)
 	equal(t, "waiting", o.waiting(), []string{"laptop", "province"})
+}
+
+func TestNightlyPurgesComeOnceANightAndReceiptsWaitForThem(t *testing.T) {
+	o := newOffice(t)
+	purges := 0
+	o.nightly, o.scrub = true, func(context.Context) error { purges++; return nil }
+	s := o.service(o.box)
+	enginetest.Must(s.Order(t.Context(), o.request(o.view(o.box).Version)))
+	after := func(d time.Duration, what string, want int) {
+		t.Helper()
+		o.Advance(d)
+		check(t, s.Purge(t.Context()))
+		equal(t, "purges "+what, purges, want)
+	}
+	after(12*time.Hour, "at 21:30", 0)
+	equal(t, "the sender, by day", o.view(o.box).Values["NguoiGui"], nil)
+	equal(t, "waiting by day", o.waiting(), []string{"box", "laptop", "province"})
+	after(time.Hour, "at 22:30", 1)
+	equal(t, "waiting at night", o.waiting(), []string{"laptop", "province"})
+
+	o.box.Edit("petitions", o.petition, map[string]any{"NguoiGui": marker})
+	enginetest.Must(s.Order(t.Context(), o.request("")))
+	after(time.Hour, "later that night", 1)
+	after(10*time.Hour, "the next morning", 1)
+	s = o.service(o.box) // The server is switched off every night.
+	check(t, s.Apply(t.Context()))
+	after(24*time.Hour, "a day later", 1)
+	after(24*time.Hour, "two days later", 2)
 }
 
 func TestAnOrderRemovesTheDraftsOfItsRecordAndItsPerson(t *testing.T) {

@@ -59,7 +59,7 @@ func (s *Service) Apply(context.Context) error {
 }
 
 // Purge removes what is left of erased values beside the records, and then saves receipts for the orders. It does
-// nothing while it rests from the previous purge.
+// nothing while it rests from the previous purge, or waits for the night.
 func (s *Service) Purge(ctx context.Context) error {
 	s.purgeMu.Lock()
 	defer s.purgeMu.Unlock()
@@ -96,13 +96,21 @@ func (s *Service) purgeThrough(ctx context.Context, count int64) (clean bool, er
 	if rest := s.restEnds.Sub(began); rest > 0 && rest < 24*time.Hour { // A longer rest means a changed clock.
 		return false, nil
 	}
+	if waits, err := s.waitsForNight(began); waits {
+		return false, err
+	}
+	s.purging.Store(true)
 	err = s.cfg.Engine.Obey()
+	s.purging.Store(false)
 	if err == nil && s.cfg.Scrub != nil {
 		err = s.cfg.Scrub(ctx)
 	}
 	s.restEnds = began.Add(restFactor * s.cfg.Now().Sub(began))
 	if err == nil {
 		err = s.cfg.Engine.StoreLocal(kindPurged, "count", []byte(mark))
+	}
+	if err == nil {
+		err = s.afterNightlyPurge()
 	}
 	return err == nil, err
 }

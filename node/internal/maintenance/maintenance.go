@@ -123,6 +123,9 @@ func (s *Service) lastScrub() time.Time {
 // CollectAttachments finishes pending erasures, and removes attachments that no record refers to.
 func (s *Service) CollectAttachments(ctx context.Context) error {
 	erasing := s.cfg.Engine.Obey()
+	if errors.Is(erasing, store.ErrPurgeLater) {
+		erasing = nil // Package erasures tries again at night, and reports what fails.
+	}
 	if erasing != nil {
 		erasing = fmt.Errorf("finish an erasure: %w", erasing)
 	}

@@ -1,16 +1,26 @@
 package maintenance
 
 import (
+	"io/fs"
+	"math"
 	"os"
+	"path"
 	"runtime/debug"
 	"runtime/metrics"
+	"strconv"
+	"strings"
+
+	"github.com/pbnjay/memory"
 )
 
 // An office's node runs beside everything else on a cheap machine, so its memory is limited. A server's is not.
 const (
-	memoryLimit  = 120 << 20 // the garbage collector works harder as the heap nears this
-	memoryMargin = 8 << 20   // this far above the limit, bulk writers wait
-	memoryIdle   = 40 << 20  // an idle node returns what it holds beyond this
+	// The garbage collector works harder as the heap nears the limit. An import keeps up to 150 MiB alive, and would spend
+	// half its time collecting at the lower one. So the limit is a quarter of the machine's memory, within these bounds.
+	memoryLimit, memoryLimitMax = 120 << 20, 208 << 20
+
+	memoryMargin = 8 << 20  // this far above the limit, bulk writers wait
+	memoryIdle   = 40 << 20 // an idle node returns what it holds beyond this
 	gcPercent    = 50
 
 	// An idle node returns memory this many times, because Badger releases its buffers one by one.
@@ -20,10 +30,32 @@ const (
 // LimitMemory sets the garbage collector's targets for an office's machine, unless the environment sets them.
 func LimitMemory() {
 	if os.Getenv("GOMEMLIMIT") == "" {
-		debug.SetMemoryLimit(memoryLimit)
+		debug.SetMemoryLimit(limitFor(MachineMemory()))
 	}
 	if os.Getenv("GOGC") == "" {
 		debug.SetGCPercent(gcPercent)
+	}
+}
+
+func limitFor(machine uint64) int64 { return int64(min(max(machine/4, memoryLimit), memoryLimitMax)) }
+
+// MachineMemory returns how many bytes of memory this process may count on: the machine's, or less if its container or
+// its service has a limit.
+func MachineMemory() uint64 { return min(memory.TotalMemory(), groupLimit(os.DirFS("/"))) }
+
+// groupLimit returns the lowest memory limit of the process's control group (version 2) and those above it.
+func groupLimit(root fs.FS) uint64 {
+	limit := uint64(math.MaxUint64)
+	groups, _ := fs.ReadFile(root, "proc/self/cgroup") // Only Linux has these files.
+	_, group, _ := strings.Cut(string(groups), "0::")
+	for group = path.Clean("/" + strings.TrimSpace(group)); ; group = path.Dir(group) {
+		text, _ := fs.ReadFile(root, path.Join("sys/fs/cgroup", group, "memory.max"))
+		if n, err := strconv.ParseUint(strings.TrimSpace(string(text)), 10, 64); err == nil {
+			limit = min(limit, n)
+		}
+		if group == "/" {
+			return limit
+		}
 	}
 }
 

@@ -34,7 +34,7 @@ type office struct {
 }
 
 func openOffice(dir string, _ *schema.Collection) (peer, error) {
-	debug.SetMemoryLimit(120 << 20)
+	debug.SetMemoryLimit(208 << 20)
 	debug.SetGCPercent(50)
 	pack, err := packs.Commune()
 	if err != nil {
