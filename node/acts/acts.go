@@ -59,7 +59,8 @@ const (
 	Command        = "command" // one that has no kind of its own
 	CommandRefused = "command-refused"
 	SignInRules    = "sign-in-rules"
-	Failed         = "failed" // a command that was logged when it began
+	Connection     = "connection" // a server's addresses, or a machine's proxy
+	Failed         = "failed"     // a command that was logged when it began
 )
 
 // Act is something that an administrator has done.

@@ -121,6 +121,7 @@ type Daemon struct {
 	replica     *replica.Replica
 	refusals    *carrier.Refusals
 	router      *ways.Router // the ways to the province; any node with an engine has one
+	routing     routing
 	files       *attachsync.Files
 	transfer    *updater.Transfer
 	health      *health.Keeper

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/accesslog"
+	"github.com/vungxa/vungxa/node/internal/addresses"
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/backups"
 	"github.com/vungxa/vungxa/node/internal/blocklist"
@@ -23,6 +24,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/uplink"
+	"github.com/vungxa/vungxa/node/internal/ways"
 )
 
 // This file lists what each kind of node consists of. Parts are constructed and opened in the order of their list,
@@ -49,6 +51,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.newPrivacy(func() *auth.Auth { return d.signIn.Auth }).Part(),
 		d.stuckLogsPart(),
 		d.discoveryPart(),
+		d.waysService().Part(),
 		d.remotePagePart(),
 		d.revokedPart(),
 		d.vault.Part(),
@@ -62,6 +65,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.cluster.OfficePart(addressOf),
 		d.officeUpdatesPart(),
 		d.provinceJoiner().Part(),
+		d.officeAddressesPart(),
 		d.firstSyncPart(),
 		d.blocks.Part(),
 		d.numberingPart(),
@@ -117,6 +121,7 @@ func (d *Daemon) authorityParts() []part.Part {
 	return []part.Part{
 		d.clusterAdminPart(),
 		d.desk.Part(),
+		d.addressServer().Part(),
 		d.revoker().Part(),
 		d.monitoring.Part(),
 		d.provinceUpdatesPart(),
@@ -130,6 +135,7 @@ func (d *Daemon) withoutAuthority() []part.Part {
 	return []part.Part{
 		cluster.NoAdmin(authority.ErrNoProvince),
 		authority.NoDesk(),
+		{Name: "no addresses", Jobs: part.RefusedJobs(authority.ErrNoProvince, addresses.Job)},
 		authority.NoRevoker(d.provinceName),
 	}
 }
@@ -139,6 +145,8 @@ func describedRoutes() []route.Route {
 	return slices.Concat(
 		cash.Routes(nil),
 		mergers.Routes(nil),
+		addresses.Routes(nil),
+		ways.Routes(nil),
 		loopstatus.Routes(nil),
 		accesslog.Routes(nil),
 		notices.Routes(nil),

@@ -16,6 +16,7 @@ func (d *Daemon) makeDesk() (err error) {
 		Dir: d.dir, Self: d.self, Store: d.store, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints,
 		Writer: d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted, Pack: d.Pack,
 		MemberInvitation: func(id [4]byte) *cluster.Invitation { return d.admin.Invitation(id) },
+		AcceptTunnel:     d.acceptTunnel,
 		Now:              d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
 	return err

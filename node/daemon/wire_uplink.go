@@ -35,9 +35,12 @@ func (d *Daemon) openUplinkNode(dir string, secret keyring.Secret) (uplink.Node,
 	opts := d.opts
 	opts.Secrets, opts.Log = []keyring.Secret{secret}, d.opts.Log.With("of", "uplink")
 	n := unopened(dir, opts)
-	n.isUplink = true
+	n.isUplink, n.routing.settings = true, d.routing.settings
 	_, err := n.open(n.lock, n.openKeys, n.readSelf, n.loadPack, n.openStore, n.openAttachments, n.openEngine,
 		n.openHealth, n.listenSync, n.openReplica)
+	if err == nil {
+		d.routing.uplink.Store(n)
+	}
 	return uplinkNode{n}, err
 }
 

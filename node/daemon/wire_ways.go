@@ -1,17 +1,39 @@
 package daemon
 
 import (
+	"cmp"
+	"context"
+	"net"
+	"sync/atomic"
+
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/addresses"
+	"github.com/vungxa/vungxa/node/internal/authority"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/ways"
 )
 
+// This file wires how a node reaches the server above it, and how a server tells where it is.
+
+// routing is what the router shares with the parts.
+type routing struct {
+	settings  ways.Settings          // an uplink is given those of its server, where they are entered
+	connected loop.Signal            // a server has been reached
+	uplink    atomic.Pointer[Daemon] // on a province's server: its uplink's node, once that is open
+}
+
 // makeRouter constructs what knows the ways to the servers above this node.
 func (d *Daemon) makeRouter() {
+	if !d.isUplink {
+		d.routing.settings = ways.Settings{Items: d.engine}
+	}
+	d.routing.connected = loop.NewSignal()
 	d.router = ways.New(ways.Config{
-		Self: d.self, Settings: ways.Settings{Items: d.engine}, Peers: d.configuredPeers, Log: d.opts.Log,
-		Announced: func(crdt.Device) ([][]string, error) { return nil, nil },
-		Connected: func() {},
+		Self: d.self, Settings: d.routing.settings, Peers: d.configuredPeers,
+		Announced: func(server crdt.Device) ([][]string, error) { return addresses.Announced(d.engine, server) },
+		Connected: d.routing.connected.Notify, Log: d.opts.Log,
 	})
 }
 
@@ -23,3 +45,52 @@ func (d *Daemon) configuredPeers() ([]home.Peer, error) {
 	}
 	return config.Peers, nil
 }
+
+func (d *Daemon) waysService() *ways.Service {
+	caller := func() *Daemon { return cmp.Or(d.routing.uplink.Load(), d) }
+	return &ways.Service{
+		Settings: d.routing.settings, Router: func() *ways.Router { return caller().router },
+		Changed: func() {
+			n := caller()
+			n.provinceJoiner().RetrySoon()
+			if n.replica != nil {
+				n.replica.Kick()
+			}
+		},
+		Audit: d.acts().Note, Console: d.atConsole(),
+	}
+}
+
+// Connection changes this machine's proxy or the server's address, and returns the ways that result.
+func (d *Daemon) Connection(ctx context.Context, change ways.ConnectionChange) (ways.ConnectionSettings, error) {
+	return d.waysService().Do(ctx, change)
+}
+
+func (d *Daemon) officeAddressesPart() part.Part {
+	if _, ok := d.pack.Collection(addresses.Collection); !ok { // This organisation never joins a province.
+		return part.Part{Name: "addresses"}
+	}
+	return addresses.Office{Engine: d.engine, Servers: d.router.InUse, Connected: d.routing.connected}.Part()
+}
+
+func (d *Daemon) addressServer() *addresses.Server {
+	s := &addresses.Server{
+		Own:     addresses.Own{Self: d.self, Engine: d.engine, Now: d.opts.Now},
+		Default: d.desk.SyncAddress, SaveIn: d.SaveIn, Audit: d.acts().Note, Console: d.atConsole(),
+	}
+	if !d.isCentre() {
+		s.Joined = d.desk.JoinedCommunes
+	}
+	return s
+}
+
+// Addresses announces a server's public addresses, if the request has any, and returns who has learned them.
+func (d *Daemon) Addresses(ctx context.Context, r addresses.AddressRequest) (addresses.ServerAddresses, error) {
+	if d.desk == nil {
+		return addresses.ServerAddresses{}, authority.ErrNoProvince
+	}
+	return d.addressServer().Do(ctx, r)
+}
+
+// acceptTunnel is for the desk, which is constructed before the host exists.
+func (d *Daemon) acceptTunnel(conn net.Conn) error { return d.host.AcceptTunnel(conn) }

@@ -24,6 +24,7 @@ type centreCmd struct {
 	Invite  provinceInvite  `cmd:"" help:"Invite provinces, each by a printed letter with a code of its own." vi:"Mời các tỉnh, mỗi tỉnh một thư in có mã riêng."`
 	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Tỉnh nào đã tham gia, tỉnh nào đang chờ, thư mời nào đã cũ."`
 	Certify provinceCertify `cmd:"" help:"Certify the provinces that wait, by the passphrase of the centre's key." vi:"Chứng nhận các tỉnh đang chờ, bằng câu mật khẩu của khóa trung ương."`
+	Address provinceAddress `cmd:"" help:"Set the server's address, which is printed on invitations." vi:"Đặt địa chỉ của máy chủ, để in trên thư mời."`
 	Key     provinceKey     `cmd:"" help:"The centre's key: on this machine, a stick, or paper." vi:"Khóa của trung ương: ở máy này, trên USB, hay trên giấy."`
 }
 

@@ -10,12 +10,13 @@ type cli struct {
 	Completion completionCmd `cmd:"" group:"everyone" help:"Print the script that completes commands in a shell." vi:"In đoạn mã giúp shell tự điền lệnh."`
 	Help       helpCmd       `cmd:"" group:"everyone" help:"Show the help of a command, or list the commands." vi:"Xem trợ giúp của một lệnh, hoặc liệt kê các lệnh."`
 
-	New      newCmd      `cmd:"" group:"office" help:"Found an office in a new directory, or add the machine to one." vi:"Lập một văn phòng trong thư mục mới, hoặc thêm máy vào văn phòng đã có."`
-	Invite   inviteCmd   `cmd:"" group:"office" help:"Invite another machine into the office of a running node." vi:"Mời một máy nữa vào văn phòng của nút đang chạy."`
-	Join     joinCmd     `cmd:"" group:"office" help:"Let an office join its province, or a province the centre, by the code on its letter." vi:"Kết nối văn phòng với tỉnh, hoặc tỉnh với trung ương, bằng mã trên thư mời."`
-	Bundle   bundleCmd   `cmd:"" group:"office" help:"Carry data on a USB stick where there is no line." vi:"Mang dữ liệu bằng USB nơi không có đường truyền."`
-	Firewall firewallCmd `cmd:"" group:"office" help:"On Windows, as an administrator: let the office's other machines call this one." vi:"Trên Windows, với quyền quản trị: cho các máy khác của văn phòng gọi vào máy này."`
-	BoxMenu  boxMenuCmd  `cmd:"" group:"office" hidden:"" help:"Check a password for the menu of the box's image." vi:"Kiểm tra mật khẩu cho bảng chọn của hộp."`
+	New        newCmd        `cmd:"" group:"office" help:"Found an office in a new directory, or add the machine to one." vi:"Lập một văn phòng trong thư mục mới, hoặc thêm máy vào văn phòng đã có."`
+	Invite     inviteCmd     `cmd:"" group:"office" help:"Invite another machine into the office of a running node." vi:"Mời một máy nữa vào văn phòng của nút đang chạy."`
+	Join       joinCmd       `cmd:"" group:"office" help:"Let an office join its province, or a province the centre, by the code on its letter." vi:"Kết nối văn phòng với tỉnh, hoặc tỉnh với trung ương, bằng mã trên thư mời."`
+	Connection connectionCmd `cmd:"" group:"office" help:"List the ways to the province, or enter a proxy or the server's new address." vi:"Xem các đường tới tỉnh, hoặc nhập proxy hay địa chỉ mới của máy chủ."`
+	Bundle     bundleCmd     `cmd:"" group:"office" help:"Carry data on a USB stick where there is no line." vi:"Mang dữ liệu bằng USB nơi không có đường truyền."`
+	Firewall   firewallCmd   `cmd:"" group:"office" help:"On Windows, as an administrator: let the office's other machines call this one." vi:"Trên Windows, với quyền quản trị: cho các máy khác của văn phòng gọi vào máy này."`
+	BoxMenu    boxMenuCmd    `cmd:"" group:"office" hidden:"" help:"Check a password for the menu of the box's image." vi:"Kiểm tra mật khẩu cho bảng chọn của hộp."`
 
 	Import importCmd  `cmd:"" group:"data" help:"Import an Excel or CSV file into a collection." vi:"Nhập một tệp Excel hoặc CSV vào một loại hồ sơ."`
 	Export exportsCmd `cmd:"" group:"data" help:"Write a list as an Excel or CSV file, or keep a database in step." vi:"Xuất một danh sách ra tệp Excel hoặc CSV, hoặc giữ một cơ sở dữ liệu luôn khớp."`

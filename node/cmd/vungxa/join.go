@@ -20,13 +20,22 @@ type joinCmd struct {
 	Stick string `type:"existingdir" help:"Where there is no line: a stick that takes the request to the province and brings the answer." vi:"Nơi không có mạng: USB mang yêu cầu lên tỉnh và mang câu trả lời về."`
 	Dir   string `required:"" type:"path" help:"The directory of the office's first machine, or of the province's server; it may be running or not." vi:"Thư mục của máy đầu tiên của văn phòng, hoặc của máy chủ tỉnh; nút có thể đang chạy hoặc không."`
 	Yes   bool   `help:"Join whichever province the code leads to, without a question: for scripts." vi:"Kết nối với tỉnh mà mã dẫn tới, không hỏi lại: dùng cho kịch bản."`
+	Proxy string `placeholder:"[USER@]HOST:PORT" help:"The HTTP proxy of this machine's network; remembered. With a user, the password is asked for." vi:"Proxy HTTP của mạng nơi đặt máy này; được nhớ lại. Có tên đăng nhập thì mật khẩu sẽ được hỏi."`
 	JSON  bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
 }
 
 // Run lets an office join its province.
 func (j joinCmd) Run(ctx context.Context, c *console) error {
-	state, err := j.order(ctx, c, daemon.JoinOrder{Code: j.Code, Stick: j.Stick, Yes: j.Yes})
+	if j.Proxy != "" && j.Code == "" {
+		return node.Errorf(node.Invalid, "--proxy đi cùng mã trên thư mời. Để chỉ đổi proxy: vungxa connection --proxy.",
+			"--proxy goes with an invitation's code; to change only the proxy, use vungxa connection --proxy")
+	}
+	proxy, err := withProxyPassword(c, j.Proxy)
+	if err != nil {
+		return err
+	}
+	state, err := j.order(ctx, c, daemon.JoinOrder{Code: j.Code, Stick: j.Stick, Yes: j.Yes, Proxy: proxy})
 	if err == nil && state.Offer != "" && (j.Yes || !j.JSON && term.IsTerminal(int(os.Stdin.Fd()))) {
 		state, err = j.enter(ctx, c, state)
 	}

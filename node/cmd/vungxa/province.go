@@ -24,6 +24,7 @@ type provinceCmd struct {
 	Invite  provinceInvite  `cmd:"" help:"Invite communes, each by a printed letter with a code of its own." vi:"Mời các xã, mỗi xã một thư in có mã riêng."`
 	List    provinceList    `cmd:"" help:"Who has joined, who waits, and whose invitation is old." vi:"Xã nào đã tham gia, xã nào đang chờ, thư mời nào đã cũ."`
 	Certify provinceCertify `cmd:"" help:"Certify the offices that wait, by the passphrase of the province's key." vi:"Chứng nhận các văn phòng đang chờ, bằng câu mật khẩu của khóa tỉnh."`
+	Address provinceAddress `cmd:"" help:"Set or change the server's address, and see which communes have learned it." vi:"Đặt hoặc đổi địa chỉ của máy chủ, và xem xã nào đã biết."`
 	Send    provinceSend    `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các hồ sơ đang chờ."`
 	Member  memberCmd       `cmd:"" help:"Several machines for one province, so that one may fail." vi:"Nhiều máy chủ cho một tỉnh, để hỏng một máy vẫn làm việc."`
 	Key     provinceKey     `cmd:"" help:"The province's key: on this machine, a stick, or paper." vi:"Khóa của tỉnh: ở máy này, trên USB, hay trên giấy."`
@@ -91,10 +92,15 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 	c.say("Chạy nó:                  vungxa run --dir %s", "Run it:                    vungxa run --dir %s", shell.Quote(n.Dir))
 	c.say("Tên đăng nhập:            %s", "Sign in as:                %s", officer)
 	c.say("Mở trong tường lửa:       %s", "Open in the firewall:      %s", strings.Join(ports, ", "))
+	c.say("Đặt địa chỉ:              vungxa {province} address --dir %s https://TÊN-MIỀN",
+		"Set its address:           vungxa {province} address --dir %s https://DNS-NAME", shell.Quote(n.Dir))
 	c.say("In khóa để cất trong két: vungxa {province} key print --dir %s --to TỆP.html",
 		"Print the key for the safe: vungxa {province} key print --dir %s --to FILE.html", shell.Quote(n.Dir))
 	c.say("Mời các {xã}:               vungxa {province} invite --dir %s --all --to THƯ.html",
 		"Invite the {communes}:       vungxa {province} invite --dir %s --all --to LETTERS.html", shell.Quote(n.Dir))
+	recommendName(c)
+	c.say("Địa chỉ https:// cần một reverse proxy như nginx; khi đó tường lửa chỉ cần mở tcp/443.",
+		"An https:// address needs a reverse proxy such as nginx. The firewall then needs only tcp/443.")
 	return nil
 }
 
@@ -143,7 +149,7 @@ type provinceInvite struct {
 	All      bool     `help:"All {communes} that have neither joined nor an invitation that still holds." vi:"Mọi {xã} chưa tham gia và không còn thư mời nào dùng được."`
 	To       string   `required:"" type:"path" placeholder:"FILE.html" help:"Where the letters go, one sheet each: open the file in a browser and print it, or save it as PDF." vi:"Nơi ghi thư, mỗi {xã} một trang: mở bằng trình duyệt rồi in hoặc lưu thành PDF."`
 	Days     int      `default:"30" help:"How many days the codes last." vi:"Mã dùng được bao nhiêu ngày."`
-	Address  string   `placeholder:"HOST" help:"The name or IP address at which {offices} reach this server; remembered." vi:"Tên miền hoặc địa chỉ IP để các {xã} gọi tới máy chủ này; được nhớ lại."`
+	Address  string   `placeholder:"HOST" help:"Where {offices} reach this server, as for the command address; remembered." vi:"Địa chỉ để các {xã} gọi tới máy chủ này, như ở lệnh address; được nhớ lại."`
 	atProvince
 }
 

@@ -3,11 +3,13 @@ package authority
 import (
 	"cmp"
 	"errors"
+	"fmt"
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -21,6 +23,9 @@ func (d *Desk) Communes() (api.ProvinceCommunes, error) {
 	}
 	status := api.ProvinceCommunes{
 		Name: d.Province.Name, Address: d.host(), Key: "away", Ports: FirewallPorts(d.cfg.Self.Config),
+	}
+	if all := d.publicAddresses(); !slices.ContainsFunc(all, func(at string) bool { return !ports.IsWeb(at) }) {
+		status.Ports = []string{fmt.Sprint("tcp/", ports.Number(all[0]))}
 	}
 	drives := d.cfg.Drives()
 	if slices.ContainsFunc(keyFolders(d.cfg.Dir, "", drives), province.HasKey) {

@@ -8,7 +8,6 @@ import (
 	"io"
 	"log/slog"
 	"net"
-	"strconv"
 	"syscall"
 	"time"
 
@@ -23,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/ports"
+	"github.com/vungxa/vungxa/node/internal/webport"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/schema"
@@ -66,9 +66,11 @@ type DeskConfig struct {
 	Drives      func() []api.StickPlace // returns the USB drives that are plugged in
 	// MemberInvitation returns the invitation for a new member that has an ID, or nil.
 	MemberInvitation func(id [4]byte) *cluster.Invitation
-	Now              func() time.Time
-	Rand             io.Reader
-	Log              *slog.Logger
+	// AcceptTunnel takes an office that comes to sync by WebSocket.
+	AcceptTunnel func(net.Conn) error
+	Now          func() time.Time
+	Rand         io.Reader
+	Log          *slog.Logger
 }
 
 // Desk is where a province's server admits offices. It implements api.Province and cluster.Desk.
@@ -125,15 +127,17 @@ func newJob[Request, Result any](name string, run func(Request) (Result, error))
 	return part.NewJob(name, func(_ context.Context, request Request) (Result, error) { return run(request) })
 }
 
-func (d *Desk) listen() (err error) {
+// listen opens the port for joining, to which a reverse proxy also passes WebSocket.
+func (d *Desk) listen() error {
 	address := d.cfg.Self.Config.Join
-	d.listener, err = net.Listen("tcp", address)
+	port, err := net.Listen("tcp", address)
 	if oserr.Is(err, syscall.EADDRINUSE) {
 		return ports.Taken(address, "node.json: join", err)
 	}
 	if err != nil {
 		return fmt.Errorf("listen for offices that join on %s: %w", address, err)
 	}
+	d.listener = webport.Listen(port, d.cfg.AcceptTunnel, d.cfg.Log)
 	return nil
 }
 
@@ -181,62 +185,6 @@ func (d *Desk) answerOver(ctx context.Context, conn *join.Conn) (err error) {
 // OpenKey unseals the province's key. folder is one more place to look for it, or empty.
 func (d *Desk) OpenKey(folder, passphrase string) (ed25519.PrivateKey, error) {
 	return province.OpenKey(keyFolders(d.cfg.Dir, folder, d.cfg.Drives()), d.Root, passphrase, d.cfg.Rand)
-}
-
-// host returns the name or IP address at which offices reach this server: the one that an administrator has set, or
-// else the one in the roster, or else the machine's own.
-func (d *Desk) host() string {
-	if set, err := d.cfg.Engine.Local(kindProvince, nameHost); err == nil && len(set) > 0 {
-		return string(set)
-	}
-	if address, listed := d.cfg.Cluster.OwnAddress(); listed {
-		host, _, _ := net.SplitHostPort(address) // It was checked when this member joined.
-		return host
-	}
-	return ports.OwnHost(d.cfg.Self.Config.Join)
-}
-
-// SetHost stores the name or IP address at which offices reach this server. Empty keeps the current one.
-func (d *Desk) SetHost(host string) error {
-	if host == "" || host == d.host() {
-		return nil
-	}
-	if !ports.IsHost(host) {
-		return node.Errorf(node.Invalid,
-			"%q không phải là tên miền hay địa chỉ IP. "+
-				"Hãy viết không có cổng và dấu gạch chéo, ví dụ vungxa.tinh.gov.vn.",
-			"%q is neither a name nor an IP address; write it without a port or a slash, such as vungxa.example.vn",
-			host)
-	}
-	return d.cfg.Engine.StoreLocal(kindProvince, nameHost, []byte(host))
-}
-
-// JoinAddress returns the address on a letter of invitation. The usual port is left out.
-func (d *Desk) JoinAddress() string {
-	_, port, err := net.SplitHostPort(d.cfg.Self.Config.Join)
-	if err != nil || port == strconv.Itoa(ports.ProvinceJoin) {
-		return d.host()
-	}
-	return net.JoinHostPort(d.host(), port)
-}
-
-// SyncAddress returns the host and port at which offices sync with this server.
-func (d *Desk) SyncAddress() string { return d.publicAddress(d.cfg.Self.Config.Sync) }
-
-// publicAddress returns the host with the port of an address that this server listens on, or "" if that has none.
-func (d *Desk) publicAddress(listen string) string {
-	if _, port, err := net.SplitHostPort(listen); err == nil {
-		return net.JoinHostPort(d.host(), port)
-	}
-	return ""
-}
-
-// peers returns what a new office dials first. It learns of the other members when it syncs.
-func (d *Desk) peers() []province.Peer {
-	self := d.cfg.Self
-	return []province.Peer{
-		{Device: self.Claims.Device.String(), Address: d.SyncAddress(), Thin: d.publicAddress(self.Config.Thin)},
-	}
 }
 
 // FirewallPorts returns the ports that a firewall has to let in to a province's server, such as "tcp/8740".

@@ -13,6 +13,7 @@ import (
 
 func TestLetterNamesTheChosenHostUntilTheInvitationExpires(t *testing.T) {
 	s := newServer(t)
+	s.Self.Config.Sync = "0.0.0.0:8740"
 	invite := func(host string) error {
 		_, err := s.Desk.Invite("admin", api.InviteOrder{Communes: []string{nodetest.Commune}, Address: host})
 		return err

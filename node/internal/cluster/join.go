@@ -77,13 +77,13 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 
 // apply sends the request to the member that issued a code.
 func apply(ctx context.Context, typedCode string, request joinRequest) (*joinAnswer, error) {
-	address, code, err := provincejoin.ParseLetter(typedCode)
+	address, _, err := provincejoin.ParseLetter(typedCode)
 	if err != nil {
 		return nil, err
 	}
 	message, err := json.Marshal(request)
 	if err == nil {
-		message, err = provincejoin.Exchange(ctx, address, code, message)
+		message, err = provincejoin.Exchange(ctx, typedCode, message)
 	}
 	answer := &joinAnswer{}
 	if err == nil {

@@ -29,8 +29,8 @@ func ParsePublic(typed string, syncPort int) (string, error) {
 	}
 	host, portText, err := net.SplitHostPort(WithDefault(rest, defaultPort))
 	port, portErr := strconv.ParseUint(portText, 10, 16)
-	if err != nil || portErr != nil || port == 0 || port == 65535 ||
-		strings.Trim(host, ".-") == "" || len(host) > maxHostLength || !IsHost(host) || net.ParseIP(host).IsUnspecified() {
+	goodHost := strings.Trim(host, ".-") != "" && len(host) <= maxHostLength && IsHost(host)
+	if err != nil || portErr != nil || port == 0 || !goodHost || net.ParseIP(host).IsUnspecified() {
 		return "", node.Errorf(node.Invalid,
 			"%q không phải là địa chỉ của máy chủ. Hãy viết như vungxa.tinh.gov.vn, vungxa.tinh.gov.vn:8740 "+
 				"hoặc https://vungxa.tinh.gov.vn.",
@@ -46,4 +46,14 @@ func ParsePublic(typed string, syncPort int) (string, error) {
 // HostOf returns the name or IP address in a public address.
 func HostOf(address string) string {
 	return (&url.URL{Host: strings.TrimPrefix(address, HTTPS)}).Hostname()
+}
+
+// Number returns the port of a public address or of one that is listened on, or zero if it has none.
+func Number(address string) int {
+	rest, web := strings.CutPrefix(address, HTTPS)
+	port, err := strconv.Atoi((&url.URL{Host: rest}).Port())
+	if err != nil && web {
+		return 443
+	}
+	return port
 }

@@ -2,6 +2,7 @@ package provincejoin
 
 import (
 	"bytes"
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -11,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/founding"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/schema"
@@ -43,7 +45,7 @@ func (j *Joiner) receive(p *pending, code join.Code, encoded []byte) error {
 		p.Why, p.Offer = textConfirm(name), &offer{Province: name, Answer: encoded}
 		return j.setPending(p)
 	}
-	return errors.Join(j.enter(answer), j.setPending(nil))
+	return errors.Join(j.enter(p, answer), j.setPending(nil))
 }
 
 // compareClocks stores or clears the warning about a wrong clock. A USB drive may have travelled for weeks, so with an
@@ -94,7 +96,7 @@ func (j *Joiner) EnterProvince(name string) (api.JoiningState, error) {
 	}
 	answer, err := province.Take(code, p.Offer.Answer)
 	if err == nil {
-		err = j.enter(answer)
+		err = j.enter(p, answer)
 	}
 	if err := errors.Join(err, j.setPending(nil)); err != nil {
 		return api.JoiningState{}, err
@@ -103,7 +105,7 @@ func (j *Joiner) EnterProvince(name string) (api.JoiningState, error) {
 }
 
 // enter trusts the province's key, and makes its servers peers of the office.
-func (j *Joiner) enter(answer *province.Answer) error {
+func (j *Joiner) enter(p *pending, answer *province.Answer) error {
 	self := j.cfg.Self
 	for _, trusted := range self.Directory.Above(identity.AuthorityProvince) {
 		if !bytes.Equal(trusted.Key, answer.Root) {
@@ -124,6 +126,12 @@ func (j *Joiner) enter(answer *province.Answer) error {
 	}
 	if err := savePeers(j.cfg.Dir, answer.Peers); err != nil {
 		return err
+	}
+	// The answer has only ports, since older programs read it too. A web address is known from the letter.
+	if address := cmp.Or(p.Address, addressesOn(p.Code)[0]); ports.IsWeb(address) {
+		if err := j.cfg.Ways.SetAddress(address); err != nil {
+			return err
+		}
 	}
 	return j.connect(answer.Peers)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/level"
+	"github.com/vungxa/vungxa/node/internal/ways"
 	"github.com/vungxa/vungxa/sync/join"
 )
 
@@ -98,10 +99,14 @@ func textAwaitingKey(l level.Level) node.Text {
 			"asks again by itself. Look here again afterwards (or run vungxa join): you may still have to agree.")
 }
 
-func textUnreachable(l level.Level, address string) node.Text {
-	return l.Textf("Chưa gọi được máy chủ của {tỉnh} ở %s. Máy này tự gọi lại; hoặc dùng USB.",
+func textUnreachable(l level.Level, address string, cause error) node.Text {
+	text := l.Textf("Chưa gọi được máy chủ của {tỉnh} ở %s. Máy này tự gọi lại; hoặc dùng USB.",
 		"The {province}'s server at %s can't be reached yet. This machine calls again by itself; or use a stick.",
 		address)
+	if why, known := ways.Explain(cause); known {
+		text = node.Text{VI: text.VI + " " + why.VI, EN: text.EN + " " + why.EN}
+	}
+	return text
 }
 
 func textConfirm(province string) node.Text {

@@ -22,6 +22,7 @@ type pending struct {
 	Refused   bool      `json:"refused,omitempty"`
 	Confirmed bool      `json:"agreed,omitempty"` // in advance, for whichever province answers
 	Offer     *offer    `json:"offer,omitempty"`
+	Address   string    `json:"address,omitempty"` // at which the province has answered over the network
 }
 
 // offer is a province's answer that waits for a person's confirmation.

@@ -26,10 +26,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/ways"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/sync/identity"
-	"github.com/vungxa/vungxa/sync/join"
 	"github.com/vungxa/vungxa/sync/replica"
 )
 
@@ -44,6 +44,8 @@ type Config struct {
 	Dir   string // the data directory
 	Self  *home.Self
 	Items Items
+	// Ways has the HTTP proxy, and keeps a letter's web address for syncing.
+	Ways ways.Settings
 	// Level words the texts that the Joiner stores. It is level.Centre in a province's uplink.
 	Level level.Level
 	// Trust adds a certificate to Self.Directory, and stores it.
@@ -64,7 +66,7 @@ type Items interface {
 // Joiner takes an office into its province. It implements api.Joining.
 type Joiner struct {
 	cfg      Config
-	exchange func(ctx context.Context, address string, code join.Code, request []byte) ([]byte, error)
+	exchange exchangeFunc
 
 	mu sync.Mutex // held during an exchange with the province, and while its answer is applied
 
@@ -75,7 +77,7 @@ type Joiner struct {
 
 // New returns a Joiner.
 func New(cfg Config) *Joiner {
-	j := &Joiner{cfg: cfg, exchange: Exchange, wake: loop.NewSignal()}
+	j := &Joiner{cfg: cfg, exchange: exchangeWith(cfg.Ways), wake: loop.NewSignal()}
 	j.justAsked.Store(true) // After a restart, too, the first retry waits.
 	return j
 }
@@ -113,10 +115,11 @@ func (j *Joiner) Loop() loop.Loop {
 
 // Request is what the command line asks for. With no field set, it only asks for the state.
 type Request struct {
-	Code  string `json:"code"`           // as printed on the letter
-	Stick string `json:"stick"`          // the path of a USB drive to use instead of the network
-	Yes   bool   `json:"yes,omitempty"`  // confirms whichever province the code leads to
-	Into  string `json:"into,omitempty"` // confirms the province of this name, which has answered
+	Code  string `json:"code"`            // as printed on the letter
+	Stick string `json:"stick"`           // the path of a USB drive to use instead of the network
+	Yes   bool   `json:"yes,omitempty"`   // confirms whichever province the code leads to
+	Into  string `json:"into,omitempty"`  // confirms the province of this name, which has answered
+	Proxy string `json:"proxy,omitempty"` // with Code: the HTTP proxy to use from now on
 }
 
 // Do carries out a request of the command line.
@@ -127,7 +130,7 @@ func (j *Joiner) Do(ctx context.Context, r Request) (api.JoiningState, error) {
 	case r.Stick == "" && r.Code == "":
 		return j.Joining()
 	case r.Code != "":
-		if err := j.saveCode(r.Code, r.Yes); err != nil {
+		if err := j.saveCode(r); err != nil {
 			return api.JoiningState{}, err
 		}
 	}
@@ -174,6 +177,9 @@ func (j *Joiner) Joining() (api.JoiningState, error) {
 	return state, err
 }
 
+// RetrySoon makes the loop repeat a waiting request without its usual delay.
+func (j *Joiner) RetrySoon() { j.wake.Notify() }
+
 // StopJoining forgets the code.
 func (j *Joiner) StopJoining() error { return j.setPending(nil) }
 
@@ -189,11 +195,18 @@ func ProvinceName(self *home.Self) string {
 }
 
 // saveCode starts a new attempt, in place of any earlier one.
-func (j *Joiner) saveCode(code string, confirmed bool) error {
-	if err := j.check(code); err != nil {
+func (j *Joiner) saveCode(r Request) error {
+	if err := j.check(r.Code); err != nil {
 		return err
 	}
-	return j.setPending(&pending{Code: code, SinceMS: j.cfg.Now().UnixMilli(), Confirmed: confirmed})
+	proxy, err := ways.ParseProxy(r.Proxy)
+	if proxy != nil {
+		err = j.cfg.Ways.SetProxy(proxy)
+	}
+	if err != nil {
+		return err
+	}
+	return j.setPending(&pending{Code: r.Code, SinceMS: j.cfg.Now().UnixMilli(), Confirmed: r.Yes})
 }
 
 // check returns an error if this machine can't ask on behalf of an office, or the code is malformed.
@@ -236,7 +249,7 @@ func (j *Joiner) Retry(ctx context.Context) error {
 
 // send sends the request over the network, and acts on the answer.
 func (j *Joiner) send(ctx context.Context, p *pending) error {
-	address, code, err := ParseLetter(p.Code)
+	_, code, err := ParseLetter(p.Code)
 	if err != nil {
 		return errors.Join(err, j.setPending(nil))
 	}
@@ -244,15 +257,16 @@ func (j *Joiner) send(ctx context.Context, p *pending) error {
 	if err != nil {
 		return err
 	}
-	answer, err := j.exchange(ctx, address, code, request)
+	answer, address, err := tryAddresses(ctx, p.Code, request, j.exchange)
 	switch refusal := channelRefusal(err); {
 	case err == nil:
+		p.Address = address
 		return j.receive(p, code, answer)
 	case refusal != nil:
 		return errors.Join(refusal, j.setPending(nil))
 	case p.OnDrive:
 		return nil // It goes on waiting for the USB drive.
 	}
-	p.Why = textUnreachable(j.cfg.Level, address)
+	p.Why = textUnreachable(j.cfg.Level, addressesOn(p.Code)[0], err)
 	return j.setPending(p)
 }

@@ -113,7 +113,10 @@ func readSelf(dir string) *home.Self {
 
 func (o *testOffice) start(cfg Config) {
 	o.Joiner = New(cfg)
-	o.exchange = func(_ context.Context, _ string, _ join.Code, request []byte) ([]byte, error) {
+	o.exchange = func(_ context.Context, address string, _ join.Code, request []byte) ([]byte, error) {
+		if strings.HasPrefix(address, "https://") { // This province has no reverse proxy.
+			return nil, join.ErrUnreachable
+		}
 		if o.requests = append(o.requests, time.Now()); o.failure != nil {
 			return nil, o.failure
 		}

@@ -1,8 +1,6 @@
 package provincejoin
 
 import (
-	"context"
-	"errors"
 	"io"
 	"strings"
 	"time"
@@ -29,8 +27,8 @@ func ParseLetter(typed string) (address string, code join.Code, err error) {
 	if code, err = join.ParseCode(letters); err != nil || len(province.Plain(letters)) != join.Long {
 		return "", code, errMalformedCode
 	}
-	address = strings.Trim(strings.TrimSpace(typed[:slash]), "/")
-	return ports.WithDefault(address, ports.ProvinceJoin), code, nil
+	_, host := splitLetter(typed)
+	return ports.WithDefault(host, ports.ProvinceJoin), code, nil
 }
 
 // EncodeRequest returns an office's request to join. machines are certificates that the office has issued, beginning
@@ -61,18 +59,4 @@ func (j *Joiner) request(code join.Code) ([]byte, error) {
 		}
 	}
 	return EncodeRequest(office, code, machines, j.cfg.Now(), j.cfg.Rand)
-}
-
-// Exchange sends one request to a province's port for joining, and returns the answer.
-func Exchange(ctx context.Context, address string, code join.Code, request []byte) (answer []byte, err error) {
-	conn, err := join.Dial(ctx, address, code)
-	if err != nil {
-		return nil, err
-	}
-	defer func() { err = errors.Join(err, conn.Close()) }()
-	if err := conn.Send(request); err != nil {
-		return nil, err
-	}
-	err = conn.Receive(&answer)
-	return answer, err
 }

@@ -98,7 +98,7 @@ func (f fast) dialWay(ctx context.Context, way Way, peer ed25519.PublicKey, hasO
 
 func (r *Router) remember(server crdt.Device, configured string, way Way) {
 	r.mu.Lock()
-	r.inUse[server] = way
+	r.inUse[way.Server] = way.Address
 	r.mu.Unlock()
 	last := lastWay{Way: way.dialAddress(), Among: fingerprint(r.unsortedFastWays(server, configured))}
 	if err := r.cfg.Settings.setLastWay(server, last); err != nil {

@@ -67,14 +67,14 @@ type Config struct {
 type Router struct {
 	cfg Config
 
-	mu           sync.Mutex          // guards the maps
-	inUse        map[crdt.Device]Way // of the latest connection since the start
+	mu           sync.Mutex        // guards the maps
+	inUse        map[string]string // the address of the latest connection, by server
 	thinFailures map[crdt.Device]int
 }
 
 // New returns a Router.
 func New(cfg Config) *Router {
-	return &Router{cfg: cfg, inUse: map[crdt.Device]Way{}, thinFailures: map[crdt.Device]int{}}
+	return &Router{cfg: cfg, inUse: map[string]string{}, thinFailures: map[crdt.Device]int{}}
 }
 
 // List returns the ways to all servers of the province, each server's in the order in which they are tried. It is empty
@@ -103,11 +103,17 @@ func (r *Router) List() ([]Way, error) {
 	return all, nil
 }
 
-// InUse returns the address at which a server was last reached since the start, or "".
-func (r *Router) InUse(server crdt.Device) string {
+// InUse returns the servers that this machine calls, each with the address at which it was last reached since the
+// start, or "".
+func (r *Router) InUse() (map[string]string, error) {
+	all, err := r.List()
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return r.inUse[server].Address
+	inUse := map[string]string{}
+	for _, way := range all {
+		inUse[way.Server] = r.inUse[way.Server]
+	}
+	return inUse, err
 }
 
 // routes reports whether a peer is a server above this node.

@@ -34,6 +34,7 @@ code_lists:
       - {code: sign-in-rules, label: {vi: Đổi thời gian tự khóa, en: Changed the idle time}}
       - {code: protect, label: {vi: Máy đã được bảo vệ, en: The machine is protected}}
       - {code: recover, label: {vi: Cấp hoặc dùng mã khôi phục, en: Made or used a recovery code}}
+      - {code: connection, label: {vi: Đổi địa chỉ máy chủ hoặc proxy, en: Changed the server's address or the proxy}}
       - {code: failed, label: {vi: Lệnh không thành công, en: The command failed}}
 
 collections:

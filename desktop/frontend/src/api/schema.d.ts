@@ -1148,6 +1148,50 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/node/connection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * This machine's proxy, and its ways to the province or the centre.
+         * @description Needs the right manage.
+         */
+        get: operations["connection"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        /**
+         * Set this machine's proxy, or a further address of the server.
+         * @description Needs the right manage.
+         */
+        patch: operations["change-connection"];
+        trace?: never;
+    };
+    "/api/v0/node/connection/probe": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Try one of the listed ways.
+         * @description Needs the right manage.
+         */
+        post: operations["probe-way"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/node/loops": {
         parameters: {
             query?: never;
@@ -2160,6 +2204,30 @@ export interface paths {
          */
         get: operations["province"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/province/addresses": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * This server's public addresses, and which communes have learned them.
+         * @description Needs the right manage.
+         */
+        get: operations["server-addresses"];
+        /**
+         * Set this server's public addresses, and announce them to the communes.
+         * @description Needs the right manage.
+         */
+        put: operations["announce-addresses"];
         post?: never;
         delete?: never;
         options?: never;
@@ -3694,6 +3762,16 @@ export interface components {
             /** Format: int64 */
             until_ms: number;
         };
+        AddressLearner: {
+            code: string;
+            name: string;
+            /** @enum {string} */
+            state: "queued" | "arrived" | "learned" | "reached";
+        };
+        AddressRequest: {
+            /** @description host, host:port or https://host. */
+            addresses: string[];
+        };
         Alarms: {
             /** @description Without the password. */
             channels: components["schemas"]["Channels"];
@@ -4233,6 +4311,26 @@ export interface components {
             risk: string;
             /** @description What the record has. */
             stored?: string;
+        };
+        ConnectionChange: {
+            /** @description host, host:port or https://host. */
+            address?: string;
+            /** @description host:port, or http://user:password@host:port. */
+            proxy?: string;
+            /** @description If empty, the same user keeps it. */
+            proxy_password?: string;
+            /** @description Goes with proxy. */
+            proxy_user?: string;
+        };
+        ConnectionSettings: {
+            /** @description A further address of the server, typed here or on the invitation. */
+            address: string;
+            has_password: boolean;
+            /** @description The HTTP proxy's host and port. If empty, HTTPS_PROXY applies. */
+            proxy: string;
+            proxy_user: string;
+            /** @description In the order in which they are tried. */
+            ways: components["schemas"]["Way"][];
         };
         CopiesFields: {
             at: string;
@@ -7587,6 +7685,18 @@ export interface components {
             /** Format: int64 */
             sent: number;
         };
+        ServerAddresses: {
+            /** @description The first is printed on invitations. */
+            addresses: string[];
+            /**
+             * Format: int64
+             * @description 0 if nobody has set them, so they are only a default.
+             */
+            announced_ms: number;
+            communes: components["schemas"]["AddressLearner"][];
+            /** @description One of them is a DNS name, which is recommended. */
+            named: boolean;
+        };
         Session: {
             /** @description A code has just signed them in: a password can be set without the old one. */
             by_code: boolean;
@@ -8313,6 +8423,26 @@ export interface components {
             size: number;
             /** Format: int64 */
             well: number;
+        };
+        Way: {
+            /** @description host:port, or https://host for WebSocket. */
+            address: string;
+            /** @enum {string} */
+            kind: "tcp" | "websocket" | "thin";
+            /** @description The host and port of the HTTP proxy that it goes through. */
+            proxy?: string;
+            /** @description The server's device ID. */
+            server: string;
+            /** @enum {string} */
+            source: "typed" | "announced" | "configured" | "earlier";
+            /** @description The latest connection to this server took this way. */
+            worked: boolean;
+        };
+        WayProbe: {
+            en: string;
+            /** @description Why it doesn't work, and what to do. */
+            vi: string;
+            works: boolean;
         };
         WorkField: {
             /** @description For an officer's fields. */
@@ -10650,6 +10780,101 @@ export interface operations {
             };
         };
     };
+    connection: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConnectionSettings"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "change-connection": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ConnectionChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ConnectionSettings"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "probe-way": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["Way"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WayProbe"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     loops: {
         parameters: {
             query?: never;
@@ -12640,6 +12865,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ProvinceCommunes"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "server-addresses": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServerAddresses"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "announce-addresses": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["AddressRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ServerAddresses"];
                 };
             };
             /** @description A problem */

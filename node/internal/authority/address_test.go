@@ -1,0 +1,28 @@
+package authority
+
+import "testing"
+
+func TestLettersAndAnswersFollowThePublicAddresses(t *testing.T) {
+	s := newServer(t)
+	s.Self.Config.Sync, s.Self.Config.Thin, s.Self.Config.Join = ":8740", ":8740", ":8741"
+	for _, c := range []struct {
+		public       []string
+		letter, sync string
+	}{
+		{[]string{"a.example:8740"}, "a.example", "a.example:8740"},
+		{[]string{"a.example:9000"}, "a.example:9001", "a.example:9000"},
+		{[]string{"https://a.example"}, "https://a.example", "a.example:8740"},
+		{[]string{"https://a.example:8443", "b.example:9000"}, "https://a.example:8443", "b.example:9000"},
+	} {
+		must(t, s.Desk.own().Set(c.public))
+		must(t, s.Desk.SetHost(s.Desk.host())) // The page sends back what it has shown.
+		letter, peer := s.Desk.JoinAddress(), s.Desk.peers()[0]
+		if letter != c.letter || peer.Address != c.sync || peer.Thin != c.sync {
+			t.Errorf("%v: the letter names %s, and the answer %+v", c.public, letter, peer)
+		}
+	}
+	must(t, s.Desk.SetHost("b.example:9000"))
+	if all := s.Desk.publicAddresses(); len(all) != 2 || all[0] != "b.example:9000" {
+		t.Errorf("after choosing the second address for letters: %v", all)
+	}
+}
