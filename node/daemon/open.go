@@ -167,7 +167,7 @@ func (d *Daemon) openKeys() (err error) {
 		return err
 	}
 	p := d.ring.Protection()
-	d.opts.Log.Info("the key file is open", "protection", p.Class, "slots", len(p.Slots))
+	d.opts.Log.Debug("the key file is open", "protection", p.Class, "slots", len(p.Slots))
 	if p.Damaged {
 		d.opts.Log.Warn("the key file is damaged: `vungxa keys list` shows which slot; " +
 			"add a new one and keep a copy of the file")

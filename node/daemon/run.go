@@ -35,6 +35,8 @@ const shutdownTimeout = 5 * time.Second
 
 // run serves until ctx ends, a loop fails, or Reopen is called. In the last case it returns the requested change.
 func (d *Daemon) run(ctx context.Context) (change func(dir string) error, err error) {
+	d.opts.Log.Info("the node has started", "version", d.opts.Program, "device", d.self.Claims.Device, "page", d.URL())
+	defer d.opts.Log.Info("the node has stopped")
 	ctx, stop := d.heartbeats.UntilGoodbye(ctx)
 	defer stop()
 	group, ctx := errgroup.WithContext(ctx)

@@ -83,6 +83,7 @@ func (d *Daemon) disconnect(c identity.Claims) {
 	if d.host == nil || d.replica == nil {
 		return
 	}
+	d.opts.Log.Info("a machine is revoked or blocked, and is disconnected", "device", c.Device)
 	if err := d.replica.SetCut(c.Device, true); err != nil {
 		d.opts.Log.Debug("the revoked machine isn't a peer of this node", "device", c.Device)
 	}

@@ -6,6 +6,7 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"io/fs"
+	"log/slog"
 	"os"
 	"slices"
 	"strings"
@@ -24,7 +25,8 @@ type Machine struct {
 	Carrier *Carrier
 	Node    Node
 	Now     func() time.Time
-	Wake    func() // has Step called soon
+	Wake    func()       // has Step called soon
+	Log     *slog.Logger // may be nil
 
 	Self    Report // its device, name, system and memory
 	Dir     string // the node's, which reports leave out
@@ -153,6 +155,13 @@ func (s *step) say(o offer, r Report) error {
 		return nil
 	}
 	_, err := s.Save(s.ctx, r.Save(o.version, o.round))
+	if err == nil && s.Log != nil {
+		level := slog.LevelInfo
+		if r.State == Failed {
+			level = slog.LevelWarn
+		}
+		s.Log.Log(s.ctx, level, "an update has a new state", "version", o.version, "state", r.State, "reason", r.Reason)
+	}
 	return err
 }
 

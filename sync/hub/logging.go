@@ -2,12 +2,14 @@ package hub
 
 import (
 	"context"
+	"errors"
 	"io"
 	"log/slog"
 	"slices"
 	"strings"
 
 	"github.com/hashicorp/go-hclog"
+	"github.com/hashicorp/raft"
 )
 
 // newLogger gives raft a logger that writes to slog.
@@ -22,12 +24,22 @@ var unreachable = []string{
 	"failed to heartbeat", "failed to appendEntries", "failed to make requestVote", "failed to decode incoming command", "failed to flush response", "failed to contact",
 }
 
+// notable is what an administrator wants to know among raft's routine messages.
+var notable = []string{"entering leader state", "updating configuration", "Installed remote snapshot"}
+
 type slogSink struct{ to *slog.Logger }
 
 // Accept takes a message of raft or of its log. None has anything personal in it:
 // commands are never logged.
 func (s slogSink) Accept(name string, level hclog.Level, msg string, args ...any) {
-	if slices.ContainsFunc(unreachable, func(begins string) bool { return strings.HasPrefix(msg, begins) }) {
+	begins := func(prefix string) bool { return strings.HasPrefix(msg, prefix) }
+	// A leader that lacks an old entry sends a snapshot instead, as it does to every new member.
+	compacted := msg == "failed to get log" && slices.ContainsFunc(args, func(arg any) bool {
+		err, _ := arg.(error)
+		return errors.Is(err, raft.ErrLogNotFound)
+	})
+	routine := level == hclog.Info && !slices.ContainsFunc(notable, begins)
+	if compacted || routine || slices.ContainsFunc(unreachable, begins) {
 		level = hclog.Debug
 	}
 	s.to.With("of", name).Log(context.Background(), slogLevel(level), "raft: "+msg, args...)

@@ -198,13 +198,14 @@ func (r *Replica) call(ctx context.Context, p *peer) {
 func (r *Replica) failed(p *peer, why reconcile.Text, err error) {
 	p.mu.Lock()
 	p.failures++
+	p.state.Err = err
 	failures := p.failures
 	p.notBefore = r.cfg.Now().Add(r.delay(p.failures))
 	p.mu.Unlock()
 	if failures&(failures-1) == 0 { // each doubling: a wait that stays the same is not written again
 		r.keepLine(p)
 	}
-	r.cfg.Logger.Info("no session with a peer", "peer", p.Device, "error", err)
+	r.cfg.Logger.Debug("no session with a peer", "peer", p.Device, "error", err)
 	r.note(p, false, why, fmt.Sprint(err))
 }
 
@@ -243,6 +244,9 @@ func (r *Replica) note(p *peer, connected bool, why reconcile.Text, detail strin
 	p.mu.Lock()
 	same := p.state.Connected == connected && p.state.Why == why && p.state.Detail == detail
 	p.state.Connected, p.state.Why, p.state.Detail = connected, why, detail
+	if detail == "" {
+		p.state.Err = nil
+	}
 	p.mu.Unlock()
 	if !same {
 		r.announce()

@@ -243,6 +243,8 @@ type State struct {
 	// in English, for who administers the machine.
 	Why    reconcile.Text
 	Detail string
+	// Err is why the latest call or session failed. It is nil from the moment that a session runs.
+	Err error
 	// Held are the logs that the peer doesn't take, and why.
 	Held map[crdt.LogID]reconcile.Held
 	// CounterBack: the peer has counted fewer contacts than before. Its store was

@@ -19,6 +19,7 @@ import (
 	"github.com/vungxa/vungxa/firmware/update"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/level"
+	"github.com/vungxa/vungxa/node/internal/logthrottle"
 	"github.com/vungxa/vungxa/node/store"
 )
 
@@ -55,10 +56,8 @@ func run() int {
 	version = versionOf(debug.ReadBuildInfo())
 	english, err := tongue(os.Args[1:], os.Getenv)
 	var logLevel slog.LevelVar
-	c := &console{
-		out: os.Stdout, english: english,
-		log: slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: &logLevel})),
-	}
+	log := logthrottle.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: &logLevel}))
+	c := &console{out: os.Stdout, english: english, log: slog.New(log)}
 	if len(os.Args) > 1 && os.Args[1] == completeArgument {
 		printCompletions(c, os.Args[2:])
 		return 0
@@ -90,7 +89,9 @@ func run() int {
 	if strings.HasPrefix(parsed.Command(), "centre ") {
 		c.level = level.Centre
 	}
-	return c.end(ctx, parsed, parsed.Run(c))
+	err = parsed.Run(c)
+	log.Flush() // before the error, which the desktop window takes from the end of the log
+	return c.end(ctx, parsed, err)
 }
 
 // logLevelOf returns the least level that is logged. Only a running node tells of routine events by default, because

@@ -58,6 +58,7 @@ func (s Service) Make(ctx context.Context, request care.BackupOrder) (care.Backu
 	if err != nil {
 		return report, err
 	}
+	s.Node.Log.Info("a backup was made and read back", "number", report.Number, "left_out", len(report.LeftOut))
 	note, err := json.Marshal(s.noteOf(report))
 	if err != nil {
 		return report, err

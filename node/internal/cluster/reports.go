@@ -50,7 +50,11 @@ func (c *Cluster) keepReports(others []Peer, reports map[string]*members.Report)
 	for _, member := range others {
 		device := member.Device.String()
 		if answered, answers := c.reports[device] != nil, reports[device] != nil; answered != answers {
-			c.cfg.Log.Warn("a member has begun or ceased to answer", "member", member.Name, "answers", answers)
+			if answers {
+				c.cfg.Log.Info("another member answers", "connection", device)
+			} else {
+				c.cfg.Log.Warn("another member has ceased to answer", "connection", device)
+			}
 			c.cfg.Replica().Kick()
 			c.wakeExchange.Notify()
 		}

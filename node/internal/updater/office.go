@@ -89,7 +89,7 @@ func NewOffice(cfg OfficeConfig) *Office {
 			System: system + "/" + runtime.GOARCH, MemoryMiB: memoryMiB(),
 		},
 		Dir: cfg.Dir, Version: cfg.Version, File: file, Format: StoreFormat(cfg.Dir),
-		Slots: cfg.Slots, Fixed: cfg.Restart == nil,
+		Slots: cfg.Slots, Fixed: cfg.Restart == nil, Log: cfg.Log,
 	}
 	return o
 }
@@ -118,6 +118,9 @@ func (o *Office) Part() part.Part {
 	}
 	return p
 }
+
+// Standing returns the running version, and what has become of the newest that was offered.
+func (o *Office) Standing() (updates.Standing, error) { return o.machine.Standing() }
 
 // followOffers takes the next step of an update. Before the first, a program on trial has to prove itself.
 func (o *Office) followOffers(ctx context.Context) (err error) {
@@ -238,4 +241,7 @@ func (h host) Greet(ctx context.Context, p *update.Program) error {
 	return h.cfg.Transfer.cfg.Shelf.Greet(ctx, p)
 }
 
-func (h host) Again() { h.cfg.Restart() }
+func (h host) Again() {
+	h.cfg.Log.Info("the node stops to change to another version of the program")
+	h.cfg.Restart()
+}
