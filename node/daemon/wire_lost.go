@@ -20,6 +20,7 @@ func (d *Daemon) openLost() (err error) {
 	if d.revocation, err = checkpoints.NewNotices(d.checkpoints); err != nil {
 		return err
 	}
+	d.revocation.Log = d.opts.Log
 	d.blocks, err = blocklist.Open(blocklist.Config{
 		Self: d.self, Engine: d.engine, Audit: d.acts().Note, Province: d.provinceName, Disconnect: d.disconnect,
 		Now: d.opts.Now,
@@ -53,11 +54,7 @@ func (d *Daemon) askWhyRefused(ctx context.Context, address string, peer ed25519
 	if err != nil {
 		return // Most refusals have another cause, and the page already shows them.
 	}
-	if err := d.revocation.Accept(notice); err != nil {
-		d.opts.Log.Warn("a notice of revocation can't be verified or stored", "error", err)
-		return
-	}
-	d.opts.Log.Warn("the province has revoked this machine; nobody can sign in, and vungxa rescue saves unsent work")
+	_ = d.revocation.Accept(notice) // It logs the outcome.
 }
 
 // lost returns when and why a machine was revoked or blocked, or nil if it is neither.

@@ -94,6 +94,20 @@ func (d *Directory) IsBlocked(device crdt.Device) bool {
 	return blocked != nil && blocked(device)
 }
 
+// RevokedByNoiseKey is like [Directory.RevokedPeer], for the key of the thin link.
+func (d *Directory) RevokedByNoiseKey(key []byte) (Claims, bool) {
+	if len(key) != 32 {
+		return Claims{}, false
+	}
+	d.mu.RLock()
+	device, known := d.byNoise[[32]byte(key)]
+	d.mu.RUnlock()
+	if !known || !d.IsCut(device) {
+		return Claims{}, false
+	}
+	return d.ByDevice(device)
+}
+
 // RevokedPeer returns the claims of the device that connects with a key, if that device is revoked.
 func (d *Directory) RevokedPeer(peer ed25519.PublicKey) (Claims, bool) {
 	if len(peer) != ed25519.PublicKeySize {

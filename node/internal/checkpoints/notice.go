@@ -5,6 +5,7 @@ import (
 	"crypto/ed25519"
 	"errors"
 	"fmt"
+	"log/slog"
 	"slices"
 	"strconv"
 	"sync"
@@ -43,6 +44,9 @@ type notice struct {
 // A revoked machine gets no sync session, so checkpoints don't reach it in the usual way. It doesn't apply the one in
 // its notice either, because that would hide the unsent work which somebody may want to rescue.
 type Notices struct {
+	// Log is told of each notice that is given or taken. It may be replaced before the first use.
+	Log *slog.Logger
+
 	follower *Follower
 
 	revoked context.Context
@@ -60,7 +64,7 @@ type noticeKey struct {
 
 // NewNotices reads whether this machine already knows that it is revoked.
 func NewNotices(f *Follower) (*Notices, error) {
-	n := &Notices{follower: f, made: map[noticeKey][]byte{}}
+	n := &Notices{Log: slog.New(slog.DiscardHandler), follower: f, made: map[noticeKey][]byte{}}
 	n.revoked, n.revoke = context.WithCancelCause(context.Background())
 	n.CheckHeld()
 	stored, err := f.Engine.Local(kindRevoked, "own")
@@ -117,6 +121,7 @@ func (n *Notices) For(peer ed25519.PublicKey) ([]byte, error) {
 	if i < 0 {
 		return nil, errNoNotice
 	}
+	n.Log.Warn("a revoked machine has tried to sync, and is told of its revocation", "device", claims.Device)
 	scope := claims.Scopes[i]
 	group, _ := directory.Group(scope)
 	key := noticeKey{claims.Device, group.Epoch}
@@ -173,6 +178,16 @@ func revokes(device crdt.Device) func(*crdt.Checkpoint) bool {
 // Accept verifies a notice. If the province has signed it and it is about this machine, the machine is revoked from
 // now on, also after a restart. Any other notice is an error and revokes nothing.
 func (n *Notices) Accept(encoded []byte) error {
+	err := n.accept(encoded)
+	if err != nil {
+		n.Log.Warn("a notice of revocation can't be verified or stored", "error", err)
+	} else {
+		n.Log.Warn("the province has revoked this machine; nobody can sign in, and vungxa rescue saves unsent work")
+	}
+	return err
+}
+
+func (n *Notices) accept(encoded []byte) error {
 	self := n.follower.Self
 	var received notice
 	if err := wire.Unmarshal(encoded, 2*identity.MaxChain, &received); err != nil {

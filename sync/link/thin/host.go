@@ -30,6 +30,9 @@ type HostConfig struct {
 	Stall     time.Duration       // as in Config
 	Now       func() time.Time
 	Rand      io.Reader
+	// AcceptRevoked lets revoked devices call, so that whoever accepts their connections can tell them why they get
+	// nothing else.
+	AcceptRevoked bool
 }
 
 // Host is an endpoint on a socket. It makes and accepts Conns.
@@ -73,7 +76,7 @@ func newHost(c HostConfig, s socket) (*Host, error) {
 	if c.Directory == nil || c.Now == nil {
 		return nil, errors.New("thin: a host needs a directory and a clock")
 	}
-	e, err := NewEndpoint(Config{Keys: c.Keys, Peer: peerOf(c.Directory), Rand: c.Rand, Stall: c.Stall, MaxLines: c.MaxLines})
+	e, err := NewEndpoint(Config{Keys: c.Keys, Peer: peerOf(c.Directory, c.AcceptRevoked), Rand: c.Rand, Stall: c.Stall, MaxLines: c.MaxLines})
 	if err != nil {
 		return nil, err
 	}
@@ -87,9 +90,12 @@ func newHost(c HostConfig, s socket) (*Host, error) {
 	return h, nil
 }
 
-func peerOf(d *identity.Directory) func([]byte) (ed25519.PublicKey, bool) {
+func peerOf(d *identity.Directory, revokedToo bool) func([]byte) (ed25519.PublicKey, bool) {
 	return func(noise []byte) (ed25519.PublicKey, bool) {
 		c, ok := d.ByNoiseKey(noise)
+		if !ok && revokedToo {
+			c, ok = d.RevokedByNoiseKey(noise)
+		}
 		return c.PeerKey, ok
 	}
 }
