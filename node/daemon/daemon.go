@@ -35,6 +35,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
@@ -122,6 +123,7 @@ type Daemon struct {
 	refusals    *carrier.Refusals
 	router      *ways.Router // the ways to the province; any node with an engine has one
 	routing     routing
+	peerClocks  *diagnostics.PeerClocks
 	files       *attachsync.Files
 	transfer    *updater.Transfer
 	health      *health.Keeper
@@ -164,7 +166,8 @@ type services struct {
 	enrolment   enrolment
 
 	// In an office.
-	errands *errands.Office
+	errands       *errands.Office
+	officeUpdates *updater.Office
 
 	// At a province or the centre.
 	desk       *authority.Desk

@@ -10,8 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/blocklist"
-	"github.com/vungxa/vungxa/node/internal/checkpoints"
+	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -50,30 +49,20 @@ func (d *Daemon) Info() api.Info {
 	if commune := d.self.Config.Commune; commune != nil {
 		info.Commune = &api.Commune{Code: commune.Code, Name: cmp.Or(d.Pack().Successors.OfficeName, commune.Name)}
 	}
-	info.Lost = d.checkpoints.RevokedAtMS(c) != 0 || d.revocation.RevokedAtMS() != 0
+	info.Lost = d.revokedAtMS() != 0
 	info.Checking.Left, info.Checking.Total = d.store.Checking()
 	for _, s := range d.cluster.VisiblePeers() {
 		other, _ := d.self.Directory.ByDevice(s.Device)
+		status := d.peerStatus(s)
 		peer := api.Peer{
-			Device: s.Device.String(), Name: d.displayName(other), Role: roleNames[other.Role],
-			Connected: s.Connected, Cut: s.Cut, LastContactMS: s.LastContactMS,
-			Lost: d.isLost(other), Refuses: !s.Connected && d.refusals.RefusedBy(s.PeerKey),
+			Device: status.Device, Name: status.Name, Role: roleNames[other.Role], Connected: s.Connected,
+			LastContactMS: s.LastContactMS, Lost: status.State == diagnostics.Revoked,
+			Cut: s.Cut && status.State != diagnostics.Revoked, Refuses: status.State == diagnostics.Refuses,
 		}
-		if !s.Connected && s.Why.VI != "" {
-			peer.WhyNot = &s.Why.VI
+		if status.Why != nil {
+			peer.WhyNot = &status.Why.VI
 		}
-		switch {
-		case peer.Lost && d.checkpoints.RevokedAtMS(other) == 0:
-			peer.Cut, peer.WhyNot = false, &blocklist.Reason.VI
-		case peer.Lost:
-			peer.Cut, peer.WhyNot = false, &checkpoints.RevokedReason.VI
-		case peer.Refuses:
-			peer.WhyNot = &refusedReason.VI
-		}
-		// A peer that refuses a log still syncs the others.
 		for _, log := range order.Sorted(maps.Keys(s.Held), crdt.LogID.Compare) {
-			why := s.Held[log].Reason.VI
-			peer.WhyNot = &why
 			info.Stuck = append(info.Stuck, api.Stuck{
 				Stuck: engine.Stuck{Log: log, UpTo: s.Held[log].UpTo},
 				Peer:  d.displayName(other), Why: node.Text(s.Held[log].Reason),
@@ -118,12 +107,4 @@ func (d *Daemon) protection() api.Protection {
 	return api.Protection{
 		Class: string(p.Class), Says: p.Class.Says(), Damaged: p.Damaged || err != nil, Rotating: p.Rotating,
 	}
-}
-
-var refusedReason = node.Text{
-	VI: "Máy kia từ chối máy này. Có thể máy này đã bị cắt vì được báo mất: " +
-		"khi đó không gì lưu ở đây tới được máy khác. " +
-		"Hãy gọi ngay cho quản trị viên.",
-	EN: "The other machine refuses this one. It may have been cut off as lost: then nothing that is saved here " +
-		"reaches another machine. Call the administrator at once.",
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/blocklist"
 	"github.com/vungxa/vungxa/node/internal/cash"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
@@ -56,6 +57,8 @@ func (d *Daemon) commonParts() []part.Part {
 		d.revokedPart(),
 		d.vault.Part(),
 		d.loopStatusPart(),
+		d.connectionLogPart(),
+		d.Diagnostics().Part(),
 	}
 }
 
@@ -148,6 +151,7 @@ func describedRoutes() []route.Route {
 		addresses.Routes(nil),
 		ways.Routes(nil),
 		loopstatus.Routes(nil),
+		diagnostics.Routes(nil),
 		accesslog.Routes(nil),
 		notices.Routes(nil),
 		signin.Routes(nil),

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/health"
 	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/link/thin"
@@ -72,11 +73,12 @@ func (d *Daemon) openReplica() error {
 }
 
 func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {
+	d.peerClocks = diagnostics.NewPeerClocks(d.cluster.WrapAsides(d.health), d.opts.Now)
 	return replica.Config{
 		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Scopes: d.self.Config.Scopes, Peers: peers,
 		Log: d.cluster.SharingEngine(), Ingest: d.ingest, Sign: d.receipt,
-		Hear: contactRecorder{d.engine, d.health}, Asides: d.cluster.WrapAsides(d.health), Notes: d.engine,
+		Hear: contactRecorder{d.engine, d.health}, Asides: d.peerClocks, Notes: d.engine,
 		Files: d.transfer.Beside(d.files), Checkpoints: d.checkpoints, Carrier: carrier, Meets: d.acceptPeer,
 		Incarnation: d.engine.Incarnation,
 
@@ -136,7 +138,7 @@ func (d *Daemon) listenThin() (err error) {
 	}
 	d.thin, err = thin.NewHost(thin.HostConfig{
 		Keys: keys, Directory: d.self.Directory, Listen: d.self.Config.Thin, MaxLines: maxPeers,
-		Now: d.opts.Now, Rand: d.opts.Rand,
+		Now: d.opts.Now, Rand: d.opts.Rand, AcceptRevoked: true,
 	})
 	if errors.Is(err, thin.ErrPortTaken) {
 		return PortTaken(d.self.Config.Thin, "node.json: thin", err)
@@ -146,7 +148,7 @@ func (d *Daemon) listenThin() (err error) {
 			"node.json: the port for the thin link (thin) %s can't be opened: %w", d.self.Config.Thin, err)
 	}
 	d.onClose(d.thin.Close)
-	d.opts.Log.Info("the thin link is open", "address", d.thin.Addr())
+	d.opts.Log.Debug("the thin link is open", "address", d.thin.Addr())
 	return nil
 }
 
@@ -164,7 +166,8 @@ func (d *Daemon) carrier(peers []replica.Peer) replica.Carrier {
 			thinAddresses[string(peers[i].PeerKey)] = p.Thin
 		}
 	}
-	both := carrier.NewFallback(fast, d.router.Thin(replica.Over(d.thin)), thinAddresses, d.opts.Now, d.opts.Log)
+	thinLink := d.revocation.OverThinLink(replica.Over(d.thin), d.opts.Now)
+	both := carrier.NewFallback(fast, d.router.Thin(thinLink), thinAddresses, d.opts.Now, d.opts.Log)
 	both.Ways = d.router.Count
 	return both
 }

@@ -41,14 +41,15 @@ func (d *Daemon) officeUpdatesPart() part.Part {
 		return updater.Unavailable()
 	}
 	_, notProvince := d.Province()
-	return updater.NewOffice(updater.OfficeConfig{
+	d.officeUpdates = updater.NewOffice(updater.OfficeConfig{
 		Transfer: d.transfer, Dir: d.dir, Version: d.opts.Program, Console: d.updatesConsole(), Save: d.engine.Save,
 		Syncer:   func() updater.Syncer { return d.replica },
 		Calendar: (&reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).Calendar,
 		Unlock:   d.checkReopens,
 		PageURL:  d.URL, Restart: d.opts.Again, Slots: d.opts.Slots, NotProvince: notProvince,
 		Now: d.opts.Now, Log: d.opts.Log,
-	}).Part()
+	})
+	return d.officeUpdates.Part()
 }
 
 func (d *Daemon) provinceUpdatesPart() part.Part {

@@ -39,6 +39,12 @@ const (
 // Room is how much of a disk is there, in bytes.
 type Room struct{ Free, Total uint64 }
 
+// RoomAt returns the room on the disk that holds a directory.
+func RoomAt(dir string) (Room, error) { return roomOf(dir) }
+
+// TooLow reports whether a store would take no writes with so little room.
+func (r Room) TooLow() bool { return r.Free < r.low() }
+
 // low is what must be free for anything to be written.
 func (r Room) low() uint64 { return min(max(r.Total/8, lowWaterMin), lowWaterMax) }
 

@@ -4,6 +4,8 @@ package main
 // one of the [commandGroups] in the tag group, and the help lists a group's commands in the order that they have here.
 type cli struct {
 	Run        runCmd        `cmd:"" group:"everyone" help:"Run the node of a directory; where there is none yet, the page founds an office." vi:"Chạy nút của một thư mục; nếu chưa có, trang sẽ giúp lập văn phòng."`
+	Status     statusCmd     `cmd:"" group:"everyone" help:"Show who a node is, whom it reaches, what waits, its disk, backup and version." vi:"Cho biết nút là máy nào, nối với ai, việc đang chờ, ổ đĩa, sao lưu và phiên bản."`
+	Doctor     doctorCmd     `cmd:"" group:"everyone" help:"Check the network, clock, certificate, disk and background work, and say what to do." vi:"Kiểm tra mạng, đồng hồ, chứng thư, ổ đĩa và việc nền, rồi nói cần làm gì."`
 	SignIn     signInCmd     `cmd:"" group:"everyone" name:"signin" help:"Print a new one-time sign-in link for a running node." vi:"In một liên kết đăng nhập một lần mới của nút đang chạy."`
 	Demo       demoCmd       `cmd:"" group:"everyone" help:"Run a province and the box and laptop of one commune, with generated data." vi:"Chạy thử máy chủ tỉnh, hộp văn phòng và máy xách tay của một xã, với dữ liệu do máy sinh."`
 	Version    versionCmd    `cmd:"" group:"everyone" help:"Print the version." vi:"In số phiên bản."`
@@ -14,6 +16,8 @@ type cli struct {
 	Invite     inviteCmd     `cmd:"" group:"office" help:"Invite another machine into the office of a running node." vi:"Mời một máy nữa vào văn phòng của nút đang chạy."`
 	Join       joinCmd       `cmd:"" group:"office" help:"Let an office join its province, or a province the centre, by the code on its letter." vi:"Kết nối văn phòng với tỉnh, hoặc tỉnh với trung ương, bằng mã trên thư mời."`
 	Connection connectionCmd `cmd:"" group:"office" help:"List the ways to the province, or enter a proxy or the server's new address." vi:"Xem các đường tới tỉnh, hoặc nhập proxy hay địa chỉ mới của máy chủ."`
+	Machines   machinesCmd   `cmd:"" group:"office" help:"List the machines that a node knows, with their states." vi:"Liệt kê các máy mà nút biết, cùng trạng thái của chúng."`
+	Officers   officersCmd   `cmd:"" group:"office" help:"List the officers, with their sign-in names and roles." vi:"Liệt kê cán bộ, cùng tên đăng nhập và vai trò."`
 	Bundle     bundleCmd     `cmd:"" group:"office" help:"Carry data on a USB stick where there is no line." vi:"Mang dữ liệu bằng USB nơi không có đường truyền."`
 	Firewall   firewallCmd   `cmd:"" group:"office" help:"On Windows, as an administrator: let the office's other machines call this one." vi:"Trên Windows, với quyền quản trị: cho các máy khác của văn phòng gọi vào máy này."`
 	BoxMenu    boxMenuCmd    `cmd:"" group:"office" hidden:"" help:"Check a password for the menu of the box's image." vi:"Kiểm tra mật khẩu cho bảng chọn của hộp."`

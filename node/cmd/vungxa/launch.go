@@ -18,7 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
 
-// errTold is the failure of a launched program, which has said why.
+// errTold is the failure of a command or a launched program that has already said why.
 var errTold = errors.New("the program has ended with an error")
 
 // betweenPrograms is how long a program waits for a command that took the directory while one

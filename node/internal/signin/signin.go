@@ -31,7 +31,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/readonly"
 	"github.com/vungxa/vungxa/node/officers"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // Config is what the part works with.
@@ -84,7 +83,7 @@ func (s *Service) Part() part.Part {
 			Name: "sign-in.rules", Watch: []string{rulesCollection},
 			Run: func(context.Context) error { return s.followRules() },
 		}},
-		Jobs: []part.Job{part.NewJob("signin", s.serveCommand)},
+		Jobs: []part.Job{part.NewJob("signin", s.serveCommand), part.NewJob(ListJob, s.List)},
 	}
 }
 
@@ -132,20 +131,11 @@ func (s *Service) open() (err error) {
 
 // loadOfficers makes records of the officers that node.json names, and then admits those that the records name.
 func (s *Service) loadOfficers(stored *storage) error {
-	s.Office = &officers.Office{
-		Engine: s.cfg.Engine, Pack: s.cfg.Pack, Auth: s.Auth, Now: s.cfg.Now,
-		Province: s.cfg.Self.Claims.Role == identity.RoleHub, Pair: s.pairTo,
-	}
-	if s.hasOwnScope() {
-		s.Office.OwnRecords = func(f func(crdt.RecordID, int64, map[string]any) error) error {
-			return s.eachOwnRecord(officers.Collection, f)
-		}
-	}
+	s.Office = s.newOffice()
 	for _, o := range s.cfg.Self.Config.Officers {
 		if err := auth.CheckOfficer(o.ID, o.Name); err != nil {
 			return fmt.Errorf("node.json: officers: %w", err)
 		}
-		s.Office.Named = append(s.Office.Named, auth.Officer{ID: o.ID, Name: o.Name})
 	}
 	if err := s.cfg.OrLater(func() error { return s.Office.Take(context.Background()) }); err != nil {
 		return err

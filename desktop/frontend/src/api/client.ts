@@ -46,6 +46,7 @@ import type {
 import { submissionCalls } from './submissions'
 import { blockingCalls } from './blocking'
 import { restrictedCalls } from './restricted'
+import { diagnosisCalls } from './diagnosis'
 import { firewallCalls } from './firewall'
 import { watchCalls } from './watch'
 
@@ -165,6 +166,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...askCalls(client, run),
     ...watchCalls(client, run),
     ...mergerCalls(client, run),
+    ...diagnosisCalls(client, run),
     ...firewallCalls(client, run),
     ...protectionCalls(client, run),
     ...unlockCalls(anonymous, knock),

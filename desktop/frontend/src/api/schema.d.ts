@@ -1192,6 +1192,23 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/node/doctor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** The status, after trying each address of the node's peers and comparing clocks with them. */
+        post: operations["node-doctor"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/node/loops": {
         parameters: {
             query?: never;
@@ -1204,6 +1221,23 @@ export interface paths {
          * @description Needs the right manage.
          */
         get: operations["loops"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/node/status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Who this node is, whom it reaches, and the checks that need no network. */
+        get: operations["node-status"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4484,6 +4518,58 @@ export interface components {
             /** @description Empty if it was accepted. */
             error: string;
         };
+        Diagnosis: {
+            /**
+             * Format: int64
+             * @description The newest backup of this machine.
+             */
+            backup_ms?: number;
+            checks: components["schemas"]["HealthCheck"][];
+            /**
+             * Format: int64
+             * @description Records in which a person has to choose.
+             */
+            conflicts: number;
+            device: string;
+            /** Format: int64 */
+            disk_free_bytes: number;
+            /**
+             * Format: int64
+             * @description 0: unknown.
+             */
+            disk_total_bytes: number;
+            /** @enum {string} */
+            kind: "box" | "laptop" | "province" | "centre";
+            name: string;
+            /**
+             * Format: int64
+             * @description This machine's clock.
+             */
+            now_ms: number;
+            /** @description The commune whose office this is; empty on a server. */
+            office: string;
+            /** Format: int64 */
+            oldest_unsent_ms?: number;
+            page?: string;
+            peers: components["schemas"]["PeerStatus"][];
+            /** @description That it serves or has joined; empty: none, or not known. */
+            province: string;
+            /**
+             * Format: int64
+             * @description When the province revoked this machine.
+             */
+            revoked_ms?: number;
+            /** @enum {string} */
+            state: "running" | "locked" | "stopped";
+            /** @description If false, the five fields that follow are unknown. */
+            store_read: boolean;
+            /**
+             * Format: int64
+             * @description Saves for which the province hasn't signed.
+             */
+            unsent: number;
+            version: string;
+        };
         DigitInputBody: {
             /**
              * Format: int64
@@ -5026,6 +5112,17 @@ export interface components {
         FoundingOfficer: {
             name: string;
             password: string;
+        };
+        HealthCheck: {
+            /** @description What to do. */
+            advice?: components["schemas"]["Sentence"];
+            /** @description The underlying error, in English. Only administrators get it. */
+            detail?: string;
+            finding: components["schemas"]["Sentence"];
+            /** @enum {string} */
+            id: "node" | "certificate" | "connection" | "unsent" | "members" | "disk" | "store" | "backup" | "update" | "loops" | "dns" | "proxy" | "port" | "tls" | "listen" | "clock";
+            /** @enum {string} */
+            result: "ok" | "note" | "warning" | "failed";
         };
         Heap: {
             /** Format: int64 */
@@ -6487,6 +6584,20 @@ export interface components {
             /** @description Why there is no connection, or what the peer does not take, as far as is known. */
             why_not: string | null;
         };
+        PeerStatus: {
+            /** @description Where this machine calls it. */
+            address?: string;
+            device: string;
+            /** @enum {string} */
+            kind: "box" | "laptop" | "province" | "centre";
+            /** Format: int64 */
+            last_contact_ms?: number;
+            name: string;
+            /** @enum {string} */
+            state: "connected" | "down" | "refuses" | "revoked" | "paused" | "unknown";
+            /** @description Why there is no connection, or what the peer doesn't take. */
+            why?: components["schemas"]["Sentence"];
+        };
         PendingRequest: {
             /** @description What is asked for, and why. */
             details: components["schemas"]["Label"][];
@@ -7684,6 +7795,10 @@ export interface components {
         SentUp: {
             /** Format: int64 */
             sent: number;
+        };
+        Sentence: {
+            en: string;
+            vi: string;
         };
         ServerAddresses: {
             /** @description The first is printed on invitations. */
@@ -10875,6 +10990,35 @@ export interface operations {
             };
         };
     };
+    "node-doctor": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Diagnosis"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     loops: {
         parameters: {
             query?: never;
@@ -10891,6 +11035,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LoopStatuses"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "node-status": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Diagnosis"];
                 };
             };
             /** @description A problem */

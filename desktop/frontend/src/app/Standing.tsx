@@ -3,7 +3,7 @@ import type { NodeState } from '../api/types'
 import { showCount } from '../format/number'
 import { showSince } from '../format/time'
 import { useWords, type Translate } from '../i18n'
-import { lineState } from '../node/line'
+import { lineState, refuserOf } from '../node/line'
 import { ageText } from '../node/age'
 import { hasProvince } from '../node/hasProvince'
 import { useNow } from '../node/useNow'
@@ -21,7 +21,7 @@ export function lineOf(node: NodeState): 'none' | 'connected' | 'down' | 'cut' {
 /** A machine that was cut off isn't just offline: what is saved there goes nowhere. */
 function refusalOf({ lost, peers }: NodeState, t: Translate): string | null {
   if (lost === true) return t('lost.here')
-  const who = peers.some(({ connected }) => connected) ? undefined : peers.find(({ refuses }) => refuses === true)
+  const who = refuserOf(peers)
   return who === undefined ? null : t('lost.refused', { who: who.name })
 }
 

@@ -114,6 +114,7 @@ export const en: typeof vi = {
     unread: '{{count}} damaged records are not in the figures.',
   },
   line: {
+    refuses: 'refuses this machine',
     connected: 'connected',
     down: 'not connected',
     cut: 'cut (demo)',

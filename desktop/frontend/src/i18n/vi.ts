@@ -115,6 +115,7 @@ export const vi = {
     down: 'mất kết nối',
     cut: 'đã cắt (trình diễn)',
     lost: 'máy đã bị cắt',
+    refuses: 'từ chối máy này',
     lastContact: 'liên lạc lần cuối {{at}}',
     never: 'chưa liên lạc lần nào',
     reason: 'Lý do: {{why}}',

@@ -7,7 +7,8 @@ import { pick, useWords } from '../i18n'
 import { Card, Page } from '../ui/Page'
 import { Table, type Column } from '../ui/Table'
 import { carriersText } from '../ui/Tick'
-import { contactText, lineState } from './line'
+import { Checks, Facts } from './Checks'
+import { contactText, lineState, refuserOf } from './line'
 import { roleText } from './role'
 import { ageText } from './age'
 import { useNow } from './useNow'
@@ -19,9 +20,11 @@ export function MachinePage() {
     <Page title={node.data?.name ?? t('machine.title')} tabTitle={t('machine.title')} width="narrow" query={node}>
       {(state) => (
         <>
+          <Checks />
           <Connections peers={state.peers} />
-          {state.role !== 'province' && state.peers.length > 0 && <Waiting unsent={state.unsent} />}
+          {state.role !== 'province' && state.peers.length > 0 && <Waiting node={state} />}
           <Keeping node={state} />
+          <Facts />
         </>
       )}
     </Page>
@@ -56,12 +59,13 @@ function Connections({ peers }: { peers: Peer[] }) {
   )
 }
 
-function Waiting({ unsent }: { unsent: NodeState['unsent'] }) {
+function Waiting({ node: { unsent, peers } }: { node: NodeState }) {
   const { t, language } = useWords()
   const now = useNow()
+  const hint = t(refuserOf(peers) === undefined ? 'header.unsentHint' : 'machine.unsentRefused')
   return (
     <Card title={`${t('header.unsent')}: ${showCount(unsent.count, language)}`}>
-      <p>{unsent.count === 0 ? t('header.unsentNoneHint') : t('header.unsentHint')}</p>
+      <p>{unsent.count === 0 ? t('header.unsentNoneHint') : hint}</p>
       {unsent.count > 0 && unsent.oldest_ms !== null && now !== null && (
         <p>{t('header.oldest', { age: ageText(unsent.oldest_ms, now, t) })}</p>
       )}

@@ -3,12 +3,19 @@ import type { Peer } from '../api/types'
 import { showMoment } from '../format/time'
 import type { Translate } from '../i18n'
 
-export type LineState = 'connected' | 'down' | 'cut' | 'lost'
+export type LineState = 'connected' | 'down' | 'cut' | 'lost' | 'refuses'
 
 export function lineState(peer: Peer): LineState {
   if (peer.lost === true) return 'lost'
+  if (peer.refuses === true) return 'refuses'
   if (peer.cut) return 'cut'
   return peer.connected ? 'connected' : 'down'
+}
+
+/** The peer whose refusal keeps this machine's saves from arriving: the province, or any if none is connected. */
+export function refuserOf(peers: Peer[]): Peer | undefined {
+  const connected = peers.some((peer) => peer.connected)
+  return peers.find(({ refuses, role }) => refuses === true && (role === 'province' || !connected))
 }
 
 export function contactText(peer: Peer, t: Translate): string {

@@ -1,6 +1,7 @@
 import { screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
+import type { Diagnosis, HealthCheck } from '../api/diagnosis'
 import type { NodeState, Peer } from '../api/types'
 import { Alerts as Bare } from '../app/Alerts'
 import { SessionProvider } from '../app/session'
@@ -92,6 +93,56 @@ it('tells of the machine what someone may ask: lines, protection, what is being 
     '2 hồ sơ bị hỏng, không có trong số liệu.',
   ])
     expect(screen.getByText(words)).toBeDefined()
+})
+
+const diagnosis: Diagnosis = {
+  state: 'running',
+  name: 'Hộp xã',
+  kind: 'box',
+  device: 'd1',
+  office: 'Xã Mường Pồn',
+  province: 'Tỉnh Điện Biên',
+  version: 'v1.2.3',
+  now_ms: nodeState.now_ms,
+  disk_free_bytes: 2 ** 30,
+  disk_total_bytes: 2 ** 33,
+  store_read: true,
+  unsent: 0,
+  conflicts: 0,
+  peers: [],
+  checks: [{ id: 'disk', result: 'ok', finding: { vi: 'Ổ đĩa còn chỗ.', en: 'Room.' } }],
+}
+
+it('tries the network only when asked, and puts the fault and its advice first', async () => {
+  const clock: HealthCheck = {
+    id: 'clock',
+    result: 'failed',
+    finding: { vi: 'Đồng hồ chậm.', en: 'Slow.' },
+    advice: { vi: 'Hãy sửa giờ.', en: 'Set it.' },
+  }
+  const nodeDoctor = vi.fn(() => Promise.resolve({ ...diagnosis, checks: [...diagnosis.checks, clock] }))
+  await draw(<MachinePage />, { api: fakeApi({ nodeStatus: () => Promise.resolve(diagnosis), nodeDoctor }) })
+  expect(await screen.findByText(/Chưa thấy vấn đề gì/)).toBeDefined()
+  expect(screen.getByText('v1.2.3')).toBeDefined()
+  expect(nodeDoctor).not.toHaveBeenCalled()
+  await userEvent.click(screen.getByRole('button', { name: 'Kiểm tra máy' }))
+  const rows = await screen.findAllByRole('listitem')
+  expect(rows.map((row) => row.textContent)).toEqual(['LỗiĐồng hồ chậm.Hãy sửa giờ.', 'TốtỔ đĩa còn chỗ.'])
+})
+
+it('promises no delivery while the province refuses this machine, even if a colleague is connected', async () => {
+  const province = peer({ device: 't', name: 'Máy chủ tỉnh', role: 'province', connected: false, refuses: true })
+  const node = { ...nodeState, peers: [peer(), province], unsent }
+  await draw(
+    <>
+      <Standing node={node} />
+      <MachinePage />
+    </>,
+    { api: fakeApi({ node: () => Promise.resolve(node), nodeStatus: () => Promise.resolve(diagnosis) }) },
+  )
+  expect(await screen.findByText('từ chối máy này')).toBeDefined()
+  expect(screen.getByText(/Máy chủ tỉnh không nhận máy này nữa/)).toBeDefined()
+  expect(screen.getByText(/sẽ không tự gửi/)).toBeDefined()
 })
 
 it('cuts a line of the demo and says that it is cut', async () => {

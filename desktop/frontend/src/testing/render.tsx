@@ -25,6 +25,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     checkFirstPassword: vi.fn(() => Promise.resolve({ guessable: false })),
     arriving: vi.fn(() => Promise.resolve(null)),
     revoked: vi.fn(() => Promise.resolve(null)),
+    nodeStatus: vi.fn(refuse),
+    nodeDoctor: vi.fn(refuse),
     enterOffice: vi.fn(refuse),
     entering: vi.fn(refuse),
     sameWords: vi.fn(refuse),

@@ -1,0 +1,10 @@
+// How this machine is, as `vungxa status` and `vungxa doctor` tell it.
+import type { Http, Run, Schemas } from './calls'
+
+export type Diagnosis = Schemas['Diagnosis']
+export type HealthCheck = Schemas['HealthCheck']
+
+export const diagnosisCalls = (client: Http, run: Run) => ({
+  nodeStatus: () => run(client.GET('/api/v0/node/status')),
+  nodeDoctor: () => run(client.POST('/api/v0/node/doctor')),
+})

@@ -1,0 +1,251 @@
+package main
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"text/tabwriter"
+	"time"
+	"unicode/utf8"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/diagnostics"
+)
+
+// inspectFlags are those of the commands that only look at a node.
+type inspectFlags struct {
+	Dir  string `required:"" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
+	JSON bool   `help:"Print JSON." vi:"In ra dạng JSON."`
+	unlock
+}
+
+type statusCmd struct{ inspectFlags }
+
+// Run prints the facts, and what is wrong as far as the node knows.
+func (s statusCmd) Run(ctx context.Context, c *console) error {
+	d, err := s.diagnose(ctx, c, diagnostics.StatusJob, (*diagnostics.Service).Status)
+	if err != nil || s.JSON {
+		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(d) })
+	}
+	if err := c.printStatus(d); err != nil {
+		return err
+	}
+	problems := slices.DeleteFunc(d.Checks, func(check diagnostics.HealthCheck) bool {
+		return check.Result == diagnostics.OK || check.Result == diagnostics.Note && check.Advice == nil
+	})
+	if len(problems) > 0 {
+		c.printChecks(problems, false)
+		c.say("\nKiểm tra cả mạng và đồng hồ: vungxa doctor", "\nTo check the network and the clock too: vungxa doctor")
+	}
+	return nil
+}
+
+type doctorCmd struct{ inspectFlags }
+
+// Run prints every check, and fails if one has.
+func (r doctorCmd) Run(ctx context.Context, c *console) error {
+	d, err := r.diagnose(ctx, c, diagnostics.DoctorJob, (*diagnostics.Service).Doctor)
+	if err != nil {
+		return err
+	}
+	if r.JSON {
+		err = json.NewEncoder(c.out).Encode(d)
+	} else {
+		c.printHeading(d)
+		c.printChecks(d.Checks, true)
+	}
+	if err == nil && d.Failed() {
+		return errTold
+	}
+	return err
+}
+
+// diagnose asks the running node. Otherwise it opens as much of the node as it can without asking for a password.
+func (f inspectFlags) diagnose(
+	ctx context.Context, c *console, job string, run func(*diagnostics.Service, context.Context) diagnostics.Diagnosis,
+) (d diagnostics.Diagnosis, err error) {
+	running, err := daemon.Running(f.Dir)
+	if err != nil {
+		return d, err
+	}
+	public := diagnostics.Config{Dir: f.Dir, Version: f.version(c), State: diagnostics.Stopped, Now: time.Now, Log: c.log}
+	if running != nil {
+		door, err := c.door(ctx, running, job)
+		if err == nil {
+			err = door.Do(ctx, job, struct{}{}, nil, &d)
+		}
+		if node.CodeOf(err) != node.Unauthenticated {
+			return d, err
+		}
+		public.State, public.LockedPage = diagnostics.Locked, running.URL
+	} else {
+		ask := newAsker(c, f.PasswordStdin)
+		ask.silent = !f.PasswordStdin
+		opts, err := f.asked(ask, f.Dir, nil)
+		if err != nil {
+			return d, err
+		}
+		opts.Program = public.Version
+		stopped, err := daemon.OpenToDiagnose(f.Dir, opts)
+		if err == nil {
+			return run(stopped.Diagnostics(), ctx), stopped.Close()
+		}
+		public.Unopened = err
+	}
+	service, err := diagnostics.FromPublicFiles(public, rand.Reader)
+	if err != nil {
+		return d, errors.Join(err, public.Unopened)
+	}
+	return run(service, ctx), nil
+}
+
+// version returns that of the program which runs the node: an update may have replaced this one.
+func (f inspectFlags) version(c *console) string {
+	if state, err := daemon.ShelfOf(f.Dir, options(c, nil)).State(); err == nil && state.Running != nil {
+		return state.Running.Version
+	}
+	return version
+}
+
+// machineWords are the kinds and states of nodes and their peers.
+var machineWords = map[string]node.Text{
+	"box":                 {VI: "hộp cơ quan", EN: "office's box"},
+	"laptop":              {VI: "máy cán bộ", EN: "officer's PC"},
+	"province":            {VI: "máy chủ", EN: "server"},
+	"centre":              {VI: "máy chủ trung ương", EN: "centre's server"},
+	diagnostics.Running:   {VI: "đang chạy", EN: "running"},
+	diagnostics.Locked:    {VI: "đang khóa", EN: "locked"},
+	diagnostics.Stopped:   {VI: "không chạy", EN: "stopped"},
+	diagnostics.Here:      {VI: "máy này", EN: "this machine"},
+	diagnostics.Connected: {VI: "đang kết nối", EN: "connected"},
+	diagnostics.Down:      {VI: "không kết nối", EN: "not connected"},
+	diagnostics.Refuses:   {VI: "từ chối máy này", EN: "refuses this machine"},
+	diagnostics.Revoked:   {VI: "đã bị cắt", EN: "revoked"},
+	diagnostics.Blocked:   {VI: "đã bị chặn", EN: "blocked"},
+	diagnostics.Paused:    {VI: "đã cắt mạng (trình diễn)", EN: "paused by the demo"},
+	diagnostics.Unknown:   {VI: "-", EN: "-"},
+}
+
+func (c *console) pick(vi, en string) string { return c.text(node.Text{VI: vi, EN: en}) }
+
+// whenOr is like when, with a word for a time that is zero.
+func (c *console) whenOr(ms int64, none string) string {
+	if ms == 0 {
+		return none
+	}
+	return c.when(ms)
+}
+
+func (c *console) printHeading(d diagnostics.Diagnosis) {
+	about := []string{c.text(machineWords[d.Kind]), d.Office, d.Province}
+	state := c.text(machineWords[d.State])
+	if d.RevokedMS != 0 {
+		state += ", " + c.text(machineWords[diagnostics.Revoked])
+	}
+	fmt.Fprintf(c.out, "%s (%s): %s\n", d.Name,
+		strings.Join(slices.DeleteFunc(about, func(s string) bool { return s == "" }), ", "), state)
+}
+
+// maxPeersShown keeps a province's status on one screen.
+const maxPeersShown = 8
+
+func (c *console) printStatus(d diagnostics.Diagnosis) error {
+	c.printHeading(d)
+	table := tabwriter.NewWriter(c.out, 0, 0, 2, ' ', 0)
+	row := func(vi, en string, args ...any) { c.write(table, "  "+vi, "  "+en, args) }
+	row("Mã máy\t%s", "Device\t%s", d.Device)
+	row("Phiên bản\t%s", "Version\t%s", d.Version)
+	if d.Page != "" {
+		row("Trang\t%s", "Page\t%s", d.Page)
+	}
+	row("Đồng hồ\t%s", "Clock\t%s", c.when(d.NowMS))
+	if d.DiskTotal > 0 {
+		row("Ổ đĩa\tcòn %s trong %s", "Disk\t%s free of %s", c.bytes(d.DiskFree), c.bytes(d.DiskTotal))
+	}
+	if d.StoreRead {
+		row("Sao lưu\t%s", "Backup\t%s", c.whenOr(d.BackupMS, c.pick("chưa có", "none")))
+	}
+	switch {
+	case !d.StoreRead || d.IsServer():
+	case d.OldestUnsentMS != 0:
+		row("Chưa tới tỉnh\t%d việc, từ %s", "Unsent\t%d saves, since %s", d.Unsent, c.when(d.OldestUnsentMS))
+	default:
+		row("Chưa tới tỉnh\t%d việc", "Unsent\t%d saves", d.Unsent)
+	}
+	if d.Conflicts > 0 {
+		row("Cần chọn\t%d hồ sơ", "Conflicts\t%d records", d.Conflicts)
+	}
+	c.write(table, "", "", nil)
+	shown := d.Peers
+	if len(shown) > maxPeersShown {
+		shown = slices.DeleteFunc(slices.Clone(shown), func(p diagnostics.PeerStatus) bool { return !p.IsServer() })
+	}
+	for _, p := range shown {
+		row("%s\t%s\t%s\t%s", "%s\t%s\t%s\t%s", p.Name, cmp.Or(p.Address, "-"), c.text(machineWords[p.State]),
+			c.lastContact(p))
+	}
+	if connected := countConnected(d.Peers); len(shown) < len(d.Peers) {
+		row("%d trong %d máy đang kết nối. Xem tất cả: vungxa machines",
+			"%d of %d machines are connected. To list them: vungxa machines", connected, len(d.Peers))
+	} else if len(d.Peers) == 0 {
+		row("Chưa có kết nối với máy nào.", "It has no connection to any other machine.")
+	}
+	return table.Flush()
+}
+
+func (c *console) lastContact(p diagnostics.PeerStatus) string {
+	if p.State == diagnostics.Connected || p.LastContactMS == 0 {
+		return ""
+	}
+	return c.pick("liên lạc lần cuối ", "last contact ") + c.when(p.LastContactMS)
+}
+
+func countConnected(peers []diagnostics.PeerStatus) (n int) {
+	for _, p := range peers {
+		if p.State == diagnostics.Connected {
+			n++
+		}
+	}
+	return n
+}
+
+// resultWords are words and not symbols, which an old Windows console lacks.
+var resultWords = map[string]node.Text{
+	diagnostics.OK:      {VI: "tốt", EN: "ok"},
+	diagnostics.Note:    {VI: "ghi chú", EN: "note"},
+	diagnostics.Warning: {VI: "CHÚ Ý", EN: "WARNING"},
+	diagnostics.Failed:  {VI: "LỖI", EN: "FAILED"},
+}
+
+func (c *console) printChecks(checks []diagnostics.HealthCheck, withDetails bool) {
+	fmt.Fprintln(c.out)
+	for _, check := range checks {
+		c.printWrapped(c.text(resultWords[check.Result]), c.text(node.Text(check.Finding)))
+		if check.Advice != nil {
+			c.printWrapped("", "→ "+c.text(node.Text(*check.Advice)))
+		}
+		if withDetails && check.Detail != "" {
+			c.printWrapped("", "("+check.Detail+")")
+		}
+	}
+}
+
+// printWrapped prints a paragraph beside a label, within 80 columns.
+func (c *console) printWrapped(label, text string) {
+	const width = 68
+	line := ""
+	for word := range strings.FieldsSeq(text) {
+		if line != "" && utf8.RuneCountInString(line+" "+word) > width {
+			fmt.Fprintf(c.out, "  %-8s %s\n", label, line)
+			label, line = "", ""
+		}
+		line = strings.TrimLeft(line+" "+word, " ")
+	}
+	fmt.Fprintf(c.out, "  %-8s %s\n", label, line)
+}

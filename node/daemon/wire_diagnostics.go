@@ -1,0 +1,152 @@
+package daemon
+
+import (
+	"cmp"
+	"context"
+	"net"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/addresses"
+	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/internal/firewall"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/signin"
+	"github.com/vungxa/vungxa/node/internal/ways"
+	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+// maxConflictsCounted bounds the work of counting them.
+const maxConflictsCounted = 1000
+
+// OpenToDiagnose opens a node that isn't running as far as [Daemon.Diagnostics] needs. It never makes a store.
+func OpenToDiagnose(dir string, opts Options) (*Daemon, error) {
+	d, err := OpenStored(dir, opts)
+	if err != nil {
+		return nil, err
+	}
+	return d.open(d.openHealth)
+}
+
+// Diagnostics returns what says how this node is.
+func (d *Daemon) Diagnostics() *diagnostics.Service {
+	cfg := diagnostics.Config{
+		Dir: d.dir, Self: d.self, Province: d.provinceName, Version: d.opts.Program, Room: d.store.Room,
+		Networks: d.networks, Firewall: firewall.New(d.dir, d.self.Config.Sync).Status, State: diagnostics.Stopped,
+		Rights: d.pack.Rights, Now: d.opts.Now, Log: d.opts.Log,
+		Stored: &diagnostics.Stored{
+			RevokedAtMS: d.revokedAtMS, Unsent: d.engine.Unsent, Damage: d.damage, Machines: d.knownMachines,
+			Joining: d.provinceJoiner().Joining, LastBackup: d.backups().LastTime, Daily: d.dailyBackups().Status,
+			Conflicts: func() (int, error) {
+				waiting, err := d.engine.Waiting(maxConflictsCounted)
+				return waiting.Conflicts, err
+			},
+		},
+	}
+	if d.self.Config.Province != nil {
+		cfg.Stored.PublicAddresses = addresses.Own{Self: d.self, Engine: d.engine}.List
+		cfg.Resolve = net.DefaultResolver.LookupHost
+	}
+	if d.forRunning {
+		cfg.State, cfg.Live = diagnostics.Running, &diagnostics.Live{
+			Page: d.URL, Loops: d.runner.Statuses, ColleaguesBackup: d.colleaguesBackup,
+			Update: func() (updates.Standing, error) {
+				if d.officeUpdates == nil {
+					return updates.Standing{}, nil
+				}
+				return d.officeUpdates.Standing()
+			},
+		}
+		if d.admin != nil {
+			cfg.Live.Members = d.admin.Members
+		}
+	}
+	return diagnostics.New(cfg)
+}
+
+func (d *Daemon) connectionLogPart() part.Part {
+	return part.Part{Name: "connection log", Loops: []loop.Loop{
+		diagnostics.ConnectionLog(d.peerStatuses, d.Changed, d.opts.Now, d.opts.Log),
+	}}
+}
+
+// revokedAtMS returns when this machine was revoked, or zero.
+func (d *Daemon) revokedAtMS() int64 {
+	return max(d.checkpoints.RevokedAtMS(d.self.Claims), d.revocation.RevokedAtMS())
+}
+
+func (d *Daemon) networks() []diagnostics.Network {
+	own := diagnostics.Network{
+		Peers: d.peerStatuses, Probe: d.router.Probe, Name: d.DeviceName,
+		Ways: func() ([]ways.Way, error) { return diagnostics.WaysOf(d.router, d.dir) },
+	}
+	if d.replica != nil {
+		own.Clocks = func(ctx context.Context) map[crdt.Device]time.Duration {
+			return d.peerClocks.Measure(ctx, d.replica.Speak)
+		}
+	}
+	if uplink := d.routing.uplink.Load(); uplink != nil {
+		return append([]diagnostics.Network{own}, uplink.networks()...)
+	}
+	return []diagnostics.Network{own}
+}
+
+func (d *Daemon) peerStatuses() (peers []diagnostics.PeerStatus) {
+	if d.replica == nil {
+		lastContacts, _ := d.lastContacts() // Listing the machines reports the error.
+		return diagnostics.IdlePeers(d.self, lastContacts)
+	}
+	var inUse map[string]string
+	if d.hub == nil {
+		inUse, _ = d.router.InUse() // The address in node.json stands in.
+	}
+	for _, s := range d.cluster.VisiblePeers() {
+		peer := d.peerStatus(s)
+		peer.Address = cmp.Or(inUse[peer.Device], peer.Address)
+		peers = append(peers, peer)
+	}
+	return peers
+}
+
+func (d *Daemon) peerStatus(s replica.State) diagnostics.PeerStatus {
+	claims, _ := d.self.Directory.ByDevice(s.Device)
+	peer := diagnostics.Describe(s, diagnostics.Standing{
+		SelfRevoked: d.revokedAtMS() != 0, Revoked: d.checkpoints.RevokedAtMS(claims) != 0,
+		Blocked: d.blocks.IsBlocked(s.Device), HangsUp: d.refusals.RefusedBy(s.PeerKey),
+	})
+	peer.Name, peer.Kind = d.displayName(claims), diagnostics.KindOf(claims)
+	if d.isUplink {
+		peer.Kind = "centre"
+	}
+	return peer
+}
+
+func (d *Daemon) lastContacts() (map[crdt.Device]int64, error) {
+	devices, err := d.engine.Devices()
+	atMS := map[crdt.Device]int64{}
+	for _, device := range devices {
+		if device.LastHeardMS != nil {
+			atMS[device.Device] = *device.LastHeardMS
+		}
+	}
+	return atMS, err
+}
+
+func (d *Daemon) knownMachines() (all []diagnostics.MachineFacts, err error) {
+	lastContacts, err := d.lastContacts()
+	heartbeats := d.health.Machines()
+	for _, c := range d.self.Directory.All() {
+		all = append(all, diagnostics.MachineFacts{
+			Claims: c, RevokedMS: d.checkpoints.RevokedAtMS(c), BlockedMS: d.blocks.BlockedAtMS(c.Device),
+			LastContactMS: lastContacts[c.Device], Version: heartbeats[c.Device].Last.Version,
+		})
+	}
+	return all, err
+}
+
+// ListOfficers returns the officers of a node that may be running or not.
+func (d *Daemon) ListOfficers(ctx context.Context) ([]signin.ListedOfficer, error) {
+	return signin.New(signin.Config{Self: d.self, Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}).List(ctx, struct{}{})
+}

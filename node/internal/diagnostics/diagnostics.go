@@ -1,0 +1,173 @@
+// Package diagnostics says how a node is, and what to do about it.
+//
+// One model, the [Diagnosis], serves the commands status and doctor, their JSON and the page "This machine". It has
+// facts, and a list of checks, each with a finding and advice. [Service.Status] only looks at what the node knows.
+// [Service.Doctor] also tries the network, but contacts nothing except the node's own peers and proxy.
+//
+// How much can be said depends on how far the node is open. Its public files are always readable. [Stored] needs the
+// store's key, and [Live] a running node. What can't be known is left out, and never reported as healthy.
+//
+// The package also writes the log's lines about connections, since it has the words for their states.
+package diagnostics
+
+import (
+	"context"
+	"log/slog"
+	"net/http"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/internal/ways"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/updates"
+)
+
+// The jobs of the command line.
+const (
+	StatusJob = "status"
+	DoctorJob = "doctor"
+)
+
+// Config is what a Service looks at.
+type Config struct {
+	Dir      string
+	Self     *home.Self
+	Province func() string // that the node serves or has joined, or ""
+	Version  string
+	Room     func() (store.Room, error)
+	// Networks returns the node's own network, and at a province also that of its uplink to the centre.
+	Networks func() []Network
+	// Firewall returns a state of package firewall. It may be nil.
+	Firewall func() string
+	// Resolve looks a name up in DNS. Only a server needs it.
+	Resolve func(ctx context.Context, host string) ([]string, error)
+	// Rights returns those of an officer's roles. Only the routes need it.
+	Rights func(roles []string) []schema.Right
+
+	// State is Running, Locked or Stopped.
+	State string
+	// LockedPage is the address of the page on which a locked node is unlocked.
+	LockedPage string
+	// Stored is nil if the store isn't open, and Unopened may then say why.
+	Stored   *Stored
+	Unopened error
+	// Live is nil unless this process runs the node.
+	Live *Live
+
+	Now func() time.Time
+	Log *slog.Logger
+}
+
+// Network is how a node reaches its peers.
+type Network struct {
+	Peers func() []PeerStatus
+	// Ways lists the addresses that the node calls, and Probe tries one.
+	Ways  func() ([]ways.Way, error)
+	Probe func(context.Context, ways.Way) (ways.Findings, error)
+	// Clocks returns how far this machine's clock is ahead of each connected peer's. It is nil on a stopped node.
+	Clocks func(context.Context) map[crdt.Device]time.Duration
+	Name   func(crdt.Device) string
+}
+
+// Stored is what an open store knows.
+type Stored struct {
+	RevokedAtMS func() int64 // of this machine; zero if it isn't revoked
+	Unsent      func() (count int, oldestMS *int64, err error)
+	Conflicts   func() (int, error)
+	Damage      func() api.Damage
+	Joining     func() (api.JoiningState, error)
+	LastBackup  func() (time.Time, bool)
+	Daily       func() (backups.DailyBackups, error)
+	Machines    func() ([]MachineFacts, error)
+	// PublicAddresses returns those that a server has announced. It is nil in an office.
+	PublicAddresses func() ([]string, error)
+}
+
+// Live is what only a running node knows.
+type Live struct {
+	Page  func() string
+	Loops func() []loop.Status
+	// Members is nil except on a server of a province or the centre.
+	Members func(context.Context) (api.ProvinceMembers, error)
+	// ColleaguesBackup returns the newest backup of another machine with the same records, or the zero time.
+	ColleaguesBackup func() time.Time
+	// Update returns what this machine reports of the newest version that it was offered.
+	Update func() (updates.Standing, error)
+}
+
+// Service diagnoses one node.
+type Service struct {
+	cfg     Config
+	probing sync.Mutex // held by Doctor, so that impatient clicks don't multiply connections
+}
+
+// New returns a Service.
+func New(cfg Config) *Service { return &Service{cfg: cfg} }
+
+// Part returns what diagnostics add to a running node.
+func (s *Service) Part() part.Part {
+	job := func(name string, run func(context.Context) Diagnosis) part.Job {
+		return part.NewJob(name, func(ctx context.Context, _ struct{}) (Diagnosis, error) { return run(ctx), nil })
+	}
+	return part.Part{
+		Name: "diagnostics", Routes: Routes(s),
+		Jobs: []part.Job{job(StatusJob, s.Status), job(DoctorJob, s.Doctor), part.NewJob(MachinesJob, s.Machines)},
+	}
+}
+
+// Routes returns the feature's routes. s may be nil if they are only described. Any officer may use them, because it is
+// she who has to tell an administrator on the telephone what is wrong.
+func Routes(s *Service) []route.Route {
+	serve := func(run func(context.Context) Diagnosis) func(context.Context, route.Caller, *struct{}) (Diagnosis, error) {
+		return func(ctx context.Context, caller route.Caller, _ *struct{}) (Diagnosis, error) {
+			diagnosis := run(ctx)
+			if !slices.Contains(s.cfg.Rights(caller.Officer.Roles), schema.Manage) {
+				for i := range diagnosis.Checks {
+					diagnosis.Checks[i].Detail = ""
+				}
+			}
+			return diagnosis, nil
+		}
+	}
+	return []route.Route{
+		route.New(route.Operation{
+			Method: http.MethodGet, Path: "/node/status", ID: "node-status",
+			Summary: "Who this node is, whom it reaches, and the checks that need no network.",
+		}, serve(s.Status)),
+		route.New(route.Operation{
+			Method: http.MethodPost, Path: "/node/doctor", ID: "node-doctor",
+			Summary: "The status, after trying each address of the node's peers and comparing clocks with them.",
+		}, serve(s.Doctor)),
+	}
+}
+
+// Status returns the facts, and the checks that need no network.
+func (s *Service) Status(ctx context.Context) Diagnosis {
+	d := s.facts()
+	d.Checks = s.localChecks(ctx, &d)
+	d.add(s.checkClockAlone(&d)...)
+	return d
+}
+
+// Doctor returns the status with all checks. It takes up to 20 seconds if an address doesn't answer.
+func (s *Service) Doctor(ctx context.Context) Diagnosis {
+	s.probing.Lock()
+	defer s.probing.Unlock()
+	seen := s.survey(ctx)
+	d := s.facts() // after the survey, during which a connection may have come back
+	d.Checks = s.localChecks(ctx, &d)
+	d.add(s.checkWays(&d, seen.probes)...)
+	d.add(s.checkOwnNames(ctx)...)
+	d.add(s.checkListening()...)
+	d.add(s.checkClock(&d, seen)...)
+	return d
+}

@@ -1,0 +1,254 @@
+package diagnostics
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"log/slog"
+	"net"
+	"os"
+	"strings"
+	"syscall"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/ways"
+	"github.com/vungxa/vungxa/node/internal/webport"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/updates"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/link"
+	"github.com/vungxa/vungxa/sync/reconcile"
+	"github.com/vungxa/vungxa/sync/replica"
+)
+
+var (
+	noon   = time.Date(2026, 10, 5, 5, 0, 0, 0, time.UTC)
+	server = crdt.Device{1}
+)
+
+// situation is a healthy office, until a test changes it.
+type situation struct {
+	Config
+	peer      PeerStatus
+	probes    map[string]error // by address
+	webTime   time.Time
+	ahead     map[crdt.Device]time.Duration
+	room      store.Room
+	revokedMS int64
+	backup    time.Time
+	joining   api.JoiningState
+	loops     []loop.Status
+}
+
+func healthy() *situation {
+	s := &situation{
+		peer:   PeerStatus{Device: server.String(), Name: "Server", Kind: "province", State: Connected},
+		probes: map[string]error{"tinh.example:8710": nil}, ahead: map[crdt.Device]time.Duration{server: time.Second},
+		room: store.Room{Free: 50 << 30, Total: 100 << 30}, backup: noon.Add(-time.Hour),
+	}
+	network := Network{
+		Peers: func() []PeerStatus { return []PeerStatus{s.peer} }, Name: func(crdt.Device) string { return "Server" },
+		Clocks: func(context.Context) map[crdt.Device]time.Duration { return s.ahead },
+		Ways: func() (all []ways.Way, _ error) {
+			for address := range s.probes {
+				all = append(all, ways.Way{Server: server.String(), Address: address, Kind: ways.TCP})
+			}
+			return all, nil
+		},
+		Probe: func(_ context.Context, w ways.Way) (ways.Findings, error) {
+			return ways.Findings{ServerTime: s.webTime}, s.probes[w.Address]
+		},
+	}
+	s.Config = Config{
+		Self:  &home.Self{Config: &home.Config{}, Claims: identity.Claims{Role: identity.RoleBox}},
+		State: Running, Province: func() string { return "Cao Bằng" }, Now: func() time.Time { return noon },
+		Room: func() (store.Room, error) { return s.room, nil }, Networks: func() []Network { return []Network{network} },
+		Stored: &Stored{
+			RevokedAtMS: func() int64 { return s.revokedMS }, Damage: func() api.Damage { return api.Damage{} },
+			Unsent: func() (int, *int64, error) { return 0, nil, nil }, Conflicts: func() (int, error) { return 0, nil },
+			Joining:    func() (api.JoiningState, error) { return s.joining, nil },
+			LastBackup: func() (time.Time, bool) { return s.backup, !s.backup.IsZero() },
+			Daily:      func() (backups.DailyBackups, error) { return backups.DailyBackups{}, nil },
+		},
+		Live: &Live{
+			Page: func() string { return "" }, Loops: func() []loop.Status { return s.loops },
+			ColleaguesBackup: func() time.Time { return time.Time{} },
+			Update:           func() (updates.Standing, error) { return updates.Standing{}, nil },
+		},
+	}
+	return s
+}
+
+// unreachable makes the only way fail.
+func (s *situation) unreachable(errs ...error) {
+	s.peer.State, s.ahead, s.probes["tinh.example:8710"] = Down, nil, errors.Join(errs...)
+}
+
+func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
+	taken, err := net.Listen("tcp", "127.0.0.1:0")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer taken.Close()
+	for name, c := range map[string]struct {
+		change     func(*situation)
+		want, says string // the checks that warn or fail, and words of theirs
+	}{
+		"healthy": {func(*situation) {}, "", ""},
+		"clock behind": {
+			func(s *situation) { s.ahead[server] = -72 * time.Hour }, "clock:failed", "3 days behind Server",
+		},
+		"clock by the web server": {
+			func(s *situation) { s.ahead, s.webTime = nil, noon.Add(-time.Hour) }, "clock:failed", "60 minutes ahead",
+		},
+		"clock before the last contact": {
+			func(s *situation) { s.ahead, s.peer.LastContactMS = nil, noon.Add(time.Hour).UnixMilli() },
+			"clock:warning", "already happened",
+		},
+		"an office's clock, at the server": {func(s *situation) {
+			s.Self.Claims.Role, s.ahead[crdt.Device{2}] = identity.RoleHub, -90*time.Minute
+		}, "clock:warning", "(+1h30)"},
+		"the server's own clock": {func(s *situation) {
+			s.Self.Claims.Role, s.ahead[crdt.Device{2}], s.ahead[crdt.Device{3}] = identity.RoleHub, time.Hour, time.Hour
+		}, "clock:failed", "This machine's clock"},
+		"the server's own name": {func(s *situation) {
+			s.Stored.PublicAddresses = func() ([]string, error) { return []string{"https://a.example", "10.0.0.1:1"}, nil }
+			s.Resolve = func(context.Context, string) ([]string, error) { return nil, os.ErrNotExist }
+		}, "dns:warning", "a.example"},
+		"filtered port": {
+			func(s *situation) { s.unreachable(webport.ErrUnreachable, os.ErrDeadlineExceeded) },
+			"port:failed", "TCP port 8710 doesn't answer",
+		},
+		"closed port": {
+			func(s *situation) { s.unreachable(webport.ErrUnreachable, syscall.ECONNREFUSED) },
+			"port:failed", "refuses connections",
+		},
+		"unknown name":              {func(s *situation) { s.unreachable(webport.ErrName) }, "dns:failed", "resolved"},
+		"a second way that is shut": {func(s *situation) { s.probes["old.example:1"] = webport.ErrUnreachable }, "", ""},
+		"refused":                   {func(s *situation) { s.unreachable(link.ErrRefused) }, "port:failed", "vungxa machines"},
+		"revoked": {
+			func(s *situation) { s.unreachable(link.ErrRefused); s.revokedMS = 1 }, "certificate:failed", "vungxa rescue",
+		},
+		"nobody has agreed": {func(s *situation) { s.joining.Offer = "Cao Bằng" }, "certificate:failed", "agrees"},
+		"locked": {
+			func(s *situation) { s.unreachable(link.ErrRefused); s.State, s.Stored, s.Live = Locked, nil, nil },
+			"node:failed", "password",
+		},
+		"stopped, with its port taken": {func(s *situation) {
+			s.State, s.Stored, s.Live, s.Self.Config.HTTP = Stopped, nil, nil, taken.Addr().String()
+			s.Unopened = node.Errorf(node.Unauthenticated, "khóa", "key")
+		}, "node:failed listen:failed", "won't start"},
+		"nearly full disk": {func(s *situation) { s.room.Free = 5 << 30 }, "disk:warning", "95 %"},
+		"full disk":        {func(s *situation) { s.room.Free = 1 << 20 }, "disk:failed", "nothing can be saved"},
+		"no backup":        {func(s *situation) { s.backup = time.Time{} }, "backup:warning", "never"},
+		"old backup":       {func(s *situation) { s.backup = noon.AddDate(0, -1, 0) }, "backup:warning", "2026-09-05"},
+		"failing loop": {
+			func(s *situation) { s.loops = []loop.Status{{Name: "scrub", Failures: 3, LastError: os.ErrClosed}} },
+			"loops:failed", "scrub",
+		},
+	} {
+		s := healthy()
+		c.change(s)
+		var got []string
+		var said string
+		for _, check := range New(s.Config).Doctor(t.Context()).Checks {
+			if text := fmt.Sprint(check.Finding, check.Advice); strings.Contains(text, "%!") {
+				t.Errorf("%s: a malformed sentence: %s", name, text)
+			}
+			if check.Result != Warning && check.Result != Failed {
+				continue
+			}
+			if check.Advice == nil {
+				t.Fatalf("%s: no advice for %q", name, check.Finding.EN)
+			}
+			got, said = append(got, check.ID+":"+check.Result), said+check.Finding.EN+check.Advice.EN
+		}
+		if strings.Join(got, " ") != c.want || !strings.Contains(said, c.says) {
+			t.Errorf("%s: got %v: %s; want %s: %s", name, got, said, c.want, c.says)
+		}
+	}
+}
+
+func TestRefusedMachineIsNotPromisedAConnection(t *testing.T) {
+	lost := replica.State{Why: reconcile.Text{VI: "sẽ nối lại", EN: "again"}}
+	told := lost
+	told.Err = &reconcile.Refusal{Code: reconcile.Revoked, Remote: true}
+	for _, p := range []PeerStatus{
+		Describe(lost, Standing{SelfRevoked: true}), Describe(lost, Standing{HangsUp: true}), Describe(told, Standing{}),
+	} {
+		if p.State != Refuses || strings.Contains(p.Why.VI, "sẽ nối lại") {
+			t.Errorf("%s: %s", p.State, p.Why.VI)
+		}
+	}
+}
+
+func TestConnectionLogTellsOfChangesOnly(t *testing.T) {
+	var text bytes.Buffer
+	peer, now := PeerStatus{Device: "d1", Name: "Máy chị Lan", Kind: "province"}, noon
+	pass := ConnectionLog(func() []PeerStatus { return []PeerStatus{peer} }, nil, func() time.Time { return now },
+		slog.New(slog.NewTextHandler(&text, nil))).Run
+	for _, step := range []struct {
+		state, why string
+		err        error
+		want       string
+	}{
+		{Down, "calling", nil, ""},
+		{Connected, "", nil, `INFO msg="a peer is connected" connection=d1`},
+		{Down, "lost", os.ErrClosed, `WARN msg="the connection to a peer has ended"`},
+		{Down, "missed", os.ErrDeadlineExceeded, `reason=missed error="i/o timeout"`},
+		{Down, "missed", os.ErrClosed, ""},
+		{Refuses, "revoked", link.ErrRefused, `WARN msg="a peer refuses this machine"`},
+		{Connected, "", nil, "after=4m0s"},
+	} {
+		text.Reset()
+		now, peer.State, peer.Why, peer.err = now.Add(time.Minute), step.state, nil, step.err
+		if step.why != "" {
+			peer.Why = &Sentence{EN: step.why}
+		}
+		err := pass(t.Context())
+		got := text.String()
+		if err != nil || !strings.Contains(got, step.want) || step.want == "" && got != "" || strings.Contains(got, "Lan") {
+			t.Errorf("%s, %s: got %q, %v; want %q", step.state, step.why, got, err, step.want)
+		}
+	}
+}
+
+// silentAsides are those of a program that has nothing to say, and ignores what it hears.
+type silentAsides struct{ replica.Asides }
+
+func (a silentAsides) Talk(crdt.Device) replica.Talk { return a }
+func (silentAsides) Next(bool) ([]byte, error)       { return nil, nil }
+func (silentAsides) Heard([]byte) error              { return nil }
+func (silentAsides) Close(bool)                      {}
+
+func TestPeerClocksAllowForDelayAndForOlderPrograms(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		here := NewPeerClocks(silentAsides{}, time.Now)
+		there := NewPeerClocks(silentAsides{}, func() time.Time { return time.Now().Add(time.Hour) })
+		ours, theirs := here.Talk(server), there.Talk(crdt.Device{9})
+		here.Talk(crdt.Device{2}) // It never answers.
+		carry := func(from, to replica.Talk) {
+			message, err := from.Next(false)
+			<-time.After(2 * time.Second)
+			if err = errors.Join(err, to.Heard(message)); err != nil {
+				t.Error(err)
+			}
+		}
+		if unasked, _ := ours.Next(true); unasked != nil {
+			t.Errorf("it sends %x unasked", unasked)
+		}
+		got := here.Measure(t.Context(), func() { go func() { carry(ours, theirs); carry(theirs, ours) }() })
+		if len(got) != 1 || got[server] != -time.Hour {
+			t.Errorf("got %v", got)
+		}
+	})
+}

@@ -1,0 +1,164 @@
+package diagnostics
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// The states of a node.
+const (
+	Running = "running"
+	Locked  = "locked" // it runs, but waits for a password
+	Stopped = "stopped"
+)
+
+// Diagnosis is how a node is.
+type Diagnosis struct {
+	State    string `json:"state" enum:"running,locked,stopped"`
+	Name     string `json:"name"`
+	Kind     string `json:"kind" enum:"box,laptop,province,centre"`
+	Device   string `json:"device"`
+	Office   string `json:"office" doc:"The commune whose office this is; empty on a server."`
+	Province string `json:"province" doc:"That it serves or has joined; empty: none, or not known."`
+	Version  string `json:"version"`
+	Page     string `json:"page,omitempty"`
+	NowMS    int64  `json:"now_ms" doc:"This machine's clock."`
+
+	DiskFree  uint64 `json:"disk_free_bytes"`
+	DiskTotal uint64 `json:"disk_total_bytes" doc:"0: unknown."`
+
+	StoreRead      bool  `json:"store_read" doc:"If false, the five fields that follow are unknown."`
+	RevokedMS      int64 `json:"revoked_ms,omitempty" doc:"When the province revoked this machine."`
+	Unsent         int   `json:"unsent" doc:"Saves for which the province hasn't signed."`
+	OldestUnsentMS int64 `json:"oldest_unsent_ms,omitempty"`
+	Conflicts      int   `json:"conflicts" doc:"Records in which a person has to choose."`
+	BackupMS       int64 `json:"backup_ms,omitempty" doc:"The newest backup of this machine."`
+
+	Peers  []PeerStatus  `json:"peers" nullable:"false"`
+	Checks []HealthCheck `json:"checks" nullable:"false"`
+}
+
+// IsServer reports whether the node is a province's or the centre's.
+func (d *Diagnosis) IsServer() bool { return d.Kind == "province" || d.Kind == "centre" }
+
+// Failed reports whether a check has failed.
+func (d *Diagnosis) Failed() bool {
+	return slices.ContainsFunc(d.Checks, func(c HealthCheck) bool { return c.Result == Failed })
+}
+
+func (d *Diagnosis) add(checks ...HealthCheck) { d.Checks = append(d.Checks, checks...) }
+
+// The results of a check.
+const (
+	OK      = "ok"
+	Note    = "note" // nothing to do, or nothing is known
+	Warning = "warning"
+	Failed  = "failed"
+)
+
+// HealthCheck is one finding.
+type HealthCheck struct {
+	ID      string    `json:"id" enum:"node,certificate,connection,unsent,members,disk,store,backup,update,loops,dns,proxy,port,tls,listen,clock"`
+	Result  string    `json:"result" enum:"ok,note,warning,failed"`
+	Finding Sentence  `json:"finding"`
+	Advice  *Sentence `json:"advice,omitempty" doc:"What to do."`
+	Detail  string    `json:"detail,omitempty" doc:"The underlying error, in English. Only administrators get it."`
+}
+
+// Sentence is a text in both languages.
+type Sentence struct {
+	VI string `json:"vi"`
+	EN string `json:"en"`
+}
+
+// sentence formats both languages. An argument that is a Sentence gives each its own.
+func sentence(vi, en string, args ...any) Sentence {
+	viArgs, enArgs := slices.Clone(args), slices.Clone(args)
+	for i, arg := range args {
+		if both, ok := arg.(Sentence); ok {
+			viArgs[i], enArgs[i] = both.VI, both.EN
+		}
+	}
+	return Sentence{fmt.Sprintf(vi, viArgs...), fmt.Sprintf(en, enArgs...)}
+}
+
+func check(id, result, vi, en string, args ...any) HealthCheck {
+	return HealthCheck{ID: id, Result: result, Finding: sentence(vi, en, args...)}
+}
+
+func (c HealthCheck) advise(vi, en string, args ...any) HealthCheck {
+	c.Advice = new(sentence(vi, en, args...))
+	return c
+}
+
+func (c HealthCheck) because(err error) HealthCheck {
+	if err != nil {
+		c.Detail = err.Error()
+	}
+	return c
+}
+
+// unreadable is the check of something whose state can't be read.
+func unreadable(id string, err error) []HealthCheck {
+	return []HealthCheck{check(id, Warning, "Không đọc được: %s", "It can't be read: %s", Sentence(node.Reason(err)))}
+}
+
+func moment(t time.Time) Sentence {
+	t = t.In(due.Vietnam)
+	return Sentence{t.Format("15:04 02/01/2006"), t.Format("2006-01-02 15:04")}
+}
+
+func span(d time.Duration) Sentence {
+	switch d = d.Abs().Round(time.Minute); {
+	case d >= 48*time.Hour:
+		return sentence("%d ngày", "%d days", int(d.Round(24*time.Hour).Hours()/24))
+	case d >= 2*time.Hour:
+		return sentence("%d giờ", "%d hours", int(d.Round(time.Hour).Hours()))
+	}
+	return sentence("%d phút", "%d minutes", int(d.Minutes()))
+}
+
+// KindOf returns what kind of machine a certificate is for.
+func KindOf(c identity.Claims) string {
+	switch c.Role {
+	case identity.RoleHub:
+		return "province"
+	case identity.RoleBox:
+		return "box"
+	}
+	return "laptop"
+}
+
+func (s *Service) facts() Diagnosis {
+	self := s.cfg.Self
+	d := Diagnosis{
+		State: s.cfg.State, Name: self.Claims.Name, Kind: KindOf(self.Claims), Device: self.Claims.Device.String(),
+		Province: s.cfg.Province(), Version: s.cfg.Version, NowMS: s.cfg.Now().UnixMilli(), Peers: []PeerStatus{},
+		Page: s.cfg.LockedPage,
+	}
+	if own := self.Config.Province; own != nil && own.Code == places.Country.Code {
+		d.Kind = "centre"
+	}
+	if commune := self.Config.Commune; commune != nil {
+		d.Office = commune.Name
+	}
+	if s.cfg.Live != nil {
+		d.Page = s.cfg.Live.Page()
+	}
+	for _, network := range s.cfg.Networks() {
+		d.Peers = append(d.Peers, network.Peers()...)
+	}
+	if stored := s.cfg.Stored; stored != nil {
+		d.StoreRead, d.RevokedMS = true, stored.RevokedAtMS()
+		if made, ok := stored.LastBackup(); ok {
+			d.BackupMS = made.UnixMilli()
+		}
+	}
+	return d
+}
