@@ -306,8 +306,8 @@ desktop-test: desktop ## work in the window as an officer would, on a screen in 
 packages: $(UI)/dist/index.html ## build what people install, with checksums, into bin/packages
 	@deploy/packages/make.sh $(ONLY)
 
-packages-test: $(UI)/dist/index.html ## install, upgrade and remove the box's package in a fresh Debian that boots; needs root
-	@deploy/packages/test.sh
+packages-test: $(UI)/dist/index.html ## install, upgrade and remove the packages in fresh Debians; ONLY=server picks one; needs root
+	@deploy/packages/test.sh $(ONLY)
 
 .PHONY: image image-test
 image: $(UI)/dist/index.html ## build the stick that installs a box, and its system as VERSION, into bin/image

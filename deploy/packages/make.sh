@@ -3,6 +3,7 @@
 #
 #   window-amd64           vungxa-window_VERSION_amd64.deb, an officer's window
 #   box-amd64, box-arm64   vungxa_VERSION_ARCH.deb, the office's box as a service
+#   server-amd64           vungxa-server_VERSION_amd64.deb, a province's server as a service; also server-arm64
 #   windows                VungXa-VERSION.zip to unpack and run, VungXa-VERSION-setup.exe to install
 #
 # and writes SHA256SUMS of all that lies there. The same commit gives the same bytes:
@@ -11,7 +12,7 @@ set -euo pipefail
 umask 022
 cd "$(dirname "$0")/../.."
 here=deploy/packages
-all=(window-amd64 box-amd64 box-arm64 windows)
+all=(window-amd64 box-amd64 box-arm64 server-amd64 windows)
 
 . deploy/workshop/install.sh
 . $here/version.sh
@@ -44,6 +45,12 @@ require_licences() {
   done
 }
 
+# scripts KIND FOLDER: what dpkg runs for a service. The kinds differ only in how they tell people to begin.
+scripts() {
+  install -m 755 $here/service/{postinst,prerm,postrm} "$2"
+  sed -i -e "/^@FIRST_STEPS@$/{r $here/$1/first-steps.txt" -e 'd}' "$2/postinst"
+}
+
 # deb KIND ARCH FOLDER PROGRAM...: packs a folder, with what KIND/ says of the package.
 deb() {
   local kind=$1 arch=$2 tree=$3 name kib
@@ -55,18 +62,18 @@ deb() {
   kib=$(find "$tree" -type f -printf '%s\n' | awk '{ kib += int(($1 + 1023) / 1024) } END { print kib }')
   mkdir "$tree/DEBIAN"
   sed -e "s/\$VERSION/$VERSION/; s/\$ARCH/$arch/; s/\$KIB/$kib/" $here/"$kind"/control >"$tree/DEBIAN/control"
-  for script in postinst prerm postrm; do
-    [ ! -e $here/"$kind"/$script ] || install -m 755 $here/"$kind"/$script "$tree/DEBIAN/"
-  done
+  [ ! -e $here/"$kind"/vungxa.service ] || scripts "$kind" "$tree/DEBIAN"
   dpkg-deb --root-owner-group -Zxz --build "$tree" "$OUT/${name}_${VERSION}_$arch.deb" >/dev/null
 }
 
-box() {
-  local tree=$stage/box-$1
+# service KIND ARCH: the box's package or the server's.
+service() {
+  local tree=$stage/$1-$2
   mkdir -p "$tree/usr/bin"
-  node linux "$1" "$tree/usr/bin/vungxa"
-  install -D -m 644 $here/box/vungxa.service "$tree/usr/lib/systemd/system/vungxa.service"
-  deb box "$1" "$tree" ./node/cmd/vungxa
+  node linux "$2" "$tree/usr/bin/vungxa"
+  install -D -m 644 $here/"$1"/vungxa.service "$tree/usr/lib/systemd/system/vungxa.service"
+  [ "$1" != server ] || install -D -m 644 deploy/examples/nginx.conf "$tree/usr/share/vungxa/nginx.conf"
+  deb "$1" "$2" "$tree" ./node/cmd/vungxa
 }
 
 window() {
@@ -106,7 +113,7 @@ fi
 for package; do
   echo "Building $package $VERSION..."
   case $package in
-    box-*) box "${package#box-}" ;;
+    box-* | server-*) service "${package%-*}" "${package#*-}" ;;
     window-amd64) window ;;
     windows) windows ;;
     *) echo "no package is called $package; there are: ${all[*]}" >&2; exit 2 ;;
