@@ -25,6 +25,7 @@ type Alarm struct {
 	Communes []string `json:"communes"`
 	Text     string   `json:"text"`
 	English  string   `json:"text_en"`
+	Link     string   `json:"link,omitempty"` // to the page about it; the Sender sets it
 }
 
 // Delivery is the last attempt on a channel.
@@ -44,6 +45,9 @@ type Config struct {
 
 // Sender sends alarms. It is safe for concurrent use.
 type Sender struct {
+	// PageURL is the page's public address, ending in a slash. If it is set before the first use, alarms link to it.
+	PageURL string
+
 	cfg     Config
 	changed chan struct{}
 	sending sync.Mutex // one round or change at a time; State never waits for it
@@ -211,7 +215,7 @@ func (s *Sender) deliver(ctx context.Context, ch channel, all []Alarm) (*Deliver
 	defer cancel()
 	now := s.cfg.Now()
 	d := &Delivery{Channel: ch.name, AtMS: now.UnixMilli()}
-	err := ch.send(ctx, all, now)
+	err := ch.send(ctx, s.withLinks(all), now)
 	if err != nil {
 		d.Error = fmt.Sprintf("%.300s", err)
 	}

@@ -5,6 +5,7 @@ import (
 	"net"
 	"net/mail"
 	"net/url"
+	"slices"
 	"strconv"
 	"time"
 
@@ -86,6 +87,20 @@ func goodWebhook(address string) bool {
 func lines(all []Alarm) (vi, en []string) {
 	for _, a := range all {
 		vi, en = append(vi, a.Text), append(en, a.English)
+		if a.Link != "" {
+			vi, en = append(vi, a.Link), append(en, a.Link)
+		}
 	}
 	return vi, en
+}
+
+// withLinks points an alarm about one office to that office's page, and any other to the first page.
+func (s *Sender) withLinks(all []Alarm) []Alarm {
+	all = slices.Clone(all)
+	for i, a := range all {
+		if all[i].Link = s.PageURL; s.PageURL != "" && len(a.Communes) == 1 {
+			all[i].Link += "offices/" + url.PathEscape(a.Communes[0])
+		}
+	}
+	return all
 }

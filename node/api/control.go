@@ -99,6 +99,9 @@ func (s *server) authorizeCommand(r *http.Request, job string) (context.Context,
 // fromCommandLine says what is against a request at the control door. Whatever says
 // that it comes from a browser stays out, whatever else it holds.
 func (s *server) fromCommandLine(r *http.Request) error {
+	if isProxied(r.Context()) {
+		return errOnlyAtMachine
+	}
 	for _, sign := range []string{"Origin", "Sec-Fetch-Site", "Sec-Fetch-Mode", "Cookie", sessionHeader} {
 		if r.Header.Get(sign) != "" {
 			return node.Errorf(node.Forbidden, "Đường này chỉ dành cho dòng lệnh, không dành cho trình duyệt.",

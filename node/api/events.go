@@ -88,6 +88,7 @@ type stream struct {
 // run tells of changes until the reader goes, the session ends or the node closes.
 func (t *stream) run() {
 	t.w.Header().Set("Content-Type", "text/event-stream")
+	t.w.Header().Set("X-Accel-Buffering", "no") // so that nginx passes each event on at once
 	if err := t.control.SetReadDeadline(time.Time{}); err != nil {
 		t.Log.Error("a connection takes no deadline", "error", err)
 		return

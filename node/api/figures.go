@@ -68,6 +68,9 @@ func (s *server) question(ctx context.Context, ask overview.Question) (desk *ove
 		return nil, q, errNoRight
 	}
 	if desk, err = s.overview(); err == nil {
+		if s.seesOnlyFigures(ctx) {
+			desk.HideMachineNames()
+		}
 		q, err = desk.Query(ask)
 	}
 	return desk, q, err

@@ -21,7 +21,7 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	rec := &recorder{ResponseWriter: w}
 	begun := s.Now()
 	trail := &trail{}
-	r = r.WithContext(context.WithValue(r.Context(), trailKey{}, trail))
+	r = s.markProxied(r.WithContext(context.WithValue(r.Context(), trailKey{}, trail)))
 	defer s.logAccess(trail, rec)
 	defer func() {
 		if fault := recover(); fault != nil {
@@ -35,14 +35,8 @@ func (s *server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		writeProblem(rec, r, err)
 		return
 	}
-	if s.proxied(r.Host) {
-		r.RemoteAddr = forwardedFor(r)
-	}
 	s.mux.ServeHTTP(rec, r)
 }
-
-// proxied says whether a request came over the operator's proxy.
-func (s *server) proxied(host string) bool { return s.Proxy != "" && host == s.Proxy }
 
 // forwardedFor is whom the proxy names as its caller: the last one, since a caller can write
 // what stands before. The page listens on this machine alone, so nobody but a proxy here

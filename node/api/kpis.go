@@ -111,6 +111,9 @@ func (s *server) kpis(ctx context.Context, in *kpisInput) (*kpisOutput, error) {
 		return nil, err
 	}
 	out.Coverage, err = s.coverage()
+	if s.seesOnlyFigures(ctx) {
+		out.Coverage.Devices = nil
+	}
 	out.Coverage.Complete = out.Coverage.Complete && k.Unread == 0
 	return &kpisOutput{out}, err
 }

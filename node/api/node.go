@@ -224,7 +224,7 @@ func (s *server) registerNode(api huma.API) {
 	add(s, api, s.signedIn(schema.Write, http.MethodPost, "/demo/lines/{device}", "cut-line", "Cut or mend a line of the demonstration."), s.cutLine)
 }
 
-func (s *server) node(context.Context, *struct{}) (*nodeOutput, error) {
+func (s *server) node(ctx context.Context, _ *struct{}) (*nodeOutput, error) {
 	waiting, err := s.unsent()
 	if err != nil {
 		return nil, err
@@ -238,6 +238,9 @@ func (s *server) node(context.Context, *struct{}) (*nodeOutput, error) {
 		views = append(views, viewOf(v))
 	}
 	i, p := s.Node.Info(), s.Pack()
+	if s.seesOnlyFigures(ctx) {
+		i.Peers = nil
+	}
 	return &nodeOutput{nodeAnswer{
 		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{Value: i.Commune}, Province: i.Province,
 		Demo: s.Lines != nil, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: s.Visit == nil, Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},

@@ -56,6 +56,7 @@ type CodeAnswer struct {
 	Code       string `json:"code" doc:"For one sign-in. Who signs in by it may set a password without the old one."`
 	UntilMS    int64  `json:"until_ms"`
 	DeviceName string `json:"device_name" doc:"The machine at which it is good. Another machine takes it once the officer is known there."`
+	Link       string `json:"link,omitempty" doc:"It signs in with the code at the public address, if the page has one."`
 }
 
 type officerListOutput struct{ Body list[officeOfficer] }
@@ -264,6 +265,9 @@ func (s *server) newCode(ctx context.Context, officer, device string) (CodeAnswe
 		return CodeAnswer{}, err
 	}
 	out := CodeAnswer{Code: c.Code, UntilMS: c.Until.UnixMilli(), DeviceName: here.Name}
+	if s.Proxy != "" && device == "" {
+		out.Link = "https://" + s.Proxy + "/#code=" + c.Code
+	}
 	for _, d := range s.Node.Certified() {
 		if d.Device == cmp.Or(device, here.Device) {
 			out.DeviceName = d.Name

@@ -41,6 +41,9 @@ func (s *server) registerPublic(api huma.API, r route.Route) {
 		if err := bodyRead(ctx); err != nil {
 			return nil, err
 		}
+		if r.Local && isProxied(ctx) {
+			return nil, s.refuse(r.ID, errOnlyAtMachine)
+		}
 		out, err := handle(ctx, route.Caller{})
 		if err != nil {
 			return nil, s.refuse(r.ID, err)

@@ -35,9 +35,12 @@ type rulesAnswer struct {
 
 type rulesOutput struct{ Body rulesAnswer }
 
-func (s *server) listRules(context.Context, *struct{}) (out *rulesOutput, err error) {
+func (s *server) listRules(ctx context.Context, _ *struct{}) (out *rulesOutput, err error) {
 	if s.Asking == nil && s.Asked == nil {
 		return nil, errNoProvince
+	}
+	if s.seesOnlyFigures(ctx) {
+		return nil, errNoRight
 	}
 	out = &rulesOutput{}
 	for _, k := range rules.Kinds {

@@ -28,8 +28,9 @@ func (s *server) cookiePrefix() string { return CookiePrefix(s.Cookies) }
 // CookiePrefix begins the names of the cookies of a page with Config.Cookies.
 func CookiePrefix(cookies string) string { return "vungxa_" + cookies + "_" }
 
-func (s *server) cookie(tag, value string) http.Cookie {
+func (s *server) cookie(ctx context.Context, tag, value string) http.Cookie {
 	c := http.Cookie{Name: s.cookieName(tag), Value: value, Path: "/", HttpOnly: true, SameSite: http.SameSiteStrictMode}
+	c.Secure = s.overHTTPS(ctx)
 	if value == "" {
 		c.MaxAge = -1
 	}
@@ -161,14 +162,13 @@ type signInBody struct {
 type signInInput struct {
 	Body    signInBody
 	source  string
-	host    string
 	cookies []*http.Cookie
 }
 
 // Resolve implements huma.Resolver: it notes where the request came from.
 func (in *signInInput) Resolve(ctx huma.Context) []error {
 	r, _ := humago.Unwrap(ctx)
-	in.source, in.host, in.cookies = source(r.RemoteAddr), r.Host, r.Cookies()
+	in.source, in.cookies = source(r.RemoteAddr), r.Cookies()
 	return nil
 }
 
@@ -230,10 +230,10 @@ func (s *server) registerSession(api huma.API) {
 	add(s, api, op, func(ctx context.Context, in *passwordInput) (*struct{}, error) {
 		return nil, s.Auth.SetPassword(ctx, sessionOf(ctx), in.Body.Password, in.Body.Current)
 	})
-	add(s, api, open(http.MethodGet, "/officers", "officers", "Who may sign in here. A protected machine lists nobody."),
-		func(context.Context, *struct{}) (*officersOutput, error) {
+	add(s, api, open(http.MethodGet, "/officers", "officers", "Who may sign in here. A protected machine lists nobody, nor does a proxy."),
+		func(ctx context.Context, _ *struct{}) (*officersOutput, error) {
 			out := &officersOutput{}
-			if s.hidesNames() {
+			if s.hidesNames() || isProxied(ctx) {
 				return out, nil
 			}
 			for _, o := range s.Auth.Officers() {
@@ -252,10 +252,8 @@ func (s *server) signIn(ctx context.Context, in *signInInput) (*signInOutput, er
 	if err != nil {
 		return nil, err
 	}
-	cookie := s.cookie(proof.Tag, proof.Cookie)
-	cookie.Secure = s.proxied(in.host)
 	return &signInOutput{
-		SetCookie: append(s.stale(in.cookies), cookie),
+		SetCookie: append(s.stale(ctx, in.cookies), s.cookie(ctx, proof.Tag, proof.Cookie)),
 		Body:      signedIn{proof.Tag + "." + proof.Secret, s.as(session)},
 	}, nil
 }
@@ -273,11 +271,11 @@ func (s *server) open(ctx context.Context, in *signInInput) (*auth.Session, auth
 }
 
 // stale clears the cookies of sessions that are over.
-func (s *server) stale(cookies []*http.Cookie) []http.Cookie {
+func (s *server) stale(ctx context.Context, cookies []*http.Cookie) []http.Cookie {
 	var out []http.Cookie
 	for _, c := range cookies {
 		if tag, ok := strings.CutPrefix(c.Name, s.cookiePrefix()); ok && !s.Auth.Known(tag) {
-			out = append(out, s.cookie(tag, ""))
+			out = append(out, s.cookie(ctx, tag, ""))
 		}
 	}
 	return out
@@ -286,5 +284,5 @@ func (s *server) stale(cookies []*http.Cookie) []http.Cookie {
 func (s *server) signOut(ctx context.Context, _ *struct{}) (*signOutOutput, error) {
 	session := sessionOf(ctx)
 	s.Auth.SignOut(session)
-	return &signOutOutput{s.cookie(session.Tag, "")}, nil
+	return &signOutOutput{s.cookie(ctx, session.Tag, "")}, nil
 }

@@ -107,8 +107,8 @@ const communesShown = 20
 
 func (s *server) registerSetup(api huma.API) {
 	add(s, api, open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
-		func(context.Context, *struct{}) (*setupOutput, error) {
-			out := &setupOutput{setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames()}}
+		func(ctx context.Context, _ *struct{}) (*setupOutput, error) {
+			out := &setupOutput{setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames() || isProxied(ctx)}}
 			if s.Setup == nil {
 				i := s.Node.Info()
 				out.Body.Machine = i.Name

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/danielgtaylor/huma/v2"
-	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/vungxa/vungxa/node"
 )
@@ -21,14 +20,6 @@ type visitInput struct {
 	Body struct {
 		To string `json:"to" minLength:"1" maxLength:"128" doc:"The other node: its number or name, or the name of its office."`
 	}
-	host string
-}
-
-// Resolve implements huma.Resolver: it notes by which name the page is called.
-func (in *visitInput) Resolve(ctx huma.Context) []error {
-	r, _ := humago.Unwrap(ctx)
-	in.host = r.Host
-	return nil
 }
 
 type visitOutput struct{ Body Visited }
@@ -40,7 +31,7 @@ func (s *server) registerVisits(api huma.API) {
 				return nil, node.Errorf(node.Unavailable, "Trang này đang được xem từ máy khác. Hãy mở trang của máy thứ ba từ chính máy của bạn.",
 					"this page is being seen from another machine; open a third one's from your own")
 			}
-			if s.proxied(in.host) { // it would open at this node's machine, where the browser isn't
+			if isProxied(ctx) { // it would open at this node's machine, where the browser isn't
 				return nil, node.Errorf(node.Unavailable, "Trang này đang mở qua mạng. Trang của máy khác chỉ mở được khi ngồi ở chính máy chạy chương trình.",
 					"this page is open over the network; another machine's can be opened only at the machine itself on which the program runs")
 			}

@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"errors"
 	"net"
 
@@ -43,7 +44,7 @@ func (d *Daemon) apiConfig() api.Config {
 		UI:    d.opts.UI, Engine: d.engine, Files: d.attachments, Pack: d.Pack, Numbers: d.numbers, Node: d,
 		EncryptedFiles: d.vault,
 		Control:        api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
-		Proxy:          d.self.Config.Proxy,
+		Proxy:          d.self.Config.ProxyHost(),
 		Adapters:       submissions.Adapters(),
 		Now:            d.opts.Now, Log: d.opts.Log, Done: d.closing,
 	}
@@ -64,6 +65,9 @@ func hosts(l net.Listener) []string {
 	_, port, _ := net.SplitHostPort(l.Addr().String())
 	return []string{l.Addr().String(), net.JoinHostPort("localhost", port)}
 }
+
+// linkURL returns the address that sign-in links name: the public one, if the page has one.
+func (d *Daemon) linkURL() string { return cmp.Or(d.self.Config.PublicURL(), d.URL()) }
 
 // URL returns the address of the node's page.
 func (d *Daemon) URL() string { return "http://" + d.front.listener.Addr().String() + "/" }

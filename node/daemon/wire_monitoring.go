@@ -7,7 +7,7 @@ import (
 )
 
 func (d *Daemon) newMonitoring() *monitoring.Service {
-	return monitoring.New(monitoring.Config{
+	service := monitoring.New(monitoring.Config{
 		Device: d.self.Claims.Device, Directory: d.self.Directory, Engine: d.engine, Pack: d.Pack, Heartbeats: d.health,
 		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected,
 		RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames,
@@ -19,4 +19,6 @@ func (d *Daemon) newMonitoring() *monitoring.Service {
 		},
 		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
+	service.Alarms.PageURL = d.self.Config.PublicURL()
+	return service
 }

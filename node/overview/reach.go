@@ -52,6 +52,14 @@ func (d *Desk) Reach(q figures.Query) Reach {
 	return r
 }
 
+// HideMachineNames makes the desk call each machine by its office's name.
+func (d *Desk) HideMachineNames() {
+	d.machines = slices.Clone(d.machines)
+	for i, m := range d.machines {
+		d.machines[i].Name = m.Office
+	}
+}
+
 func (d *Desk) machinesOf(q figures.Query) (machines []Machine) {
 	for _, m := range d.machines {
 		if q.Scopes == nil || slices.Contains(q.Scopes, scopePrefix+m.Commune) {

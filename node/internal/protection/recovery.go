@@ -16,7 +16,7 @@ type RecoveryRequest struct {
 
 func requestRoute(dir string) route.Route {
 	return route.New(route.Operation{
-		Method: http.MethodGet, Path: "/recovery/request", Public: true,
+		Method: http.MethodGet, Path: "/recovery/request", Public: true, Local: true,
 		ID: "recovery-request", Summary: "The digits from which the province makes a recovery code for this machine.",
 	}, func(context.Context, route.Caller, *struct{}) (RecoveryRequest, error) {
 		request, err := keyring.EscrowRequest(dir)

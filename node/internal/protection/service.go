@@ -126,7 +126,7 @@ func Routes(s *Service) []route.Route {
 		route.New(manage(http.MethodPost, "/province/recovery", "answer-recovery",
 			"Make the recovery code for an office's machine, with the province's key."), s.answer),
 		route.New(route.Operation{
-			Method: http.MethodPost, Path: "/recovery", Public: true,
+			Method: http.MethodPost, Path: "/recovery", Public: true, Local: true,
 			ID: "recover", Summary: "Exchange a recovery code for an administrator's one-time sign-in code.",
 		}, s.recover),
 		unlockRoute(func(UnlockRequest) error { return nil }),

@@ -23,6 +23,7 @@ type Operation struct {
 	ID      string       // the operation's unique name in the OpenAPI document
 	Summary string
 	Public  bool // it needs no session, so the handler must check a secret of its own or give nothing away
+	Local   bool // a public route that is refused through a reverse proxy
 }
 
 // Caller is the signed-in officer who sent a request.

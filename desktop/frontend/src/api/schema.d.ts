@@ -1870,7 +1870,7 @@ export interface paths {
             path?: never;
             cookie?: never;
         };
-        /** Who may sign in here. A protected machine lists nobody. */
+        /** Who may sign in here. A protected machine lists nobody, nor does a proxy. */
         get: operations["officers"];
         put?: never;
         post?: never;
@@ -3792,6 +3792,8 @@ export interface components {
             code: string;
             /** @description The machine at which it is good. Another machine takes it once the officer is known there. */
             device_name: string;
+            /** @description It signs in with the code at the public address, if the page has one. */
+            link?: string;
             officer: components["schemas"]["OfficeOfficer"];
             /** Format: int64 */
             until_ms: number;
@@ -4209,6 +4211,8 @@ export interface components {
             code: string;
             /** @description The machine at which it is good. Another machine takes it once the officer is known there. */
             device_name: string;
+            /** @description It signs in with the code at the public address, if the page has one. */
+            link?: string;
             /** Format: int64 */
             until_ms: number;
         };

@@ -225,6 +225,7 @@ export const officeVi = {
     codeFor: 'Mã đăng nhập của {{name}}',
     codeAt: 'Đăng nhập ở máy',
     codeMake: 'Cấp mã',
+    codeLink: 'Hoặc gửi riêng liên kết này, để mở trên máy tính của người đó',
     codeHow:
       'Đọc mã này cho {{name}}. Trên “{{machine}}”, chọn “Dùng mã” khi đăng nhập rồi đặt mật khẩu mới. Mã dùng được một lần, đến {{until}}.',
     here: 'máy này',
@@ -475,6 +476,7 @@ export const officeEn = {
     codeFor: 'Sign-in code of {{name}}',
     codeAt: 'At the machine',
     codeMake: 'Make a code',
+    codeLink: 'Or send this link privately, to be opened on their own PC',
     codeHow:
       'Read this code to {{name}}. At {{machine}}, they choose “Use code” when signing in and set a new password. It is good for one sign-in, until {{until}}.',
     here: 'this machine',

@@ -281,6 +281,14 @@ function Code({
       <p>
         {t('officers.codeHow', { name: officer.name, machine: code.device_name, until: showMoment(code.until_ms) })}
       </p>
+      {code.link !== undefined && (
+        <TextInput
+          label={t('officers.codeLink')}
+          readOnly
+          value={code.link}
+          onFocus={(event) => event.currentTarget.select()}
+        />
+      )}
       <div>
         <Button onClick={onDone} autoFocus>
           {t('app.close')}

@@ -1,0 +1,40 @@
+package api
+
+import (
+	"net/http/httptest"
+	"strings"
+	"testing"
+)
+
+func TestProxiedRequestIsNeverTakenForALocalOne(t *testing.T) {
+	const public = "bao-lam.example.vn"
+	o := newOffice(t, func(c *Config) { c.Proxy = public })
+	for name, c := range map[string]struct {
+		host, header string
+		local        bool
+	}{
+		"at the machine":               {host: o.host, local: true},
+		"by the public name":           {host: public},
+		"a proxy that rewrites Host":   {host: o.host, header: "X-Forwarded-For"},
+		"a proxy with its own headers": {host: o.host, header: "Forwarded"},
+	} {
+		ask := func(method, path, body string) *httptest.ResponseRecorder {
+			r := httptest.NewRequest(method, prefix+path, strings.NewReader(body))
+			r.Host = c.host
+			r.Header.Set("Content-Type", "application/json")
+			r.Header.Set("Authorization", "Bearer "+o.cfg.Control.Secret)
+			if c.header != "" {
+				r.Header.Set(c.header, "198.51.100.7")
+			}
+			w := httptest.NewRecorder()
+			New(o.cfg).ServeHTTP(w, r)
+			return w
+		}
+		if named := strings.Contains(ask("GET", "/officers", "").Body.String(), `"lan"`); named != c.local {
+			t.Errorf("%s: officers are listed: %v", name, named)
+		}
+		if status := ask("POST", "/import/dossiers", `{"rows": []}`).Code; (status != 403) != c.local {
+			t.Errorf("%s: the command line's secret gives the status %d", name, status)
+		}
+	}
+}
