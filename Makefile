@@ -160,7 +160,7 @@ story: build bin/testsum ## the whole loop in a real browser
 # ---- beyond `make test-all`
 
 .PHONY: release-check
-CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members postgres image-test
+CHECKS_ONLY ?= installed packages-test desktop-test windows-test powercut fat updates members one-port postgres image-test
 release-check: ## run what needs root, qemu, Wine or a server (or only CHECKS_ONLY), and print a line for each
 	@$(WORKSHOP)/release-check.sh $(CHECKS_ONLY)
 
@@ -233,6 +233,10 @@ bench-members: ## saves a second at 1 and 3 members, beside etcd: 8 writers of S
 ROWS ?= 100000
 long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory
 	@sh $(WORKSHOP)/long-list.sh bin/vungxa $(ROWS)
+
+.PHONY: one-port
+one-port: build ## join, sync and move a province that has only port 443, with NAT, nginx and a proxy; OLDER is an older program
+	@$(WORKSHOP)/one-port.sh bin/vungxa $(OLDER)
 
 .PHONY: postgres
 postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, crashes, lag, and rows a second with ROWS (100000)

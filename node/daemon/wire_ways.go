@@ -70,7 +70,9 @@ func (d *Daemon) officeAddressesPart() part.Part {
 	if _, ok := d.pack.Collection(addresses.Collection); !ok { // This organisation never joins a province.
 		return part.Part{Name: "addresses"}
 	}
-	return addresses.Office{Engine: d.engine, Servers: d.router.InUse, Connected: d.routing.connected}.Part()
+	return addresses.Office{
+		Engine: d.engine, Servers: d.router.InUse, Reaches: d.router.Reaches, Connected: d.routing.connected,
+	}.Part()
 }
 
 func (d *Daemon) addressServer() *addresses.Server {

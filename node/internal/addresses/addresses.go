@@ -73,6 +73,8 @@ type Office struct {
 	// Servers returns the servers that this machine calls itself, each with the address at which it last got through,
 	// or "". A machine that syncs only with its office has none, and confirms nothing.
 	Servers func() (map[string]string, error)
+	// Reaches tries whether a server answers at one of some addresses.
+	Reaches func(ctx context.Context, server string, addresses []string) bool
 	// Connected wakes the loop when a server has been reached.
 	Connected <-chan struct{}
 }
@@ -90,24 +92,34 @@ func (o Office) Confirm(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	var changes []engine.Change
 	for server, inUse := range servers {
 		copies, err := copiesOf(o.Engine, server)
+		if err == nil && len(copies) > 0 {
+			err = o.confirm(ctx, copies[0], inUse)
+		}
 		if err != nil {
 			return err
 		}
-		if len(copies) == 0 {
-			continue
-		}
-		newest := copies[0]
-		news := []downlink.Value{announcements.Learned.Set(true)}
-		if slices.Contains(addressesIn(newest), inUse) {
-			news = append(news, announcements.Reached.Set(true))
-		}
-		news = slices.DeleteFunc(news, func(v downlink.Value) bool { return v.In(newest.Values) })
-		if len(news) > 0 {
-			changes = append(changes, announcements.Update(newest.ID, news...))
-		}
 	}
-	return announcements.Save(ctx, o.Engine, "", changes...)
+	return nil
+}
+
+// confirm tries new addresses once, because a connection to the old one may last until that is given up, which would be
+// too late for the province to hear that the new ones don't work.
+func (o Office) confirm(ctx context.Context, record engine.Placed, inUse string) error {
+	set := func(flag downlink.Flag) error {
+		if flag.Get(record.Values) {
+			return nil
+		}
+		return announcements.Save(ctx, o.Engine, "", announcements.Update(record.ID, flag.Set(true)))
+	}
+	if err := set(announcements.Learned); err != nil {
+		return err
+	}
+	isNew, addresses := !announcements.Learned.Get(record.Values), addressesIn(record)
+	server := announcements.Server.Get(record.Values)
+	if slices.Contains(addresses, inUse) || isNew && o.Reaches(ctx, server, addresses) {
+		return set(announcements.Reached)
+	}
+	return nil
 }

@@ -26,6 +26,8 @@ type fixture struct {
 	hub, box *enginetest.Node
 	joined   []places.Commune
 	inUse    string // where the box has last reached the server
+	answers  bool   // to the box's probe
+	probes   int
 	audited  []string
 }
 
@@ -52,7 +54,8 @@ func (f *fixture) announce(typed ...string) {
 func (f *fixture) confirm() {
 	f.t.Helper()
 	servers := func() (map[string]string, error) { return map[string]string{f.hub.ID.String(): f.inUse}, nil }
-	check(f.t, Office{Engine: f.box, Servers: servers}.Confirm(f.t.Context()))
+	reaches := func(context.Context, string, []string) bool { f.probes++; return f.answers }
+	check(f.t, Office{Engine: f.box, Servers: servers, Reaches: reaches}.Confirm(f.t.Context()))
 	f.Sync(f.hub, f.box)
 }
 
@@ -86,6 +89,11 @@ func TestProvinceSeesAnAnnouncementArriveAndBeUsed(t *testing.T) {
 	equal(t, "the logs after confirming again", must(f.box.Heads("c/"+baoLam)), before)
 	f.announce("other.example")
 	equal(t, "after the next move", f.states(), []string{Queued})
+	f.Sync(f.hub, f.box)
+	f.answers = true
+	f.confirm()
+	equal(t, "when the new address answers a probe", f.states(), []string{Reached})
+	equal(t, "probes for two announcements", f.probes, 2)
 }
 
 func TestOfficeKeepsTheLatestAnnouncementsEvenIfTheClockGoesBack(t *testing.T) {

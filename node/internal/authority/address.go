@@ -44,6 +44,11 @@ func (d *Desk) isTranslated(address string) bool {
 	return address != withPortOf(ports.HostOf(address), d.cfg.Self.Config.Sync)
 }
 
+// isWebOnly reports whether offices are told only of reverse proxies.
+func (d *Desk) isWebOnly() bool {
+	return !slices.ContainsFunc(d.publicAddresses(), func(address string) bool { return !ports.IsWeb(address) })
+}
+
 // host returns the first public address as a person would type it.
 func (d *Desk) host() string {
 	address := d.publicAddresses()[0]
@@ -99,6 +104,9 @@ func (d *Desk) SyncAddress() string {
 func (d *Desk) peers() []province.Peer {
 	self := d.cfg.Self
 	peer := province.Peer{Device: self.Claims.Device.String(), Address: d.SyncAddress()}
+	if d.isWebOnly() { // Its UDP port is probably closed, and an office would spend minutes on it after each outage.
+		return []province.Peer{peer}
+	}
 	peer.Thin = withPortOf(ports.HostOf(peer.Address), self.Config.Thin)
 	if peer.Thin != "" && d.isTranslated(peer.Address) {
 		peer.Thin = peer.Address

@@ -6,18 +6,18 @@ func TestLettersAndAnswersFollowThePublicAddresses(t *testing.T) {
 	s := newServer(t)
 	s.Self.Config.Sync, s.Self.Config.Thin, s.Self.Config.Join = ":8740", ":8740", ":8741"
 	for _, c := range []struct {
-		public       []string
-		letter, sync string
+		public             []string
+		letter, sync, thin string
 	}{
-		{[]string{"a.example:8740"}, "a.example", "a.example:8740"},
-		{[]string{"a.example:9000"}, "a.example:9001", "a.example:9000"},
-		{[]string{"https://a.example"}, "https://a.example", "a.example:8740"},
-		{[]string{"https://a.example:8443", "b.example:9000"}, "https://a.example:8443", "b.example:9000"},
+		{[]string{"a.example:8740"}, "a.example", "a.example:8740", "a.example:8740"},
+		{[]string{"a.example:9000"}, "a.example:9001", "a.example:9000", "a.example:9000"},
+		{[]string{"https://a.example"}, "https://a.example", "a.example:8740", ""},
+		{[]string{"https://a:8443", "b.example:9000"}, "https://a:8443", "b.example:9000", "b.example:9000"},
 	} {
 		must(t, s.Desk.own().Set(c.public))
 		must(t, s.Desk.SetHost(s.Desk.host())) // The page sends back what it has shown.
 		letter, peer := s.Desk.JoinAddress(), s.Desk.peers()[0]
-		if letter != c.letter || peer.Address != c.sync || peer.Thin != c.sync {
+		if letter != c.letter || peer.Address != c.sync || peer.Thin != c.thin {
 			t.Errorf("%v: the letter names %s, and the answer %+v", c.public, letter, peer)
 		}
 	}

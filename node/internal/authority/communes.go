@@ -24,8 +24,8 @@ func (d *Desk) Communes() (api.ProvinceCommunes, error) {
 	status := api.ProvinceCommunes{
 		Name: d.Province.Name, Address: d.host(), Key: "away", Ports: FirewallPorts(d.cfg.Self.Config),
 	}
-	if all := d.publicAddresses(); !slices.ContainsFunc(all, func(at string) bool { return !ports.IsWeb(at) }) {
-		status.Ports = []string{fmt.Sprint("tcp/", ports.Number(all[0]))}
+	if d.isWebOnly() {
+		status.Ports = []string{fmt.Sprint("tcp/", ports.Number(status.Address))}
 	}
 	drives := d.cfg.Drives()
 	if slices.ContainsFunc(keyFolders(d.cfg.Dir, "", drives), province.HasKey) {

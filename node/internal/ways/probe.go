@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"net"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -74,6 +75,18 @@ func (r *Router) Probe(ctx context.Context, way Way) (found Findings, err error)
 		err = fmt.Errorf("%w: %w", ErrHandshake, err)
 	}
 	return found, err
+}
+
+// Reaches reports whether a server answers at one of some addresses that are among its ways.
+func (r *Router) Reaches(ctx context.Context, server string, addresses []string) bool {
+	all, _ := r.List() // Without a list there is no way to try.
+	return slices.ContainsFunc(all, func(way Way) bool {
+		if way.Server != server || !slices.Contains(addresses, way.Address) {
+			return false
+		}
+		_, err := r.Probe(ctx, way)
+		return err == nil
+	})
 }
 
 func verify(chain []*x509.Certificate, host string) error {

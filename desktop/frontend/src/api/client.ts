@@ -21,6 +21,7 @@ import { signInCalls, stepCalls } from './signin'
 import { suggestionCalls } from './suggestions'
 import type {
   Comparison,
+  ConnectionChange,
   DeletedPage,
   EnterOrder,
   Expected,
@@ -41,6 +42,7 @@ import type {
   StickOrder,
   Today,
   Values,
+  Way,
   Whose,
 } from './types'
 import { submissionCalls } from './submissions'
@@ -189,6 +191,11 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
       run(client.POST('/api/v0/province/machines/revoke', { body })),
     ...programCalls(client, run),
     acts: () => run(client.GET('/api/v0/office/acts')),
+    connection: () => run(client.GET('/api/v0/node/connection')),
+    changeConnection: (body: ConnectionChange) => run(client.PATCH('/api/v0/node/connection', { body })),
+    probeWay: (body: Way) => run(client.POST('/api/v0/node/connection/probe', { body })),
+    serverAddresses: () => run(client.GET('/api/v0/province/addresses')),
+    announceAddresses: (addresses: string[]) => run(client.PUT('/api/v0/province/addresses', { body: { addresses } })),
     joining: () => run(client.GET('/api/v0/office/province')),
     join: (code: string) => run(client.POST('/api/v0/office/province', { body: { code } })),
     joinByStick: (path: string) => run(client.POST('/api/v0/office/province/stick', { body: { path } })),

@@ -1,6 +1,7 @@
 // English words of the page, key by key as in vi.ts.
 import { addMachineEn } from './addmachine'
 import { aiEn } from './ai'
+import { connectionEn } from './connection'
 import { copiesEn } from './copies'
 import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
@@ -399,6 +400,7 @@ export const en: typeof vi = {
   daily: dailyEn,
   limits: limitsEn,
   ...membersEn,
+  ...connectionEn,
   ...officesEn,
   ...watchEn,
   ...todayEn,

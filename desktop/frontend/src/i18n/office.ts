@@ -33,6 +33,9 @@ export const officeVi = {
     alarmsHint: 'Việc cần xử lý được báo qua thư điện tử hoặc webhook, mỗi việc một lần.',
     centre: 'Trung ương',
     centreHint: 'Kết nối tỉnh với trung ương, và xem dữ liệu gửi lên.',
+    addresses: 'Địa chỉ máy chủ',
+    addressesHint:
+      'Địa chỉ để kết nối tới máy chủ này. Khi chuyển máy chủ, hãy thông báo địa chỉ mới trước khi tắt địa chỉ cũ.',
     members: 'Các máy chủ của tỉnh',
     membersHint: 'Có ba máy chủ thì hỏng một máy các xã vẫn gửi được. Trang này có các bước xử lý khi mất máy chủ.',
     lost: 'Máy của các xã',
@@ -278,6 +281,8 @@ export const officeEn = {
     sitesHint: 'To find communes by region I to III, and to tell why several fall silent together.',
     submissions: 'Submissions',
     submissionsHint: 'The province sends the communes’ dossiers to the portal, each one once.',
+    addresses: 'Server address',
+    addressesHint: 'Where this server is reached. To move it, announce the new address before you give up the old one.',
     members: 'The province’s members',
     membersHint:
       'With three machines, one may fail and offices still send. Here are the steps for when members are lost.',

@@ -1,6 +1,7 @@
 // Vietnamese words of the page. en.ts holds the same keys; a test compares them.
 import { addMachineVi } from './addmachine'
 import { aiVi } from './ai'
+import { connectionVi } from './connection'
 import { copiesVi } from './copies'
 import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
@@ -388,6 +389,7 @@ export const vi = {
   daily: dailyVi,
   limits: limitsVi,
   ...membersVi,
+  ...connectionVi,
   ...officesVi,
   ...watchVi,
   ...todayVi,

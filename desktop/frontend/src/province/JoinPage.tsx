@@ -12,6 +12,7 @@ import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
+import { Connection } from './Connection'
 import css from './province.module.css'
 
 const lookMs = 3_000
@@ -85,6 +86,7 @@ export function Join({ children }: { children?: ReactNode }) {
             ) : (
               <Cannot />
             ))}
+          <Connection joined={state.province !== ''} />
         </>
       )}
       {children}

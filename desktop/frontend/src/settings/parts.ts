@@ -12,6 +12,7 @@ import { ErasurePage, ErasureState } from '../privacy/ErasurePage'
 import { ApiPage } from '../programs/ApiPage'
 import { TokensPage } from '../programs/TokensPage'
 import { KeysPage } from '../protection/KeysPage'
+import { AddressesPage, AddressesState } from '../province/AddressesPage'
 import { JoinPage } from '../province/JoinPage'
 import { LostPage } from '../province/LostPage'
 import { MembersPage } from '../province/MembersPage'
@@ -54,6 +55,7 @@ export const parts = {
   province: { Page: JoinPage, State: states.ProvinceState, at: ['commune'] },
   portal: { Page: OrderPage, State: states.PortalState, at: ['commune'] },
   suggestions: { Page: SwitchesPage, State: states.SuggestionsState, at: offices },
+  addresses: { Page: AddressesPage, State: AddressesState, at: ['province', 'centre'] },
   members: { Page: MembersPage, State: states.MembersState, at: ['province'] },
   centre: { Page: SendPage, State: states.CentreState, at: ['province'] },
   submissions: { Page: SubmissionsPage, State: states.SubmissionsState, at: ['province'] },
@@ -88,7 +90,18 @@ export const groups = {
   ],
   communes: ['rules', 'lost', 'sites', 'communeMergers', 'alarms'],
   safety: ['keys', 'signin', 'restricted', 'backup', 'acts', 'access', 'erasure', 'update'],
-  connections: ['machines', 'members', 'province', 'centre', 'portal', 'submissions', 'suggestions', 'tokens', 'api'],
+  connections: [
+    'machines',
+    'addresses',
+    'members',
+    'province',
+    'centre',
+    'portal',
+    'submissions',
+    'suggestions',
+    'tokens',
+    'api',
+  ],
 } as const
 
 /** Registers that are edited on one of the parts, and so have no row and no list of their own. */

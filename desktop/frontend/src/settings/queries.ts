@@ -28,7 +28,7 @@ type Listing =
   | 'tokens'
   | 'acts'
   | 'submissions'
-type ProvinceListing = 'provinceMembers' | 'provinceMachines' | 'alarms' | 'joining' | 'rules'
+type ProvinceListing = 'provinceMembers' | 'provinceMachines' | 'alarms' | 'joining' | 'serverAddresses' | 'rules'
 
 /** Reads one of the API's calls that take no arguments. Invalidating the key "office" reads it again. */
 export function useSetting<Call extends Listing | ProvinceListing>(call: Call, refetchInterval?: number) {

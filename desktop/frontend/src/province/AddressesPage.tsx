@@ -1,0 +1,117 @@
+// Where a server announces its addresses, and sees which communes have learned them.
+import { Textarea } from '@mantine/core'
+import { useState } from 'react'
+import { useApi, useWrite } from '../api/queries'
+import type { components } from '../api/schema'
+import { useAtCentre } from '../centre/level'
+import { showMoment } from '../format/time'
+import { useWords } from '../i18n'
+import { Part } from '../settings/Part'
+import { useSetting } from '../settings/queries'
+import { Chip } from '../ui/Chip'
+import { Form } from '../ui/Form'
+import { Note } from '../ui/Note'
+import { Card } from '../ui/Page'
+import { ProblemNote } from '../ui/ProblemNote'
+import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
+
+type Addresses = components['schemas']['ServerAddresses']
+type Learner = components['schemas']['AddressLearner']
+
+const lookMs = 5_000
+const states = ['queued', 'arrived', 'learned', 'reached']
+const hasLearned = ({ state }: Learner) => state === 'learned' || state === 'reached'
+
+export function AddressesPage() {
+  const { t } = useWords()
+  const atCentre = useAtCentre()
+  const status = useSetting('serverAddresses', lookMs)
+  return (
+    <Part title={t('settings.addresses')} hint={t(atCentre ? 'addresses.hintCentre' : 'settings.addressesHint')}>
+      {status.isError && <ProblemNote error={status.error} />}
+      {status.isPending && <Reading />}
+      {status.data !== undefined && <AddressForm status={status.data} />}
+      {status.data !== undefined && status.data.communes.length > 0 && <Learners status={status.data} />}
+    </Part>
+  )
+}
+
+/** The page's row in the index of the settings. */
+export function AddressesState() {
+  return useSetting('serverAddresses').data?.addresses[0]
+}
+
+function AddressForm({ status }: { status: Addresses }) {
+  const { t } = useWords()
+  const api = useApi()
+  const atCentre = useAtCentre()
+  const [typed, setTyped] = useState<string>()
+  const announce = useWrite([], api.announceAddresses, { onSuccess: () => setTyped(undefined) })
+  const text = typed ?? status.addresses.join('\n')
+  return (
+    <Card>
+      <Form
+        mutation={announce}
+        dirty={typed !== undefined}
+        submitLabel={atCentre ? undefined : t('addresses.announce')}
+        onSubmit={() => announce.mutate(text.split(/[\s,;]+/).filter((address) => address !== ''))}
+        actions={announce.isSuccess && typed === undefined && <span role="status">{t('connection.saved')}</span>}
+      >
+        {status.announced_ms === 0 && <Note tone="wait">{t('addresses.unset')}</Note>}
+        <Textarea
+          label={t('addresses.field')}
+          description={t('addresses.fieldHint')}
+          name="addresses"
+          rows={4}
+          spellCheck={false}
+          value={text}
+          onChange={(event) => setTyped(event.currentTarget.value)}
+        />
+        {!status.named && <Note tone="plain">{t('addresses.useName')}</Note>}
+      </Form>
+    </Card>
+  )
+}
+
+function Learners({ status: { communes, announced_ms } }: { status: Addresses }) {
+  const { t } = useWords()
+  const learned = communes.filter(hasLearned).length
+  const reached = communes.filter(({ state }) => state === 'reached').length
+  const columns: Column<Learner>[] = [
+    {
+      id: 'name',
+      header: t('addresses.commune'),
+      sortable: 'asc',
+      value: ({ name }) => name,
+      detail: ({ state }) => state === 'arrived' && t('addresses.older'),
+    },
+    {
+      id: 'state',
+      header: t('addresses.state'),
+      kind: 'badge',
+      sortable: 'asc',
+      value: ({ state }) => t(`addresses.states.${state}`),
+      sortValue: ({ state }) => states.indexOf(state),
+      cell: (row) => <Chip tone={hasLearned(row) ? 'ok' : 'wait'}>{t(`addresses.states.${row.state}`)}</Chip>,
+    },
+  ]
+  return (
+    <>
+      <Note
+        tone={learned < communes.length ? 'wait' : 'plain'}
+        title={t('addresses.since', { at: showMoment(announced_ms), learned, reached, all: communes.length })}
+      >
+        {learned < communes.length && t('addresses.behind')}
+      </Note>
+      <Table
+        exportable
+        label={t('addresses.communes')}
+        columns={columns}
+        rows={communes}
+        rowKey={({ code }) => code}
+        sort={{ column: 'state', desc: false }}
+      />
+    </>
+  )
+}
