@@ -71,6 +71,7 @@ service() {
   local tree=$stage/$1-$2
   mkdir -p "$tree/usr/bin"
   node linux "$2" "$tree/usr/bin/vungxa"
+  install -D -m 644 node/cmd/vungxa/completion/vungxa.bash "$tree/usr/share/bash-completion/completions/vungxa"
   install -D -m 644 $here/"$1"/vungxa.service "$tree/usr/lib/systemd/system/vungxa.service"
   [ "$1" != server ] || install -D -m 644 deploy/examples/nginx.conf "$tree/usr/share/vungxa/nginx.conf"
   deb "$1" "$2" "$tree" ./node/cmd/vungxa

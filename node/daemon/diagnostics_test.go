@@ -1,7 +1,6 @@
 package daemon_test
 
 import (
-	"errors"
 	"fmt"
 	"net/http"
 	"path/filepath"
@@ -11,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 )
 
@@ -27,13 +27,11 @@ func revokedWhileOff(t *testing.T) (province *daemon.Daemon, dir string) {
 		office := running(t, dir)
 		joinProvince(t, province, office)
 		device = office.ClaimsOf().Device.String()
-		eventually(t, "a clean diagnosis", func() error {
-			said := fmt.Sprint(signIn(t, office).ask("POST", "node/doctor", nil))
-			if !strings.Contains(said, "accepts this machine") || !strings.Contains(said, "The clock agrees") {
-				return errors.New(said)
-			}
-			return nil
-		})
+		wantTick(t, office, saveText(t, office, "một đơn"), engine.Province)
+		said := fmt.Sprint(signIn(t, office).ask("POST", "node/doctor", nil))
+		if !strings.Contains(said, "accepts this machine") || !strings.Contains(said, "The clock agrees") {
+			t.Errorf("the diagnosis of a healthy office: %s", said)
+		}
 	})
 	if _, err := province.Revoke(t.Context(), "Lò Thị Mẫu", api.RevokeOrder{Machine: device, Reason: "mất"}); err != nil {
 		t.Fatal(err)

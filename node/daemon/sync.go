@@ -73,7 +73,7 @@ func (d *Daemon) openReplica() error {
 }
 
 func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) replica.Config {
-	d.peerClocks = diagnostics.NewPeerClocks(d.cluster.WrapAsides(d.health), d.opts.Now)
+	d.peerClocks = diagnostics.NewPeerClocks(d.cluster.WrapAsides(d.health), func() { d.replica.Speak() }, d.opts.Now)
 	return replica.Config{
 		Root: d.self.Authority, Certificate: d.self.Certificate, Directory: d.self.Directory,
 		Scopes: d.self.Config.Scopes, Peers: peers,

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"net"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/addresses"
@@ -83,9 +82,7 @@ func (d *Daemon) networks() []diagnostics.Network {
 		Ways: func() ([]ways.Way, error) { return diagnostics.WaysOf(d.router, d.dir) },
 	}
 	if d.replica != nil {
-		own.Clocks = func(ctx context.Context) map[crdt.Device]time.Duration {
-			return d.peerClocks.Measure(ctx, d.replica.Speak)
-		}
+		own.Clocks = d.peerClocks.Measure
 	}
 	if uplink := d.routing.uplink.Load(); uplink != nil {
 		return append([]diagnostics.Network{own}, uplink.networks()...)

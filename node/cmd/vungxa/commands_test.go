@@ -2,6 +2,8 @@ package main
 
 import (
 	"bytes"
+	"context"
+	"errors"
 	"log/slog"
 	"os"
 	"path/filepath"
@@ -10,6 +12,8 @@ import (
 	"testing"
 
 	"github.com/alecthomas/kong"
+
+	"github.com/vungxa/vungxa/node/daemon"
 )
 
 func TestEveryCommandIsInAGroup(t *testing.T) {
@@ -48,10 +52,12 @@ func outputOf(t *testing.T, line string) string {
 
 func TestFirstHelpPageLeavesOutDevelopersCommands(t *testing.T) {
 	first, all := outputOf(t, "help"), outputOf(t, "help --all")
-	if !strings.Contains(first, "\n  backup ") || strings.Contains(first, "bench") || strings.Contains(first, "certify --") {
+	if !strings.Contains(first, "\n  backup ") || strings.Contains(first, "bench") ||
+		strings.Contains(first, "certify --") {
 		t.Errorf("the first page:\n%s", first)
 	}
-	if !strings.Contains(all, "For developers:") || !strings.Contains(all, "\n  bench ") || strings.Contains(all, "box-menu") {
+	if !strings.Contains(all, "For developers:") || !strings.Contains(all, "\n  bench ") ||
+		strings.Contains(all, "box-menu") {
 		t.Errorf("the page with all commands:\n%s", all)
 	}
 	if page := outputOf(t, "help province"); !strings.Contains(page, "Commands:\n  province new") {
@@ -122,6 +128,37 @@ func TestLogLevel(t *testing.T) {
 		if got := logLevelOf(mustParse(t, &console{}, c.line)); got != c.want {
 			t.Errorf("%q with %q: got %v, want %v", c.line, c.variable, got, c.want)
 		}
+	}
+}
+
+func TestStatusAndDoctorOnAStoppedNode(t *testing.T) {
+	dir := filepath.Join(t.TempDir(), "office")
+	run := func(line string) (string, error) {
+		var out bytes.Buffer
+		c := &console{out: &out, english: true, log: slog.New(slog.DiscardHandler)}
+		parsed := mustParse(t, c, line+" --dir "+dir)
+		parsed.BindTo(t.Context(), (*context.Context)(nil))
+		err := parsed.Run(c)
+		return out.String(), err
+	}
+	founding := daemon.Founding{Commune: "01290", Officer: "Lò Thị Mẫu", Password: "mật khẩu của Mẫu"}
+	if _, err := daemon.Found(t.Context(), dir, founding, options(&console{log: slog.Default()}, nil)); err != nil {
+		t.Fatal(err)
+	}
+	for line, want := range map[string]string{
+		"status": "Backup   none", "status --json": `"store_read":true`, "machines": "this machine", "officers": "lo-thi-mau",
+	} {
+		if got, err := run(line); err != nil || !strings.Contains(got, want) {
+			t.Errorf("%s: %v, and no %q in:\n%s", line, err, want, got)
+		}
+	}
+	if err := os.RemoveAll(filepath.Join(dir, "store")); err != nil {
+		t.Fatal(err)
+	}
+	got, err := run("doctor --json")
+	if !errors.Is(err, errTold) || !strings.Contains(got, `"id":"store","result":"failed"`) ||
+		!strings.Contains(got, `"office":"Xã Bảo Lâm"`) {
+		t.Errorf("doctor without a store: %v: %s", err, got)
 	}
 }
 

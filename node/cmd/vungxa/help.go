@@ -25,7 +25,7 @@ var commandGroups = []commandGroup{
 	{"office", node.Text{VI: "Cho người cài đặt văn phòng xã", EN: "For whoever sets up an office"}},
 	{"data", node.Text{VI: "Cho người quản lý dữ liệu", EN: "For whoever manages the data"}},
 	{"care", node.Text{VI: "Cho người trông coi máy", EN: "For whoever looks after a machine"}},
-	{"province", node.Text{VI: "Cho quản trị viên tỉnh và trung ương", EN: "For a province's or the centre's administrator"}},
+	{"province", node.Text{VI: "Cho quản trị viên tỉnh và trung ương", EN: "For a province and the centre"}},
 	{developerGroup, node.Text{VI: "Cho lập trình viên", EN: "For developers"}},
 }
 

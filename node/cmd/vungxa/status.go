@@ -172,14 +172,14 @@ func (c *console) printStatus(d diagnostics.Diagnosis) error {
 		row("Sao lưu\t%s", "Backup\t%s", c.whenOr(d.BackupMS, c.pick("chưa có", "none")))
 	}
 	switch {
-	case !d.StoreRead || d.IsServer():
+	case !d.StoreRead || d.IsServer() || d.Province == "" && len(d.Peers) == 0:
 	case d.OldestUnsentMS != 0:
-		row("Chưa tới tỉnh\t%d việc, từ %s", "Unsent\t%d saves, since %s", d.Unsent, c.when(d.OldestUnsentMS))
+		row("Chưa tới tỉnh\t%d việc, từ %s", "Unsent\t%d, since %s", d.Unsent, c.when(d.OldestUnsentMS))
 	default:
-		row("Chưa tới tỉnh\t%d việc", "Unsent\t%d saves", d.Unsent)
+		row("Chưa tới tỉnh\t%d việc", "Unsent\t%d", d.Unsent)
 	}
 	if d.Conflicts > 0 {
-		row("Cần chọn\t%d hồ sơ", "Conflicts\t%d records", d.Conflicts)
+		row("Cần chọn\t%d hồ sơ", "Conflicts\t%d", d.Conflicts)
 	}
 	c.write(table, "", "", nil)
 	shown := d.Peers
@@ -193,6 +193,9 @@ func (c *console) printStatus(d diagnostics.Diagnosis) error {
 	if connected := countConnected(d.Peers); len(shown) < len(d.Peers) {
 		row("%d trong %d máy đang kết nối. Xem tất cả: vungxa machines",
 			"%d of %d machines are connected. To list them: vungxa machines", connected, len(d.Peers))
+	} else if len(d.Peers) == 0 && d.IsServer() {
+		row("Xem các máy mà máy chủ này biết: vungxa machines",
+			"To list the machines that this server knows: vungxa machines")
 	} else if len(d.Peers) == 0 {
 		row("Chưa có kết nối với máy nào.", "It has no connection to any other machine.")
 	}

@@ -165,7 +165,7 @@ func (s *Service) Doctor(ctx context.Context) Diagnosis {
 	seen := s.survey(ctx)
 	d := s.facts() // after the survey, during which a connection may have come back
 	d.Checks = s.localChecks(ctx, &d)
-	d.add(s.checkWays(&d, seen.probes)...)
+	d.add(s.checkWays(&d, seen)...)
 	d.add(s.checkOwnNames(ctx)...)
 	d.add(s.checkListening()...)
 	d.add(s.checkClock(&d, seen)...)

@@ -128,13 +128,20 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 			func(s *situation) { s.unreachable(webport.ErrUnreachable, os.ErrDeadlineExceeded) },
 			"port:failed", "TCP port 8710 doesn't answer",
 		},
+		"filtered port, while the session still looks open": {
+			func(s *situation) { s.unreachable(webport.ErrUnreachable); s.peer.State = Connected }, "port:failed", "firewall",
+		},
 		"closed port": {
 			func(s *situation) { s.unreachable(webport.ErrUnreachable, syscall.ECONNREFUSED) },
 			"port:failed", "refuses connections",
 		},
-		"unknown name":              {func(s *situation) { s.unreachable(webport.ErrName) }, "dns:failed", "resolved"},
-		"a second way that is shut": {func(s *situation) { s.probes["old.example:1"] = webport.ErrUnreachable }, "", ""},
-		"refused":                   {func(s *situation) { s.unreachable(link.ErrRefused) }, "port:failed", "vungxa machines"},
+		"unknown name": {func(s *situation) { s.unreachable(webport.ErrName) }, "dns:failed", "resolved"},
+		"a second way that is shut": {
+			func(s *situation) { s.probes["old.example:1"] = webport.ErrUnreachable }, "", "",
+		},
+		"refused": {
+			func(s *situation) { s.unreachable(link.ErrRefused) }, "port:failed", "vungxa machines",
+		},
 		"revoked": {
 			func(s *situation) { s.unreachable(link.ErrRefused); s.revokedMS = 1 }, "certificate:failed", "vungxa rescue",
 		},
@@ -232,10 +239,7 @@ func (silentAsides) Close(bool)                      {}
 
 func TestPeerClocksAllowForDelayAndForOlderPrograms(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		here := NewPeerClocks(silentAsides{}, time.Now)
-		there := NewPeerClocks(silentAsides{}, func() time.Time { return time.Now().Add(time.Hour) })
-		ours, theirs := here.Talk(server), there.Talk(crdt.Device{9})
-		here.Talk(crdt.Device{2}) // It never answers.
+		var ours, theirs replica.Talk
 		carry := func(from, to replica.Talk) {
 			message, err := from.Next(false)
 			<-time.After(2 * time.Second)
@@ -243,10 +247,15 @@ func TestPeerClocksAllowForDelayAndForOlderPrograms(t *testing.T) {
 				t.Error(err)
 			}
 		}
+		here := NewPeerClocks(silentAsides{}, func() { go carry(ours, theirs) }, time.Now)
+		there := NewPeerClocks(silentAsides{}, func() { go carry(theirs, ours) },
+			func() time.Time { return time.Now().Add(time.Hour) })
+		ours, theirs = here.Talk(server), there.Talk(crdt.Device{9})
+		here.Talk(crdt.Device{2}) // It never answers.
 		if unasked, _ := ours.Next(true); unasked != nil {
 			t.Errorf("it sends %x unasked", unasked)
 		}
-		got := here.Measure(t.Context(), func() { go func() { carry(ours, theirs); carry(theirs, ours) }() })
+		got := here.Measure(t.Context())
 		if len(got) != 1 || got[server] != -time.Hour {
 			t.Errorf("got %v", got)
 		}

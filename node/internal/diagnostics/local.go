@@ -60,7 +60,8 @@ func (s *Service) checkCertificate(d *Diagnosis) (checks []HealthCheck) {
 			"Tỉnh đã cắt máy này lúc %s. Không gì lưu ở đây tới được máy khác nữa.",
 			"The province revoked this machine at %s. Nothing that is saved here reaches another one any more.",
 			moment(time.UnixMilli(d.RevokedMS))).advise(
-			"Hãy lấy việc chưa gửi ra bằng vungxa rescue, rồi nhờ quản trị viên thay máy. Khôi phục bản sao lưu không giúp được.",
+			"Hãy lấy việc chưa gửi ra bằng vungxa rescue, rồi nhờ quản trị viên thay máy. "+
+				"Khôi phục bản sao lưu không giúp được.",
 			"Take the unsent work out with vungxa rescue, and have the administrator replace the machine. "+
 				"Restoring a backup doesn't help.")}
 	}

@@ -72,15 +72,15 @@ func (s *Service) survey(ctx context.Context) (seen survey) {
 
 // checkWays has a line for each way. One that fails is no fault while another reaches the same peer, since an office
 // behind a strict firewall has such ways by design.
-func (s *Service) checkWays(d *Diagnosis, probes []*probe) (checks []HealthCheck) {
+func (s *Service) checkWays(d *Diagnosis, seen survey) (checks []HealthCheck) {
 	reached := map[string]bool{}
-	for _, p := range d.Peers {
-		reached[p.Device] = p.State == Connected
+	for _, reading := range seen.clocks { // A session can look open for minutes after the network has gone.
+		reached[reading.device] = true
 	}
-	for _, p := range probes {
+	for _, p := range seen.probes {
 		reached[p.Server] = reached[p.Server] || p.err == nil || errors.Is(p.err, link.ErrRefused)
 	}
-	for _, p := range probes {
+	for _, p := range seen.probes {
 		if p.Kind == ways.Thin { // It answers only a real session, whose state the connection's check has.
 			continue
 		}

@@ -29,15 +29,16 @@ type timeAside struct {
 // PeerClocks asks peers for their time within sync sessions, so it works on any carrier. It sends nothing unasked.
 type PeerClocks struct {
 	replica.Asides
-	now func() time.Time
+	speak func()
+	now   func() time.Time
 
 	mu       sync.Mutex // guards sessions, and their fields
 	sessions map[*clockSession]bool
 }
 
-// NewPeerClocks wraps the asides of a replica.
-func NewPeerClocks(inner replica.Asides, now func() time.Time) *PeerClocks {
-	return &PeerClocks{Asides: inner, now: now, sessions: map[*clockSession]bool{}}
+// NewPeerClocks wraps the asides of a replica. speak makes its sessions send what they have to say.
+func NewPeerClocks(inner replica.Asides, speak func(), now func() time.Time) *PeerClocks {
+	return &PeerClocks{Asides: inner, speak: speak, now: now, sessions: map[*clockSession]bool{}}
 }
 
 type clockSession struct {
@@ -59,9 +60,9 @@ func (c *PeerClocks) Talk(peer crdt.Device) replica.Talk {
 	return s
 }
 
-// Measure returns how far this machine's clock is ahead of each peer's that answers in time. speak makes the sessions
-// send what they have to say. Calls must not overlap.
-func (c *PeerClocks) Measure(ctx context.Context, speak func()) map[crdt.Device]time.Duration {
+// Measure returns how far this machine's clock is ahead of each peer's that answers in time.
+// Calls must not overlap.
+func (c *PeerClocks) Measure(ctx context.Context) map[crdt.Device]time.Duration {
 	answers := map[crdt.Device]chan time.Duration{}
 	c.mu.Lock()
 	for s := range c.sessions {
@@ -69,7 +70,7 @@ func (c *PeerClocks) Measure(ctx context.Context, speak func()) map[crdt.Device]
 		answers[s.peer] = s.answer
 	}
 	c.mu.Unlock()
-	speak()
+	c.speak()
 
 	ctx, cancel := context.WithTimeout(ctx, clockPatience)
 	defer cancel()
@@ -118,8 +119,12 @@ func (s *clockSession) due() *timeAside {
 // Heard implements replica.Talk.
 func (s *clockSession) Heard(message []byte) error {
 	var aside timeAside
-	if wire.Unmarshal(message, maxTimeAside, &aside) != nil || aside.Kind != kindTimeRequest && aside.Kind != kindTimeAnswer {
+	err := wire.Unmarshal(message, maxTimeAside, &aside)
+	if err != nil || aside.Kind != kindTimeRequest && aside.Kind != kindTimeAnswer {
 		return s.Talk.Heard(message)
+	}
+	if aside.Kind == kindTimeRequest {
+		defer s.clocks.speak() // An idle session would keep the answer until something else happens.
 	}
 	s.clocks.mu.Lock()
 	defer s.clocks.mu.Unlock()
