@@ -253,6 +253,10 @@ quietly at server server province address https://198.51.100.4
 await 'an office that stays connected tries a new address at once' has_state 01290 reached
 
 restore open direct
+mkdir upward # The province has the office's earlier receipt, so it has to hear first what the office now lacks.
+quietly at open direct bundle export --to upward
+quietly at server server bundle import --from upward
+quietly at open direct bundle import --from upward
 by_stick open direct
 syncs open direct 'an office that is restored to before the move learns the address again'
 

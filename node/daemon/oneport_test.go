@@ -1,0 +1,51 @@
+package daemon_test
+
+import (
+	"fmt"
+	"net/http/httptest"
+	"net/http/httputil"
+	"net/url"
+	"path/filepath"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/addresses"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/ways"
+)
+
+// `make one-port` does the same with real firewalls and proxies.
+func TestOfficeJoinsByWebSocketAndFollowsAnAnnouncement(t *testing.T) {
+	provinceDir, officeDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "office")
+	enginetest.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+		Province: "04", Officer: "Lò Thị Mẫu", Passphrase: passphrase, HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+	}, foundingOptions()))
+	enginetest.Must(daemon.Found(t.Context(), officeDir, founding(), foundingOptions()))
+	joinPort := &url.URL{Scheme: "http", Host: enginetest.Must(daemon.ReadConfig(provinceDir)).Join}
+	province, office := running(t, provinceDir), running(t, officeDir)
+	announceNewProxy := func() string {
+		front := httptest.NewTLSServer(httputil.NewSingleHostReverseProxy(joinPort))
+		t.Cleanup(front.Close)
+		enginetest.Must(province.Addresses(t.Context(), addresses.AddressRequest{Addresses: []string{front.URL}}))
+		return front.URL
+	}
+
+	first := announceNewProxy()
+	joinProvince(t, province, office)
+	eventually(t, "the office syncs by WebSocket", func() error {
+		now, err := office.Connection(t.Context(), ways.ConnectionChange{})
+		if err != nil || len(now.Ways) == 0 || now.Ways[0].Address != first || !now.Ways[0].Worked {
+			return fmt.Errorf("its ways are %+v, %v", now.Ways, err)
+		}
+		return nil
+	})
+
+	announceNewProxy()
+	eventually(t, "the office confirms the new address", func() error {
+		now, err := province.Addresses(t.Context(), addresses.AddressRequest{})
+		if err != nil || len(now.Communes) != 1 || now.Communes[0].State != addresses.Reached {
+			return fmt.Errorf("the communes are %+v, %v", now.Communes, err)
+		}
+		return nil
+	})
+}
