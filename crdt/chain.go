@@ -246,3 +246,14 @@ func (a *Authority) Hash() Hash {
 	}
 	return Hash{}
 }
+
+// Void returns the checkpoints that are held although they don't lead to the newest, and their hashes.
+func (a *Authority) Void() (all []*Checkpoint, hashes []Hash) {
+	if a == nil {
+		return nil, nil
+	}
+	for _, l := range a.void {
+		all, hashes = append(all, l.Checkpoint), append(hashes, l.hash)
+	}
+	return all, hashes
+}

@@ -54,6 +54,9 @@ type Sender struct {
 
 	mu   sync.Mutex // guards kept
 	kept *state     // nil until loaded
+
+	aloneMu sync.Mutex                    // guards alone, and is held while such an alarm is sent
+	alone   map[string]map[string]attempt // of RaiseAlone, by alarm and recipient
 }
 
 type state struct {
@@ -63,7 +66,9 @@ type state struct {
 }
 
 // New makes a Sender.
-func New(cfg Config) *Sender { return &Sender{cfg: cfg, changed: make(chan struct{}, 1)} }
+func New(cfg Config) *Sender {
+	return &Sender{cfg: cfg, changed: make(chan struct{}, 1), alone: map[string]map[string]attempt{}}
+}
 
 // Changed signals that the channels were set, so that open alarms can go out at once.
 func (s *Sender) Changed() <-chan struct{} { return s.changed }

@@ -25,6 +25,8 @@ type ProvinceMachine struct {
 	Office      string        `json:"office"`
 	LastHeardMS *int64        `json:"last_heard_ms"`
 	Cut         optional[cut] `json:"cut"`
+	Commune     string        `json:"commune,omitempty" doc:"The code of its commune."`
+	Main        bool          `json:"main,omitempty" doc:"Its office was founded on it, so it holds the office's key."`
 }
 
 // cut says how a machine was cut off.

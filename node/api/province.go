@@ -45,6 +45,8 @@ type ProvinceCommune struct {
 	JoinedMS *int64 `json:"joined_ms" doc:"When its office joined first."`
 	Machine  string `json:"machine" doc:"The name of the machine that came."`
 	Others   uint   `json:"others" doc:"How often somebody else came with the same code afterwards: it may have been copied."`
+	LastMS   *int64 `json:"last_ms,omitempty" doc:"When its office was last in touch, by any carrier."`
+	NoMain   bool   `json:"no_main,omitempty" doc:"Its main machine is revoked, and no other has taken its place."`
 }
 
 // InviteOrder says whom to invite.
@@ -70,6 +72,15 @@ type Certifying struct {
 	Certified int         `json:"certified" doc:"Offices that had waited."`
 	Answers   int         `json:"answers" doc:"Answers that were written on sticks, for the way back."`
 	Problems  list[label] `json:"problems" doc:"What sticks brought and can't be taken."`
+	Admitted  []Admitted  `json:"admitted,omitempty" doc:"The offices that were certified."`
+}
+
+// Admitted is an office that was certified.
+type Admitted struct {
+	Code    string `json:"code"`
+	Name    string `json:"name"`
+	Machine string `json:"machine" doc:"The name of the machine that asked."`
+	Again   bool   `json:"again,omitempty" doc:"The commune had joined before."`
 }
 
 // Told adds a problem.

@@ -71,6 +71,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.officeAddressesPart(),
 		d.firstSyncPart(),
 		d.blocks.Part(),
+		d.checkpoints.HandBackPart(),
 		d.numberingPart(),
 		d.mergersPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),

@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/part"
@@ -16,6 +17,7 @@ func (d *Daemon) makeDesk() (err error) {
 		Dir: d.dir, Self: d.self, Store: d.store, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints,
 		Writer: d.writer, Console: d.atConsole(), Drives: usbdrive.Mounted, Pack: d.Pack,
 		MemberInvitation: func(id [4]byte) *cluster.Invitation { return d.admin.Invitation(id) },
+		LastContacts:     func() map[crdt.Device]int64 { return d.health.LastContacts() },
 		AcceptTunnel:     d.acceptTunnel,
 		Now:              d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,
 	})
@@ -35,5 +37,6 @@ func (d *Daemon) revoker() *authority.Revoker {
 	return &authority.Revoker{
 		Self: d.self, Engine: d.engine, Cluster: d.cluster, Checkpoints: d.checkpoints, Signer: d.signer, Desk: d.desk,
 		Audit: d.acts(), Console: d.atConsole(), Replica: d.currentReplica, Health: d.currentHealth,
+		ReportLost: func(device string) error { return d.monitoring.ReportLost(device, true) },
 	}
 }

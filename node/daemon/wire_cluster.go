@@ -27,7 +27,7 @@ func (d *Daemon) currentHealth() *health.Keeper    { return d.health }
 // makeCluster constructs what every node with an engine needs to know its province's members and to obey them.
 func (d *Daemon) makeCluster() {
 	d.checkpoints = &checkpoints.Follower{Self: d.self, Engine: d.engine, Disconnect: d.disconnect, Closing: d.closing}
-	d.self.Directory.ObeyCuts(d.checkpoints.IsRevoked)
+	d.self.Directory.ObeyCuts(d.checkpoints.IsRefused)
 	d.self.Directory.ObeyNames(d.checkpoints.IsNamed)
 	d.cluster = cluster.New(cluster.Config{
 		Dir: d.dir, Program: d.opts.Program, Self: d.self, Store: d.store, Engine: d.engine,

@@ -103,6 +103,12 @@ func (d *Daemon) discoveryPart() part.Part {
 		Address: func() string { return d.host.Addr() },
 		Found:   func(key ed25519.PublicKey, address string) error { return d.replica.Nearby(key, address) },
 		Rand:    d.opts.Rand, Log: d.opts.Log,
+
+		Succession: discovery.Succession{
+			Self: d.self, Trust: d.cluster.Trust, Rand: d.opts.Rand,
+			OfficeCertificate: func() ([]byte, error) { return d.provinceJoiner().OfficeCertificate() },
+		},
+		OpenPort: d.inviter().OpenPort, Changed: d.engine.Changed,
 	})
 }
 

@@ -42,6 +42,7 @@ func (d *Daemon) revokedPart() part.Part {
 // Rescue sends the work that no other machine has, as the pieces of a ZIP archive.
 func (d *Daemon) Rescue(ctx context.Context, r rescue.Request, send func(any) error) (rescue.Result, error) {
 	source := rescue.Source{Pack: d.Pack(), Engine: d.engine, Attachments: d.attachments, Decrypt: d.vault.OpenFile}
+	source.Main = d.self.Claims.Role == identity.RoleBox
 	return source.Send(ctx, r, send)
 }
 

@@ -10,11 +10,12 @@ func (d *Daemon) newMonitoring() *monitoring.Service {
 	service := monitoring.New(monitoring.Config{
 		Device: d.self.Claims.Device, Directory: d.self.Directory, Engine: d.engine, Pack: d.Pack, Heartbeats: d.health,
 		Store: d.cluster.SharingEngine(), Connected: d.cluster.Connected,
-		RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames,
+		RevokedAtMS: d.checkpoints.RevokedAtMS, RoleNames: roleNames, MajorityLost: d.cluster.MajorityLost,
 		Communes: func() ([]province.Standing, error) { return d.desk.List() },
 		ClusterFacts: func(facts *watch.Facts) error {
 			silent, err := d.uplink.Outage()
 			facts.MembersOut, facts.CentreSilent = d.cluster.Unavailable(), silent != nil
+			facts.RestoredMS = d.cluster.RestoredAtMS()
 			return err
 		},
 		Now: d.opts.Now, Rand: d.opts.Rand, Log: d.opts.Log,

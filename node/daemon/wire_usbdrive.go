@@ -22,7 +22,7 @@ func OpenSticks(dir string, opts Options) (*Daemon, error) {
 func (d *Daemon) usbDrivePart() part.Part {
 	d.usb = usbdrive.New(usbdrive.Config{
 		Dir: d.dir, Self: d.self, Syncer: func() usbdrive.Syncer { return d.replica }, Deliveries: d.engine,
-		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.cluster.InGroup,
+		DeviceName: d.DeviceName, RoleNames: roleNames, IsMember: d.cluster.InGroup, Notices: d.revocation,
 		Excluded: func(c identity.Claims) bool {
 			return d.isLost(c) || d.cluster.NeedsNoDrive(c.Device)
 		},

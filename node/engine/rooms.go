@@ -98,6 +98,11 @@ func (e *Engine) Chain(g *identity.Group, scope crdt.Scope, after reconcile.Name
 	return e.decided.Chain(g, scope, after, most)
 }
 
+// VoidChain calls [decisions.Book.VoidChain].
+func (e *Engine) VoidChain(scope crdt.Scope, first crdt.Hash) (*identity.Chain, error) {
+	return e.decided.VoidChain(scope, first)
+}
+
 // Kinds of the local items about checkpoints.
 const (
 	KindGroup    = decisions.KindGroup

@@ -16,6 +16,7 @@ import (
 // Notices and goodbyes have no sentence, since somebody knows of them already.
 var sentences = map[string]node.Text{
 	needLost:    {VI: "một máy được báo mất và chưa bị cắt", EN: "a machine was reported lost and isn't cut off"},
+	needReplace: {VI: "máy chính đã bị cắt và chưa được thay", EN: "the main machine is revoked and not yet replaced"},
 	needVersion: {VI: "mất liên lạc ngay sau khi cập nhật phiên bản {name}", EN: "silent since the update to {name}"},
 	needSilent:  {VI: "mất liên lạc quá lâu, chưa rõ lý do", EN: "silent for too long, for no known reason"},
 	needMissing: {VI: "máy chính mất liên lạc, máy khác vẫn kết nối", EN: "the box is silent, while other machines are in touch"},

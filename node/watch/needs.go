@@ -13,12 +13,13 @@ import (
 // Kinds of needs beside a machine's own troubles.
 const (
 	needLost    = "lost"
+	needReplace = "replace"
 	needVersion = "version"
 	needSilent  = "silent"
 	needMissing = "missing"
 )
 
-var urgency = append([]fleet.Trouble{needLost, needVersion, needSilent, needMissing}, fleet.Order...)
+var urgency = append([]fleet.Trouble{needLost, needReplace, needVersion, needSilent, needMissing}, fleet.Order...)
 
 func (s *survey) findNeeds() {
 	alike, supplied := map[fleet.Reason]int{}, map[officestatus.Site][]*office{}
@@ -29,7 +30,12 @@ func (s *survey) findNeeds() {
 		}
 	}
 	for _, o := range s.offices {
-		if o.reason.Cause == fleet.CauseVersion {
+		if main := o.revokedMain(); main != nil {
+			o.Needs = append(o.Needs, officestatus.OfficeNeed{
+				Kind: needReplace, Device: main.Device.String(), Machine: main.Name,
+				SinceMS: main.CutMS, Value: o.Machines,
+			})
+		} else if o.reason.Cause == fleet.CauseVersion {
 			o.Needs = append(o.Needs, officestatus.OfficeNeed{Kind: needVersion, SinceMS: o.since().UnixMilli(), Value: alike[o.reason], Version: o.reason.Name})
 		} else if o.is(fleet.Silent) {
 			o.Needs = append(o.Needs, officestatus.OfficeNeed{Kind: needSilent, SinceMS: o.SinceMS, Value: heardAfter(supplied[o.supply()], o.since().AddDate(0, 0, 1))})
@@ -44,6 +50,21 @@ func (s *survey) findNeeds() {
 			return cmp.Compare(slices.Index(urgency, fleet.Trouble(a.Kind)), slices.Index(urgency, fleet.Trouble(b.Kind)))
 		})
 	}
+}
+
+// revokedMain returns the main machine that was revoked last, unless the office has another. Without one it can neither
+// reach the province nor add machines.
+func (o *office) revokedMain() (main *Machine) {
+	for i, m := range o.all {
+		switch {
+		case m.Role != "box":
+		case m.CutMS == 0:
+			return nil
+		case main == nil || m.CutMS > main.CutMS:
+			main = &o.all[i]
+		}
+	}
+	return main
 }
 
 // supply is what makes others the office's neighbours: its feeder, else its line.

@@ -127,6 +127,7 @@ func (w *Watch) Offices() (officestatus.ProvinceOffices, error) {
 		return officestatus.ProvinceOffices{}, err
 	}
 	out := officestatus.ProvinceOffices{NowMS: s.Now.UnixMilli(), Unsent: s.unsent(), Silences: s.silences(), Notices: s.Notices}
+	out.Needs = s.provinceNeeds()
 	for _, o := range s.offices {
 		out.Offices = append(out.Offices, o.Office)
 	}

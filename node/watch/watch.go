@@ -29,6 +29,7 @@ type Facts struct {
 
 	MembersOut   []string // the province's other members that don't serve, by name
 	CentreSilent bool     // the member that has sent to the centre is away or gone
+	RestoredMS   int64    // when this server was last restored from a backup; 0 if never
 }
 
 // Commune is one of the province's.
@@ -44,6 +45,7 @@ type Machine struct {
 	Device     crdt.Device
 	Name, Role string
 	Connected  bool
+	Direct     bool   // it has had a connection of its own, and not only USB drives or colleagues
 	CutMS      int64  // 0 unless it was cut off
 	Entries    uint64 // its saves that the province holds
 }

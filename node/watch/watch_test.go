@@ -110,7 +110,7 @@ var scenes = []struct {
 		p.pass(1)
 		p.shows("0 lost")
 		c.Machines[1].CutMS = p.Now.UnixMilli()
-		p.shows()
+		p.shows("0 replace")
 	}},
 	{"a clock in 1970", "clock", func(p *province) {
 		p.say(0, fleet.Beat{AtMin: 5, BackupDay: 1})

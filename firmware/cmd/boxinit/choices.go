@@ -176,8 +176,10 @@ func (b *box) restore() {
 }
 
 func (b *box) startRestored() {
-	b.say("Đã khôi phục. Đừng bật máy cũ nữa; nếu nó có thể ở tay người khác, hãy báo tỉnh.",
-		"Restored. Don't turn the old machine on again; if it may be in other hands, tell the province.")
+	b.say("Đã khôi phục. Đừng bật máy cũ nữa. "+
+		"Nếu máy cũ bị mất cắp hoặc đã bị tỉnh cắt, đừng dùng hộp này: hãy gọi tỉnh.",
+		"Restored. Don't turn the old machine on again. "+
+			"If it was stolen or revoked, don't use this box: call the province.")
 	b.startNode()
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 )
 
@@ -27,7 +28,7 @@ func (a auditCmd) Run(ctx context.Context, c *console) error {
 			return json.NewEncoder(c.out).Encode(n)
 		}
 		words := []string{time.UnixMilli(n.AtMS).In(vietnam).Format("2006-01-02 15:04"), c.text(n.Words)}
-		for _, more := range []string{n.About, n.Why, n.By, n.Where} {
+		for _, more := range []string{n.About, n.Why, c.who(n.By), n.Where} {
 			if more != "" {
 				words = append(words, more)
 			}
@@ -68,4 +69,12 @@ func (a auditCmd) Run(ctx context.Context, c *console) error {
 	}
 	c.say("%d việc, đúng như khi được ghi.", "%d acts, as they were written.", done.Acts)
 	return nil
+}
+
+// who names the author of an event. Logs know someone at an unprotected machine's command line only by her account.
+func (c *console) who(by string) string {
+	if account, ok := strings.CutPrefix(by, "console:"); ok {
+		return c.text(node.Text{VI: "dòng lệnh", EN: "command line"}) + " (" + account + ")"
+	}
+	return by
 }

@@ -58,7 +58,7 @@ func (a auditCmd) runAccess(ctx context.Context, c *console) error {
 
 func accessText(c *console, line accesslog.AccessLine) string {
 	words := []string{
-		time.UnixMilli(line.AtMS).In(vietnam).Format(time.DateTime), cmp.Or(line.Officer, "?"),
+		time.UnixMilli(line.AtMS).In(vietnam).Format(time.DateTime), cmp.Or(c.who(line.Officer), "?"),
 		c.text(node.Text(line.What)), c.text(node.Text(line.About)), line.Record, line.Operation,
 	}
 	if line.Restricted {

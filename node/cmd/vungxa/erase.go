@@ -108,7 +108,7 @@ func (c *console) erasurePlan(answer privacy.Answer) {
 func (c *console) erasureOverview(o privacy.ErasureOverview) {
 	for _, request := range o.Requests {
 		for _, r := range request.Records {
-			c.say("%s đề nghị xóa: %s", "%s asks to erase: %s", request.By, c.recordLine(r))
+			c.say("%s đề nghị xóa: %s", "%s asks to erase: %s", c.who(request.By), c.recordLine(r))
 		}
 	}
 	for _, r := range o.Expired {
@@ -119,7 +119,7 @@ func (c *console) erasureOverview(o privacy.ErasureOverview) {
 	}
 	for _, order := range o.Orders {
 		c.say("Lệnh %s, %s, %s, %d hồ sơ: %s", "Order %s, %s, %s, records: %d: %s",
-			order.Number, c.when(order.AtMS), order.By, order.Records, order.Reason)
+			order.Number, c.when(order.AtMS), c.who(order.By), order.Records, order.Reason)
 		for _, m := range order.Waiting {
 			c.say("  Chưa xác nhận: %s", "  Not confirmed by: %s", strings.TrimSpace(m.Name+" "+m.Program))
 		}

@@ -35,7 +35,8 @@ func (j joinCmd) Run(ctx context.Context, c *console) error {
 	if err != nil {
 		return err
 	}
-	state, err := j.order(ctx, c, daemon.JoinOrder{Code: j.Code, Stick: j.Stick, Yes: j.Yes, Proxy: proxy})
+	request := daemon.JoinOrder{Code: j.Code, Stick: j.Stick, Yes: j.Yes, Proxy: proxy, Refresh: true}
+	state, err := j.order(ctx, c, request)
 	if err == nil && state.Offer != "" && (j.Yes || !j.JSON && term.IsTerminal(int(os.Stdin.Fd()))) {
 		state, err = j.enter(ctx, c, state)
 	}

@@ -185,6 +185,7 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 			"{Xã} nào cũng đã tham gia hoặc còn thư mời dùng được. Muốn gửi mã mới cho {xã} nào, hãy nêu tên {xã} đó.",
 			"every {commune} has joined or has an invitation that still holds; to send one a new code, name it")
 	}
+	p.again = true
 	html, err := askProvince(ctx, c, p.atProvince, "province-letters", made.Communes, func(at api.Province) (string, error) { return at.Letters(made.Communes) })
 	if err != nil {
 		return err
@@ -220,9 +221,28 @@ func (p provinceList) Run(ctx context.Context, c *console) error {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(all) })
 	}
 	for _, s := range all.Communes {
-		c.say("%s  %-28s %s", "%s  %-28s %s", s.Code, s.Name, c.text(states[province.State(s.State)]))
+		c.say("%s  %-28s %s", "%s  %-28s %s", s.Code, s.Name, communeState(c, s))
 	}
 	return nil
+}
+
+// communeState says how far a commune has come, and how its office is now.
+func communeState(c *console, s api.ProvinceCommune) string {
+	words := []string{c.text(states[province.State(s.State)])}
+	add := func(vi, en, value string) { words = append(words, c.text(node.Text{VI: vi, EN: en})+value) }
+	if province.State(s.State) == province.Waits {
+		add("từ máy ", "from the machine ", s.Machine)
+	}
+	if s.NoMain {
+		add("máy chính đã bị cắt và chưa được thay", "its main machine is revoked and not yet replaced", "")
+	}
+	switch {
+	case s.LastMS != nil:
+		add("liên lạc lần cuối ", "last in touch ", c.when(*s.LastMS))
+	case s.JoinedMS != nil:
+		add("chưa liên lạc lần nào", "not in touch yet", "")
+	}
+	return strings.Join(words, "; ")
 }
 
 // firstOf is an error, or what comes of going on without one.
@@ -253,6 +273,14 @@ func (p provinceCertify) Run(ctx context.Context, c *console) error {
 	}
 	c.say("Đã chứng nhận %d {văn phòng}; đã ghi %d câu trả lời lên USB.",
 		"{Offices} certified: %d; answers written on sticks: %d.", done.Certified, done.Answers)
+	for _, office := range done.Admitted {
+		if office.Again {
+			c.say("  %s  %s, từ máy %q (tham gia lại)", "  %s  %s, from the machine %q (joins again)",
+				office.Code, office.Name, office.Machine)
+		} else {
+			c.say("  %s  %s, từ máy %q", "  %s  %s, from the machine %q", office.Code, office.Name, office.Machine)
+		}
+	}
 	for _, problem := range done.Problems {
 		c.say("Không nhận được: %s", "Not taken: %s", c.text(problem.Text()))
 	}

@@ -13,6 +13,7 @@ import (
 type rescueCmd struct {
 	Dir        string `required:"" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
 	Restricted bool   `help:"Include restricted records, such as denunciations." vi:"Lấy cả các hồ sơ hạn chế người xem, như đơn tố cáo."`
+	All        bool   `help:"Take all records, to move them into a newly founded office that has no province." vi:"Lấy mọi hồ sơ, để chuyển sang văn phòng mới lập khi không có tỉnh."`
 	unlock
 	File string `arg:"" type:"path" help:"A new ZIP file. It is not encrypted." vi:"Một tệp ZIP mới. Tệp không được mã hóa."`
 }
@@ -44,7 +45,7 @@ func (r rescueCmd) Run(ctx context.Context, c *console) error {
 }
 
 func (r rescueCmd) write(ctx context.Context, c *console, file io.Writer) (rescue.Result, error) {
-	request := rescue.Request{English: c.english, Restricted: r.Restricted}
+	request := rescue.Request{English: c.english, Restricted: r.Restricted, All: r.All}
 	take := func(p exports.Piece) error {
 		_, err := file.Write(p.Data)
 		return err

@@ -28,6 +28,7 @@ type restoreCmd struct {
 	Keys        string `type:"existingdir" placeholder:"DIR" help:"Instead of a recovery key: a directory with a kept copy of the old node's key file." vi:"Thay cho khóa khôi phục: thư mục có bản cất giữ của tệp khóa (keys) của nút cũ."`
 	Authority   string `placeholder:"HEX" help:"Restore only if the node's certificate was issued under this public key (authority in the old node.json)." vi:"Khóa công khai của cơ quan cấp chứng thư cho nút; hãy đối chiếu nếu có thể."`
 	NewPassword bool   `help:"Let a new password open the new store; without it, the key lies beside the disk." vi:"Đặt mật khẩu mới để mở kho mới; không có thì khóa nằm cạnh đĩa."`
+	ForRescue   bool   `help:"Restore only so that vungxa rescue can take work out. Nobody can sign in on this copy." vi:"Chỉ khôi phục để lệnh vungxa rescue lấy việc ra. Không ai đăng nhập được ở bản này."`
 	JSON        bool   `help:"Print one JSON object." vi:"In một đối tượng JSON."`
 	unlock
 }
@@ -62,6 +63,9 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 	if err == nil {
 		err = addSlots(r.Dir, order.Secret, more)
 	}
+	if err == nil {
+		err = r.checkIdentity(ctx, c, order.Secret)
+	}
 	if err != nil {
 		return err
 	}
@@ -72,6 +76,11 @@ func (r restoreCmd) Run(ctx context.Context, c *console) error {
 		"Restored %q to %s from backup %d, of %s: %d pieces of data, %s.",
 		done.Name, done.Dir, done.Number, c.when(done.MadeMS), done.Items, c.bytes(done.Bytes))
 	c.say("Khóa cơ quan cấp: %s", "Authority: %s", done.Authority)
+	if r.ForRescue {
+		c.say("Lấy những việc chưa gửi: vungxa rescue viec.zip --dir %s",
+			"Take the unsent work out: vungxa rescue work.zip --dir %s", shell.Quote(done.Dir))
+		return nil
+	}
 	adviseAfterRestore(c, done.Dir)
 	if !r.NewPassword && !protected {
 		c.say("%s Thêm mật khẩu: vungxa keys add password --dir %s", "%s Add a password: vungxa keys add password --dir %s", c.text(keyring.ClassNone.Says()), shell.Quote(done.Dir))
@@ -89,15 +98,18 @@ func adviseAfterRestore(c *console, dir string) {
 			"From now on, back up into a new directory, with a new recovery key.")
 	}
 	if serverIn(dir) != "" {
-		c.say("Máy chủ này phải dùng địa chỉ cũ. Hãy làm lại các lần cắt máy và các thư mời có sau bản sao lưu.",
-			"This server needs the old address. Repeat the revocations and invitations that you made after the backup.")
+		c.say("Máy chủ này phải dùng địa chỉ cũ. Các lệnh cắt máy sau bản sao lưu tự về khi từng xã kết nối lại; "+
+			"trang Các xã liệt kê những xã chưa về. "+
+			"Hãy mời lại những xã đã tham gia hoặc thay máy chính sau bản sao lưu.",
+			"This server needs the old address. Revocations since the backup come back as each office syncs, and the "+
+				"page Communes lists the offices that haven't. Invite again those that have joined or replaced "+
+				"their main machine since the backup.")
 		return
 	}
-	c.say("Nếu máy cũ bị mất cắp, hãy chờ máy này gửi hết dữ liệu lên tỉnh, rồi đề nghị tỉnh cắt máy cũ và gửi mã mới. "+
-		"Máy này cũng sẽ bị cắt, nên sau đó hãy lập lại văn phòng trong thư mục khác (vungxa new) và kết nối với tỉnh bằng mã mới.",
-		"If the old machine was stolen, let this one send its saves, and then ask the province to revoke the old one "+
-			"and to send a new code. That revokes this copy too, so found the office again in another directory "+
-			"(vungxa new) and join with the new code.")
+	c.say("Đừng nhờ tỉnh cắt máy cũ: máy này sẽ bị cắt theo. Nếu máy cũ bị mất cắp thì đừng dùng máy này; "+
+		"hãy làm theo Cài đặt › Các máy › Thay máy.",
+		"Don't have the province revoke the old machine, because that revokes this one too. If the old one was "+
+			"stolen, don't use this one, and follow Settings › Machines › Replace instead.")
 }
 
 // noRoom is a disk that doesn't hold what is to be restored.

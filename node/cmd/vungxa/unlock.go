@@ -24,6 +24,8 @@ type unlock struct {
 	KeyFile       string `type:"path" placeholder:"FILE" help:"The key file that opens the store, on a token or a stick." vi:"Tệp khóa mở kho, trên thiết bị giữ khóa hoặc USB."`
 	KeyEnv        string `placeholder:"NAME" default:"VUNGXA_KEY" help:"The variable that holds the key; where it is not set, the systemd credential vungxa-key." vi:"Biến môi trường giữ khóa; không có thì systemd credential vungxa-key."`
 	PasswordStdin bool   `help:"Read passwords from standard input, one a line, in the order in which they are asked for." vi:"Đọc mật khẩu từ đầu vào, mỗi dòng một mật khẩu, theo thứ tự được hỏi."`
+
+	again bool // this command has opened the store before, so its password is known
 }
 
 // credential is the name of systemd's credential (LoadCredential=).
@@ -72,7 +74,10 @@ func (u unlock) secrets(ask *asker, dir string) (secrets []keyring.Secret, err e
 	if p.Has(keyring.Sheet) {
 		vi, en = "Mật khẩu của bạn, hoặc mã khôi phục: ", "Your password, or the recovery code: "
 	}
-	line, err := ask.line(vi, en)
+	line := ask.console.typedPassword
+	if !u.again || line == "" {
+		line, err = ask.line(vi, en)
+	}
 	if errors.Is(err, errNobody) {
 		return secrets, nil // the key file's own sentence says what to do
 	}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
@@ -13,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/provincejoin"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // Communes reports how far each commune has come in joining.
@@ -37,10 +39,55 @@ func (d *Desk) Communes() (api.ProvinceCommunes, error) {
 	for _, drive := range drives {
 		status.Requests += len(provincejoin.RequestsOn(drive.Path))
 	}
+	offices := d.officeStates()
 	for _, standing := range all {
-		status.Communes = append(status.Communes, describeCommune(standing))
+		commune, office := describeCommune(standing), offices[standing.Code]
+		if commune.NoMain = office.mainRevoked && !office.mainWorks; office.lastMS != 0 {
+			commune.LastMS = &office.lastMS
+		}
+		status.Communes = append(status.Communes, commune)
 	}
 	return status, nil
+}
+
+// officeState is what an office's machines add up to.
+type officeState struct {
+	lastMS                 int64
+	mainWorks, mainRevoked bool
+}
+
+// officeStates returns the state of each office that has machines, by its commune's code.
+func (d *Desk) officeStates() map[string]officeState {
+	var contacts map[crdt.Device]int64
+	if d.cfg.LastContacts != nil {
+		contacts = d.cfg.LastContacts()
+	}
+	states := map[string]officeState{}
+	for _, machine := range d.cfg.Self.Directory.All() {
+		code := communeOf(machine)
+		state := states[code]
+		state.lastMS = max(state.lastMS, contacts[machine.Device])
+		if machine.Role == identity.RoleBox {
+			revoked := d.cfg.Checkpoints.RevokedAtMS(machine) != 0
+			state.mainRevoked, state.mainWorks = state.mainRevoked || revoked, state.mainWorks || !revoked
+		}
+		states[code] = state
+	}
+	return states
+}
+
+// admittedSince returns the offices that were certified after a listing was made.
+func (d *Desk) admittedSince(before []province.Standing) (admitted []api.Admitted, err error) {
+	after, err := d.List()
+	for i, now := range after {
+		if was := before[i]; now.State == province.Joined && was.State != province.Joined {
+			if used := now.Newest.Used; used != nil {
+				admitted = append(admitted,
+					api.Admitted{Code: now.Code, Name: now.Name, Machine: used.Machine, Again: was.JoinedMS != 0})
+			}
+		}
+	}
+	return admitted, err
 }
 
 func describeCommune(s province.Standing) api.ProvinceCommune {
@@ -121,13 +168,13 @@ func (d *Desk) openInvitations(communes []string) (open []*province.Invitation, 
 // Certify takes in the requests on USB drives. With the passphrase, it also certifies all offices that wait, and writes
 // their answers to the drives.
 func (d *Desk) Certify(request api.CertifyOrder) (result api.Certifying, err error) {
-	before, err := d.Joined()
+	before, err := d.List()
 	if err != nil {
 		return result, err
 	}
 	defer func() { // While the key is still unsealed from an earlier call, answering a request certifies too.
-		after, countErr := d.Joined()
-		result.Certified, err = after-before, errors.Join(err, countErr)
+		admitted, listErr := d.admittedSince(before)
+		result.Admitted, result.Certified, err = admitted, len(admitted), errors.Join(err, listErr)
 	}()
 	drives := d.cfg.Drives()
 	if request.Stick != "" {

@@ -11,6 +11,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/oserr"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
@@ -64,6 +65,8 @@ type DeskConfig struct {
 	Writer      *Writer
 	Console     string                  // the audit log's name for whoever uses the command line
 	Drives      func() []api.StickPlace // returns the USB drives that are plugged in
+	// LastContacts, unless nil, returns when each machine was last in touch, in milliseconds.
+	LastContacts func() map[crdt.Device]int64
 	// MemberInvitation returns the invitation for a new member that has an ID, or nil.
 	MemberInvitation func(id [4]byte) *cluster.Invitation
 	// AcceptTunnel takes an office that comes to sync by WebSocket.

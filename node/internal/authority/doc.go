@@ -5,7 +5,8 @@
 //   - A [Signer] makes checkpoints, which say how far the province holds each log and which devices it has revoked. In
 //     a cluster, a majority of the members signs each one. Package checkpoints obeys them, on every node.
 //   - A [Revoker] has the Signer revoke a lost machine, and tracks which other machines have heard of it. It
-//     also revokes the machines that an office had blocked before it joined.
+//     also revokes the machines that an office had blocked before it joined, and repeats the revocations that a
+//     restored province has forgotten.
 //   - A [Writer] commits the province's saves for its communes, such as questions and rules.
 //
 // The province's key is sealed by a passphrase, and is unsealed only when an administrator types that. Checkpoints

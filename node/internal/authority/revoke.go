@@ -34,6 +34,8 @@ type Revoker struct {
 	Desk        *Desk
 	Audit       *acts.Log
 	Console     string // the audit log's name for whoever uses the command line
+	// ReportLost puts a machine among the things that need attention.
+	ReportLost func(device string) error
 
 	// These are opened after the Revoker is constructed.
 	Replica func() *replica.Replica
@@ -49,7 +51,7 @@ func (r *Revoker) Part() part.Part {
 		Name:  "revocation",
 		API:   func(cfg *api.Config) { cfg.Cutting = r },
 		Jobs:  []part.Job{part.NewJob(jobRevoke, revoke)},
-		Loops: []loop.Loop{r.blocksLoop()},
+		Loops: []loop.Loop{r.blocksLoop(), r.forgottenLoop()},
 	}
 }
 
@@ -125,6 +127,10 @@ func (r *Revoker) findMachine(text string) (none identity.Claims, err error) {
 			found = append(found, c)
 		}
 	}
+	isRevoked := func(c identity.Claims) bool { return r.Checkpoints.IsRevoked(c.Device) }
+	if working := slices.DeleteFunc(slices.Clone(found), isRevoked); len(working) > 0 {
+		found = working // A replacement often has the name of the machine before it.
+	}
 	switch {
 	case len(found) == 0:
 		return none, level.Errorf(node.NotFound, "{Tỉnh} không có máy nào của {xã} mang tên hoặc mã %q.",
@@ -145,15 +151,27 @@ func (r *Revoker) findMachine(text string) (none identity.Claims, err error) {
 
 func fullName(c identity.Claims) string { return c.Name + ", " + c.Issuer }
 
+// communeOf returns the code of a machine's commune, or "" if it belongs to none.
+func communeOf(c identity.Claims) string {
+	for _, scope := range c.Scopes {
+		if code, ok := strings.CutPrefix(string(scope), "c/"); ok && c.Role != identity.RoleHub {
+			return code
+		}
+	}
+	return ""
+}
+
 // Machines lists the offices' machines. For a revoked one, it says which others of its office know that.
 func (r *Revoker) Machines() (machines []api.ProvinceMachine, err error) {
 	devices, err := r.Engine.Devices()
 	if err != nil {
 		return nil, err
 	}
-	lastHeard := map[crdt.Device]*int64{}
+	lastHeard := r.Health().LastContacts() // These include contacts by USB drive and through other machines.
 	for _, d := range devices {
-		lastHeard[d.Device] = d.LastHeardMS
+		if d.LastHeardMS != nil {
+			lastHeard[d.Device] = max(lastHeard[d.Device], *d.LastHeardMS)
+		}
 	}
 	events, err := r.Audit.List()
 	if err != nil {
@@ -164,7 +182,11 @@ func (r *Revoker) Machines() (machines []api.ProvinceMachine, err error) {
 			continue
 		}
 		machine := api.ProvinceMachine{
-			Device: c.Device.String(), Name: c.Name, Office: c.Issuer, LastHeardMS: lastHeard[c.Device],
+			Device: c.Device.String(), Name: c.Name, Office: c.Issuer,
+			Commune: communeOf(c), Main: c.Role == identity.RoleBox,
+		}
+		if atMS := lastHeard[c.Device]; atMS != 0 {
+			machine.LastHeardMS = &atMS
 		}
 		if r.Checkpoints.IsRevoked(c.Device) {
 			heard, waiting, err := r.whoHasHeard(c)
@@ -172,7 +194,7 @@ func (r *Revoker) Machines() (machines []api.ProvinceMachine, err error) {
 				return nil, err
 			}
 			event := checkpoints.RevocationEvent(events, c.Device)
-			machine.CutOff(event.AtMS, event.By, event.Why, heard, waiting)
+			machine.CutOff(r.Checkpoints.RevokedAtMS(c), event.By, event.Why, heard, waiting)
 		}
 		machines = append(machines, machine)
 	}

@@ -136,6 +136,15 @@ func (s *Signer) groupFor(scope crdt.Scope) (group identity.Group, signs bool) {
 // Sign makes a checkpoint that says how far this server holds a scope's logs, and revokes the given devices from there
 // on. It makes none if there is nothing new to say. The checkpoint's floor is empty, so every node keeps every entry.
 func (s *Signer) Sign(ctx context.Context, scope crdt.Scope, revoke ...crdt.Device) error {
+	return s.sign(ctx, scope, revoke, nil)
+}
+
+// Repeat makes a checkpoint with revocations that were signed before, in a checkpoint that is now void.
+func (s *Signer) Repeat(ctx context.Context, scope crdt.Scope, cuts []crdt.Cut) error {
+	return s.sign(ctx, scope, nil, cuts)
+}
+
+func (s *Signer) sign(ctx context.Context, scope crdt.Scope, revoke []crdt.Device, repeat []crdt.Cut) error {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	group, signs := s.groupFor(scope)
@@ -155,6 +164,10 @@ func (s *Signer) Sign(ctx context.Context, scope crdt.Scope, revoke ...crdt.Devi
 	raft := s.cfg.Raft()
 	checkpoint := nextCheckpoint(signed, heads, crdt.Cite{Epoch: raft.Epoch(), Index: raft.Index()}, s.cfg.Now())
 	checkpoint.Scope, checkpoint.Cuts = scope, revocations(revoke, heads, signed.Epoch+1)
+	for _, cut := range repeat {
+		cut.Epoch = signed.Epoch + 1
+		checkpoint.Cuts = append(checkpoint.Cuts, cut)
+	}
 	empty := len(checkpoint.Heads)+len(checkpoint.Cuts) == 0
 	if empty && signed.Newest != (crdt.Cite{}) && !s.SignedByFormerGroup(scope) {
 		return nil

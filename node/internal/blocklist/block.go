@@ -82,11 +82,9 @@ func (l *List) obstacle() error {
 	if l.cfg.Self.Keys.Office == nil {
 		return node.Errorf(node.Conflict,
 			"Chỉ máy chính, nơi giữ khóa của văn phòng, mới chặn được máy khác: hãy mở trang của máy đó. "+
-				"Nếu chính nó bị mất thì văn phòng không tự chặn được: hãy khôi phục nó từ bản sao lưu, "+
-				"kết nối với tỉnh và nhờ tỉnh cắt.",
+				"Nếu chính nó bị mất thì văn phòng không tự chặn được: hãy bấm Thay máy ở dòng của máy chính.",
 			"Only the main machine, which holds the office's key, can block another: open its page. "+
-				"If it is the lost one, the office can't block it: restore it from a backup, join the province, "+
-				"and ask the province to revoke it.")
+				"If it is the lost one, the office can't block it: press Replace in the main machine's row.")
 	}
 	return nil
 }

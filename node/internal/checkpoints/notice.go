@@ -208,6 +208,14 @@ func (n *Notices) accept(encoded []byte) error {
 	if i < 0 || !self.Claims.Covers(all[i].Scope) {
 		return errors.New("the notice of revocation is not about this machine")
 	}
-	n.setRevoked(all[i].TimeMS)
-	return n.follower.Engine.StoreLocal(kindRevoked, "own", strconv.AppendInt(nil, all[i].TimeMS, 10))
+	return n.Retire(all[i].TimeMS)
 }
+
+// Retire treats this machine as revoked from now on, also after a restart.
+func (n *Notices) Retire(atMS int64) error {
+	n.setRevoked(atMS)
+	return n.follower.Engine.StoreLocal(kindRevoked, "own", strconv.AppendInt(nil, atMS, 10))
+}
+
+// Err returns [ErrRevoked] once this machine knows of its revocation, and nil before.
+func (n *Notices) Err() error { return context.Cause(n.revoked) }

@@ -15,7 +15,7 @@ func (a *Admin) Members(ctx context.Context) (api.ProvinceMembers, error) {
 	reports := c.poll(ctx)
 	roster, _ := c.known()
 	status := api.ProvinceMembers{Dir: c.cfg.Dir}
-	voters, able := 0, 0
+	voters, able := c.countVoters(reports)
 	for _, peer := range append([]Peer{{Claims: c.self.Claims, address: a.cfg.Desk.SyncAddress()}}, c.Others()...) {
 		device := peer.Device.String()
 		entry, listed := roster.Find(device)
@@ -31,12 +31,6 @@ func (a *Admin) Members(ctx context.Context) (api.ProvinceMembers, error) {
 			member.Program, member.Index, member.Lines = report.Program, report.Index, len(report.Lines)
 		}
 		status.Members = append(status.Members, member)
-		if entry.Change != members.Joins {
-			voters++
-			if report.Able() {
-				able++
-			}
-		}
 	}
 	status.Spare = max(0, able-voters/2-1)
 	status.State = c.clusterState(status.Members, voters, able)
@@ -48,6 +42,39 @@ func (a *Admin) Members(ctx context.Context) (api.ProvinceMembers, error) {
 		status.Centre = api.Trouble(&node.Error{Message: *problem})
 	}
 	return status, err
+}
+
+// countVoters returns how many members vote, and how many of those count for a majority by their reports.
+func (c *Cluster) countVoters(reports map[string]*members.Report) (voters, able int) {
+	roster, _ := c.known()
+	for _, peer := range append([]Peer{{Claims: c.self.Claims}}, c.Others()...) {
+		if entry, _ := roster.Find(peer.Device.String()); entry.Change != members.Joins {
+			voters++
+			if reports[peer.Device.String()].Able() {
+				able++
+			}
+		}
+	}
+	return voters, able
+}
+
+// MajorityLost reports whether this member couldn't reach most of the members at the latest poll.
+func (c *Cluster) MajorityLost() bool {
+	reports := c.Reports()
+	if reports == nil || !c.Clustered() || c.removed() {
+		return false
+	}
+	voters, able := c.countVoters(reports)
+	return able <= voters/2
+}
+
+// RestoredAtMS returns when the province was last restored from a backup or recovered, or zero if it never was.
+func (c *Cluster) RestoredAtMS() int64 {
+	const earliest = 1_000_000_000 // Such an epoch is the time in seconds. A new province has a small one.
+	if raft := c.cfg.Raft(); raft != nil && raft.Epoch() >= earliest {
+		return int64(raft.Epoch()) * 1000
+	}
+	return 0
 }
 
 // stateLost is the state of a cluster whose majority can't be reached.

@@ -52,6 +52,8 @@ type Config struct {
 	RoleNames   map[identity.Role]string
 	// ClusterFacts adds what is known of the other members and of the uplink to the centre.
 	ClusterFacts func(*watch.Facts) error
+	// MajorityLost reports whether this member can't reach most of the province's members.
+	MajorityLost func() bool
 	Now          func() time.Time
 	Rand         io.Reader
 	Log          *slog.Logger
@@ -76,10 +78,11 @@ func New(cfg Config) *Service {
 
 // Part returns what monitoring adds to a server.
 func (s *Service) Part() part.Part {
+	self, _ := s.cfg.Directory.ByDevice(s.cfg.Device)
 	return part.Part{
 		Name:  "monitoring",
 		API:   func(cfg *api.Config) { cfg.Offices, cfg.Watch, cfg.Alarms = s, s.Watch, s.Alarms },
-		Loops: []loop.Loop{s.Loop()},
+		Loops: []loop.Loop{s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost)},
 		Items: []part.Item{
 			{Kind: KindWatch, Apply: func(_ hub.Item, store func() error) error {
 				defer s.notesChanged.Store(true)
@@ -122,9 +125,9 @@ func (s *Service) machinesByCommune(heard map[crdt.Device]fleet.Machine) (map[st
 	if err != nil {
 		return nil, err
 	}
-	entries := map[crdt.Device]uint64{}
+	entries, direct := map[crdt.Device]uint64{}, map[crdt.Device]bool{}
 	for _, d := range devices {
-		entries[d.Device] = d.Entries
+		entries[d.Device], direct[d.Device] = d.Entries, d.LastHeardMS != nil
 	}
 	connected, machines := s.cfg.Connected(), map[string][]watch.Machine{}
 	for _, c := range s.cfg.Directory.All() {
@@ -133,6 +136,7 @@ func (s *Service) machinesByCommune(heard map[crdt.Device]fleet.Machine) (map[st
 				machines[code] = append(machines[code], watch.Machine{
 					Machine: heard[c.Device], Device: c.Device, Name: c.Name, Role: s.cfg.RoleNames[c.Role],
 					Connected: connected[c.Device], CutMS: s.cfg.RevokedAtMS(c), Entries: entries[c.Device],
+					Direct: direct[c.Device],
 				})
 			}
 		}

@@ -126,6 +126,12 @@ func (v *Inviter) Invite(ctx context.Context, officer string) (api.Invitation, e
 	return state, nil
 }
 
+// OpenPort reopens a node that listens only on loopback, on a port that the office's other machines can reach.
+func (v *Inviter) OpenPort(ctx context.Context) error {
+	_, _, err := v.prepare(ctx)
+	return err
+}
+
 // prepare reports whether this machine is ready to invite. An office's only machine listens on loopback, so before its
 // first invitation the node is reopened on a port that others can reach. The caller then has to ask again.
 func (v *Inviter) prepare(ctx context.Context) (state api.Invitation, ready bool, err error) {

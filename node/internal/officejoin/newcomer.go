@@ -47,12 +47,12 @@ type Newcomer struct {
 	cfg       NewcomerConfig
 	keys      home.Keys
 	sheet     keyring.Secret
-	sent      *sentRequest // the request that is on a USB drive; nil if there is none
+	sent      *sentRequest // nil until the keys are saved
 	confirmed *join.Office // the office whose words a person has confirmed; nil before that
 }
 
 // NewNewcomer generates a machine's keys, or reads those of a request that is on a USB drive. Nothing is written until
-// the machine joins or writes such a request.
+// a person confirms the words, or the machine writes such a request.
 func NewNewcomer(cfg NewcomerConfig) (*Newcomer, error) {
 	n := &Newcomer{Dir: cfg.Dir, HTTP: cfg.HTTP, cfg: cfg}
 	if err := n.loadSent(); err != nil {
@@ -212,6 +212,12 @@ func (a attempt) confirm(ctx context.Context, conn *join.Conn, office join.Offic
 	same, err := a.compare(ctx, Comparison{Office: office.Name, Words: conn.Words()})
 	if err != nil {
 		return err
+	}
+	// The inviter may admit these keys next. If this program is then stopped, it has to come back with the same ones.
+	if same && a.newcomer.sent == nil {
+		if err := a.newcomer.saveKeys(sentRequest{Machine: a.machine}); err != nil {
+			return err
+		}
 	}
 	if err := conn.Send(join.Agreed{Same: same}); err != nil {
 		return err

@@ -22,7 +22,7 @@ import (
 // be turned off while the USB drive travels.
 const fileSent = "newcomer.json"
 
-// sentRequest is what a newcomer remembers of its request on a USB drive.
+// sentRequest is what a newcomer remembers of its request. One over the network has no code and no file.
 type sentRequest struct {
 	Code    string `json:"code"` // authenticates the request and the answer
 	Machine string `json:"machine"`
@@ -48,7 +48,7 @@ func (n *Newcomer) ByStick(_ context.Context, path, machine string) (code string
 		return "", false, usbdrive.Explain(err)
 	}
 	defer func() { err = errors.Join(err, drive.Close()) }()
-	if n.sent == nil {
+	if DriveCode(n) == "" {
 		err = n.saveSent(machine)
 	} else {
 		joined, err = n.takeAnswer(drive)
@@ -89,7 +89,7 @@ func (n *Newcomer) takeAnswer(drive *bundle.Stick) (joined bool, err error) {
 
 // saveSent chooses the code and file name of a request, and writes them and the keys to the data directory. The
 // directory stays marked as unfinished, so a person can still found an office in it instead.
-func (n *Newcomer) saveSent(machine string) (err error) {
+func (n *Newcomer) saveSent(machine string) error {
 	if err := errors.Join(founding.CheckMachineName(machine), home.MayFound(n.Dir)); err != nil {
 		return err
 	}
@@ -101,7 +101,11 @@ func (n *Newcomer) saveSent(machine string) (err error) {
 	if err != nil {
 		return err
 	}
-	sent := sentRequest{Code: code, Machine: machine, File: "VM" + name + ".ASK"}
+	return n.saveKeys(sentRequest{Code: code, Machine: machine, File: "VM" + name + ".ASK"})
+}
+
+// saveKeys writes the machine's keys and its request to the data directory.
+func (n *Newcomer) saveKeys(sent sentRequest) (err error) {
 	b, err := json.Marshal(sent)
 	if err != nil {
 		return err

@@ -24,6 +24,20 @@ type ProvinceOffices struct {
 	Unsent   jsontype.List[int]     `json:"unsent" doc:"How many saves had not reached the province on each of the last 30 days, as the machines said; the last is today."`
 	Silences jsontype.List[Silence] `json:"silences" doc:"Why offices are silent, the largest group first."`
 	Notices  jsontype.List[Notice]  `json:"notices" doc:"Works and storms that were entered and aren't long over."`
+	Needs    []ProvinceNeed         `json:"needs,omitempty" doc:"What needs attention at the province as a whole."`
+}
+
+// The kinds of ProvinceNeed.
+const (
+	NeedUnreachable = "unreachable"
+	NeedRestored    = "restored"
+)
+
+// ProvinceNeed is something that needs attention and isn't one office's.
+type ProvinceNeed struct {
+	Kind     string                `json:"kind" enum:"unreachable,restored" doc:"unreachable: no office is connected, although these should be; restored: the server was restored, and these offices haven't been in touch since."`
+	SinceMS  int64                 `json:"since_ms"`
+	Communes jsontype.List[string] `json:"communes"`
 }
 
 // Office is how an office is.
@@ -69,11 +83,11 @@ func (e Expected) Contract() fleet.Contract {
 
 // OfficeNeed is something of an office that needs a hand.
 type OfficeNeed struct {
-	Kind    string `json:"kind" enum:"lost,version,silent,missing,disk,refused,clock,power,backup" doc:"lost: reported lost and not cut off; version: silent since an update, like others; missing: the box is silent and other machines aren't."`
+	Kind    string `json:"kind" enum:"lost,replace,version,silent,missing,disk,refused,clock,power,backup" doc:"lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; missing: the box is silent and other machines aren't."`
 	Device  string `json:"device" doc:"Of the machine; empty: the whole office."`
 	Machine string `json:"machine" doc:"Its name."`
 	SinceMS int64  `json:"since_ms"`
-	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many offices a version has silenced; how many on a silent office's feeder or line were heard since."`
+	Value   int    `json:"value" doc:"How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left."`
 	LastMS  int64  `json:"last_ms,omitempty" doc:"When a lost or missing machine was last in touch."`
 	Version string `json:"version,omitempty" doc:"The one that is suspected."`
 	Days    *int   `json:"days" doc:"In how many days a disk is full if it fills on as it did; null: unknown."`

@@ -124,6 +124,11 @@ func (j *Joiner) enter(p *pending, answer *province.Answer) error {
 	if err := founding.AddCertificates(j.cfg.Dir, certs); err != nil {
 		return err
 	}
+	if i := slices.IndexFunc(answer.Certificates, identity.IsAuthority); i >= 0 {
+		if err := j.cfg.Items.StoreLocal(itemKind, itemCertificate, answer.Certificates[i]); err != nil {
+			return err
+		}
+	}
 	if err := savePeers(j.cfg.Dir, answer.Peers); err != nil {
 		return err
 	}
@@ -134,6 +139,11 @@ func (j *Joiner) enter(p *pending, answer *province.Answer) error {
 		}
 	}
 	return j.connect(answer.Peers)
+}
+
+// OfficeCertificate returns the province's certificate for this office's key, or nil if none was kept.
+func (j *Joiner) OfficeCertificate() ([]byte, error) {
+	return j.cfg.Items.Local(itemKind, itemCertificate)
 }
 
 // savePeers writes the province's servers into node.json. The thin link to them is used from the next start on.

@@ -11,6 +11,8 @@ const (
 	itemKind    = "joining"
 	itemPending = "code"  // a pending
 	itemClock   = "clock" // a warning that the clocks differ, as a node.Text
+
+	itemCertificate = "certificate" // the province's certificate for this office's key
 )
 
 // pending is an attempt to join that hasn't finished.

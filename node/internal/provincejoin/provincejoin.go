@@ -50,6 +50,8 @@ type Config struct {
 	Level level.Level
 	// Trust adds a certificate to Self.Directory, and stores it.
 	Trust func(cert []byte) error
+	// Revoked, unless nil, returns why this machine is revoked, or nil if it isn't.
+	Revoked func() error
 	// Connect starts syncing with a server of the province.
 	Connect func(replica.Peer) error
 	Zone    *time.Location // for dates in messages
@@ -120,6 +122,8 @@ type Request struct {
 	Yes   bool   `json:"yes,omitempty"`   // confirms whichever province the code leads to
 	Into  string `json:"into,omitempty"`  // confirms the province of this name, which has answered
 	Proxy string `json:"proxy,omitempty"` // with Code: the HTTP proxy to use from now on
+	// Refresh repeats a waiting request at once, so that the state isn't that of the last retry.
+	Refresh bool `json:"refresh,omitempty"`
 }
 
 // Do carries out a request of the command line.
@@ -127,8 +131,10 @@ func (j *Joiner) Do(ctx context.Context, r Request) (api.JoiningState, error) {
 	switch {
 	case r.Into != "":
 		return j.EnterProvince(r.Into)
-	case r.Stick == "" && r.Code == "":
+	case r.Stick == "" && r.Code == "" && !r.Refresh:
 		return j.Joining()
+	case r.Stick == "" && r.Code == "":
+		return j.refresh(ctx)
 	case r.Code != "":
 		if err := j.saveCode(r); err != nil {
 			return api.JoiningState{}, err
@@ -146,6 +152,17 @@ func (j *Joiner) Do(ctx context.Context, r Request) (api.JoiningState, error) {
 	}
 	j.justAsked.Store(true)
 	j.wake.Notify()
+	return j.Joining()
+}
+
+// refresh returns the present state. It fails on a revoked machine, which is no longer in its province.
+func (j *Joiner) refresh(ctx context.Context) (api.JoiningState, error) {
+	if j.cfg.Revoked != nil && j.cfg.Revoked() != nil {
+		return api.JoiningState{}, j.cfg.Revoked()
+	}
+	if err := j.Retry(ctx); err != nil {
+		return api.JoiningState{}, err
+	}
 	return j.Joining()
 }
 

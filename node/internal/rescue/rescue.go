@@ -28,6 +28,8 @@ import (
 type Request struct {
 	English    bool `json:"english"`
 	Restricted bool `json:"restricted"` // includes restricted records, such as denunciations
+	// All takes every record, for an office that has lost its key and has no province to get its records back from.
+	All bool `json:"all,omitempty"`
 }
 
 // Result counts what the archive holds, and what it lacks.
@@ -43,8 +45,19 @@ type Source struct {
 	Pack        *schema.Pack
 	Engine      *engine.Engine
 	Attachments *attach.Store
+	// Main is set on an office's main machine. Its saves count as being at the office from the start, so there only the
+	// province confirms them.
+	Main bool
 	// Decrypt, unless nil, opens an encrypted attachment.
 	Decrypt func(schema.File) (schema.File, io.ReadCloser, error)
+}
+
+// unconfirmed returns the delivery status of a save that no other machine is known to have.
+func (s Source) unconfirmed() engine.Tick {
+	if s.Main {
+		return engine.Office
+	}
+	return engine.Here
 }
 
 // Send writes the archive as the pieces of a job.
@@ -81,8 +94,11 @@ func (w *writer) Search(ctx context.Context, q engine.Query) (engine.Page, error
 }
 
 func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
-	onlyHere := engine.Here
-	query := engine.Query{Collection: c.ID, Tick: &onlyHere, Limit: 1}
+	unconfirmed := w.unconfirmed()
+	query := engine.Query{Collection: c.ID, Tick: &unconfirmed, Limit: 1}
+	if w.request.All {
+		query.Tick = nil
+	}
 	if page, err := w.Engine.Search(ctx, query); err != nil || page.Total == 0 {
 		return err
 	}
@@ -119,6 +135,9 @@ func (w *writer) addRegister(ctx context.Context, c *schema.Collection) error {
 // confirmed returns a record's values as they were before its unsent saves. An import then applies just those saves,
 // and holds a row back if someone has changed the same fields in the meantime.
 func (w *writer) confirmed(ctx context.Context, c *schema.Collection, record *engine.View) (map[string]any, error) {
+	if w.request.All {
+		return map[string]any{c.CodeField: record.Values[c.CodeField]}, nil // The new office has none of it.
+	}
 	values, unsent := maps.Clone(record.Values), map[string]bool{}
 	for cursor := ""; ; {
 		history, err := w.Engine.History(ctx, c.ID, record.ID, cursor, engine.MaxPage)
@@ -130,10 +149,10 @@ func (w *writer) confirmed(ctx context.Context, c *schema.Collection, record *en
 				field, known := c.Field(wrote.Field)
 				switch {
 				case !known || field.Name == c.CodeField: // The number names the record.
-				case save.Tick == engine.Here && wrote.Stands:
+				case save.Tick <= w.unconfirmed() && wrote.Stands:
 					unsent[field.Name] = true
 					delete(values, field.Name)
-				case save.Tick > engine.Here && unsent[field.Name] && field.Kind != schema.KindSet:
+				case save.Tick > w.unconfirmed() && unsent[field.Name] && field.Kind != schema.KindSet:
 					values[field.Name] = wrote.Value
 					delete(unsent, field.Name)
 				}

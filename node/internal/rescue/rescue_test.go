@@ -80,3 +80,36 @@ func TestUnsentWorkComesBackByImport(t *testing.T) {
 	enginetest.Equal(t, "the rows that are held back", report.Held, 1)
 	enginetest.Equal(t, "the box's petitions", texts, map[any]int{"đã gửi": 1, "bản sửa": 1, "chưa gửi": 1, "ở hộp": 1})
 }
+
+func TestAllRecordsMoveIntoANewOffice(t *testing.T) {
+	world, pack := enginetest.New(t), enginetest.Pack(t)
+	lost, survivor := world.Box("01290"), world.Laptop("01290")
+	lost.Create("petitions", map[string]any{"NoiDung": "ở máy chính"})
+	survivor.Create("petitions", map[string]any{"NoiDung": "ở máy hai"})
+	world.Sync(lost, survivor)
+
+	var written bytes.Buffer
+	source := rescue.Source{Pack: pack, Engine: survivor.Engine}
+	_, err := source.Send(t.Context(), rescue.Request{All: true}, func(line any) error {
+		written.Write(line.(exports.Piece).Data)
+		return nil
+	})
+	check(t, err)
+	archive := enginetest.Must(zip.NewReader(bytes.NewReader(written.Bytes()), int64(written.Len())))
+	workbook := filepath.Join(t.TempDir(), "petitions.xlsx")
+	check(t, os.WriteFile(workbook, enginetest.Must(fs.ReadFile(archive, "petitions.xlsx")), 0o600))
+
+	founded := enginetest.New(t).Box("01290")
+	petitions, _ := pack.Collection("petitions")
+	job := imports.Job{
+		File: imports.File(workbook), Collection: petitions, CodeLists: pack.CodeLists,
+		Now: world.Now().In(pack.Zone()),
+	}
+	_, err = job.Run(t.Context(), imports.EngineSink{Engine: founded.Engine, Officer: "lan", Collection: "petitions"})
+	check(t, err)
+	texts := map[any]int{}
+	for _, record := range founded.All("petitions") {
+		texts[record.Values["NoiDung"]]++
+	}
+	enginetest.Equal(t, "the new office's petitions", texts, map[any]int{"ở máy chính": 1, "ở máy hai": 1})
+}

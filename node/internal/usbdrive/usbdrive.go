@@ -56,6 +56,8 @@ type Config struct {
 	Excluded func(identity.Claims) bool
 	// IsMember reports whether a device is one of the province's current servers.
 	IsMember func(crdt.Device) bool
+	// Notices, unless nil, lets drives tell revoked machines of their revocation.
+	Notices Notices
 
 	// Ready waits until the node can commit what it imports.
 	Ready func(context.Context) error
@@ -167,10 +169,14 @@ func (s *Service) SwapStick(ctx context.Context, r api.StickOrder) (result api.S
 		return result, err
 	}
 	err = s.withDrive(r.Path, func(drive *bundle.Stick) error {
+		if err := s.takeNotice(drive); err != nil {
+			return err
+		}
 		swap, err := s.bundles.Swap(ctx, drive, to, r.GoOn)
 		if err != nil {
 			return Explain(err)
 		}
+		s.leaveNotices(drive, swap.Files)
 		result = api.StickSwapped{
 			Path: r.Path, Entries: swap.Entries, Receipts: swap.Receipts, Files: s.describeFiles(swap.Files),
 		}
@@ -217,10 +223,14 @@ func (s *Service) Import(ctx context.Context, r Request) (result api.StickSwappe
 		return s.SwapStick(ctx, api.StickOrder{Path: r.Path, To: []string{}})
 	}
 	err = s.withDrive(r.Path, func(drive *bundle.Stick) error {
+		if err := s.takeNotice(drive); err != nil {
+			return err
+		}
 		imported, err := s.bundles.Import(ctx, drive)
 		if err != nil {
 			return Explain(err)
 		}
+		s.leaveNotices(drive, imported.Files)
 		result = api.StickSwapped{
 			Path: r.Path, Entries: imported.Entries, Receipts: imported.Receipts,
 			Files: s.describeFiles(imported.Files),

@@ -4,7 +4,7 @@
 // An announcement contains a name, a port and the sender's address. The name is regenerated at each start, from eight
 // random bytes and eight bytes of the SHA-256 of those and the device's peer key. Anyone who has the device's
 // certificate can recognise it. Others learn that a node is present, but not whose it is or whether it was there
-// yesterday.
+// yesterday. The caller may add a note of its own.
 //
 // Announcements are never trusted. They only suggest an address for a peer whose key is known, and the connection then
 // verifies that key or fails. They are accepted only from the local network, are rate-limited, and aren't stored.
@@ -34,6 +34,11 @@ type Config struct {
 	Found func(key ed25519.PublicKey, a string) // a device was heard at host:port; called from one goroutine
 	Rand  io.Reader
 	Log   *slog.Logger
+
+	// Note, unless nil, returns up to 1,200 bytes to send with each announcement. They go into its TXT record.
+	Note func() []byte
+	// Noted, unless nil, gets the note of another device, before that device is looked for among the Known.
+	Noted func(note []byte)
 }
 
 // How often others are asked for: soon after the start, then so that a laptop that is
@@ -110,16 +115,24 @@ func (s *service) run(ctx context.Context) {
 				wait = askFirst // another network: others are told at once
 			}
 			s.say(question())
-			s.say(answer(s.name, s.Port))
+			s.announce()
 			ask.Reset(wait)
 			wait = min(2*wait, askAtMost)
 		case h := <-s.heard:
 			if s.take(h) && !answered {
 				answered = true
-				s.say(answer(s.name, s.Port))
+				s.announce()
 			}
 		}
 	}
+}
+
+func (s *service) announce() {
+	var note []byte
+	if s.Note != nil {
+		note = s.Note()
+	}
+	s.say(answer(s.name, s.Port, note...))
 }
 
 // listen opens the port, and joins what interfaces there are now. It says whether there
@@ -166,6 +179,9 @@ func (s *service) take(h heard) (asked bool) {
 	asked, name, port := parse(h.b)
 	if port == 0 || name == s.name {
 		return asked
+	}
+	if note := noteOf(h.b); len(note) > 0 && s.Noted != nil {
+		s.Noted(note)
 	}
 	if key := s.whose(name); key != nil {
 		s.Found(key, net.JoinHostPort(h.from.String(), strconv.Itoa(int(port))))

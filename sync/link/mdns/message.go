@@ -2,6 +2,7 @@ package mdns
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"golang.org/x/net/dns/dnsmessage"
@@ -25,7 +26,7 @@ func question() ([]byte, error) {
 }
 
 // answer says that a node of a name is at a port of the sender's address.
-func answer(instance string, port uint16) ([]byte, error) {
+func answer(instance string, port uint16, note ...byte) ([]byte, error) {
 	service, err := dnsmessage.NewName(serviceName)
 	if err != nil {
 		return nil, err
@@ -46,7 +47,7 @@ func answer(instance string, port uint16) ([]byte, error) {
 		Answers: []dnsmessage.Resource{
 			{Header: header(service), Body: &dnsmessage.PTRResource{PTR: full}},
 			{Header: header(full), Body: &dnsmessage.SRVResource{Port: port, Target: host}},
-			{Header: header(full), Body: &dnsmessage.TXTResource{TXT: []string{""}}},
+			{Header: header(full), Body: &dnsmessage.TXTResource{TXT: noteStrings(note)}},
 		},
 	}
 	return m.Pack()
@@ -98,4 +99,49 @@ func asks(p *dnsmessage.Parser) bool {
 		}
 	}
 	return false
+}
+
+// A note is split over the strings of a TXT record. Each has a one-letter key of its own, as DNS-SD wants: a=…, b=….
+const notePiece = 255 - len("a=")
+
+func noteStrings(note []byte) (all []string) {
+	if len(note) == 0 {
+		return []string{""}
+	}
+	for piece := range slices.Chunk(note, notePiece) {
+		all = append(all, noteKey(len(all))+string(piece))
+	}
+	return all
+}
+
+func noteKey(i int) string { return string(rune('a'+i)) + "=" }
+
+// noteOf returns the note in an announcement, or nil.
+func noteOf(b []byte) (note []byte) {
+	var p dnsmessage.Parser
+	if _, err := p.Start(b); err != nil || p.SkipAllQuestions() != nil {
+		return nil
+	}
+	for range recordsMax {
+		h, err := p.AnswerHeader()
+		if err != nil {
+			return nil
+		}
+		if h.Type != dnsmessage.TypeTXT {
+			if p.SkipAnswer() != nil {
+				return nil
+			}
+			continue
+		}
+		record, _ := p.TXTResource() // One that can't be read has no strings.
+		for i, text := range record.TXT {
+			piece, ok := strings.CutPrefix(text, noteKey(i))
+			if !ok {
+				return nil
+			}
+			note = append(note, piece...)
+		}
+		return note
+	}
+	return nil
 }

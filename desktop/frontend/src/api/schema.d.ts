@@ -3808,6 +3808,14 @@ export interface components {
             /** @description host, host:port or https://host. */
             addresses: string[];
         };
+        Admitted: {
+            /** @description The commune had joined before. */
+            again?: boolean;
+            code: string;
+            /** @description The name of the machine that asked. */
+            machine: string;
+            name: string;
+        };
         Alarms: {
             /** @description Without the password. */
             channels: components["schemas"]["Channels"];
@@ -4118,6 +4126,8 @@ export interface components {
             stick?: string;
         };
         Certifying: {
+            /** @description The offices that were certified. */
+            admitted?: components["schemas"]["Admitted"][] | null;
             /**
              * Format: int64
              * @description Answers that were written on sticks, for the way back.
@@ -6105,10 +6115,10 @@ export interface components {
             /** @description Of the machine; empty: the whole office. */
             device: string;
             /**
-             * @description lost: reported lost and not cut off; version: silent since an update, like others; missing: the box is silent and other machines aren't.
+             * @description lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; missing: the box is silent and other machines aren't.
              * @enum {string}
              */
-            kind: "lost" | "version" | "silent" | "missing" | "disk" | "refused" | "clock" | "power" | "backup";
+            kind: "lost" | "replace" | "version" | "silent" | "missing" | "disk" | "refused" | "clock" | "power" | "backup";
             /**
              * Format: int64
              * @description When a lost or missing machine was last in touch.
@@ -6120,7 +6130,7 @@ export interface components {
             since_ms: number;
             /**
              * Format: int64
-             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many offices a version has silenced; how many on a silent office's feeder or line were heard since.
+             * @description How full the disk is in percent; how many minutes the clock is ahead; how old the backup is in days; how many logs are refused; how many offices a version has silenced; how many on a silent office's feeder or line were heard since; how many machines an office without a main one has left.
              */
             value: number;
             /** @description The one that is suspected. */
@@ -6911,9 +6921,16 @@ export interface components {
              * @description When its office joined first.
              */
             joined_ms: number | null;
+            /**
+             * Format: int64
+             * @description When its office was last in touch, by any carrier.
+             */
+            last_ms?: number;
             /** @description The name of the machine that came. */
             machine: string;
             name: string;
+            /** @description Its main machine is revoked, and no other has taken its place. */
+            no_main?: boolean;
             /**
              * Format: int64
              * @description How often somebody else came with the same code afterwards: it may have been copied.
@@ -6961,10 +6978,14 @@ export interface components {
             sheet?: components["schemas"]["RecoverySheet"];
         };
         ProvinceMachine: {
+            /** @description The code of its commune. */
+            commune?: string;
             cut: components["schemas"]["Cut"] | null;
             device: string;
             /** Format: int64 */
             last_heard_ms: number | null;
+            /** @description Its office was founded on it, so it holds the office's key. */
+            main?: boolean;
             name: string;
             office: string;
         };
@@ -7005,7 +7026,19 @@ export interface components {
              */
             state: "alone" | "whole" | "changing" | "short" | "lost" | "removed";
         };
+        ProvinceNeed: {
+            communes: string[];
+            /**
+             * @description unreachable: no office is connected, although these should be; restored: the server was restored, and these offices haven't been in touch since.
+             * @enum {string}
+             */
+            kind: "unreachable" | "restored";
+            /** Format: int64 */
+            since_ms: number;
+        };
         ProvinceOffices: {
+            /** @description What needs attention at the province as a whole. */
+            needs?: components["schemas"]["ProvinceNeed"][] | null;
             /** @description Works and storms that were entered and aren't long over. */
             notices: components["schemas"]["Notice"][];
             /** Format: int64 */

@@ -1,0 +1,72 @@
+package daemon
+
+import (
+	"context"
+	"errors"
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/checkpoints"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/link"
+)
+
+// askTimeout is how long a restored machine waits for each peer that it asks about its revocation.
+const askTimeout = 20 * time.Second
+
+// CheckRestored asks whether a machine that was just restored has been revoked since its backup. It returns an error
+// with the code node.Forbidden if so. unconfirmed is the name of its province if that couldn't be asked.
+func CheckRestored(ctx context.Context, dir string, opts Options) (unconfirmed string, err error) {
+	d, err := OpenStored(dir, opts)
+	if err != nil {
+		return "", err
+	}
+	defer func() { err = errors.Join(err, d.Close()) }()
+	if d.self.Claims.Role == identity.RoleHub || d.provinceName() == "" {
+		return "", nil
+	}
+	accepted, err := d.askPeersAboutSelf(ctx)
+	switch {
+	case d.revocation.Err() != nil:
+		return "", checkpoints.ErrRevoked
+	case err != nil || accepted:
+		return "", err
+	}
+	return d.provinceName(), nil
+}
+
+// askPeersAboutSelf calls each peer until one proves this machine's revocation, or a server of the province accepts it.
+func (d *Daemon) askPeersAboutSelf(ctx context.Context) (accepted bool, err error) {
+	peers, err := d.peers()
+	if err != nil {
+		return false, err
+	}
+	d.host, err = link.New(link.Config{Key: d.self.Keys.Peer, Allow: d.self.Directory.Allows, Tunnel: d.router.Tunnel})
+	if err != nil {
+		return false, err
+	}
+	d.onClose(d.host.Close)
+	carrier := d.carrier(peers) // It tries each way to a server, and asks for the notice when it is refused.
+	for _, peer := range peers {
+		if peer.Address == "" || accepted || d.revocation.Err() != nil {
+			continue
+		}
+		call, cancel := context.WithTimeout(ctx, askTimeout)
+		conn, err := carrier.Dial(call, peer.Address, peer.PeerKey)
+		if err == nil {
+			role, _ := d.roleOf(peer.Device)
+			accepted = role == identity.RoleHub
+			_ = conn.Close() // Nothing was sent.
+		}
+		cancel()
+	}
+	return accepted, ctx.Err()
+}
+
+// KeepForRescue closes a restored machine to officers for good, as if it had learned of its revocation.
+func KeepForRescue(dir string, opts Options) error {
+	d, err := OpenStored(dir, opts)
+	if err != nil {
+		return err
+	}
+	return errors.Join(d.revocation.Retire(opts.Now().UnixMilli()), d.Close())
+}

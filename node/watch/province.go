@@ -1,0 +1,110 @@
+package watch
+
+import (
+	"context"
+	"time"
+
+	"github.com/vungxa/vungxa/node/alarms"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/officestatus"
+	"github.com/vungxa/vungxa/sync/fleet"
+)
+
+// This file has what needs attention at the province as a whole.
+
+const (
+	// unreachableAfter is how long no office may be connected. Offices call again within seconds.
+	unreachableAfter = 10 * time.Minute
+	// restoredDays is how long the offices that haven't been heard since a restore are listed.
+	restoredDays = 30
+)
+
+func (s *survey) provinceNeeds() (needs []officestatus.ProvinceNeed) {
+	for _, need := range []officestatus.ProvinceNeed{s.unreachable(), s.unheardSinceRestore()} {
+		if len(need.Communes) > 0 {
+			needs = append(needs, need)
+		}
+	}
+	return needs
+}
+
+// unreachable names the offices that should be connected, if none at all is. It needs no learned habits, so it holds
+// from the first day.
+func (s *survey) unreachable() (none officestatus.ProvinceNeed) {
+	need := officestatus.ProvinceNeed{Kind: officestatus.NeedUnreachable}
+	for _, o := range s.offices {
+		if o.Connected {
+			return none
+		}
+		if o.shouldBeConnected(s.Now) {
+			need.Communes, need.SinceMS = append(need.Communes, o.Code), max(need.SinceMS, o.since().UnixMilli())
+		}
+	}
+	if s.Now.Sub(time.UnixMilli(need.SinceMS)) < unreachableAfter {
+		return none
+	}
+	return need
+}
+
+// shouldBeConnected leaves out offices that sync by USB drive, were shut down, keep their rhythm, or have a reason.
+func (o *office) shouldBeConnected(now time.Time) bool {
+	if o.Machines == 0 || o.reason.Cause != "" && o.reason.Cause != fleet.CauseProvince {
+		return false
+	}
+	if o.is(fleet.Well) && !o.witness(now).Dropped {
+		return false
+	}
+	for _, m := range o.alive {
+		if m.Direct && m.FarewellMS() == 0 {
+			return true
+		}
+	}
+	return o.LastMS == nil
+}
+
+// unheardSinceRestore names the offices whose revocations can't have come back to a restored server yet.
+func (s *survey) unheardSinceRestore() officestatus.ProvinceNeed {
+	need := officestatus.ProvinceNeed{Kind: officestatus.NeedRestored, SinceMS: s.RestoredMS}
+	if s.Now.UnixMilli()-s.RestoredMS > restoredDays*dayMS {
+		return need
+	}
+	for _, o := range s.offices {
+		if o.Machines > 0 && o.since().UnixMilli() < s.RestoredMS {
+			need.Communes = append(need.Communes, o.Code)
+		}
+	}
+	return need
+}
+
+const (
+	majorityEvery = 5 * time.Second
+	// majorityGrace bridges an election, or a quick restart.
+	majorityGrace = 10 * time.Second
+	// majorityCalm is how long the majority has to be back before its next loss is a new alarm.
+	majorityCalm = 5 * time.Minute
+)
+
+// MajorityLoop returns the loop with which a member raises the alarm when it can't reach most of the members. There
+// is no leader then, so every member that runs sends its own.
+func (w *Watch) MajorityLoop(member string, lost func() bool) loop.Loop {
+	alarm := alarms.Alarm{
+		ID: "majority/" + member, Kind: "majority", Communes: []string{},
+		Text:    "Vùng Xa: máy chủ " + member + " không thấy đa số máy chủ của tỉnh, nên ngừng nhận dữ liệu.",
+		English: "Vùng Xa: the member " + member + " can't reach most of the province's members, and takes no saves.",
+	}
+	var wasLost bool
+	var since time.Time // of the current state
+	return loop.Loop{Name: "monitoring.majority", Every: majorityEvery, Run: func(ctx context.Context) error {
+		now := w.cfg.Now()
+		if isLost := lost(); isLost != wasLost {
+			wasLost, since = isLost, now
+		}
+		switch lasted := now.Sub(since); {
+		case wasLost && lasted >= majorityGrace:
+			return w.Alarms.RaiseAlone(ctx, alarm)
+		case !wasLost && lasted >= majorityCalm:
+			w.Alarms.ClearAlone(alarm.ID)
+		}
+		return nil
+	}}
+}
