@@ -656,7 +656,8 @@ const story = [
       await setPassword(page)
       await as.toSection(province, 'Cài đặt')
       await page.getByRole('link', { name: /^Máy của các xã/ }).click()
-      await page.getByRole('button', { name: `Cắt máy… ${laptop.node.name}` }).click()
+      await page.getByRole('button', { name: `Thay máy… ${laptop.node.name}` }).click()
+      await page.getByLabel('Bị mất hoặc bị trộm').check()
       await page.getByLabel('Lý do').fill('mất ở bến xe')
       await page.getByLabel('Mật khẩu của bạn').fill(password)
       await accessible(page, 'cutting a machine off')
@@ -665,6 +666,7 @@ const story = [
         .locator('tr[data-cut="true"]')
         .getByText(/mất ở bến xe/)
         .waitFor()
+      await page.getByRole('dialog').getByRole('button', { name: 'Đóng' }).click()
       await as.toSection(box, 'Cài đặt')
       await box.page.getByRole('link', { name: /^Các máy/ }).click()
       await box.page

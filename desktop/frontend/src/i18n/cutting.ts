@@ -19,7 +19,7 @@ export const cuttingVi = {
     password: 'Mật khẩu của bạn',
     submit: 'Cắt máy này',
     done: 'Đã cắt {{machine}}, {{office}}.',
-    key: 'Máy đó giữ khóa của văn phòng. Hãy gửi xã một thư mời mới ở trang Mời các xã, để lập máy đầu tiên mới.',
+    key: 'Máy đó giữ khóa của văn phòng. Hãy bấm “Thay máy…” ở dòng của xã trong Cần xử lý, và đừng khôi phục bản sao lưu của nó.',
     was: 'Bị cắt {{at}}, bởi {{by}}: {{reason}}',
     heard: 'Đã nhận thông báo: {{who}}.',
     waits: 'Chưa xác nhận đã biết: {{who}}. Thông báo và xác nhận đi qua mạng hoặc USB.',
@@ -29,8 +29,6 @@ export const cuttingVi = {
     first: 'Trước hết hãy cắt máy đã mất',
   },
   block: {
-    open: 'Máy bị mất…',
-    title: 'Chặn {{name}}',
     effect:
       'Máy chính từ chối máy này ngay: qua mạng, qua USB, khi mở trang và khi cấp mã đăng nhập. Các máy khác của văn phòng làm vậy sau lần đồng bộ tới. Khi văn phòng kết nối với tỉnh, tỉnh tự cắt máy này.',
     limits:
@@ -75,7 +73,7 @@ export const cuttingEn: typeof cuttingVi = {
     password: 'Your password',
     submit: 'Cut this machine off',
     done: '{{machine}}, {{office}}, is cut off.',
-    key: 'That machine held the office’s key. Send the commune a new invitation from the page Invite communes, to found a new first machine.',
+    key: 'That machine held the office’s key. Press “Replace…” in the commune’s row under Needs a hand, and don’t restore its backup.',
     was: 'Cut off {{at}} by {{by}}: {{reason}}',
     heard: 'Have heard of it: {{who}}.',
     waits: 'Not confirmed yet by: {{who}}. The notice and its confirmation travel by network or USB drive.',
@@ -85,8 +83,6 @@ export const cuttingEn: typeof cuttingVi = {
     first: 'First cut the lost machine off',
   },
   block: {
-    open: 'Lost…',
-    title: 'Block {{name}}',
     effect:
       'The main machine refuses this machine at once: over the network, on USB drives, as a visitor of its page and as a maker of sign-in codes. The office’s other machines do so after they next sync. When the office joins its province, the province revokes the machine.',
     limits:

@@ -5,6 +5,7 @@ import { connectionEn } from './connection'
 import { copiesEn } from './copies'
 import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
+import { replaceEn } from './replace'
 import { privacyEn } from './privacy'
 import { restrictedEn } from './restricted'
 import { mergersEn } from './mergers'
@@ -391,6 +392,7 @@ export const en: typeof vi = {
   ...provinceEn,
   centre: centreEn,
   ...cuttingEn,
+  ...replaceEn,
   update: updateEn,
   mergers: mergersEn,
   protect: protectionEn,

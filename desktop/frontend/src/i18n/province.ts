@@ -33,7 +33,7 @@ export const provinceVi = {
     again: 'Mã mới',
     refuse: 'Từ chối, gửi mã mới',
     letter: 'In thư',
-    lost: 'Máy đã mất…',
+    lost: 'Máy hỏng hoặc mất…',
     copied: 'Có máy khác dùng lại mã này {{n}} lần: mã có thể đã bị chép.',
     firewall: 'Tường lửa phải mở các cổng: {{ports}}.',
     waiting: '{{n}} văn phòng đang chờ chứng nhận',

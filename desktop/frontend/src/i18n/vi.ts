@@ -5,6 +5,7 @@ import { connectionVi } from './connection'
 import { copiesVi } from './copies'
 import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
+import { replaceVi } from './replace'
 import { privacyVi } from './privacy'
 import { restrictedVi } from './restricted'
 import { mergersVi } from './mergers'
@@ -380,6 +381,7 @@ export const vi = {
   ...provinceVi,
   centre: centreVi,
   ...cuttingVi,
+  ...replaceVi,
   update: updateVi,
   mergers: mergersVi,
   protect: protectionVi,

@@ -1,29 +1,33 @@
 // What needs a hand: an office a row, its most urgent reason, and one button.
 import { Button } from '@mantine/core'
 import { useState } from 'react'
-import type { Office, OfficeNeed } from '../api/types'
-import { navigate, paths } from '../app/router'
+import type { Office, OfficeNeed, ProvinceOffices } from '../api/types'
+import { Link, navigate, paths } from '../app/router'
 import { HelpRows } from '../asks/HelpRows'
 import { useWaitingAsks } from '../asks/queries'
 import { showSince } from '../format/time'
 import { useWords, type Translate } from '../i18n'
+import { machinesOf } from '../province/machinesOf'
 import { OpenPage } from '../settings/OpenPage'
 import { Card } from '../ui/Page'
 import { Table, type Column } from '../ui/Table'
 import { CutDialog, type Lost } from './Lost'
 import css from './offices.module.css'
+import { useProvinceNeeds, type ProvinceNeed } from './provinceNeeds'
 import { needsHand } from './search'
 import { needText } from './words'
 
-const urgency = ['lost', 'version', 'silent', 'missing', 'disk', 'refused', 'clock', 'power', 'backup']
+const urgency = ['lost', 'replace', 'version', 'silent', 'missing', 'disk', 'refused', 'clock', 'power', 'backup']
 
 /** So many leave room on the screen for who is silent and why. */
 const first = 6
 
 const urgent = (office: Office) => urgency.indexOf(office.needs[0]?.kind ?? '')
 
-export function Needs({ offices, now }: { offices: Office[]; now: number }) {
+export function Needs({ province }: { province: ProvinceOffices }) {
   const { t } = useWords()
+  const { offices, now_ms: now } = province
+  const own = useProvinceNeeds(province)
   const [whole, setWhole] = useState(false)
   const [lost, setLost] = useState<Lost | null>(null)
   const all = offices
@@ -56,8 +60,9 @@ export function Needs({ offices, now }: { offices: Office[]; now: number }) {
   )
   return (
     <Card flush title={t('offices.needs')} aside={all.length > 0 && t('offices.needsCount', { n: all.length })}>
+      {own.length > 0 && <ProvinceRows needs={own} />}
       <HelpRows helps={helps} />
-      {(all.length > 0 || helps.length === 0) && (
+      {(all.length > 0 || helps.length + own.length === 0) && (
         <Table
           plain
           hideHeader
@@ -74,6 +79,25 @@ export function Needs({ offices, now }: { offices: Office[]; now: number }) {
       {lost !== null && <CutDialog machine={lost} close={() => setLost(null)} />}
     </Card>
   )
+}
+
+function ProvinceRows({ needs }: { needs: ProvinceNeed[] }) {
+  const { t } = useWords()
+  const columns: Column<ProvinceNeed>[] = [
+    { id: 'who', header: t('offices.column.name'), width: '170px', value: ({ who }) => who },
+    { id: 'need', header: t('offices.column.reason'), value: ({ text }) => text, detail: ({ detail }) => detail },
+    {
+      id: 'button',
+      header: '',
+      kind: 'actions',
+      cell: ({ to, action }) => (
+        <Button component={Link} to={to} variant="default" size="compact-sm">
+          {action}
+        </Button>
+      ),
+    },
+  ]
+  return <Table plain hideHeader label={t('attention.whole')} columns={columns} rows={needs} rowKey={({ id }) => id} />
 }
 
 type Cut = (machine: Lost) => void
@@ -99,6 +123,12 @@ function NeedButton({ office, need: { kind, device, machine }, cut }: { office: 
     return (
       <Button color="red" size="compact-sm" onClick={() => cut({ device, name: `${machine}, ${office.name}` })}>
         {t('watch.cut')}
+      </Button>
+    )
+  if (kind === 'replace')
+    return (
+      <Button component={Link} to={machinesOf(office.name)} variant="default" size="compact-sm">
+        {t('replace.open')}
       </Button>
     )
   if (device !== '' && kind !== 'missing' && office.connected) return <OpenPage machine={{ device }} />

@@ -9,9 +9,6 @@ import { useShortcuts } from '../app/shortcuts'
 import find from '../find/find.module.css'
 import { useWords } from '../i18n'
 import { unprotectedMachines } from '../protection/offices'
-import { MembersNote } from '../province/MembersNote'
-import { WaitingNote } from '../province/WaitingNote'
-import { BackupWarning } from '../settings/BackupWarning'
 import { sortRows } from '../ui/columns'
 import { whenUncovered } from '../ui/focus'
 import { Card, Page } from '../ui/Page'
@@ -40,9 +37,7 @@ export function OfficesPage() {
   if (offices.data.offices.length > 0) return <Province province={offices.data} />
   return (
     <Page title={t('offices.none')} tabTitle={t('offices.title')}>
-      <MembersNote />
-      <WaitingNote />
-      <BackupWarning />
+      <Needs province={offices.data} />
       <p className={css.soft}>{t('offices.noneHint')}</p>
       <div>
         <Button component={Link} to={paths.communes}>
@@ -85,8 +80,6 @@ function Province({ province }: { province: ProvinceOffices }) {
       focus={false}
       className={css.page}
     >
-      <MembersNote />
-      <WaitingNote />
       <div className={css.top}>
         <label className={find.bar}>
           <kbd aria-hidden="true">/</kbd>
@@ -133,9 +126,8 @@ function Province({ province }: { province: ProvinceOffices }) {
       ) : (
         <div className={css.columns}>
           <div className={css.left}>
-            <BackupWarning />
             <BackupsNote offices={offices} show={(q) => change({ q })} />
-            <Needs offices={offices} now={now} />
+            <Needs province={province} />
             <Quiet province={province} show={(q) => change({ q })} />
             <Awaited />
           </div>

@@ -37,7 +37,7 @@ it('begins with what needs a hand, its reason and one button', async () => {
 })
 
 it('leads to the offices that wait to be certified', async () => {
-  const invited = { communes: [{ state: 'waits' }, { state: 'invited' }] } as ProvinceCommunes
+  const invited = { communes: [{ state: 'waits', name: 'Xã Cô Ba' }, { state: 'invited' }] } as ProvinceCommunes
   const api = fakeApi({
     offices: () => Promise.resolve({ ...province, offices: [] }),
     province: () => Promise.resolve(invited),
@@ -73,4 +73,16 @@ it('shows one office, and takes when it is expected', async () => {
   await userEvent.click(screen.getByRole('button', { name: 'Lưu' }))
   expect(await screen.findByText('Đã lưu.')).toBeDefined()
   expect(expectOffice).toHaveBeenCalledExactlyOnceWith('Xã Cô Ba', { ...fridays, days: 17 })
+})
+
+it('never says that nothing needs a hand while nobody is reachable or the server has no backup', async () => {
+  const needs = [{ kind: 'unreachable' as const, since_ms: now - dayMs, communes: [] }]
+  const api = fakeApi({
+    offices: () => Promise.resolve({ ...province, offices: [office('Xã Bảo Lâm')], needs }),
+    backupAge: () => Promise.resolve({ warning: 'none' as const }),
+  })
+  await draw(<OfficesPage />, { api })
+  await screen.findByRole('row', { name: /Không xã nào kết nối được/ })
+  await screen.findByRole('row', { name: /Máy chủ chưa có bản sao lưu nào/ })
+  expect(screen.queryByText('Không có việc gì cần xử lý.')).toBeNull()
 })

@@ -42,6 +42,8 @@ export function needText(need: OfficeNeed, office: Office, now: number, t: Trans
         since: showSince(need.since_ms, now),
         last: showSince(last, now),
       })
+    case 'replace':
+      return t(need.value > 0 ? 'replace.need' : 'replace.needNone')
     case 'missing':
       return t('watch.need.missing', { last: showSince(last, now) })
     case 'version':
@@ -105,7 +107,7 @@ export const supplies = (offices: Office[], by: 'feeder' | 'line'): string[] =>
 /** How many are named; the rest is counted. */
 const named = 3
 
-export function namesText(all: Office[], t: Translate): string {
+export function namesText(all: { name: string }[], t: Translate): string {
   const names = all.slice(0, named).map(({ name }) => name.replace(/^(Xã|Phường) /, ''))
   return names.join(', ') + (all.length > named ? ` ${t('offices.others', { n: all.length - named })}` : '')
 }

@@ -59,6 +59,7 @@ function Done({ done }: { done: Certifying }) {
   return (
     <Note tone={done.problems.length > 0 ? 'wait' : 'plain'} alert>
       {t('invite.certified', { n: done.certified })} {done.answers > 0 && t('invite.answers', { n: done.answers })}
+      {done.admitted && <p>{done.admitted.map(({ name, machine }) => `${name} (${machine})`).join(', ')}</p>}
       {done.problems.map((problem) => (
         <p key={problem.vi}>{pick(problem, language)}</p>
       ))}

@@ -4,7 +4,8 @@ import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useWrite } from '../api/queries'
 import type { ProvinceCommune, ProvinceCommunes } from '../api/types'
-import { Link, paths } from '../app/router'
+import { Link, navigate, paths } from '../app/router'
+import { useAtCentre } from '../centre/level'
 import { folded } from '../format/fold'
 import { showDay } from '../format/time'
 import { useWords, type Translate } from '../i18n'
@@ -15,6 +16,7 @@ import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Table, type Column } from '../ui/Table'
 import { Certify } from './Certify'
+import { machinesOf } from './machinesOf'
 import css from './province.module.css'
 
 /** Who joins while the page is open shows within seconds. */
@@ -60,6 +62,7 @@ function Communes({ province }: { province: ProvinceCommunes }) {
   const [days, setDays] = useState(thirty)
   const [lost, setLost] = useState<ProvinceCommune | null>(null)
   const letters = useLetters()
+  const atCentre = useAtCentre()
   const all = province.communes
   const size = (which: Shown) => (which === 'all' ? all : all.filter((c) => heapOf(c) === which)).length
   const open = size('uninvited') + size('old')
@@ -87,7 +90,7 @@ function Communes({ province }: { province: ProvinceCommunes }) {
           busy={letters.isPending}
           invite={() => invite([commune.code])}
           print={() => letters.mutate({ communes: [commune.code] })}
-          lost={() => setLost(commune)}
+          lost={() => (atCentre ? setLost(commune) : navigate(machinesOf(commune.name)))}
         />
       ),
     },

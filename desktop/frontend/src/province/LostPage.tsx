@@ -1,20 +1,21 @@
 // The machines of a province's offices: a lost one is cut off here, and who has heard of that shows.
-import { Button, PasswordInput, TextInput } from '@mantine/core'
+import { Button, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
-import { asProblem } from '../api/problem'
-import { useApi, useWrite } from '../api/queries'
+import { useApi } from '../api/queries'
 import type { ProvinceMachine, Revoked } from '../api/types'
+import { useAtCentre } from '../centre/level'
 import { folded } from '../format/fold'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { LostReportButton } from '../privacy/LostReport'
+import { ReplaceAtProvince } from '../replace/AtProvince'
 import { byWhom } from '../settings/ActsPage'
 import { Part } from '../settings/Part'
 import { Dialog } from '../ui/Dialog'
-import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { Table, type Column } from '../ui/Table'
+import { CutForm } from './CutForm'
 import css from './province.module.css'
 
 /** Who hears of a cut while the page is open shows within seconds. */
@@ -28,7 +29,9 @@ export function LostPage() {
     queryFn: api.provinceMachines,
     refetchInterval: lookMs,
   })
-  const [typed, setTyped] = useState('')
+  const [typed, setTyped] = useState(() => new URLSearchParams(location.search).get('q') ?? '')
+  const atCentre = useAtCentre()
+  const open = t(atCentre ? 'lost.cut' : 'replace.open')
   const [lost, setLost] = useState<ProvinceMachine | null>(null)
   const [done, setDone] = useState<Revoked | null>(null)
   const all = [...(machines.data ?? [])].sort(
@@ -52,19 +55,23 @@ export function LostPage() {
     {
       id: 'cut',
       header: t('asks.standing'),
-      cell: (machine) =>
-        machine.cut === null ? (
-          <Button
-            size="xs"
-            variant="default"
-            onClick={() => setLost(machine)}
-            aria-label={`${t('lost.cut')} ${machine.name}, ${machine.office}`}
-          >
-            {t('lost.cut')}
-          </Button>
-        ) : (
-          <WhoHeard cut={machine.cut} />
-        ),
+      cell: (machine) => (
+        <>
+          {machine.cut !== null && <WhoHeard cut={machine.cut} />}
+          {(machine.cut === null || !atCentre) && (
+            <div>
+              <Button
+                size="xs"
+                variant="default"
+                onClick={() => setLost(machine)}
+                aria-label={`${open} ${machine.name}, ${machine.office}`}
+              >
+                {open}
+              </Button>
+            </div>
+          )}
+        </>
+      ),
     },
     {
       id: 'report',
@@ -98,7 +105,8 @@ export function LostPage() {
         rowKey={({ device }) => device}
         rowProps={({ device, cut }) => ({ 'data-machine': device, 'data-cut': cut !== null })}
       />
-      {lost !== null && (
+      {lost !== null && !atCentre && <ReplaceAtProvince machine={lost} close={() => setLost(null)} />}
+      {lost !== null && atCentre && (
         <Dialog onClose={() => setLost(null)} title={t('lost.title', { name: `${lost.name}, ${lost.office}` })}>
           <CutForm
             cancel={() => setLost(null)}
@@ -118,61 +126,14 @@ function WhoHeard({ cut }: { cut: NonNullable<ProvinceMachine['cut']> }) {
   const { t } = useWords()
   return (
     <>
-      {t('lost.was', { at: showMoment(cut.at_ms), by: byWhom(cut.by, t), reason: cut.reason })}
+      {t(cut.reason === '' ? 'replace.was' : 'lost.was', {
+        at: showMoment(cut.at_ms),
+        by: byWhom(cut.by, t),
+        reason: cut.reason,
+      })}
       {cut.heard.length > 0 && <small>{t('lost.heard', { who: cut.heard.join(', ') })}</small>}
       {cut.waits.length > 0 && <small className={css.copied}>{t('lost.waits', { who: cut.waits.join(', ') })}</small>}
       {cut.heard.length + cut.waits.length === 0 && <small>{t('lost.alone')}</small>}
     </>
-  )
-}
-
-type CutProps = { machine: { device: string }; done: (revoked: Revoked) => void; cancel?: () => void }
-
-export function CutForm({ machine, done, cancel }: CutProps) {
-  const { t } = useWords()
-  const api = useApi()
-  const [reason, setReason] = useState('')
-  const [password, setPassword] = useState('')
-  const revoke = useWrite(
-    ['province', 'machines'],
-    () => api.revoke({ machine: machine.device, reason: reason.trim(), password }),
-    { onSuccess: done },
-  )
-  const wrong = revoke.isError
-    ? asProblem(revoke.error).errors.find(({ location }) => location === 'password')?.message
-    : undefined
-  return (
-    <Form
-      busy={revoke.isPending}
-      error={wrong === undefined ? revoke.error : null}
-      disabled={reason.trim() === '' || password === ''}
-      submitLabel={t('lost.submit')}
-      submitProps={{ color: 'red' }}
-      onCancel={cancel}
-      onSubmit={() => revoke.mutate()}
-    >
-      <p>{t('lost.effect')}</p>
-      <p>{t('lost.later')}</p>
-      <p>{t('lost.forGood')}</p>
-      <TextInput
-        label={t('lost.reason')}
-        description={t('lost.reasonHint')}
-        name="reason"
-        maxLength={300}
-        required
-        value={reason}
-        onChange={(e) => setReason(e.currentTarget.value)}
-        data-autofocus
-      />
-      <PasswordInput
-        label={t('lost.password')}
-        name="password"
-        autoComplete="current-password"
-        required
-        value={password}
-        error={wrong}
-        onChange={(e) => setPassword(e.currentTarget.value)}
-      />
-    </Form>
   )
 }

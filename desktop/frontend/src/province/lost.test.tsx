@@ -40,7 +40,8 @@ it('cuts a lost machine off by a reason and the password, and says who has heard
     await screen.findByText('Chưa xác nhận đã biết: Máy hai. Thông báo và xác nhận đi qua mạng hoặc USB.'),
   ).toBeDefined()
   await userEvent.type(screen.getByLabelText('Tìm máy hoặc xã'), 'may hai')
-  await userEvent.click(screen.getByRole('button', { name: /^Cắt máy/ }))
+  await userEvent.click(screen.getByRole('button', { name: /^Thay máy/ }))
+  await userEvent.click(await screen.findByLabelText('Bị mất hoặc bị trộm'))
   const dialog = await screen.findByRole('dialog')
   await userEvent.type(within(dialog).getByLabelText(/^Lý do/), 'mất trên xe')
   await userEvent.type(within(dialog).getByLabelText(/^Mật khẩu của bạn/), 'sai{Enter}')

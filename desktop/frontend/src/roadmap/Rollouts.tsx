@@ -5,6 +5,7 @@ import type { Roadmap, RoadmapOrder, Rollout } from '../api/roadmap'
 import { Link, paths } from '../app/router'
 import asks from '../asks/asks.module.css'
 import { showDay } from '../format/time'
+import { byWhom } from '../settings/ActsPage'
 import { useWords } from '../i18n'
 import offices from '../offices/offices.module.css'
 import { Chip } from '../ui/Chip'
@@ -116,7 +117,7 @@ function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
             <li key={i} data-what={e.what}>
               <small>{showDay(e.at_ms)}</small>
               <span>
-                {eventText(page, r, e, t, language)} <small>{e.by}</small>
+                {eventText(page, r, e, t, language)} <small>{e.by && byWhom(e.by, t)}</small>
               </span>
             </li>
           ))}

@@ -1,5 +1,5 @@
 // The office's machines, and what opens the data of this one.
-import { Group, Select } from '@mantine/core'
+import { Button, Group, Select } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { asProblem } from '../api/problem'
@@ -9,10 +9,9 @@ import { showMoment } from '../format/time'
 import { useWords, type Translate } from '../i18n'
 import { roleText } from '../node/role'
 import { LostReportButton } from '../privacy/LostReport'
-import { Note } from '../ui/Note'
+import { ReplaceAtOffice } from '../replace/AtOffice'
 import { Table, type Column } from '../ui/Table'
 import { AddMachine } from './AddMachine'
-import { BlockDialog, LostButton, type Machine } from './BlockMachine'
 import { FirewallNote } from './FirewallNote'
 import { OpenPage } from './OpenPage'
 import { Part } from './Part'
@@ -21,8 +20,7 @@ import { useSetting } from './queries'
 export function MachinesPage() {
   const { t } = useWords()
   const { data, error } = useSetting('machines')
-  const [lost, setLost] = useState<Machine | null>(null)
-  const [blocked, setBlocked] = useState<Machine | null>(null)
+  const [lost, setLost] = useState<CoveredDevice | null>(null)
   const taken = data?.map(({ digit }) => digit ?? 0) ?? []
   const columns: Column<CoveredDevice>[] = [
     { id: 'name', header: t('care.machine'), value: ({ name }) => name, detail: ({ role }) => roleText(role, t) },
@@ -42,8 +40,15 @@ export function MachinesPage() {
           <Group gap="xs" justify="flex-end" wrap="nowrap">
             {machine.lost === undefined && <OpenPage machine={machine} />}
             {machine.role !== 'province' && <LostReportButton machine={machine} />}
-            {machine.role !== 'province' && machine.lost === undefined && (
-              <LostButton machine={machine} onClick={() => setLost(machine)} />
+            {machine.role !== 'province' && (
+              <Button
+                size="compact-sm"
+                variant="subtle"
+                aria-label={`${t('replace.open')} ${machine.name}`}
+                onClick={() => setLost(machine)}
+              >
+                {t('replace.open')}
+              </Button>
             )}
           </Group>
         ),
@@ -52,17 +57,7 @@ export function MachinesPage() {
   return (
     <Part title={t('settings.machines')} hint={t('settings.machinesHint')} action={<AddMachine />}>
       <FirewallNote />
-      {blocked !== null && <Note tone="plain" title={t('block.done', { name: blocked.name })} alert />}
-      {lost !== null && (
-        <BlockDialog
-          machine={lost}
-          close={() => setLost(null)}
-          done={() => {
-            setBlocked(lost)
-            setLost(null)
-          }}
-        />
-      )}
+      {lost !== null && <ReplaceAtOffice machine={lost} close={() => setLost(null)} />}
       <Table
         label={t('settings.machines')}
         columns={columns}

@@ -2,6 +2,7 @@
 import { useQuery } from '@tanstack/react-query'
 import type { Api } from '../api/client'
 import { pick, useWords } from '../i18n'
+import { Steps } from '../replace/Guide'
 import { Note } from '../ui/Note'
 import { Entrance } from './Entrance'
 
@@ -22,10 +23,13 @@ export function useRevoked(api: Api): Reason | null {
 export function RevokedPage({ why }: { why: Reason }) {
   const { t, language } = useWords()
   return (
-    <Entrance title={t('app.name')} tabTitle={t('block.revoked')}>
+    <Entrance wide title={t('app.name')} tabTitle={t('block.revoked')}>
       <Note tone="bad" title={t('block.revoked')} alert>
         {pick(why, language)}
       </Note>
+      <p>{t('replace.trapped')}</p>
+      <Steps steps={['letter', 'found', 'certify', 'digit', 'officers', 'rescue']} />
+      <p>{t('replace.trappedPC')}</p>
     </Entrance>
   )
 }
