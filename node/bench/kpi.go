@@ -166,7 +166,25 @@ func (b overviewBench) office(o *engine.Bare) error {
 			n := 0
 			return o.Figures().Rows(b.ctx, year, "dossiers.overdue", func(*views.Record) bool { n++; return n < 50 })
 		}),
+		b.rowsBehindAll(o, year),
 	)
+}
+
+// rowsBehindAll times the first 50 records behind each count of dossiers, and reports the median and the slowest.
+func (b overviewBench) rowsBehindAll(o *engine.Bare, q figures.Query) error {
+	var took []time.Duration
+	for _, figure := range b.pack.Figures {
+		if figure.Counted == nil || figure.Counted.ID != "dossiers" {
+			continue
+		}
+		n, began := 0, b.now()
+		if err := o.Figures().Rows(b.ctx, q, figure.ID, func(*views.Record) bool { n++; return n < 50 }); err != nil {
+			return err
+		}
+		took = append(took, b.now().Sub(began))
+	}
+	spread(b.report, "overview_rows_behind_any_figure", took, time.Millisecond, "ms", budget(50))
+	return nil
 }
 
 // province hands the view up to 8,000 dossiers of each commune without storing them: adding up reads none.

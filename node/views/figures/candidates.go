@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"regexp"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -8,15 +9,34 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/views/search"
 )
 
-// Reading a record takes about a hundred times as long as reading its id from the index. So the records of a day are
-// first narrowed down by what the index knows. That only saves work: each one that remains is still read and judged.
+// Reading a record takes about a hundred times as long as reading its id from the index. So once narrowAfter records
+// have been read in vain, the rest is narrowed down by what the index knows. That only saves work: each record that
+// remains is still read and judged.
+const narrowAfter = 64
 
-// scopeIndex is an Index that can also list a scope's records.
-type scopeIndex interface {
-	// InScope returns the ids in a scope, or if others is true, those that aren't in it.
-	InScope(tx *store.Tx, c *schema.Collection, scope string) (ids []crdt.RecordID, others bool, err error)
+// matcher is an Index that can also list the records which meet simple conditions.
+type matcher interface {
+	Matching(tx *store.Tx, c *schema.Collection, q search.Query) (ids []crdt.RecordID, others bool, err error)
+}
+
+// equalsCode matches a formula that only compares a field with a code.
+var equalsCode = regexp.MustCompile(`^(\w+) == "(\w+)"$`)
+
+// conditions returns what the index can tell of a query and of a count's formula, and whether there is anything.
+func (f *Figures) conditions(q Query, count *schema.Figure) (c search.Query, some bool) {
+	c.Flagged, c.Conflicted = count.Where == "flagged", count.Where == "conflicted"
+	if len(q.Scopes) == 1 && !f.splits() {
+		c.Scope = crdt.Scope(q.Scopes[0])
+	}
+	if parts := equalsCode.FindStringSubmatch(count.Where); parts != nil {
+		if field, ok := count.Counted.FieldFor(parts[1]); ok && field.Filter && field.Type == schema.Code {
+			c.Filters = []search.Filter{{Field: field.Name, Op: search.Equal, Value: parts[2]}}
+		}
+	}
+	return c, c.Flagged || c.Conflicted || c.Scope != "" || c.Filters != nil
 }
 
 // candidates are the sets that a record must be in to count.
@@ -49,8 +69,9 @@ func (f *Figures) candidatesFor(tx *store.Tx, q Query, count *schema.Figure, tod
 	if err := add(f.unended(tx, count, min(q.Range.To, today))); err != nil {
 		return nil, err
 	}
-	if index, ok := f.index.(scopeIndex); ok && len(q.Scopes) == 1 && !f.splits() {
-		ids, others, err := index.InScope(tx, count.Counted.Collection, q.Scopes[0])
+	index, matches := f.index.(matcher)
+	if conditions, some := f.conditions(q, count); matches && some {
+		ids, others, err := index.Matching(tx, count.Counted.Collection, conditions)
 		if err := add(ids, !others, err); err != nil {
 			return nil, err
 		}

@@ -61,26 +61,32 @@ func (f *Figures) each(ctx context.Context, q Query, count *schema.Figure, yield
 		return err
 	}
 	return f.of.Store.View(func(tx *store.Tx) error {
-		if len(days) == 0 {
-			return nil
-		}
-		candidates, err := f.candidatesFor(tx, q, count, clock.Today())
-		if err != nil {
-			return err
-		}
+		var narrowed candidates
+		misses := 0
 		for _, day := range days {
 			from, to := f.ends(day, count.Date)
 			ids, err := f.index.Between(tx, count.Counted.Collection, count.Date, from, to)
 			if err != nil {
 				return err
 			}
-			for _, id := range slices.DeleteFunc(ids, candidates.lack) {
+			for _, id := range ids {
+				if narrowed.lack(id) {
+					continue
+				}
 				if err := ctx.Err(); err != nil {
 					return err
 				}
 				hit, err := f.hit(tx, q, clock, count, id)
 				if err != nil || hit.Amount != 0 && !yield(hit) {
 					return err
+				}
+				if hit.Amount != 0 {
+					continue
+				}
+				if misses++; misses == narrowAfter {
+					if narrowed, err = f.candidatesFor(tx, q, count, clock.Today()); err != nil {
+						return err
+					}
 				}
 			}
 		}

@@ -29,15 +29,32 @@ func (x *Index) Between(tx *store.Tx, c *schema.Collection, f *schema.Field, fro
 	return found.ids, err
 }
 
-// InScope returns the records of a scope. If most are in it, it returns the others instead.
-func (x *Index) InScope(tx *store.Tx, c *schema.Collection, scope string) (ids []crdt.RecordID, others bool, err error) {
+// Matching returns the records that meet a query's Scope, Flagged, Conflicted and Filters, in no order. If most records
+// do, it may return the others instead. The query has at least one condition, and its filters are all Equal.
+func (x *Index) Matching(tx *store.Tx, c *schema.Collection, q Query) (ids []crdt.RecordID, others bool, err error) {
 	s, err := x.search(tx, c)
 	if err != nil {
 		return nil, false, err
 	}
-	rows := s.exact(indexScope, []byte(scope), []byte{0})
-	if err := s.current(rows.prefix); err != nil {
-		return nil, false, err
+	var bands []band
+	for _, filter := range q.Filters {
+		if err := s.filter(filter, nil, &bands); err != nil {
+			return nil, false, err
+		}
 	}
-	return s.all([]band{rows})
+	if q.Scope != "" {
+		bands = append(bands, s.exact(indexScope, []byte(q.Scope), []byte{0}))
+	}
+	if q.Flagged {
+		bands = append(bands, s.exact(indexFlag))
+	}
+	if q.Conflicted {
+		bands = append(bands, s.exact(byte(Conflict)))
+	}
+	for _, b := range bands {
+		if err := s.current(b.prefix); err != nil {
+			return nil, false, err
+		}
+	}
+	return s.all(bands)
 }
