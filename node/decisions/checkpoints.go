@@ -131,7 +131,7 @@ func lastOf(tx *store.Tx, scope crdt.Scope) (last string, err error) {
 
 // Load reads the checkpoints that were obeyed, and says whether others are pending.
 func (d *Book) Load() (pending bool, err error) {
-	var now Authorities
+	now := Authorities{}
 	err = d.Store.View(func(tx *store.Tx) error {
 		marks, err := marked(tx)
 		if err != nil {
@@ -143,7 +143,11 @@ func (d *Book) Load() (pending bool, err error) {
 			if _, waits := marks[name]; waits || err != nil {
 				return err
 			}
-			if now, err = now.With(&k.Checkpoint, k.Hash); err != nil {
+			// Nobody sees them yet, so they change in place. A copy for each checkpoint would take quadratic time.
+			if now[k.Checkpoint.Scope] == nil {
+				now[k.Checkpoint.Scope] = &crdt.Authority{}
+			}
+			if err := now[k.Checkpoint.Scope].Apply(&k.Checkpoint, k.Hash); err != nil {
 				return fmt.Errorf("the stored checkpoint %s: %w", name, err)
 			}
 			return nil
