@@ -115,16 +115,30 @@ func (n *Node) SaveValue(scope crdt.Scope, class crdt.Class, v any) (crdt.Pos, e
 	return pos, err
 }
 
+// SaveEntry appends an entry that fill completes. The entry comes with its place in the log, and fill sets its stamp,
+// officer, pack and operations.
+func (n *Node) SaveEntry(scope crdt.Scope, class crdt.Class, fill func(*crdt.Entry)) (crdt.Pos, error) {
+	id := n.Log(scope, class)
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	defer n.change()
+	return n.appendEntry(id, fill)
+}
+
 // append writes the next entry of a log of the node's own. n.mu is held.
 func (n *Node) append(id crdt.LogID, stamp crdt.Stamp, value []byte) (crdt.Pos, error) {
-	l := n.log(id)
-	e := &crdt.Entry{
-		Log: id, Seq: l.len() + 1, Prev: l.hashAt(l.len()), Stamp: stamp, Officer: "một cửa",
-		Pack: crdt.Pack{ID: "commune", Version: 1},
-		Ops: []crdt.Op{{
+	return n.appendEntry(id, func(e *crdt.Entry) {
+		e.Stamp, e.Officer, e.Pack = stamp, "một cửa", crdt.Pack{ID: "commune", Version: 1}
+		e.Ops = []crdt.Op{{
 			Collection: "dossiers", Record: crdt.Ref{Dot: crdt.Dot{Log: id, Seq: 1}}, Field: 1, Value: value,
-		}},
-	}
+		}}
+	})
+}
+
+func (n *Node) appendEntry(id crdt.LogID, fill func(*crdt.Entry)) (crdt.Pos, error) {
+	l := n.log(id)
+	e := &crdt.Entry{Log: id, Seq: l.len() + 1, Prev: l.hashAt(l.len())}
+	fill(e)
 	span := wire.Span(e.Seq)
 	l.salts[span] = salt(id, span)
 	e.Key = wire.EntryKey(l.salts[span], e.Seq)

@@ -1,0 +1,65 @@
+package loadgen
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/sample"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Dossiers supplies any number of dossiers. It repeats those of the demo's office, each time with a new code.
+type Dossiers struct {
+	Collection *schema.Collection
+	pack       crdt.Pack
+	samples    []sample.Record
+}
+
+// NewDossiers generates dossiers of the half year before now.
+func NewDossiers(now time.Time) (*Dossiers, error) {
+	pack, err := packs.Commune()
+	if err != nil {
+		return nil, err
+	}
+	d := &Dossiers{pack: crdt.Pack{ID: pack.ID, Version: pack.Version}}
+	d.Collection, _ = pack.Collection("dossiers")
+	for r := range sample.Generate(1, now, pack) {
+		if r.Collection == d.Collection.ID {
+			d.samples = append(d.samples, r)
+		}
+	}
+	return d, nil
+}
+
+// Values returns the fields of an office's nth dossier.
+func (d *Dossiers) Values(office, n int) map[string]any {
+	const stride = 97 // Offices begin at different samples.
+	values := maps.Clone(d.samples[(office*stride+n)%len(d.samples)].Values)
+	values["MaHoSo"] = fmt.Sprintf("H29.%03d-%08d", office, n)
+	return values
+}
+
+// create makes an entry into the save that creates a dossier.
+func (d *Dossiers) create(entry *crdt.Entry, values map[string]any) error {
+	record := crdt.NewRecord(entry.Log.Scope, d.Collection.ID, crdt.Ref{Dot: entry.Dot(0)})
+	entry.Officer, entry.Pack, entry.Ops = "mot-cua", d.pack, []crdt.Op{record.Create(nil)}
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		field, _ := d.Collection.Field(name)
+		items, isSet := values[name].([]string)
+		if !isSet && values[name] != nil {
+			entry.Ops = append(entry.Ops, record.Assign(field.ID, field.Encode(values[name]), nil))
+		}
+		for _, item := range items {
+			element, err := field.EncodeElem(item)
+			if err != nil {
+				return err
+			}
+			entry.Ops = append(entry.Ops, record.Put(field.ID, element, true, nil))
+		}
+	}
+	return nil
+}
