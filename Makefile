@@ -229,6 +229,11 @@ bench-members: ## saves a second at 1 and 3 members, beside etcd: 8 writers of S
 	@bash -c '. $(WORKSHOP)/install.sh && installed etcd:etcd-server'
 	@go test -count=1 -timeout 0 -run '^TestMembersRate$$' -v ./node/daemon -saves $(SAVES)
 
+.PHONY: province-year
+SIZES ?= 100000,1000000
+province-year: build ## fill a province of 168 communes to SIZES records (100000,1000000), and measure it and the centre; needs 8 GB in TMPDIR
+	@go run ./node/cmd/benchyear -records $(SIZES)
+
 .PHONY: long-list
 ROWS ?= 100000
 long-list: build ## import ROWS rows (100000), killed once; export them and import them again: time and memory

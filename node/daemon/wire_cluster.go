@@ -2,6 +2,7 @@ package daemon
 
 import (
 	"context"
+	"errors"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/health"
@@ -23,6 +24,17 @@ const topicMissingParts = "parts"
 func (d *Daemon) currentHub() *hub.Hub             { return d.hub }
 func (d *Daemon) currentReplica() *replica.Replica { return d.replica }
 func (d *Daemon) currentHealth() *health.Keeper    { return d.health }
+
+// ShortenRaftLog takes a snapshot on a server, and removes the commands that it covers from Raft's log.
+func (d *Daemon) ShortenRaftLog(ctx context.Context) error {
+	if d.hub == nil {
+		return errors.New("only a server has a Raft log")
+	}
+	if err := d.hub.Ready(ctx); err != nil {
+		return err
+	}
+	return d.hub.Scrub(ctx)
+}
 
 // makeCluster constructs what every node with an engine needs to know its province's members and to obey them.
 func (d *Daemon) makeCluster() {

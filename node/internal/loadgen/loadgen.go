@@ -43,6 +43,7 @@ type Config struct {
 	Dir     string // gets a data directory for each member
 	Members int    // 1 if zero
 	Offices int    // one for each of the first so many communes, at most 168
+	Centre  bool   // found the centre instead, whose offices are the provinces' uplinks
 	Now     func() time.Time
 }
 
@@ -66,8 +67,12 @@ func Found(ctx context.Context, cfg Config) (_ *Province, err error) {
 		return nil, err
 	}
 	first := p.newServer()
-	_, err = p.command(ctx, "mật khẩu quản trị\n"+passphrase+"\n", "province", "new", "--dir", first.Dir,
-		"--province", largestProvince, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", anyLocalPort)
+	found := []string{"province", "new", "--province", largestProvince}
+	if cfg.Centre {
+		found = []string{"centre", "new"}
+	}
+	found = append(found, "--dir", first.Dir, "--admin", "Lò Thị Mẫu", "--password-stdin", "--listen", anyLocalPort)
+	_, err = p.command(ctx, "mật khẩu quản trị\n"+passphrase+"\n", found...)
 	if err != nil {
 		return nil, err
 	}
@@ -103,6 +108,9 @@ func (p *Province) certifyOffices(dir string) (certificates [][]byte, err error)
 		return nil, err
 	}
 	_, communes, _ := places.Members(largestProvince)
+	if p.cfg.Centre {
+		communes = places.Provinces()
+	}
 	if p.cfg.Offices > len(communes) {
 		return nil, fmt.Errorf("%d offices were asked for; the province has %d communes", p.cfg.Offices, len(communes))
 	}

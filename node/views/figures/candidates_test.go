@@ -19,6 +19,7 @@ func TestFewRecordsAreReadForARareFigureAndNoneIsMissed(t *testing.T) {
 	var changes []engine.Change
 	for i := range 300 {
 		values := map[string]any{"NgayTiepNhan": day(-20), "NgayKetThucXuLy": day(-15), "TrangThaiHoSo": "9"}
+		values["MaTTHC"], values["ChuHoSo"] = "1.001193", "Lê Thử"
 		switch i % 50 {
 		case 0:
 			values["TrangThaiHoSo"] = "7"

@@ -1,0 +1,111 @@
+// Benchyear fills the largest province with records, and measures at each size what must not grow with them.
+//
+// The server is a real process, and its 168 offices deliver each record as a save of its own, through real sync
+// sessions (package loadgen). Afterwards a centre gets the sums of 34 provinces. Times are the server's processor time,
+// which hardly depends on what else the machine does. It needs Linux. `make province-year` runs it.
+package main
+
+import (
+	"context"
+	"errors"
+	"flag"
+	"fmt"
+	"os"
+	"os/signal"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/store"
+)
+
+func main() {
+	if code, asked := store.Probe(); asked {
+		os.Exit(code)
+	}
+	program := flag.String("program", "bin/vungxa", "the program to measure")
+	sizes := flag.String("records", "100000,1000000", "the sizes to measure at, in ascending order")
+	parent := flag.String("dir", os.TempDir(), "a directory on the disk to measure, with 8 GB for a million records")
+	keep := flag.Bool("keep", false, "keep the data directories")
+	flag.Parse()
+	if err := run(*program, *sizes, *parent, *keep); err != nil {
+		fmt.Fprintln(os.Stderr, "benchyear:", err)
+		os.Exit(1)
+	}
+}
+
+func run(program, sizeList, parent string, keep bool) error {
+	sizes, err := parseSizes(sizeList)
+	if err != nil {
+		return err
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
+	defer stop()
+	dir, err := os.MkdirTemp(parent, "vungxa-year-")
+	if err != nil {
+		return err
+	}
+	province, centre := &table{}, &table{}
+	sums, err := measureProvince(ctx, program, dir, sizes, province)
+	if err == nil {
+		err = measureCentre(ctx, program, dir, sums, centre)
+	}
+	province.print()
+	centre.print()
+	if err != nil {
+		return fmt.Errorf("%w (the data and the servers' logs are in %s)", err, dir)
+	}
+	if keep {
+		fmt.Println("The data are in", dir)
+		return nil
+	}
+	return os.RemoveAll(dir)
+}
+
+func parseSizes(list string) (sizes []int, err error) {
+	last := 0
+	for word := range strings.SplitSeq(list, ",") {
+		size, err := strconv.Atoi(word)
+		if err != nil || size <= last {
+			return nil, errors.New("-records takes ascending numbers, such as 100000,1000000")
+		}
+		sizes, last = append(sizes, size), size
+	}
+	return sizes, nil
+}
+
+// table collects the results, and prints them as Markdown for the docs. Its first row is the heading.
+type table struct{ rows [][]string }
+
+// add puts a value into the next column of a row, and shows it at once, since a run takes long.
+func (t *table) add(row, format string, args ...any) {
+	value := fmt.Sprintf(format, args...)
+	fmt.Fprintf(os.Stderr, "%s  %s: %s\n", time.Now().Format(time.TimeOnly), row, value)
+	i := slices.IndexFunc(t.rows, func(cells []string) bool { return cells[0] == row })
+	if i < 0 {
+		i, t.rows = len(t.rows), append(t.rows, []string{row})
+	}
+	t.rows[i] = append(t.rows[i], value)
+}
+
+func (t *table) print() {
+	for i, cells := range t.rows {
+		fmt.Println("|", strings.Join(cells, " | "), "|")
+		if i == 0 {
+			fmt.Println("|" + strings.Repeat("---|", len(cells)))
+		}
+	}
+	fmt.Println()
+}
+
+// short writes a duration with two or three digits.
+func short(d time.Duration) string {
+	switch ms := d.Seconds() * 1000; {
+	case ms < 10:
+		return fmt.Sprintf("%.2f ms", ms)
+	case ms < 1000:
+		return fmt.Sprintf("%.0f ms", ms)
+	}
+	return fmt.Sprintf("%.1f s", d.Seconds())
+}
