@@ -58,10 +58,18 @@ func each(yield func(int, Commune) bool) {
 	}
 }
 
+// byCode remembers the communes that Find has returned. A province's pages ask for each of its own many times,
+// and an office needs only one.
+var byCode sync.Map
+
 // Find gives the commune of a code.
 func Find(code string) (Commune, bool) {
+	if c, known := byCode.Load(code); known {
+		return c.(Commune), true
+	}
 	for c := range All() {
 		if c.Code == code {
+			byCode.Store(c.Code, c)
 			return c, true
 		}
 	}
