@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -85,14 +86,30 @@ func (r reporting) scopes(codes []string) (all []crdt.Scope, err error) {
 type ReportTemplate struct {
 	Workbook []byte            `json:"workbook"`
 	Marks    map[string]string `json:"marks,omitempty" maxProperties:"2000" doc:"By cell: fixed, number, rate, text or moment; with a figure, as rate:dossiers.on_time."`
+
+	Ties  []sources.Tie `json:"ties,omitempty" maxItems:"1000" doc:"Left out: those of the last form of the same kind."`
+	Trial *reportTrial  `json:"trial,omitempty" doc:"For a preview: whose records the ties are counted in."`
 }
 
-func (r reporting) preview(_ context.Context, in *struct{ Body ReportTemplate }) (*reportOutput, error) {
+type reportTrial struct {
+	Commune string `json:"commune" maxLength:"32"`
+	From    string `json:"from,omitempty" maxLength:"10" doc:"Left out: the template's period, or this month."`
+	To      string `json:"to,omitempty" maxLength:"10"`
+}
+
+func (r reporting) preview(ctx context.Context, in *struct{ Body ReportTemplate }) (*reportOutput, error) {
 	marks, err := cellValues(in.Body.Marks)
 	if err != nil {
 		return nil, err
 	}
-	page, err := r.desk().Preview(in.Body.Workbook, marks)
+	o := reports.Order{Template: in.Body.Workbook, Marks: marks, Ties: in.Body.Ties}
+	if trial := in.Body.Trial; trial != nil {
+		o.From, o.To = trial.From, trial.To
+		if o.Communes, err = r.scopes([]string{trial.Commune}); err != nil {
+			return nil, err
+		}
+	}
+	page, err := r.desk().Try(ctx, o)
 	return &reportOutput{page}, err
 }
 
@@ -109,6 +126,7 @@ type reportOrder struct {
 func (r reporting) request(ctx context.Context, in *struct{ Body reportOrder }) (_ *begunOutput, err error) {
 	b := in.Body
 	o := reports.Order{Template: b.Workbook, Title: b.Title, From: b.From, To: b.To, Due: b.Due, Disaster: b.Disaster}
+	o.Ties = b.Ties
 	if o.Communes, err = r.scopes(b.Communes); err != nil {
 		return nil, err
 	}

@@ -165,21 +165,26 @@ func (d *Desk) count(ctx context.Context, r *report, f *form.Form, known form.Va
 	}
 	key := fmt.Sprint(r.id, d.Engine.Position(), d.Now().Truncate(10*time.Minute).Unix(), rows)
 	return cached(&d.kept, "count", key, func() (c counted, err error) {
-		from, _ := time.ParseInLocation(time.DateOnly, r.from, d.Pack().Zone())
-		to, _ := time.ParseInLocation(time.DateOnly, r.to, d.Pack().Zone())
-		period := sources.Period{From: from, Until: to.AddDate(0, 0, 1)}
-		if r.disaster || period.Until.After(d.now()) {
-			period.Until = d.now().Add(time.Millisecond)
-		}
-		if c.plan, err = sources.Understand(f, d.Pack()); err != nil {
+		if c.plan, err = d.plan(r, f); err != nil {
 			return c, err
 		}
 		c.plan.CountUnused = r.isPeriodic()
-		if c.found, err = c.plan.Count(d.Engine, period, d.Office, rows); err != nil {
+		if c.found, err = c.plan.Count(d.Engine, d.period(r, c.plan), d.Office, rows); err != nil {
 			return c, err
 		}
 		return c, d.addFigures(ctx, r, f, c)
 	})
+}
+
+// period returns the time that a report counts, and tells its plan when the period ends.
+func (d *Desk) period(r *report, plan *sources.Plan) sources.Period {
+	from, _ := time.ParseInLocation(time.DateOnly, r.from, d.Pack().Zone())
+	to, _ := time.ParseInLocation(time.DateOnly, r.to, d.Pack().Zone())
+	period := sources.Period{From: from, Until: to.AddDate(0, 0, 1)}
+	if plan.PeriodEnd = period.Until; r.disaster || period.Until.After(d.now()) {
+		period.Until = d.now().Add(time.Millisecond)
+	}
+	return period
 }
 
 func (r *report) query() (figures.Query, error) {
@@ -197,15 +202,24 @@ func (d *Desk) addFigures(ctx context.Context, r *report, f *form.Form, c counte
 		if err != nil {
 			return err
 		}
-		values, err := d.Engine.Figures().Values(ctx, q, s.Figure.ID)
+		value, err := d.figure(ctx, q, s.Figure.ID)
 		if err != nil {
 			return err
 		}
-		if values[0].State == formula.Known {
-			c.found[in.Ref] = sources.Found{Value: form.FormatNumber(math.Round(values[0].N*100) / 100)}
+		if value != "" {
+			c.found[in.Ref] = sources.Found{Value: value}
 		}
 	}
 	return nil
+}
+
+// figure returns a figure's value as a cell has it, or "" if it isn't known.
+func (d *Desk) figure(ctx context.Context, q figures.Query, id string) (string, error) {
+	values, err := d.Engine.Figures().Values(ctx, q, id)
+	if err != nil || values[0].State != formula.Known {
+		return "", err
+	}
+	return form.FormatNumber(math.Round(values[0].N*100) / 100), nil
 }
 
 // Row is a record behind a cell.

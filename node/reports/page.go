@@ -14,7 +14,7 @@ import (
 type ReportPage struct {
 	Report     Report          `json:"report"`
 	Blocks     []ReportBlock   `json:"blocks" nullable:"false"`
-	Computable bool            `json:"computable" doc:"False: the formulas are left for Excel."`
+	Computable bool            `json:"computable" doc:"False: some formulas are left for Excel."`
 	Editing    bool            `json:"editing" doc:"It is the office's draft."`
 	Version    string          `json:"version,omitempty" doc:"Of the draft; sending needs it."`
 	Doubts     []string        `json:"doubts,omitempty" doc:"Rows that fail the template's own checks."`
@@ -23,7 +23,17 @@ type ReportPage struct {
 	Communes   []ReportCommune `json:"communes,omitempty" doc:"Beside the total."`
 	NoTotal    *ReportText     `json:"no_total,omitempty" doc:"Why the answers can't be put into one workbook."`
 
+	Findings []ReportFinding `json:"findings,omitempty" doc:"Cells that are at odds with the template or with others."`
+	Tying    *ReportTying    `json:"tying,omitempty" doc:"In a preview."`
+
 	book *form.Book
+}
+
+// ReportFinding is a cell to look at again, such as a part that is larger than its whole.
+type ReportFinding struct {
+	Ref  string     `json:"ref"`
+	Name string     `json:"name"`
+	Says ReportText `json:"says"`
 }
 
 // ReportText is a sentence in both languages.
@@ -67,6 +77,9 @@ type ReportInput struct {
 	Last    string      `json:"last,omitempty" doc:"Last period's value."`
 	Choices []string    `json:"choices,omitempty"`
 	Fault   *ReportText `json:"fault,omitempty"`
+
+	Type string     `json:"type" enum:"count,amount,rate,yesno,choice,text,moment" doc:"Its kind, more exactly."`
+	Tie  *ReportTie `json:"tie,omitempty" doc:"In a preview."`
 }
 
 // ReportSending is one answer.
@@ -89,11 +102,18 @@ type ReportCommune struct {
 }
 
 func newInput(in *form.Input, value string) *ReportInput {
-	return &ReportInput{Name: cmp.Or(in.Name(), in.Cell()), Kind: string(in.Kind), Origin: fromNowhere, Value: value, Choices: in.Choices}
+	return &ReportInput{
+		Name: cmp.Or(in.Name(), in.Cell()), Kind: string(in.Kind), Type: string(in.Type), Origin: fromNowhere,
+		Value: value, Choices: in.Choices,
+	}
 }
 
-func newPage(r Report, f *form.Form, book *form.Book, inputs map[form.Ref]*ReportInput) *ReportPage {
-	page := &ReportPage{Report: r, Blocks: []ReportBlock{}, Computable: f.Computable, Doubts: book.Doubts(), book: book}
+func newPage(r Report, book *form.Book, inputs map[form.Ref]*ReportInput) *ReportPage {
+	page := &ReportPage{Report: r, Blocks: []ReportBlock{}, Computable: book.Computed(), Doubts: book.Doubts(),
+		book: book}
+	for _, found := range book.Findings() {
+		page.Findings = append(page.Findings, ReportFinding{found.String(), found.Name, ReportText(found.Says)})
+	}
 	for _, b := range book.Blocks() {
 		block := ReportBlock{Sheet: b.Sheet, Boxed: b.Boxed}
 		if b.NextRow != nil {
@@ -170,7 +190,7 @@ func (d *Desk) totalPage(ctx context.Context, r *report) (*ReportPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	page := newPage(d.summary(r), f, book, nil)
+	page := newPage(d.summary(r), book, nil)
 	page.Communes = communes
 	for _, c := range communes {
 		if c.SentMS == 0 {
@@ -194,6 +214,9 @@ func (d *Desk) doubts(ctx context.Context, r *report, p *part) ([]string, error)
 		if err != nil {
 			return nil, err
 		}
+		for _, found := range page.Findings {
+			page.Doubts = append(page.Doubts, found.Name)
+		}
 		return page.Doubts, nil
 	})
 }
@@ -203,7 +226,7 @@ func (d *Desk) draftPage(w *filling) (*ReportPage, error) {
 	if err != nil {
 		return nil, err
 	}
-	page := newPage(d.summary(w.report), w.form, book, w.cells)
+	page := newPage(d.summary(w.report), book, w.cells)
 	page.Editing, page.Version = true, w.version()
 	for _, in := range w.inputs {
 		now, _ := form.ParseNumber(w.values[in.Ref])
@@ -234,5 +257,5 @@ func (d *Desk) sentPage(ctx context.Context, r *report, p *part, a answer, today
 	if err != nil {
 		return nil, err
 	}
-	return newPage(d.summary(r), f, book, today), nil
+	return newPage(d.summary(r), book, today), nil
 }

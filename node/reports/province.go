@@ -29,44 +29,37 @@ type Order struct {
 	Due      time.Time
 	Disaster bool
 	Communes []crdt.Scope
+
+	// Ties say what is counted. Nil takes over those of the last request for a form of the same kind.
+	Ties []sources.Tie
 }
 
 // ID names the report that an order asks for.
 func (o Order) ID() string {
-	return digest(fmt.Appendln(nil, o.Title, digest(o.Template), o.Marks.Encode(), o.From, o.To, o.Disaster))[:12]
-}
-
-// Preview shows how a template is understood, with the title and period that it names.
-func (d *Desk) Preview(template []byte, marks form.Values) (*ReportPage, error) {
-	f, err := form.Read(template, marks)
-	if err != nil {
-		return nil, err
-	}
-	plan, err := sources.Understand(f, d.Pack())
-	if err != nil {
-		return nil, err
-	}
-	cells := map[form.Ref]*ReportInput{}
-	for _, in := range f.Inputs(nil) {
-		cells[in.Ref] = newInput(in, "")
-		if s := plan.Of(in.Ref); s != nil {
-			cells[in.Ref].Origin, cells[in.Ref].Counts = fromRegister, new(ReportText(plan.Describe(s)))
+	named := fmt.Appendln(nil, o.Title, digest(o.Template), o.Marks.Encode(), o.From, o.To, o.Disaster)
+	var choices []string
+	for _, t := range o.Ties {
+		if t.Edited = false; t.Confirmed {
+			choices = append(choices, fmt.Sprint(t))
+		} else if t.Type != "" {
+			choices = append(choices, t.Line+t.Type)
 		}
 	}
-	book, err := f.Fill("", d.now(), nil)
-	if err != nil {
-		return nil, err
-	}
-	return newPage(Report{Title: f.Title, From: f.From, To: f.To, Disaster: strings.Contains(form.Plain(f.Title), "thiet hai")}, f, book, cells), nil
+	slices.Sort(choices)
+	return digest(append(named, strings.Join(choices, "")...))[:12]
 }
 
-// Request sends a template to communes. The same template, title and period again are the same
+var errPeriod = invalid("Kỳ báo cáo cần ngày đầu, rồi đến ngày cuối, không quá 5 năm.",
+	"the period needs a first day and then a last one, within 5 years")
+
+// Request sends a template to communes. The same template, title, period and ties again are the same
 // report, which adds communes, moves their deadline, or completes an interrupted attempt.
 func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string, err error) {
-	f, err := form.Read(o.Template, o.Marks)
+	t, err := d.tie(o.Template, o.Marks, o.Ties)
 	if err != nil {
 		return "", err
 	}
+	f := t.form
 	from, badFrom := time.Parse(time.DateOnly, o.From)
 	to, badTo := time.Parse(time.DateOnly, o.To)
 	switch o.Title = strings.Join(strings.Fields(o.Title), " "); {
@@ -75,11 +68,29 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 	case o.Title == "":
 		return "", invalid("Hãy đặt tên cho báo cáo.", "give the report a title")
 	case badFrom != nil || badTo != nil || to.Before(from) || from.Year() < 2000 || to.Year() > from.Year()+5:
-		return "", invalid("Kỳ báo cáo cần ngày đầu, rồi đến ngày cuối, không quá 5 năm.", "the period needs a first day and then a last one, within 5 years")
+		return "", errPeriod
 	case o.Due.Before(d.Now()) || o.Due.After(d.Now().AddDate(2, 0, 0)):
 		return "", invalid("Hạn gửi phải nằm trong hai năm tới.", "the deadline must be within the next two years")
 	}
-	r := &report{id: o.ID(), title: o.Title, template: digest(o.Template), marks: o.Marks.Encode(), series: f.Series(), from: o.From, to: o.To, disaster: o.Disaster}
+	r := &report{
+		id: o.ID(), title: o.Title, template: digest(o.Template), series: f.Series(), from: o.From, to: o.To,
+		disaster: o.Disaster,
+	}
+	if r.marks, r.ties, err = t.encode(); err != nil {
+		return "", err
+	}
+	all, err := d.all()
+	if err != nil {
+		return "", err
+	}
+	for _, sent := range all { // What was sent already goes on being filled as it was.
+		same := sent.title == r.title && sent.template == r.template && sent.from == r.from && sent.to == r.to &&
+			sent.disaster == r.disaster && sent.marks == r.marks && sent.ties == r.ties
+		if same || sent.id == r.id {
+			r.id, r.marks, r.ties = sent.id, sent.marks, sent.ties
+			break
+		}
+	}
 	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, pieces(o.Template))
 }
 
@@ -111,7 +122,8 @@ func (r *report) outbox(officer string) *downlink.Outbox {
 func (r *report) request(dueMS int64, more downlink.Value) engine.Change {
 	return requests.Put(r.id,
 		requests.Report.Set(r.id), requests.Title.Set(r.title), requests.Template.Set(r.template),
-		requests.Marks.Set(chunks(r.marks)), requests.Series.Set(r.series), requests.From.Set(r.from),
+		requests.Marks.Set(chunks(r.marks)), requests.Ties.Set(chunks(r.ties)),
+		requests.Series.Set(r.series), requests.From.Set(r.from),
 		requests.To.Set(r.to), requests.Disaster.Set(r.disaster), requests.DueMS.Set(dueMS), more)
 }
 

@@ -28,8 +28,9 @@ var requests = downlink.Declare[struct {
 	downlink.Collection
 	Report     downlink.Text   `field:"Ma"`
 	Title      downlink.Text   `field:"Ten"`
-	Template   downlink.Text   `field:"Mau"` // its digest, or the name of a built-in one
-	Marks      downlink.List   `field:"Sua"` // encoded form.Values, in chunks
+	Template   downlink.Text   `field:"Mau"`      // its digest, or the name of a built-in one
+	Marks      downlink.List   `field:"Sua"`      // encoded form.Values, in chunks
+	Ties       downlink.List   `field:"CachDien"` // JSON, in chunks; missing in older requests
 	Series     downlink.Text   `field:"Loai"`
 	From       downlink.Text   `field:"Tu"`
 	To         downlink.Text   `field:"Den"`

@@ -44,12 +44,14 @@ type Desk struct {
 
 	editing sync.Mutex // held from reading a draft to writing it
 	kept    cache
+	trials  sync.Map // trialRecords by collection
 }
 
 // report is what was asked, and of whom. An office knows only its own part.
 type report struct {
 	id, title       string
 	template, marks string
+	ties            string // empty if the request is built in, or older than ties
 	series          string
 	from, to        string
 	askedMS         int64 // 0: a commune began it
@@ -110,6 +112,7 @@ func requested(copies []engine.Placed) *report {
 		id: requests.Report.Get(v), title: requests.Title.Get(v), template: requests.Template.Get(v),
 		marks: joined(requests.Marks.Get(v)), series: requests.Series.Get(v), from: requests.From.Get(v),
 		to: requests.To.Get(v), disaster: requests.Disaster.Get(v), askedMS: copies[0].MadeMS,
+		ties:   joined(requests.Ties.Get(v)),
 		closed: downlink.Withdrawn(copies, requests.Closed), parts: map[crdt.Scope]*part{},
 	}
 	for _, record := range copies {

@@ -17,6 +17,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reports"
 	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/reports/stock"
 )
 
@@ -81,10 +82,21 @@ func (w *world) save(collection string, values map[string]any) crdt.RecordID {
 	return must(w.office.Engine.Save(w.Context(), engine.Save{Officer: "hoa", Class: crdt.ClassRecords, Changes: []engine.Change{{Collection: collection, Values: values}}}))[0]
 }
 
+// confirmed returns the ties of a clerk who agrees with every proposal.
+func confirmed(page *reports.ReportPage) (ties []sources.Tie) {
+	for _, l := range page.Tying.Lines {
+		l.Tie.Confirmed = true
+		ties = append(ties, l.Tie)
+	}
+	return ties
+}
+
 func (w *world) request(template []byte) string {
-	named := must(w.province.Preview(template, nil)).Report
+	page := must(w.province.Preview(template, nil))
+	named := page.Report
 	id := must(w.province.Request(w.Context(), "tinh", reports.Order{
 		Template: template, Title: named.Title, From: named.From, To: named.To, Due: start.AddDate(0, 0, 3), Communes: []crdt.Scope{demo.Scope()},
+		Ties: confirmed(page),
 	}))
 	w.carry(w.province, w.office)
 	return id

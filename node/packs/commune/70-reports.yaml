@@ -35,8 +35,10 @@ collections:
       - {id: 9, name: ThienTai, label: {vi: Thiên tai, en: Disaster}, type: bool}
       - {id: 10, name: Nhac, label: {vi: Nhắc lúc, en: Reminded at}, type: datetime}
       - {id: 11, name: Dong, label: {vi: Đã kết thúc, en: Closed}, type: bool}
+      - {id: 12, name: CachDien, label: {vi: Cách điền đã xác nhận, en: Confirmed ties}, type: list, max: 8000}
     sections:
-      - {label: {vi: Báo cáo, en: Report}, fields: [Ma, Ten, Mau, Sua, Loai, Tu, Den, Han, ThienTai, Nhac, Dong]}
+      - {label: {vi: Báo cáo, en: Report},
+         fields: [Ma, Ten, Mau, Sua, CachDien, Loai, Tu, Den, Han, ThienTai, Nhac, Dong]}
 
   - id: report_answers
     label: {vi: Báo cáo đã gửi, en: Sent reports}

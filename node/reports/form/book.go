@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"cmp"
 	"fmt"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -21,10 +22,14 @@ type Book struct {
 	values   Values
 	extra    map[*Table]int
 	formulas map[Ref]string
-	shown    map[Ref]any  // what differs from the template: a float64 or a string
-	atLeast  map[Ref]bool // numbers of which a part isn't known yet
-	totalRow map[Ref]bool // the cells of rows of totals that were added
-	err      error        // the first failure; writing goes on without effect
+	shown    map[Ref]any    // what differs from the template: a float64 or a string
+	atLeast  map[Ref]bool   // numbers of which a part isn't known yet
+	totalRow map[Ref]bool   // the cells of rows of totals that were added
+	left     map[Ref]bool   // formulas that only the spreadsheet computes
+	broken   map[Ref]bool   // in a total: formulas whose result would be an error value
+	links    map[Ref]string // in a total: the sums over the sheet of all communes, whose results are known
+	isTotal  bool
+	err      error // the first failure; writing goes on without effect
 }
 
 // Fill is the template as an office has filled it in on a day.
@@ -40,6 +45,7 @@ func (f *Form) Fill(office string, day time.Time, v Values) (*Book, error) {
 
 func (f *Form) newBook(v Values) (*Book, error) {
 	b := &Book{form: f, values: v, extra: f.extra(v), formulas: map[Ref]string{}, shown: map[Ref]any{}, atLeast: map[Ref]bool{}, totalRow: map[Ref]bool{}}
+	b.left, b.broken, b.links = map[Ref]bool{}, map[Ref]bool{}, map[Ref]string{}
 	added := 0
 	for t, n := range b.extra {
 		if added += n * f.sheets[t.Sheet].cols; n > MaxRows || added > 3*maxCells {
@@ -50,6 +56,13 @@ func (f *Form) newBook(v Values) (*Book, error) {
 		return nil, b.err
 	}
 	for _, s := range f.sheets {
+		for row, model := range s.copied {
+			b.try(b.file.UnmergeCell(s.name, address(row, 1), address(row, s.cols)))
+			for col := 1; col <= s.cols; col++ {
+				b.try(b.file.SetCellValue(s.name, address(row, col), nil))
+			}
+			b.copyLooks(s, model, model, row, row)
+		}
 		for _, c := range s.cells {
 			if c.formula != "" { // taken out while rows move; compute puts them back, none of them shared
 				b.formulas[s.ref(c)] = b.moved(c, s)
@@ -93,7 +106,7 @@ func (f *Form) cell(r Ref) *cell { return f.sheets[r.Sheet].at(r.Row, r.Col) }
 // moved is a cell's formula after lists have grown: a range over a whole list reaches its new rows.
 func (b *Book) moved(c *cell, own *sheet) string {
 	return rewrite(c.formula, func(u *span) {
-		sheet := slices.IndexFunc(b.form.sheets, func(s *sheet) bool { return s.name == cmp.Or(u.sheet, own.name) })
+		sheet := b.form.sheetNamed(cmp.Or(u.sheet, own.name))
 		more := 0
 		for t, n := range b.extra {
 			if t.Sheet == sheet && u.top <= t.First && u.bottom == t.Last && (u.bottomPinned || b.form.tableAt(own.ref(c)) != t) {
@@ -117,24 +130,32 @@ func (b *Book) grow(t *Table) {
 		return
 	}
 	b.try(b.file.InsertRows(s.name, last+1, n))
-	height, err := b.file.GetRowHeight(s.name, last)
-	b.try(err)
-	for col := 1; col <= s.cols; col++ {
-		style, err := b.file.GetCellStyle(s.name, address(last, col))
-		b.try(err)
-		b.try(b.file.SetCellStyle(s.name, address(last+1, col), address(last+n, col), style))
-	}
+	b.copyLooks(s, t.Last, last, last+1, last+n)
 	for i := 1; i <= n; i++ {
-		b.try(b.file.SetRowHeight(s.name, last+i, height))
 		for _, c := range s.row(t.Last) {
-			r := Ref{t.Sheet, t.Last, c.left, i}
-			if c.right > c.left {
-				b.try(b.file.MergeCell(s.name, address(last+i, c.left), address(last+i, c.right)))
-			}
-			if c.formula != "" {
+			if r := (Ref{t.Sheet, t.Last, c.left, i}); c.formula != "" {
 				b.formulas[r] = copiedDown(b.formulas[s.ref(c)], i)
 			} else if c.left == t.serial {
 				b.set(r, float64(t.Index(r)+1))
+			}
+		}
+	}
+}
+
+// copyLooks gives some rows of the book the height, styles and merged cells of a template's row, which is now at from.
+func (b *Book) copyLooks(s *sheet, model, from, first, last int) {
+	height, err := b.file.GetRowHeight(s.name, from)
+	b.try(err)
+	for col := 1; col <= s.cols; col++ {
+		style, err := b.file.GetCellStyle(s.name, address(from, col))
+		b.try(err)
+		b.try(b.file.SetCellStyle(s.name, address(first, col), address(last, col), style))
+	}
+	for row := first; row <= last; row++ {
+		b.try(b.file.SetRowHeight(s.name, row, height))
+		for _, c := range s.row(model) {
+			if c.right > c.left {
+				b.try(b.file.MergeCell(s.name, address(row, c.left), address(row, c.right)))
 			}
 		}
 	}
@@ -197,50 +218,71 @@ func (in *Input) typed(value string) any {
 	return value
 }
 
-// fill writes the values and computes. Words in place of numbers come last, so they count as 0.
+// fill writes the values and computes the formulas.
 func (b *Book) fill() {
-	var worded []*Input
+	worded := map[Ref]bool{} // by their places in the book
 	for _, in := range b.form.Inputs(b.values) {
 		value := in.typed(b.values[in.Ref])
 		if words, is := value.(string); is && in.Kind == Number {
-			worded, value, b.atLeast[in.Ref] = append(worded, in), nil, unknown(words)
+			worded[Ref{Sheet: in.Sheet, Row: b.rowOf(in.Sheet, in.Row) + in.Extra, Col: in.Col}] = true
+			if _, marked := b.atLeast[in.Ref]; !marked {
+				b.atLeast[in.Ref] = in.pending(words)
+			}
 		}
-		b.set(in.Ref, value)
+		if !b.totalRow[in.Ref] || b.formulas[in.Ref] == "" {
+			b.set(in.Ref, value)
+		}
+		b.number(in, value)
+	}
+	for r, formula := range b.formulas {
+		b.formulas[r] = b.countWordsAsZero(formula, r.Sheet, worded)
 	}
 	b.compute()
-	for _, in := range worded {
-		b.set(in.Ref, b.values[in.Ref])
+}
+
+// number gives a filled row of a list its serial number, where the template has only dots or nothing.
+func (b *Book) number(in *Input, value any) {
+	if t := in.Table; t.Grows() && t.serial > 0 && value != nil && in.Extra == 0 && !b.totalRow[in.Ref] {
+		r := t.At(t.Index(in.Ref), t.serial)
+		if c := b.form.cell(r); b.form.writable(r) && c.right == c.left && blank(c.text) {
+			b.set(r, float64(t.Index(r)+1))
+		}
 	}
 }
 
+// countWordsAsZero makes a formula read words that stand for a number as 0, where a spreadsheet would show #VALUE!.
+func (b *Book) countWordsAsZero(formula string, own int, worded map[Ref]bool) string {
+	if len(worded) == 0 || strings.ContainsAny(formula, `"`) && !strings.ContainsAny(formula, "+-*/") {
+		return formula
+	}
+	return reference.ReplaceAllStringFunc(formula, func(found string) string {
+		rewrite(found, func(u *span) {
+			sheet := b.form.sheetNamed(cmp.Or(u.sheet, b.form.sheets[own].name))
+			if !u.ranged && worded[Ref{Sheet: sheet, Row: u.top, Col: u.left}] {
+				found = "N(" + found + ")"
+			}
+		})
+		return found
+	})
+}
+
 func (b *Book) compute() {
-	for r, formula := range b.formulas {
-		sheet, cell := b.place(r)
-		if b.shown[r] == nil { // a total's sums over communes are known, and get their formulas in Bytes
-			b.try(b.file.SetCellFormula(sheet, cell, formula))
-			b.shown[r] = nil // hides the result that the template had
-		}
-	}
-	if !b.form.Computable {
-		return
-	}
+	c := newCalculator(b)
 	for r := range b.formulas {
-		sheet, cell := b.place(r)
-		result, err := b.file.CalcCellValue(sheet, cell, excelize.Options{RawCellValue: true})
-		if err != nil {
-			continue // such as a share of nothing, which stays empty
+		result := c.valueAt(r)
+		if truth, is := result.(bool); is {
+			result = strings.ToUpper(strconv.FormatBool(truth))
 		}
-		if result == "" && onlyAdds(b.formulas[r]) {
-			result = "0"
+		if _, failed := result.(failure); failed { // such as a share of nothing, which stays empty
+			b.left[r], result = result == uncertain, nil
 		}
-		if n, err := strconv.ParseFloat(result, 64); err == nil {
-			b.shown[r] = n
-		} else {
-			b.shown[r] = result
-		}
+		b.shown[r] = result
 	}
 	b.spreadLowerBounds()
 }
+
+// Computed reports whether every formula has been computed. Otherwise some are left to the spreadsheet.
+func (b *Book) Computed() bool { return !slices.Contains(slices.Collect(maps.Values(b.left)), true) }
 
 // spreadLowerBounds marks the sums that have a part which isn't known yet.
 func (b *Book) spreadLowerBounds() {
@@ -252,7 +294,7 @@ func (b *Book) spreadLowerBounds() {
 	}
 	parts := map[Ref][]area{}
 	for r, formula := range b.formulas {
-		if len(open) > 0 && onlyAdds(formula) && !strings.Contains(formula, "!") {
+		if len(open) > 0 && onlyAdds(strings.ReplaceAll(formula, "N(", "(")) && !strings.Contains(formula, "!") {
 			rewrite(formula, func(u *span) { parts[r] = append(parts[r], u.area) })
 		}
 	}
@@ -271,17 +313,23 @@ func (b *Book) spreadLowerBounds() {
 // Bytes is the workbook as a file. Formulas come with their results, for previews and Excel's
 // protected view, and are computed again when it is opened.
 func (b *Book) Bytes() ([]byte, error) {
-	for r, formula := range b.formulas {
+	formulas := maps.Clone(b.formulas)
+	maps.Copy(formulas, b.links)
+	for r, formula := range formulas {
 		sheet, cell := b.place(r)
 		if n, is := b.shown[r].(float64); is {
 			b.try(b.file.SetCellValue(sheet, cell, n))
-			b.try(b.file.SetCellFormula(sheet, cell, formula))
 		}
+		if b.isTotal && (b.broken[r] || b.left[r]) {
+			formula = `IFERROR(` + strings.TrimPrefix(formula, "=") + `,"")`
+		}
+		b.try(b.file.SetCellFormula(sheet, cell, formula))
 	}
 	for r, is := range b.atLeast {
 		if _, number := b.shown[r].(float64); is && number {
 			b.restyle(r, func(s *excelize.Style) {
-				s.CustomNumFmt, s.DecimalPlaces = new(`"≥ "`+cmp.Or(b.form.cell(r).format, "General")), nil
+				format := cmp.Or(b.form.cell(r).format, "General")
+				s.CustomNumFmt, s.DecimalPlaces = new(fmt.Sprintf(`"≥ "%s;"≥ "-%[1]s;"%s"`, format, notCounted)), nil
 			})
 		}
 	}

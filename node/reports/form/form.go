@@ -4,8 +4,10 @@
 package form
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -40,6 +42,7 @@ const (
 type Input struct {
 	Ref
 	Kind    Kind
+	Type    Type
 	Table   *Table   // nil outside tables
 	Section string   // the heading of its group of rows
 	Labels  []string // of its row, after those of the rows that it is a part of
@@ -95,7 +98,7 @@ func (t *Table) At(i, col int) Ref {
 func (t *Table) Index(r Ref) int { return r.Row - t.First + r.Extra }
 
 // MarkFixed says that a cell is no input. A clerk's other corrections are a Kind, to be filled in
-// by hand, or a Kind and the figure that fills it: "rate:dossiers.on_time".
+// by hand, a Kind and a Type ("text:yesno"), or a Kind and the figure that fills it ("rate:dossiers.on_time").
 const MarkFixed = "fixed"
 
 // Form is a template that has been understood. It doesn't change afterwards.
@@ -103,15 +106,19 @@ type Form struct {
 	Title    string
 	From, To string // the period that it names, as "2026-11-15"; empty if none
 	Tables   []*Table
-	// Computable is false if a formula needs more than arithmetic and common functions. All
-	// formulas are then left for Excel to compute.
+	// Computable is false if a formula needs more than arithmetic and common functions. That formula, and
+	// those that use its result, are left to the spreadsheet.
 	Computable bool
 
 	content []byte
 	sheets  []*sheet
 	inputs  []*Input
 	sums    []*Input // the tables' formulas, with their headings
+	idle    []*Input // the tables' other cells that the clerk could ask for
 	offices []Ref    // where the office's name replaces dots
+	marks   Values
+
+	relations []relation
 }
 
 // Read understands a template, with the clerk's corrections.
@@ -146,28 +153,49 @@ func understand(sheets []*sheet, overwrite bool) *Form {
 			f.addTable(b, overwrite)
 		}
 		f.addSurroundings(s, blocks)
+		f.addIdle(s, blocks)
 	}
 	return f
 }
 
+// addIdle lets the clerk ask for the boxed cells that no table describes, such as those of a table that looks complete.
+func (f *Form) addIdle(s *sheet, blocks []*block) {
+	described := map[Ref]bool{}
+	for _, in := range slices.Concat(f.inputs, f.idle) {
+		described[in.Ref] = true
+	}
+	for _, b := range blocks {
+		for row := b.top; row <= b.bottom; row++ {
+			for _, c := range s.row(row) {
+				if r := s.ref(c); !described[r] && c.formula == "" {
+					f.idle = append(f.idle, &Input{Ref: r, Labels: []string{r.Cell()}, Table: f.tableAt(r)})
+				}
+			}
+		}
+	}
+}
+
 func (f *Form) correct(marks Values) {
-	known := map[Ref]*Input{}
+	known, idle, applied := map[Ref]*Input{}, map[Ref]*Input{}, Values{}
 	for _, in := range f.inputs {
 		known[in.Ref] = in
 	}
+	for _, in := range f.idle {
+		idle[in.Ref] = in
+	}
+	maps.Copy(applied, f.marks)
+	f.marks = applied
 	for r, mark := range marks {
 		if r.Extra > 0 || !f.writable(r) {
 			continue
 		}
 		in := known[r]
 		if in == nil {
-			in = &Input{Ref: r, Labels: []string{r.Cell()}, Table: f.tableAt(r)}
+			in = new(*cmp.Or(idle[r], &Input{Ref: r, Labels: []string{r.Cell()}, Table: f.tableAt(r)}))
 			f.inputs = append(f.inputs, in)
 		}
-		kind, _, _ := strings.Cut(mark, ":")
-		if in.Mark, in.Kind = mark, Kind(kind); !slices.Contains([]Kind{Number, Rate, Moment}, in.Kind) {
-			in.Kind = Text
-		}
+		in.applyMark(mark)
+		f.marks[r] = mark
 	}
 	f.inputs = slices.DeleteFunc(f.inputs, func(in *Input) bool { return in.Mark == MarkFixed })
 	order.Sort(f.inputs, func(a, b *Input) int { return a.compare(b.Ref) })
@@ -179,6 +207,11 @@ func (f *Form) writable(r Ref) bool {
 	}
 	s := f.sheets[r.Sheet]
 	return r.Row <= s.rows && r.Col <= s.cols && s.starts(r.Row, r.Col) && s.at(r.Row, r.Col).formula == ""
+}
+
+// sheetNamed returns the index of a sheet, or -1.
+func (f *Form) sheetNamed(name string) int {
+	return slices.IndexFunc(f.sheets, func(s *sheet) bool { return s.name == name })
 }
 
 func (f *Form) tableAt(r Ref) *Table {

@@ -85,26 +85,9 @@ func (c *cell) addsRows() bool {
 	return own && cells > 1 && onlyAdds(c.formula)
 }
 
-var (
-	functions = strings.Fields(`SUM SUBTOTAL SUMIF SUMIFS SUMPRODUCT COUNT COUNTA COUNTIF COUNTIFS COUNTBLANK AVERAGE MIN MAX ABS INT ROUND ROUNDUP ROUNDDOWN
-		IF IFERROR ISERROR ISNUMBER ISBLANK AND OR NOT TRUE FALSE N ROW VALUE TEXT TRIM UPPER VLOOKUP INDEX MATCH DATE DAY MONTH YEAR TODAY`)
-	names = regexp.MustCompile(`[\pL_][\pL\d_.]*|[:\[|]`)
-)
-
-// computable says whether all formulas are cheap: common functions over ranges of a form's size.
+// computable reports whether all formulas are of the kinds that are computed here.
 func computable(sheets []*sheet) bool {
-	room := 25 * maxCells
-	for _, s := range sheets {
-		for _, c := range s.cells {
-			rewrite(c.formula, func(u *span) {
-				room -= (min(max(u.bottom-u.top, u.top-u.bottom), 1<<20) + 1) * (max(u.right-u.left, u.left-u.right) + 1)
-			})
-			for _, name := range names.FindAllString(reference.ReplaceAllString(c.formula, " "), -1) {
-				if !slices.Contains(functions, name) {
-					return false
-				}
-			}
-		}
-	}
-	return room >= 0
+	return !slices.ContainsFunc(sheets, func(s *sheet) bool {
+		return slices.ContainsFunc(s.cells, func(c *cell) bool { return c.formula != "" && parse(c.formula) == nil })
+	})
 }

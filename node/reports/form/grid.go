@@ -1,9 +1,7 @@
 package form
 
 import (
-	"cmp"
 	"math"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -87,19 +85,35 @@ func (b *Book) block(s *sheet, a area, body int) Block {
 	return out
 }
 
+// notCounted stands for a sum of which no part is known yet.
+const notCounted = "chưa có số"
+
+// stored returns what was written into a cell, or else what the template has there: nil, a float64 or a string.
+func (b *Book) stored(r Ref) any {
+	if value, written := b.shown[r]; written {
+		return value
+	}
+	switch c := b.form.cell(r); {
+	case r.Extra > 0 || c.text == "" || c.top != r.Row || c.left != r.Col:
+		return nil
+	case c.number:
+		n, _ := strconv.ParseFloat(c.text, 64)
+		return n
+	default:
+		return c.text
+	}
+}
+
 // Text is a cell as a Vietnamese reads it.
 func (b *Book) Text(r Ref) string {
-	c := b.form.cell(r)
-	value, written := b.shown[r]
-	if !written && r.Extra == 0 {
-		if value = c.text; c.number {
-			value, _ = strconv.ParseFloat(c.text, 64)
-		}
-	}
+	c, value := b.form.cell(r), b.stored(r)
 	n, number := value.(float64)
 	if !number {
 		text, _ := value.(string)
 		return text
+	}
+	if b.atLeast[r] && n == 0 {
+		return notCounted
 	}
 	if b.atLeast[r] {
 		return "≥ " + c.display(n)
@@ -129,42 +143,10 @@ func (l look) display(n float64) string {
 	_, places, _ := strings.Cut(l.format, ".")
 	decimals := min(strings.Count(places, "0")+strings.Count(places, "#"), 6)
 	scale := math.Pow10(decimals)
-	whole, fraction, _ := strings.Cut(strconv.FormatFloat(math.Round(n*scale)/scale, 'f', decimals, 64), ".")
+	whole, fraction, _ := strings.Cut(strconv.FormatFloat(math.Round(significant(n*scale))/scale, 'f', decimals, 64),
+		".")
 	for i := len(whole) - 3; i > 0 && whole[i-1] != '-' && strings.Contains(l.format, ","); i -= 3 {
 		whole = whole[:i] + "." + whole[i:]
 	}
 	return strings.TrimSuffix(whole+","+fraction, ",") + sign
-}
-
-var (
-	checkHead = regexp.MustCompile(`^(kiem tra|kt|check|doi chieu)\b`)
-	failed    = regexp.MustCompile(`^(sai|loi|lech|false)\b`)
-)
-
-// Doubts name the rows to look at again. A reason is a formula that says "SAI", or a hidden
-// check column that isn't 0. So is a closing balance below zero.
-func (b *Book) Doubts() (rows []string) {
-	described := map[Ref]*Input{}
-	for _, in := range b.form.expand(b.form.sums, b.values) {
-		described[in.Ref] = in
-	}
-	asked := map[Ref]bool{}
-	for _, in := range b.form.Inputs(b.values) {
-		asked[Ref{in.Sheet, in.Row, 0, in.Extra}] = true
-	}
-	for r := range b.formulas {
-		in := cmp.Or(described[r], &Input{})
-		heads := Plain(strings.Join(in.Heads, " "))
-		n, _ := b.shown[r].(float64)
-		words, _ := b.shown[r].(string)
-		wrong := failed.MatchString(Plain(words)) || in.Hidden && checkHead.MatchString(heads) && math.Abs(n) > 1e-6 || n < 0 && closing.MatchString(heads)
-		if wrong && asked[Ref{r.Sheet, r.Row, 0, r.Extra}] {
-			if t := b.form.tableAt(r); t != nil && t.NameColumn > 0 {
-				r.Col = t.NameColumn
-			}
-			rows = append(rows, cmp.Or(oneLine(b.Text(r)), r.Cell()))
-		}
-	}
-	slices.Sort(rows)
-	return slices.Compact(rows)
 }

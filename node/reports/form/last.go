@@ -41,6 +41,9 @@ func (f *Form) Carry(earlier *Book, v Values) Values {
 		if n, is := earlier.shown[in.Ref].(float64); is {
 			value = old.cell(in.Ref).value(n)
 		}
+		if value == in.Preset {
+			value = "" // the province's words were no answer
+		}
 		had[m] = append(had[m], value)
 		whole := len(in.Heads) == 1 || strings.HasSuffix(m.column, "tong so") || strings.HasSuffix(m.column, "tong")
 		if left[m.row] == "" && whole && closing.MatchString(m.column) {

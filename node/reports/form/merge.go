@@ -1,6 +1,9 @@
 package form
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Merge makes one part of the reports of several offices whose communes were merged. Numbers are added up, and lists
 // get the rows of all. A rate that the template computes follows from the sums, and a typed one is never averaged.
@@ -29,10 +32,24 @@ func (f *Form) Merge(commune string, offices []Part) Part {
 	}
 	for _, in := range f.Inputs(nil) {
 		if !in.Table.Grows() {
-			merged.Values[in.Ref] = combine(in, offices)
+			if merged.Values[in.Ref] = combine(in, offices); in.Type == TypeYesNo || in.Type == TypeChoice {
+				merged.Values[in.Ref] = distinctAnswers(in, offices) // The total counts communes, not offices.
+			}
 			merged.atLeast[in.Ref] = in.Kind == Number &&
-				slices.ContainsFunc(offices, func(p Part) bool { return unknown(p.Values[in.Ref]) })
+				slices.ContainsFunc(offices, func(p Part) bool { return in.pending(p.Values[in.Ref]) })
 		}
 	}
 	return merged
+}
+
+// distinctAnswers returns the answer on which offices agree, or all of theirs, as in "Có / Không".
+func distinctAnswers(in *Input, offices []Part) string {
+	var answers []string
+	for _, office := range offices {
+		if answer, _ := in.choice(office.Values[in.Ref]); answer != "" {
+			answers = append(answers, answer)
+		}
+	}
+	slices.Sort(answers)
+	return strings.Join(slices.Compact(answers), " / ")
 }

@@ -12,6 +12,8 @@ func TestMergedOfficesAreOneCommuneInTheTotal(t *testing.T) {
 			"one row, whose rate follows from the sums", "!Đơn vị|Nhận|Xong|Tỷ lệ\n|UBND xã ......|||=C2/B2{0%}",
 			"B2=1|C2=1", "B2=3|C2=1", "A2=Xã Mới|B2=4|D2=50%25",
 		},
+		{"yes and no", "!Việc|Xong (có/không)\n|Loa|\n|Chợ|", "B2=Có;Có", "B2=Có;Không",
+			"B2=Có: 1/1;Có: 0/1%3B Có / Không: 1"},
 		{"hamlets", byHamlet, "B2=A;B|C2=10;20", "B2=A|C2=40", "B2=Xã Mới|C2=70"},
 		{
 			"lists", "!TT|Công trình|Số tiền\n|1||\n|Tổng cộng|<|",

@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"errors"
 	"io"
+	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -24,6 +25,7 @@ type sheet struct {
 	cells      []*cell // by row; all places of a merged cell share one
 	hiddenRow  map[int]bool
 	hiddenCol  map[int]bool
+	copied     map[int]int // rows of lists that are replaced by a copy of another row
 }
 
 type cell struct {
@@ -32,6 +34,8 @@ type cell struct {
 	text, formula string
 	number        bool // text is a number as the file stores it
 	choices       []string
+	limit         *limit // of the numbers that its validation allows
+	takes         Kind   // what its validation allows, if that isn't a number
 }
 
 type area struct{ top, left, bottom, right int }
@@ -178,7 +182,7 @@ func readSheets(content []byte) (sheets []*sheet, err error) {
 		sheets = append(sheets, s)
 	}
 	for _, s := range sheets {
-		r.choices(s, sheets)
+		r.validations(s, sheets)
 	}
 	return sheets, nil
 }
@@ -192,6 +196,7 @@ type reader struct {
 func (r *reader) sheet(index int, name string) (*sheet, error) {
 	visible, _ := r.file.GetSheetVisible(name)
 	s := &sheet{index: index, name: name, hidden: !visible, hiddenRow: map[int]bool{}, hiddenCol: map[int]bool{}}
+	s.copied = map[int]int{}
 	texts, err := r.file.GetRows(name, excelize.Options{RawCellValue: true})
 	if err != nil || len(texts) == 0 {
 		return s, err
@@ -294,22 +299,60 @@ func (l look) dated() bool   { return strings.ContainsAny(l.format, "dy") }
 func (l look) numeric() bool { return strings.ContainsAny(l.format, "0#") && !l.dated() }
 func (l look) percent() bool { return strings.Contains(l.format, "%") }
 
-// choices gives cells the items of their drop-down lists.
-func (r *reader) choices(s *sheet, all []*sheet) {
+// validations gives cells the items of their drop-down lists, and what else their validation allows.
+func (r *reader) validations(s *sheet, all []*sheet) {
 	rules, _ := r.file.GetDataValidations(s.name) // a chart has none
 	for _, rule := range rules {
-		if rule.Type != "list" {
-			continue
-		}
 		var items []string
-		if strings.HasPrefix(rule.Formula1, `"`) {
-			items = strings.Split(strings.Trim(rule.Formula1, `"`), ",")
+		if rule.Type == "list" {
+			items = r.items(strings.TrimPrefix(rule.Formula1, "="), s, all)
 		}
-		eachUsed(rule.Formula1, s, all, func(_ *sheet, c *cell) {
-			if c.text != "" {
-				items = append(items, c.text)
-			}
-		})
-		eachUsed(rule.Sqref, s, all, func(_ *sheet, c *cell) { c.choices = items })
+		takes, allowed := map[string]Kind{"date": Moment, "textLength": Text}[rule.Type], limitOf(rule)
+		eachUsed(rule.Sqref, s, all, func(_ *sheet, c *cell) { c.choices, c.takes, c.limit = items, takes, allowed })
 	}
+}
+
+// items returns the items of a drop-down list, which are given in quotes, as a range, or by a range's name.
+func (r *reader) items(source string, s *sheet, all []*sheet) (items []string) {
+	if strings.HasPrefix(source, `"`) {
+		for item := range strings.FieldsFuncSeq(source, func(r rune) bool { return strings.ContainsRune(`",;`, r) }) {
+			items = append(items, oneLine(item))
+		}
+		return items
+	}
+	for _, name := range r.file.GetDefinedName() {
+		if strings.EqualFold(name.Name, source) && (name.Scope == s.name || name.Scope == "Workbook") {
+			source = name.RefersTo
+		}
+	}
+	eachUsed(source, s, all, func(_ *sheet, c *cell) {
+		if c.text != "" {
+			items = append(items, oneLine(c.text))
+		}
+	})
+	return items
+}
+
+func limitOf(rule *excelize.DataValidation) *limit {
+	if rule.Type != "whole" && rule.Type != "decimal" {
+		return nil
+	}
+	l := &limit{least: math.Inf(-1), most: math.Inf(1), whole: rule.Type == "whole"}
+	first, err := strconv.ParseFloat(rule.Formula1, 64)
+	if err != nil {
+		return l
+	}
+	step := 0.0 // from a bound that is itself not allowed
+	if l.whole && !strings.HasSuffix(rule.Operator, "OrEqual") {
+		step = 1
+	}
+	switch second, err := strconv.ParseFloat(rule.Formula2, 64); {
+	case strings.HasPrefix(rule.Operator, "greaterThan"):
+		l.least = first + step
+	case strings.HasPrefix(rule.Operator, "lessThan"):
+		l.most = first - step
+	case err == nil && (rule.Operator == "" || rule.Operator == "between"):
+		l.least, l.most = first, second
+	}
+	return l
 }

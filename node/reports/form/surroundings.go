@@ -47,7 +47,8 @@ func (f *Form) addSurroundings(s *sheet, blocks []*block) {
 			case answerDots.MatchString(c.text):
 				prefix := answerDots.FindStringSubmatch(c.text)[1]
 				name := cmp.Or(prefix, strings.Trim(s.at(row-1, c.left).text, ".… "), s.ref(c).Cell())
-				f.inputs = append(f.inputs, &Input{Ref: s.ref(c), Kind: Text, Labels: []string{strings.TrimSuffix(name, ":")}, prefix: prefix})
+				f.inputs = append(f.inputs, &Input{Ref: s.ref(c), Kind: Text, Type: TypeText,
+					Labels: []string{strings.TrimSuffix(name, ":")}, prefix: prefix})
 			case strings.HasSuffix(c.text, ":"):
 				f.addQuestions(s, c, taken)
 			}
@@ -75,9 +76,11 @@ func (f *Form) addQuestions(s *sheet, question *cell, taken map[*cell]bool) {
 		in.Labels = []string{numbering.ReplaceAllString(name, "")}
 		if in.Kind == Number && isRate(words) {
 			in.Kind = Rate
-		} else if in.Kind == Number && !c.numeric() && (!amountHead.MatchString(words) || textHead.MatchString(words) || strings.HasPrefix(words, "so lieu")) {
+		} else if in.Kind == Number && !c.numeric() && c.limit == nil &&
+			(!amountHead.MatchString(words) || textHead.MatchString(words) || strings.HasPrefix(words, "so lieu")) {
 			in.Kind = Text
 		}
+		in.refineType(c)
 		f.inputs = append(f.inputs, in)
 	}
 }

@@ -274,7 +274,11 @@ func (f *Form) addTable(b *block, overwrite bool) {
 	}
 	b.assignRoles()
 	t, before := b.table(), len(f.inputs)
+	if t.Grows() {
+		b.evenOut(t)
+	}
 	var path []line
+	var cells, idle []*Input
 	for row := t.First; row <= t.Last; row++ {
 		l := b.line(row)
 		path = append(slices.DeleteFunc(path, func(p line) bool { return p.depth >= l.depth || p.depth == 0 }), l)
@@ -287,11 +291,16 @@ func (f *Form) addTable(b *block, overwrite bool) {
 			case k == nil || b.hiddenRow[row] || t.Shape == OwnRow && c.left == t.NameColumn:
 			case c.formula != "":
 				f.sums = append(f.sums, b.input(t, c, path))
+				cells = append(cells, f.sums[len(f.sums)-1])
 			case b.hiddenCol[c.left] && !(t.Shape == Hamlets && codeHead.MatchString(k.leaf)):
 			case closed || c.crossed() || c.shaded && !c.unlocked:
+				idle = append(idle, b.input(t, c, path))
 			case k.role == label && len(l.labels) == 0,
 				k.role == asked && (!c.number || c.unlocked || k.gaps || overwrite):
 				f.inputs = append(f.inputs, b.input(t, c, path))
+				cells = append(cells, f.inputs[len(f.inputs)-1])
+			default:
+				idle = append(idle, b.input(t, c, path))
 			}
 		}
 	}
@@ -299,7 +308,35 @@ func (f *Form) addTable(b *block, overwrite bool) {
 		f.offices = append(f.offices, t.At(0, t.NameColumn))
 	}
 	if len(f.inputs) > before {
-		f.Tables = append(f.Tables, t)
+		f.Tables, f.idle = append(f.Tables, t), append(f.idle, idle...)
+		f.addRelations(b, cells)
+	}
+}
+
+// evenOut replaces a list's blank rows that have fewer cells than the others, such as a last row of dots, by copies of
+// a complete row. Otherwise their entries, and those of the rows added after them, would lose columns.
+func (b *block) evenOut(t *Table) {
+	model := t.First
+	for row := t.First; row <= t.Last; row++ {
+		if len(b.row(row)) > len(b.row(model)) {
+			model = row
+		}
+	}
+	tall := func(c *cell) bool { return c.top != c.bottom }
+	for row := t.First; row <= t.Last; row++ {
+		own, copied := b.cells[(row-1)*b.cols:row*b.cols], b.cells[(model-1)*b.cols:model*b.cols]
+		used := slices.ContainsFunc(own, func(c *cell) bool { return !blank(c.text) && !c.number || c.formula != "" })
+		if used || len(b.row(row)) == len(b.row(model)) || slices.ContainsFunc(slices.Concat(own, copied), tall) {
+			continue
+		}
+		for i, c := range copied {
+			if own[i] = new(*c); c.left <= i {
+				own[i] = own[i-1]
+			}
+			own[i].top, own[i].bottom, own[i].text, own[i].number = row, row, "", false
+			own[i].formula = copiedDown(c.formula, row-model)
+		}
+		b.copied[row] = model
 	}
 }
 
@@ -323,16 +360,20 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	if t.Shape == Fixed && own.depth > 0 && (communeHead.MatchString(t.RowsAre) || communeName.MatchString(name)) {
 		in.Commune = name
 	}
-	amount := c.numeric() || k.summed
+	amount := c.numeric() || k.summed || c.limit != nil
+	namedRate := own.unit == "%" || isRate(Plain(name)) || len(k.heads) > 1 && isRate(Plain(k.heads[len(k.heads)-2]))
 	switch {
 	case in.Kind != Number:
 	case k.role == label, t.Grows() && c.left == t.NameColumn, !k.summed && remarkHead.MatchString(k.leaf), !amount && textHead.MatchString(k.leaf):
 		in.Kind = Text
-	case !k.summed && (isRate(k.leaf) || own.unit == "%" || isRate(Plain(name))):
+	case !k.summed && isRate(k.leaf), !k.summed && namedRate && !b.holdsCounts(c):
 		in.Kind = Rate
+	case !amount && (wordsHead.MatchString(k.leaf) || own.unit == "" && wordsLabel.MatchString(Plain(name))):
+		in.Kind = Text
 	case t.Shape == List && !amount && !amountHead.MatchString(Plain(strings.Join(k.heads, " "))):
 		in.Kind = Text
 	}
+	in.refineType(c)
 	return in
 }
 
@@ -346,14 +387,14 @@ func isRate(words string) bool { return rateHead.MatchString(classOfLoss.Replace
 // newInput is an input as far as its cell's format tells.
 func (s *sheet) newInput(c *cell) *Input {
 	in := &Input{Ref: s.ref(c), Kind: Number, Choices: c.choices, Hidden: s.hiddenCol[c.left], formatted: c.numeric(), percent: c.percent()}
-	in.whole = c.numeric() && !c.percent() && !strings.Contains(c.format, ".")
+	in.whole = c.numeric() && !c.percent() && !strings.Contains(c.format, ".") || c.limit != nil && c.limit.whole
 	if c.worded() {
 		in.Preset = oneLine(c.text)
 	}
 	switch {
-	case len(c.choices) > 0 || c.format == "@":
+	case len(c.choices) > 0 || c.format == "@" || c.takes == Text:
 		in.Kind = Text
-	case c.dated():
+	case c.dated() || c.takes == Moment:
 		in.Kind = Moment
 	case c.percent():
 		in.Kind = Rate

@@ -29,15 +29,19 @@ type Part struct {
 func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, error) {
 	v, atLeast := Values{}, map[Ref]bool{}
 	for _, t := range f.Tables {
-		if t.Shape != Fixed {
+		if t.Shape == List {
+			f.stackRows(t, parts, v)
+		} else if t.Shape != Fixed {
 			f.stack(t, parts, v, atLeast)
 		}
 	}
 	fixed := slices.DeleteFunc(f.Inputs(nil), func(in *Input) bool { return in.Table != nil && in.Table.Shape != Fixed })
 	for _, in := range fixed {
-		v[in.Ref] = combine(in, parts)
+		if v[in.Ref] = combine(in, parts); in.Kind == Number {
+			v[in.Ref] = cmp.Or(v[in.Ref], "0")
+		}
 		atLeast[in.Ref] = in.Kind == Number && slices.ContainsFunc(parts, func(p Part) bool {
-			return unknown(p.Values[in.Ref]) || p.atLeast[in.Ref]
+			return in.pending(p.Values[in.Ref]) || p.atLeast[in.Ref]
 		})
 	}
 	b, err := f.newBook(v)
@@ -45,6 +49,7 @@ func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, erro
 		return nil, err
 	}
 	maps.Copy(b.atLeast, atLeast)
+	b.isTotal = true
 	b.name(fmt.Sprintf("Toàn tỉnh (%d/%d xã, phường)", len(parts), len(parts)+len(missing)), day)
 	for _, t := range f.Tables {
 		b.finishStack(t, parts)
@@ -52,32 +57,29 @@ func (f *Form) Total(day time.Time, parts []Part, missing []string) (*Book, erro
 	b.addDetails(fixed, parts, missing)
 	b.fill()
 	for _, in := range f.Inputs(v) {
-		if in.Kind == Text || in.Kind == Moment {
-			b.makeRoom(in.Ref)
-		}
+		b.makeRoom(in.Ref)
 	}
 	return b, b.err
 }
 
-// combine is what stands in the total for an input.
+// combine is what stands in the total for an input. The parts are communes, or the hamlets of one commune.
 func combine(in *Input, parts []Part) string {
 	var named, values []string
+	sum, numbers := 0.0, 0
 	for _, p := range parts {
-		if value := p.Values[in.Ref]; value != "" {
-			if values = append(values, value); value != in.Preset {
-				named = append(named, p.Commune+": "+value)
-			}
+		value := p.Values[in.Ref]
+		if value == "" || value == in.Preset && !slices.Contains(in.Choices, value) {
+			continue
+		}
+		values, named = append(values, value), append(named, p.Commune+": "+value)
+		if n, ok := ParseNumber(value); ok {
+			sum, numbers = sum+n, numbers+1
 		}
 	}
 	switch {
 	case len(values) == 0:
-		return ""
-	case in.Kind == Number:
-		sum := 0.0
-		for _, value := range values {
-			n, _ := ParseNumber(value)
-			sum += n
-		}
+		return in.Preset
+	case in.Kind == Number && numbers > 0:
 		return FormatNumber(sum)
 	case in.Commune != "" || in.Kind == Rate && len(parts) == 1:
 		return values[0]
@@ -90,48 +92,109 @@ func combine(in *Input, parts []Part) string {
 			return x.Compare(y)
 		})
 		return strings.Join(slices.Compact([]string{values[0], values[len(values)-1]}), " – ")
-	case len(in.Choices) > 0 || len(named) == 0:
-		slices.Sort(values)
-		return strings.Join(slices.Compact(values), "; ")
+	case in.Type == TypeYesNo || in.Type == TypeChoice:
+		return tally(in, values, len(parts))
 	}
 	return strings.Join(named, "\n")
 }
 
-// stack gives a list the rows of all communes, or one row for each.
-func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
-	next := 0
-	for _, p := range parts {
-		filled := slices.DeleteFunc(f.Inputs(p.Values), func(in *Input) bool { return in.Table != t || in.Hidden || p.Values[in.Ref] == "" })
-		if t.Shape == List {
-			for i, in := range filled {
-				v[t.At(next, in.Col)] = p.Values[in.Ref]
-				if i == len(filled)-1 || t.Index(filled[i+1].Ref) != t.Index(in.Ref) {
-					if name := t.At(next, t.NameColumn); bareName(v[name]) != bareName(p.Commune) {
-						v[name] = p.Commune + ": " + v[name]
-					}
-					next++
-				}
-			}
+// tally counts answers: "Có: 2/3" for a yes or no, and "Tốt: 2; Khá: 1" for a choice. If the form only asks for a tick,
+// an empty cell is a no.
+func tally(in *Input, answers []string, asked int) string {
+	counts := map[string]int{}
+	for _, answer := range answers {
+		choice, _ := in.choice(answer)
+		counts[choice]++
+	}
+	if len(in.Choices) > 1 {
+		asked = len(answers)
+	}
+	var said []string
+	for _, choice := range slices.Concat(in.Choices, slices.Sorted(maps.Keys(counts))) {
+		switch yesNo := in.Type == TypeYesNo && slices.Contains(in.Choices, choice); {
+		case counts[choice] < 0 || yesNo && noWord.MatchString(Plain(choice)):
+		case yesNo:
+			said = append(said, fmt.Sprintf("%s: %d/%d", choice, counts[choice], asked))
+		case counts[choice] > 0:
+			said = append(said, fmt.Sprintf("%s: %d", choice, counts[choice]))
+		}
+		counts[choice] = -1 // it has been said
+	}
+	return strings.Join(said, "; ")
+}
+
+// rowsOf returns the rows that a commune has filled in a list, each as its inputs that have a value.
+func (f *Form) rowsOf(t *Table, v Values) (rows [][]*Input) {
+	for _, in := range f.Inputs(v) {
+		if in.Table != t || in.Hidden || v[in.Ref] == "" {
 			continue
 		}
-		for _, in := range filled {
-			to, value := t.At(next, in.Col), p.Values[in.Ref]
-			switch {
-			case t.Shape == OwnRow:
-				v[to], atLeast[to] = value, p.atLeast[in.Ref]
-			case in.Kind == Number:
-				sum, _ := ParseNumber(v[to])
-				n, _ := ParseNumber(value)
-				v[to], atLeast[to] = FormatNumber(sum+n), atLeast[to] || unknown(value)
-			case in.Kind == Text:
-				v[to] = strings.TrimSpace(v[to] + "\n" + p.Values[t.At(t.Index(in.Ref), t.NameColumn)] + ": " + value)
+		if n := len(rows); n == 0 || t.Index(rows[n-1][0].Ref) != t.Index(in.Ref) {
+			rows = append(rows, nil)
+		}
+		rows[len(rows)-1] = append(rows[len(rows)-1], in)
+	}
+	return rows
+}
+
+// stackRows gives a list the rows of all communes. It passes over printed rows that lack a cell for some value.
+func (f *Form) stackRows(t *Table, parts []Part, v Values) {
+	asked, next := map[Ref]bool{}, 0
+	for _, in := range f.inputs {
+		asked[in.Ref] = true
+	}
+	for _, p := range parts {
+		for _, row := range f.rowsOf(t, p.Values) {
+			for t.First+next < t.Last && slices.ContainsFunc(row, func(in *Input) bool {
+				return !asked[t.At(next, in.Col)]
+			}) {
+				next++
+			}
+			for _, in := range row {
+				v[t.At(next, in.Col)] = p.Values[in.Ref]
+			}
+			if name := t.At(next, t.NameColumn); bareName(v[name]) != bareName(p.Commune) {
+				v[name] = strings.TrimSuffix(p.Commune+": "+v[name], ": ")
+			}
+			next++
+		}
+	}
+}
+
+// stack gives a table of hamlets, or of one row, a row for each commune.
+func (f *Form) stack(t *Table, parts []Part, v Values, atLeast map[Ref]bool) {
+	for i, p := range parts {
+		columns, hamlets := map[int]*Input{}, map[int][]Part{}
+		for _, row := range f.rowsOf(t, p.Values) {
+			for _, in := range row {
+				columns[in.Col] = cmp.Or(columns[in.Col], in)
+				name, value := p.Values[t.At(t.Index(in.Ref), t.NameColumn)], p.Values[in.Ref]
+				hamlets[in.Col] = append(hamlets[in.Col],
+					Part{Commune: name, Values: Values{columns[in.Col].Ref: value}})
+				to := t.At(i, in.Col)
+				atLeast[to] = atLeast[to] || p.atLeast[in.Ref] || in.Kind == Number && unknown(value)
 			}
 		}
-		v[t.At(next, t.NameColumn)] = p.Commune
-		next++
+		for col, in := range columns {
+			switch {
+			case t.Shape == OwnRow:
+				v[t.At(i, col)] = p.Values[in.Ref]
+			case in.Kind == Rate && len(hamlets[col]) > 1:
+				v[t.At(i, col)] = "xem từng thôn"
+			default:
+				v[t.At(i, col)] = combine(in, hamlets[col])
+			}
+		}
+		v[t.At(i, t.NameColumn)] = p.Commune
 	}
-	if t.Shape != List && t.total == 0 && next > 0 {
-		v[t.At(max(next, t.Last-t.First+1), t.NameColumn)] = "Tổng cộng"
+	if t.total == 0 && len(parts) > 0 {
+		sums := max(len(parts), t.Last-t.First+1)
+		for _, in := range f.inputs {
+			if in.Table == t && t.Shape == OwnRow && (in.Type == TypeYesNo || in.Type == TypeChoice) {
+				v[t.At(sums, in.Col)] = combine(in, parts)
+			}
+		}
+		v[t.At(sums, t.NameColumn)] = "Tổng cộng"
 	}
 }
 
@@ -149,6 +212,13 @@ func (b *Book) finishStack(t *Table, parts []Part) {
 		b.makeRoom(t.At(i, t.NameColumn))
 	}
 	if t.total > 0 {
+		for _, in := range b.form.inputs {
+			under := Ref{Sheet: t.Sheet, Row: t.total, Col: in.Col}
+			counted := in.Type == TypeYesNo || in.Type == TypeChoice
+			if in.Table == t && t.Shape == OwnRow && counted && b.form.writable(under) {
+				b.set(under, combine(in, parts))
+			}
+		}
 		return
 	}
 	for _, c := range s.row(t.Last) {
@@ -189,8 +259,9 @@ func (b *Book) addDetails(inputs []*Input, parts []Part, missing []string) {
 			}
 			row = append(row, plain.typed(p.Values[in.Ref]))
 		}
-		if rows = append(rows, row); in.Kind == Number {
-			b.formulas[in.Ref] = fmt.Sprintf("SUM('%s'!%s:%s)", name, address(len(rows), 3), address(len(rows), last))
+		rows = append(rows, row)
+		if _, added := ParseNumber(b.values[in.Ref]); added && in.Kind == Number {
+			b.links[in.Ref] = fmt.Sprintf("SUM('%s'!%s:%s)", name, address(len(rows), 3), address(len(rows), last))
 		}
 	}
 	for i := range rows {

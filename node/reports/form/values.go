@@ -151,6 +151,9 @@ func unknown(s string) bool {
 	return s != "" && !number && pending.MatchString(Plain(s))
 }
 
+// pending is unknown for the value of an input. What the province wrote into the cell isn't awaited.
+func (in *Input) pending(value string) bool { return value != in.Preset && unknown(value) }
+
 func oneLine(s string) string {
 	return strings.Join(strings.FieldsFunc(norm.NFC.String(s), func(r rune) bool { return unicode.IsSpace(r) || unicode.IsControl(r) }), " ")
 }
@@ -159,7 +162,15 @@ func oneLine(s string) string {
 // stand for a number, but not "12 con", which a sum would silently leave out.
 func (in *Input) Clean(typed string) (string, *node.Text) {
 	s := oneLine(typed)
+	choice, chosen := in.choice(s)
 	switch {
+	case s == in.Preset: // the province's own words are never a fault
+		return s, nil
+	case in.Kind == Text && chosen:
+		return choice, nil
+	case in.Type == TypeYesNo && s != "":
+		choices := strings.Join(in.Choices, ", ")
+		return s, &node.Text{VI: "Hãy chọn: " + choices + ".", EN: "Choose from: " + choices + "."}
 	case utf8.RuneCountInString(s) > MaxText:
 		return s, &node.Text{VI: fmt.Sprintf("Dài quá %d ký tự.", MaxText), EN: fmt.Sprintf("Longer than %d characters.", MaxText)}
 	case s == "" || in.Kind == Text:

@@ -5,8 +5,10 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -58,7 +60,8 @@ type tally struct {
 	hamlet  string // plain; empty: all
 	records map[*register][]crdt.RecordID
 	total   int64
-	gaps    bool // a record lacks the number to add
+	among   int64 // the whole of a percentage
+	gaps    bool  // a record lacks the number to add
 }
 
 type counter struct {
@@ -71,19 +74,15 @@ type counter struct {
 	found      map[form.Ref]Found
 	used       map[*register]bool // those that have any record
 	since      map[crdt.RecordID]int64
+	oldest     map[*register]int64 // when the first record was received
 }
 
 // Count fills the cells that registers know, reading each register once. A list that has rows
 // among the typed values keeps them. A register that the office has never used fills nothing.
 func (p *Plan) Count(records Records, period Period, office string, typed form.Values) (map[form.Ref]Found, error) {
-	all, err := procedures.All()
+	c, err := p.newCounter(records, period)
 	if err != nil {
 		return nil, err
-	}
-	c := &counter{
-		Plan: p, records: records, period: period, procedures: all,
-		described: map[string][2]string{}, matches: map[[2]string]bool{}, found: map[form.Ref]Found{},
-		used: map[*register]bool{}, since: map[crdt.RecordID]int64{},
 	}
 	v := form.Values{}
 	for _, t := range p.form.Tables {
@@ -95,9 +94,9 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 		v[r] = f.Value
 	}
 	maps.Copy(v, typed)
-	tallies, inputs := map[*register][]*tally{}, p.form.InputsOf(office, v)
-	for _, in := range inputs {
-		t := &tally{Source: p.Of(in.Ref), ref: in.Ref, records: map[*register][]crdt.RecordID{}}
+	var tallies []*tally
+	for _, in := range p.form.InputsOf(office, v) {
+		t := &tally{Source: p.Of(in.Ref), ref: in.Ref}
 		if t.Source == nil || t.register == nil || t.shows != "" || !in.Concerns(office) {
 			continue
 		}
@@ -106,22 +105,37 @@ func (p *Plan) Count(records Records, period Period, office string, typed form.V
 				continue
 			}
 		}
-		tallies[t.register] = append(tallies[t.register], t)
-		for _, b := range t.books.registers {
-			tallies[b] = append(tallies[b], t)
+		tallies = append(tallies, t)
+	}
+	return c.found, c.countAll(tallies)
+}
+
+func (p *Plan) newCounter(records Records, period Period) (*counter, error) {
+	all, err := procedures.All()
+	return &counter{
+		Plan: p, records: records, period: period, procedures: all,
+		described: map[string][2]string{}, matches: map[[2]string]bool{}, found: map[form.Ref]Found{},
+		used: map[*register]bool{}, since: map[crdt.RecordID]int64{}, oldest: map[*register]int64{},
+	}, err
+}
+
+func (c *counter) countAll(tallies []*tally) error {
+	byRegister := map[*register][]*tally{}
+	for _, t := range tallies {
+		t.records = map[*register][]crdt.RecordID{}
+		for _, r := range append([]*register{t.register}, t.books.registers...) {
+			byRegister[r] = append(byRegister[r], t)
 		}
 	}
-	for r, cells := range tallies {
+	for r, cells := range byRegister {
 		if err := c.count(r, cells); err != nil {
-			return nil, err
+			return err
 		}
 	}
-	for _, cells := range tallies {
-		for _, t := range cells {
-			c.finish(t)
-		}
+	for _, t := range tallies {
+		c.finish(t)
 	}
-	return c.found, nil
+	return nil
 }
 
 // isHamlet says whether a row's name is one that records can have.
@@ -151,27 +165,37 @@ func (c *counter) each(r *register, f func(*record)) error {
 // count adds a register's records to the cells that count it, as their register or their book.
 func (c *counter) count(r *register, cells []*tally) error {
 	return c.each(r, func(x *record) {
-		c.used[r] = true
+		since := *cmp.Or(x.received, &x.madeMS)
+		c.used[r], c.oldest[r] = true, min(cmp.Or(c.oldest[r], since), since)
+		hamlet := sync.OnceValue(func() string { return form.Plain(c.hamletToday(r, x.values)) })
 		for _, t := range cells {
 			if x.sector = ""; r != t.register {
 				x.sector = t.books.sector
 			}
-			if !c.counts(t.Source, x) || t.hamlet != "" && t.hamlet != form.Plain(c.hamletToday(r, x.values)) {
+			if t.hamlet != "" && t.hamlet != hamlet() || t.shows != "" && r.collection.IsSecret(x.values) {
 				continue
 			}
 			// A merged hamlet's households count for its successor, until they are entered there and cleared here.
 			if c.isMergedHamlet(r, x.values) && (t.sum == "" || x.values[t.sum] == nil) {
 				continue
 			}
-			c.since[x.id] = *cmp.Or(x.received, &x.madeMS)
 			n, has := x.values[t.sum].(int64)
 			if t.sum == "" {
 				n, has = 1, true
 			}
-			t.records[r], t.total, t.gaps = append(t.records[r], x.id), t.total+n, t.gaps || !has
+			if t.whole != nil && c.counts(t.whole, x) {
+				t.among += n
+			}
+			if c.counts(t.Source, x) {
+				c.since[x.id] = since
+				t.records[r], t.total, t.gaps = append(t.records[r], x.id), t.total+n, t.gaps || !has
+			}
 		}
 	})
 }
+
+// firstRecordWithin is how long after a period's start a register's first record may be, if it is to cover that period.
+const firstRecordWithin = 7 * 24 * time.Hour
 
 // finish fills a cell, if the office keeps what it counts.
 func (c *counter) finish(t *tally) {
@@ -180,10 +204,19 @@ func (c *counter) finish(t *tally) {
 	if !kept || t.register.ID == hamlets && (t.gaps || len(t.records) == 0) {
 		return
 	}
+	if from, _ := c.span(t.Source); t.shift != "" && c.oldest[t.register] > from+firstRecordWithin.Milliseconds() {
+		return // The register wasn't kept here yet in that period.
+	}
+	if t.whole != nil && t.among == 0 {
+		return
+	}
 	for _, ids := range t.records {
 		order.Stable(ids, func(a, b crdt.RecordID) int { return cmp.Compare(c.since[a], c.since[b]) })
 	}
 	found := Found{Value: fmt.Sprint(t.total), Collection: t.register.ID, Records: t.records[t.register]}
+	if t.whole != nil {
+		found.Value = form.FormatNumber(math.Round(10000*float64(t.total)/float64(t.among)) / 100)
+	}
 	for _, b := range t.books.registers {
 		found.Books = append(found.Books, BookEntries{b.ID, t.records[b]})
 	}
@@ -197,6 +230,12 @@ func (c *counter) counts(s *Source, x *record) bool {
 	if s.stage != "" && !c.atStage(s, x) {
 		return false
 	}
+	if s.date != "" {
+		from, until := c.span(s)
+		if at := s.register.collection.Moment(s.date, x.values); at == nil || *at < from || *at >= until {
+			return false
+		}
+	}
 	for _, cond := range s.where {
 		if c.has(s.register, cond, x) == cond.not {
 			return false
@@ -209,12 +248,29 @@ func (c *counter) counts(s *Source, x *record) bool {
 	return slices.Contains(s.timing, timing) || timing == early && !s.besideEarly && slices.Contains(s.timing, punctual)
 }
 
+// span returns the period that a source counts, in Unix milliseconds. The period before one of whole months has as
+// many months.
+func (c *counter) span(s *Source) (fromMS, untilMS int64) {
+	from, until := c.period.From, c.period.Until
+	end := cmp.Or(c.PeriodEnd, until)
+	months := 12*(end.Year()-from.Year()) + int(end.Month()-from.Month())
+	switch last := until.Add(-time.Second); {
+	case s.year:
+		return min(from.UnixMilli(), time.Date(last.Year(), 1, 1, 0, 0, 0, 0,
+			last.Location()).UnixMilli()), until.UnixMilli()
+	case s.shift == lastYear:
+		from, until = from.AddDate(-1, 0, 0), end.AddDate(-1, 0, 0)
+	case s.shift == previousPeriod && from.Day() == end.Day() && months > 0:
+		from, until = from.AddDate(0, -months, 0), from
+	case s.shift == previousPeriod:
+		from, until = from.Add(from.Sub(end)), from
+	}
+	return from.UnixMilli(), until.UnixMilli()
+}
+
 // atStage counts a record that was closed on an unknown day as received and as nothing else.
 func (c *counter) atStage(s *Source, x *record) bool {
-	from, until := c.period.From.UnixMilli(), c.period.Until.UnixMilli()
-	if last := c.period.Until.Add(-time.Second); s.year {
-		from = min(from, time.Date(last.Year(), 1, 1, 0, 0, 0, 0, last.Location()).UnixMilli())
-	}
+	from, until := c.span(s)
 	within := func(at *int64) bool { return at != nil && from <= *at && *at < until }
 	openAt := func(at int64) bool {
 		return x.received != nil && *x.received < at && (x.resolved != nil && *x.resolved >= at || x.resolved == nil && !s.register.collection.Closed(x.values))
@@ -235,19 +291,23 @@ func (c *counter) atStage(s *Source, x *record) bool {
 func (c *counter) timing(s *Source, x *record) string {
 	r := s.register
 	status, _ := x.values[r.collection.StatusField].(string)
-	at, due := c.period.Until.UnixMilli()-1, x.due
-	if s.stage == done {
+	_, until := c.span(s)
+	at, due := until-1, x.due
+	finished := x.resolved != nil && *x.resolved < until
+	if finished {
 		at = *x.resolved
+	} else if x.resolved == nil && r.collection.Closed(x.values) {
+		return "" // Nobody knows when it was finished.
 	}
 	waitsUndated := r.collection.Awaits(x.values) && !r.collection.Waiting(x.values)
-	if due == nil || s.stage == done && slices.Contains(r.Punctual, status) || s.stage == open && waitsUndated {
+	if due == nil || finished && slices.Contains(r.Punctual, status) || !finished && waitsUndated {
 		return punctual
 	}
 	day := func(ms int64) int64 { return (ms/60_000 + int64(c.pack.OffsetMinutes)) / (24 * 60) }
 	switch {
 	case day(at) > day(*due) || !r.ByDay && at > *due:
 		return late
-	case day(at) < day(*due) && s.stage == done:
+	case day(at) < day(*due) && finished:
 		return early
 	}
 	return punctual
@@ -255,11 +315,7 @@ func (c *counter) timing(s *Source, x *record) string {
 
 func (c *counter) has(r *register, cond condition, x *record) bool {
 	if cond.field != sector && cond.field != procedure {
-		value := ""
-		if v := x.values[cond.field]; v != nil {
-			value = fmt.Sprint(v)
-		}
-		return slices.Contains(cond.codes, value) || x.values[r.collection.StatusField] == cond.orStatus
+		return c.hasCode(r, cond, x.values) || x.values[r.collection.StatusField] == cond.orStatus
 	}
 	if x.sector != "" {
 		return cond.field == sector && slices.Contains(cond.codes, x.sector)
@@ -285,6 +341,30 @@ func (c *counter) has(r *register, cond condition, x *record) bool {
 	})
 }
 
+// hasCode reports whether a field has one of a condition's codes. In a list that each office fills for itself, the
+// province can only name a label, so there the words are compared.
+func (c *counter) hasCode(r *register, cond condition, values map[string]any) bool {
+	held, several := values[cond.field].([]string)
+	switch v := values[cond.field]; {
+	case v == nil:
+		held = []string{"", "false"}
+	case !several:
+		held = []string{fmt.Sprint(v)}
+	}
+	f, known := r.collection.Field(cond.field)
+	byWords := c.ties != nil && known && c.pack.CodeLists[f.List] != nil && c.pack.CodeLists[f.List].Open
+	return slices.ContainsFunc(held, func(code string) bool {
+		return slices.Contains(cond.codes, code) || byWords && code != "" &&
+			slices.ContainsFunc(cond.codes, func(words string) bool {
+				key := [2]string{f.List + " " + code, words}
+				if _, known := c.matches[key]; !known {
+					c.matches[key] = form.Plain(c.label(r.collection, f.Name, code).VI) == form.Plain(words)
+				}
+				return c.matches[key]
+			})
+	})
+}
+
 const maxListed = 999
 
 // list gives a list one row for each hamlet, or for each record of the period that isn't secret.
@@ -295,7 +375,7 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 			columns = append(columns, in)
 		}
 	}
-	if len(columns) == 0 || t.Shape == form.List && len(columns) < 2 {
+	if len(columns) == 0 || t.Shape == form.List && len(columns) < 2 && c.ties == nil {
 		return nil
 	}
 	s := c.Of(columns[0].Ref)
@@ -312,6 +392,10 @@ func (c *counter) list(t *form.Table, typed form.Values) error {
 		return cmp.Or(cmp.Compare(a.madeMS, b.madeMS), strings.Compare(form.Plain(c.text(s.register, s.shows, a.values)), form.Plain(c.text(s.register, s.shows, b.values))), bytes.Compare(a.id[:], b.id[:]))
 	})
 	_, begun := typed[t.At(0, t.NameColumn)]
+	for _, in := range columns {
+		_, has := typed[in.Ref]
+		begun = begun || has
+	}
 	for i, x := range rows {
 		for _, in := range columns {
 			r, text := t.At(i, in.Col), c.text(s.register, c.Of(in.Ref).shows, x.values)

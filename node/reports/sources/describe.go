@@ -25,7 +25,15 @@ var terms = map[string]node.Text{
 	"year":    {VI: "kỳ tính từ đầu năm", EN: "since the year began"},
 	"not":     {VI: "trừ", EN: "except"},
 	"true":    {VI: "có", EN: "yes"},
-	"":        {VI: "không ghi", EN: "not given"},
+	"false":   {VI: "không", EN: "no"},
+	"within":  {VI: "trong kỳ", EN: "in the period"},
+	"share":   {VI: "tỷ lệ % của", EN: "the percentage of"},
+	"among":   {VI: "trong số", EN: "among"},
+
+	previousPeriod: {VI: "tính cho kỳ trước", EN: "for the previous period"},
+	lastYear:       {VI: "tính cho cùng kỳ năm trước", EN: "for the same period a year earlier"},
+
+	"": {VI: "không ghi", EN: "not given"},
 }
 
 // Describe says what a source counts, so that a person can check the program's reading.
@@ -53,6 +61,12 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 			parts = append(parts, name(word))
 		}
 	}
+	if s.date != "" {
+		parts = append(parts, name(s.date)+" "+name("within"))
+	}
+	if s.shift != "" {
+		parts = append(parts, name(s.shift))
+	}
 	if s.year {
 		parts = append(parts, name("year"))
 	}
@@ -72,7 +86,11 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 		}
 		parts = append(parts, name(cond.field)+between+strings.Join(labels, ", "))
 	}
-	return strings.Join(slices.Compact(parts), " · ")
+	said := strings.Join(slices.Compact(parts), " · ")
+	if s.whole != nil {
+		return fmt.Sprintf("%s (%s) %s (%s)", name("share"), said, name("among"), p.describe(s.whole, in))
+	}
+	return said
 }
 
 func (p *Plan) label(c *schema.Collection, field, code string) node.Text {
@@ -81,7 +99,7 @@ func (p *Plan) label(c *schema.Collection, field, code string) node.Text {
 			return item.Label
 		}
 	}
-	if code == "" || code == "true" {
+	if code == "" || code == "true" || code == "false" {
 		return terms[code]
 	}
 	return node.Text{VI: code, EN: code}

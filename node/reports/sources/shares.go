@@ -37,7 +37,7 @@ type total struct {
 // reports false if the cell is no share, or the report lacks the numbers; then the figure holds.
 func (p *Plan) Share(cell *form.Input, inputs []*form.Input, values form.Values) (Share, bool) {
 	s := p.Of(cell.Ref)
-	if s == nil || s.Figure == nil || cell.Mark != "" {
+	if s == nil || s.Figure == nil || cell.Figure() != "" {
 		return Share{}, false
 	}
 	id, name, _ := strings.Cut(s.Figure.ID, ".")
@@ -101,7 +101,7 @@ func sum(classes []string, cells []form.Ref, values form.Values) total {
 // classes returns the codes or timings that a source counts. It reports false for a source
 // that counts another stage, or is narrowed in some other way.
 func (d share) classes(s *Source) (classes []string, ok bool) {
-	if s.stage != d.Stage || s.year || s.sum != "" || d.Field != "" && s.timing != nil {
+	if s.stage != d.Stage || s.year || s.sum+s.date+s.shift != "" || d.Field != "" && s.timing != nil {
 		return nil, false
 	}
 	classes = s.timing

@@ -1,8 +1,9 @@
 // Package sources fills in those cells of a report that can be computed from an office's registers and figures.
 //
-// A cell is filled only if every word of its row and column headings is understood. For example, "Đã giải quyết, quá
-// hạn" is counted, but "Đã giải quyết, của người cao tuổi" is left to the officer, because a wrong number that looks
-// official is worse than an empty cell. The vocabulary is in words.yaml.
+// A cell is filled only by a rule that a person has seen, because a wrong number that looks official is worse than an
+// empty cell. [Propose] suggests a [Tie] for each table, row and column from its headings and the vocabulary in
+// words.yaml. The province's clerk tries the ties out in a [Trial], and changes or confirms them. [Follow] makes the
+// [Plan] by which a commune counts.
 package sources
 
 import (
@@ -38,8 +39,9 @@ const (
 	procedure = "procedure"
 )
 
-// The register of hamlets and its fields.
+// Registers and fields that the code knows by name.
 const (
+	tasks      = "tasks"
 	hamlets    = "hamlets"
 	hamletName = "Ten"
 )
@@ -76,28 +78,50 @@ type register struct {
 	known      map[string]phrase
 }
 
-func loadWords(pack *schema.Pack) (all []*register, shares []share, err error) {
-	var file struct {
-		Common    []phrase    `yaml:"common"`
-		Shares    []share     `yaml:"shares"`
-		Registers []*register `yaml:"registers"`
+// vocabulary is the content of words.yaml.
+type vocabulary struct {
+	Common    []phrase    `yaml:"common"`
+	Proposed  []phrase    `yaml:"proposed"`
+	Shares    []share     `yaml:"shares"`
+	Registers []*register `yaml:"registers"`
+}
+
+func readWords() (file vocabulary, err error) {
+	_, err = yamlfile.Read("words.yaml", wordsFile, &file)
+	return file, err
+}
+
+// registersOf returns those of the vocabulary's registers that a pack has.
+func (v vocabulary) registersOf(pack *schema.Pack) []*register {
+	return slices.DeleteFunc(v.Registers, func(r *register) bool {
+		r.collection, _ = pack.Collection(r.ID)
+		return r.collection == nil
+	})
+}
+
+// loadWords returns the registers and the vocabulary that Understand knows.
+func loadWords(pack *schema.Pack) ([]*register, []share, error) {
+	file, err := readWords()
+	all := file.registersOf(pack)
+	for _, r := range all {
+		r.learn(r.phrasesOf(pack, file))
 	}
-	if _, err := yamlfile.Read("words.yaml", wordsFile, &file); err != nil {
-		return nil, nil, err
-	}
-	for _, r := range file.Registers {
-		if r.collection, _ = pack.Collection(r.ID); r.collection == nil {
-			continue
+	return all, file.Shares, err
+}
+
+func (r *register) phrasesOf(pack *schema.Pack, v vocabulary) []phrase {
+	names := phrase{Say: slices.Concat(r.Titles, r.Nouns), Names: true}
+	return slices.Concat(r.codePhrases(pack), v.Common, r.Phrases, []phrase{names})
+}
+
+// learn sets a register's vocabulary. Of two phrases with the same words, the later one holds.
+func (r *register) learn(phrases []phrase) {
+	r.known = map[string]phrase{}
+	for _, p := range phrases {
+		for _, words := range p.Say {
+			r.known[form.Plain(words)] = p
 		}
-		r.known = map[string]phrase{}
-		for _, p := range slices.Concat(r.codePhrases(pack), file.Common, r.Phrases, []phrase{{Say: slices.Concat(r.Titles, r.Nouns), Names: true}}) {
-			for _, words := range p.Say {
-				r.known[form.Plain(words)] = p
-			}
-		}
-		all = append(all, r)
 	}
-	return all, file.Shares, nil
 }
 
 func (r *register) codePhrases(pack *schema.Pack) (all []phrase) {
@@ -120,18 +144,19 @@ const longestPhrase = 10 // words
 
 // split cuts a heading into known phrases, and says whether nothing was left over.
 func (r *register) split(heading string) (found []phrase, whole bool) {
-	words := strings.Fields(form.Plain(explanation.ReplaceAllString(heading, "")))
+	words, whole := strings.Fields(form.Plain(explanation.ReplaceAllString(heading, ""))), true
 	for len(words) > 0 {
 		n := min(len(words), longestPhrase)
 		for n > 0 && r.known[strings.Join(words[:n], " ")].Say == nil {
 			n--
 		}
 		if n == 0 {
-			return nil, false
+			words, whole = words[1:], false
+			continue
 		}
 		found, words = append(found, r.known[strings.Join(words[:n], " ")]), words[n:]
 	}
-	return found, true
+	return found, whole
 }
 
 // position is where whole words stand in a plain text, or -1.

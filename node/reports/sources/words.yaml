@@ -1,6 +1,6 @@
 # What the headings of report templates mean. Accents, capitals and punctuation are ignored, and
 # the longest phrase wins. The labels of the codes of a register's `by` fields are phrases too.
-# These are the program's readings of common forms; each filled cell says what was counted.
+# These are the program's readings of common forms, which it proposes to the province's clerk.
 
 common:
   - {say: [tổng, tổng số, tổng cộng, cộng, số, số lượng, số liệu, trong đó, chia ra, và, qua, nộp, kết quả, kết quả giải quyết, kết quả xử lý, kết quả thực hiện, thực hiện,
@@ -19,6 +19,23 @@ common:
   - {say: [trong hạn, còn hạn, còn trong hạn, chưa đến hạn, trước và đúng hạn, đúng và trước hạn], timing: [early, punctual]}
   - {say: [quá hạn, đã quá hạn, trễ hạn, quá thời hạn], timing: [late]}
   - {say: [khác, còn lại], rest: true}
+
+# Only proposals use these, beneath all other phrases. The others also fill older requests, and must not change.
+proposed:
+  - {say: [đã, được, các, số việc, số lượt, lượt, kỳ, tháng, quý, theo, hình thức nộp, phân theo, chia theo, gồm,
+           thực hiện trong kỳ, kết quả đạt được, của ubnd xã]}
+  - {say: [lũy kế năm, lũy kế đến nay, lũy kế đến kỳ báo cáo, cộng dồn, từ đầu năm đến nay], year: true}
+  - {say: [nhận mới, mới nhận, mới tiếp nhận, thụ lý, đã thụ lý, gửi đến], stage: received}
+  - {say: [cần giải quyết, cần xử lý], stage: load}
+  - {say: [tồn cũ, đầu kỳ, kỳ trước tồn, tháng trước chuyển qua, tồn tháng trước,
+           tồn quý trước, chuyển tiếp], stage: carried}
+  - {say: [xong, đã xong, xử lý xong, giải quyết xong, đã thực hiện, đã thực hiện xong, đã có kết quả], stage: done}
+  - {say: [chưa xong, tồn, tồn đọng, còn tồn đọng, đang làm, chưa giải quyết xong,
+           chuyển sang kỳ sau, đang thụ lý], stage: open}
+  - {say: [trước hẹn, sớm hẹn, trước thời hạn], timing: [early]}
+  - {say: [đúng hẹn, đúng tiến độ, kịp thời], timing: [punctual]}
+  - {say: [chưa tới hạn, trong thời hạn, chưa quá hạn, không quá hạn, không trễ hạn], timing: [early, punctual]}
+  - {say: [trễ, trễ hẹn, quá hẹn, chậm, chậm trễ, chậm hạn, chậm tiến độ, muộn, bị trễ, bị quá hạn], timing: [late]}
 
 # A share is worked out from the report's own cells where it has them, so that the two agree.
 # `part` and `whole` are codes of `field`, or timings where there is no field.

@@ -68,16 +68,20 @@ export const scenes = [
   ],
 
   [
-    'a workbook is dropped as a template, and the clerk corrects a cell',
+    'a workbook is dropped as a template, and the clerk changes what a row counts',
     async ({ box, province }) => {
       const [download] = await Promise.all([box.page.waitForEvent('download'), button(box, 'Mở trong Excel').click()])
       await open(province)
       await button(province, 'Giao báo cáo').click()
       await province.page.locator('input[type="file"]').setInputFiles(await download.path())
+      await province.page.getByText(/^Đã dùng lại cách điền/).waitFor()
       await province.page.getByText(/^30 trên 36 ô sẽ tự điền/).waitFor()
       await province.page.locator('button[name="D9"]').click()
-      await province.page.getByLabel('Cách điền ô này').selectOption('text')
-      await province.page.getByText(/ trên 35 ô sẽ tự điền/).waitFor()
+      await province.page.getByLabel('Kỳ tính').selectOption('year')
+      await province.page.getByText(/^18 trên 36 ô sẽ tự điền/).waitFor() // nor the row of the rest
+      await accessible(province.page, 'picker')
+      await button(province, 'Xác nhận').click()
+      await province.page.getByText(/^30 trên 36 ô sẽ tự điền/).waitFor()
       await province.page.getByLabel('Tên báo cáo').fill('Rà soát hồ sơ')
       await province.page.getByLabel('Hạn gửi').fill('mai 15h')
       await accessible(province.page, 'template')

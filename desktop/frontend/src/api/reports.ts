@@ -8,6 +8,13 @@ export type ReportBlock = Schemas['ReportBlock']
 export type ReportCell = Schemas['ReportCell']
 export type ReportCommune = Schemas['ReportCommune']
 export type ReportOrder = Schemas['ReportOrder']
+export type ReportLine = Schemas['ReportLine']
+export type ReportTrial = Schemas['ReportTrial']
+export type ReportTying = Schemas['ReportTying']
+export type Tie = Schemas['Tie']
+export type TieCondition = Schemas['TieCondition']
+export type TieField = Schemas['TieField']
+export type TieRegister = Schemas['TieRegister']
 export type ReportChange = Schemas['FillReportInputBody']
 
 /** One commune's answer instead of the total; an earlier answer instead of the latest. */

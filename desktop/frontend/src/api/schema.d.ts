@@ -7368,6 +7368,11 @@ export interface components {
             /** Format: int64 */
             sent_ms: number;
         };
+        ReportFinding: {
+            name: string;
+            ref: string;
+            says: components["schemas"]["ReportText"];
+        };
         ReportInput: {
             choices?: string[] | null;
             /** @description What the registers say. */
@@ -7382,7 +7387,36 @@ export interface components {
             name: string;
             /** @enum {string} */
             origin: "register" | "last" | "typed" | "empty";
+            /** @description In a preview. */
+            tie?: components["schemas"]["ReportTie"];
+            /**
+             * @description Its kind, more exactly.
+             * @enum {string}
+             */
+            type: "count" | "amount" | "rate" | "yesno" | "choice" | "text" | "moment";
             value: string;
+        };
+        ReportLine: {
+            /** @enum {string} */
+            axis: "table" | "row" | "column" | "cell";
+            /** @description The tie is the clerk's, and not a proposal. */
+            chosen: boolean;
+            /** @description What it counts by itself. */
+            counts?: components["schemas"]["ReportText"];
+            name: string;
+            /**
+             * @description What its table's rows are.
+             * @enum {string}
+             */
+            shape: "fixed" | "hamlets" | "list";
+            /** @description The key of its table's line. */
+            table?: string;
+            tie: components["schemas"]["Tie"];
+            /** @description That count in the trial commune's records. */
+            trial?: string;
+            types: ("count" | "amount" | "rate" | "yesno" | "choice" | "text" | "moment")[];
+            /** @description Cells could be filled once it is confirmed. */
+            waits: boolean;
         };
         ReportLostInputBody: {
             lost: boolean;
@@ -7398,15 +7432,19 @@ export interface components {
             marks?: {
                 [key: string]: string;
             };
+            /** @description Left out: those of the last form of the same kind. */
+            ties?: components["schemas"]["Tie"][] | null;
             title: string;
             to: string;
+            /** @description For a preview: whose records the ties are counted in. */
+            trial?: components["schemas"]["ReportTrial"];
             workbook: string;
         };
         ReportPage: {
             blocks: components["schemas"]["ReportBlock"][];
             /** @description Beside the total. */
             communes?: components["schemas"]["ReportCommune"][] | null;
-            /** @description False: the formulas are left for Excel. */
+            /** @description False: some formulas are left for Excel. */
             computable: boolean;
             /** @description Rows that fail the template's own checks. */
             doubts?: string[] | null;
@@ -7414,11 +7452,15 @@ export interface components {
             editing: boolean;
             /** @description Running totals that are lower than last time. */
             fallen?: string[] | null;
+            /** @description Cells that are at odds with the template or with others. */
+            findings?: components["schemas"]["ReportFinding"][] | null;
             /** @description Why the answers can't be put into one workbook. */
             no_total?: components["schemas"]["ReportText"];
             report: components["schemas"]["Report"];
             /** @description Of the commune shown, the oldest first. */
             sendings?: components["schemas"]["ReportSending"][] | null;
+            /** @description In a preview. */
+            tying?: components["schemas"]["ReportTying"];
             /** @description Of the draft; sending needs it. */
             version?: string;
         };
@@ -7463,11 +7505,41 @@ export interface components {
             marks?: {
                 [key: string]: string;
             };
+            /** @description Left out: those of the last form of the same kind. */
+            ties?: components["schemas"]["Tie"][] | null;
+            /** @description For a preview: whose records the ties are counted in. */
+            trial?: components["schemas"]["ReportTrial"];
             workbook: string;
         };
         ReportText: {
             en: string;
             vi: string;
+        };
+        ReportTie: {
+            /** @description What it counts, or would once its lines are confirmed. */
+            counts?: components["schemas"]["ReportText"];
+            /** @description The keys of its table, row and column, and its own. */
+            lines: string[];
+            /** @description Why its lines don't fill it. */
+            obstacle?: components["schemas"]["ReportText"];
+            /** @description That count in the trial commune's records. */
+            trial?: string;
+        };
+        ReportTrial: {
+            commune: string;
+            /** @description Left out: the template's period, or this month. */
+            from?: string;
+            to?: string;
+        };
+        ReportTying: {
+            figures: components["schemas"]["TieChoice"][];
+            /** @description The first day that the trial numbers count. */
+            from: string;
+            /** @description The earlier report whose choices were taken over. */
+            kept?: string;
+            lines: components["schemas"]["ReportLine"][];
+            registers: components["schemas"]["TieRegister"][];
+            to: string;
         };
         RequestSaved: Record<string, never>;
         RequiredPaper: {
@@ -8410,6 +8482,82 @@ export interface components {
             who: string;
         };
         Text: {
+            en: string;
+            vi: string;
+        };
+        Tie: {
+            /** @description A person has seen it. Nothing else fills a cell. */
+            confirmed?: boolean;
+            /** @description A field whose day is in the period. */
+            date?: string;
+            /** @description A person is changing it, so no proposal replaces it. */
+            edited?: boolean;
+            /** @description Instead of a register. */
+            figure?: string;
+            /** @description The commune types its cells. */
+            hand?: boolean;
+            /** @description The key of a table, row, column or cell. */
+            line: string;
+            /** @description The share of records that meet its timing and conditions. */
+            percent?: boolean;
+            /**
+             * @description Instead of the report's.
+             * @enum {string}
+             */
+            period?: "year" | "previous" | "last_year";
+            register?: string;
+            /** @description In a list: the field that the column shows. */
+            shows?: string;
+            /** @enum {string} */
+            stage?: "received" | "carried" | "load" | "done" | "open" | "all";
+            /** @description A field that is added up instead of counting. */
+            sum?: string;
+            /** @enum {string} */
+            timing?: "early" | "on_day" | "in_time" | "late";
+            /**
+             * @description Of its cells.
+             * @enum {string}
+             */
+            type?: "count" | "amount" | "rate" | "yesno" | "choice" | "text" | "moment" | "fixed";
+            where?: components["schemas"]["TieCondition"][] | null;
+        };
+        TieChoice: {
+            code: string;
+            label: components["schemas"]["TieText"];
+        };
+        TieCondition: {
+            /** @description Any of these. The empty code is a missing value. */
+            codes?: string[] | null;
+            field: string;
+            /** @description None of the codes. */
+            not?: boolean;
+            /** @description None of the codes that the neighbouring rows or columns name. */
+            rest?: boolean;
+        };
+        TieField: {
+            choices?: components["schemas"]["TieChoice"][] | null;
+            label: components["schemas"]["TieText"];
+            name: string;
+            /** @description Other codes than its choices may be given. */
+            open?: boolean;
+            /**
+             * @description What a tie can do with it.
+             * @enum {string}
+             */
+            use: "choice" | "date" | "number" | "text";
+            /** @description A value matches if it contains a code's words. */
+            words?: boolean;
+        };
+        TieRegister: {
+            fields: components["schemas"]["TieField"][];
+            id: string;
+            label: components["schemas"]["TieText"];
+            /** @description Its records are received and finished. */
+            staged: boolean;
+            /** @description Its records have deadlines. */
+            timed: boolean;
+        };
+        TieText: {
             en: string;
             vi: string;
         };

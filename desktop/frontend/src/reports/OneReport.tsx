@@ -109,6 +109,7 @@ export function OneReport({ id }: { id: string }) {
         <Sheets
           blocks={page.blocks}
           chosen={chosen}
+          marked={page.findings?.map(({ ref }) => ref)}
           onChoose={setChosen}
           onType={types ? (typed) => change.mutateAsync(() => api.fillReport(id, { cells: typed })) : undefined}
         />

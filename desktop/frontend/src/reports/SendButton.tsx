@@ -56,6 +56,9 @@ export function SendButton({ id, page, saving }: { id: string; page: ReportPage;
   )
 }
 
+/** The others are marked in the form, and come up as these are corrected. */
+const findingsShown = 3
+
 export function Warnings({ page }: { page: ReportPage }) {
   const { t, label } = useWords()
   const wrong = cellsOf(page).find(({ input }) => input?.fault !== undefined)?.input
@@ -67,6 +70,13 @@ export function Warnings({ page }: { page: ReportPage }) {
         </Note>
       )}
       {page.doubts && <Note tone="wait">{t('reports.doubts', { rows: page.doubts.join('; ') })}</Note>}
+      {page.findings && (
+        <Note tone="wait" title={t('reports.findings', { n: page.findings.length })}>
+          {page.findings.slice(0, findingsShown).map(({ ref, name, says }) => (
+            <p key={ref}>{`${name}: ${label(says)}.`}</p>
+          ))}
+        </Note>
+      )}
       {page.fallen && <Note tone="wait">{t('reports.fallen', { rows: page.fallen.join('; ') })}</Note>}
       {!page.computable && <Note tone="plain">{t('reports.notComputed')}</Note>}
     </>

@@ -1,6 +1,6 @@
 // A workbook's tables as the clerk laid them out, with the cells to fill in.
 import { Button } from '@mantine/core'
-import { Fragment, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
+import { Fragment, useEffect, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react'
 import type { ReportBlock, ReportCell } from '../api/reports'
 import { useWords } from '../i18n'
 import css from './reports.module.css'
@@ -12,13 +12,26 @@ type Handlers = {
   onType?: ((cells: Record<string, string>) => Promise<unknown>) | undefined
   /** Cells that aren't inputs can be chosen too. */
   anyCell?: boolean
+  /** Cells to point out: the line that is being tied, or those that fail a check. */
+  marked?: string[] | undefined
 }
 
-export function Sheets({ blocks, ...handlers }: Handlers & { blocks: ReportBlock[] }) {
+type Props = Handlers & {
+  blocks: ReportBlock[]
+  /** Whenever this changes, the first marked cell is scrolled into view. */
+  reveal?: string | undefined
+}
+
+export function Sheets({ blocks, reveal, ...handlers }: Props) {
+  const frame = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (reveal !== undefined && matchMedia('(min-width: 901px)').matches)
+      frame.current?.querySelector('[data-marked]')?.scrollIntoView({ block: 'nearest', inline: 'nearest' })
+  }, [reveal])
   const { t } = useWords()
   const { onType } = handlers
   return (
-    <section className={css.sheets} tabIndex={0} aria-label={t('reports.title')} data-sheets>
+    <section ref={frame} className={css.sheets} tabIndex={0} aria-label={t('reports.title')} data-sheets>
       {blocks.map(({ sheet, boxed, rows, next_row: next }, i) => (
         <Fragment key={i}>
           {i > 0 && sheet !== blocks[i - 1]?.sheet && <h2>{sheet}</h2>}
@@ -39,9 +52,15 @@ export function Sheets({ blocks, ...handlers }: Handlers & { blocks: ReportBlock
 /** The page says what went wrong, and what was typed stays in its cell. */
 const shownAbove = () => undefined
 
-const looks = (cell: ReportCell, chosen: string | null) => ({
+function lookOf({ input, sum, blocked }: ReportCell) {
+  if (input?.tie !== undefined) return input.origin === 'register' ? 'tied' : input.tie.counts ? 'proposed' : undefined
+  return input?.origin ?? (sum === true ? 'sum' : blocked === true ? 'blocked' : undefined)
+}
+
+const looks = (cell: ReportCell, { chosen, marked }: Handlers) => ({
   'data-cell': cell.ref,
-  'data-look': cell.input?.origin ?? (cell.sum === true ? 'sum' : cell.blocked === true ? 'blocked' : undefined),
+  'data-look': lookOf(cell),
+  'data-marked': marked?.includes(cell.ref) || undefined,
   'data-kind': cell.input?.kind,
   'data-bold': cell.bold,
   'data-words': cell.words,
@@ -60,7 +79,7 @@ function Table({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
                   {cell.text}
                 </th>
               ) : (
-                <td key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} {...looks(cell, handlers.chosen)}>
+                <td key={cell.ref} rowSpan={cell.rows} colSpan={cell.cols} {...looks(cell, handlers)}>
                   <Content cell={cell} {...handlers} />
                 </td>
               ),
@@ -76,7 +95,7 @@ function Lines({ rows, ...handlers }: Handlers & Pick<ReportBlock, 'rows'>) {
   return rows.map(({ cells }, i) => (
     <div key={i} className={css.line}>
       {cells.map((cell) => (
-        <div key={cell.ref} style={{ flexGrow: cell.cols }} {...looks(cell, handlers.chosen)}>
+        <div key={cell.ref} style={{ flexGrow: cell.cols }} {...looks(cell, handlers)}>
           <Content cell={cell} {...handlers} anyCell={false} />
         </div>
       ))}
@@ -88,17 +107,19 @@ function Content({ cell, onChoose, onType, anyCell = false }: Handlers & { cell:
   const { label } = useWords()
   const [typed, setTyped] = useState<string | null>(null)
   const { input, ref } = cell
-  if (input === undefined && (!anyCell || cell.sum === true)) return <span>{cell.text}</span>
+  if (input === undefined && (!anyCell || cell.sum === true)) return <span>{anyCell ? 'Σ' : cell.text}</span>
   if (input === undefined || onType === undefined) {
+    const trial = input?.kind === 'number' || input?.kind === 'rate' ? input.tie?.trial : undefined
+    const text = trial ?? (cell.text === '' && input?.origin === 'register' ? '✓' : cell.text)
     return (
       <button
         type="button"
         name={ref}
-        aria-label={`${input?.name ?? ref} ${cell.text}`}
+        aria-label={`${input?.name ?? ref} ${text}`}
         onClick={() => onChoose(ref)}
         onKeyDown={move}
       >
-        {cell.text === '' && input?.origin === 'register' ? '✓' : cell.text}
+        {text}
       </button>
     )
   }
