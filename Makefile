@@ -225,9 +225,10 @@ members: build ## kill, cut off, wipe and fill a province's members FAULTS times
 	@VUNGXA=$(CURDIR)/bin/vungxa node $(UI)/e2e/members.mjs
 
 SAVES ?= 500
-bench-members: ## saves a second at 1 and 3 members, beside etcd: 8 writers of SAVES each (500)
-	@bash -c '. $(WORKSHOP)/install.sh && installed etcd:etcd-server'
-	@go test -count=1 -timeout 0 -run '^TestMembersRate$$' -v ./node/daemon -saves $(SAVES)
+BACKLOG ?= 2000
+bench-members: build ## what a save costs a province of COMMUNES (168), beside SQLite and etcd: SAVES (500) singly, a BACKLOG (2000), 3 members
+	@bash -c '. $(WORKSHOP)/install.sh && installed etcd:etcd-server && installed sqlite3:sqlite3 && installed strace:strace'
+	@go run ./node/cmd/benchintake -program bin/vungxa -saves $(SAVES) -backlog $(BACKLOG) -offices $(COMMUNES)
 
 .PHONY: province-year
 SIZES ?= 100000,1000000

@@ -128,7 +128,10 @@ func (e *Entry) Records() int {
 	}
 	names := map[name]bool{}
 	for i := range e.Ops {
-		names[name{e.Ops[i].Collection, e.Ops[i].Record.ID()}] = true
+		op := &e.Ops[i]
+		if i == 0 || op.Record != e.Ops[i-1].Record || op.Collection != e.Ops[i-1].Collection { // An ID costs a hash.
+			names[name{op.Collection, op.Record.ID()}] = true
+		}
 	}
 	return len(names)
 }

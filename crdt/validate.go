@@ -31,8 +31,12 @@ func (e *Entry) Validate() error {
 		return fmt.Errorf("%w: %d operations; want 1 to %d", ErrEntry, len(e.Ops), MaxOps)
 	}
 	cells := make(map[cellName]bool, len(e.Ops))
+	var record RecordID
 	for i := range e.Ops {
-		if err := e.validateOp(i, cells); err != nil {
+		if i == 0 || e.Ops[i].Record != e.Ops[i-1].Record { // An ID costs a hash.
+			record = e.Ops[i].Record.ID()
+		}
+		if err := e.validateOp(i, record, cells); err != nil {
 			return fmt.Errorf("%w: operation %d: %w", ErrEntry, i, err)
 		}
 	}
@@ -63,9 +67,9 @@ type cellName struct {
 	elem   string
 }
 
-func (e *Entry) validateOp(i int, cells map[cellName]bool) error {
+func (e *Entry) validateOp(i int, record RecordID, cells map[cellName]bool) error {
 	op := &e.Ops[i]
-	name := cellName{op.Record.ID(), op.Field, string(op.Elem)}
+	name := cellName{record, op.Field, string(op.Elem)}
 	switch {
 	case cells[name] && op.Erased == Hash{}:
 		return errors.New("the entry writes one cell twice")

@@ -205,10 +205,13 @@ func bodyOf(e *crdt.Entry, what func(*crdt.Entry, int) []byte) (wireBody, error)
 		w.Pins = append(w.Pins, wirePin{Log: t.place(p.Log), Seq: p.Seq, Hash: p.Hash})
 	}
 	places := map[recordName]uint{}
+	var place uint
 	for i := range e.Ops {
 		op := &e.Ops[i]
-		name := recordNameOf(op)
-		place, ok := places[name]
+		name, ok := recordNameOf(op), true
+		if !continuesRecord(e, i) {
+			place, ok = places[name]
+		}
 		if !ok {
 			place = uint(len(places))
 			places[name] = place
@@ -223,6 +226,11 @@ func bodyOf(e *crdt.Entry, what func(*crdt.Entry, int) []byte) (wireBody, error)
 		}
 	}
 	return w, nil
+}
+
+// continuesRecord reports whether an operation names the same record as the one before it, as most do.
+func continuesRecord(e *crdt.Entry, i int) bool {
+	return i > 0 && recordNameOf(&e.Ops[i]) == recordNameOf(&e.Ops[i-1])
 }
 
 // recordName is what an operation says of its record.
@@ -264,7 +272,7 @@ func namedLogs(e *crdt.Entry) map[crdt.LogID]bool {
 	logs := map[crdt.LogID]bool{}
 	for i := range e.Ops {
 		op := &e.Ops[i]
-		if !op.Record.ByKey() {
+		if !op.Record.ByKey() && !continuesRecord(e, i) {
 			logs[op.Record.Dot.Log] = true
 		}
 		if op.Made.Seq > 0 {

@@ -1,8 +1,8 @@
 package wire
 
 import (
-	"crypto/hmac"
 	"crypto/sha256"
+	"crypto/subtle"
 	"encoding/binary"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -38,12 +38,25 @@ func derive(key []byte, parts ...[]byte) crdt.Key {
 	return crdt.Key(h[:16])
 }
 
+// keyed returns HMAC-SHA256 (RFC 2104) under a key of at most 64 bytes. Hashing an entry takes two for each operation,
+// each under another key, and crypto/hmac would spend more time on allocating its state than on hashing.
 func keyed(key []byte, parts ...[]byte) crdt.Hash {
-	h := hmac.New(sha256.New, key)
-	for _, p := range parts {
-		h.Write(p)
+	const innerPad, outerPad = 0x36, 0x5c
+	var buffer [4 * sha256.BlockSize]byte
+	padded := func(pad byte) []byte {
+		block := buffer[:sha256.BlockSize]
+		for i := range block {
+			block[i] = pad
+		}
+		subtle.XORBytes(block, block, key)
+		return block
 	}
-	return crdt.Hash(h.Sum(nil))
+	message := padded(innerPad)
+	for _, p := range parts {
+		message = append(message, p...)
+	}
+	inner := sha256.Sum256(message)
+	return sha256.Sum256(append(padded(outerPad), inner[:]...))
 }
 
 // payload is what an operation commits to: the value of an assign, the array

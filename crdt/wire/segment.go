@@ -67,6 +67,33 @@ func EncodeSegment(s *Segment) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	return s.encode(b)
+}
+
+// EncodeSegmentQuickly is like EncodeSegment, but only compresses the entries as they are. That takes more bytes and
+// far less time, which suits a disk or a connection between servers.
+func EncodeSegmentQuickly(s *Segment) ([]byte, error) {
+	b, err := s.packEntries()
+	if err != nil {
+		return nil, err
+	}
+	safe := Segment{First: s.First, Entries: s.Entries, Salts: maps.Clone(s.Salts)}
+	for i, entry := range s.Entries {
+		if !hasEntryKey(entry) { // Its span's salt would open what was erased.
+			delete(safe.Salts, Span(s.First+uint64(i)))
+		}
+	}
+	b.salts = safe.saltList()
+	return s.encode(b)
+}
+
+// hasEntryKey reports whether an entry in carried form has one key for all operations, as it does until one is erased.
+func hasEntryKey(entry []byte) bool {
+	const keysAt = 2 // after the array's head and the format
+	return len(entry) > keysAt && major(entry[keysAt:]) == majorBytes
+}
+
+func (s *Segment) encode(b *body) ([]byte, error) {
 	return withinLimit(wireSegment{
 		Format: Format, Scope: string(s.Log.Scope), Log: nameOf(s.Log), First: s.First, Seal: b.seal, Salts: b.salts,
 		Coding: b.coding, Body: b.bytes,
@@ -92,6 +119,15 @@ type body struct {
 // pack takes the coding that makes the fewest bytes, for a reader who holds the
 // entry before, if that is given.
 func (s *Segment) pack(before *crdt.Entry) (*body, error) {
+	whole, err := s.packEntries()
+	if err != nil {
+		return nil, err
+	}
+	return s.chooseColumns(whole, before), nil
+}
+
+// packEntries compresses the entries in their carried form.
+func (s *Segment) packEntries() (*body, error) {
 	array, err := Marshal(s.Entries)
 	if err != nil {
 		return nil, err
@@ -103,8 +139,7 @@ func (s *Segment) pack(before *crdt.Entry) (*body, error) {
 	if err != nil {
 		return nil, err
 	}
-	whole := &body{seal: seal, coding: codingEntries, bytes: zstdEncoder.EncodeAll(array, nil)}
-	return s.chooseColumns(whole, before), nil
+	return &body{seal: seal, coding: codingEntries, bytes: zstdEncoder.EncodeAll(array, nil)}, nil
 }
 
 // chooseColumns takes the columns if they are fewer bytes and give back the same
@@ -170,7 +205,9 @@ func (s *Segment) columnsAs(coding uint, entries []*crdt.Entry, before *crdt.Ent
 		if carriedSize(s.Entries) > mixedBytes {
 			return nil, errTooLong
 		}
-		m := newMixWriter(copyPrimed())
+		p := copyPrimed()
+		defer predictors.Put(p)
+		m := newMixWriter(p)
 		if err := writeColumns(m, s, entries, before); err != nil {
 			return nil, err
 		}
@@ -220,7 +257,9 @@ func (b *body) entries(log crdt.LogID, first uint64, salts map[uint64]Salt, befo
 		}
 		return readColumns(&plain{reading: true, bytes: columns, raw: raw}, log, first, salts, before)
 	case codingMixed:
-		return readColumns(newMixReader(copyPrimed(), b.bytes), log, first, salts, before)
+		p := copyPrimed()
+		defer predictors.Put(p)
+		return readColumns(newMixReader(p, b.bytes), log, first, salts, before)
 	}
 	return nil, fmt.Errorf("%w: coding %d; this program knows 0 to 2", ErrFormat, b.coding)
 }

@@ -431,3 +431,10 @@ func TestAProvincesViewerGetsFiguresAndNoCitizen(t *testing.T) {
 	}
 	viewer.want(200, "GET", "kpis", nil)
 }
+
+func noError(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

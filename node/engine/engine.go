@@ -106,6 +106,7 @@ type Engine struct {
 	state       sync.Mutex // guards what follows
 	incarnation crdt.Incarnation
 	changed     chan struct{}
+	watches     scopeWatches
 	position    uint64
 	revisions   map[string]uint64 // how often records of a collection changed
 
@@ -145,6 +146,7 @@ func (e *Engine) connect() {
 	e.decided = &decisions.Book{Store: cfg.Store}
 	e.arrival = ticks.New(ticks.Config{
 		Store: cfg.Store, Device: cfg.Device, Role: cfg.Role, RoleOf: cfg.RoleOf, Decided: e.decided, NowMS: e.nowMS, Write: &e.write, Tell: e.announce,
+		TellIn: e.announceIn,
 	})
 	e.inbox = &inbox.Inbox{
 		Store: cfg.Store, Pack: cfg.Pack, Device: cfg.Device, Incarnation: e.Incarnation, Decided: e.decided, Ticks: e.arrival,
@@ -215,14 +217,6 @@ func (e *Engine) Revision(collection string) uint64 {
 	e.state.Lock()
 	defer e.state.Unlock()
 	return e.revisions[collection]
-}
-
-func (e *Engine) announce() {
-	e.state.Lock()
-	defer e.state.Unlock()
-	e.position++
-	close(e.changed)
-	e.changed = make(chan struct{})
 }
 
 // unlessReadOnly is an error, but for that the store can't be written now.

@@ -33,6 +33,9 @@ func (e *Engine) Fill(s *wire.Segment) error {
 // member of a hub fills its own holes without asking raft, which has committed the
 // entries before.
 func (e *Engine) Heal(segments []*wire.Segment) (rest []*wire.Segment, err error) {
+	if len(e.cfg.Store.Damage()) == 0 {
+		return segments, nil
+	}
 	e.write.Lock()
 	defer e.write.Unlock()
 	for _, s := range segments {

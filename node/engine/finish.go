@@ -3,6 +3,7 @@ package engine
 import (
 	"slices"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/views"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -120,7 +121,11 @@ func (e *Engine) publish(b *batch) {
 		e.revisions[t.record.Collection]++
 	}
 	e.state.Unlock()
-	e.announce()
+	var scopes []crdt.Scope
+	for log := range b.logs {
+		scopes = append(scopes, log.Scope)
+	}
+	e.announceIn(scopes...)
 }
 
 func firstError(steps ...func() error) error {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/ledger"
 	"github.com/vungxa/vungxa/node/store"
@@ -57,6 +58,10 @@ func (e *Engine) ApplySegments(index uint64, segments []*wire.Segment) error {
 		noted = true
 		return tx.PutMeta("raft/applied", applied)
 	}
+	if segments, err = e.ingestTogether(segments, note); err != nil {
+		return fmt.Errorf("apply raft index %d: %w", index, err)
+	}
+	noted = noted && len(segments) == 0
 	for i, s := range segments {
 		var last func(*store.Tx) error
 		if i == len(segments)-1 {
@@ -85,25 +90,83 @@ func misfit(err error) bool { return errors.Is(err, ErrGap) || errors.Is(err, Er
 // transaction if the store takes that, together with what last writes, if set. A
 // longer one is staged, so that a crash leaves no entry without its seal.
 func (e *Engine) ingest(s *wire.Segment, last func(*store.Tx) error) error {
-	if err := e.payOwed(); err != nil {
+	t, err := e.prepare(s)
+	if err != nil || t == nil {
 		return err
+	}
+	t.last = last
+	return e.applyStaged(t)
+}
+
+// prepare checks a segment, and returns what it has beyond what is held. That is nil if it has nothing.
+func (e *Engine) prepare(s *wire.Segment) (*taking, error) {
+	if err := e.payOwed(); err != nil {
+		return nil, err
 	}
 	all, err := s.Open()
 	if err != nil {
-		return err
+		return nil, err
 	}
 	if _, err := e.heal(s, all); err != nil && !errors.Is(err, ErrFork) {
-		return err
+		return nil, err
 	}
 	held, err := e.ledger.Fit(s)
 	if err != nil || held.Sealed.Seq >= s.Last() {
-		return err
+		return nil, err
 	}
 	salts, err := e.ledger.NewSalts(s, all)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	from := min(uint64(len(all)), held.Head.Seq+1-s.First)
 	rest := ledger.Stage(s.Log, s.First+from, s.Entries[from:], s.Seal)
-	return e.applyStaged(&taking{Staged: rest, decoded: all[from:], with: salts, last: last})
+	return &taking{Staged: rest, decoded: all[from:], with: salts}, nil
+}
+
+// ingestTogether applies the leading segments in one transaction, as far as they are independent, and returns the rest.
+// If there is no rest, last is written in that transaction too. The saves of several offices thus share their syncs.
+func (e *Engine) ingestTogether(segments []*wire.Segment, last func(*store.Tx) error) ([]*wire.Segment, error) {
+	n := e.independent(segments)
+	if n < 2 {
+		return segments, nil
+	}
+	var takings []*taking
+	for _, s := range segments[:n] {
+		t, err := e.prepare(s)
+		if err != nil && !misfit(err) {
+			return nil, err
+		}
+		if t != nil {
+			takings = append(takings, t)
+		}
+	}
+	err := e.transact(func(b *batch) error {
+		for _, t := range takings {
+			if err := b.takeNext(t, len(t.Entries), true); err != nil {
+				return err
+			}
+		}
+		if n < len(segments) {
+			return nil
+		}
+		return last(b.tx)
+	})
+	if errors.Is(err, store.ErrTooBig) {
+		return segments, nil
+	}
+	return segments[n:], err
+}
+
+// independent returns how many leading segments are small, of other devices, and each of another scope. Those can't
+// refer to each other's logs or records.
+func (e *Engine) independent(segments []*wire.Segment) int {
+	const maxBytes = 32 << 10
+	size, scopes := 0, map[crdt.Scope]bool{}
+	for i, s := range segments {
+		if size += sizeOf(s.Entries); size > maxBytes || scopes[s.Log.Scope] || s.Log.Device == e.cfg.Device {
+			return i
+		}
+		scopes[s.Log.Scope] = true
+	}
+	return len(segments)
 }

@@ -57,7 +57,14 @@ func (e *Engine) putPiece(name string, b []byte) error {
 			return err
 		}
 	}
-	return e.StoreLocal(localPeer, name, b)
+	e.write.Lock()
+	defer e.write.Unlock()
+	return e.cfg.Store.Update(func(tx *store.Tx) error {
+		if err := e.arrival.WriteHeard(tx); err != nil { // The note counts deferred receipts as stored.
+			return err
+		}
+		return tx.PutLocal(localPeer, name, b)
+	})
 }
 
 // Local is an item that belongs to this device and is in no log; nil where

@@ -25,7 +25,7 @@ func (t *Tracker) Heard(d crdt.Device, atMS int64) {
 	}
 }
 
-// WriteHeard stores what Heard has noted since the last time.
+// WriteHeard stores what Heard has noted since the last time, and the receipts that StoreReceipt has deferred.
 func (t *Tracker) WriteHeard(tx *store.Tx) error {
 	t.state.Lock()
 	defer t.state.Unlock()
@@ -39,7 +39,7 @@ func (t *Tracker) WriteHeard(tx *store.Tx) error {
 		}
 	}
 	clear(t.unwritten)
-	return nil
+	return t.writeDeferred(tx)
 }
 
 // Device is what is known here of one device's logs.

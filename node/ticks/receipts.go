@@ -22,10 +22,17 @@ func receiptItem(signer crdt.Device, scope crdt.Scope) string {
 
 // StoreReceipt keeps a verified receipt, durably, before any tick shows it. One
 // that covers less than what is held of its signer is passed over.
+//
+// On a hub, the receipts of hubs are written with the next transaction instead. No tick depends on them there, and
+// what they promise is durable already. If a crash loses one, it is signed or sent again.
 func (t *Tracker) StoreReceipt(r *identity.Receipt) error {
 	b, err := r.Encode()
 	if err != nil {
 		return err
+	}
+	if t.deferReceipt(r) {
+		t.TellIn(r.Scope)
+		return nil
 	}
 	t.Write.Lock()
 	defer t.Write.Unlock()
@@ -36,18 +43,54 @@ func (t *Tracker) StoreReceipt(r *identity.Receipt) error {
 		return nil
 	}
 	err = t.Store.Update(func(tx *store.Tx) error {
-		if err := tx.PutLocal("receipt", receiptItem(r.Signer, r.Scope), b); err != nil {
+		if err := t.WriteHeard(tx); err != nil { // first, since it may write an older receipt of the same signer
 			return err
 		}
-		return t.WriteHeard(tx)
+		return tx.PutLocal("receipt", receiptItem(r.Signer, r.Scope), b)
 	})
 	if err != nil {
 		return fmt.Errorf("keep a receipt: %w", err)
 	}
 	t.state.Lock()
-	t.keepReceipt(r)
+	if reconcile.Newer(r, t.receipts[receiptName{r.Signer, r.Scope}]) {
+		t.keepReceipt(r)
+	}
 	t.state.Unlock()
-	t.Tell()
+	t.TellIn(r.Scope)
+	return nil
+}
+
+// maxDeferred bounds the receipts that wait, so that they always fit into somebody else's transaction.
+const maxDeferred = 64
+
+// deferReceipt keeps a new receipt in memory and returns true, if it may wait for the next transaction.
+func (t *Tracker) deferReceipt(r *identity.Receipt) bool {
+	if role, _ := t.RoleOf(r.Signer); t.Role != identity.RoleHub || role != identity.RoleHub {
+		return false
+	}
+	t.state.Lock()
+	defer t.state.Unlock()
+	name := receiptName{r.Signer, r.Scope}
+	if len(t.deferred) >= maxDeferred || !reconcile.Newer(r, t.receipts[name]) {
+		return false
+	}
+	t.keepReceipt(r)
+	t.deferred[name] = true
+	return true
+}
+
+// writeDeferred writes the receipts that wait. The caller holds t.state.
+func (t *Tracker) writeDeferred(tx *store.Tx) error {
+	for name := range t.deferred {
+		b, err := t.receipts[name].Encode()
+		if err != nil {
+			return err
+		}
+		if err := tx.PutLocal("receipt", receiptItem(name.signer, name.scope), b); err != nil {
+			return err
+		}
+	}
+	clear(t.deferred)
 	return nil
 }
 
@@ -74,8 +117,8 @@ func (t *Tracker) Receipts(scope crdt.Scope) ([]*identity.Receipt, error) {
 	t.state.Lock()
 	defer t.state.Unlock()
 	var out []*identity.Receipt
-	for name, r := range t.receipts {
-		if name.scope == scope {
+	for signer := range t.signers[scope] {
+		if r := t.receipts[receiptName{signer, scope}]; r != nil {
 			out = append(out, r)
 		}
 	}
@@ -97,6 +140,7 @@ func (t *Tracker) ForgetReceipts(log crdt.LogID, past uint64) error {
 				return err
 			}
 			delete(t.receipts, name)
+			delete(t.deferred, name)
 		}
 		for _, upTo := range t.covered {
 			upTo[log] = min(upTo[log], past)

@@ -24,8 +24,9 @@ type Config struct {
 	RoleOf  func(crdt.Device) (identity.Role, bool) // as certified
 	Decided *decisions.Book
 	NowMS   func() int64
-	Write   sync.Locker // shared by all writers of the store
-	Tell    func()      // wakes whoever waits for a change
+	Write   sync.Locker         // shared by all writers of the store
+	Tell    func()              // wakes whoever waits for a change
+	TellIn  func(...crdt.Scope) // is Tell for a change in only some scopes; may be nil
 }
 
 // Tracker follows the writes of one store. It is safe for concurrent use.
@@ -34,6 +35,7 @@ type Tracker struct {
 
 	state     sync.Mutex // guards what follows
 	receipts  map[receiptName]*identity.Receipt
+	deferred  map[receiptName]bool                    // those that the next transaction has to write
 	signers   map[crdt.Scope]map[crdt.Device]bool     // of receipts
 	covered   map[identity.Role]map[crdt.LogID]uint64 // by their receipts
 	couriers  map[string]courier                      // by name
@@ -43,10 +45,13 @@ type Tracker struct {
 
 // New returns a Tracker that knows nothing until Load.
 func New(cfg Config) *Tracker {
+	if cfg.TellIn == nil {
+		cfg.TellIn = func(...crdt.Scope) { cfg.Tell() }
+	}
 	return &Tracker{
 		Config: cfg, receipts: map[receiptName]*identity.Receipt{}, covered: map[identity.Role]map[crdt.LogID]uint64{},
 		couriers: map[string]courier{}, heard: map[crdt.Device]int64{}, unwritten: map[crdt.Device]bool{},
-		signers: map[crdt.Scope]map[crdt.Device]bool{},
+		signers: map[crdt.Scope]map[crdt.Device]bool{}, deferred: map[receiptName]bool{},
 	}
 }
 

@@ -27,7 +27,7 @@ type command struct {
 	_        struct{} `cbor:",toarray"`
 	Format   uint
 	Kind     uint
-	Segments [][]byte // as wire.EncodeSegment writes them
+	Segments [][]byte // as wire.DecodeSegment reads them
 }
 
 // encodeCommands packs segments, in order, into as few commands as hold them.
@@ -41,7 +41,7 @@ func encodeCommands(segments []*wire.Segment) ([][]byte, error) {
 		return err
 	}
 	for _, s := range segments {
-		b, err := wire.EncodeSegment(s)
+		b, err := wire.EncodeSegmentQuickly(s)
 		if err != nil {
 			return nil, fmt.Errorf("segment of %s: %w", s.Log, err)
 		}

@@ -47,39 +47,76 @@ func newFSM(store Store, sealer Sealer) (*fsm, error) {
 	return f, nil
 }
 
-// Apply hands a command to the store. What it returns, nil or an error, is the
-// answer of Propose. After a failure it does nothing: a later command that went
-// through would raise the store's index past the one that didn't, and the next
-// start would pass over it.
-func (f *fsm) Apply(l *raft.Log) any {
+// Apply is ApplyBatch for one command.
+func (f *fsm) Apply(l *raft.Log) any { return f.ApplyBatch([]*raft.Log{l})[0] }
+
+// ApplyBatch hands committed commands to the store. Consecutive commands with segments go in one call, so that they
+// can share a transaction. Each answer is nil or an error, which Propose returns.
+//
+// After a failure nothing more is applied. A later command would raise the store's index past the failed one, and the
+// next start would skip that.
+func (f *fsm) ApplyBatch(logs []*raft.Log) []any {
+	answers := make([]any, len(logs))
+	if f.failure() == nil {
+		f.applyAll(logs, answers)
+	}
 	if err := f.failure(); err != nil {
-		return err
+		for i, l := range logs {
+			if l.Index > f.applied.Load() {
+				answers[i] = err
+			}
+		}
 	}
-	if l.Index <= f.applied.Load() {
-		return nil // repeated after a restart
+	return answers
+}
+
+// applyAll applies commands until one fails.
+func (f *fsm) applyAll(logs []*raft.Log, answers []any) {
+	var waiting []*wire.Segment
+	var last uint64 // the index of the last command in waiting
+	flush := func() bool {
+		ok := len(waiting) == 0 || f.keep(last, func() error { return f.store.ApplySegments(last, waiting) })
+		waiting = nil
+		return ok
 	}
-	segments, item, err := f.open(l.Data)
-	if err != nil {
-		return f.fail(fmt.Errorf("hub: command %d: %w", l.Index, err))
+	for i, l := range logs {
+		if l.Type != raft.LogCommand || l.Index <= f.applied.Load() { // Raft repeats commands after a restart.
+			continue
+		}
+		segments, item, err := f.open(l.Data)
+		if err == nil && item == nil {
+			waiting, last = append(waiting, segments...), l.Index
+			continue
+		}
+		if !flush() {
+			return
+		}
+		if err != nil {
+			_ = f.fail(fmt.Errorf("hub: command %d: %w", l.Index, err)) // ApplyBatch answers with it.
+			return
+		}
+		var written bool
+		write := func() (err error) { written, err = f.write(item); return err }
+		if !f.keep(l.Index, write, func() error { return f.store.ApplySegments(l.Index, nil) }) {
+			return
+		}
+		if !written {
+			answers[i] = ErrChanged
+		}
 	}
-	written := true
-	if item != nil {
-		err = f.patiently(func() (err error) {
-			written, err = f.write(item)
-			return err
-		})
+	flush()
+}
+
+// keep runs the steps that make the commands up to an index durable, and reports whether they succeeded.
+func (f *fsm) keep(index uint64, steps ...func() error) bool {
+	for _, step := range steps {
+		if err := f.patiently(step); err != nil {
+			_ = f.fail(fmt.Errorf("hub: command %d: store: %w", index, err)) // ApplyBatch answers with it.
+			return false
+		}
 	}
-	if err == nil {
-		err = f.patiently(func() error { return f.store.ApplySegments(l.Index, segments) })
-	}
-	if err != nil {
-		return f.fail(fmt.Errorf("hub: command %d: store: %w", l.Index, err))
-	}
-	f.reached(l.Index)
-	if !written {
-		return ErrChanged
-	}
-	return nil
+	f.reached(index)
+	return true
 }
 
 func (f *fsm) reached(index uint64) {

@@ -204,3 +204,10 @@ func (d *Directory) GroupCertificate(scope crdt.Scope) []byte {
 	defer d.mu.RUnlock()
 	return bytes.Clone(d.groups[scope].cert)
 }
+
+// HasGroupCertificate reports whether GroupCertificate would return cert, without copying it.
+func (d *Directory) HasGroupCertificate(scope crdt.Scope, cert []byte) bool {
+	d.mu.RLock()
+	defer d.mu.RUnlock()
+	return bytes.Equal(d.groups[scope].cert, cert)
+}

@@ -241,7 +241,7 @@ func (s *Session) CheckpointsConfirmed() int { return s.out.confirmed }
 // learnGroups has the session believe the groups that this node does.
 func (s *Session) learnGroups() {
 	for _, scope := range s.config.Scopes {
-		if cert := s.view[scope].Group; len(cert) > 0 && !bytes.Equal(cert, s.dir.GroupCertificate(scope)) {
+		if cert := s.view[scope].Group; len(cert) > 0 && !s.dir.HasGroupCertificate(scope, cert) {
 			if _, err := s.dir.AddGroup(cert); err != nil {
 				s.Refuse(Refuse(Unavailable, "scope %s: the group's certificate", scope))
 			}

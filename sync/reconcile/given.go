@@ -43,7 +43,7 @@ func (s *Session) peerHolds(log crdt.LogID, k Known) {
 	}
 	if s.out.sent[log].Seq < k.Seq {
 		s.out.sent[log] = k
-		s.out.plan = nil
+		s.reconsider(log.Scope)
 	}
 	s.out.flight = slices.DeleteFunc(s.out.flight, func(it *item) bool { return it.row.Seq > 0 && it.row.Log == log && it.row.Seq <= k.Seq })
 }

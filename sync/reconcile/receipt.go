@@ -77,7 +77,8 @@ func (s *Session) receiptsDue() []*identity.Receipt {
 		return p.receipts
 	}
 	p.weighed, p.receipts = true, nil
-	for _, scope := range s.scopes {
+	lacksSome := false
+	for _, scope := range p.scopes {
 		l := s.lanes[scope]
 		for _, newest := range s.view[scope].Receipts {
 			asked := newest.Signer == s.own.Device && l.again
@@ -85,11 +86,15 @@ func (s *Session) receiptsDue() []*identity.Receipt {
 			if weight(newest) <= l.given[newest.Signer] && !asked || !s.stands(newest) {
 				continue
 			}
+			lacksSome = true
 			r := l.next(newest)
 			if !slices.ContainsFunc(r.Heads, func(h identity.LogHead) bool { return s.out.sent[h.Log].Seq < h.Head.Seq }) {
 				p.receipts = append(p.receipts, r)
 			}
 		}
+	}
+	if !lacksSome && p.empty() {
+		p.scopes = nil
 	}
 	return p.receipts
 }
@@ -281,7 +286,7 @@ func (s *Session) believe(r *identity.Receipt) {
 	l, h := s.lanes[r.Scope], s.view[r.Scope]
 	if l.given[r.Signer] < weight(r) {
 		l.given[r.Signer] = weight(r)
-		s.out.plan = nil
+		s.reconsider(r.Scope)
 	}
 	if r.Signer == s.peer.Device {
 		for _, head := range r.Heads {

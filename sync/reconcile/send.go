@@ -1,7 +1,6 @@
 package reconcile
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -82,16 +81,6 @@ func (o *sending) inFlight() (n int) {
 		}
 	}
 	return n
-}
-
-// plan is what the peer lacks.
-type plan struct {
-	logs     [Lanes][]crdt.LogID // the most urgent first
-	groups   []crdt.Scope        // whose hub's group the peer doesn't know
-	chains   []crdt.Scope        // of which it lacks checkpoints
-	devices  []crdt.Device       // whose certificate the peer has in an older form
-	receipts []*identity.Receipt
-	weighed  bool // receipts is up to date
 }
 
 // fill puts into the batch what is to be said now; something may have to be asked
@@ -220,46 +209,6 @@ func (s *Session) hasMore() bool {
 		}
 	}
 	return false
-}
-
-// planned works out what the peer lacks, most urgent first; of a lane a segment that was
-// begun, then what was never refused.
-func (s *Session) planned() *plan {
-	if s.out.plan != nil {
-		return s.out.plan
-	}
-	p := &plan{}
-	for _, scope := range s.scopes {
-		if s.lacksGroup(scope) {
-			p.groups = append(p.groups, scope)
-		}
-		if s.lacksCheckpoint(scope) {
-			p.chains = append(p.chains, scope)
-		}
-		for log := range s.view[scope].Heads {
-			if s.lacks(log) {
-				lane := log.Class & 3
-				p.logs[lane] = append(p.logs[lane], log)
-			}
-		}
-		for _, d := range s.devices(scope) {
-			if told, ok := s.out.told[d]; ok && told != s.certificate(d) && !slices.Contains(p.devices, d) {
-				p.devices = append(p.devices, d)
-			}
-		}
-	}
-	for lane := range p.logs {
-		begun := s.out.unfinished[uint8(lane)].Log
-		waits := func(log crdt.LogID) (turn int) {
-			if _, again := s.again[log]; again {
-				turn = 2
-			}
-			return turn - int(flag(log == begun))
-		}
-		slices.SortFunc(p.logs[lane], func(a, b crdt.LogID) int { return cmp.Or(cmp.Compare(waits(a), waits(b)), a.Compare(b)) })
-	}
-	s.out.plan = p
-	return p
 }
 
 // lacks says whether the peer is to be sent something of a log.

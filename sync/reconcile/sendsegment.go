@@ -2,8 +2,10 @@ package reconcile
 
 import (
 	"errors"
+
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // readNext asks for the next segment of a log.
@@ -57,7 +59,7 @@ func (s *Session) Segment(seg *wire.Segment) {
 		return
 	}
 	exact := !again && !s.plain && !s.out.whole[a.Log] && known.Seq > 0 && known.Seq == seg.First-1
-	if !exact {
+	if !exact || s.prefersSpeed(seg) {
 		s.putSegment(seg, nil, again)
 		return
 	}
@@ -84,7 +86,11 @@ func (s *Session) putSegment(seg *wire.Segment, before *crdt.Entry, again bool) 
 
 func (s *Session) encodeSegment(seg *wire.Segment, before *crdt.Entry) ([]byte, error) {
 	if before == nil {
-		b, err := wire.EncodeSegment(seg)
+		pack := wire.EncodeSegment
+		if s.prefersSpeed(seg) {
+			pack = wire.EncodeSegmentQuickly
+		}
+		b, err := pack(seg)
 		if err != nil {
 			return nil, err
 		}
@@ -95,6 +101,13 @@ func (s *Session) encodeSegment(seg *wire.Segment, before *crdt.Entry) ([]byte, 
 		return nil, err
 	}
 	return encode(after{Kind: kindAfter, Log: s.name(seg.Log), First: seg.First, Item: b})
+}
+
+// prefersSpeed reports whether a segment isn't worth the time that the smallest coding takes. That is so for a few
+// saves between a province's members, whose connection carries the same saves by Raft anyway.
+func (s *Session) prefersSpeed(seg *wire.Segment) bool {
+	const fewSaves = 32
+	return s.own.Role == identity.RoleHub && s.peer.Role == identity.RoleHub && len(seg.Entries) <= fewSaves
 }
 
 // sendAgain goes on with what the peer wants again.

@@ -209,6 +209,10 @@ func scopeTexts(scopes []crdt.Scope) []string {
 // Peer gives the peer's claims, once its first word has been accepted.
 func (s *Session) Peer() (identity.Claims, bool) { return s.peer, s.first }
 
+// Scopes returns the scopes that both sides serve, once Peer is known. From then on, the view that Changed is given
+// needs no others. The caller must not modify them.
+func (s *Session) Scopes() []crdt.Scope { return s.scopes }
+
 // Met says whether both sides are known to hold the same, but for what has come
 // since and is on its way.
 func (s *Session) Met() bool { return s.met }
@@ -218,7 +222,8 @@ func (s *Session) Met() bool { return s.met }
 // A log that is held less far than before has a hole, which the peer is asked to fill.
 func (s *Session) Changed(view View) {
 	before := s.view
-	s.view, s.stale, s.tags, s.out.plan = view, false, nil, nil
+	s.view, s.stale, s.tags = view, false, nil
+	s.reconsiderChanged(before)
 	s.moved = true
 	if r := s.revoked(s.config.Peer); r != nil && s.alone == nil {
 		s.Refuse(r)
@@ -422,10 +427,8 @@ func (s *Session) learn(cert []byte) (identity.Claims, *Refusal) {
 
 // claims gives what counts for a device, from this session or from before it.
 func (s *Session) claims(d crdt.Device) (identity.Claims, bool) {
-	if known, ok := s.config.Known(d); ok {
-		if _, err := s.dir.Add(known); err != nil {
-			return identity.Claims{}, false
-		}
+	if known, ok := s.config.Known(d); ok && !s.adopt(d, known) {
+		return identity.Claims{}, false
 	}
 	return s.dir.ByDevice(d)
 }
@@ -433,12 +436,20 @@ func (s *Session) claims(d crdt.Device) (identity.Claims, bool) {
 // writer gives the claims under which a device writes in a scope, or did, and their
 // certificate, from this session or from before it.
 func (s *Session) writer(d crdt.Device, scope crdt.Scope) (identity.Claims, []byte, bool) {
-	if _, cert, ok := s.config.Writer(d, scope); ok {
-		if _, err := s.dir.Add(cert); err != nil {
-			return identity.Claims{}, nil, false
-		}
+	if _, cert, ok := s.config.Writer(d, scope); ok && !s.adopt(d, cert) {
+		return identity.Claims{}, nil, false
 	}
 	return s.dir.Writer(d, scope)
+}
+
+// adopt adds a certificate that the node knows to the session's, and reports whether it is valid. A device's current
+// certificate is verified only once in a session.
+func (s *Session) adopt(d crdt.Device, cert []byte) bool {
+	if held, ok := s.dir.Certificate(d); ok && bytes.Equal(held, cert) {
+		return true
+	}
+	_, err := s.dir.Add(cert)
+	return err == nil
 }
 
 // news is what counts for a device if this node doesn't know it yet, else nil.

@@ -95,7 +95,7 @@ func (r *Replica) Write(ctx context.Context, o Order) (*Written, error) {
 	for _, c := range p.first {
 		s.Enclose(c)
 	}
-	if out.Messages, err = r.written(ctx, s, seen); err != nil {
+	if out.Messages, err = r.written(ctx, s); err != nil {
 		return nil, err
 	}
 	out.Scopes, out.Sent, out.Signed, out.Full, out.Items = s.Listed(), s.Sent(), s.Signed(), s.Full(), s.Wrote()
@@ -106,8 +106,8 @@ func (r *Replica) Write(ctx context.Context, o Order) (*Written, error) {
 	return out, nil
 }
 
-func (r *Replica) written(ctx context.Context, s *reconcile.Session, seen snapshot) (messages [][]byte, err error) {
-	d := &drive{r: r, p: newPeer(Peer{}), s: s, seen: seen, alone: true, writes: make(chan [][]byte, 1)}
+func (r *Replica) written(ctx context.Context, s *reconcile.Session) (messages [][]byte, err error) {
+	d := &drive{r: r, p: newPeer(Peer{}), s: s, alone: true, writes: make(chan [][]byte, 1)}
 	for {
 		if err := d.act(ctx); err != nil {
 			return nil, err
@@ -222,7 +222,7 @@ func (r *Replica) Take(ctx context.Context, c Carrying) (took Took, err error) {
 	if err != nil {
 		return took, err
 	}
-	d := &drive{r: r, p: newPeer(Peer{Device: c.By}), s: s, seen: seen, alone: true}
+	d := &drive{r: r, p: newPeer(Peer{Device: c.By}), s: s, alone: true}
 	defer r.fetching.release(d)
 	err = d.act(ctx)
 	for i := 0; err == nil && i < len(c.Messages); i++ {

@@ -59,6 +59,14 @@ type Log interface {
 	Changed() <-chan struct{}
 }
 
+// ScopedLog is a Log that knows which scopes a change concerns. With one, a save at a province wakes only the sessions
+// of its own commune, and only that scope is read again.
+type ScopedLog interface {
+	// ChangedIn is like Changed, but may ignore changes in other scopes. It also reports their checkpoints, because a
+	// revocation in any scope ends a device's session.
+	ChangedIn(scopes ...crdt.Scope) <-chan struct{}
+}
+
 // Ingest stores verified segments. When it returns nil, they are durable and Heads shows
 // them. Each segment fits the head of its log or lies partly below it: what is held is
 // skipped, a hole is filled, a gap is an error, and so is another history than the one

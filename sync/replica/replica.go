@@ -80,8 +80,8 @@ type Replica struct {
 	mu      sync.Mutex    // guards changed, and reads of cfg.Rand
 	changed chan struct{} // closed when what Peers says has changed
 
-	viewing sync.Mutex // held while a view is made, so that one session signs for all
-	seen    snapshot   // the newest view
+	viewing sync.Mutex                  // held while a view is made, so that one session signs for all; guards scopes
+	scopes  map[crdt.Scope]*cachedScope // as they were last read
 }
 
 // New checks a Config.
@@ -280,86 +280,3 @@ func (r *Replica) announce() {
 }
 
 func (r *Replica) nowMS() int64 { return r.cfg.Now().UnixMilli() }
-
-// snapshot is a view of the store that sessions share until something changes.
-type snapshot struct {
-	view    reconcile.View
-	changed <-chan struct{} // the Log's, from before the view was read
-}
-
-// look gives what is held, and the channel that says when that is out of date.
-// What this node owes a signature for is signed first.
-func (r *Replica) look(ctx context.Context) (snapshot, error) {
-	r.viewing.Lock()
-	defer r.viewing.Unlock()
-	if r.seen.changed != nil && r.seen.changed == r.cfg.Log.Changed() {
-		return r.seen, nil
-	}
-	s, owed, err := r.readView()
-	if err == nil && len(owed) > 0 {
-		s, err = r.signOwed(ctx, s, owed)
-	}
-	if err != nil {
-		return snapshot{}, err
-	}
-	r.seen = s
-	return s, nil
-}
-
-// owing is the heads that this node has yet to sign a receipt for, by scope.
-type owing map[crdt.Scope][]identity.LogHead
-
-func (r *Replica) readView() (snapshot, owing, error) {
-	s, owed := snapshot{view: reconcile.View{}, changed: r.cfg.Log.Changed()}, owing{}
-	for _, scope := range r.cfg.Scopes {
-		h, err := r.holding(scope)
-		if err != nil {
-			return snapshot{}, nil, fmt.Errorf("scope %q: %w", scope, err)
-		}
-		s.view[scope] = h
-		if heads, owes := h.Owes(r.own); owes {
-			owed[scope] = heads
-		}
-	}
-	return s, owed, nil
-}
-
-// signOwed signs and stores receipts, and reads the view again. It signs only once, since the store may prefer
-// the receipt that it had. If further entries have come meanwhile, the view is out of date from the start, so
-// that their receipt doesn't wait for the next change.
-func (r *Replica) signOwed(ctx context.Context, before snapshot, owed owing) (snapshot, error) {
-	for _, scope := range r.cfg.Scopes {
-		if owed[scope] == nil {
-			continue
-		}
-		receipt, err := r.cfg.Sign(ctx, scope, owed[scope])
-		if err != nil {
-			return snapshot{}, fmt.Errorf("scope %q: sign a receipt: %w", scope, err)
-		}
-		if err := r.cfg.Log.StoreReceipt(receipt); err != nil {
-			return snapshot{}, fmt.Errorf("scope %q: %w", scope, err)
-		}
-	}
-	s, still, err := r.readView()
-	for scope, heads := range still {
-		if !slices.Equal(heads, owed[scope]) {
-			s.changed = before.changed
-		}
-	}
-	return s, err
-}
-
-// holding reads one scope.
-func (r *Replica) holding(scope crdt.Scope) (h reconcile.Holding, err error) {
-	if h.Heads, err = r.cfg.Log.Heads(scope); err != nil {
-		return h, err
-	}
-	if h.Receipts, err = r.cfg.Log.Receipts(scope); err != nil {
-		return h, err
-	}
-	if r.cfg.Incarnation != nil {
-		h.Writes = r.cfg.Incarnation()
-	}
-	err = r.decided(scope, &h)
-	return h, err
-}

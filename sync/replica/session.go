@@ -21,6 +21,10 @@ const (
 	quietWait = 30 * time.Second
 )
 
+// memberDelay is how long a member collects changes in the communes' scopes before it tells another member. Raft brings
+// that one the entries anyway, so all that waits is receipts, and many saves then share one.
+const memberDelay = 250 * time.Millisecond
+
 var (
 	errReplaced = errors.New("the peer has called again")
 	errSilent   = fmt.Errorf("the peer did not say hello within %s", helloWait)
@@ -35,10 +39,13 @@ type drive struct {
 	p       *peer
 	conn    Conn
 	s       *reconcile.Session
-	seen    snapshot        // the session's view
-	changed <-chan struct{} // the Log's, since then
+	changed <-chan struct{} // closed when the session's view is out of date
 	dirty   bool            // something was stored since
 	viewed  time.Time
+
+	// Between members, a change in a commune's scope waits for memberDelay.
+	delayed <-chan time.Time // fires when it has waited; nil while none does
+	urgent  <-chan struct{}  // closed at a change that doesn't wait; nil with other peers
 
 	frames    chan []byte   // read; what waits there is taken in before the view is read again
 	unread    chan error    // why there are no more
@@ -127,7 +134,7 @@ func (d *drive) open(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", errLocal, err)
 	}
-	d.seen, d.changed, d.viewed = seen, seen.changed, d.r.cfg.Now()
+	d.changed, d.viewed = seen.changed, d.r.cfg.Now()
 	config := reconcile.Config{
 		Root: d.r.cfg.Root, Authorities: d.r.cfg.Directory.Authorities(), Own: d.r.cfg.Certificate, Scopes: d.r.cfg.Scopes,
 		PeerKey: d.conn.PeerKey(), Peer: d.p.Device, Known: d.r.cfg.Directory.Certificate, Writer: d.r.cfg.Directory.Writer,
@@ -187,7 +194,7 @@ func (d *drive) loop(ctx context.Context) error {
 			return err
 		}
 		if d.behind() {
-			d.refresh(ctx)
+			d.noteChange(ctx)
 			continue
 		}
 		select {
@@ -224,6 +231,10 @@ func (d *drive) loop(ctx context.Context) error {
 			late = fmt.Errorf("write: %w", err)
 			limit.Reset(grace)
 		case <-d.changed:
+			d.noteChange(ctx)
+		case <-d.urgent:
+			d.refresh(ctx)
+		case <-d.delayed:
 			d.refresh(ctx)
 		case <-d.more:
 			d.moreContent()
@@ -401,15 +412,34 @@ func (d *drive) behind() bool {
 	return d.dirty && d.own == nil && (len(d.frames) == 0 || d.r.cfg.Now().Sub(d.viewed).Abs() >= viewEvery)
 }
 
-// refresh reads what is held and gives it to the session.
+// noteChange refreshes the session's view, at once or after memberDelay.
+func (d *drive) noteChange(ctx context.Context) {
+	if d.urgent == nil {
+		d.refresh(ctx)
+		return
+	}
+	d.dirty, d.changed = false, nil
+	if d.delayed == nil {
+		d.delayed = time.After(memberDelay)
+	}
+}
+
+// refresh reads what is held of the shared scopes, and gives it to the session.
 func (d *drive) refresh(ctx context.Context) {
-	d.dirty = false
-	seen, err := d.r.look(ctx)
+	d.dirty, d.delayed = false, nil
+	scopes := d.r.cfg.Scopes
+	if _, known := d.s.Peer(); known && !d.alone {
+		scopes = d.s.Scopes()
+		if d.betweenMembers() { // A member's own saves, which go to its first scope, reach Raft by these sessions.
+			d.urgent = d.r.changedIn(d.r.cfg.Scopes[0])
+		}
+	}
+	seen, err := d.r.lookAt(ctx, scopes)
 	if err != nil {
 		d.trouble(err)
 		return
 	}
-	d.seen, d.changed, d.viewed = seen, seen.changed, d.r.cfg.Now()
+	d.changed, d.viewed = seen.changed, d.r.cfg.Now()
 	d.s.Changed(seen.view)
 	d.moreContent()
 }
@@ -419,7 +449,7 @@ func (d *drive) trouble(err error) {
 	if d.own == nil {
 		d.own = fmt.Errorf("%w: %w", errLocal, err)
 	}
-	d.changed = nil // nothing is read again
+	d.changed, d.urgent, d.delayed = nil, nil, nil // nothing is read again
 	d.s.Refuse(reconcile.Refuse(reconcile.Unavailable, "store"))
 }
 
