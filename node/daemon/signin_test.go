@@ -2,8 +2,10 @@ package daemon_test
 
 import (
 	"bytes"
+	"context"
 	"encoding/base32"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -13,6 +15,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"golang.org/x/sync/errgroup"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -437,4 +441,17 @@ func noError(t *testing.T, err error) {
 	if err != nil {
 		t.Fatal(err)
 	}
+}
+
+func runMember(t *testing.T, dir string) (d *daemon.Daemon, stop func()) {
+	opts := restOptions()
+	opts.Listen = "127.0.0.1:0"
+	d, err := daemon.New(dir, opts)
+	noError(t, err)
+	ctx, cancel := context.WithCancel(context.Background())
+	var group errgroup.Group
+	group.Go(func() error { return errors.Join(d.Run(ctx), d.Close()) })
+	stop = func() { cancel(); noError(t, group.Wait()) }
+	t.Cleanup(stop)
+	return d, stop
 }

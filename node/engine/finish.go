@@ -121,6 +121,10 @@ func (e *Engine) publish(b *batch) {
 		e.revisions[t.record.Collection]++
 	}
 	e.state.Unlock()
+	if b.saving { // It may go with a change that has no announcement of its own, such as a new certificate.
+		e.announce()
+		return
+	}
 	var scopes []crdt.Scope
 	for log := range b.logs {
 		scopes = append(scopes, log.Scope)

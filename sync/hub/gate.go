@@ -10,6 +10,8 @@ import (
 
 var errAbstains = errors.New("this member takes no part in that now: it is being filled, or its disk is full")
 
+var errUnreachable = errors.New("the member doesn't answer, so it isn't filled yet")
+
 // gate is raft's transport for a member that must hold back at times.
 //
 // One whose log was wiped has forgotten what it acknowledged: with its vote a member that lacks
@@ -17,14 +19,16 @@ var errAbstains = errors.New("this member takes no part in that now: it is being
 // disk takes nothing would lead for ever and commit nothing: it falls silent, and another is elected.
 type gate struct {
 	*raft.NetworkTransport
-	fsm    *fsm
-	passed chan raft.RPC
-	closed chan struct{}
-	once   sync.Once
+	fsm     *fsm
+	filler  *filler
+	answers sync.Map // by member, whether it answered the last append or heartbeat
+	passed  chan raft.RPC
+	closed  chan struct{}
+	once    sync.Once
 }
 
-func newGate(t *raft.NetworkTransport, f *fsm) *gate {
-	g := &gate{NetworkTransport: t, fsm: f, passed: make(chan raft.RPC), closed: make(chan struct{})}
+func newGate(t *raft.NetworkTransport, f *fsm, filler *filler) *gate {
+	g := &gate{NetworkTransport: t, fsm: f, filler: filler, passed: make(chan raft.RPC), closed: make(chan struct{})}
 	go func() {
 		for {
 			select {
@@ -61,18 +65,61 @@ func (g *gate) Close() error {
 
 func (g *gate) silent() bool { return g.fsm.filling.Load() || g.fsm.stuck.Load() > 0 }
 
+// appendBytes is how many bytes of commands one append carries, unless a single command is larger. At 2 Mbit/s they
+// take half a second, so a heartbeat that queues behind them is still in time. The largest command takes 4.2 s of the
+// 10 s that an append may last.
+const appendBytes = 128 << 10
+
+// AppendEntries sends Raft's batch as several appends if it is large, each with a deadline of its own. The answer is
+// that to the last one, or to the first that is refused.
 func (g *gate) AppendEntries(id raft.ServerID, to raft.ServerAddress, q *raft.AppendEntriesRequest, a *raft.AppendEntriesResponse) error {
 	if g.silent() {
 		return errAbstains
 	}
-	return g.NetworkTransport.AppendEntries(id, to, q, a)
+	piece := *q
+	for rest := q.Entries; ; {
+		n := fitting(rest)
+		piece.Entries, rest, *a = rest[:n], rest[n:], raft.AppendEntriesResponse{}
+		err := g.NetworkTransport.AppendEntries(id, to, &piece, a)
+		g.answers.Store(id, err == nil)
+		if err != nil || !a.Success || len(rest) == 0 {
+			return err
+		}
+		piece.PrevLogEntry, piece.PrevLogTerm = piece.Entries[n-1].Index, piece.Entries[n-1].Term
+	}
 }
 
+// fitting returns how many of the leading entries go into one append.
+func fitting(entries []*raft.Log) int {
+	size := 0
+	for i, l := range entries {
+		if size += len(l.Data); size > appendBytes && i > 0 {
+			return i
+		}
+	}
+	return len(entries)
+}
+
+// InstallSnapshot sends a full snapshot in the place of a marker. It doesn't read the store for a member that is down.
 func (g *gate) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, q *raft.InstallSnapshotRequest, a *raft.InstallSnapshotResponse, data io.Reader) error {
 	if g.silent() {
 		return errAbstains
 	}
-	return g.NetworkTransport.InstallSnapshot(id, to, q, a, data)
+	header, data, err := g.filler.peekHeader(data)
+	if err != nil {
+		return err
+	}
+	if !header.isMarker() {
+		return g.NetworkTransport.InstallSnapshot(id, to, q, a, data)
+	}
+	if answers, _ := g.answers.Load(id); answers != true {
+		return errUnreachable
+	}
+	return g.filler.expand(data, func(size int64, full io.Reader) error {
+		request := *q
+		request.Size = size
+		return g.NetworkTransport.InstallSnapshot(id, to, &request, a, full)
+	})
 }
 
 func (g *gate) RequestVote(id raft.ServerID, to raft.ServerAddress, q *raft.RequestVoteRequest, a *raft.RequestVoteResponse) error {

@@ -43,7 +43,7 @@ type group struct {
 func (h *Hub) together(c Config, snapshots raft.SnapshotStore) (raft.LogStore, raft.SnapshotStore, error) {
 	h.group = &group{Group: *c.Group, h: h}
 	h.group.ctx, h.group.stop = context.WithCancel(context.Background())
-	h.transport = newGate(h.transport.(*raft.NetworkTransport), h.fsm)
+	h.transport = newGate(h.transport.(*raft.NetworkTransport), h.fsm, h.filler)
 	h.fsm.sealer, h.fsm.waits = unsealed{}, true
 	logs, err := raft.NewLogCache(logsCached, sealedLog{h.wal, c.Sealer})
 	return logs, sealedSnapshots{snapshots, c.Sealer}, err

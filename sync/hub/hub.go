@@ -22,6 +22,7 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"os"
 	"sync"
 	"time"
 
@@ -71,15 +72,16 @@ const SealOverhead = 256
 
 // Errors of this package, for errors.Is.
 var (
-	ErrBehind    = errors.New("raft's directory is behind the store: it was lost, replaced or restored from an older copy; put back the newest copy of it, or begin a new hub epoch")
-	ErrCommand   = errors.New("raft's log holds bytes that are no command of this program")
-	ErrSnapshot  = errors.New("damaged snapshot")
-	ErrHole      = errors.New("the store has a hole, so no snapshot of it is taken; until a peer or `vungxa repair` has filled it, raft's log keeps every command, and grows")
-	ErrReadOnly  = errors.New("the store can't be written just now")
-	ErrAway      = errors.New("no majority of the members can be reached from here")
-	ErrChanged   = errors.New("another member has written the item meanwhile")
-	ErrNotLeader = raft.ErrNotLeader
-	ErrClosed    = raft.ErrRaftShutdown
+	ErrBehind      = errors.New("raft's directory is behind the store: it was lost, replaced or restored from an older copy; put back the newest copy of it, or begin a new hub epoch")
+	ErrStoreBehind = errors.New("the store is older than raft's directory, which has no copy of what it lacks")
+	ErrCommand     = errors.New("raft's log holds bytes that are no command of this program")
+	ErrSnapshot    = errors.New("damaged snapshot")
+	ErrHole        = errors.New("the store has a hole, so no snapshot of it is taken until a peer or `vungxa repair` has filled it")
+	ErrReadOnly    = errors.New("the store can't be written just now")
+	ErrAway        = errors.New("no majority of the members can be reached from here")
+	ErrChanged     = errors.New("another member has written the item meanwhile")
+	ErrNotLeader   = raft.ErrNotLeader
+	ErrClosed      = raft.ErrRaftShutdown
 )
 
 // Config says how a hub is opened.
@@ -103,6 +105,7 @@ type Hub struct {
 	wal       *wal.WAL
 	meta      *metadb.BoltMetaDB // of wal
 	fsm       *fsm
+	filler    *filler
 	transport transport
 	epoch     uint64
 	group     *group // nil: alone
@@ -132,13 +135,15 @@ const (
 )
 
 const (
-	snapshotsKept = 1    // each is a full copy of the store
-	logsTrailing  = 1024 // kept behind a snapshot, for members that lag
-	commandsAhead = 16   // of MaxCommand bytes, in one append
+	snapshotsKept = 1
+	// logsTrailing commands are kept behind a snapshot. They are two working days of the largest province, so a member
+	// that was away, or took long to fill, catches up from the log.
+	logsTrailing  = 100_000
+	commandsAhead = 16 // of MaxCommand bytes, in one append
 )
 
 // Open opens a member's directory, and bootstraps the group if it is empty. It
-// returns before there is a leader: wait with Ready. Its error wraps ErrBehind or
+// returns before there is a leader: wait with Ready. Its error wraps ErrBehind, ErrStoreBehind or
 // ErrSnapshot where that is why.
 func Open(c Config) (_ *Hub, err error) {
 	if c.Member == "" || c.Store == nil || c.Dir == "" || c.Sealer == nil {
@@ -181,8 +186,11 @@ func (h *Hub) open(c Config) error {
 	if err := h.openLog(c, config, snapshots); err != nil {
 		return err
 	}
-	h.fsm.epoch = h.epoch
-	if err := h.settle(snapshots); err != nil && !(errors.Is(err, ErrBehind) && h.fsm.filling.Load()) {
+	h.fsm.epoch, h.filler = h.epoch, newFiller(c, h.fsm)
+	if err := os.RemoveAll(h.filler.dir); err != nil {
+		return err
+	}
+	if err := h.settle(c, snapshots); err != nil && !(errors.Is(err, ErrBehind) && h.fsm.filling.Load()) {
 		return err
 	}
 	logs, kept := raft.LogStore(h.wal), raft.SnapshotStore(snapshots)

@@ -1,10 +1,12 @@
 package hub
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io/fs"
+	"log/slog"
 	"os"
 
 	"github.com/hashicorp/raft"
@@ -51,6 +53,7 @@ func Drain(c Config) (err error) {
 	if _, err := os.Stat(c.Dir); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
+	c.Log = cmp.Or(c.Log, slog.Default())
 	h := &Hub{}
 	defer func() {
 		if err = errors.Join(err, h.closeWAL()); err != nil {
@@ -73,7 +76,7 @@ func Drain(c Config) (err error) {
 	if h.fsm.epoch, err = h.wal.GetUint64([]byte(keyEpoch)); err != nil {
 		return err
 	}
-	if err := h.settle(snapshots); err != nil && !errors.Is(err, ErrBehind) {
+	if err := h.settle(c, snapshots); err != nil && !errors.Is(err, ErrBehind) && !errors.Is(err, ErrStoreBehind) {
 		return err
 	}
 	return h.drain()

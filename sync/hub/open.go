@@ -1,10 +1,13 @@
 package hub
 
 import (
+	"bufio"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
+	"slices"
 
 	"github.com/hashicorp/raft"
 	wal "github.com/hashicorp/raft-wal"
@@ -14,8 +17,9 @@ import (
 )
 
 const (
-	dirLog   = "log"
-	keyEpoch = "vungxa hub epoch"
+	dirLog       = "log"
+	dirSnapshots = "snapshots" // as raft.FileSnapshotStore names it
+	keyEpoch     = "vungxa hub epoch"
 	// keyFilling is 1 from when a member of a group has found its log empty until it has caught up.
 	keyFilling = "vungxa filling"
 )
@@ -100,8 +104,8 @@ func (h *Hub) bootstrap(c Config, config *raft.Config, snapshots raft.SnapshotSt
 // settle compares the store with raft's directory. A store that is ahead of it
 // would pass over new commands, taking them for repeated ones: refused. A store
 // that lacks commands which raft will not repeat, since a snapshot covers them, is
-// filled from the snapshot.
-func (h *Hub) settle(snapshots raft.SnapshotStore) error {
+// filled from the snapshot, unless that is a marker.
+func (h *Hub) settle(c Config, snapshots raft.SnapshotStore) error {
 	list, err := snapshots.List()
 	if err != nil {
 		return err
@@ -128,7 +132,60 @@ func (h *Hub) settle(snapshots raft.SnapshotStore) error {
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrSnapshot, err)
 	}
-	return errors.Join(h.fsm.Restore(source), source.Close())
+	otherVoter := func(s raft.Server) bool { return s.ID != h.name && s.Suffrage == raft.Voter }
+	inGroup := c.Group != nil && slices.ContainsFunc(list[0].Configuration.Servers, otherVoter)
+	toBeFilled, err := h.restoreAtStart(c, bufio.NewReader(source), inGroup)
+	if err := errors.Join(err, source.Close()); err != nil || !toBeFilled {
+		return err
+	}
+	return h.startEmpty(c, list)
+}
+
+// restoreAtStart restores a snapshot if the store lacks something of it. What a marker covers is in no file of Raft's,
+// so a member of a group has to be filled by the others. A single server goes on only with a store that a repair has
+// rebuilt, which has no index: its offices send again what is missing. Any other store is an old copy, and is refused.
+func (h *Hub) restoreAtStart(c Config, snapshot io.Reader, inGroup bool) (toBeFilled bool, err error) {
+	applied := h.fsm.applied.Load()
+	header, err := h.fsm.readHeader(snapshot)
+	switch {
+	case err != nil || header.Applied <= applied:
+		return false, err
+	case !header.isMarker():
+	case inGroup:
+		c.Log.Warn("the store lacks what this member had applied, so the other members will fill it")
+		return true, nil
+	case applied > 0:
+		return false, fmt.Errorf("%w: it has applied index %d of %d", ErrStoreBehind, applied, header.Applied)
+	default:
+		c.Log.Warn("the store was rebuilt; what it lacks comes back as the offices sync")
+	}
+	return false, h.fsm.restoreBody(snapshot, header)
+}
+
+// startEmpty makes this member one that was wiped: it drops its log and its snapshots, and has no vote until it is
+// filled. The snapshots go last, so that after a crash the next start does the same again.
+func (h *Hub) startEmpty(c Config, snapshots []*raft.SnapshotMeta) error {
+	h.fsm.filling.Store(true)
+	first, firstErr := h.wal.FirstIndex()
+	last, lastErr := h.wal.LastIndex()
+	if err := errors.Join(firstErr, lastErr, h.wal.SetUint64([]byte(keyFilling), 1)); err != nil {
+		return err
+	}
+	if last > 0 {
+		if err := h.wal.DeleteRange(first, last); err != nil {
+			return err
+		}
+	}
+	if err := makeDir(h.filler.dir); err != nil {
+		return err
+	}
+	dir := filepath.Join(c.Dir, dirSnapshots)
+	for _, meta := range slices.Backward(snapshots) {
+		if err := osfile.Rename(filepath.Join(dir, meta.ID), filepath.Join(h.filler.dir, meta.ID)); err != nil {
+			return err
+		}
+	}
+	return errors.Join(osfile.SyncDir(dir), os.RemoveAll(h.filler.dir))
 }
 
 // commandAbove says whether there is, or may be, a command above one index and up

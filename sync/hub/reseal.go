@@ -71,6 +71,7 @@ func resealLog(src, dst *Hub, open, seal Sealer) error {
 	if err != nil || first == 0 {
 		return err
 	}
+	var batch []*raft.Log // Each append is synced, and a member's log is long.
 	for i := first; i <= last; i++ {
 		var l raft.Log
 		if err := src.wal.GetLog(i, &l); err != nil {
@@ -81,9 +82,13 @@ func resealLog(src, dst *Hub, open, seal Sealer) error {
 				return fmt.Errorf("%w %d: %w", ErrCommand, i, err)
 			}
 		}
-		if err := dst.wal.StoreLog(&l); err != nil {
+		if batch = append(batch, &l); len(batch) < commandsAhead && i < last {
+			continue
+		}
+		if err := dst.wal.StoreLogs(batch); err != nil {
 			return err
 		}
+		batch = nil
 	}
 	return nil
 }
@@ -131,7 +136,7 @@ func resealSnapshot(w io.Writer, r io.Reader, open, seal Sealer) error {
 	if err != nil {
 		return err
 	}
-	to := &snapshot{fsm: &fsm{sealer: seal}}
+	to := &snapshot{sealer: seal}
 	if err := wire.Unmarshal(head, headerBytes, &to.header); err != nil {
 		return fmt.Errorf("%w: header: %w", ErrSnapshot, err)
 	}

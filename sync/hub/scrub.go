@@ -29,6 +29,9 @@ func (h *Hub) Scrub(ctx context.Context) error {
 		if err := h.snapshotWithoutTrail(); err != nil {
 			return err
 		}
+		if h.filler.active.Load() > 0 { // The snapshot that is being sent may be from before the erasure.
+			return ErrLogInUse
+		}
 		files, err := os.ReadDir(h.logDir)
 		if err != nil {
 			return fmt.Errorf("hub: list raft's log: %w", err)

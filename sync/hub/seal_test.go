@@ -74,7 +74,7 @@ func TestNothingIsReadableInRaftsDirectory(t *testing.T) {
 	log.size = 200
 	segment := log.next(t)
 	n.propose(segment)
-	if err := n.Snapshot(); err != nil {
+	if err := n.snapshotInFull(); err != nil {
 		t.Fatal(err)
 	}
 	n.propose(log.take(t, 3)...)
@@ -109,7 +109,7 @@ func TestAnotherKey(t *testing.T) {
 func TestSnapshotItemsKeepTheirPlaces(t *testing.T) {
 	segments := append(newTestLog(1).take(t, 2), newTestLog(2).take(t, 2)...)
 	f := testFSM(t, segments)
-	s := must(f.Snapshot()).(*snapshot)
+	s := fullSnapshot(f)
 	var right bytes.Buffer
 	if err := s.write(&right); err != nil {
 		t.Fatal(err)
@@ -117,7 +117,7 @@ func TestSnapshotItemsKeepTheirPlaces(t *testing.T) {
 	items := itemsOf(t, right.Bytes()) // header, four segments, the end's 0, the end
 	var older bytes.Buffer
 	before := testFSM(t, segments[:3])
-	if err := must(before.Snapshot()).(*snapshot).write(&older); err != nil {
+	if err := fullSnapshot(before).write(&older); err != nil {
 		t.Fatal(err)
 	}
 	old := itemsOf(t, older.Bytes())
@@ -156,7 +156,7 @@ func TestReseal(t *testing.T) {
 			n := start(t, dir, func(c *Config) { c.Epoch = 7 })
 			n.propose(log.take(t, 5)...)
 			if snapshot {
-				if err := n.Snapshot(); err != nil {
+				if err := n.snapshotInFull(); err != nil {
 					t.Fatal(err)
 				}
 			}

@@ -15,9 +15,13 @@ import (
 // A snapshot is a list of items, each after its length (four bytes, big endian) and
 // sealed with its place: a header, the shared items (each after a zero byte), every segment
 // of the store, and after a length of 0 the number of both (eight bytes, big endian), at which it ends.
+//
+// The snapshots that Raft takes are markers. They have the same form, but another domain and no segments: the store is
+// durable, so Raft only needs to know that its log can go. A full snapshot is made to fill a member (fill.go).
 
 const (
 	snapshotDomain = "vungxa hub snapshot"
+	markerDomain   = "vungxa hub marker"
 	headerBytes    = 64 // at most
 	endBytes       = 8
 
@@ -42,11 +46,14 @@ func (h snapshotHeader) aboutEnd() string {
 	return fmt.Sprintf("snapshot of %d/%d, end", h.Epoch, h.Applied)
 }
 
-// snapshot is a promise to write one: it holds no data, since the store may be
-// read while commands are applied to it.
+func (h snapshotHeader) isMarker() bool { return h.Domain == markerDomain }
+
+// snapshot is a promise to write one. It holds no data, since the store may be read while commands are applied to it.
 type snapshot struct {
 	fsm    *fsm
+	sealer Sealer
 	header snapshotHeader
+	items  func(yield func([]byte) error) error // gives the shared items, encoded
 }
 
 // Snapshot notes how far the store is. A store that failed is not worth one: raft
@@ -55,8 +62,8 @@ func (f *fsm) Snapshot() (raft.FSMSnapshot, error) {
 	if err := f.failure(); err != nil {
 		return nil, err
 	}
-	return &snapshot{fsm: f, header: snapshotHeader{
-		Domain: snapshotDomain, Format: wire.Format, Epoch: f.epoch, Applied: f.applied.Load(),
+	return &snapshot{fsm: f, sealer: f.sealer, items: f.eachItem, header: snapshotHeader{
+		Domain: markerDomain, Format: wire.Format, Epoch: f.epoch, Applied: f.applied.Load(),
 	}}, nil
 }
 
@@ -81,7 +88,7 @@ func (s *snapshot) write(w io.Writer) error {
 	}
 	var count uint64
 	var sinkErr error
-	err = s.fsm.each(func(b []byte) error {
+	err = s.each(func(b []byte) error {
 		sinkErr = s.writeItem(w, s.header.aboutSegment(count), b)
 		count++
 		return sinkErr
@@ -99,19 +106,31 @@ func (s *snapshot) write(w io.Writer) error {
 }
 
 // each gives all that a snapshot holds, encoded.
-func (f *fsm) each(yield func([]byte) error) error {
-	encoded := func(b []byte, err error) error {
+func (s *snapshot) each(yield func([]byte) error) error {
+	if err := s.items(yield); err != nil || s.header.isMarker() {
+		return err
+	}
+	return s.fsm.store.Segments(func(segment *wire.Segment) error {
+		b, err := wire.EncodeSegment(segment)
 		if err != nil {
 			return err
 		}
 		return yield(b)
+	})
+}
+
+// eachItem gives the shared items as they are now, encoded.
+func (f *fsm) eachItem(yield func([]byte) error) error {
+	if f.items == nil {
+		return nil
 	}
-	if f.items != nil {
-		if err := f.items.Items(func(i Item) error { return encoded(i.kept()) }); err != nil {
+	return f.items.Items(func(i Item) error {
+		b, err := i.kept()
+		if err != nil {
 			return err
 		}
-	}
-	return f.store.Segments(func(s *wire.Segment) error { return encoded(wire.EncodeSegment(s)) })
+		return yield(b)
+	})
 }
 
 // restored stores a part of a snapshot.
@@ -128,7 +147,7 @@ func (f *fsm) restored(put func() error) (err error) {
 }
 
 func (s *snapshot) writeItem(w io.Writer, about string, plain []byte) error {
-	b, err := s.fsm.sealer.Seal(about, plain)
+	b, err := s.sealer.Seal(about, plain)
 	if err != nil {
 		return fmt.Errorf("hub: seal a snapshot: %w", err)
 	}
@@ -149,6 +168,14 @@ func (f *fsm) Restore(rc io.ReadCloser) error {
 	if header.Applied <= f.applied.Load() {
 		return nil
 	}
+	if header.isMarker() { // Only a leader that went back to an older program sends one.
+		return fmt.Errorf("hub: %w: a marker can't fill a store", ErrSnapshot)
+	}
+	return f.restoreBody(r, header)
+}
+
+// restoreBody stores what follows a snapshot's header, and then its index.
+func (f *fsm) restoreBody(r io.Reader, header snapshotHeader) error {
 	if err := f.restoreSegments(r, header); err != nil {
 		return fmt.Errorf("hub: %w", err)
 	}
@@ -167,7 +194,7 @@ func (f *fsm) readHeader(r io.Reader) (h snapshotHeader, err error) {
 	if err := wire.Unmarshal(b, headerBytes, &h); err != nil {
 		return h, fmt.Errorf("%w: header: %w", ErrSnapshot, err)
 	}
-	if h.Domain != snapshotDomain || h.Format != wire.Format {
+	if h.Domain != snapshotDomain && !h.isMarker() || h.Format != wire.Format {
 		return h, fmt.Errorf("%w: format %d; this program knows %d", ErrSnapshot, h.Format, wire.Format)
 	}
 	if h.Epoch != f.epoch {

@@ -15,12 +15,34 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 )
 
+// fullSnapshot is one with segments, as a leader sends it and as earlier programs took all of theirs.
+func fullSnapshot(f *fsm) *snapshot {
+	s := must(f.Snapshot()).(*snapshot)
+	s.header.Domain = snapshotDomain
+	return s
+}
+
+// snapshotInFull takes a snapshot, and replaces the marker with a full one.
+func (n *node) snapshotInFull() error {
+	if err := n.Snapshot(); err != nil {
+		return err
+	}
+	dir := filepath.Join(n.dir, "raft")
+	snapshots := must(raft.NewFileSnapshotStore(dir, 1, io.Discard))
+	m := must(snapshots.List())[0]
+	if err := os.RemoveAll(filepath.Join(dir, dirSnapshots, m.ID)); err != nil {
+		return err
+	}
+	sink := must(snapshots.Create(m.Version, m.Index, m.Term, m.Configuration, m.ConfigurationIndex, n.transport))
+	return fullSnapshot(n.fsm).Persist(sink)
+}
+
 func TestSnapshotFillsAnEmptyStore(t *testing.T) {
 	dir, log := t.TempDir(), newTestLog(1)
 	log.size = 50_000 // more than one batch of Restore
 	n := start(t, dir, nil)
 	n.propose(log.take(t, 22)...)
-	if err := n.Snapshot(); err != nil {
+	if err := n.snapshotInFull(); err != nil {
 		t.Fatal(err)
 	}
 	n.propose(log.take(t, 2)...) // in the log alone
@@ -90,7 +112,7 @@ func testFSM(t *testing.T, segments []*wire.Segment) *fsm {
 func TestSnapshotRoundTrip(t *testing.T) {
 	segments := append(newTestLog(1).take(t, 20), newTestLog(2).take(t, 20)...)
 	full := testFSM(t, segments)
-	snapshot := must(full.Snapshot())
+	snapshot := fullSnapshot(full)
 	var s sink
 	if err := snapshot.Persist(&s); err != nil {
 		t.Fatal(err)
@@ -143,7 +165,7 @@ func TestSnapshotOfADamagedStore(t *testing.T) {
 	store := f.store.(*fileStore)
 	store.set(func() { store.fail = errDisk })
 	var s sink
-	if err := must(f.Snapshot()).Persist(&s); !errors.Is(err, errDisk) || !s.cancelled {
+	if err := fullSnapshot(f).Persist(&s); !errors.Is(err, errDisk) || !s.cancelled {
 		t.Errorf("got %v, cancelled %v; want the store's error", err, s.cancelled)
 	}
 	if err := <-f.fatal; !errors.Is(err, errDisk) {
@@ -151,33 +173,60 @@ func TestSnapshotOfADamagedStore(t *testing.T) {
 	}
 }
 
-// A hole in the store puts a snapshot off, and the hub goes on: raft keeps its log,
-// and the next try takes the snapshot when the hole is filled.
-func TestASnapshotIsPutOffForAHole(t *testing.T) {
-	dir, log := t.TempDir(), newTestLog(1)
-	n := start(t, dir, nil)
-	for range 3 {
-		n.propose(log.next(t))
-	}
-	hole := fmt.Errorf("entry 2 can't be read: %w", ErrHole)
-	n.store.set(func() { n.store.hole = hole })
-	before := must(n.wal.FirstIndex())
-	if err := n.Snapshot(); err == nil || !strings.Contains(err.Error(), "until a peer or `vungxa repair` has filled it") {
+// A member that was filled from a store with a hole would silently lack the rest of that log.
+func TestNoFullSnapshotIsMadeOfAStoreWithAHole(t *testing.T) {
+	f := testFSM(t, newTestLog(1).take(t, 3))
+	store := f.store.(*fileStore)
+	store.set(func() { store.hole = fmt.Errorf("entry 2 can't be read: %w", ErrHole) })
+	var s sink
+	err := fullSnapshot(f).Persist(&s)
+	if err == nil || !strings.Contains(err.Error(), "until a peer or `vungxa repair` has filled it") || !s.cancelled {
 		t.Errorf("a snapshot of a store with a hole: %v; want the sentence", err)
 	}
-	if first := must(n.wal.FirstIndex()); first != before {
-		t.Errorf("raft's log begins at %d, and began at %d: what could fill the hole is cut off", first, before)
-	}
-	if names := must(filepath.Glob(filepath.Join(dir, "raft", "snapshots", "*"))); len(names) > 0 {
-		t.Errorf("there is %v; want no snapshot", names)
-	}
-	n.propose(log.next(t))
-	n.holds(4)
-	n.store.set(func() { n.store.hole = nil })
-	if err := n.Snapshot(); err != nil {
+	store.set(func() { store.hole = nil })
+	if err := fullSnapshot(f).Persist(&sink{}); err != nil {
 		t.Errorf("a snapshot when the hole is filled: %v", err)
 	}
-	if first := must(n.wal.FirstIndex()); first == before {
-		t.Error("the snapshot shortens no log: the test shows nothing")
+}
+
+func TestRoutineSnapshotReadsNoSegmentsAndFillsNobody(t *testing.T) {
+	f := testFSM(t, newTestLog(1).take(t, 20))
+	store := f.store.(*fileStore)
+	store.set(func() { store.fail = errDisk })
+	var marker sink
+	if err := must(f.Snapshot()).Persist(&marker); err != nil || marker.Len() > 256 {
+		t.Fatalf("a marker of %d bytes: %v", marker.Len(), err)
 	}
+	empty := testFSM(t, nil)
+	if err := empty.Restore(io.NopCloser(&marker)); !errors.Is(err, ErrSnapshot) || empty.applied.Load() != 0 {
+		t.Errorf("restoring a marker: index %d, %v; want ErrSnapshot", empty.applied.Load(), err)
+	}
+}
+
+func TestSingleServerRefusesAnOldStoreAndAcceptsARebuiltOne(t *testing.T) {
+	dir, log := t.TempDir(), newTestLog(1)
+	store := filepath.Join(dir, "store")
+	n := start(t, dir, nil)
+	segments := log.take(t, 2)
+	n.propose(segments[0])
+	old := must(os.ReadFile(store))
+	index := n.propose(segments[1])
+	if err := n.Snapshot(); err != nil {
+		t.Fatal(err)
+	}
+	n.close()
+	if err := os.WriteFile(store, old, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := open(t, dir, nil); !errors.Is(err, ErrStoreBehind) {
+		t.Errorf("an old store: %v; want ErrStoreBehind", err)
+	}
+	if err := os.Remove(store); err != nil {
+		t.Fatal(err)
+	}
+	n = start(t, dir, nil)
+	if again := n.propose(segments...); again <= index {
+		t.Errorf("what an office sends again has index %d, after %d", again, index)
+	}
+	n.holds(2)
 }

@@ -63,6 +63,17 @@ func ProgramTooOld(err error) error {
 			"nothing is lost. Update the program and start it again (%w)", err)
 }
 
+// storeTooOld explains why a single server refuses an old copy of its store (hub.ErrStoreBehind).
+func storeTooOld(err error) error {
+	return node.Errorf(node.Damaged,
+		"Kho dữ liệu của máy chủ này cũ hơn những gì máy đã nhận, và không có máy chủ nào khác để lấy lại. "+
+			"Hãy đặt lại kho mới nhất. Nếu kho đó đã mất, hãy chạy `vungxa repair --from BẢN_SAO_LƯU`; "+
+			"các xã sẽ gửi lại phần còn thiếu. (%w)",
+		"this server's store is older than what the server has received, and there is no other member to fill it. "+
+			"Put the newest store back. If that is lost, run `vungxa repair --from BACKUP`; "+
+			"the offices then send what is missing (%w)", err)
+}
+
 // markReadOnly tells Raft to retry a write that failed only because the store takes nothing at the moment.
 func markReadOnly(err error) error {
 	if readonly.Is(err) {

@@ -55,6 +55,9 @@ func (c *Cluster) OpenRaft(host *link.Host, items []part.Item) (*hub.Hub, error)
 	if errors.Is(err, hub.ErrCommand) && c.Clustered() {
 		return nil, ProgramTooOld(err)
 	}
+	if errors.Is(err, hub.ErrStoreBehind) {
+		return nil, storeTooOld(err)
+	}
 	return raft, err
 }
 

@@ -1,0 +1,67 @@
+package engine_test
+
+import (
+	"crypto/ed25519"
+	"crypto/rand"
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/sync/identity"
+	"github.com/vungxa/vungxa/sync/replica/memlog"
+)
+
+func TestSavesThatCommitTogetherShareATransactionAndWakeOnlyTheirScopes(t *testing.T) {
+	scopes, key := []crdt.Scope{"c/00001", "c/00002", "c/00003"}, memlog.Key("hub")
+	dir := t.TempDir()
+	open := func() *engine.Bare {
+		return enginetest.Must(engine.OpenBare(dir, key, engine.Config{
+			Pack: enginetest.Pack(t), Role: identity.RoleHub, Scopes: scopes, Now: time.Now, Rand: rand.Reader,
+			RoleOf: func(crdt.Device) (identity.Role, bool) { return identity.RoleHub, true },
+		}))
+	}
+	hub := open()
+	var segments []*wire.Segment
+	for _, scope := range scopes[:2] {
+		office := enginetest.Must(memlog.New(key, string(scope), identity.RoleBox, scope))
+		saved := enginetest.Must(office.Save(scope, crdt.ClassRecords, "một"))
+		enginetest.Must(office.Heads(scope)) // It seals the log.
+		segments = append(segments, enginetest.Must(office.Segment(saved.Log, 0, 0)))
+	}
+	woken := func(change func() error) (scopesWoken []crdt.Scope) {
+		var watches []<-chan struct{}
+		for _, scope := range scopes {
+			watches = append(watches, hub.ChangedIn(scope))
+		}
+		enginetest.Check(t, change())
+		for i, changed := range watches {
+			select {
+			case <-changed:
+				scopesWoken = append(scopesWoken, scopes[i])
+			default:
+			}
+		}
+		return scopesWoken
+	}
+
+	before := hub.Position()
+	enginetest.Equal(t, "woken by saves", woken(func() error { return hub.ApplySegments(7, segments) }), scopes[:2])
+	enginetest.Equal(t, "transactions", hub.Position()-before, 1)
+	enginetest.Equal(t, "index", enginetest.Must(hub.Applied()), 7)
+	receipt := &identity.Receipt{
+		Signer: identity.DeviceOf(identity.Public(key)), Scope: scopes[0], HubEpoch: 1, Index: 7,
+		Heads: []identity.LogHead{{Log: segments[0].Log, Head: segments[0].Seal.Head()}},
+	}
+	enginetest.Check(t, receipt.Sign(func(message []byte) []byte { return ed25519.Sign(key, message) }))
+	enginetest.Equal(t, "woken by a receipt", woken(func() error { return hub.StoreReceipt(receipt) }), scopes[:1])
+	enginetest.Equal(t, "woken by a group", woken(func() error { return hub.StoreGroup([]byte("group")) }), scopes)
+
+	enginetest.Check(t, hub.Close())
+	hub = open()
+	enginetest.Equal(t, "receipts after a restart", len(enginetest.Must(hub.Receipts(scopes[0]))), 1)
+	enginetest.Equal(t, "the second save is held", enginetest.Must(hub.Holds(segments[1])), true)
+	enginetest.Check(t, hub.Close())
+}
