@@ -153,11 +153,11 @@ func TestProposeTwice(t *testing.T) {
 func TestLargeProposalsAreSplit(t *testing.T) {
 	n, log := start(t, t.TempDir(), nil), newTestLog(1)
 	log.size = 60_000
-	first := n.Index()
+	first := must(n.wal.LastIndex())
 	last := n.propose(log.take(t, 20)...)
 	n.holds(20)
-	if _, calls := n.store.counted(); calls < 2 || calls > 3 {
-		t.Errorf("1.2 MB in %d commands, indices %d to %d; want about 2", calls, first, last)
+	if commands := last - first; commands < 2 || commands > 3 {
+		t.Errorf("1.2 MB in %d commands, indices %d to %d; want about 2", commands, first, last)
 	}
 	log = newTestLog(2)
 	log.size = 5_000
