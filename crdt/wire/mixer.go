@@ -1,7 +1,5 @@
 package wire
 
-import "sync"
-
 // The coder of small segments: a predictor of bits and a range coder. On a few
 // kilobytes of short columns it needs a third less than zstd with a dictionary,
 // because it learns as it goes and sends no tables. It is slow (about a megabyte a
@@ -123,16 +121,10 @@ func prime(p *predictor, lines []string) {
 	}
 }
 
-// predictors recycles predictors, which take 1.5 MB each.
-var predictors = sync.Pool{New: func() any { return new(predictor) }}
-
-// copyPrimed returns a copy of primed. The caller may put it into predictors afterwards.
 func copyPrimed() *predictor {
-	p := predictors.Get().(*predictor)
-	past := p.past[:0]
-	*p = *primed
-	p.past = append(past, primed.past...)
-	return p
+	p := *primed
+	p.past = append([]byte(nil), p.past...)
+	return &p
 }
 
 // question is one guess: the slots asked, and what came of it.

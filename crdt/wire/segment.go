@@ -205,9 +205,7 @@ func (s *Segment) columnsAs(coding uint, entries []*crdt.Entry, before *crdt.Ent
 		if carriedSize(s.Entries) > mixedBytes {
 			return nil, errTooLong
 		}
-		p := copyPrimed()
-		defer predictors.Put(p)
-		m := newMixWriter(p)
+		m := newMixWriter(copyPrimed())
 		if err := writeColumns(m, s, entries, before); err != nil {
 			return nil, err
 		}
@@ -257,9 +255,7 @@ func (b *body) entries(log crdt.LogID, first uint64, salts map[uint64]Salt, befo
 		}
 		return readColumns(&plain{reading: true, bytes: columns, raw: raw}, log, first, salts, before)
 	case codingMixed:
-		p := copyPrimed()
-		defer predictors.Put(p)
-		return readColumns(newMixReader(p, b.bytes), log, first, salts, before)
+		return readColumns(newMixReader(copyPrimed(), b.bytes), log, first, salts, before)
 	}
 	return nil, fmt.Errorf("%w: coding %d; this program knows 0 to 2", ErrFormat, b.coding)
 }

@@ -455,3 +455,27 @@ func runMember(t *testing.T, dir string) (d *daemon.Daemon, stop func()) {
 	t.Cleanup(stop)
 	return d, stop
 }
+
+func whole(t *testing.T, d *daemon.Daemon) {
+	untilSo(t, func() error {
+		all, err := d.Members(t.Context())
+		if err == nil && all.State != "whole" {
+			err = fmt.Errorf("%+v", all)
+		}
+		return err
+	})
+}
+
+// untilSo asks until nothing is against it.
+func untilSo(t *testing.T, holds func() error) {
+	t.Helper()
+	again, late := time.NewTicker(100*time.Millisecond), time.After(2*time.Minute)
+	defer again.Stop()
+	for err := holds(); err != nil; err = holds() {
+		select {
+		case <-again.C:
+		case <-late:
+			t.Fatal(err)
+		}
+	}
+}
