@@ -13,7 +13,7 @@ export const cuttingVi = {
       'Tỉnh không nhận và không gửi gì cho máy này nữa, ngay từ lúc bấm. Các máy khác của văn phòng cũng từ chối máy này khi nhận được thông báo, qua mạng hoặc USB.',
     later:
       'Những gì máy này lưu từ giờ được giữ riêng ở văn phòng, trong “Việc cần xem”: ở đó có người xem và lưu lại cái đúng.',
-    forGood: 'Không thể hoàn tác. Nếu tìm thấy máy, hãy xóa dữ liệu trên đó rồi thêm nó như một máy mới.',
+    forGood: 'Không thể hoàn tác. Nếu tìm thấy máy, hãy lấy việc chưa gửi ra, xóa dữ liệu rồi thêm nó như máy mới.',
     reason: 'Lý do',
     reasonHint: 'Ví dụ: mất ở bến xe ngày 3/12. Được ghi vào nhật ký quản trị.',
     password: 'Mật khẩu của bạn',
@@ -67,7 +67,7 @@ export const cuttingEn: typeof cuttingVi = {
       'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, by a line or a stick.',
     later:
       'What this machine saves from now on is kept apart at the office, under “Needs a decision”: somebody there looks at it, and saves again what is right.',
-    forGood: 'This can’t be undone. If the machine is found, remove its data and add it as a new one.',
+    forGood: 'This can’t be undone. If it is found, rescue its unsent work, remove its data, and add it as a new one.',
     reason: 'Reason',
     reasonHint: 'Such as: lost at the bus station on 3 December. It goes into the log of administration.',
     password: 'Your password',
