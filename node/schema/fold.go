@@ -17,6 +17,9 @@ const (
 	maxTokenRunes = 32  // longer words are cut, on both sides of a search
 )
 
+// FoldVersion counts the changes to [Fold]. An index of folded texts is rebuilt when it was made by another version.
+const FoldVersion = 2
+
 // Fold brings a text to the form in which it is searched: lower case, without
 // diacritics (đ becomes d), compatibility forms made plain, runs of space
 // collapsed to one. Folding twice changes nothing.
@@ -62,7 +65,7 @@ func foldRune(r rune) rune {
 	switch {
 	case r >= firstMark && unicode.Is(unicode.Mn, r):
 		return -1
-	case r == 'đ', r == 'Đ':
+	case r == 'đ', r == 'Đ', r == 'ð', r == 'Ð', r == 'ɖ', r == 'Ɖ': // the eth and the African D look like Đ
 		return 'd'
 	}
 	return unicode.ToLower(r)

@@ -91,13 +91,13 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 			searched = append(searched, form)
 		}
 	}
-	add([]any{searched, packing}, indexToken)
+	add([]any{searched, packing, schema.FoldVersion}, indexToken)
 	add(packing, indexScope)
 	add(all, byte(Conflict))
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))
 	add(nil, indexDeleted)
-	add([]any{c.AssignedField, c.Work, c.Secret}, indexTag)
+	add([]any{c.AssignedField, c.Work, c.Secret, schema.FoldVersion}, indexTag)
 	flags := []any{c.Checks, views.Fields(c, checked(c)...)}
 	if slices.ContainsFunc(checked(c), c.IsDeadline) {
 		flags = append(flags, views.Dates(c))
@@ -109,7 +109,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 		for _, heap := range []Heap{HeapWaits, HeapOfficial} {
 			add([]any{c.KPI, c.Pausing(), c.OfficialField, c.AssignedField, all}, byte(heap))
 		}
-		add([]any{views.Dates(c), c.AssignedField, all}, byte(HeapAssigned))
+		add([]any{views.Dates(c), c.AssignedField, all, schema.FoldVersion}, byte(HeapAssigned))
 		add([]any{views.Dates(c), all}, byte(HeapFirstDue))
 		if urgent := c.Working().Urgent; urgent != "" {
 			add([]any{views.Dates(c), all, views.Fields(c, urgent)}, byte(HeapUrgent))

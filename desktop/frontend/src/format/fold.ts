@@ -1,7 +1,8 @@
 // Text as it is searched: without accents and in small letters.
 import type { ComboboxItem, OptionsFilter } from '@mantine/core'
 
-export const folded = (text: string) => text.normalize('NFD').replace(/\p{M}/gu, '').replace(/đ/gi, 'd').toLowerCase()
+export const folded = (text: string) =>
+  text.normalize('NFD').replace(/\p{M}/gu, '').replace(/[đðɖ]/gi, 'd').toLowerCase()
 
 /** Choices of a list by any part of their label, as every search finds them. */
 export const byFolded: OptionsFilter = ({ options, search }) => {
