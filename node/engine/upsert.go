@@ -27,6 +27,9 @@ type Row struct {
 	Key    string
 	Values map[string]any // as schema.Field.Parse gives them
 
+	// FormerKeys are other keys that earlier imports may have given the same row.
+	FormerKeys []string
+
 	Defaults map[string]any                           // fill what Values lack, in a new record only
 	Allow    func(stored, after map[string]any) error // may refuse the change of an existing record
 
@@ -115,7 +118,7 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 	}
 	change, err := w.meant(c, row)
 	if err == nil {
-		change, err = w.recognise(c, change)
+		change, err = w.recognise(c, change, row.FormerKeys)
 	}
 	if err != nil {
 		return Outcome{}, err
@@ -138,6 +141,9 @@ func (w *writer) upsert(c *schema.Collection, row Row) (Outcome, error) {
 	}
 	if creating && len(row.Defaults) > 0 {
 		change.Values = withDefaults(change.Values, row.Defaults)
+	} else if len(row.Defaults) > 0 { // an empty cell doesn't erase what was filled in for it
+		change.Values = maps.Clone(change.Values)
+		maps.DeleteFunc(change.Values, func(name string, v any) bool { return v == nil && row.Defaults[name] != nil })
 	}
 	change.Values = withoutBlankFirstDeadline(c, t.before.Values, change.Values)
 	if o.Concerns, err = w.concerns(c, row, from, t, change.Values); err != nil {
