@@ -17,6 +17,7 @@ type markup struct {
 	size   int             // of the open row's texts
 	across int             // columns that the open cell spans; 0 while none is open
 	down   int             // rows that it spans
+	struck Strike          // of the open cell
 	above  map[int]spanned // by column
 }
 
@@ -24,6 +25,11 @@ type markup struct {
 type spanned struct {
 	cell Cell
 	last int
+}
+
+func (s spanned) repeated() Cell {
+	s.cell.Repeated = s.cell.Text != ""
+	return s.cell
 }
 
 func scanMarkup(r io.Reader, emit func(Row) error) error {
@@ -63,6 +69,8 @@ func (m *markup) take(t html.Token) (endsRow bool) {
 	switch name := strings.TrimPrefix(t.Data, "ss:"); name {
 	case "br":
 		m.text.WriteByte('\n')
+	case "s", "strike", "del":
+		m.struck = WhollyStruck
 	case "td", "th", "cell":
 		if m.closeCell(); t.Type != html.EndTagToken {
 			m.openCell(t.Attr)
@@ -77,7 +85,7 @@ func (m *markup) take(t html.Token) (endsRow bool) {
 func (m *markup) openCell(attributes []html.Attribute) {
 	m.fillFromAbove()
 	m.text.Reset()
-	m.across, m.down = 1, 1
+	m.across, m.down, m.struck = 1, 1, NotStruck
 	for _, a := range attributes {
 		n, _ := strconv.Atoi(a.Val)
 		switch n = min(max(n, 0), MaxColumns); a.Key {
@@ -87,6 +95,10 @@ func (m *markup) openCell(attributes []html.Attribute) {
 			m.across = n + 1
 		case "rowspan":
 			m.down = n
+		case "style":
+			if strings.Contains(a.Val, "line-through") {
+				m.struck = WhollyStruck
+			}
 		case "ss:index":
 			m.row.Cells = padded(m.row.Cells, n-1)
 		}
@@ -94,7 +106,8 @@ func (m *markup) openCell(attributes []html.Attribute) {
 }
 
 func (m *markup) closeCell() {
-	for cell := (Cell{Text: m.text.String()}); m.across > 0; m.across, cell = m.across-1, (Cell{}) {
+	first := Cell{Text: m.text.String(), Across: uint16(max(0, m.across-1)), Struck: m.struck}
+	for cell := first; m.across > 0; m.across, cell = m.across-1, (Cell{}) {
 		m.above[len(m.row.Cells)] = spanned{cell, m.row.Number + m.down - 1}
 		if m.row.Cells = append(m.row.Cells, cell); m.across == 1 {
 			m.fillFromAbove()
@@ -104,7 +117,7 @@ func (m *markup) closeCell() {
 
 func (m *markup) fillFromAbove() {
 	for m.above[len(m.row.Cells)].last >= m.row.Number {
-		m.row.Cells = append(m.row.Cells, m.above[len(m.row.Cells)].cell)
+		m.row.Cells = append(m.row.Cells, m.above[len(m.row.Cells)].repeated())
 	}
 }
 

@@ -39,7 +39,24 @@ type Cell struct {
 	Was     string // the text before it was converted from an old font; else empty
 	Kind    Kind
 	Formula bool // Text is the result that was saved with it; nothing is evaluated
+
+	// What the formatting says:
+	Repeated bool   // the cell is merged with the one above it, whose value it repeats
+	Across   uint16 // how many columns to its right are merged with it
+	Struck   Strike
+	Tinted   bool   // its text or background is red or grey
+	Shown    string // how it is shown, if its number format changes the meaning: 30 nghìn, 50%, 12/2026; else empty
 }
+
+// Strike is how much of a cell's text is struck through.
+type Strike uint8
+
+// The extents of a strike.
+const (
+	NotStruck Strike = iota
+	PartlyStruck
+	WhollyStruck
+)
 
 // Row is a row that isn't blank.
 type Row struct {

@@ -16,7 +16,30 @@ type run struct {
 	text  string
 	font  oldfont.Font
 	named bool
+
+	styled, struck bool // it has properties of its own, and they strike it through
 }
+
+// strikeOf returns how much of a text is struck through, given whether its cell's font is.
+func strikeOf(runs []run, cell bool) Strike {
+	struck, clear := false, false
+	for _, r := range runs {
+		if strings.TrimSpace(r.text) != "" {
+			is := r.struck || cell && !r.styled
+			struck, clear = struck || is, clear || !is
+		}
+	}
+	switch {
+	case struck && clear:
+		return PartlyStruck
+	case struck:
+		return WhollyStruck
+	}
+	return NotStruck
+}
+
+// isOn reads the value of a property such as strike, which is on unless it says otherwise.
+func isOn(value string) bool { return value != "0" && value != "false" }
 
 // readRuns reads the content of a cell or of a shared string, up to the end of that element.
 func readRuns(d *xml.Decoder, element string) (runs []run, formula bool, err error) {
@@ -39,7 +62,11 @@ func readRuns(d *xml.Decoder, element string) (runs []run, formula bool, err err
 			case "r":
 				next = run{}
 			case "rFont":
-				next = run{font: oldfont.OfFont(attribute(t, "val")), named: true}
+				next.font, next.named = oldfont.OfFont(attribute(t, "val")), true
+			case "rPr":
+				next.styled = true
+			case "strike":
+				next.struck = isOn(attribute(t, "val"))
 			case "rPh":
 				phonetic = true
 			}
@@ -95,7 +122,7 @@ func textCell(runs []run, font oldfont.Font) Cell {
 // sharedStrings are the texts that cells refer to by number.
 type sharedStrings struct {
 	texts []string
-	mixed map[int][]run // the few that name an old font
+	mixed map[int][]run // the few that name an old font or strike text through
 }
 
 func (s *sharedStrings) read(r io.Reader) error {
@@ -104,7 +131,7 @@ func (s *sharedStrings) read(r io.Reader) error {
 	size := 0
 	return eachElement(r, "sst", "si", func(d *xml.Decoder, _ xml.StartElement) error {
 		runs, _, err := readRuns(d, "si")
-		if slices.ContainsFunc(runs, func(r run) bool { return r.font != oldfont.Unicode }) {
+		if slices.ContainsFunc(runs, func(r run) bool { return r.font != oldfont.Unicode || r.struck }) {
 			s.mixed[len(s.texts)] = runs
 		}
 		text := joined(runs)

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -16,11 +17,37 @@ type style struct {
 	font             oldfont.Font
 	date             bool
 	digits, decimals int // shown at least, as by the format 000000000000 or 0.000000
+	struck, tinted   bool
+	month            bool   // a date that is shown without its day
+	percent          bool   // the number is shown times 100
+	before, after    string // literal texts around a number, as in 0" nghìn"
+}
+
+// colour is a font's or a fill's colour, in one of the three ways in which a workbook names it.
+type colour struct {
+	RGB     string  `xml:"rgb,attr"`
+	Indexed int     `xml:"indexed,attr"`
+	Theme   *int    `xml:"theme,attr"`
+	Tint    float64 `xml:"tint,attr"`
+}
+
+// isRedOrGrey reports whether this is one of the colours with which people mark what no longer counts.
+func (c colour) isRedOrGrey() bool {
+	if c.Theme != nil { // the first two are white and black
+		return *c.Theme == 0 && c.Tint < -0.1 || *c.Theme == 1 && c.Tint > 0.3
+	}
+	if rgb, err := strconv.ParseUint(c.RGB, 16, 32); err == nil {
+		r, g, b := rgb>>16&0xff, rgb>>8&0xff, rgb&0xff
+		return r >= 0xb0 && max(g, b) <= 0x50 || r == g && g == b && r >= 0x70 && r <= 0xdd
+	}
+	return slices.Contains([]int{2, 10, 22, 23, 55}, c.Indexed)
 }
 
 var (
 	formatLiterals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].`)
 	formatZeros    = regexp.MustCompile(`^(0[0#]*)(?:\.(0+))?$`)
+	formatAround   = regexp.MustCompile(`^((?:"[^"]*"|\\.)*)(?:General|[0#,]*[0#](?:\.[0#]+)?)((?:"[^"]*"|\\.|` +
+		` )*)(?:;|$)`)
 )
 
 func (w *workbook) readStyles(part string) error {
@@ -33,10 +60,18 @@ func (w *workbook) readStyles(part string) error {
 			Name struct {
 				Value string `xml:"val,attr"`
 			} `xml:"name"`
+			Strike *struct {
+				Value string `xml:"val,attr"`
+			} `xml:"strike"`
+			Colour colour `xml:"color"`
 		} `xml:"fonts>font"`
+		Fills []struct {
+			Colour colour `xml:"patternFill>fgColor"`
+		} `xml:"fills>fill"`
 		Cells []struct {
 			Format int  `xml:"numFmtId,attr"`
 			Font   uint `xml:"fontId,attr"`
+			Fill   uint `xml:"fillId,attr"`
 		} `xml:"cellXfs>xf"`
 	}
 	err := w.unmarshal(part, &all)
@@ -48,10 +83,14 @@ func (w *workbook) readStyles(part string) error {
 		s, own := formats[c.Format]
 		if id := c.Format; !own { // the built-in formats of dates and times
 			s.date = 14 <= id && id <= 22 || 27 <= id && id <= 36 || 45 <= id && id <= 47 || 50 <= id && id <= 58
+			s.month, s.percent = id == 17, id == 9 || id == 10
 		}
 		if c.Font < uint(len(all.Fonts)) {
-			s.font = oldfont.OfFont(all.Fonts[c.Font].Name.Value)
+			font := all.Fonts[c.Font]
+			s.font, s.tinted = oldfont.OfFont(font.Name.Value), font.Colour.isRedOrGrey()
+			s.struck = font.Strike != nil && isOn(font.Strike.Value)
 		}
+		s.tinted = s.tinted || c.Fill < uint(len(all.Fills)) && all.Fills[c.Fill].Colour.isRedOrGrey()
 		w.styles = append(w.styles, s)
 	}
 	return err
@@ -59,10 +98,29 @@ func (w *workbook) readStyles(part string) error {
 
 func styleOf(format string) style {
 	bare := strings.ToLower(formatLiterals.ReplaceAllString(format, ""))
-	if zeros := formatZeros.FindStringSubmatch(bare); zeros != nil && len(bare) < 32 {
-		return style{digits: len(zeros[1]), decimals: len(zeros[2])}
+	s := style{percent: strings.HasSuffix(bare, "%")}
+	if m := formatAround.FindStringSubmatch(format); m != nil && len(format) < 64 {
+		unquote := strings.NewReplacer(`"`, "", `\`, "").Replace
+		s.before, s.after = unquote(m[1]), unquote(m[2])
 	}
-	return style{date: strings.ContainsAny(bare, "dmyh")}
+	if zeros := formatZeros.FindStringSubmatch(bare); zeros != nil && len(bare) < 32 {
+		s.digits, s.decimals = len(zeros[1]), len(zeros[2])
+		return s
+	}
+	s.date = strings.ContainsAny(bare, "dmyh")
+	s.month = strings.Contains(bare, "m") && strings.Contains(bare, "y") && !strings.ContainsAny(bare, "dh")
+	return s
+}
+
+// shown returns a number as its format shows it, if that says more than the number does.
+func (s style) shown(n float64, text string) string {
+	switch {
+	case s.percent:
+		return strconv.FormatFloat(n*100, 'g', 6, 64) + "%"
+	case strings.TrimSpace(s.before+s.after) != "":
+		return strings.TrimSpace(s.before + text + s.after)
+	}
+	return ""
 }
 
 // number reads a stored number as the person who typed it sees it.
@@ -78,7 +136,11 @@ func (w *workbook) number(stored string, s style) Cell {
 		if w.from1904 {
 			n += 1462
 		}
-		return Cell{Text: FromSerial(n).Format(DateLayout), Kind: Date}
+		cell := Cell{Text: FromSerial(n).Format(DateLayout), Kind: Date}
+		if s.month && FromSerial(n).Day() == 1 { // what Excel makes of a typed 12/2026
+			cell.Shown = FromSerial(n).Format("1/2006")
+		}
+		return cell
 	case math.Abs(n) >= 1e15: // Excel keeps 15 digits; the others are lost
 		return Cell{Text: strconv.FormatFloat(n, 'E', -1, 64), Kind: Number}
 	}
@@ -87,7 +149,7 @@ func (w *workbook) number(stored string, s style) Cell {
 	if shown := fmt.Sprintf("%0*.*f", s.digits, s.decimals, n); len(shown) > len(text) && (s.decimals > 0 || n == math.Trunc(n)) {
 		text = shown
 	}
-	return Cell{Text: text, Kind: Number}
+	return Cell{Text: text, Kind: Number, Shown: s.shown(n, text)}
 }
 
 // A workbook counts days from the end of 1899.

@@ -6,8 +6,12 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"net/url"
 	"path"
 	"strings"
+
+	"golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 
 	"github.com/vungxa/vungxa/node"
 )
@@ -18,6 +22,7 @@ var errBroken = refuse("không mở được bảng tính này: tệp hỏng ho�
 // workbook is what the sheets of an .xlsx file share.
 type workbook struct {
 	parts    map[string]*zip.File // by name in lower case
+	folder   string               // of the main part, from which relative names count
 	from1904 bool                 // days count from 1904, as on old Macs
 	styles   []style
 	shared   sharedStrings
@@ -71,33 +76,90 @@ func (w *workbook) unzip(file io.Reader) error {
 		if unzipped += min(f.UncompressedSize64, maxUnzipped+1); unzipped > maxUnzipped {
 			return ErrTooLarge
 		}
-		w.parts[strings.ToLower(strings.ReplaceAll(f.Name, `\`, "/"))] = f
+		w.parts[partKey(f.Name)] = f
 	}
 	return nil
 }
 
-// part finds a part by its name, absolute or within the workbook's folder.
-func (w *workbook) part(name string) Opener {
-	if !path.IsAbs(name) {
-		name = path.Join("/xl", name)
+// partKey is the one form of a part's name, which may be written in any letter case and with escapes.
+func partKey(name string) string {
+	if unescaped, err := url.PathUnescape(name); err == nil {
+		name = unescaped
 	}
-	if f := w.parts[strings.ToLower(name[1:])]; f != nil {
-		return f.Open
-	}
-	return func() (io.ReadCloser, error) { return nil, errBroken }
+	return strings.ToLower(path.Join("/", strings.ReplaceAll(name, `\`, "/")))
 }
 
+// find returns a part by its name, absolute or within the workbook's folder, or nil.
+func (w *workbook) find(name string) *zip.File {
+	if !path.IsAbs(name) {
+		name = path.Join(w.folder, name)
+	}
+	return w.parts[partKey(name)]
+}
+
+// part opens a part as UTF-8. The standard allows UTF-16 too.
+func (w *workbook) part(name string) Opener {
+	return func() (io.ReadCloser, error) {
+		f := w.find(name)
+		if f == nil {
+			return nil, errBroken
+		}
+		r, err := f.Open()
+		if err != nil {
+			return nil, err
+		}
+		return struct {
+			io.Reader
+			io.Closer
+		}{transform.NewReader(r, unicode.BOMOverride(transform.Nop)), r}, nil
+	}
+}
+
+// newDecoder reads a part that has been converted to UTF-8, whatever its declaration says.
+func newDecoder(r io.Reader) *xml.Decoder {
+	d := xml.NewDecoder(r)
+	d.CharsetReader = func(_ string, r io.Reader) (io.Reader, error) { return r, nil }
+	return d
+}
+
+// relations are the parts that a package or a part refers to.
+type relations struct {
+	All []struct {
+		ID     string `xml:"Id,attr"`
+		Type   string `xml:"Type,attr"`
+		Target string `xml:"Target,attr"`
+	} `xml:"Relationship"`
+}
+
+// mainPart returns the name of the part that lists the sheets. Most programs call it xl/workbook.xml.
+func (w *workbook) mainPart() string {
+	var ofPackage relations
+	if w.unmarshal("/_rels/.rels", &ofPackage) == nil {
+		for _, r := range ofPackage.All {
+			if name := partKey(r.Target); path.Base(r.Type) == "officeDocument" && w.parts[name] != nil {
+				return name
+			}
+		}
+	}
+	return "/xl/workbook.xml"
+}
+
+var errNoWorkbook = refuse(
+	"đây không phải bảng tính .xlsx (có thể là .ods, .xlsb, Word hoặc tệp nén); hãy mở ra và lưu danh sách thành .xlsx",
+	"this isn't an .xlsx workbook (perhaps .ods, .xlsb, Word or a zip archive); open it and save the list as .xlsx")
+
 func (w *workbook) unmarshal(name string, v any) error {
-	return w.part(name).read(func(r io.Reader) error { return xml.NewDecoder(&budget{r, maxPart}).Decode(v) })
+	return w.part(name).read(func(r io.Reader) error { return newDecoder(&budget{r, maxPart}).Decode(v) })
 }
 
 // sheets lists the worksheets that a person sees.
 func (w *workbook) sheets() ([]*Sheet, error) {
-	if w.parts["xl/workbook.xml"] == nil {
-		return nil, refuse("đây không phải bảng tính .xlsx (có thể là .ods, .xlsb, Word hoặc tệp nén); hãy mở ra và lưu danh sách thành .xlsx",
-			"this isn't an .xlsx workbook (perhaps .ods, .xlsb, Word or a zip archive); open it and save the list as .xlsx")
+	main := w.mainPart()
+	if w.folder = path.Dir(main); w.find(main) == nil || path.Ext(main) == ".bin" {
+		return nil, errNoWorkbook
 	}
 	var index struct {
+		XMLName    xml.Name
 		Properties struct {
 			From1904 bool `xml:"date1904,attr"`
 		} `xml:"workbookPr"`
@@ -107,14 +169,17 @@ func (w *workbook) sheets() ([]*Sheet, error) {
 			ID    string `xml:"id,attr"`
 		} `xml:"sheets>sheet"`
 	}
-	if err := w.unmarshal("workbook.xml", &index); err != nil {
+	if err := w.unmarshal(main, &index); err != nil {
 		return nil, err
+	}
+	if index.XMLName.Local != "workbook" {
+		return nil, errNoWorkbook
 	}
 	if len(index.Sheets) > maxSheets {
 		return nil, refuse("bảng tính có hơn %d trang; hãy chép danh sách sang một tệp riêng", "the workbook has more than %d sheets; copy the list into a file of its own", maxSheets)
 	}
 	w.from1904 = index.Properties.From1904
-	worksheets, err := w.related()
+	worksheets, err := w.related(main)
 	var sheets []*Sheet
 	for _, s := range index.Sheets {
 		if name, ok := worksheets[s.ID]; ok && (s.State == "" || s.State == "visible") {
@@ -125,15 +190,9 @@ func (w *workbook) sheets() ([]*Sheet, error) {
 }
 
 // related reads styles and shared strings, and returns the worksheets' parts by their ids.
-func (w *workbook) related() (map[string]string, error) {
-	var relations struct {
-		All []struct {
-			ID     string `xml:"Id,attr"`
-			Type   string `xml:"Type,attr"`
-			Target string `xml:"Target,attr"`
-		} `xml:"Relationship"`
-	}
-	err := w.unmarshal("_rels/workbook.xml.rels", &relations)
+func (w *workbook) related(main string) (map[string]string, error) {
+	var relations relations
+	err := w.unmarshal("_rels/"+path.Base(main)+".rels", &relations)
 	worksheets, others := map[string]string{}, map[string]string{}
 	for _, r := range relations.All {
 		if kind := path.Base(r.Type); kind == "worksheet" {
@@ -145,7 +204,7 @@ func (w *workbook) related() (map[string]string, error) {
 	if name, ok := others["styles"]; ok && err == nil {
 		err = w.readStyles(name)
 	}
-	if name, ok := others["sharedStrings"]; ok && err == nil {
+	if name, ok := others["sharedStrings"]; ok && err == nil && w.find(name) != nil {
 		err = w.part(name).read(w.shared.read)
 	}
 	return worksheets, err
@@ -170,7 +229,7 @@ func (b *budget) Read(p []byte) (int, error) {
 // No single one can fill the memory.
 func eachElement(r io.Reader, parent, name string, read func(*xml.Decoder, xml.StartElement) error) error {
 	limit := &budget{r: r}
-	d := xml.NewDecoder(limit)
+	d := newDecoder(limit)
 	for {
 		limit.left = 2 * MaxRowBytes // markup included
 		token, err := d.RawToken()

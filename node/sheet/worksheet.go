@@ -19,8 +19,8 @@ type worksheet struct {
 	merges map[int][]merge // by first row; nil until read
 }
 
-// merge is a cell that is merged with those below it, and so holds for their rows too.
-type merge struct{ column, last int }
+// merge is a cell that is merged with others. It holds for the rows down to last, and covers some columns to its right.
+type merge struct{ column, last, across int }
 
 func (w *worksheet) scan(emit func(Row) error) error {
 	if w.merges == nil {
@@ -52,7 +52,7 @@ var mergeTag = regexp.MustCompile(`^(?:\w+:)?mergeCell\s+ref=["'](\w+):(\w+)`)
 func (w *worksheet) readMerges(r io.Reader) error {
 	w.merges = map[int][]merge{}
 	tags := bufio.NewReaderSize(r, sampleBytes)
-	for count := 0; count <= maxMerges; {
+	for count, across := 0, 0; count <= maxMerges; {
 		tag, err := tags.ReadSlice('<')
 		switch {
 		case errors.Is(err, io.EOF):
@@ -64,10 +64,16 @@ func (w *worksheet) readMerges(r io.Reader) error {
 		}
 		if corners := mergeTag.FindSubmatch(tag); corners != nil {
 			column, first, err := excelize.CellNameToCoordinates(string(corners[1]))
-			if _, last, _ := excelize.CellNameToCoordinates(string(corners[2])); err == nil && last > first {
-				w.merges[first] = append(w.merges[first], merge{column - 1, last})
-				count++
+			right, last, _ := excelize.CellNameToCoordinates(string(corners[2]))
+			if err != nil || last < first {
+				continue
 			}
+			if last > first {
+				count++
+			} else if across++; across > maxMerges { // they only tell headings from data, so the rest can be dropped
+				continue
+			}
+			w.merges[first] = append(w.merges[first], merge{column - 1, last, min(max(0, right-column), MaxColumns)})
 		}
 	}
 	return ErrTooLarge
@@ -80,11 +86,12 @@ func (w *worksheet) fillDown(row *Row, above map[int]spanned) {
 			continue
 		}
 		row.Cells = padded(row.Cells, column+1)
-		row.Cells[column] = s.cell
+		row.Cells[column] = s.repeated()
 	}
 	for _, m := range w.merges[row.Number] {
-		if cell := row.At(m.column); cell.Text != "" {
-			above[m.column] = spanned{cell, m.last}
+		if row.At(m.column).Text != "" {
+			row.Cells[m.column].Across = uint16(m.across)
+			above[m.column] = spanned{row.Cells[m.column], m.last}
 		}
 	}
 }
@@ -141,6 +148,6 @@ func (w *worksheet) readCell(d *xml.Decoder, e xml.StartElement) (cell Cell, err
 	default:
 		cell = textCell(runs, s.font)
 	}
-	cell.Formula = formula
+	cell.Formula, cell.Tinted, cell.Struck = formula, s.tinted, strikeOf(runs, s.struck)
 	return cell, err
 }

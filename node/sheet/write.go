@@ -57,7 +57,7 @@ type Writer interface {
 // NewWriter begins a table with its headings. The title names a workbook's sheet.
 func NewWriter(w io.Writer, format Format, title string, columns []Column) (Writer, error) {
 	if format == XLSX {
-		return newWorkbookWriter(w, title, columns)
+		return newWorkbookWriter(w, title, nil, columns)
 	}
 	if _, err := io.WriteString(w, "\ufeff"); err != nil { // or Excel doesn't read UTF-8
 		return nil, err
@@ -65,6 +65,14 @@ func NewWriter(w io.Writer, format Format, title string, columns []Column) (Writ
 	out := &csvWriter{csv.NewWriter(w), columns}
 	out.rows.UseCRLF = true
 	return out, out.Write(headings(columns)...)
+}
+
+// Letterhead is what stands above a register that is printed.
+type Letterhead struct{ Office, Title string }
+
+// NewRegisterWriter begins a workbook that is ready to print: it has a letterhead, and a border around every cell.
+func NewRegisterWriter(w io.Writer, name string, head Letterhead, columns []Column) (Writer, error) {
+	return newWorkbookWriter(w, name, &head, columns)
 }
 
 func headings(columns []Column) (all []any) {

@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"cmp"
 	"encoding/xml"
-	"errors"
 	"fmt"
 	"io"
 	"io/fs"
@@ -35,10 +34,13 @@ type workbookWriter struct {
 	letters []string
 	styles  []int
 	row     int
+
+	head     *Letterhead // nil unless the table is a register to print
+	dayStyle int         // of a register's moments that have no hour
 }
 
-func newWorkbookWriter(to io.Writer, title string, columns []Column) (Writer, error) {
-	w := &workbookWriter{zip: zip.NewWriter(to), columns: columns, row: 1}
+func newWorkbookWriter(to io.Writer, title string, head *Letterhead, columns []Column) (Writer, error) {
+	w := &workbookWriter{zip: zip.NewWriter(to), columns: columns, head: head}
 	empty, err := w.layOut(sheetName(title))
 	if err != nil {
 		return nil, fmt.Errorf("lay out the workbook: %w", err)
@@ -58,57 +60,15 @@ func newWorkbookWriter(to io.Writer, title string, columns []Column) (Writer, er
 	if err != nil {
 		return nil, err
 	}
-	head, tail, _ := bytes.Cut(frame, []byte("</sheetData>"))
+	top, tail, _ := bytes.Cut(frame, []byte("</sheetData>"))
 	w.out, w.tail = bufio.NewWriterSize(part, sampleBytes), tail
-	_, err = w.out.Write(head)
+	_, err = w.out.Write(top)
 	return w, err
 }
 
 func sheetName(title string) string {
 	words := strings.FieldsFunc(title, func(r rune) bool { return strings.ContainsRune(` :\/?*[]'`, r) })
 	return cmp.Or(fmt.Sprintf("%.*s", excelize.MaxSheetNameLength, strings.Join(words, " ")), "Sheet1")
-}
-
-// layOut makes headings that stay in view, filter, and repeat on each printed page.
-func (w *workbookWriter) layOut(name string) (*zip.Reader, error) {
-	const a4 = 9
-	f := excelize.NewFile()
-	defer f.Close()
-	errs := []error{f.SetSheetName("Sheet1", name)}
-	style := func(s excelize.Style) int {
-		id, err := f.NewStyle(&s)
-		errs = append(errs, err)
-		return id
-	}
-	last := "A"
-	for i, c := range w.columns {
-		last = Letter(i)
-		alignment := &excelize.Alignment{Vertical: "top", WrapText: !c.Hidden} // hidden text must not make rows taller
-		id := style(excelize.Style{CustomNumFmt: new(numberFormats[c.Look]), Alignment: alignment})
-		w.letters, w.styles = append(w.letters, last), append(w.styles, id)
-		errs = append(errs, f.SetColWidth(name, last, last, cmp.Or(c.Width, 16)), f.SetColStyle(name, last, id))
-		if c.Hidden {
-			errs = append(errs, f.SetColVisible(name, last, false))
-		}
-	}
-	bold := style(excelize.Style{
-		Font: &excelize.Font{Bold: true}, Fill: excelize.Fill{Type: "pattern", Pattern: 1, Color: []string{"E7ECEA"}},
-		Alignment: &excelize.Alignment{Vertical: "center", WrapText: true},
-	})
-	errs = append(errs,
-		f.SetSheetRow(name, "A1", new(headings(w.columns))), f.SetCellStyle(name, "A1", last+"1", bold),
-		f.SetPanes(name, &excelize.Panes{Freeze: true, YSplit: 1, TopLeftCell: "A2", ActivePane: "bottomLeft"}),
-		f.AutoFilter(name, "A1:"+last+"1", nil),
-		f.SetSheetProps(name, &excelize.SheetPropsOptions{FitToPage: new(true)}),
-		f.SetPageLayout(name, &excelize.PageLayoutOptions{Size: new(a4), Orientation: new("landscape"), FitToHeight: new(0)}),
-		f.SetDefinedName(&excelize.DefinedName{Name: "_xlnm.Print_Titles", RefersTo: "'" + name + "'!$1:$1", Scope: name}),
-		f.SetSheetDimension(name, ""), // the number of rows isn't known yet
-	)
-	b, err := f.WriteToBuffer()
-	if err := errors.Join(append(errs, err)...); err != nil {
-		return nil, err
-	}
-	return zip.NewReader(bytes.NewReader(b.Bytes()), int64(b.Len()))
 }
 
 // Letter is what a spreadsheet calls a column, counted from 0.
@@ -118,18 +78,30 @@ func Letter(column int) string {
 }
 
 func (w *workbookWriter) Write(values ...any) error {
-	if w.row++; w.row > MaxRows+1 {
+	if w.row++; w.row > MaxRows+w.headingRow() {
 		return errTooManyRows
 	}
 	fmt.Fprintf(w.out, `<row r="%d">`, w.row)
 	for i, value := range values {
+		style := w.styles[i]
+		if t, ok := value.(time.Time); ok && w.head != nil && isWholeDay(t) {
+			style = w.dayStyle
+		}
 		if value != nil && value != "" {
-			fmt.Fprintf(w.out, `<c r="%s%d" s="%d"`, w.letters[i], w.row, w.styles[i])
+			fmt.Fprintf(w.out, `<c r="%s%d" s="%d"`, w.letters[i], w.row, style)
 			w.value(value, w.columns[i].Look)
+		} else if w.head != nil { // an empty cell has its border too
+			fmt.Fprintf(w.out, `<c r="%s%d" s="%d"/>`, w.letters[i], w.row, style)
 		}
 	}
 	_, err := w.out.WriteString("</row>")
 	return err
+}
+
+// isWholeDay reports whether a moment is the beginning or the end of a day, which both stand for the day.
+func isWholeDay(t time.Time) bool {
+	clock := t.Format(time.TimeOnly)
+	return clock == "00:00:00" || clock == "23:59:59"
 }
 
 func (w *workbookWriter) value(value any, look Look) {
