@@ -42,6 +42,13 @@ func (s *server) exportList(ctx context.Context, in *exportListInput) (*huma.Str
 		return nil, err
 	}
 	l := exports.List{Pack: s.Pack(), Collection: c, Columns: in.Body.Columns, Format: in.Body.Format, English: in.Body.English}
+	if s.Communes == nil {
+		office, err := s.desk().Office()
+		if err != nil {
+			return nil, err
+		}
+		l.Office = office["name"]
+	}
 	if s.Communes != nil && c.Place == "" {
 		l.CommuneOf = func(v *engine.View) string { return overview.SuccessorName(l.Pack, downlink.CommuneOf(v.Scope)) }
 	}

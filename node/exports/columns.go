@@ -27,13 +27,16 @@ func (l List) columns() (columns []sheet.Column, values []func(*engine.View) any
 	for _, f := range fields {
 		column := byType[f.Type]
 		column.Heading = l.heading(f)
+		if l.isPrinted() {
+			column.Width = l.printedWidth(f)
+		}
 		if slices.ContainsFunc(l.Collection.Fields, func(date *schema.Field) bool { return date.Year == f.Name }) {
 			column.Look = sheet.AsDecimal // a year has no thousands separator
 		}
 		columns, values = append(columns, column), append(values, l.cellOf(f))
 	}
 	if !slices.ContainsFunc(fields, func(f *schema.Field) bool { return f.Name == l.Collection.CodeField && f.Generated != "" && f.Sortable }) {
-		columns = append(columns, sheet.Column{Heading: imports.RecordColumn, Width: 36})
+		columns = append(columns, sheet.Column{Heading: imports.RecordColumn, Width: 36, Hidden: l.isPrinted()})
 		values = append(values, func(record *engine.View) any { return record.ID.String() })
 	}
 	return columns, values, err

@@ -29,12 +29,15 @@ type List struct {
 	Format     sheet.Format
 	English    bool
 	SkipSecret bool
+	Office     string // its name, for the letterhead of a printed register
 	// CommuneOf names a record's commune, for a province's list. Nil leaves that column out. It follows the other
 	// columns, so that programs which read them by position keep working.
 	CommuneOf func(*engine.View) string
 	// Baseline returns the values with which an import compares a record's row, to find the cells that it should apply.
 	// If it is nil, those are the record's own values, so only what someone changes in the spreadsheet is applied.
 	Baseline func(*engine.View) (map[string]any, error)
+
+	printed bool // the printed register was asked for by name
 }
 
 // Written counts the records of a finished export.
@@ -66,7 +69,7 @@ func (l List) Write(ctx context.Context, from Records, w io.Writer, progress fun
 		}
 		columns = append(columns, sheet.Column{Heading: rowmark.Heading, Width: 32, Hidden: true})
 	}
-	out, err := sheet.NewWriter(w, l.Format, l.say(l.Collection.Label), columns)
+	out, err := l.newWriter(w, columns)
 	if err != nil {
 		return n, err
 	}

@@ -29,6 +29,7 @@ func (o Order) List(pack *schema.Pack, now time.Time) (List, error) {
 		return List{}, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", o.Query.Collection)
 	}
 	l := List{Pack: pack, Collection: c, Query: o.Query, Columns: o.fields(c), Format: o.Format, English: o.English, SkipSecret: !o.Restricted}
+	l.printed = strings.Join(o.Columns, ",") == "printed"
 	if o.Query.SortField != "" {
 		f, err := imports.Field(c, o.Query.SortField)
 		if err != nil {
@@ -47,15 +48,12 @@ func (o Order) List(pack *schema.Pack, now time.Time) (List, error) {
 	return l, nil
 }
 
-func (o Order) fields(c *schema.Collection) (names []string) {
+func (o Order) fields(c *schema.Collection) []string {
 	switch strings.Join(o.Columns, ",") {
 	case "list":
 		return c.Columns
 	case "printed":
-		for _, p := range c.PrintedColumns() {
-			names = append(names, p.Field)
-		}
-		return names
+		return fieldsOf(c.PrintedColumns())
 	}
 	return o.Columns
 }
