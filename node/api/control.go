@@ -33,8 +33,9 @@ type ImportRow struct {
 	Key    string         `json:"key" minLength:"1" maxLength:"512" doc:"The source's own key of the record; never a personal identifier."`
 	Values map[string]any `json:"values"`
 
-	Defaults map[string]any `json:"defaults,omitempty" doc:"Fill what the values lack, in a new record only."`
-	Mark     string         `json:"mark,omitempty" maxLength:"32767" doc:"The hidden cell of an exported row."`
+	Defaults   map[string]any `json:"defaults,omitempty" doc:"Fill what the values lack, in a new record only."`
+	FormerKeys []string       `json:"former_keys,omitempty" maxItems:"8" nullable:"false" doc:"Other keys that earlier imports may have given the row."`
+	Mark       string         `json:"mark,omitempty" maxLength:"32767" doc:"The hidden cell of an exported row."`
 }
 
 // ImportOutcomes says what became of each row, in the order of the request.
@@ -137,8 +138,12 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 		}
 		rows = append(rows, engine.Row{
 			Key: row.Key, Values: values, Defaults: defaults, Mark: row.Mark, Overwrite: in.Body.Overwrite,
+			FormerKeys: row.FormerKeys,
 		})
 		places = append(places, i)
+	}
+	if err := s.desk().AddDeadlines(c.ID, rows); err != nil {
+		return nil, err
 	}
 	importer, _ := ctx.Value(importerKey{}).(string)
 	outcomes, err := s.Engine.Upsert(ctx, importer, c.ID, rows, in.Body.DryRun)

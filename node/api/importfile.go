@@ -39,7 +39,7 @@ func (s *server) registerImportFile(api huma.API) {
 
 type uploadInput struct {
 	C         string `path:"c" maxLength:"48"`
-	Choices   string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word), accents (fields)."`
+	Choices   string `query:"choices" doc:"JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields)."`
 	Dry       bool   `query:"dry" doc:"Only say what would happen."`
 	Cautious  bool   `query:"cautious" doc:"Also hold back rows without an export's mark that might undo newer work, as the page does."`
 	Overwrite bool   `query:"overwrite" doc:"Also apply rows that would be held back."`
@@ -64,6 +64,9 @@ func (s *server) receive(ctx context.Context, in *uploadInput) (job imports.Job,
 	if json.Unmarshal([]byte(cmp.Or(in.Choices, "{}")), &job.Choices) != nil {
 		return job, nil, wrong(node.FieldError{Field: "choices", Message: node.Text{VI: "không đọc được", EN: "can't be read"}})
 	}
+	if job.Remembered, err = s.importMemory().Words(); err != nil {
+		return job, nil, err
+	}
 	if len(job.Choices.Accents) > 0 {
 		if err := infer.Accents.Require(s.Engine); err != nil {
 			return job, nil, err
@@ -82,6 +85,10 @@ func (s *server) receive(ctx context.Context, in *uploadInput) (job imports.Job,
 		return job, nil, err
 	}
 	return job, func() { discard(); s.uploads.Add(-1) }, nil
+}
+
+func (s *server) importMemory() imports.Memory {
+	return imports.Memory{Engine: s.Engine, Pack: s.Pack()}
 }
 
 func spool(ctx context.Context, body io.Reader) (sheet.Opener, func(), error) {
@@ -109,7 +116,8 @@ type importColumn struct {
 	Field   string            `json:"field" doc:"Empty: it isn't imported."`
 	By      string            `json:"by" enum:",name,content,choice"`
 	Samples list[importValue] `json:"samples"`
-	Unknown list[string]      `json:"unknown" doc:"Words that the field's list doesn't have."`
+	Unknown list[string]      `json:"unknown" doc:"Words that nobody has given a meaning yet."`
+	Known   map[string]string `json:"known,omitempty" doc:"Codes by word, as remembered from earlier imports; empty for no value."`
 	Bare    bool              `json:"bare,omitempty" doc:"It has free text without accents."`
 }
 
@@ -137,6 +145,10 @@ func (s *server) lookAtFile(ctx context.Context, in *uploadInput) (*importPrevie
 	out := importPreview{Encoding: p.Encoding, Sheets: p.Sheets, Sheet: p.Sheet, Header: p.Header, Lacking: p.Lacking, Notes: importNotes(p.Notes)}
 	for _, c := range p.Columns {
 		column := importColumn{Letter: c.Letter, Heading: c.Heading, Field: c.Field, By: string(c.By), Unknown: c.Unknown, Bare: c.Bare}
+		column.Known = map[string]string{}
+		for _, word := range c.Known {
+			column.Known[word.Text] = word.Meaning
+		}
 		for _, cell := range c.Samples {
 			if cell.Was == "" {
 				cell.Was, cell.Text = cell.Text, ""
@@ -198,7 +210,7 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 		return s.checkFee(ctx, job.Collection, stored, after)
 	}
 	sink := imports.EngineSink{Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow}
-	sink.Cautious, sink.Overwrite = in.Cautious, in.Overwrite
+	sink.Cautious, sink.Overwrite, sink.Complete = in.Cautious, in.Overwrite, s.desk().AddDeadlines
 	return s.streamed(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
 		pieces := exports.Pieces(tell)
 		file, err := imports.NewReportFile(pieces, sheet.XLSX, inEnglish)
@@ -208,6 +220,9 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 		job.Found = file.Add
 		job.Progress = func(p imports.Progress) { _ = tell(exports.Piece{Done: p.Done, Total: p.Total}) } // if the page is gone, ctx ends
 		report, err := job.Run(ctx, sink)
+		if err == nil && !in.Dry {
+			err = s.importMemory().Remember(ctx, sink.Officer, report.Learned)
+		}
 		if err != nil {
 			return nil, err
 		}

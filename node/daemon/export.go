@@ -5,8 +5,10 @@ import (
 
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
+	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/overview"
+	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -25,7 +27,38 @@ func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any)
 			return overview.SuccessorName(list.Pack, downlink.CommuneOf(v.Scope))
 		}
 	}
+	if d.self.Claims.Role != identity.RoleHub {
+		office, err := d.Desk().Office()
+		if err != nil {
+			return exports.Written{}, err
+		}
+		list.Office = office["name"]
+	}
 	return list.Send(ctx, d.engine, tell)
+}
+
+// Desk answers the counter's questions, such as a dossier's due date, for a command.
+func (d *Daemon) Desk() *reception.Desk {
+	desk := &reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
+	if commune := d.Info().Commune; commune != nil {
+		desk.Commune = commune.Name
+	}
+	return desk
+}
+
+// ImportWordsRequest has the words whose meanings an import has learned. It may be empty.
+type ImportWordsRequest struct {
+	Officer string
+	Words   []imports.Word
+}
+
+// ImportWords remembers the words of a request, and returns all that the office has remembered.
+func (d *Daemon) ImportWords(ctx context.Context, r ImportWordsRequest, _ func(any) error) ([]imports.Word, error) {
+	memory := imports.Memory{Engine: d.engine, Pack: d.Pack()}
+	if err := memory.Remember(ctx, r.Officer, r.Words); err != nil {
+		return nil, err
+	}
+	return memory.Words()
 }
 
 // codeLists gives the command line the office's own hamlets, officers and other codes.

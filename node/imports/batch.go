@@ -61,6 +61,10 @@ func (v *converter) judge(row sheet.Row, mark string, isFrame bool, seen map[dig
 	if j.fate == taken {
 		v.once(&j, seen)
 	}
+	if j.fate == taken {
+		v.addFormerKeys(&j, row, j.read, seen)
+	}
+	j.read = sheet.Row{} // a batch doesn't keep the cells
 	return j
 }
 

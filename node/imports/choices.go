@@ -2,6 +2,7 @@ package imports
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 	"strings"
 
@@ -33,12 +34,14 @@ func (v *converter) choose() error {
 	for i, p := range v.proposed {
 		if c := v.cellOf(p.Field); c != nil {
 			c.name, c.from = c.name+"+"+p.Heading, append(c.from, i)
+			order.Stable(c.from, func(a, b int) int { return v.proposed[a].place - v.proposed[b].place })
 		} else if f, ok := v.Collection.Field(p.Field); ok {
 			c = v.newCell(f)
 			c.name, c.from = p.Heading, []int{i}
-			for word, code := range v.Choices.Words[f.Name] {
-				c.codes.add(word, code)
+			if p.whole != nil {
+				c.join = p.whole.join
 			}
+			v.teach(c)
 			v.cells = append(v.cells, c)
 		}
 	}
@@ -60,6 +63,12 @@ func (v *converter) chooseColumn(column, field string) error {
 		i = slices.IndexFunc(v.proposed, func(p Proposal) bool { return plainName(p.Heading) == plainName(column) })
 	}
 	if i < 0 {
+		i = slices.IndexFunc(v.table.paths, func(path []string) bool {
+			_, leaf := split(path)
+			return plainName(leaf) == plainName(column)
+		})
+	}
+	if i < 0 {
 		return refuse("tệp không có cột %q; các cột đang có: %s", "the file has no column %q; its columns are: %s", column, quoted(v.table.headings))
 	}
 	if field != "" {
@@ -73,6 +82,9 @@ func (v *converter) chooseColumn(column, field string) error {
 		if p.Field == field && p.By != ByChoice { // only columns that a person chose together are joined
 			v.proposed[other].Field, v.proposed[other].By = "", ""
 		}
+	}
+	if p := &v.proposed[i]; p.Field != field {
+		p.whole, p.place, p.ticks = nil, 0, ""
 	}
 	v.proposed[i].Field, v.proposed[i].By = field, ByChoice
 	return nil
@@ -99,11 +111,14 @@ type Preview struct {
 	Notes    []node.Text
 }
 
-// Look reads only the beginning of the file. It is for jobs without a mapping.
+// Look proposes fields by the beginning of the file, and reads on for unknown words. It is for jobs without a mapping.
 func (j Job) Look() (*Preview, error) {
 	v, err := j.open()
 	if err != nil {
 		return nil, err
+	}
+	if err := v.findUnknownWords(); err != nil {
+		return nil, errors.Join(err, v.book.Close())
 	}
 	p := &Preview{Encoding: v.book.Encoding, Sheet: v.table.sheet.Name, Header: v.table.header.Number, Notes: v.notes()}
 	for _, s := range v.book.Sheets {
@@ -113,7 +128,7 @@ func (j Job) Look() (*Preview, error) {
 		ours := i == v.table.marks || column.Heading == RecordColumn
 		if !ours && (column.Heading != column.Letter || len(column.Samples) > 0) {
 			column.Bare = v.lacksAccents(column)
-			column.Unknown, column.Samples = v.unknownWords(column), examples(column.Samples)
+			column.Samples = examples(column.Samples)
 			p.Columns = append(p.Columns, column)
 		}
 	}
@@ -130,28 +145,15 @@ func (j Job) Look() (*Preview, error) {
 func examples(cells []sheet.Cell) (few []sheet.Cell) {
 	order.Stable(cells, func(a, b sheet.Cell) int { return cmp.Compare(min(1, len(b.Was)), min(1, len(a.Was))) })
 	for _, c := range cells {
-		if t, ok := asDate(c); ok {
-			c.Text = showDate(t)
-		}
-		if !slices.Contains(few, c) {
+		c.Text = cmp.Or(c.Shown, shownText(c))
+		if !slices.ContainsFunc(few, func(other sheet.Cell) bool {
+			return other.Text == c.Text &&
+				other.Was == c.Was
+		}) {
 			few = appendUpTo(3, few, c)
 		}
 	}
 	return few
-}
-
-func (v *converter) unknownWords(p Proposal) (words []string) {
-	c := v.cellOf(p.Field)
-	if c == nil || c.field.Type != schema.Code || v.takesAnyWord(c.field) {
-		return nil
-	}
-	for _, sample := range p.Samples {
-		same := func(word string) bool { return strings.EqualFold(word, sample.Text) }
-		if _, known := c.list.find(sample.Text); !known && !slices.ContainsFunc(words, same) {
-			words = appendUpTo(maxExamples, words, sample.Text)
-		}
-	}
-	return words
 }
 
 // takesAnyWord is false for a status even if its list is open: figures and next steps depend on it.
@@ -169,6 +171,13 @@ func (v *converter) notes() (notes []node.Text) {
 	if v.book.Encoding == sheet.Western {
 		notes = append(notes, sentence("tệp lưu bằng bảng mã Tây Âu, vốn không có ă, ơ, ư và nhiều dấu; hãy so họ tên với bản gốc",
 			"the file was saved in a Western encoding, which lacks ă, ơ, ư and many tones; compare the names with the original"))
+	}
+	if c := v.Collection; c.Clock != nil && v.Mapping == nil && v.cellOf(c.KPI.Due) == nil &&
+		v.cellOf(c.KPI.Received) != nil {
+		notes = append(notes, sentence(
+			"tệp không có ngày hẹn trả, nên hồ sơ mới được tính hạn từ ngày tiếp nhận nếu máy biết thời hạn của thủ "+
+				"tục",
+			"the file has no due dates, so new dossiers get one from their receipt if their procedure's term is known"))
 	}
 	if v.keyColumn() == "" && v.table.marks < 0 {
 		notes = append(notes, sentence("không có cột mã hay số, nên dòng nào đã nhập mà sau đó sửa trong tệp sẽ thành mục mới khi nhập lại",

@@ -2,6 +2,7 @@ package imports
 
 import (
 	"cmp"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -24,10 +25,18 @@ type converter struct {
 
 	key *cell // a mapping's
 
+	basic      bool       // it reads by the basic rules, only to find former keys
+	allDates   dateColumn // what the dates in all columns show
+	tintIsRare bool       // few rows are red or grey, so the colour says something about them
+	above      sheet.Row  // the last row of data, as it was read
+	hadDate    bool       // an earlier row had a date of receipt
+
 	// Without a mapping:
 	numbers  []*schema.Field
 	proposed []Proposal             // by column
 	items    map[string]schema.Item // codes and labels that were looked up
+	former   *converter             // reads the same list by the basic rules; may be nil
+	learned  []Word
 }
 
 // fate is what is done with a row of the file.
@@ -45,6 +54,7 @@ type judged struct {
 	Row
 	fate     fate
 	findings []RowError
+	read     sheet.Row // with its ditto marks resolved
 }
 
 func (j *judged) note(e *RowError, column, value string) {
@@ -73,6 +83,10 @@ func (v *converter) convert(row sheet.Row, mark string) judged {
 		j.note(wrongWidth.found(len(row.Cells), len(v.table.headings)), "", "")
 		return j
 	}
+	row = v.readByHand(row, &j)
+	if j.read = row; j.fate == rejected {
+		return j
+	}
 	maps.Copy(j.Values, v.constants)
 	for _, c := range v.cells {
 		if value := v.read(c, row, &j); value != nil || v.empties(c.field) {
@@ -94,8 +108,12 @@ func (v *converter) convert(row sheet.Row, mark string) judged {
 }
 
 // isAside finds a lone serial number, and a lone phrase in the first column of a wider list:
-// a subheading or a footnote.
+// a subheading or a footnote. So is a cell that is merged across most columns.
 func (v *converter) isAside(row sheet.Row) bool {
+	spansList := func(c sheet.Cell) bool { return c.Across > 1 && 2*int(c.Across) >= len(v.table.headings) }
+	if !v.basic && slices.ContainsFunc(row.Cells, spansList) && len(row.Filled()) <= 2 {
+		return true
+	}
 	first := slices.IndexFunc(v.table.header.Cells, func(c sheet.Cell) bool { return c.Text != "" })
 	if len(v.table.headings) < 3 || first < 0 || row.At(first).Text == "" || len(row.Filled()) > 1 {
 		return false
@@ -134,7 +152,7 @@ func (v *converter) columnOf(field string) string {
 // gather joins a field's columns, without the missing ones.
 func (v *converter) gather(c *cell, row sheet.Row) (all sheet.Cell) {
 	for _, i := range c.from {
-		part := row.At(i)
+		part := v.ticked(i, row.At(i))
 		if t, ok := asDate(part); ok && c.dates == nil {
 			part.Text = showDate(t)
 		} else if ok { // the time may have a column of its own
@@ -149,6 +167,7 @@ func (v *converter) gather(c *cell, row sheet.Row) (all sheet.Cell) {
 				all.Was = cmp.Or(all.Was, all.Text) + c.join + cmp.Or(part.Was, part.Text)
 			}
 			all.Text, all.Kind, all.Formula = all.Text+c.join+part.Text, max(all.Kind, part.Kind), all.Formula || part.Formula
+			all.Shown = ""
 		}
 	}
 	return all
@@ -177,18 +196,67 @@ func (v *converter) read(c *cell, row sheet.Row, j *judged) any {
 	if from.Text == "" {
 		return nil
 	}
-	value, finding := v.value(c, from, row.Unended && slices.Contains(c.from, len(row.Cells)-1))
-	if from.Formula && finding == nil {
+	written, atEnd := from, row.Unended && slices.Contains(c.from, len(row.Cells)-1)
+	var why *cause
+	if !v.basic && c != v.key && !(atEnd && c.dates != nil && isCutDate(from.Text)) {
+		from, why = v.understand(c, from, row)
+	}
+	var value any
+	var finding *RowError
+	if from.Text != "" {
+		value, finding = v.value(c, from, atEnd)
+	}
+	if finding == nil && why == nil && !v.basic && c != v.key && j.Mark == "" {
+		finding = v.doubt(c, from.Text)
+	}
+	if written.Formula && finding == nil {
 		finding = fromFormula.found()
 	}
-	j.note(finding, c.name, from.Text)
+	if why != nil && (finding == nil || finding.Level != LeftOut) && (j.Mark == "" || from.Text != written.Text) {
+		j.note(v.rewritten(c, *why, from.Text != written.Text, value), c.name, cmp.Or(written.Shown, written.Text))
+	}
+	j.note(finding, c.name, written.Text)
 	return value
+}
+
+// isCutDate reports whether the end of a file could have made a day or a month of a whole date.
+func isCutDate(text string) bool { return strings.Trim(text, "0123456789/.-") == "" }
+
+// rewritten makes the finding about a value that was understood, with what it became if that differs.
+func (v *converter) rewritten(c *cell, why cause, differs bool, value any) *RowError {
+	finding := why.found()
+	if ms, ok := value.(int64); ok && differs && c.dates != nil {
+		finding.Became.text = showDate(time.UnixMilli(ms).In(v.zone))
+	} else if value != nil && differs {
+		finding.Became.text = fmt.Sprint(value)
+	}
+	return finding
+}
+
+// readUnits takes the unit of amounts, and the order of dates, from what the header says about a column.
+func (v *converter) readUnits() {
+	for _, c := range v.cells {
+		switch {
+		case len(c.from) == 0:
+		case isMoney(c.field):
+			c.scale = v.table.scaleOf(c.from[0])
+		case c.dates == nil || c.dates.format != "":
+		case v.Mapping == nil && v.proposed[c.from[0]].whole == dateParts && len(c.from) > 2:
+			c.dates.format = usualFormats[DayFirst]
+		default:
+			c.dates.format = usualFormats[orderIn(v.table.saidAbout(c.from[0]))]
+		}
+	}
 }
 
 // size is about how many bytes the row takes in an entry.
 func (v *converter) size(r Row) int {
-	const structure = 48 // of an operation: collection, record, field, what it supersedes
+	const structure = 48  // of an operation: collection, record, field, what it supersedes
+	const deadline = 1100 // that the sink may add, with its explanation
 	n := 2*structure + len(r.Key)
+	if c := v.Collection; c.Clock != nil && r.Values[c.KPI.Due] == nil && r.Values[c.KPI.Received] != nil {
+		n += deadline
+	}
 	for _, values := range []map[string]any{r.Values, r.Defaults} {
 		for name, value := range values {
 			f, _ := v.Collection.Field(name)

@@ -2,6 +2,7 @@ package imports
 
 import (
 	"cmp"
+	"regexp"
 	"strings"
 	"time"
 
@@ -12,7 +13,7 @@ import (
 // Order says what 05/11/2026 means.
 type Order string
 
-// The orders. The empty one leaves it to each column.
+// The orders. The empty one leaves it to the file's dates.
 const (
 	DayFirst   Order = "dmy"
 	MonthFirst Order = "mdy"
@@ -28,7 +29,7 @@ type dateColumn struct {
 }
 
 func (d *dateColumn) observe(c sheet.Cell) {
-	w, ok := readDate(c.Text)
+	w, ok := d.read(c)
 	switch {
 	case !ok:
 		return
@@ -63,12 +64,97 @@ func (d *dateColumn) order(chosen Order) (o Order, sure bool) {
 	return DayFirst, 10*d.monthFirst <= d.dayFirst
 }
 
+var (
+	// dateInText finds a date with slashes, also among words.
+	dateInText     = regexp.MustCompile(`(?:^|\s)(\d\d?/\d\d?/\d{4})(?:$|[\s.,;)])`)
+	saysMonthFirst = regexp.MustCompile(`\bmm? ?[/.-] ?dd?\b|thang ?[/,-] ?ngay`)
+	saysDayFirst   = regexp.MustCompile(`\bdd? ?[/.-] ?mm?\b|\(ngay ?/ ?thang`)
+)
+
+// orderIn returns the order that a folded heading states, as in "Ngày nhận (mm/dd/yyyy)", or "".
+func orderIn(heading string) Order {
+	switch {
+	case strings.Contains(heading, "yy-mm"), strings.Contains(heading, "yy/mm"):
+	case saysMonthFirst.MatchString(heading):
+		return MonthFirst
+	case saysDayFirst.MatchString(heading):
+		return DayFirst
+	}
+	return ""
+}
+
+// observeDates counts a row's dates for their columns and for the file. A column that isn't imported counts too.
+func (v *converter) observeDates(row sheet.Row) {
+	for _, c := range v.cells {
+		if c.dates == nil {
+			continue
+		}
+		from := v.gather(c, row)
+		if m := dateInText.FindStringSubmatch(from.Text); m != nil && !v.basic && v.isDeadline(c.field) &&
+			!isDigits(from.Text[:1]) {
+			from.Text = m[1] // of a deadline in words
+		}
+		c.dates.observe(from)
+		if !v.basic && c.dates.layout == "" {
+			v.allDates.observe(from)
+		}
+	}
+	if v.former != nil {
+		v.former.observeDates(row)
+	}
+	for i, c := range row.Cells {
+		if !v.basic && strings.Count(c.Text, "/") == 2 && len(c.Text) <= 24 && v.cellAt(i) == nil &&
+			dateInText.MatchString(c.Text) {
+			v.allDates.observe(c)
+		}
+	}
+}
+
+// orderOf decides a column by the whole file: any date that can only be read one way shows the order of all. Where the
+// file has both orders, a column's own dates count first.
+func (v *converter) orderOf(d *dateColumn) (o Order, sure bool) {
+	all := v.allDates
+	for _, c := range v.cells { // a heading's word counts for its neighbours as two dates do
+		if c.dates != nil && c.dates.layout == "" && c.dates.format == usualFormats[MonthFirst] {
+			all.monthFirst += 2
+		}
+	}
+	switch {
+	case v.basic || v.Choices.Dates != "" || d.format != "":
+	case all.monthFirst > 0 && all.dayFirst == 0:
+		return MonthFirst, true
+	case d.monthFirst+d.dayFirst == 0:
+		return all.order("")
+	}
+	return d.order(v.Choices.Dates)
+}
+
+var restsOnOneDate = cause{Doubtful, "month-first",
+	"đã đọc tháng trước ngày, vì một ngày khác trong tệp viết như vậy; nếu sai, hãy chọn thứ tự (trên trang, hoặc " +
+		"--dates dmy)",
+	"read with the month first, as one other date of the file is; if not, choose the order (on the page, or --dates " +
+		"dmy)"}
+
+// maySwap reports whether Excel, set to the other order, has made dates of just those texts that it could read.
+func (d *dateColumn) maySwap() bool { return d.dayFirst+d.monthFirst > 0 && d.late+d.either == 0 }
+
 // read prefers the mapping's format where only that can tell, as in ddMMyyyy or yyyy-dd-MM.
 func (d *dateColumn) read(c sheet.Cell) (written, bool) {
 	w, ok := readDate(c.Text)
+	shortYear := strings.Contains(d.format, "yy") && !strings.Contains(d.format, "yyyy")
+	if ok && shortYear && strings.HasPrefix(d.format, "yy") && w.swappable && w.shortYear {
+		if w.day, w.year, w.swappable = w.year, w.day, false; strings.Index(d.format, "d") < strings.Index(d.format,
+			"M") {
+			w.day, w.month = w.month, w.day
+		}
+		return w, true
+	}
 	if t, err := time.Parse(d.layout, c.Text); err == nil && c.Kind != sheet.Date && (!ok || !w.swappable) {
 		if w, ok = writtenAs(t), true; strings.Contains(d.format, "XXX") {
 			w.zone = t.Location()
+		}
+		if shortYear { // the field decides the century
+			w.year, w.shortYear = w.year%100, true
 		}
 	}
 	return w, ok
@@ -79,7 +165,7 @@ var usualFormats = map[Order]string{DayFirst: "dd/MM/yyyy", MonthFirst: "MM/dd/y
 // dated reads a date or a moment. atEnd says that the file stops right after it.
 func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError) {
 	d := c.dates
-	order, sure := d.order(v.Choices.Dates)
+	order, sure := v.orderOf(d)
 	format := cmp.Or(usualFormats[v.Choices.Dates], d.format, usualFormats[order])
 	w, ok := d.read(from)
 	switch {
@@ -101,8 +187,12 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 	if !exists {
 		return nil, noSuchDay.found(format)
 	}
-	if from.Kind == sheet.Date && d.dayFirst > 0 && d.late+d.either == 0 && w.day != w.month {
+	if from.Kind == sheet.Date && (d.maySwap() || v.allDates.maySwap()) && w.day != w.month {
 		finding = cmp.Or(finding, maybeSwapped.found())
+	}
+	if w.swappable && order == MonthFirst && w.day <= 12 && w.day != w.month && v.allDates.monthFirst == 1 &&
+		d.format == "" && v.Choices.Dates == "" {
+		finding = cmp.Or(finding, restsOnOneDate.found())
 	}
 	if c.field.Type == schema.Date {
 		return v.dayOf(wall, w.zone), finding

@@ -2,8 +2,9 @@
 // matched to fields either by a given mapping or by one that is proposed from the headings and contents; the rest of
 // the import is the same in both cases.
 //
-// A file is read twice. The first pass writes nothing: it rejects a broken file, counts the rows and detects each
-// column's date format. The second pass converts rows while a [Sink] saves the previous batch. Each batch is a single,
+// A file is read twice. The first pass writes nothing: it rejects a broken file, counts the rows and finds the
+// order of day and month. The second pass converts rows while a [Sink] saves the previous batch. Each batch
+// is a single,
 // atomic save. An interrupted import can simply be run again, because rows are identified by their keys and those
 // already imported stay unchanged.
 //
@@ -47,6 +48,8 @@ type Row struct {
 	// Defaults fill what Values lack, in a new record only.
 	Defaults map[string]any
 	Mark     string // the hidden cell of an exported row; else empty
+	// FormerKeys are other keys that earlier imports may have given the same row.
+	FormerKeys []string
 }
 
 // State is what became of a row.

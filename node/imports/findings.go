@@ -42,8 +42,11 @@ var (
 	noSuchDay = cause{LeftOut, "no-such-day", "không có ngày này trong lịch (đọc theo dạng %s); hãy sửa lại", "not a date written as %s: the calendar has no such day"}
 	yearAlone = cause{LeftOut, "year-alone", "chỉ có năm, thiếu ngày và tháng; hãy điền đủ hoặc để trống", "a year without day and month; complete it or leave it empty"}
 	wrongYear = cause{LeftOut, "wrong-year", "năm %04d không thể đúng; hãy sửa lại", "the year %04d can't be right; correct it"}
-	eitherWay = cause{LeftOut, "either-way", "cột này có chỗ viết ngày và tháng theo thứ tự ngược lại, nên không rõ ngày này; hãy chọn thứ tự (trên trang, hoặc --dates dmy, --dates mdy)",
-		"others in this column have day and month the other way round, so this date is unclear; choose the order (on the page, or --dates dmy, --dates mdy)"}
+	eitherWay = cause{LeftOut, "either-way",
+		"tệp có chỗ viết ngày và tháng theo thứ tự ngược lại, nên không rõ ngày này; hãy chọn thứ tự (trên trang, " +
+			"hoặc --dates dmy, --dates mdy)",
+		"other dates of the file have day and month the other way round, so this date is unclear; choose the order " +
+			"(on the page, or --dates dmy, --dates mdy)"}
 	cutValue = cause{LeftOut, "cut-off", "tệp có lẽ bị cắt ngang giữa giá trị này; hãy xuất hoặc chép lại tệp", "the file seems to be cut off within this value; export or copy it again"}
 )
 

@@ -8,7 +8,8 @@ import (
 
 // The parts of a date format and what Go calls them, longest first.
 var formatParts = []struct{ ours, layout string }{
-	{"yyyy", "2006"}, {"SSS", "000"}, {"XXX", "Z07:00"}, {"MM", "01"}, {"dd", "02"}, {"HH", "15"},
+	{"yyyy", "2006"}, {"yy", "06"},
+	{"SSS", "000"}, {"XXX", "Z07:00"}, {"MM", "01"}, {"dd", "02"}, {"HH", "15"},
 	{"hh", "03"}, {"mm", "04"}, {"ss", "05"}, {"M", "1"}, {"d", "2"}, {"h", "3"}, {"a", "PM"},
 }
 
@@ -21,7 +22,8 @@ func layout(format string) (string, error) {
 		part, n := formatPart(rest)
 		switch {
 		case n == 0:
-			return "", fmt.Errorf("a format has the parts yyyy MM dd HH mm ss SSS XXX (also M d hh h a) and T, not %q", rest)
+			return "", fmt.Errorf("a format has the parts yyyy MM dd HH mm ss SSS XXX (also yy M d hh h a) and T, "+
+				"not %q", rest)
 		case n > 1 && seen[rest[0]]:
 			return "", fmt.Errorf("the part %q stands twice", rest[:n])
 		case part == "000" && !strings.HasSuffix(out.String(), ".") && !strings.HasSuffix(out.String(), ","):

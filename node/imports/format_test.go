@@ -22,6 +22,8 @@ func TestLayout(t *testing.T) {
 		"yyyy 'năm' MM dd":            "",
 		"":                            "",
 		"dd.MM.yyyy":                  "02.01.2006",
+		"dd/MM/yy":                    "02/01/06",
+		"dd/MM/yyy":                   "",
 		"yyyyMMdd":                    "20060102",
 		"dd/MM/yyyy HH:mm:ss.SSS XXX": "02/01/2006 15:04:05.000 Z07:00",
 	} {

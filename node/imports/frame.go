@@ -14,10 +14,11 @@ import (
 var (
 	totalLine = regexp.MustCompile(`(?i)^(?:(?:tổng|cộng|tong|(?:grand |sub)?totals?|sum)\s*(?:[:(\d]|$)|(?:tổng cộng|tổng số|tong cong|tong so)(?:[\s:]|$))`)
 	signLine  = regexp.MustCompile(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|(?:phó )?chủ tịch$|[^,]{0,40}, ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
-	unit      = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|đồng|vn[dđ]|người|hộ|ngày|[-–%])$`)
-	filler    = regexp.MustCompile(`^[-–—_.…=]+$`)
-	section   = regexp.MustCompile(`^[IVX]+\.?$`)
-	amount    = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
+	unit      = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |1[.,]?000 ?)?(?:đồng|vn[dđ]|đ)|` +
+		`dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|[-–%])$`)
+	filler  = regexp.MustCompile(`^[-–—_.…=]+$`)
+	section = regexp.MustCompile(`^[IVX]+\.?$`)
+	amount  = regexp.MustCompile(`^(?:[-xX]|[=#].*|-?[\d.,]+[^/-]{0,12})$`)
 )
 
 // framing tells the rows of a list from what people write between and below them. It is given
@@ -46,13 +47,16 @@ func (f *framing) isFrame(row sheet.Row) bool {
 
 // repeatsHeader finds headings that were printed again on a new page, or merged over two rows.
 func (t *table) repeatsHeader(row sheet.Row) bool {
-	same := 0
-	for i, c := range row.Cells {
-		if c.Text != "" && c.Text == t.header.At(i).Text {
-			same++
+	repeats := func(header sheet.Row) bool {
+		same := 0
+		for i, c := range row.Cells {
+			if c.Text != "" && c.Text == header.At(i).Text {
+				same++
+			}
 		}
+		return same > 1 && 3*same >= len(row.Filled())
 	}
-	return same > 1 && 3*same >= len(row.Filled())
+	return repeats(t.header) || slices.ContainsFunc(t.headerRows, repeats)
 }
 
 // explainsColumns finds the line that forms have below their headings: A, B, 1, 2, or (đồng).

@@ -3,6 +3,7 @@ package imports
 import (
 	"crypto/sha256"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -31,6 +32,7 @@ func (v *converter) identify(row sheet.Row, j *judged) (whole bool) {
 	for _, f := range v.numbers {
 		if j.Key, _ = j.Values[f.Name].(string); j.Key != "" {
 			v.addYear(f, j)
+			v.showSourceNumber(f, j)
 			return false
 		}
 	}
@@ -69,7 +71,8 @@ func (j Job) numberFields() (fields []*schema.Field) {
 
 // addYear keeps number 12 of this year's register from replacing last year's.
 func (v *converter) addYear(f *schema.Field, j *judged) {
-	if f.Generated != schema.GeneratedYearly || !isDigits(j.Key) {
+	countsByYear := f.Generated == schema.GeneratedYearly || v.isOwnNumber(f, j) && len(j.Key) <= 4
+	if !countsByYear || !isDigits(j.Key) {
 		return
 	}
 	if received, _, _ := v.Collection.Fact(j.Values); received != nil {
@@ -80,6 +83,31 @@ func (v *converter) addYear(f *schema.Field, j *judged) {
 	}
 }
 
+// isOwnNumber reports whether the source's number of a row is all the number that it has, in a register that counts by
+// year. That is so when an office brings in the petitions of its own book.
+func (v *converter) isOwnNumber(f *schema.Field, j *judged) bool {
+	code, ok := v.Collection.Field(v.Collection.CodeField)
+	return ok && !v.basic && j.Mark == "" && f.Name == v.Collection.KeyField && f != code &&
+		code.Generated == schema.GeneratedYearly && j.Values[code.Name] == nil
+}
+
+// showSourceNumber gives a new record the number that people know it by, in place of a temporary code.
+func (v *converter) showSourceNumber(f *schema.Field, j *judged) {
+	if !v.isOwnNumber(f, j) {
+		return
+	}
+	code, _ := v.Collection.Field(v.Collection.CodeField)
+	if number, fault := code.Parse(j.Key); fault == nil {
+		defaults := map[string]any{code.Name: number}
+		maps.Copy(defaults, j.Defaults)
+		j.Defaults = defaults
+	}
+}
+
+const contentPrefix = "row/"
+
+func isContentKey(key string) bool { return strings.HasPrefix(key, contentPrefix) }
+
 // contentKey knows a row without a number by all that it says, but for its place in the list.
 func (v *converter) contentKey(row sheet.Row, r Row) string {
 	var unread []string
@@ -89,7 +117,7 @@ func (v *converter) contentKey(row sheet.Row, r Row) string {
 		}
 	}
 	slices.Sort(unread)
-	return fmt.Sprintf("row/%x", digestOf(v.says(r)+strings.Join(unread, "\x00")))
+	return fmt.Sprintf("%s%x", contentPrefix, digestOf(v.says(r)+strings.Join(unread, "\x00")))
 }
 
 // says is a row's values without its key, in a form that never changes: stored keys depend on it.
@@ -114,15 +142,40 @@ func digestOf(s string) digest {
 // firstRow is where a key first stood, and what that row said.
 type firstRow struct {
 	number int32
+	alike  int32 // later rows that say the same under other serials
 	says   digest
 }
 
-// once lets only the first row of a key through, whatever its letter case.
+// identityOf is the same for keys that differ only in letter case, or in the zeros before a count.
+func (v *converter) identityOf(key string) digest {
+	return digestOf(strings.ToUpper(v.Collection.NumberSpellings(key)[0]))
+}
+
+// countAlike gives a row without a number a key of its own if earlier rows said the same under other serials: a person
+// may have two copies certified twice in a day. The key counts these rows, so it survives a renumbering of the list.
+func (v *converter) countAlike(j *judged, seen map[digest]firstRow) {
+	serial := v.serialOf(j.read)
+	if serial == "" || !isContentKey(j.Key) {
+		return
+	}
+	key, entry := v.identityOf(j.Key), digestOf(j.Key+"\x00"+serial)
+	own, known := seen[entry]
+	if first, again := seen[key]; again && !known {
+		first.alike++
+		seen[key], own = first, first
+	}
+	if seen[entry] = own; own.alike > 0 {
+		j.Key = fmt.Sprintf("%s#%d", j.Key, own.alike+1)
+	}
+}
+
+// once lets only the first row of a key through.
 func (v *converter) once(j *judged, seen map[digest]firstRow) {
-	key, says := digestOf(strings.ToUpper(j.Key)), digestOf(v.says(j.Row))
+	v.countAlike(j, seen)
+	key, says := v.identityOf(j.Key), digestOf(v.says(j.Row))
 	switch first, again := seen[key]; {
 	case !again:
-		seen[key] = firstRow{int32(j.Number), says}
+		seen[key] = firstRow{number: int32(j.Number), says: says}
 	case first.says == says:
 		j.fate, j.findings = repeated, []RowError{*sameRow.found(first.number)}
 	default:

@@ -31,6 +31,12 @@ func (t *table) takeMark(row sheet.Row) (mark string) {
 	return mark
 }
 
+// isExport reports whether this program wrote the list, whose columns then are what their headings say.
+func (t *table) isExport() bool {
+	_, hasIDs := t.columns[RecordColumn]
+	return hasIDs || t.marks >= 0
+}
+
 // onlyMarksName reports whether the column of numbers or ids was deleted from an export.
 func (v *converter) onlyMarksName() bool {
 	_, hasIDs := v.table.columns[RecordColumn]

@@ -186,7 +186,8 @@ func TestWhatOnlyAWorkbookKnows(t *testing.T) {
 	}
 	r := take(t, file.String(), imports.Choices{})
 	got := append(r.found, r.shows("A1", "ChuHoSo"), r.shows("A2", "ChuHoSo"), r.shows("A1", "MaDoiTuong"), r.shows("A2", "DiaChi"), r.shows("A1", "NgayTiepNhan"))
-	want := []string{"2 Họ tên old-font", "3  hidden-row", "4 CCCD lost-zero", "4 Ngày failed-cell", "Vũ Tú", "Vò Tó", "024099001234", "Thôn Một", "2026-11-05"}
+	want := []string{"2 Họ tên old-font", "3 Ngày blank-below", "3  hidden-row", "4 CCCD lost-zero",
+		"4 Ngày failed-cell", "Vũ Tú", "Vò Tó", "024099001234", "Thôn Một", "2026-11-05"}
 	if !slices.Equal(got, want) {
 		t.Errorf("got  %q\nwant %q", got, want)
 	}

@@ -26,9 +26,15 @@ type Proposal struct {
 	Field           string // empty: none
 	By              Basis
 	Samples         []sheet.Cell
-	Unknown         []string // words that the field's list doesn't have, as far as the first rows show
+	Unknown         []string // words that nobody has given a meaning yet
+	Known           []Word   // words whose meanings, as codes, are remembered from earlier imports
 	Bare            bool     // it has free text without accents
 	serial          bool     // it only counts the rows
+	remarks         bool     // it has remarks about the rows
+
+	whole *wholeKind // of the value that it is a part of; may be nil
+	place int        // among those parts
+	ticks string     // the word that a tick in it stands for
 }
 
 // Basis is why a field is proposed.
@@ -105,8 +111,62 @@ func isSerial(heading string) bool {
 	return slices.Contains([]string{"stt", "tt", "sott", "sothutu", "#"}, plainName(heading))
 }
 
-// propose finds a field for each column: by its heading, then by its content.
+// propose finds a field for each column by the basic rules: by its heading, then by its content.
 func (v *converter) propose() {
+	v.proposeByName()
+	v.proposeByContent()
+}
+
+// proposeFully also knows the values that take several columns, and holds the headings against the cells below them.
+func (v *converter) proposeFully(names lexicon) {
+	v.proposeByName()
+	basic := lexiconOf(v.Collection)
+	for i := range v.proposed {
+		p := &v.proposed[i]
+		p.remarks = remarksHeading.MatchString(bareName(p.Heading))
+		if v.table.unsure[p.Field] {
+			p.By = ByContent
+		}
+	}
+	v.joinParts(names)
+	v.findTicks()
+	for i, p := range v.proposed {
+		if f, ok := v.Collection.Field(p.Field); ok && len(basic.claims(i, p.Heading)) == 0 && v.contradicts(f, p) {
+			v.proposed[i].Field, v.proposed[i].By = "", ""
+		}
+	}
+	v.proposeByContent()
+	v.findStatusAmongResults()
+}
+
+var remarksHeading = regexp.MustCompile(`^(?:ghichu|chuthich|luuy|notes?|tinhtrang|trangthai)$`)
+
+// contradicts reports whether a column that should have dates or numbers has only words.
+func (v *converter) contradicts(f *schema.Field, p Proposal) bool {
+	return (isDate(f) && !v.isDeadline(f) || f.Type == schema.Integer && !isMoney(f)) && len(p.Samples) > 0 &&
+		!slices.ContainsFunc(p.Samples, func(c sheet.Cell) bool { return hasDigit(c.Text) })
+}
+
+// findStatusAmongResults takes a column such as "Kết quả" for the status if it has nothing but statuses.
+func (v *converter) findStatusAmongResults() {
+	status, ok := v.Collection.Field(v.Collection.StatusField)
+	if !ok || slices.ContainsFunc(v.proposed, func(p Proposal) bool { return p.Field == status.Name }) {
+		return
+	}
+	c := v.newCell(status)
+	isOther := func(s sheet.Cell) bool { _, known := c.meaning(s.Text); return !known || isDigits(s.Text) }
+	for i, p := range v.proposed {
+		f, ok := v.Collection.Field(p.Field)
+		if ok && f.Type == schema.Multiline && !f.Required && len(p.Samples) > 0 && !slices.ContainsFunc(p.Samples,
+			isOther) &&
+			!v.table.isExport() {
+			v.proposed[i].Field, v.proposed[i].By = status.Name, ByContent
+			return
+		}
+	}
+}
+
+func (v *converter) proposeByName() {
 	t := v.table
 	samples := t.samples()
 	for i, heading := range t.headings {
@@ -121,9 +181,13 @@ func (v *converter) propose() {
 		}
 	}
 	v.joinSplitName()
+}
+
+func (v *converter) proposeByContent() {
 	for _, f := range Fields(v.Collection) {
 		v.guess(f.Name, func(p Proposal) bool {
-			return !f.Answer && hasWords(p.Heading, f.Label.VI) && v.suits(f, p.Samples)
+			return !f.Answer && (!v.basic || !hasEth(p.Heading)) && hasWords(p.Heading, f.Label.VI) && v.suits(f,
+				p.Samples)
 		})
 	}
 	for _, r := range roles(v.Collection) {
@@ -133,10 +197,15 @@ func (v *converter) propose() {
 		if f.Answer {
 			continue // the content doesn't tell whose sex or ethnicity a column has
 		}
-		list := v.newCell(f).list
-		v.guess(f.Name, func(p Proposal) bool {
-			return f.Type == schema.Code && mostly(p.Samples, func(s string) bool { _, ok := list.find(s); return ok && !isDigits(s) })
-		})
+		c := v.newCell(f)
+		isItem := func(text string) bool {
+			_, known := c.list.find(text)
+			if !known && !v.basic && f.Name == v.Collection.StatusField {
+				_, known = c.usualMeaning(text)
+			}
+			return known && !isDigits(text)
+		}
+		v.guess(f.Name, func(p Proposal) bool { return f.Type == schema.Code && mostly(p.Samples, isItem) })
 	}
 }
 

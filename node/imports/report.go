@@ -42,6 +42,9 @@ type Report struct {
 	Unended bool
 	Notes   []node.Text // about the file as a whole
 
+	// Learned are the words whose meanings a person gave for this import. The caller remembers them: see [Memory].
+	Learned []Word
+
 	collection string
 }
 

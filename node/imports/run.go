@@ -18,6 +18,7 @@ type Job struct {
 	CodeLists  map[string]*schema.CodeList // the office's, by which labels become codes
 	Now        time.Time                   // in the office's zone, which is the file's unless a mapping says another
 	Choices    Choices
+	Remembered []Word // from earlier imports; a choice takes their place
 
 	Mapping *Mapping                       // nil: columns are proposed
 	Sparse  bool                           // the file may lack any column of the mapping but the key
@@ -78,7 +79,10 @@ func (j Job) Run(ctx context.Context, sink Sink) (*Report, error) {
 			"none of the columns %s is recognised; choose their fields (on the page, or with --column)", quoted(v.table.headings))))
 	}
 	s := &saver{converter: v, sink: sink, report: newReport(j.Collection)}
-	s.report.Notes = v.notes()
+	s.report.Notes, s.report.Learned = v.notes(), v.learned
+	if j.Mapping == nil {
+		v.former = v.basicReader()
+	}
 	total, sum, err := v.survey(ctx, s.report)
 	if err != nil {
 		return nil, nothingWentIn(err)
@@ -103,14 +107,18 @@ func (j Job) open() (v *converter, err error) {
 		return nil, refuse("sổ này chỉ có một mục; hãy sửa trên trang của mục đó", "this collection has a single record; change it on its page")
 	}
 	v = j.converter()
-	names, delimiter, assign := lexiconOf(j.Collection), byte(0), func() error { v.propose(); return v.choose() }
 	if m := j.Mapping; m != nil {
-		names, delimiter, assign = m.lexicon(), m.comma, v.locate
 		if err := v.bind(); err != nil {
 			return nil, err
 		}
+		return v, v.openTable(m.lexicon(), m.comma, v.locate)
 	}
-	return v, v.openTable(names, delimiter, assign)
+	names := fullLexiconOf(j.Collection)
+	return v, v.openTable(names, 0, func() error {
+		v.stackHeadings(names)
+		v.proposeFully(names)
+		return cmp.Or(v.choose(), v.checkWords())
+	})
 }
 
 // openTable leaves the book open unless it fails.
@@ -118,12 +126,13 @@ func (v *converter) openTable(names lexicon, delimiter byte, assign func() error
 	if v.book, err = sheet.Open(v.File, sheet.Hint{Delimiter: delimiter, IsHeading: names.knows}); err != nil {
 		return err
 	}
-	if v.table, err = findTable(v.book, names, v.Choices); err == nil {
+	if v.table, err = findTable(v.book, names, v.Choices, false); err == nil {
 		err = assign()
 	}
 	if err != nil {
 		return errors.Join(err, v.book.Close())
 	}
+	v.readUnits()
 	return nil
 }
 

@@ -16,6 +16,9 @@ type EngineSink struct {
 	Dry                 bool
 	Allow               func(stored, after map[string]any) error // nil: any record may be changed
 
+	// Complete, unless it is nil, may add defaults to a batch before it is saved, such as the due dates of dossiers.
+	Complete func(collection string, rows []engine.Row) error
+
 	Cautious  bool // also hold back rows without a mark that might undo newer work
 	Overwrite bool // hold no row back
 }
@@ -26,6 +29,12 @@ func (s EngineSink) Upsert(ctx context.Context, rows []Row) ([]Outcome, error) {
 	for i, row := range rows {
 		in[i] = engine.Row{Key: row.Key, Values: row.Values, Defaults: row.Defaults, Allow: s.Allow}
 		in[i].Mark, in[i].Cautious, in[i].Overwrite = row.Mark, s.Cautious, s.Overwrite
+		in[i].FormerKeys = row.FormerKeys
+	}
+	if s.Complete != nil {
+		if err := s.Complete(s.Collection, in); err != nil {
+			return nil, err
+		}
 	}
 	outcomes, err := s.Engine.Upsert(ctx, s.Officer, s.Collection, in, s.Dry)
 	out := make([]Outcome, len(outcomes))

@@ -37,7 +37,7 @@ const progressEvery = 1000
 
 // survey is the first reading. It returns the number of rows and their checksum.
 func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum uint64, err error) {
-	cells := 0
+	cells, tinted := 0, 0
 	sum, err = v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {
 		if cells += len(row.Cells); v.MaxCells > 0 && cells > v.MaxCells {
 			return node.Errorf(node.TooLarge, "Danh sách có hơn %d ô. Hãy xuất từng khoảng thời gian ngắn hơn.",
@@ -49,16 +49,16 @@ func (v *converter) survey(ctx context.Context, report *Report) (rows int, sum u
 		if isFrame {
 			return nil
 		}
-		for _, c := range v.cells {
-			if c.dates != nil {
-				c.dates.observe(v.gather(c, row))
-			}
+		if isTinted(row) {
+			tinted++
 		}
+		v.observeDates(row)
 		if row.Unended && !v.isAside(row) {
 			return v.unended(row, report)
 		}
 		return nil
 	})
+	v.tintIsRare = tinted == 1 || 3*tinted <= rows
 	report.Notes = append(report.Notes, v.dateNotes()...)
 	return rows, sum, err
 }
@@ -78,10 +78,10 @@ func (v *converter) unended(row sheet.Row, report *Report) error {
 
 func (v *converter) dateNotes() (notes []node.Text) {
 	for _, c := range v.cells {
-		if c.dates == nil || v.Choices.Dates != "" || c.dates.format != "" {
+		if c.dates == nil || v.Choices.Dates != "" || c.dates.format != "" && v.Mapping != nil {
 			continue
 		}
-		if order, _ := c.dates.order(""); order == MonthFirst {
+		if order, _ := v.orderOf(c.dates); order == MonthFirst && c.dates.monthFirst+c.dates.either > 0 {
 			notes = append(notes, sentence("cột %s viết tháng trước ngày, và đã được đọc như vậy", "column %s has the month before the day, and was read so", c.name))
 		}
 	}

@@ -24,6 +24,11 @@ type table struct {
 	widths   []int          // how many values a row of delimited text may have; nil for other files
 	marks    int            // the hidden column of an export; -1: none
 	others   []string       // sheets that seem to hold such lists too
+
+	head       []sheet.Row     // the sheet's first rows
+	headerRows []sheet.Row     // all rows of the header, once they are stacked
+	paths      [][]string      // by column: its headings in those rows, from the top down
+	unsure     map[string]bool // wanted columns that were found by a vague heading, or by one of two alike
 }
 
 // lexicon knows what wanted columns may be called, by the plain form of each name.
@@ -73,8 +78,8 @@ func (l lexicon) claims(column int, heading string) (all []claim) {
 
 // headed reads a row as headings. The row above may name groups of columns, and the columns
 // that this row leaves empty.
-func (l lexicon) headed(row, above sheet.Row) *table {
-	t := &table{header: row, columns: map[string]int{}}
+func (l lexicon) headed(row, above sheet.Row, basic bool) *table {
+	t := &table{header: row}
 	var claims []claim
 	group := ""
 	for i := range max(len(row.Cells), len(above.Cells)) {
@@ -84,18 +89,27 @@ func (l lexicon) headed(row, above sheet.Row) *table {
 			heading = whole
 		}
 		t.headings = append(t.headings, cmp.Or(heading, sheet.Letter(i)))
-		claims = append(claims, l.claims(i, heading)...)
+		if !basic || !hasEth(heading) {
+			claims = append(claims, l.looseClaims(i, heading)...)
+		}
 	}
+	t.settle(claims)
+	return t
+}
+
+// settle gives each wanted column to its best claim.
+func (t *table) settle(claims []claim) {
+	t.columns, t.unsure, t.twice = map[string]int{}, map[string]bool{}, ""
 	order.Stable(claims, func(a, b claim) int { return a.rank - b.rank })
 	ranks, taken := map[string]int{}, map[int]bool{}
 	for _, c := range claims {
 		if rank, found := ranks[c.wanted]; !found && !taken[c.column] {
 			t.columns[c.wanted], ranks[c.wanted], taken[c.column] = c.column, c.rank, true
+			t.unsure[c.wanted] = c.rank >= guessPenalty
 		} else if !taken[c.column] && rank == c.rank {
-			t.twice = c.wanted
+			t.twice, t.unsure[c.wanted] = c.wanted, true
 		}
 	}
-	return t
 }
 
 // asHeading makes a cell fit to be compared, and to be printed on a terminal.
@@ -104,7 +118,7 @@ func asHeading(text string) string {
 }
 
 // findTable chooses the sheet with the most known headings, unless a person has chosen one.
-func findTable(book *sheet.Book, l lexicon, chosen Choices) (*table, error) {
+func findTable(book *sheet.Book, l lexicon, chosen Choices, basic bool) (*table, error) {
 	var best *table
 	var names []string
 	known := map[string]int{}
@@ -120,8 +134,8 @@ func findTable(book *sheet.Book, l lexicon, chosen Choices) (*table, error) {
 		if len(head) == 0 {
 			continue
 		}
-		t := l.tableIn(head, chosen.Header)
-		t.sheet, known[s.Name] = s, len(t.columns)
+		t := l.tableIn(head, chosen.Header, basic)
+		t.sheet, t.head, known[s.Name] = s, head, len(t.columns)
 		if best == nil || t.worth() > best.worth() {
 			best = t
 		}
@@ -143,7 +157,7 @@ func (t *table) worth() int { return 2*len(t.columns) + min(1, len(t.sample)) }
 
 // tableIn finds the header among a sheet's first rows: the one that is said, or the one with
 // the most known names, or the first that fills most columns.
-func (l lexicon) tableIn(head []sheet.Row, said int) *table {
+func (l lexicon) tableIn(head []sheet.Row, said int, basic bool) *table {
 	widest := 0
 	for _, row := range head {
 		widest = max(widest, len(row.Filled()))
@@ -155,17 +169,17 @@ func (l lexicon) tableIn(head []sheet.Row, said int) *table {
 		if i > 0 && head[i-1].Number == row.Number-1 && len(head[i-1].Filled()) > 1 {
 			above = head[i-1]
 		}
-		next := l.headed(row, above)
+		next := l.headed(row, above, basic)
 		if n := len(next.columns); said == row.Number || said == 0 && n > len(t.columns) && (n > 1 || full(row)) {
 			t, at = next, i
 		}
 	}
 	if t.columns == nil {
-		if t = l.headed(head[at], sheet.Row{}); slices.ContainsFunc(head[at].Filled(), dataLike.MatchString) {
-			t, at = l.headed(sheet.Row{Cells: make([]sheet.Cell, len(head[at].Cells))}, sheet.Row{}), at-1
+		if t = l.headed(head[at], sheet.Row{}, basic); slices.ContainsFunc(head[at].Filled(), dataLike.MatchString) {
+			t, at = l.headed(sheet.Row{Cells: make([]sheet.Cell, len(head[at].Cells))}, sheet.Row{}, basic), at-1
 		}
 	}
-	t.sample = head[at+1:]
+	t.sample = slices.Clone(head[at+1:])
 	return t
 }
 

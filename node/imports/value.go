@@ -27,6 +27,9 @@ type cell struct {
 	dates       *dateColumn         // nil unless the field is a date or datetime
 	codes       vocabulary          // what the mapping or a person says the file's words mean
 	list        vocabulary          // the codes and labels of the field's list
+	usual       vocabulary          // what offices write in their place
+	remembered  vocabulary          // the part of codes that earlier imports gave
+	scale       float64             // how many đồng an amount's unit is
 }
 
 func (v *converter) newCell(f *schema.Field) *cell {
@@ -39,6 +42,10 @@ func (v *converter) newCell(f *schema.Field) *cell {
 			c.list.add(item.Label.VI, item.Code)
 			c.list.add(item.Label.EN, item.Code)
 			c.list.add(item.Code, item.Code)
+		}
+		// An open list used to take such words as they are. For a closed one, a person had to say the same.
+		if !l.Open || !v.basic && v.Mapping == nil {
+			c.usual = usualWords(f.List, l)
 		}
 	}
 	return c
@@ -126,11 +133,19 @@ func isRecordID(text string) bool {
 }
 
 func (c *cell) translate(word string) string {
-	if ours, ok := c.codes.find(word); ok {
-		return ours
-	}
-	ours, _ := c.list.find(word)
+	ours, _ := c.meaning(word)
 	return ours
+}
+
+// meaning returns the code that a word stands for, or else the word itself.
+func (c *cell) meaning(word string) (string, bool) {
+	if ours, ok := c.codes.find(word); ok {
+		return ours, true
+	}
+	if ours, ok := c.list.find(word); ok {
+		return ours, true
+	}
+	return c.usualMeaning(word)
 }
 
 var (

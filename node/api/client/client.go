@@ -107,6 +107,7 @@ func (s *Sink) body(rows []imports.Row) api.ImportBody {
 		}
 		b.Rows[i] = api.ImportRow{
 			Number: row.Number, Key: row.Key, Values: values, Defaults: row.Defaults, Mark: row.Mark,
+			FormerKeys: row.FormerKeys,
 		}
 	}
 	return b

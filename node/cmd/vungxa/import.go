@@ -20,13 +20,14 @@ import (
 type importCmd struct {
 	Dir        string            `default:"./var/box" type:"path" help:"The node's directory; the node may be running or not." vi:"Thư mục của nút; nút có thể đang chạy hoặc không."`
 	Collection string            `required:"" help:"The collection that takes the rows, such as petitions." vi:"Loại hồ sơ nhận các dòng, ví dụ petitions."`
-	Map        string            `type:"path" xor:"column,set,accents" help:"A mapping, a YAML file. Without one, columns are recognised by name and content." vi:"Bảng ánh xạ, một tệp YAML (xem node/imports/MAPPING.md). Không có thì tự nhận cột theo tên và nội dung."`
+	Map        string            `type:"path" xor:"column,set,accents,word" help:"A mapping, a YAML file. Without one, columns are recognised by name and content." vi:"Bảng ánh xạ, một tệp YAML (xem node/imports/MAPPING.md). Không có thì tự nhận cột theo tên và nội dung."`
 	Column     map[string]string `xor:"column" mapsep:"none" placeholder:"COLUMN=FIELD" help:"The field of a column (its heading or letter); no field leaves it out. May be repeated." vi:"Trường của một cột (tên hoặc chữ cái của cột); không ghi trường thì bỏ cột. Có thể lặp lại."`
 	Set        map[string]string `xor:"set" mapsep:"none" placeholder:"FIELD=VALUE" help:"A value for all rows that have none. May be repeated." vi:"Giá trị cho mọi dòng còn thiếu. Có thể lặp lại."`
+	Word       map[string]string `xor:"word" mapsep:"none" placeholder:"WORD=MEANING" help:"What an unknown word means, such as a status; no meaning leaves the cell empty. It is remembered. May be repeated." vi:"Nghĩa của một chữ máy chưa biết, ví dụ một trạng thái; không ghi nghĩa thì để trống ô. Máy sẽ nhớ. Có thể lặp lại."`
 	Accents    []string          `xor:"accents" sep:"none" placeholder:"FIELD" help:"Add accents to this field's text where it has none; see them first with --dry-run. May be repeated." vi:"Thêm dấu cho chữ không dấu của trường này; xem trước bằng --dry-run. Có thể lặp lại."`
 	Sheet      string            `placeholder:"NAME" help:"The workbook's sheet; by default the one that fits best." vi:"Trang tính cần đọc; không có thì trang hợp nhất."`
 	HeaderRow  int               `placeholder:"N" help:"The row with the headings, if it isn't found." vi:"Dòng tiêu đề, nếu máy không tự tìm ra."`
-	Dates      string            `placeholder:"dmy|mdy" help:"Whether day or month comes first; by default each column decides." vi:"Ngày hay tháng viết trước; không có thì xét theo từng cột."`
+	Dates      string            `placeholder:"dmy|mdy" help:"Whether day or month comes first; by default the file's dates decide." vi:"Ngày hay tháng viết trước; không có thì xét theo các ngày trong tệp."`
 	Report     string            `type:"path" placeholder:"FILE" help:"Write every finding to a new .xlsx or .csv file. It has values, and is not encrypted." vi:"Ghi mọi lỗi và lưu ý ra một tệp .xlsx hoặc .csv mới. Tệp có dữ liệu và không được mã hóa."`
 	DryRun     bool              `help:"Say what would happen, and change nothing." vi:"Chỉ nói sẽ làm gì, không ghi gì."`
 	Overwrite  bool              `help:"Also apply rows of an export whose records have changed in the same cells since." vi:"Vẫn ghi cả những dòng của tệp đã xuất mà hồ sơ cũng đã được sửa ở cùng ô."`
@@ -42,21 +43,28 @@ func (r importCmd) Run(ctx context.Context, c *console) (err error) {
 		File: imports.File(r.File), Progress: func(p imports.Progress) { count(p.Done, p.Total) },
 		Choices: imports.Choices{Sheet: r.Sheet, Header: r.HeaderRow, Dates: imports.Order(r.Dates), Columns: r.Column, Values: r.Set, Accents: r.Accents},
 	}
+	job.Choices.Words = map[string]map[string]string{imports.AnyField: r.Word}
 	if job.Mapping, err = r.mapping(); err != nil {
 		return err
 	}
-	sink, done, err := r.sink(ctx, c, &job)
+	target, err := r.target(ctx, c, &job)
 	if err != nil {
 		return err
 	}
-	report, err := r.run(ctx, c, job, sink)
+	var report *imports.Report
+	if job.Remembered, err = target.words(nil); err == nil {
+		report, err = r.run(ctx, c, job, target.sink)
+	}
+	if err == nil && !r.DryRun && len(report.Learned) > 0 {
+		_, err = target.words(report.Learned)
+	}
 	if report != nil {
 		if r.DryRun {
 			c.say("Thử thôi, chưa ghi gì:", "A dry run; nothing was written:")
 		}
 		err = errors.Join(err, report.Print(c.out, c.english))
 	}
-	if err = errors.Join(err, done()); err == nil && report.Rejected+report.Held > 0 {
+	if err = errors.Join(err, target.close()); err == nil && report.Rejected+report.Held > 0 {
 		err = errRowsLeft
 	}
 	return err
@@ -91,6 +99,12 @@ func showColumns(c *console, job imports.Job, p *imports.Preview) {
 			field += c.text(node.Text{VI: " (đoán theo nội dung)", EN: " (guessed from its content)"})
 		}
 		c.say("  %s %q → %s", "  %s %q → %s", column.Letter, column.Heading, field)
+		for _, word := range column.Unknown {
+			if _, said := job.Choices.Words[imports.AnyField][word]; !said {
+				c.say("    chưa biết chữ %.60q: hãy thêm --word CHỮ=NGHĨA",
+					"    %.60q is unknown: add --word WORD=MEANING", word)
+			}
+		}
 	}
 	for _, field := range p.Lacking {
 		if job.Choices.Values[field] == "" {
@@ -127,11 +141,18 @@ func (r importCmd) mapping() (*imports.Mapping, error) {
 	return m, err
 }
 
-// sink is the directory itself, or else the node that runs on it. It tells the job about the office.
-func (r importCmd) sink(ctx context.Context, c *console, job *imports.Job) (sink imports.Sink, done func() error, err error) {
+// importTarget is the office that takes an import.
+type importTarget struct {
+	sink  imports.Sink
+	words func(learned []imports.Word) ([]imports.Word, error) // remembers some, and returns all
+	close func() error
+}
+
+// target is the directory itself, or else the node that runs on it. It tells the job about the office.
+func (r importCmd) target(ctx context.Context, c *console, job *imports.Job) (*importTarget, error) {
 	opts, err := r.options(c, r.Dir, r.Packs)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	office, err := daemon.OpenOffice(r.Dir, opts)
 	if err == nil {
@@ -139,41 +160,53 @@ func (r importCmd) sink(ctx context.Context, c *console, job *imports.Job) (sink
 			err = r.aim(job, office.Pack())
 		}
 		if err != nil {
-			return nil, nil, errors.Join(err, office.Close())
+			return nil, errors.Join(err, office.Close())
 		}
-		return imports.EngineSink{
+		sink := imports.EngineSink{
 			Engine: office.Engine(), Officer: importer(), Collection: r.Collection, Dry: r.DryRun,
-			Overwrite: r.Overwrite,
-		}, office.Close, nil
+			Overwrite: r.Overwrite, Complete: office.Desk().AddDeadlines,
+		}
+		words := func(learned []imports.Word) ([]imports.Word, error) {
+			return office.ImportWords(ctx, daemon.ImportWordsRequest{Officer: importer(), Words: learned}, nil)
+		}
+		return &importTarget{sink, words, office.Close}, nil
 	}
 	control, cerr := daemon.ReadControl(r.Dir)
 	if node.CodeOf(err) != node.Unavailable || cerr != nil || control == nil {
-		return nil, nil, errors.Join(err, cerr)
+		return nil, errors.Join(err, cerr)
 	}
 	door, err := c.door(ctx, control, "import")
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	return r.runningSink(ctx, opts, job, door)
+	return r.runningTarget(ctx, opts, job, door)
 }
 
-func (r importCmd) runningSink(ctx context.Context, opts daemon.Options, job *imports.Job, door client.Door) (imports.Sink, func() error, error) {
+func (r importCmd) runningTarget(ctx context.Context, opts daemon.Options, job *imports.Job,
+	door client.Door) (*importTarget, error) {
 	pack, err := daemon.PackIn(r.Dir, opts)
 	if err == nil {
 		err = r.aim(job, pack)
 	}
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
 	job.CodeLists = nil
 	if err := door.Do(ctx, "code-lists", struct{}{}, nil, &job.CodeLists); err != nil && node.CodeOf(err) != node.NotFound { // as of an older node
-		return nil, nil, err
+		return nil, err
 	}
 	running, err := client.New(client.Config{
 		Page: door.Page, Secret: door.Secret, Grant: door.Grant, Collection: job.Collection,
 		Dry: r.DryRun, Overwrite: r.Overwrite, English: door.English,
 	})
-	return running, func() error { running.Close(); return nil }, err
+	words := func(learned []imports.Word) (all []imports.Word, err error) {
+		err = door.Do(ctx, "import-words", daemon.ImportWordsRequest{Officer: importer(), Words: learned}, nil, &all)
+		if node.CodeOf(err) == node.NotFound { // an older node remembers none
+			return nil, nil
+		}
+		return all, err
+	}
+	return &importTarget{running, words, func() error { running.Close(); return nil }}, err
 }
 
 func (r importCmd) aim(job *imports.Job, pack *schema.Pack) error {

@@ -86,6 +86,7 @@ export const groups = {
     'attestation_wordings',
     'slip_forms',
     'targets',
+    'import_words',
     '*',
   ],
   communes: ['rules', 'lost', 'sites', 'communeMergers', 'alarms'],

@@ -99,7 +99,7 @@ function useCodes({ schema, collection }: CollectionProps, name: string) {
 
 /** Whether a column's field was guessed, or some of its words still have no meaning. */
 const isDoubtful = ({ by, field, unknown }: PreviewColumn, { words }: Choices) =>
-  by === 'content' || unknown.some((word) => words?.[field]?.[word] === undefined)
+  by === 'content' || unknown.some((word) => (words?.[field]?.[word] ?? word) === word)
 
 /** The field that a column goes into, and the questions about it. */
 function Target({ column, ...props }: Props & { column: PreviewColumn }) {
@@ -107,6 +107,7 @@ function Target({ column, ...props }: Props & { column: PreviewColumn }) {
   const { collection, preview, choices, choose } = props
   const { letter, heading, field } = column
   const codes = useCodes(props, field)
+  const known = new Map(Object.entries(column.known ?? {}))
   const mean = (word: string, code: string) =>
     choose({ ...choices, words: { ...choices.words, [field]: { ...choices.words?.[field], [word]: code } } })
   return (
@@ -122,13 +123,18 @@ function Target({ column, ...props }: Props & { column: PreviewColumn }) {
         <small>{t('sheets.joined')}</small>
       )}
       {column.bare === true && <AddAccents {...props} field={field} />}
-      {column.unknown.map((word) => (
+      {[...column.unknown, ...known.keys()].map((word) => (
         <NativeSelect
           key={word}
           size="xs"
           label={t('sheets.means', { word })}
-          data={[{ value: word, label: '?' }, ...codes]}
-          value={choices.words?.[field]?.[word] ?? word}
+          description={t(known.has(word) ? 'sheets.remembered' : 'sheets.willRemember')}
+          data={[
+            ...(known.has(word) ? [] : [{ value: word, label: '?' }]),
+            ...codes,
+            { value: '', label: t('sheets.noValue') },
+          ]}
+          value={choices.words?.[field]?.[word] ?? known.get(word) ?? word}
           onChange={(e) => mean(word, e.currentTarget.value)}
         />
       ))}

@@ -1,0 +1,122 @@
+package imports
+
+import (
+	"math"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// These match folded text.
+var (
+	inMillions  = regexp.MustCompile(`\btrieu\b|\btr\.? ?d(?:ong)?\b|\b1[., ]?000[., ]?000`)
+	inThousands = regexp.MustCompile(`\b(?:nghin|ngan)(?: ?(?:d|dong|vnd)\b|\)|$)|(?:\b|x)1[., ]?000|\(k\)|` +
+		`\bng\.? ?d\b`)
+	inDong    = regexp.MustCompile(`\b(?:dong|vnd|d)\b`)
+	unitLine  = regexp.MustCompile(`\b(?:don vi tinh|dvt|don vi ?:)(.*)`)
+	withScale = regexp.MustCompile(`^(\d+(?:[.,]\d{1,2})?) ?(k|nghin|ngan|trieu|tr)(?: ?(?:d|dong|vnd))?$`)
+	fraction  = regexp.MustCompile(`^\d+[.,]\d{1,2}$`)
+	free      = regexp.MustCompile(`^(?:mien(?: phi| thu| le phi| thu phi)?|khong thu(?: phi)?)$`)
+	counted   = regexp.MustCompile(`^(\d[\d.]*) ?(?:ban|bo|trang|to|ho|khau|nhan khau|nguoi)$`)
+)
+
+var (
+	amountScaled = cause{Noted, "unit", "đã đổi ra đồng theo đơn vị ghi trong tệp",
+		"converted to đồng by the file's unit"}
+	amountLarge = cause{Doubtful, "unit-large", "đã nhân theo đơn vị ở tiêu đề, nhưng số này có vẻ đã tính bằng đồng",
+		"multiplied by the heading's unit, but the number looks as if it were in đồng already"}
+	amountSmall = cause{Doubtful, "small-amount",
+		"số tiền rất nhỏ; có thể tính bằng nghìn đồng, hoặc thuộc cột bên cạnh",
+		"a very small amount; it may be in thousands, or belong to the next column"}
+	amountShared = cause{Doubtful, "merged-amount",
+		"một số tiền gộp cho nhiều dòng; chỉ ghi vào dòng đầu, dòng này để trống",
+		"one amount is merged over several rows; the first has all of it, and this one none"}
+	countShared = cause{Doubtful, "merged-count", "một số gộp cho nhiều dòng; mỗi dòng đều nhận số này, hãy xem lại",
+		"one number is merged over several rows, and each got all of it; check that"}
+)
+
+// minAmount is the least that an office is likely to charge, in đồng.
+const minAmount = 500
+
+func isMoney(f *schema.Field) bool {
+	return f.Type == schema.Integer && strings.Contains(f.Label.VI, "đồng")
+}
+
+// scaleIn returns how many đồng the unit in a folded text is, or 0 if it names none.
+func scaleIn(text string) float64 {
+	switch {
+	case inMillions.MatchString(text):
+		return 1e6
+	case inThousands.MatchString(text):
+		return 1e3
+	case inDong.MatchString(text):
+		return 1
+	}
+	return 0
+}
+
+// scaleOf returns the unit of a column of amounts: by its heading, or else by a line such as "ĐVT: nghìn đồng".
+func (t *table) scaleOf(column int) float64 {
+	scale := scaleIn(t.saidAbout(column))
+	for _, row := range t.head {
+		if scale == 0 && row.Number < t.header.Number {
+			scale = scaleIn(unitLine.FindString(schema.Fold(strings.Join(row.Filled(), " "))))
+		}
+	}
+	return max(scale, 1)
+}
+
+// amount applies a column's unit, and reads amounts such as "30k" and "miễn phí". Other text stays as it is.
+func (c *cell) amount(from sheet.Cell) (sheet.Cell, *cause) {
+	if from.Repeated {
+		return sheet.Cell{}, &amountShared
+	}
+	inDong := func(n float64) sheet.Cell {
+		return sheet.Cell{Text: strconv.FormatFloat(math.Round(n*1000)/1000, 'f', -1, 64), Kind: sheet.Number}
+	}
+	if from.Shown != "" {
+		from.Text, from.Kind = from.Shown, sheet.Text
+	}
+	folded := schema.Fold(from.Text)
+	if m := withScale.FindStringSubmatch(folded); m != nil && strings.HasPrefix(m[2], "tr") {
+		return inDong(decimal(m[1]) * 1e6), &amountScaled
+	} else if m != nil {
+		return inDong(decimal(m[1]) * 1e3), &amountScaled
+	} else if free.MatchString(folded) {
+		return inDong(0), nil
+	}
+	whole, ok := wholeNumber(from.Text, from.Kind)
+	n := float64(whole)
+	if from.Kind == sheet.Number || fraction.MatchString(folded) {
+		n, ok = decimal(folded), true
+	}
+	switch bare := strings.Trim(folded, "0123456789., ") == ""; {
+	case !ok || n == 0:
+	case c.scale > 1 && bare && n >= 1000:
+		return inDong(n * c.scale), &amountLarge
+	case c.scale > 1 && bare:
+		return inDong(n * c.scale), &amountScaled
+	case n < minAmount:
+		return from, &amountSmall
+	}
+	return from, nil
+}
+
+func decimal(text string) float64 {
+	n, _ := strconv.ParseFloat(strings.Replace(text, ",", ".", 1), 64)
+	return n
+}
+
+// count drops the noun after a number, as in "02 bản".
+func (c *cell) count(from sheet.Cell) (sheet.Cell, *cause) {
+	if m := counted.FindStringSubmatch(schema.Fold(from.Text)); m != nil {
+		from.Text = m[1]
+	}
+	if from.Repeated {
+		return from, &countShared
+	}
+	return from, nil
+}

@@ -1,0 +1,155 @@
+package imports
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+const inYear = `(?:(?: ?[/.,-] ?| nam | )(\d{4}))?$`
+
+// The ways to state a deadline in words. They match folded text.
+var (
+	noDeadline = regexp.MustCompile(`^(?:(?:thuc hien|nhiem vu|bao cao) )?(?:thuong xuyen|tx$|lien tuc|dinh ky|` +
+		`hang (?:ngay|tuan|thang|quy|nam)|khong(?: co| quy dinh| xac dinh| ghi)?(?: thoi)?(?: han)?$|chua (?:co|` +
+		`xac dinh)|` +
+		`(?:sau )?khi (?:co|phat sinh)|theo (?:ke hoach|quy dinh|yeu cau|tien do|chi dao|lich))`)
+	leadIn = regexp.MustCompile(`^(?:(?:hoan thanh|xong|bao cao|du kien|thoi han|han chot|han|cham nhat|muon nhat|la|` +
+		`vao|den|het|trong|truoc|cuoi)\b:? ?)+`)
+	dateRange = regexp.MustCompile(`^(?:tu )?.*?[\divx](?: den | ?[–—] ?| - )(.+)$|^\d\d?/\d\d?(?:/\d{4})?-(\d\d?/.+)$`)
+	inQuarter = regexp.MustCompile(`^(?:quy|qui|q)\.? ?(iv|i{1,3}|0?[1-4])` + inYear)
+	inMonth   = regexp.MustCompile(`^(?:(?:thang|thg|t)\.? ?(\d\d?)` + inYear + `|(\d\d?)[/.-](\d{4})$)`)
+	inHalf    = regexp.MustCompile(`^0?6 thang (dau|cuoi)(?: nam)?` + inYear)
+	wholeYear = regexp.MustCompile(`^(?:ca )?(?:nam ?)?(20\d\d)?$`)
+	dayAlone  = regexp.MustCompile(`^(?:ngay )?(\d\d?)(?:[/.-]| thang )(\d\d?)$`)
+	inDays    = regexp.MustCompile(`^(?:sau |vong )?(\d{1,3}) ngay( lam viec)?(?: ke tu (?:ngay|khi) (?:giao|` +
+		`nhan).*)?$`)
+)
+
+var (
+	deadlineRead = cause{Noted, "deadline-words", "hạn viết bằng lời; đã lấy ngày cuối cùng của hạn đó",
+		"the deadline is given in words; its last day was taken"}
+	deadlineNone = cause{Noted, "no-deadline", "việc không có ngày đến hạn; ô hạn được để trống",
+		"this names no day, so the deadline is left empty"}
+	deadlineGuess = cause{Doubtful, "deadline-guess",
+		"hạn không ghi rõ ngày hoặc năm; hãy xem ngày máy tính ra có đúng không",
+		"the deadline leaves its day or year open; check the date that was worked out"}
+)
+
+// deadlineInWords reads a deadline that is no plain date, given the day on which the work began, which may be zero.
+// It returns the text of a date, or "" for work without a deadline. The cause is nil if the words are not understood.
+func deadlineInWords(text string, began time.Time) (string, *cause) {
+	folded := strings.Trim(schema.Fold(text), " .()")
+	if noDeadline.MatchString(folded) && !hasDigit(folded) {
+		return "", &deadlineNone
+	}
+	if m := dateRange.FindStringSubmatch(folded); m != nil {
+		folded = m[1] + m[2]
+	}
+	lead := leadIn.FindString(folded)
+	rest := folded[len(lead):]
+	if date := withAccents.Replace(rest); !isDigits(date) {
+		if _, ok := readDate(date); ok { // "trước ngày 20" includes that day, as offices mean it
+			return date, &deadlineRead
+		}
+	}
+	first, last, sure := periodOf(rest, began)
+	if strings.Contains(lead, "truoc") && !first.Equal(last) {
+		last, sure = first.AddDate(0, 0, -1), false
+	}
+	switch {
+	case first.IsZero():
+		return text, nil
+	case sure:
+		return last.Format(time.DateOnly), &deadlineRead
+	}
+	return last.Format(time.DateOnly), &deadlineGuess
+}
+
+// withAccents restores the words of a date, which folding has stripped.
+var withAccents = strings.NewReplacer("ngay", "ngày", "thang", "tháng", "nam", "năm", "gio", "giờ", "phut", "phút")
+
+// periodOf returns the first and last day that a folded text names, or zero times. It is sure unless it had to count
+// from the day on which the work began.
+func periodOf(text string, began time.Time) (first, last time.Time, sure bool) {
+	var month, months, day int
+	var year string
+	if m := inQuarter.FindStringSubmatch(text); m != nil {
+		quarter := max(number(m[1]), slices.Index([]string{"", "i", "ii", "iii", "iv"}, m[1]))
+		month, months, year = 3*quarter-2, 3, m[2]
+	} else if m := inMonth.FindStringSubmatch(text); m != nil {
+		month, months, year = number(m[1]+m[3]), 1, m[2]+m[4]
+	} else if m := inHalf.FindStringSubmatch(text); m != nil {
+		month, months, year = map[string]int{"dau": 1, "cuoi": 7}[m[1]], 6, m[2]
+	} else if m := wholeYear.FindStringSubmatch(text); m != nil && text != "" {
+		month, months, year = 1, 12, m[1]
+	} else if m := dayAlone.FindStringSubmatch(text); m != nil {
+		day, month = number(m[1]), number(m[2])
+	} else if m := inDays.FindStringSubmatch(text); m != nil && !began.IsZero() {
+		last = addDays(began, number(m[1]), m[2] != "")
+		return last, last, false
+	} else if text == "ngay" { // trong ngày
+		return began, began, false
+	}
+	if month < 1 || month > 12 || year == "" && began.IsZero() || day == 0 && months == 0 {
+		return time.Time{}, time.Time{}, false
+	}
+	for y := cmp.Or(number(year), began.Year()); ; y++ { // without a year, it is the next such period
+		first = time.Date(y, time.Month(month), max(day, 1), 0, 0, 0, 0, time.UTC)
+		if last = first; months > 0 {
+			last = first.AddDate(0, months, -1)
+		}
+		if int(first.Month()) != month {
+			return time.Time{}, time.Time{}, false
+		}
+		if year != "" || !last.Before(began) {
+			return first, last, year != ""
+		}
+	}
+}
+
+// addDays counts working days as Monday to Friday. It knows no holidays, so its result is shown as a guess.
+func addDays(day time.Time, n int, working bool) time.Time {
+	for n > 0 {
+		if day = day.AddDate(0, 0, 1); !working || day.Weekday() != time.Saturday && day.Weekday() != time.Sunday {
+			n--
+		}
+	}
+	return day
+}
+
+// beganOn returns the day on which a row's work was received, as midnight in UTC, or the zero time.
+func (v *converter) beganOn(row sheet.Row) time.Time {
+	if kpi := v.Collection.KPI; kpi != nil && v.cellOf(kpi.Received) != nil {
+		c := v.cellOf(kpi.Received)
+		value, _ := v.dated(c, v.gather(c, row), false)
+		if ms, ok := value.(int64); ok {
+			t := time.UnixMilli(ms).In(v.zone)
+			return time.Date(t.Year(), t.Month(), t.Day(), 0, 0, 0, 0, time.UTC)
+		}
+	}
+	return time.Time{}
+}
+
+// isDeadline also knows the deadline of a collection without figures, such as the conclusions of meetings.
+func (v *converter) isDeadline(f *schema.Field) bool {
+	return v.Collection.IsDeadline(f.Name) || isDate(f) && f.Label.VI == "Hạn"
+}
+
+// deadline turns a deadline in words into a date. Other text stays as it is.
+func (v *converter) deadline(c *cell, from sheet.Cell, row sheet.Row) (sheet.Cell, *cause) {
+	text := cmp.Or(from.Shown, from.Text)
+	if _, isDate := c.dates.read(from); isDate && from.Shown == "" {
+		return from, nil
+	}
+	date, why := deadlineInWords(text, v.beganOn(row))
+	if why == nil {
+		return from, nil
+	}
+	return sheet.Cell{Text: date}, why
+}

@@ -1,0 +1,87 @@
+package imports
+
+import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// A row's key depends on how the row is read: on the columns that are recognised, and for a row without a number on
+// every value. Understanding a list better must not make new records of rows that were imported before. So each row is
+// also read by the basic rules, which are those of the first release and never change, and the sink is given that key
+// too. Whatever is added to the reading of lists has to be skipped when converter.basic is set.
+
+// basicReader returns a converter that reads the same list by the basic rules, or nil if they could not import it.
+func (v *converter) basicReader() *converter {
+	b := v.Job.converter()
+	b.basic, b.book, b.Choices.Accents, b.Choices.Sheet = true, v.book, nil, v.table.sheet.Name
+	var err error
+	if b.table, err = findTable(v.book, lexiconOf(v.Collection), b.Choices, true); err != nil {
+		return nil
+	}
+	b.propose()
+	for i, p := range v.proposed { // a person had to choose the required columns that were not recognised
+		f, ok := v.Collection.Field(p.Field)
+		has := func(q Proposal) bool {
+			return q.Field == p.Field || q.Field != "" && isLabelOf(v.Collection, q.Field, f)
+		}
+		if ok && f.Required && i < len(b.proposed) && b.proposed[i].Field == "" && !slices.ContainsFunc(b.proposed,
+			has) {
+			b.proposed[i].Field = p.Field
+		}
+	}
+	if b.choose() != nil {
+		return nil
+	}
+	return b
+}
+
+func isLabelOf(c *schema.Collection, name string, code *schema.Field) bool {
+	f, ok := c.Field(name)
+	return ok && f.LabelOf == code.Name
+}
+
+// hasEth reports whether a text has a letter that the basic rules did not take for Đ.
+func hasEth(text string) bool { return strings.ContainsAny(text, "ÐðƉɖ") }
+
+// addFormerKeys gives a row the other keys under which it may have been imported. Only the first row that has such a
+// key gets it, as only that one was imported. The row is given as it stands in the file, and as it was read.
+func (v *converter) addFormerKeys(j *judged, written, read sheet.Row, seen map[digest]firstRow) {
+	if v.former == nil || j.Mark != "" {
+		return
+	}
+	keys := []string{v.keyWithStatusAsWritten(read, j.Row)}
+	if was := v.former.convert(written, ""); was.fate == taken {
+		keys = append(keys, was.Key, v.former.keyWithStatusAsWritten(written, was.Row))
+	}
+	for _, key := range keys {
+		if key == "" || key == j.Key {
+			continue
+		}
+		claim := digestOf("former\x00" + key)
+		_, claimed := seen[claim]
+		if _, isOthers := seen[v.identityOf(key)]; !claimed && !isOthers {
+			seen[claim], j.FormerKeys = firstRow{}, append(j.FormerKeys, key)
+		}
+	}
+}
+
+// keyWithStatusAsWritten returns the key that a row without a number had before a person said what its status means:
+// an open list takes an unknown word as it is. It returns "" for other rows.
+func (v *converter) keyWithStatusAsWritten(row sheet.Row, r Row) string {
+	c := v.cellOf(v.Collection.StatusField)
+	if c == nil || !isContentKey(r.Key) {
+		return ""
+	}
+	word := v.gather(c, row).Text
+	value, fault := c.field.Parse(oneLine(word))
+	if _, taught := c.codes.find(word); !taught || fault != nil {
+		return ""
+	}
+	r.Key, r.Values = "", maps.Clone(r.Values)
+	r.Values[c.field.Name] = value
+	return v.contentKey(row, r)
+}

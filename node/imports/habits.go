@@ -1,0 +1,289 @@
+package imports
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// This file knows the habits of people who keep lists by hand.
+
+var (
+	// These two match folded text.
+	ditto = regexp.MustCompile(`^[-–—(_. ]*(?:["“”„〃»]|''|’’|′′|,,|//|n[./]?t|(?:nhu|giong|giong nhu|` +
+		`cung) (?:dong )?tren|` +
+		`nhu tr|ditto|same as above)[-–—)_. ]*$`)
+	voidWord = regexp.MustCompile(`^\(?(?:(?:da )?(?:huy|xoa)(?: bo| so)?|bo(?: so)?|(?:(?:nhap|ghi|` +
+		`vao so) )?(?:trung|nham)|` +
+		`(?:nhap|ghi) sai|khong (?:tinh|su dung|dung))(?:$|[).,:;]| \(| -| do | vi | voi | dong )`)
+
+	numberLabel  = regexp.MustCompile(`(?i)^số:? *(\d)`)
+	spacedSlash  = regexp.MustCompile(` */ *`)
+	monthAndYear = regexp.MustCompile(`^(\pL{3}\d{0,2})-(\d\d)$`) // what Excel writes into CSV for a typed 1/2026
+	itemBreak    = regexp.MustCompile(`\s*[;,]\s*`)
+	fullName     = regexp.MustCompile(`^\p{Lu}\pL+ (?:Văn|Thị) \p{Lu}\pL+$`)
+	mobileNumber = regexp.MustCompile(`^0[35789]\d{8}$`)
+	nothing      = regexp.MustCompile(`(?i)^(?:[-–—x0.]*|không(?: có| rõ)?|chưa có|ko|k|n/a)$`)
+	lookAlikes   = strings.NewReplacer("Ð", "Đ", "ð", "đ", "Ɖ", "Đ", "ɖ", "đ")
+)
+
+var (
+	asAbove = cause{Noted, "as-above", "ô ghi “như trên”; đã lấy giá trị của dòng trên",
+		"the value above was taken"}
+	nothingAbove = cause{LeftOut, "nothing-above", "ô ghi “như trên” nhưng dòng trên không có giá trị; hãy điền vào",
+		"the cell says “as above”, but there is no value above it; fill it in"}
+	blankBelow = cause{Doubtful, "blank-below",
+		"ô để trống nên không có ngày; nếu cùng ngày với dòng trên, hãy điền vào",
+		"the cell is empty, so the record has no date; if it is the same as above, fill it in"}
+	struckRow = cause{LeftOut, "struck-row", "dòng bị gạch ngang nên coi là đã hủy; nếu vẫn cần nhập, hãy bỏ nét gạch",
+		"the row is struck through, and so counts as void; remove the line if it is to be imported"}
+	struckCell = cause{Doubtful, "struck-cell", "chữ trong ô bị gạch ngang nhưng vẫn được nhập; hãy xem lại",
+		"text in the cell is struck through, but was taken; check it"}
+	tintedRow = cause{Doubtful, "tinted-row", "cả dòng được tô đỏ hoặc xám; nếu đó là dòng đã hủy, hãy xóa khỏi tệp",
+		"the whole row is red or grey; if that means void, delete it from the file"}
+	calledVoid = cause{Doubtful, "called-void", "ghi chú cho thấy dòng này có thể đã hủy; nếu vậy, hãy xóa khỏi tệp",
+		"this remark suggests that the row is void; if so, delete it from the file"}
+	misplaced = cause{Doubtful, "misplaced", "giá trị này không giống loại của cột; có thể thuộc cột bên cạnh",
+		"the value doesn't look like its column's; it may belong to the next one"}
+	strayCell = cause{Doubtful, "stray-cell",
+		"ô nằm ở cột không có tiêu đề nên không được nhập; có thể dòng bị lệch cột",
+		"the cell has no heading and was not imported; the row may have shifted"}
+	loneCell = cause{Doubtful, "lone-cell",
+		"dòng không có số thứ tự và chỉ có ô này; có thể là đề mục, hoặc viết tiếp dòng trên",
+		"the row has no serial and only this cell; it may be a subheading, or continue the row above"}
+	monthOnly = cause{Doubtful, "month-only", "ô chỉ hiện tháng và năm; đã lấy ngày 1",
+		"the cell shows only a month and a year; its first day was taken"}
+	unknownStatus = cause{Doubtful, "unknown-word",
+		"máy chưa biết chữ này nên ghi nguyên văn và coi là chưa xong; hãy chọn nghĩa của nó (trên trang, hoặc --word)",
+		"this word is unknown, so it is kept as it is and counts as open; say what it means (on the page, or with " +
+			"--word)"}
+)
+
+// readByHand returns a row with its ditto marks resolved, and notes what its formatting and its remarks say. It has to
+// be given all rows of data in their order. A row of an export says exactly what its record has.
+func (v *converter) readByHand(row sheet.Row, j *judged) sheet.Row {
+	if v.basic || j.Mark != "" {
+		return row
+	}
+	above := v.above
+	row.Cells = slices.Clone(row.Cells)
+	continues := !slices.ContainsFunc(row.Cells, func(c sheet.Cell) bool { return c.Text != "" && !c.Repeated })
+	for i := range row.Cells {
+		c, into := &row.Cells[i], v.cellAt(i)
+		if c.Repeated = c.Repeated && !continues; v.key != nil && slices.Contains(v.key.from, i) {
+			continue // a mapping's key is taken as it is written
+		}
+		if hasEth(c.Text) {
+			c.Text = lookAlikes.Replace(c.Text)
+		}
+		if !v.isDitto(into, c.Text) {
+			continue
+		}
+		mark, finding := c.Text, nothingAbove.found()
+		if was := above.At(i); was.Text != "" {
+			c.Text, c.Kind, c.Shown, finding = was.Text, was.Kind, was.Shown, asAbove.found()
+			finding.Became.text = shownText(was)
+		}
+		if into != nil {
+			j.note(finding, into.name, mark)
+		}
+	}
+	v.above = row
+	v.noteFormatting(row, j)
+	if v.Mapping == nil {
+		v.noteLayout(row, above, j)
+	}
+	return row
+}
+
+func (v *converter) isDitto(into *cell, text string) bool {
+	if len(text) > 24 || v.missing[text] || !ditto.MatchString(schema.Fold(text)) {
+		return false
+	}
+	if into == nil {
+		return true
+	}
+	_, isCode := into.meaning(text)
+	return !isCode
+}
+
+// cellAt returns the cell that reads a column, or nil.
+func (v *converter) cellAt(column int) *cell {
+	if i := slices.IndexFunc(v.cells, func(c *cell) bool { return slices.Contains(c.from, column) }); i >= 0 {
+		return v.cells[i]
+	}
+	return nil
+}
+
+func shownText(c sheet.Cell) string {
+	if t, ok := asDate(c); ok {
+		return showDate(t)
+	}
+	return c.Text
+}
+
+// share counts a row's own filled cells, and those of them that pass a test.
+func share(row sheet.Row, is func(sheet.Cell) bool) (some, all int) {
+	for _, c := range row.Cells {
+		if c.Text != "" && !c.Repeated {
+			if all++; is(c) {
+				some++
+			}
+		}
+	}
+	return some, all
+}
+
+// isTinted allows for one cell, such as the serial, that was left as it was.
+func isTinted(row sheet.Row) bool {
+	some, all := share(row, func(c sheet.Cell) bool { return c.Tinted })
+	return some > 1 && some >= all-1
+}
+
+func (v *converter) noteFormatting(row sheet.Row, j *judged) {
+	if some, all := share(row, func(c sheet.Cell) bool { return c.Struck == sheet.WhollyStruck }); 2*some > all {
+		j.note(struckRow.found(), "", strings.Join(row.Filled(), " | "))
+		return
+	}
+	if isTinted(row) && v.tintIsRare {
+		j.note(tintedRow.found(), "", "")
+	}
+	for i, c := range row.Cells {
+		if c.Struck == sheet.NotStruck || c.Text == "" {
+			continue
+		}
+		if into := v.cellAt(i); into != nil {
+			j.note(struckCell.found(), into.name, shownText(c))
+		} else if v.key != nil && slices.Contains(v.key.from, i) {
+			j.note(struckCell.found(), v.key.name, c.Text)
+		}
+	}
+}
+
+// noteLayout points out the cells whose place, or whose absence, may mean more than the import takes from them.
+func (v *converter) noteLayout(row, above sheet.Row, j *judged) {
+	t := v.table
+	for i, c := range row.Cells {
+		headless := t.header.Number > 0 && (i >= len(v.proposed) ||
+			t.header.At(i).Text == "" && v.proposed[i].Field == "" && 2*len(v.proposed[i].Samples) <= len(t.sample))
+		switch {
+		case c.Text == "":
+		case headless:
+			j.note(strayCell.found(), sheet.Letter(i), shownText(c))
+		case i < len(v.proposed) && v.proposed[i].remarks && voidWord.MatchString(schema.Fold(c.Text)):
+			j.note(calledVoid.found(), t.headings[i], c.Text)
+		}
+	}
+	if texts := row.Filled(); len(texts) == 1 && v.serialOf(above) != "" && v.serialOf(row) == "" {
+		j.note(loneCell.found(), "", texts[0])
+		return
+	}
+	if kpi := v.Collection.KPI; kpi != nil {
+		if c := v.cellOf(kpi.Received); c != nil && v.gather(c, row).Text != "" {
+			v.hadDate = true
+		} else if c != nil && v.hadDate {
+			j.note(blankBelow.found(), c.name, "")
+		}
+	}
+}
+
+// serialOf returns a row's place in the list as the list itself counts, or "".
+func (v *converter) serialOf(row sheet.Row) string {
+	if i := slices.IndexFunc(v.proposed, func(p Proposal) bool { return p.serial }); i >= 0 {
+		return row.At(i).Text
+	}
+	return ""
+}
+
+// understand rewrites a value into a form that its field reads, by what its words, its format and its column say.
+func (v *converter) understand(c *cell, from sheet.Cell, row sheet.Row) (sheet.Cell, *cause) {
+	_, taught := c.codes.find(from.Text)
+	switch f := c.field; {
+	case from.Kind == sheet.Failed, taught && c.dates == nil:
+	case taught && v.Mapping == nil:
+		return sheet.Cell{Text: c.translate(from.Text)}, nil
+	case v.isDeadline(f):
+		return v.deadline(c, from, row)
+	case c.dates != nil && from.Kind == sheet.Date && from.Shown != "":
+		return from, &monthOnly
+	case isMoney(f):
+		return c.amount(from)
+	case f.Type == schema.Integer:
+		return c.count(from)
+	case v.Mapping != nil || c.dates != nil:
+	case slices.Contains(v.numbers, f) && f.Generated == schema.GeneratedYearly:
+		return v.yearlyNumber(from)
+	case f.Type == schema.List && f.List != "":
+		if _, known := c.list.find(from.Text); !known {
+			from.Text = itemBreak.ReplaceAllString(from.Text, c.split)
+		}
+	case from.Kind == sheet.Number:
+		from.Text = cmp.Or(from.Shown, from.Text)
+	}
+	return from, nil
+}
+
+var numberWasDate = cause{Doubtful, "became-date", "Excel đã đổi số này thành ngày; máy đã đổi lại, hãy so với sổ",
+	"Excel made a date of this number; it was changed back, so compare it with the register"}
+
+// yearlyNumber makes one form of "Số 12 / 2026" and "NV 12-1/2026", and undoes what Excel does to a typed 1/2026.
+func (v *converter) yearlyNumber(from sheet.Cell) (sheet.Cell, *cause) {
+	if from.Kind == sheet.Date && from.Shown != "" {
+		return sheet.Cell{Text: from.Shown}, &numberWasDate
+	}
+	if m := monthAndYear.FindStringSubmatch(strings.ToLower(from.Text)); m != nil && monthNamed(m[1]) > 0 {
+		return sheet.Cell{Text: strconv.Itoa(monthNamed(m[1])) + "/20" + m[2]}, &numberWasDate
+	}
+	text := numberLabel.ReplaceAllString(cmp.Or(from.Shown, from.Text), "$1")
+	from.Text = v.Collection.WithoutCodePrefix(spacedSlash.ReplaceAllString(text, "/"))
+	return from, nil
+}
+
+// doubt finds what is odd about a text that its field has taken.
+func (v *converter) doubt(c *cell, text string) *RowError {
+	if c.field.Name == v.Collection.StatusField && v.Mapping == nil {
+		if _, known := c.meaning(text); !known {
+			return unknownStatus.found()
+		}
+	}
+	if c.dates == nil && !nothing.MatchString(text) && v.isMisplaced(c.field, text) {
+		return misplaced.found()
+	}
+	return nil
+}
+
+// isMisplaced reports whether a text is plainly of another kind than its field's.
+func (v *converter) isMisplaced(f *schema.Field, text string) bool {
+	digits := ungrouped.Replace(text)
+	_, isDay := readDate(text)
+	isDay = isDay && strings.Contains(text, "/")
+	isNumber := phoneNumber.MatchString(text) || identityNumber.MatchString(text)
+	switch {
+	case f.Name == v.person.Phone:
+		return len(nonDigits.ReplaceAllString(text, "")) < 7 || isDay || identityNumber.MatchString(digits)
+	case f.Name == v.person.Number:
+		return !hasDigit(text) || isDay || mobileNumber.MatchString(digits) || address.MatchString(text)
+	case f.Name == v.person.Email:
+		return !strings.Contains(text, "@")
+	case f.Name == v.person.Address:
+		return isDay || isNumber || fullName.MatchString(text) || emailAddress.MatchString(text)
+	case f.Person:
+		return !strings.ContainsFunc(text, unicode.IsLetter) || address.MatchString(text) &&
+			!strings.HasPrefix(text, "Tổ ")
+	case v.Mapping != nil || slices.Contains(v.numbers, f):
+		return false
+	case v.Collection.Clock != nil && f.Name == v.Collection.Clock.Procedure:
+		return isDay || isNumber || fullName.MatchString(text)
+	case f.Type == schema.Code || f.Name == v.Collection.TitleField:
+		return isDay || isNumber
+	}
+	return false
+}
+
+var nonDigits = regexp.MustCompile(`\D+`)
