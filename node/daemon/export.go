@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/vungxa/vungxa/node/engine"
@@ -37,11 +38,11 @@ func (d *Daemon) ExportList(ctx context.Context, o exports.Order, tell func(any)
 	return list.Send(ctx, d.engine, tell)
 }
 
-// Desk answers the counter's questions, such as a dossier's due date, for a command.
+// Desk answers the counter's questions, such as a dossier's due date, for a command. The node need not be running.
 func (d *Daemon) Desk() *reception.Desk {
 	desk := &reception.Desk{Engine: d.engine, Pack: d.Pack, Now: d.opts.Now}
-	if commune := d.Info().Commune; commune != nil {
-		desk.Commune = commune.Name
+	if commune := d.self.Config.Commune; commune != nil {
+		desk.Commune = cmp.Or(d.Pack().Successors.OfficeName, commune.Name)
 	}
 	return desk
 }

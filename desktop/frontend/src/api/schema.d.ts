@@ -5217,9 +5217,13 @@ export interface components {
             /** @description Empty: it isn't imported. */
             field: string;
             heading: string;
+            /** @description Codes by word, as remembered from earlier imports; empty for no value. */
+            known?: {
+                [key: string]: string;
+            };
             letter: string;
             samples: components["schemas"]["ImportValue"][];
-            /** @description Words that the field's list doesn't have. */
+            /** @description Words that nobody has given a meaning yet. */
             unknown: string[];
         };
         ImportFinding: {
@@ -5307,6 +5311,8 @@ export interface components {
             defaults?: {
                 [key: string]: unknown;
             };
+            /** @description Other keys that earlier imports may have given the row. */
+            former_keys?: string[];
             /** @description The source's own key of the record; never a personal identifier. */
             key: string;
             /** @description The hidden cell of an exported row. */
@@ -9075,7 +9081,7 @@ export interface operations {
     "import-file": {
         parameters: {
             query?: {
-                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word), accents (fields). */
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields). */
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;
@@ -9124,7 +9130,7 @@ export interface operations {
     "look-at-file": {
         parameters: {
             query?: {
-                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word), accents (fields). */
+                /** @description JSON, all optional: sheet, header (its row), dates (dmy or mdy), columns (field by letter), values (by field), words (by field: code by word; remembered unless the import is dry), accents (fields). */
                 choices?: string;
                 /** @description Only say what would happen. */
                 dry?: boolean;
