@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/reception"
 )
 
 // MaxRows is how many rows one import request may hold: it is one save.
@@ -142,7 +143,8 @@ func (s *server) importRows(ctx context.Context, in *importInput) (*importOutput
 		})
 		places = append(places, i)
 	}
-	if err := s.desk().AddDeadlines(c.ID, rows); err != nil {
+	desk := &reception.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now}
+	if err := desk.AddDeadlines(c.ID, rows); err != nil {
 		return nil, err
 	}
 	importer, _ := ctx.Value(importerKey{}).(string)

@@ -2,6 +2,7 @@ package exports_test
 
 import (
 	"bytes"
+	"strings"
 	"testing"
 
 	"github.com/xuri/excelize/v2"
@@ -15,7 +16,7 @@ import (
 
 func TestAPrintedRegisterHasItsTitleAndBordersAndCanBeImported(t *testing.T) {
 	box, pack := newBox(t), enginetest.Pack(t)
-	box.Create("documents", map[string]any{"TrichYeu": "Về trực tết"})
+	box.Create("documents", map[string]any{"TrichYeu": strings.Repeat("Về trực tết. ", 5) + "Hết"})
 	order := exports.Order{Query: engine.Query{Collection: "documents"}, Columns: []string{"printed"},
 		Format: sheet.XLSX}
 	list := enginetest.Must(order.List(pack, enginetest.Start))
@@ -32,6 +33,7 @@ func TestAPrintedRegisterHasItsTitleAndBordersAndCanBeImported(t *testing.T) {
 		style := enginetest.Must(book.GetStyle(enginetest.Must(book.GetCellStyle(name, cell))))
 		enginetest.Equal(t, cell+" is ruled and wrapped", len(style.Border) == 4 && style.Alignment.WrapText, true)
 	}
+	enginetest.Equal(t, "the row has room for its lines", enginetest.Must(book.GetRowHeight(name, 5)) >= 48, true)
 
 	job := imports.Job{File: sheet.Bytes(file.Bytes()), Collection: list.Collection, CodeLists: pack.CodeLists,
 		Now: enginetest.Start.In(pack.Zone())}

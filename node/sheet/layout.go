@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/xuri/excelize/v2"
 )
@@ -49,6 +50,35 @@ func (w *workbookWriter) headingRow() int {
 	return 1
 }
 
+// heightOf estimates the points that a register's row needs for its wrapped texts. LibreOffice prints a row without a
+// height as one line.
+func (w *workbookWriter) heightOf(values []any) float64 {
+	const linePoints, letterWidth = 16, 1.15 // a letter of the register's font, in the units of a column's width
+	most := 1
+	for i, value := range values {
+		if text, ok := value.(string); ok && !w.columns[i].Hidden {
+			most = max(most, linesOf(text, max(1, int(cmp.Or(w.columns[i].Width, 16)/letterWidth))))
+		}
+	}
+	return min(float64(most*linePoints+4), excelize.MaxRowHeight)
+}
+
+// linesOf counts the lines of a text that is wrapped at a number of letters.
+func linesOf(text string, width int) (lines int) {
+	for paragraph := range strings.SplitSeq(text, "\n") {
+		lines++
+		used := -1
+		for word := range strings.FieldsSeq(paragraph) {
+			n := utf8.RuneCountInString(word)
+			if used >= 0 && used+1+n > width {
+				lines, used = lines+1, -1
+			}
+			lines, used = lines+(n-1)/width, used+2+(n-1)%width
+		}
+	}
+	return lines
+}
+
 // layOut makes headings that stay in view, filter, and repeat on each printed page.
 func (w *workbookWriter) layOut(name string) (*zip.Reader, error) {
 	const a4 = 9
@@ -66,6 +96,7 @@ func (w *workbookWriter) layOut(name string) (*zip.Reader, error) {
 		heading.Alignment.Horizontal = "center"
 		heading = ruled(heading)
 		w.layOutLetterhead(l)
+		l.check(l.SetRowHeight(name, w.row, w.heightOf(headings(w.columns))))
 	} else {
 		l.check(l.AutoFilter(name, first+":"+last, nil))
 	}
@@ -117,13 +148,15 @@ func (w *workbookWriter) layOutLetterhead(l *bookLayout) {
 	w.dayStyle = l.style(ruled(excelize.Style{
 		CustomNumFmt: new(numberFormats[AsDay]), Alignment: &excelize.Alignment{Horizontal: "center", Vertical: "top"},
 	}))
-	margin := new(0.4) // inches
+	side, end, edge := new(0.4), new(0.7), new(0.3) // inches
 	l.check(
 		l.SetCellStr(l.sheet, "A1", w.head.Office), l.SetCellStr(l.sheet, "A2", strings.ToUpper(w.head.Title)),
 		l.SetCellStyle(l.sheet, "A1", "A1", l.style(excelize.Style{Font: registerFont(13, true)})),
 		l.SetCellStyle(l.sheet, "A2", "A2", l.style(excelize.Style{Font: registerFont(16, true), Alignment: centred})),
 		l.MergeCell(l.sheet, "A1", last+"1"), l.MergeCell(l.sheet, "A2", last+"2"), l.SetRowHeight(l.sheet, 2, 32),
-		l.SetPageMargins(l.sheet, &excelize.PageLayoutMarginsOptions{Left: margin, Right: margin}),
+		l.SetPageMargins(l.sheet, &excelize.PageLayoutMarginsOptions{
+			Left: side, Right: side, Top: end, Bottom: end, Header: edge, Footer: edge,
+		}),
 		l.SetHeaderFooter(l.sheet, &excelize.HeaderFooterOptions{OddFooter: "&C&P / &N"}),
 	)
 }

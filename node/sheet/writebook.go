@@ -81,7 +81,11 @@ func (w *workbookWriter) Write(values ...any) error {
 	if w.row++; w.row > MaxRows+w.headingRow() {
 		return errTooManyRows
 	}
-	fmt.Fprintf(w.out, `<row r="%d">`, w.row)
+	if w.head != nil {
+		fmt.Fprintf(w.out, `<row r="%d" ht="%g" customHeight="1">`, w.row, w.heightOf(values))
+	} else {
+		fmt.Fprintf(w.out, `<row r="%d">`, w.row)
+	}
 	for i, value := range values {
 		style := w.styles[i]
 		if t, ok := value.(time.Time); ok && w.head != nil && isWholeDay(t) {
