@@ -52,6 +52,21 @@ func (s *server) communeOf(v *engine.View) string {
 	return overview.OfficeName(s.Pack(), code)
 }
 
+// officesOf replaces each commune that others were merged into by all of its offices that have joined.
+func (s *server) officesOf(communes []string) (offices []string) {
+	joined, _ := s.Communes.Joined() // If that fails, so does chosen.
+	for _, code := range communes {
+		members := slices.DeleteFunc(s.Pack().Successors.Communes.Members(code), func(member string) bool {
+			return !slices.ContainsFunc(joined, func(c places.Commune) bool { return c.Code == member })
+		})
+		if len(members) == 0 {
+			members = []string{code}
+		}
+		offices = append(offices, members...)
+	}
+	return offices
+}
+
 // chosen finds joined communes by their codes, each once. No codes mean all of them.
 func (s *server) chosen(codes []string) ([]places.Commune, error) {
 	if s.Communes == nil {

@@ -74,7 +74,7 @@ func (s *server) addressed(ctx context.Context, draft directives.Draft) (directi
 	if s.Communes == nil {
 		return draft, nil
 	}
-	communes, err := s.chosen(draft.Units)
+	communes, err := s.chosen(s.officesOf(draft.Units))
 	draft.Units = nil
 	for _, c := range communes {
 		draft.Units = append(draft.Units, c.Code)

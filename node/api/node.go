@@ -416,6 +416,7 @@ type codeItem struct {
 	Ended bool   `json:"ended,omitempty" doc:"It names a code in old records, and is no longer suggested."`
 
 	Successor string `json:"successor,omitempty" doc:"The code of the hamlet that this one was merged into."`
+	Listed    string `json:"listed,omitempty" doc:"A hamlet's name in its register, where a decision may have renamed it."`
 }
 
 func schemaOf(p *schema.Pack, rights []schema.Right, province bool) schemaAnswer {
@@ -512,7 +513,7 @@ func fieldOf(f *schema.Field) field {
 func codeListOf(l *schema.CodeList) codeList {
 	out := codeList{Label: labelOf(l.Label), Source: orNull(l.Source), Confidence: confidence(l.Confidence), Open: l.Open, Records: l.Records}
 	for _, i := range l.Items {
-		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor})
+		out.Items = append(out.Items, codeItem{i.Code, labelOf(i.Label), i.Ended, i.Successor, i.Listed})
 	}
 	return out
 }

@@ -79,7 +79,7 @@ say "a colleague signs in by the link that the page gives; live updates pass the
 
 [ "$(call head GET /overview/sets/operations)" = 200 ]
 for path in '/figures/all.received/rows' '/figures/all.received?by=officer' /office/officers /province/offices /rules \
-  /reports /mergers; do
+  /reports /mergers /node/status /access; do
   [ "$(call head GET "$path")" = 403 ]
 done
 [ "$(call head POST /collections/dossiers/search '{}')" = 403 ]

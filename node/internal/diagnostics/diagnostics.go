@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/backups"
@@ -125,12 +126,18 @@ func (s *Service) Part() part.Part {
 }
 
 // Routes returns the feature's routes. s may be nil if they are only described. Any officer may use them, because it is
-// she who has to tell an administrator on the telephone what is wrong.
+// she who has to tell an administrator on the telephone what is wrong. Only a province's viewers of figures may not.
 func Routes(s *Service) []route.Route {
 	serve := func(run func(context.Context) Diagnosis) func(context.Context, route.Caller, *struct{}) (Diagnosis, error) {
 		return func(ctx context.Context, caller route.Caller, _ *struct{}) (Diagnosis, error) {
+			rights := s.cfg.Rights(caller.Officer.Roles)
+			manages := slices.Contains(rights, schema.Manage)
+			if s.cfg.Self.Config.Province != nil && !manages && !slices.Contains(rights, schema.Read) {
+				return Diagnosis{}, node.Errorf(node.Forbidden, "Vai trò của bạn chỉ xem được số liệu.",
+					"your role may see only figures")
+			}
 			diagnosis := run(ctx)
-			if !slices.Contains(s.cfg.Rights(caller.Officer.Roles), schema.Manage) {
+			if !manages {
 				for i := range diagnosis.Checks {
 					diagnosis.Checks[i].Detail = ""
 				}

@@ -4231,6 +4231,8 @@ export interface components {
             /** @description It names a code in old records, and is no longer suggested. */
             ended?: boolean;
             label: components["schemas"]["Label"];
+            /** @description A hamlet's name in its register, where a decision may have renamed it. */
+            listed?: string;
             /** @description The code of the hamlet that this one was merged into. */
             successor?: string;
         };

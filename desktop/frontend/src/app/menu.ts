@@ -55,6 +55,12 @@ export function useHasOffices(): boolean {
   return !useAtCentre() && node?.role === 'province' && node.province !== '' && may('manage')
 }
 
+/** A province's viewer of figures is told nothing about machines. */
+export function useSeesOnlyFigures(): boolean {
+  const { may, known } = useRights()
+  return useNode().data?.role === 'province' && known && !may('read') && !may('manage')
+}
+
 /** A leader who also works at the counter has an officer's menu. */
 export function useSeat(): Seat {
   const { roles } = useRights()
@@ -85,6 +91,7 @@ function useRows(route: Route): Row[] {
   const inbox = useInboxCounts(may('write')).data
   const road = useOfficeAsks().data?.roadmap
   const leads = useRights().roles.includes('lanh-dao')
+  const seesOnlyFigures = useSeesOnlyFigures()
   const readsAccessLog = useReadsAccessLog()
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
@@ -228,7 +235,7 @@ function useRows(route: Route): Row[] {
       hint: t('access.menuHint'),
       current: at('access'),
     },
-    { ...tool('machine'), shown: true },
+    { ...tool('machine'), shown: !seesOnlyFigures },
     {
       id: 'papers',
       shown: true,

@@ -40,7 +40,7 @@ import { RemindersPage } from '../today/Reminders'
 import { TodayPage } from '../today/TodayPage'
 import { Loaded, Page } from '../ui/Page'
 import { Reading } from '../ui/Reading'
-import { useHasOffices, useHasToday, useSeat } from './menu'
+import { useHasOffices, useHasToday, useSeat, useSeesOnlyFigures } from './menu'
 import { OtherPage } from './OtherPage'
 import { paths, type Route } from './router'
 
@@ -86,7 +86,7 @@ const routes = [
     withSchema((schema) => <SettingsPage schema={schema} part={part} />),
   ),
   route('access', '/access', () => <AccessPage />),
-  route('machine', '/machine', () => <MachinePage />),
+  route('machine', '/machine', () => <Machine />),
   route('stick', '/stick', () => <StickPage />),
   route('papers', '/papers', () => <PapersPage />),
   route('demo', '/demo', () => <Demo />),
@@ -185,6 +185,10 @@ function Register({ name, show, id }: RegisterProps) {
       return <CopiesPage key={name} {...pack} fields={collection.copies} />
     return <ListPage key={name} {...pack} />
   })
+}
+
+function Machine() {
+  return useSeesOnlyFigures() ? <NotFound /> : <MachinePage />
 }
 
 function Roadmap() {

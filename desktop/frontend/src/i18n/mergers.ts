@@ -30,6 +30,7 @@ export const mergersVi = {
   regrouped: 'Các kỳ trước cũng được gộp theo địa giới hiện nay.',
   several: 'Đã có {{n}} lần sáp nhập.',
   nowPartOf: '{{name}} nay thuộc {{successor}}.',
+  nowCalled: '{{name}} nay là {{today}}.',
   communes: {
     unit: 'Xã',
     into: 'Xã tiếp tục',
@@ -81,6 +82,7 @@ export const mergersEn: typeof mergersVi = {
   regrouped: 'Earlier periods are grouped by today’s boundaries too.',
   several: 'There have been {{n}} mergers.',
   nowPartOf: '{{name}} is now part of {{successor}}.',
+  nowCalled: '{{name}} is now called {{today}}.',
   communes: {
     unit: 'Commune',
     into: 'Commune that continues',

@@ -1,4 +1,4 @@
-// Above the register of hamlets, which keeps a row for each of them: the ones that were merged.
+// Above the register of hamlets, which keeps a row for each of them: the ones that were merged or renamed.
 import type { Schema } from '../api/types'
 import { useWords } from '../i18n'
 import { Note } from '../ui/Note'
@@ -8,7 +8,9 @@ export function HamletsNote({ schema }: { schema: Schema }) {
   const hamlets = schema.code_lists['Thon']?.items ?? []
   const sentences = hamlets.flatMap((hamlet) => {
     const successor = hamlets.find(({ code }) => code === hamlet.successor)
-    return successor ? [t('mergers.nowPartOf', { name: label(hamlet.label), successor: label(successor.label) })] : []
+    const name = hamlet.listed ?? hamlet.label.vi
+    if (successor !== undefined) return [t('mergers.nowPartOf', { name, successor: label(successor.label) })]
+    return name === hamlet.label.vi ? [] : [t('mergers.nowCalled', { name, today: label(hamlet.label) })]
   })
   return sentences.length > 0 && <Note tone="plain">{sentences.join(' ')}</Note>
 }
