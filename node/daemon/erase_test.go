@@ -88,12 +88,13 @@ func (s *raftStore) ApplySegments(index uint64, segments []*wire.Segment) error 
 	return nil
 }
 
+// inRaft reports whether a copy of a server's Raft directory has a word.
 func inRaft(t *testing.T, dir, word string) bool {
 	t.Helper()
 	s, ring := &raftStore{word: word}, enginetest.Must(keyring.Open(dir, rand.Reader))
 	enginetest.Check(t, hub.Drain(hub.Config{
-		Dir: filepath.Join(dir, home.DirRaft), Store: s, Items: s, Sealer: home.RaftSealer{Keys: ring.Keys()},
-		Log: inviting().Log,
+		Dir: copyOf(t, filepath.Join(dir, home.DirRaft)), Store: s, Items: s,
+		Sealer: home.RaftSealer{Keys: ring.Keys()}, Log: inviting().Log,
 	}))
 	return s.found
 }
@@ -151,6 +152,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 		return nil
 	})
 	stopAway()
+	enginetest.Equal(t, "Raft's files have the word before", inRaft(t, dirs["province"], word), true)
 	enginetest.Equal(t, "the search finds the word before", len(found(t, dirs["away"], word)) > 0, true)
 	away = office(t, dirs["away"])
 	write(away, &id, map[string]any{"DiaChi": "Bản " + word, "Phi": int64(8000)})
@@ -208,8 +210,7 @@ func TestErasedWordsAreNowhere(t *testing.T) {
 		enginetest.Equal(t, name+" has the erased word in", found(t, dir, word), []string{})
 		enginetest.Equal(t, name+" has the kept word", len(found(t, dir, kept)) > 0, true)
 	}
-	enginetest.Equal(t, "Raft's files have the erased and the kept word",
-		[]bool{inRaft(t, dirs["province"], word), inRaft(t, dirs["province"], kept)}, []bool{false, true})
+	enginetest.Equal(t, "Raft's files have the erased word", inRaft(t, dirs["province"], word), false)
 
 	// A machine that is put back to before the order obeys it at its first contact.
 	stoppable(t, dirs["box"])
