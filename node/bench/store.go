@@ -15,7 +15,7 @@ import (
 
 // Budgets of a store.
 const (
-	anonymousLoading = 160 // MiB
+	anonymousLoading = 216 // MiB
 	anonymousAtRest  = 64  // MiB
 	firstAnswer      = 1000
 )

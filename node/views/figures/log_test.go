@@ -26,6 +26,12 @@ func afterCrash(t *testing.T, w *enginetest.World, province *enginetest.Node) (f
 	return f, counted
 }
 
+func sameFigures(t *testing.T, got, want *figures.Figures) {
+	t.Helper()
+	enginetest.Equal(t, "the sums", enginetest.Must(got.DailySums()), enginetest.Must(want.DailySums()))
+	enginetest.Equal(t, "the monthly figures", enginetest.Must(got.Answer(0)).Sets, enginetest.Must(want.Answer(0)).Sets)
+}
+
 func TestAProvinceReadsNoRecordForItsFiguresAfterACrash(t *testing.T) {
 	w, box := newBox(t)
 	province := w.Province("00001", "00002")
@@ -45,8 +51,7 @@ func TestAProvinceReadsNoRecordForItsFiguresAfterACrash(t *testing.T) {
 
 		resumed, counted := afterCrash(t, w, province)
 		enginetest.Equal(t, "records were counted", counted, false)
-		enginetest.Equal(t, "the sums", enginetest.Must(resumed.DailySums()), enginetest.Must(province.Figures().DailySums()))
-		enginetest.Equal(t, "the monthly figures", enginetest.Must(resumed.Answer(0)).Sets, enginetest.Must(province.KPIs(0)).Sets)
+		sameFigures(t, resumed, province.Figures())
 	}
 
 	// An older program changes records without logging that.
@@ -77,5 +82,5 @@ func TestALongLogIsReplacedByTheTable(t *testing.T) {
 	enginetest.Equal(t, "items of the log", items, 0)
 	resumed, counted := afterCrash(t, w, province)
 	enginetest.Equal(t, "records were counted", counted, false)
-	enginetest.Equal(t, "the sums", enginetest.Must(resumed.DailySums()), enginetest.Must(province.Figures().DailySums()))
+	sameFigures(t, resumed, province.Figures())
 }
