@@ -16,7 +16,7 @@ import (
 // dailyBackups returns the scheduler. A running node makes it with its parts, and a command when it first needs it.
 func (d *Daemon) dailyBackups() *backups.Scheduler {
 	if d.scheduler == nil {
-		service, halfSpeed := d.backups(), maintenance.HalfSpeed(time.Now)
+		service, halfSpeed := d.backups(), maintenance.HalfSpeed(d.opts.Now)
 		service.Node.Rest = func(ctx context.Context) {
 			if d.forRunning && d.store.Large() {
 				halfSpeed(ctx)
