@@ -49,10 +49,11 @@ func (d *Dossiers) create(entry *crdt.Entry, values map[string]any) error {
 	entry.Officer, entry.Pack, entry.Ops = "mot-cua", d.pack, []crdt.Op{record.Create(nil)}
 	for _, name := range slices.Sorted(maps.Keys(values)) {
 		field, _ := d.Collection.Field(name)
-		items, isSet := values[name].([]string)
-		if !isSet && values[name] != nil {
+		if !field.IsSet() && values[name] != nil {
 			entry.Ops = append(entry.Ops, record.Assign(field.ID, field.Encode(values[name]), nil))
+			continue
 		}
+		items, _ := values[name].([]string)
 		for _, item := range items {
 			element, err := field.EncodeElem(item)
 			if err != nil {
