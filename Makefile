@@ -248,6 +248,10 @@ one-port: build ## join, sync and move a province that has only port 443, with N
 postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, crashes, lag, and rows a second with ROWS (100000)
 	@$(WORKSHOP)/postgres.sh bin/vungxa $(ROWS)
 
+.PHONY: object-store
+object-store: ## keep scans in a real SeaweedFS, with outages; WEED is the path of its program
+	@$(WORKSHOP)/object-store.sh $(WEED)
+
 .PHONY: fleet comeback monitoring
 fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
 	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 50

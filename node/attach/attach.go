@@ -57,6 +57,8 @@ func (h Hash) String() string { return hex.EncodeToString(h[:]) }
 type Options struct {
 	Keys     keyring.Keys
 	MaxBytes int64 // the largest attachment; 0: MaxBytes
+	// TrackPuts lets CollectUnclaimed find what was put, without a walk over all attachments.
+	TrackPuts bool
 }
 
 // Store is the attachments of one node. Its methods may be called from several
@@ -66,6 +68,9 @@ type Store struct {
 	keys    keyring.Keys
 	nameKey [32]byte
 	max     int64
+
+	trackPuts bool
+	remote    Remote // nil if there is none
 
 	mu     sync.Mutex // guards pinned, and that nothing is pinned while it is removed
 	pinned map[name]struct{}
@@ -89,7 +94,7 @@ func OpenStore(dir string, opts Options) (*Store, error) {
 	}
 	s := &Store{
 		dir: dir, keys: opts.Keys, nameKey: opts.Keys.Derive(purposeNames), max: opts.MaxBytes, pinned: map[name]struct{}{},
-		sound: map[name]bool{}, partials: map[name]partial{},
+		sound: map[name]bool{}, partials: map[name]partial{}, trackPuts: opts.TrackPuts,
 	}
 	if s.max == 0 {
 		s.max = MaxBytes
@@ -126,6 +131,20 @@ func (s *Store) path(n name) string {
 // Put keeps what r gives, durably, and says what it is called. What is kept already
 // is kept once. One that is longer than the store takes is node.TooLarge.
 func (s *Store) Put(ctx context.Context, r io.Reader) (h Hash, size int64, err error) {
+	return s.receive(ctx, r, func(h Hash) error {
+		s.pin(h)
+		return s.markUnclaimed(s.name(h))
+	})
+}
+
+func (s *Store) pin(h Hash) {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	s.pinned[s.name(h)] = struct{}{}
+}
+
+// receive stores content in the directory, if accept returns nil for its hash.
+func (s *Store) receive(ctx context.Context, r io.Reader, accept func(Hash) error) (h Hash, size int64, err error) {
 	if err := s.make(); err != nil {
 		return h, 0, fmt.Errorf("take in an attachment: %w", err)
 	}
@@ -142,11 +161,11 @@ func (s *Store) Put(ctx context.Context, r io.Reader) (h Hash, size int64, err e
 	if err = errors.Join(err, f.Close()); err != nil {
 		return h, 0, fmt.Errorf("take in an attachment: %w", err)
 	}
+	if err := accept(h); err != nil {
+		return h, 0, err
+	}
 	n := s.name(h)
-	s.mu.Lock()
-	s.pinned[n] = struct{}{}
-	s.mu.Unlock()
-	if s.check(h) == nil {
+	if _, err := s.readNamed(s.path(n), n); err == nil {
 		return h, size, nil // it is here, and sound
 	}
 	return h, size, s.install(f.Name(), n)
@@ -205,9 +224,7 @@ func (s *Store) install(from string, n name) error {
 // already: until the program ends it isn't collected. It is node.NotFound or
 // node.Damaged where there is none to point to.
 func (s *Store) Pin(h Hash) error {
-	s.mu.Lock()
-	s.pinned[s.name(h)] = struct{}{}
-	s.mu.Unlock()
+	s.pin(h)
 	return s.check(h)
 }
 
@@ -226,6 +243,12 @@ func (f *File) Close() error { return f.file.Close() }
 // isn't here, and node.Damaged where it is something else.
 func (s *Store) Open(h Hash) (*File, error) {
 	f, err := os.Open(s.path(s.name(h)))
+	if errors.Is(err, fs.ErrNotExist) && s.remote != nil {
+		if err := s.fetch(h); err != nil {
+			return nil, err
+		}
+		f, err = os.Open(s.path(s.name(h)))
+	}
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, node.Errorf(node.NotFound, "Tệp đính kèm này chưa có trên máy này.", "this attachment is not on this device")
 	}

@@ -87,7 +87,7 @@ func (s *Store) empty(ctx context.Context) (bool, error) {
 func (s *Store) Verify(ctx context.Context, referenced func(func(Hash) error) error, report func(Finding)) (read int, err error) {
 	err = s.walk(ctx, func(path string, n name, _ int64) error {
 		read++
-		if _, err := s.readNamed(path, n); err != nil {
+		if _, err := s.readNamed(path, n); err != nil && !errors.Is(err, fs.ErrNotExist) {
 			report(Finding{Kind: Damaged, File: filepath.Base(path), Err: err})
 		}
 		return nil
@@ -101,11 +101,11 @@ func (s *Store) Verify(ctx context.Context, referenced func(func(Hash) error) er
 		if _, ok := told[n]; ok {
 			return ctx.Err()
 		}
-		if _, err := os.Lstat(s.path(n)); errors.Is(err, fs.ErrNotExist) {
+		if held, err := s.Has(h); err != nil {
+			return err
+		} else if !held {
 			told[n] = struct{}{}
 			report(Finding{Kind: Missing, File: filepath.Base(s.path(n)), Hash: &h})
-		} else if err != nil {
-			return fmt.Errorf("look for an attachment: %w", err)
 		}
 		return ctx.Err()
 	})
@@ -122,7 +122,7 @@ func (s *Store) walk(ctx context.Context, f func(path string, n name, size int64
 		return fmt.Errorf("list the attachments: %w", err)
 	}
 	for _, shelf := range shelves {
-		if shelf.Name() == dirIncoming || shelf.Name() == dirPartial {
+		if shelf.Name() == dirIncoming || shelf.Name() == dirPartial || shelf.Name() == dirUnclaimed {
 			continue
 		}
 		dir := filepath.Join(s.dir, shelf.Name())
@@ -142,7 +142,9 @@ func (s *Store) walk(ctx context.Context, f func(path string, n name, size int64
 				continue
 			}
 			info, err := file.Info()
-			if err != nil {
+			if errors.Is(err, fs.ErrNotExist) {
+				continue // It was removed meanwhile.
+			} else if err != nil {
 				return fmt.Errorf("list the attachments: %w", err)
 			}
 			if err := errors.Join(ctx.Err(), f(path, n, info.Size())); err != nil {

@@ -2,6 +2,8 @@ package attach
 
 import (
 	"context"
+	"errors"
+	"io/fs"
 	"path/filepath"
 )
 
@@ -10,7 +12,9 @@ import (
 func (s *Store) Each(ctx context.Context, f func(Hash) error, report func(Finding)) error {
 	return s.walk(ctx, func(path string, n name, _ int64) error {
 		h, err := s.readNamed(path, n)
-		if err != nil {
+		if errors.Is(err, fs.ErrNotExist) {
+			return nil // It was erased, or has moved to the remote.
+		} else if err != nil {
 			report(Finding{Kind: Damaged, File: filepath.Base(path), Err: err})
 			return nil
 		}

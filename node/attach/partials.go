@@ -93,8 +93,8 @@ func (s *Store) dropPartial(n name) error {
 	return durable.SyncDir(filepath.Join(s.dir, dirPartial))
 }
 
-// Has says whether an attachment is here, whole. It doesn't read it.
-func (s *Store) Has(h Hash) (bool, error) {
+// HasLocal reports whether a whole attachment is in the directory. It doesn't read it.
+func (s *Store) HasLocal(h Hash) (bool, error) {
 	_, err := os.Lstat(s.path(s.name(h)))
 	if errors.Is(err, fs.ErrNotExist) {
 		return false, nil

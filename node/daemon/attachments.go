@@ -13,17 +13,24 @@ import (
 
 // openAttachments opens the node's attachments; it makes nothing.
 func (d *Daemon) openAttachments() (err error) {
-	d.attachments, err = d.attachmentsAt(d.dir)
-	d.files = d.newFiles()
-	return err
+	if d.attachments, err = d.attachmentsAt(d.dir); err != nil {
+		return err
+	}
+	d.makeFiles()
+	return nil
 }
 
-func (d *Daemon) newFiles() *attachsync.Files {
-	return &attachsync.Files{
+// makeFiles connects the attachments to syncing, and on a server to its object store.
+func (d *Daemon) makeFiles() {
+	d.files = &attachsync.Files{
 		Attachments: d.attachments, Engine: d.Engine, Scopes: d.self.Config.Scopes, Log: d.opts.Log,
 		Server: d.self.Claims.Role == identity.RoleHub, Clustered: d.self.Config.Group != nil,
 		// The cluster is constructed later, with the engine.
 		AmongMembers: func(scopes []crdt.Scope) bool { return d.cluster.IsMemberSession(scopes) },
+	}
+	if d.files.Server && d.store != nil { // A repair opens the store later.
+		d.scans = d.newScanStore()
+		d.files.Bucket = d.scans
 	}
 }
 
@@ -33,7 +40,9 @@ func (d *Daemon) AtProvince(h attach.Hash) (bool, error) {
 }
 
 func (d *Daemon) attachmentsAt(dir string) (*attach.Store, error) {
-	return attach.OpenStore(filepath.Join(dir, home.DirAttachments), attach.Options{Keys: d.ring.Keys()})
+	return attach.OpenStore(filepath.Join(dir, home.DirAttachments), attach.Options{
+		Keys: d.ring.Keys(), TrackPuts: d.self.Claims.Role == identity.RoleHub,
+	})
 }
 
 // Attachments are the node's attachments. Put one before the save that points to it.

@@ -97,7 +97,7 @@ func (d *Daemon) engineOn(s *store.Store) (*engine.Engine, error) {
 	fresh := &Daemon{
 		dir: d.dir, opts: d.opts, self: d.self, ring: d.ring, pack: d.pack, store: s, attachments: d.attachments,
 	}
-	fresh.files = fresh.newFiles()
+	fresh.makeFiles()
 	err := fresh.openEngine()
 	return fresh.engine, err
 }

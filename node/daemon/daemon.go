@@ -45,6 +45,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/remotepage"
 	"github.com/vungxa/vungxa/node/internal/restricted"
+	"github.com/vungxa/vungxa/node/internal/scanstore"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/uplink"
@@ -111,6 +112,7 @@ type Daemon struct {
 	packCache   packCache
 	store       *store.Store
 	attachments *attach.Store
+	scans       *scanstore.Service // nil except on a server
 	engine      *engine.Engine
 	numbers     *reception.Numbers
 	journal     journal.Journal

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node/asks"
+	"github.com/vungxa/vungxa/node/internal/scanstore"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/store"
@@ -41,6 +42,9 @@ func (d *Daemon) Compact(ctx context.Context) error { return d.newMaintenance().
 func (d *Daemon) Collect(ctx context.Context) error {
 	return d.newMaintenance().CollectAttachments(ctx)
 }
+
+// Scans is a server's object store.
+func (d *Daemon) Scans() *scanstore.Service { return d.scans }
 
 // StoreOf is the node's store.
 func (d *Daemon) StoreOf() *store.Store { return d.store }

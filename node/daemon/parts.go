@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/restricted"
 	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/internal/scanstore"
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/uplink"
@@ -67,6 +68,7 @@ func (d *Daemon) officeParts() []part.Part {
 	return slices.Concat(d.commonParts(), d.withoutAuthority(), []part.Part{
 		d.cluster.OfficePart(addressOf),
 		d.officeUpdatesPart(),
+		scanstore.Unavailable(),
 		d.provinceJoiner().Part(),
 		d.officeAddressesPart(),
 		d.firstSyncPart(),
@@ -117,6 +119,7 @@ func (d *Daemon) serverParts() []part.Part {
 		d.cluster.MemberPart(),
 		d.signerPart(),
 		d.serverHeartbeatsPart(),
+		d.scans.Part(),
 	}
 }
 

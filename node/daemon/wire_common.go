@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/signin"
 	"github.com/vungxa/vungxa/node/internal/stucklogs"
 	"github.com/vungxa/vungxa/node/internal/usbdrive"
+	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 	"github.com/vungxa/vungxa/sync/replica"
 )
@@ -33,8 +34,12 @@ import (
 func (d *Daemon) peerStates() []replica.State { return d.replica.Peers() }
 
 func (d *Daemon) newMaintenance() *maintenance.Service {
+	var serverScopes []crdt.Scope
+	if d.self.Claims.Role == identity.RoleHub {
+		serverScopes = d.self.Config.Scopes
+	}
 	return maintenance.New(maintenance.Config{
-		Dir: d.dir, Store: d.store, Engine: d.engine, Attachments: d.attachments,
+		Dir: d.dir, Store: d.store, Engine: d.engine, Attachments: d.attachments, ServerScopes: serverScopes,
 		RetentionDays: int(d.self.Config.RetentionDays), ReturnMemory: d.limitsMemory(), Writable: d.writeLater,
 		Now: d.opts.Now, Log: d.opts.Log,
 	})

@@ -22,7 +22,12 @@ func (d *Daemon) erasures() *erasures.Service {
 		Engine: d.engine, Pack: d.pack, Device: d.self.Claims.Device, Machines: d.machinesHolding, Now: d.opts.Now,
 	}
 	if d.self.Claims.Role == identity.RoleHub {
-		cfg.Scrub = func(ctx context.Context) error { return d.currentHub().Scrub(ctx) }
+		cfg.Scrub = func(ctx context.Context) error {
+			if err := d.scans.DeleteErased(ctx); err != nil {
+				return err
+			}
+			return d.currentHub().Scrub(ctx)
+		}
 		cfg.SaveIn, cfg.Silent = d.writer.SaveIn, d.isCentre()
 		cfg.Nightly = d.purgesAtNight
 	}

@@ -173,6 +173,16 @@ func (e *Engine) CollectAttachments(ctx context.Context, s *attach.Store) (attac
 	return e.files.Collect(ctx, s)
 }
 
+// CollectUnclaimed is a server's CollectAttachments, and looks only at what was recently put.
+func (e *Engine) CollectUnclaimed(ctx context.Context, s *attach.Store, scopes []crdt.Scope) (attach.Collected, error) {
+	return e.files.CollectUnclaimed(ctx, s, scopes)
+}
+
+// RequestMissing has peers asked for the attachments that a server has lost.
+func (e *Engine) RequestMissing(ctx context.Context, s *attach.Store, pause func()) error {
+	return e.files.RequestMissing(ctx, s, pause)
+}
+
 // Attachments calls [refs.Index.Attachments].
 func (e *Engine) Attachments(ctx context.Context, f func(attach.Hash) error) error {
 	return e.files.Attachments(ctx, f)

@@ -58,6 +58,19 @@ func (t *Tx) Locals(kind string, f func(name string, value []byte) error) error 
 	})
 }
 
+// LocalNames returns at most limit names of the local items of a kind, beginning after the given one. It lets a caller
+// go through many items without keeping a transaction open.
+func (s *Store) LocalNames(kind, after string, limit int) (names []string, err error) {
+	prefix := localKey(kind, "")
+	err = s.View(func(tx *Tx) error {
+		return tx.Scan(Scan{Prefix: prefix, After: localKey(kind, after)}, func(key, _ []byte) (bool, error) {
+			names = append(names, string(key[len(prefix):]))
+			return len(names) < limit, nil
+		})
+	})
+	return names, err
+}
+
 // ScanLocals is like Locals, but can go backward, and stops when f returns false.
 func (t *Tx) ScanLocals(kind string, reverse bool, f func(name string, value []byte) (bool, error)) error {
 	prefix := localKey(kind, "")

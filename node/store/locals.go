@@ -87,6 +87,11 @@ var localKinds = map[string]LocalKind{
 	"beat":    {true, Dropped, NoValues},
 	"beats/":  {true, Dropped, NoValues},
 
+	// A province's object store: its settings and key, what it holds, and what is still to be deleted there.
+	"scanstore":    {true, Newest, NoValues},
+	"scan":         {true, Kept, NoValues},
+	"scan-erasure": {true, Kept, NoValues},
+
 	// The access log.
 	"access":      {true, Kept, NoValues},
 	"access-ends": {true, Kept, NoValues},

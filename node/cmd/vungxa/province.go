@@ -27,6 +27,7 @@ type provinceCmd struct {
 	Address provinceAddress `cmd:"" help:"Set or change the server's address, and see which communes have learned it." vi:"Đặt hoặc đổi địa chỉ của máy chủ, và xem xã nào đã biết."`
 	Send    provinceSend    `cmd:"" help:"See what goes to the centre, and send the records that wait." vi:"Xem những gì gửi lên trung ương, và gửi các hồ sơ đang chờ."`
 	Member  memberCmd       `cmd:"" help:"Several machines for one province, so that one may fail." vi:"Nhiều máy chủ cho một tỉnh, để hỏng một máy vẫn làm việc."`
+	Scans   scansCmd        `cmd:"" help:"Keep attachments in an object store." vi:"Lưu tệp đính kèm trong kho đối tượng."`
 	Key     provinceKey     `cmd:"" help:"The province's key: on this machine, a stick, or paper." vi:"Khóa của tỉnh: ở máy này, trên USB, hay trên giấy."`
 }
 

@@ -29,16 +29,44 @@ type Files struct {
 	Clustered bool         // it is one of several members
 	// AmongMembers reports whether a session with these scopes is one between two members.
 	AmongMembers func([]crdt.Scope) bool
+	Bucket       Bucket // nil except on a server
 	Log          *slog.Logger
 
 	// appending is held while a piece is checked and stored, and during an erasure, so that nothing erased comes back.
 	appending sync.Mutex
 }
 
+// Bucket is a server's object store, which package scanstore implements.
+type Bucket interface {
+	InUse() (bool, error)
+	Holds(attach.Hash) (bool, error)
+	// Want asks for an attachment to be uploaded, or looked for there.
+	Want(attach.Hash)
+	Erase(attach.Hash) error
+}
+
+func (f *Files) usesBucket() (bool, error) {
+	if f.Bucket == nil {
+		return false, nil
+	}
+	return f.Bucket.InUse()
+}
+
+// sharedByBucket reports whether a session is one between members that exchange attachments through their bucket.
+func (f *Files) sharedByBucket(scopes []crdt.Scope) (bool, error) {
+	if f.Bucket == nil || !f.AmongMembers(scopes) {
+		return false, nil
+	}
+	return f.Bucket.InUse()
+}
+
 var emptyFile = attach.Hash(sha256.Sum256(nil))
 
 // Lacks returns the next attachment to request, preferring one that is partly here.
 func (f *Files) Lacks(scopes []crdt.Scope, except map[[32]byte]bool) (*reconcile.Content, error) {
+	if shared, err := f.sharedByBucket(scopes); err != nil || shared {
+		return nil, err
+	}
 	var here []attach.Hash
 	var found *reconcile.Content
 	err := f.Engine().Lacked(scopes, func(h attach.Hash, damaged bool) (bool, error) {
@@ -83,7 +111,7 @@ func (f *Files) Piece(scopes []crdt.Scope, hash [32]byte, offset uint64, most in
 	}
 	b, total, err := f.Attachments.Piece(hash, offset, most)
 	switch node.CodeOf(err) {
-	case node.NotFound:
+	case node.NotFound, node.Unavailable: // While the object store is down, records keep syncing.
 		return nil, 0, nil
 	case node.Damaged:
 		f.Log.Warn("an attachment is damaged, so it is asked for again", "error", err)
@@ -99,6 +127,9 @@ func (f *Files) Append(hash [32]byte, offset, total uint64, b []byte) error {
 	var refusal *reconcile.Refusal
 	switch {
 	case err == nil && whole:
+		if used, _ := f.usesBucket(); used { // After an error, the file is found in the directory later.
+			f.Bucket.Want(hash)
+		}
 		return f.Engine().Arrived(hash)
 	case err == nil, errors.As(err, &refusal):
 		return err
@@ -130,6 +161,11 @@ func (f *Files) store(hash attach.Hash, offset, total uint64, b []byte) (whole b
 func (f *Files) Erase(h attach.Hash) error {
 	f.appending.Lock()
 	defer f.appending.Unlock()
+	if f.Bucket != nil {
+		if err := f.Bucket.Erase(h); err != nil {
+			return err
+		}
+	}
 	return f.Attachments.Erase(h)
 }
 

@@ -9,10 +9,14 @@ import (
 
 // An attachment is at the province once the province's server stores it, and other nodes know only what they were told.
 // In a cluster, a member confirms an attachment to an office only when a second member holds it too. It asks the other
-// members about that in the same way as an office asks its province.
+// members about that in the same way as an office asks its province. With an object store, a server confirms only what
+// the bucket has.
 
 // Unsure implements replica.Arrivals.
 func (f *Files) Unsure(scopes []crdt.Scope, most int) (all [][32]byte, err error) {
+	if shared, err := f.sharedByBucket(scopes); err != nil || shared {
+		return nil, err
+	}
 	if f.AmongMembers(scopes) {
 		return f.onlyHere(scopes, most)
 	}
@@ -63,6 +67,15 @@ func (f *Files) AtProvince(scopes []crdt.Scope, h attach.Hash) (bool, error) {
 	points, err := f.Engine().PointsTo(scopes, h)
 	if err != nil || !points {
 		return false, err
+	}
+	if used, err := f.usesBucket(); err != nil {
+		return false, err
+	} else if used {
+		stored, err := f.Bucket.Holds(h)
+		if err == nil && !stored {
+			f.Bucket.Want(h)
+		}
+		return stored, err
 	}
 	held, err := f.isStored(h)
 	if err != nil || !held || !f.Clustered || f.AmongMembers(scopes) {

@@ -15,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -44,6 +45,9 @@ type Config struct {
 	Store       *store.Store
 	Engine      *engine.Engine
 	Attachments *attach.Store
+	// ServerScopes are the scopes of a server, which has too many attachments to look at all of them every day. They
+	// are nil in an office.
+	ServerScopes []crdt.Scope
 	// RetentionDays is how long acknowledged entries are kept. Zero means [engine.Retention].
 	RetentionDays int
 	// ReturnMemory gives unused memory back to the system whenever the node is idle.
@@ -109,6 +113,9 @@ func (s *Service) scrub(ctx context.Context) error {
 	if err = s.cfg.Engine.Mend(); err != nil {
 		err = fmt.Errorf("repair what is damaged: %w", err)
 	}
+	if err == nil && s.cfg.ServerScopes != nil {
+		err = s.cfg.Engine.RequestMissing(ctx, s.cfg.Attachments, func() { loop.Sleep(ctx, compactPause) })
+	}
 	stamp := s.cfg.Now().UTC().Format(time.RFC3339) + "\n"
 	return errors.Join(err, durable.WriteFile(filepath.Join(s.cfg.Dir, lastScrubFile), []byte(stamp)))
 }
@@ -129,7 +136,7 @@ func (s *Service) CollectAttachments(ctx context.Context) error {
 	if erasing != nil {
 		erasing = fmt.Errorf("finish an erasure: %w", erasing)
 	}
-	done, err := s.cfg.Engine.CollectAttachments(ctx, s.cfg.Attachments)
+	done, err := s.collect(ctx)
 	if err != nil {
 		return errors.Join(erasing, fmt.Errorf("remove unused attachments: %w", err))
 	}
@@ -138,6 +145,13 @@ func (s *Service) CollectAttachments(ctx context.Context) error {
 			"kept", done.Kept, "removed", done.Removed, "bytes", done.Bytes)
 	}
 	return erasing
+}
+
+func (s *Service) collect(ctx context.Context) (attach.Collected, error) {
+	if s.cfg.ServerScopes != nil {
+		return s.cfg.Engine.CollectUnclaimed(ctx, s.cfg.Attachments, s.cfg.ServerScopes)
+	}
+	return s.cfg.Engine.CollectAttachments(ctx, s.cfg.Attachments)
 }
 
 // Compact drops entries that every device has acknowledged and that are older than the retention. The engine compacts

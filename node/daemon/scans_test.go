@@ -1,0 +1,103 @@
+package daemon_test
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/s3/s3test"
+	"github.com/vungxa/vungxa/node/internal/scanstore"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func saveWithScan(t *testing.T, d *daemon.Daemon, content string) (crdt.RecordID, attach.Hash) {
+	t.Helper()
+	scan := schema.File{Hash: putFile(t, d, content), Size: int64(len(content)), Type: "text/plain", Name: "scan.txt"}
+	values := map[string]any{"ChuHoSo": content, "MaTTHC": "1.001193", "TepDinhKem": []string{scan.Item()}}
+	ids := enginetest.Must(d.Engine().Save(t.Context(), engine.Save{
+		Officer: "hoa", Class: crdt.ClassRecords, Changes: []engine.Change{{Collection: "dossiers", Values: values}},
+	}))
+	return ids[0], scan.Hash
+}
+
+func awaitTrue(t *testing.T, what string, ask func(attach.Hash) (bool, error), h attach.Hash) {
+	t.Helper()
+	patiently(t, what, func() error {
+		if yes, err := ask(h); err != nil || yes {
+			return err
+		}
+		return errors.New("not yet")
+	})
+}
+
+func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
+	bucket := s3test.New(t)
+	provinceDir, boxDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "box")
+	enginetest.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
+	enginetest.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
+		Province: "04", Officer: "Lò Thị Mẫu", Password: "mật khẩu quản trị", Passphrase: passphrase,
+		HTTP: "127.0.0.1:0", Listen: "127.0.0.1:0",
+	}, foundingOptions()))
+	province, stopProvince := stoppable(t, provinceDir)
+	box := switchOn(t, boxDir)
+	joinProvince(t, province, box.Daemon)
+	enginetest.Must(province.Scans().Use(t.Context(), bucket.Bucket))
+
+	// During an outage the record and its file reach the server, but the office gets no receipt for the file.
+	bucket.Stop()
+	_, kept := saveWithScan(t, box.Daemon, "Lò Văn Một")
+	awaitTrue(t, "the file on the server", province.Attachments().HasLocal, kept)
+	enginetest.Equal(t, "the province confirms the file", enginetest.Must(province.AtProvince(kept)), false)
+	enginetest.Equal(t, "the office has a receipt", enginetest.Must(box.AtProvince(kept)), false)
+	bucket.Start()
+	awaitTrue(t, "the receipt", box.AtProvince, kept)
+
+	id, erased := saveWithScan(t, box.Daemon, "Lò Văn Hai")
+	awaitTrue(t, "the second receipt", box.AtProvince, erased)
+	check := func(d *daemon.Daemon) scanstore.CheckResult {
+		return enginetest.Must(d.Scans().Check(t.Context(), scanstore.CheckRequest{Read: true}))
+	}
+	enginetest.Equal(t, "the check", check(province), scanstore.CheckResult{Checked: 2})
+	for _, h := range []attach.Hash{kept, erased} {
+		enginetest.Check(t, province.Attachments().Evict(h))
+	}
+	wantSound(t, province)
+	key, backups := recoveryKey(t), filepath.Join(t.TempDir(), "backups")
+	backUp(t, province, backups, key.Recipient().String())
+
+	order := map[string]any{"records": []string{"dossiers/" + id.String()}}
+	order["mark"] = box.ask("POST", "erasures/plan", order)["mark"]
+	order["reason"], order["password"] = "theo đơn đề nghị", founding().Password
+	box.ask("POST", "erasures", order)
+	patiently(t, "the erasure", func() error {
+		if held := enginetest.Must(province.Attachments().Has(erased)); held {
+			return fmt.Errorf("the province still has the file")
+		}
+		return province.Scans().DeleteErased(t.Context())
+	})
+	box.stop()
+	stopProvince()
+
+	repaired := enginetest.Must(daemon.Repair(t.Context(), provinceDir, daemon.RepairOrder{}, restOptions()))
+	enginetest.Equal(t, "files that a repair finds lost", len(repaired.AttachedLost), 0)
+
+	// The backup has the key but no files. It is from before the erasure, so it shows that the object is gone.
+	restoredDir := filepath.Join(t.TempDir(), "restored")
+	enginetest.Must(restore(restoredDir, backups, key))
+	restored := office(t, restoredDir)
+	enginetest.Equal(t, "the backup had the file", enginetest.Must(restored.Attachments().HasLocal(kept)), false)
+	enginetest.Equal(t, "the check after the restore", check(restored), scanstore.CheckResult{Checked: 2, Lost: 1})
+	file := enginetest.Must(restored.Attachments().Open(kept))
+	defer file.Close()
+	var content strings.Builder
+	enginetest.Must(io.Copy(&content, file))
+	enginetest.Equal(t, "the file after the restore", content.String(), "Lò Văn Một")
+}

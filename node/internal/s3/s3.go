@@ -1,0 +1,158 @@
+// Package s3 is a small client for S3-compatible object stores. It puts, gets, checks and deletes whole objects, with
+// path-style addresses and AWS Signature Version 4.
+//
+// A library would add megabytes to the program for these four requests. Every office would carry them, although only a
+// province's server uses the package.
+package s3
+
+import (
+	"bytes"
+	"context"
+	"crypto/hmac"
+	"crypto/sha256"
+	"encoding/hex"
+	"encoding/xml"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+)
+
+// Bucket says where a bucket is, and how to sign requests to it.
+type Bucket struct {
+	Endpoint  string `json:"endpoint"` // such as https://s3.example.gov.vn
+	Name      string `json:"name"`
+	Region    string `json:"region"`
+	AccessKey string `json:"access_key"`
+	SecretKey string `json:"secret_key"`
+}
+
+// Client sends requests to one bucket. Object keys may have only letters, digits, hyphens and slashes.
+type Client struct {
+	Bucket
+	HTTP *http.Client
+	Now  func() time.Time
+}
+
+// ErrNotFound means that the object doesn't exist, or that the bucket doesn't.
+var ErrNotFound = errors.New("the object store has no such object")
+
+// Error is a refusal by the object store.
+type Error struct {
+	Status int
+	Code   string // such as SignatureDoesNotMatch; empty if the answer names none
+}
+
+func (e *Error) Error() string {
+	return strings.TrimSpace(fmt.Sprintf("the object store answered %d %s", e.Status, e.Code))
+}
+
+// Is makes an answer of 404 match [ErrNotFound].
+func (e *Error) Is(target error) bool {
+	return target == ErrNotFound && e.Status == http.StatusNotFound
+}
+
+// NewHTTPClient returns an HTTP client that follows no redirect, and soon gives up on a server that doesn't answer.
+func NewHTTPClient() *http.Client {
+	return &http.Client{
+		Transport: &http.Transport{
+			Proxy: http.ProxyFromEnvironment, IdleConnTimeout: 30 * time.Second, DisableCompression: true,
+			TLSHandshakeTimeout: 10 * time.Second, ResponseHeaderTimeout: 20 * time.Second,
+		},
+		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
+	}
+}
+
+// Put stores an object. The signature covers the content, so the store can refuse one that was damaged on the way.
+func (c Client) Put(ctx context.Context, key string, content []byte) error {
+	return discard(c.send(ctx, http.MethodPut, key, content))
+}
+
+// Get returns an object's content, which the caller closes.
+func (c Client) Get(ctx context.Context, key string) (io.ReadCloser, error) {
+	return c.send(ctx, http.MethodGet, key, nil)
+}
+
+// Head returns nil if an object exists.
+func (c Client) Head(ctx context.Context, key string) error {
+	return discard(c.send(ctx, http.MethodHead, key, nil))
+}
+
+// Delete removes an object.
+func (c Client) Delete(ctx context.Context, key string) error {
+	return discard(c.send(ctx, http.MethodDelete, key, nil))
+}
+
+func discard(body io.ReadCloser, err error) error {
+	if err != nil {
+		return err
+	}
+	return body.Close()
+}
+
+func (c Client) send(ctx context.Context, method, key string, content []byte) (io.ReadCloser, error) {
+	address := strings.TrimSuffix(c.Endpoint, "/") + "/" + c.Name + "/" + key
+	request, err := http.NewRequestWithContext(ctx, method, address, bytes.NewReader(content))
+	if err != nil {
+		return nil, err
+	}
+	c.sign(request, content)
+	response, err := c.HTTP.Do(request)
+	if failed, ok := errors.AsType[*url.Error](err); ok {
+		return nil, failed.Err // Without the object's address, repeated failures read alike, and are logged once.
+	} else if err != nil {
+		return nil, err
+	}
+	if response.StatusCode/100 == 2 {
+		return response.Body, nil
+	}
+	defer response.Body.Close()
+	var refusal struct{ Code string }
+	_ = xml.NewDecoder(io.LimitReader(response.Body, 4<<10)).Decode(&refusal) // The status alone will do.
+	return nil, &Error{Status: response.StatusCode, Code: refusal.Code}
+}
+
+// sign adds the headers of Signature Version 4 to a request without a query.
+func (c Client) sign(request *http.Request, content []byte) {
+	stamp := c.Now().UTC().Format("20060102T150405Z")
+	contentHash := hexHash(content)
+	request.Header.Set("X-Amz-Content-Sha256", contentHash)
+	request.Header.Set("X-Amz-Date", stamp)
+
+	headers := map[string]string{"host": request.URL.Host}
+	for name := range request.Header {
+		headers[strings.ToLower(name)] = request.Header.Get(name)
+	}
+	names := slices.Sorted(maps.Keys(headers))
+	canonical := []string{request.Method, request.URL.EscapedPath(), ""}
+	for _, name := range names {
+		canonical = append(canonical, name+":"+headers[name])
+	}
+	signedHeaders := strings.Join(names, ";")
+	canonical = append(canonical, "", signedHeaders, contentHash)
+
+	scope := []string{stamp[:8], c.Region, "s3", "aws4_request"}
+	key := []byte("AWS4" + c.SecretKey)
+	for _, part := range scope {
+		key = mac(key, part)
+	}
+	toSign := []string{"AWS4-HMAC-SHA256", stamp, strings.Join(scope, "/"), hexHash([]byte(strings.Join(canonical, "\n")))}
+	request.Header.Set("Authorization", fmt.Sprintf("AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%x",
+		c.AccessKey, strings.Join(scope, "/"), signedHeaders, mac(key, strings.Join(toSign, "\n"))))
+}
+
+func hexHash(b []byte) string {
+	sum := sha256.Sum256(b)
+	return hex.EncodeToString(sum[:])
+}
+
+func mac(key []byte, message string) []byte {
+	h := hmac.New(sha256.New, key)
+	h.Write([]byte(message))
+	return h.Sum(nil)
+}
