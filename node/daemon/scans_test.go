@@ -2,11 +2,11 @@ package daemon_test
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
@@ -39,7 +39,7 @@ func awaitTrue(t *testing.T, what string, ask func(attach.Hash) (bool, error), h
 }
 
 func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
-	bucket := s3test.New(t)
+	bucket := s3test.New(t, time.Now)
 	provinceDir, boxDir := filepath.Join(t.TempDir(), "province"), filepath.Join(t.TempDir(), "box")
 	enginetest.Must(daemon.Found(t.Context(), boxDir, founding(), foundingOptions()))
 	enginetest.Must(daemon.FoundProvince(t.Context(), provinceDir, daemon.ProvinceFounding{
@@ -79,7 +79,7 @@ func TestAProvinceKeepsItsScansInABucket(t *testing.T) {
 	box.ask("POST", "erasures", order)
 	patiently(t, "the erasure", func() error {
 		if held := enginetest.Must(province.Attachments().Has(erased)); held {
-			return fmt.Errorf("the province still has the file")
+			return errors.New("the province still has the file")
 		}
 		return province.Scans().DeleteErased(t.Context())
 	})

@@ -40,6 +40,7 @@ var audited = map[string]string{
 	"province-member-recover": acts.Restore,
 	"province-member-remove":  acts.Certify,
 	"rescue":                  acts.Export,
+	"scans-use":               acts.Export,
 	"signin":                  acts.OfficerCode,
 }
 

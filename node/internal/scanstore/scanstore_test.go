@@ -44,7 +44,7 @@ type member struct {
 }
 
 func newProvince(t *testing.T, members int) *province {
-	p := &province{t: t, world: enginetest.New(t), server: s3test.New(t)}
+	p := &province{t: t, world: enginetest.New(t), server: s3test.New(t, time.Now)}
 	p.office = p.world.Box("01290")
 	for i := range members {
 		m := &member{node: p.world.Province("01290")}

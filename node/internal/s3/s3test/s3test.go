@@ -31,11 +31,11 @@ type Server struct {
 	Stop, Start func()
 }
 
-// New starts a server, which ends with the test.
-func New(t testing.TB) *Server {
+// New starts a server, which ends with the test. Signatures need the real time from now.
+func New(t testing.TB, now func() time.Time) *Server {
 	s := &Server{Client: s3.Client{
 		Bucket: s3.Bucket{Name: "scans", Region: "us-east-1", AccessKey: "province", SecretKey: "a-secret-for-tests"},
-		HTTP:   s3.NewHTTPClient(), Now: time.Now,
+		HTTP:   s3.NewHTTPClient(), Now: now,
 	}}
 	if *seaweedFS == "" {
 		s.serveFromMemory(t)
