@@ -25,8 +25,8 @@ func (l List) printedWidth(f *schema.Field) float64 {
 // isPrinted reports whether the list is a workbook of the collection's printed register, by name or by its columns.
 func (l List) isPrinted() bool {
 	c := l.Collection
-	return l.Format == sheet.XLSX && c.Printed != nil && (l.printed || slices.Equal(l.Columns,
-		fieldsOf(c.PaperColumns())))
+	return l.Format == sheet.XLSX && c.Printed != nil &&
+		(l.printed || slices.Equal(l.Columns, fieldsOf(c.PaperColumns())))
 }
 
 func fieldsOf(columns []schema.PrintedColumn) (names []string) {

@@ -15,8 +15,10 @@ var (
 	inMillions  = regexp.MustCompile(`\btrieu\b|\btr\.? ?d(?:ong)?\b|\b1[., ]?000[., ]?000`)
 	inThousands = regexp.MustCompile(`\b(?:nghin|ngan)(?: ?(?:d|dong|vnd)\b|\)|$)|(?:\b|x)1[., ]?000|\(k\)|` +
 		`\bng\.? ?d\b`)
-	inDong    = regexp.MustCompile(`\b(?:dong|vnd|d)\b`)
-	unitLine  = regexp.MustCompile(`\b(?:don vi tinh|dvt|don vi ?:)(.*)`)
+	inDong = regexp.MustCompile(`\b(?:dong|vnd|d)\b`)
+	// "Đơn vị" also means the office, whose name may sound like a unit: Triệu Phong, Kim Ngân.
+	unitLine = regexp.MustCompile(`\b(?:don vi tinh|dvt|don vi)(?: tien)?[ :(]+` +
+		`(?:(?:trieu|tr\.?|nghin|ngan|ng\.?|1(?:[., ]?000)+) ?(?:dong|vnd|d|\)|$)|dong|vnd|d)(?:\W|$)`)
 	withScale = regexp.MustCompile(`^(\d+(?:[.,]\d{1,2})?) ?(k|nghin|ngan|trieu|tr)(?: ?(?:d|dong|vnd))?$`)
 	fraction  = regexp.MustCompile(`^\d+[.,]\d{1,2}$`)
 	free      = regexp.MustCompile(`^(?:mien(?: phi| thu| le phi| thu phi)?|khong thu(?: phi)?)$`)
@@ -74,7 +76,7 @@ func (c *cell) amount(from sheet.Cell) (sheet.Cell, *cause) {
 	if from.Repeated {
 		return sheet.Cell{}, &amountShared
 	}
-	inDong := func(n float64) sheet.Cell {
+	cellOf := func(n float64) sheet.Cell {
 		return sheet.Cell{Text: strconv.FormatFloat(math.Round(n*1000)/1000, 'f', -1, 64), Kind: sheet.Number}
 	}
 	if from.Shown != "" {
@@ -82,11 +84,11 @@ func (c *cell) amount(from sheet.Cell) (sheet.Cell, *cause) {
 	}
 	folded := schema.Fold(from.Text)
 	if m := withScale.FindStringSubmatch(folded); m != nil && strings.HasPrefix(m[2], "tr") {
-		return inDong(decimal(m[1]) * 1e6), &amountScaled
+		return cellOf(decimal(m[1]) * 1e6), &amountScaled
 	} else if m != nil {
-		return inDong(decimal(m[1]) * 1e3), &amountScaled
+		return cellOf(decimal(m[1]) * 1e3), &amountScaled
 	} else if free.MatchString(folded) {
-		return inDong(0), nil
+		return cellOf(0), nil
 	}
 	whole, ok := wholeNumber(from.Text, from.Kind)
 	n := float64(whole)
@@ -96,9 +98,9 @@ func (c *cell) amount(from sheet.Cell) (sheet.Cell, *cause) {
 	switch bare := strings.Trim(folded, "0123456789., ") == ""; {
 	case !ok || n == 0:
 	case c.scale > 1 && bare && n >= 1000:
-		return inDong(n * c.scale), &amountLarge
+		return cellOf(n * c.scale), &amountLarge
 	case c.scale > 1 && bare:
-		return inDong(n * c.scale), &amountScaled
+		return cellOf(n * c.scale), &amountScaled
 	case n < minAmount:
 		return from, &amountSmall
 	}

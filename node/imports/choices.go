@@ -146,10 +146,8 @@ func examples(cells []sheet.Cell) (few []sheet.Cell) {
 	order.Stable(cells, func(a, b sheet.Cell) int { return cmp.Compare(min(1, len(b.Was)), min(1, len(a.Was))) })
 	for _, c := range cells {
 		c.Text = cmp.Or(c.Shown, shownText(c))
-		if !slices.ContainsFunc(few, func(other sheet.Cell) bool {
-			return other.Text == c.Text &&
-				other.Was == c.Was
-		}) {
+		same := func(other sheet.Cell) bool { return other.Text == c.Text && other.Was == c.Was }
+		if !slices.ContainsFunc(few, same) {
 			few = appendUpTo(3, few, c)
 		}
 	}
@@ -175,8 +173,8 @@ func (v *converter) notes() (notes []node.Text) {
 	if c := v.Collection; c.Clock != nil && v.Mapping == nil && v.cellOf(c.KPI.Due) == nil &&
 		v.cellOf(c.KPI.Received) != nil {
 		notes = append(notes, sentence(
-			"tệp không có ngày hẹn trả, nên hồ sơ mới được tính hạn từ ngày tiếp nhận nếu máy biết thời hạn của thủ "+
-				"tục",
+			"tệp không có ngày hẹn trả, nên hồ sơ mới được tính hạn từ ngày tiếp nhận nếu máy biết thời hạn của "+
+				"thủ tục",
 			"the file has no due dates, so new dossiers get one from their receipt if their procedure's term is known"))
 	}
 	if v.keyColumn() == "" && v.table.marks < 0 {

@@ -143,8 +143,8 @@ func (d *dateColumn) read(c sheet.Cell) (written, bool) {
 	w, ok := readDate(c.Text)
 	shortYear := strings.Contains(d.format, "yy") && !strings.Contains(d.format, "yyyy")
 	if ok && shortYear && strings.HasPrefix(d.format, "yy") && w.swappable && w.shortYear {
-		if w.day, w.year, w.swappable = w.year, w.day, false; strings.Index(d.format, "d") < strings.Index(d.format,
-			"M") {
+		w.day, w.year, w.swappable = w.year, w.day, false
+		if strings.Index(d.format, "d") < strings.Index(d.format, "M") {
 			w.day, w.month = w.month, w.day
 		}
 		return w, true

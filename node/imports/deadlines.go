@@ -11,14 +11,13 @@ import (
 	"github.com/vungxa/vungxa/node/sheet"
 )
 
-const inYear = `(?:(?: ?[/.,-] ?| nam | )(\d{4}))?$`
+const inYear = `(?:(?: ?[/.,–—-] ?(?:nam )?| nam | )(\d{4}))?$`
 
 // The ways to state a deadline in words. They match folded text.
 var (
 	noDeadline = regexp.MustCompile(`^(?:(?:thuc hien|nhiem vu|bao cao) )?(?:thuong xuyen|tx$|lien tuc|dinh ky|` +
-		`hang (?:ngay|tuan|thang|quy|nam)|khong(?: co| quy dinh| xac dinh| ghi)?(?: thoi)?(?: han)?$|chua (?:co|` +
-		`xac dinh)|` +
-		`(?:sau )?khi (?:co|phat sinh)|theo (?:ke hoach|quy dinh|yeu cau|tien do|chi dao|lich))`)
+		`hang (?:ngay|tuan|thang|quy|nam)|khong(?: co| quy dinh| xac dinh| ghi)?(?: thoi)?(?: han)?$|` +
+		`chua (?:co|xac dinh)|(?:sau )?khi (?:co|phat sinh)|theo (?:ke hoach|quy dinh|yeu cau|tien do|chi dao|lich))`)
 	leadIn = regexp.MustCompile(`^(?:(?:hoan thanh|xong|bao cao|du kien|thoi han|han chot|han|cham nhat|muon nhat|la|` +
 		`vao|den|het|trong|truoc|cuoi)\b:? ?)+`)
 	dateRange = regexp.MustCompile(`^(?:tu )?.*?[\divx](?: den | ?[–—] ?| - )(.+)$|^\d\d?/\d\d?(?:/\d{4})?-(\d\d?/.+)$`)
@@ -26,9 +25,10 @@ var (
 	inMonth   = regexp.MustCompile(`^(?:(?:thang|thg|t)\.? ?(\d\d?)` + inYear + `|(\d\d?)[/.-](\d{4})$)`)
 	inHalf    = regexp.MustCompile(`^0?6 thang (dau|cuoi)(?: nam)?` + inYear)
 	wholeYear = regexp.MustCompile(`^(?:ca )?(?:nam ?)?(20\d\d)?$`)
+	anyYear   = regexp.MustCompile(`20\d\d`)
 	dayAlone  = regexp.MustCompile(`^(?:ngay )?(\d\d?)(?:[/.-]| thang )(\d\d?)$`)
-	inDays    = regexp.MustCompile(`^(?:sau |vong )?(\d{1,3}) ngay( lam viec)?(?: ke tu (?:ngay|khi) (?:giao|` +
-		`nhan).*)?$`)
+	inDays    = regexp.MustCompile(`^(?:sau |vong )?(\d{1,3}) ngay( lam viec)?` +
+		`(?: ke tu (?:ngay|khi) (?:giao|nhan).*)?$`)
 )
 
 var (
@@ -49,7 +49,11 @@ func deadlineInWords(text string, began time.Time) (string, *cause) {
 		return "", &deadlineNone
 	}
 	if m := dateRange.FindStringSubmatch(folded); m != nil {
-		folded = m[1] + m[2]
+		// In "Quý II - 2026" the dash leads to the quarter's year. In "2026 - 2027" it is a range.
+		end := m[1] + m[2]
+		if !wholeYear.MatchString(end) || anyYear.MatchString(strings.TrimSuffix(folded, end)) {
+			folded = end
+		}
 	}
 	lead := leadIn.FindString(folded)
 	rest := folded[len(lead):]
@@ -59,7 +63,7 @@ func deadlineInWords(text string, began time.Time) (string, *cause) {
 		}
 	}
 	first, last, sure := periodOf(rest, began)
-	if strings.Contains(lead, "truoc") && !first.Equal(last) {
+	if strings.Contains(lead, "truoc") && !strings.Contains(lead, "cuoi") && !first.Equal(last) {
 		last, sure = first.AddDate(0, 0, -1), false
 	}
 	switch {

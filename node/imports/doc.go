@@ -2,9 +2,8 @@
 // matched to fields either by a given mapping or by one that is proposed from the headings and contents; the rest of
 // the import is the same in both cases.
 //
-// A file is read twice. The first pass writes nothing: it rejects a broken file, counts the rows and finds the
-// order of day and month. The second pass converts rows while a [Sink] saves the previous batch. Each batch
-// is a single,
+// A file is read twice. The first pass writes nothing: it rejects a broken file, counts the rows and finds the order of
+// day and month. The second pass converts rows while a [Sink] saves the previous batch. Each batch is a single,
 // atomic save. An interrupted import can simply be run again, because rows are identified by their keys and those
 // already imported stay unchanged.
 //

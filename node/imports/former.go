@@ -28,8 +28,8 @@ func (v *converter) basicReader() *converter {
 		has := func(q Proposal) bool {
 			return q.Field == p.Field || q.Field != "" && isLabelOf(v.Collection, q.Field, f)
 		}
-		if ok && f.Required && i < len(b.proposed) && b.proposed[i].Field == "" && !slices.ContainsFunc(b.proposed,
-			has) {
+		unrecognised := i < len(b.proposed) && b.proposed[i].Field == ""
+		if ok && f.Required && unrecognised && !slices.ContainsFunc(b.proposed, has) {
 			b.proposed[i].Field = p.Field
 		}
 	}

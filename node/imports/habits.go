@@ -16,12 +16,11 @@ import (
 
 var (
 	// These two match folded text.
-	ditto = regexp.MustCompile(`^[-–—(_. ]*(?:["“”„〃»]|''|’’|′′|,,|//|n[./]?t|(?:nhu|giong|giong nhu|` +
-		`cung) (?:dong )?tren|` +
-		`nhu tr|ditto|same as above)[-–—)_. ]*$`)
-	voidWord = regexp.MustCompile(`^\(?(?:(?:da )?(?:huy|xoa)(?: bo| so)?|bo(?: so)?|(?:(?:nhap|ghi|` +
-		`vao so) )?(?:trung|nham)|` +
-		`(?:nhap|ghi) sai|khong (?:tinh|su dung|dung))(?:$|[).,:;]| \(| -| do | vi | voi | dong )`)
+	ditto = regexp.MustCompile(`^[-–—(_. ]*(?:["“”„〃»]|''|’’|′′|,,|//|n[./]?t|` +
+		`(?:nhu|giong|giong nhu|cung) (?:dong )?tren|nhu tr|ditto|same as above)[-–—)_. ]*$`)
+	voidWord = regexp.MustCompile(`^\(?(?:(?:da )?(?:huy|xoa)(?: bo| so)?|bo(?: so)?|` +
+		`(?:(?:nhap|ghi|vao so) )?(?:trung|nham)|(?:nhap|ghi) sai|khong (?:tinh|su dung|dung))` +
+		`(?:$|[).,:;]| \(| -| do | vi | voi | dong )`)
 
 	numberLabel  = regexp.MustCompile(`(?i)^số:? *(\d)`)
 	spacedSlash  = regexp.MustCompile(` */ *`)

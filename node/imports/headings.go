@@ -60,10 +60,8 @@ func (v *converter) stackHeadings(l lexicon) {
 }
 
 func couldBeHeadings(row sheet.Row) bool {
-	return !slices.ContainsFunc(row.Filled(), func(text string) bool {
-		return isDigits(text) ||
-			dataLike.MatchString(text)
-	})
+	isData := func(text string) bool { return isDigits(text) || dataLike.MatchString(text) }
+	return !slices.ContainsFunc(row.Filled(), isData)
 }
 
 // headsGroups reports whether a row names groups of the columns below it. Further up than the next row, it also has to

@@ -28,6 +28,10 @@ func patterns(all ...string) (compiled []*regexp.Regexp) {
 
 func isText(f *schema.Field) bool { return f.Type == schema.Text }
 
+func isYear(f *schema.Field) bool {
+	return f.Type == schema.Integer && strings.HasPrefix(f.Label.VI, "Năm")
+}
+
 var (
 	nameParts = &wholeKind{patterns(
 		`ho(?:va)?(?:(?:ten|chu)?(?:dem|lot))?|ho(?:va)?ten|lastname`, `(?:ten|chu)?(?:dem|lot)`,
@@ -35,7 +39,7 @@ var (
 	), " ", isText}
 	// A date of birth often stands under Nam or under Nữ, by sex. Without accents, Nam is also the year.
 	dateParts = &wholeKind{patterns(`gio`, `ngay|ngaythang(?:nam)?`, `thang`, `nam`, `nu`), " ",
-		func(f *schema.Field) bool { return isDate(f) || f.Type == schema.Integer }}
+		func(f *schema.Field) bool { return isDate(f) || isYear(f) }}
 	addressParts = &wholeKind{patterns(
 		`sonha|duong|sonhaduong`, `(?:thon|xom|ban|ap|to|todanpho|tdp|khupho|khom|buon|lang)+`,
 		`(?:xa|phuong|thitran)+`,
@@ -124,8 +128,11 @@ func (v *converter) joinNeighbours(i int) {
 		return
 	}
 	isHour := func(p *Proposal) bool { return p.Field == "" && mostly(p.Samples, clockOnly.MatchString) }
-	endsName := f.Person && right.Heading == right.Letter && mostly(right.Samples, oneWord.MatchString)
+	isAnswer := func(c sheet.Cell) bool { return tick.MatchString(c.Text) || strings.EqualFold(c.Text, "nữ") }
+	endsName := f.Person && right.Heading == right.Letter && mostly(right.Samples, oneWord.MatchString) &&
+		!slices.ContainsFunc(right.Samples, isAnswer)
 	switch {
+	case f.Type == schema.Integer && !isYear(f): // two numbers side by side would read as one: 120 135
 	case left.Field != "" && len(right.Samples) > 0 && (v.table.isMergedWithLeft(i) || endsName):
 		right.Field, right.By, right.place = f.Name, left.By, left.place
 	case f.Type == schema.Datetime && isHour(right) && !v.isHourOfNext(i):
@@ -155,8 +162,8 @@ func (v *converter) findTicks() {
 			isTicked := !slices.ContainsFunc(p.Samples, func(s sheet.Cell) bool {
 				return !tick.MatchString(s.Text) && !noTick.MatchString(s.Text)
 			})
-			if _, known := c.meaning(leaf); known && isTicked && !isDigits(leaf) && (p.Field == "" ||
-				len(p.Samples) > 0) {
+			_, known := c.meaning(leaf)
+			if known && isTicked && !isDigits(leaf) && (p.Field == "" || len(p.Samples) > 0) {
 				found, ticks = append(found, i), ticks+len(p.Samples)
 			} else if p.Field == f.Name && !isTicked {
 				found = nil

@@ -157,9 +157,8 @@ func (v *converter) findStatusAmongResults() {
 	isOther := func(s sheet.Cell) bool { _, known := c.meaning(s.Text); return !known || isDigits(s.Text) }
 	for i, p := range v.proposed {
 		f, ok := v.Collection.Field(p.Field)
-		if ok && f.Type == schema.Multiline && !f.Required && len(p.Samples) > 0 && !slices.ContainsFunc(p.Samples,
-			isOther) &&
-			!v.table.isExport() {
+		onlyStatuses := len(p.Samples) > 0 && !slices.ContainsFunc(p.Samples, isOther)
+		if ok && f.Type == schema.Multiline && !f.Required && onlyStatuses && !v.table.isExport() {
 			v.proposed[i].Field, v.proposed[i].By = status.Name, ByContent
 			return
 		}
@@ -186,8 +185,8 @@ func (v *converter) proposeByName() {
 func (v *converter) proposeByContent() {
 	for _, f := range Fields(v.Collection) {
 		v.guess(f.Name, func(p Proposal) bool {
-			return !f.Answer && (!v.basic || !hasEth(p.Heading)) && hasWords(p.Heading, f.Label.VI) && v.suits(f,
-				p.Samples)
+			readable := !v.basic || !hasEth(p.Heading)
+			return !f.Answer && readable && hasWords(p.Heading, f.Label.VI) && v.suits(f, p.Samples)
 		})
 	}
 	for _, r := range roles(v.Collection) {

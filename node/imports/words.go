@@ -89,8 +89,8 @@ func (m Memory) Remember(ctx context.Context, officer string, words []Word) erro
 		}
 	}
 	for batch := range slices.Chunk(changes, crdt.MaxRecords) {
-		if _, err := m.Engine.Save(ctx, engine.Save{Officer: officer, Class: crdt.ClassBulk,
-			Changes: batch}); err != nil {
+		save := engine.Save{Officer: officer, Class: crdt.ClassBulk, Changes: batch}
+		if _, err := m.Engine.Save(ctx, save); err != nil {
 			return err
 		}
 	}
