@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Book is a copy of the template with values in it and its formulas computed.
@@ -210,7 +212,7 @@ func (in *Input) typed(value string) any {
 		return n
 	}
 	if t, ok := parseMoment(value); ok && in.Kind == Moment {
-		return float64(t.Unix())/86400 + 25569 // Excel's serial day
+		return float64(t.Unix())/86400 + serialOf1970
 	}
 	if value = strings.TrimSpace(in.prefix + " " + value); value == "" {
 		return nil
@@ -250,25 +252,39 @@ func (b *Book) number(in *Input, value any) {
 	}
 }
 
+// These match what stands before and after a reference whose cell a formula reads as a text, or asks about.
+var (
+	textBefore = regexp.MustCompile(`(?:&|"\s*(?:=|<>)|` +
+		`\b(?:IS[A-Z]+|COUNT[A-Z]*|AVERAGE|LEN|TRIM|UPPER|VLOOKUP|MATCH|ROW|N)\((?:[^()]*,)?)\s*$`)
+	textAfter = regexp.MustCompile(`^\s*(?:&|(?:=|<>)\s*")`)
+)
+
 // countWordsAsZero makes a formula read words that stand for a number as 0, where a spreadsheet would show #VALUE!.
 func (b *Book) countWordsAsZero(formula string, own int, worded map[Ref]bool) string {
 	if len(worded) == 0 || strings.ContainsAny(formula, `"`) && !strings.ContainsAny(formula, "+-*/") {
 		return formula
 	}
-	return reference.ReplaceAllStringFunc(formula, func(found string) string {
+	const context = 100 // bytes
+	for _, at := range slices.Backward(reference.FindAllStringIndex(formula, -1)) {
+		before, found, after := formula[:at[0]], formula[at[0]:at[1]], formula[at[1]:]
 		rewrite(found, func(u *span) {
 			sheet := b.form.sheetNamed(cmp.Or(u.sheet, b.form.sheets[own].name))
-			if !u.ranged && worded[Ref{Sheet: sheet, Row: u.top, Col: u.left}] {
-				found = "N(" + found + ")"
+			if u.ranged || !worded[Ref{Sheet: sheet, Row: u.top, Col: u.left}] {
+				return
+			}
+			inArithmetic := strings.IndexAny(strings.TrimSpace(after), "+-*/^") == 0
+			asText := textBefore.MatchString(before[max(0, at[0]-context):]) || textAfter.MatchString(after)
+			if inArithmetic || !asText {
+				formula = before + "N(" + found + ")" + after
 			}
 		})
-		return found
-	})
+	}
+	return formula
 }
 
 func (b *Book) compute() {
 	c := newCalculator(b)
-	for r := range b.formulas {
+	for _, r := range order.Sorted(maps.Keys(b.formulas), Ref.compare) { // so that the limits always cut alike
 		result := c.valueAt(r)
 		if truth, is := result.(bool); is {
 			result = strings.ToUpper(strconv.FormatBool(truth))

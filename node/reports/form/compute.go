@@ -27,21 +27,28 @@ var arity = map[string][2]int{
 	"AVERAGE": {1, 255}, "MIN": {1, 255}, "MAX": {1, 255}, "AND": {1, 255}, "OR": {1, 255}, "SUMPRODUCT": {1, 255},
 	"COUNTIF": {2, 2}, "COUNTIFS": {2, 254}, "SUMIF": {2, 3}, "SUMIFS": {3, 255},
 	"IF": {2, 3}, "IFERROR": {2, 2}, "ISERROR": {1, 1}, "ISNUMBER": {1, 1}, "ISBLANK": {1, 1}, "NOT": {1, 1},
-	"N":   {1, 1},
 	"ABS": {1, 1}, "INT": {1, 1}, "ROUND": {1, 2}, "ROUNDUP": {1, 2}, "ROUNDDOWN": {1, 2},
-	"TRUE": {0, 0}, "FALSE": {0, 0}, "ROW": {0, 1}, "UPPER": {1, 1},
+	"TRUE": {0, 0}, "FALSE": {0, 0}, "ROW": {0, 1}, "UPPER": {1, 1}, "N": {1, 1}, "TRIM": {1, 1}, "VALUE": {1, 1},
+	"VLOOKUP": {3, 4}, "MATCH": {2, 3}, "INDEX": {2, 3}, "DATE": {3, 3}, "DAY": {1, 1}, "MONTH": {1, 1}, "YEAR": {1, 1},
 }
+
+// Limits to the work on one book. What lies beyond them is left to the spreadsheet.
+const (
+	maxSteps = 50 * maxCells // cells that are read, and parts of formulas that are computed
+	maxDepth = 10_000        // parts of formulas that wait for one another
+)
 
 // calculator computes the formulas of a book, each once.
 type calculator struct {
 	*Book
 	results map[Ref]any
 	rows    [][]Ref // for each sheet, the template's row behind each row of the book
-	room    int     // how many more cells may be read
+	room    int     // how many more steps may be taken
+	depth   int
 }
 
 func newCalculator(b *Book) *calculator {
-	c := &calculator{Book: b, results: map[Ref]any{}, room: 50 * maxCells}
+	c := &calculator{Book: b, results: map[Ref]any{}, room: maxSteps}
 	for _, s := range b.form.sheets {
 		rows := []Ref{{}}
 		for row := 1; row <= s.rows; row++ {
@@ -61,6 +68,9 @@ func (c *calculator) valueAt(r Ref) any {
 	}
 	if _, known := c.results[r]; !known {
 		c.results[r] = uncertain // which is what a circle of formulas gets
+		if c.room <= 0 {
+			return uncertain
+		}
 		if e := parse(formula); e != nil {
 			c.results[r] = cmp.Or(c.value(e, r), any(0.0))
 		}
@@ -80,9 +90,11 @@ func (c *calculator) cells(u span, at Ref) (all []Ref, ok bool) {
 	if sheet < 0 || u.top < 1 || u.bottom < u.top || u.right < u.left || u.bottom > 1<<20 {
 		return nil, false
 	}
-	if c.room -= (u.bottom - u.top + 1) * (u.right - u.left + 1); c.room < 0 {
+	size := (u.bottom - u.top + 1) * (u.right - u.left + 1)
+	if size > c.room {
 		return nil, false
 	}
+	c.room -= size
 	for row := u.top; row <= u.bottom; row++ {
 		r := Ref{Sheet: sheet}
 		if row < len(c.rows[sheet]) {
@@ -112,7 +124,11 @@ func (c *calculator) list(e *expression, at Ref) (values []any, isRange bool) {
 }
 
 func (c *calculator) value(e *expression, at Ref) any {
+	c.depth, c.room = c.depth+1, c.room-1
+	defer func() { c.depth-- }()
 	switch _, isReference := e.value.(span); {
+	case c.depth > maxDepth:
+		return uncertain
 	case isReference:
 		if values, _ := c.list(e, at); len(values) == 1 {
 			return values[0]
@@ -140,6 +156,10 @@ func (c *calculator) value(e *expression, at Ref) any {
 		return c.conditional(e, at)
 	case "SUMPRODUCT":
 		return c.sumProduct(e, at)
+	case "VLOOKUP", "MATCH", "INDEX":
+		return c.lookUp(e, at)
+	case "DATE":
+		return serialDay(c.value(e.args[0], at), c.value(e.args[1], at), c.value(e.args[2], at))
 	}
 	x, y := c.value(e.args[0], at), any(nil)
 	if len(e.args) > 1 {
@@ -228,7 +248,13 @@ func apply(op string, x, y any) any {
 		return 0.0
 	case op == "UPPER" && isText:
 		return strings.ToUpper(text)
-	case op == "&" || op == "UPPER":
+	case op == "TRIM" && isText:
+		return strings.Join(strings.FieldsFunc(text, func(r rune) bool { return r == ' ' }), " ")
+	case op == "VALUE" && plainDigits.MatchString(text):
+		return float64(atoi(text))
+	case op == "VALUE" && !isNumber && !isText:
+		return uncertain
+	case op == "&" || op == "UPPER" || op == "TRIM":
 		return joined(x, y)
 	case strings.ContainsAny(op, "=<>"):
 		return compare(op, x, y)
@@ -243,6 +269,8 @@ func apply(op string, x, y any) any {
 	}
 	return result
 }
+
+var plainDigits = regexp.MustCompile(`^\d{1,9}$`)
 
 // joined writes values one after the other. How a fraction is written depends on the spreadsheet's language.
 func joined(values ...any) any {
@@ -260,6 +288,9 @@ func joined(values ...any) any {
 }
 
 func arithmetic(op string, a, b float64) any {
+	if strings.HasPrefix(op, "ROUND") && math.Abs(b) > 15 {
+		return uncertain
+	}
 	scale := math.Pow10(int(b))
 	switch op {
 	case "+":
@@ -285,10 +316,12 @@ func arithmetic(op string, a, b float64) any {
 		return math.Trunc(significant(a*scale)) / scale
 	case "ROUNDUP":
 		return math.Copysign(math.Ceil(significant(math.Abs(a)*scale)), a) / scale
+	case "DAY", "MONTH", "YEAR":
+		return partOfDay(op, a)
 	case "NOT":
 		return a == 0
 	}
-	return a // N
+	return a // N and VALUE
 }
 
 // compare orders numbers before texts. An empty cell equals both 0 and the empty text.

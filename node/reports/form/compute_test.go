@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -50,7 +51,14 @@ func TestFormulasAreComputedOrLeftToTheSpreadsheet(t *testing.T) {
 		{2, nil, `-A#^2+50%`, 4.5},
 		{1, "12 con", `IFERROR(A#+B#,0)`, uncertain},
 		{1.5, nil, `A#&" ha"`, uncertain},
-		{1, 2, `VLOOKUP(A#,A#:B#,2)`, uncertain},
+		{"Lúa", 2, `VLOOKUP("lúa",A#:B#,2,0)*3`, 6.0},
+		{1, 5, `INDEX(A#:B#,MATCH(7,A#:B#))`, 5.0},
+		{5, 1, `MATCH(7,A#:B#)`, uncertain},
+		{1, 2, `VLOOKUP(3,A#:B#,2,FALSE)`, errorValue},
+		{"12", " a  b ", `VALUE(A#)+1&TRIM(B#)`, "13a b"},
+		{2026, 13, `DAY(DATE(A#,B#,0))&"/"&YEAR(DATE(A#,B#,1))`, "31/2027"},
+		{1, 2, `TEXT(A#,"0.0")`, uncertain},
+		{1, 2, `SUM(A1:ZZ1048576)`, uncertain},
 		{1, 2, `SUM(A:A)`, uncertain},
 		{1, 2, `C#+1`, uncertain},
 		{1, 2, `SUM(A#,`, uncertain},
@@ -91,7 +99,9 @@ func TestEveryComputedFormulaAgreesWithLibreOffice(t *testing.T) {
 		ISNUMBER(A#=B#) ISBLANK(A#) UPPER(A#) COUNTIF(A#:B#,"Có") COUNTIF(A#:B#,">0") COUNTIF(A#:B#,"<>0")
 		COUNTIF(A#:B#,"<>") COUNTIF(A#:B#,"<>Có") COUNTIF(A#:B#,0) COUNTIF(A#:A#,B#) COUNTIFS(A#:A#,">=1",B#:B#,"x")
 		SUMIF(A#:B#,"<3") SUMIF(A#:A#,"x",B#:B#) SUMIFS(B#:B#,A#:A#,"Có") SUMPRODUCT(A#:A#,B#:B#) ROW()-ROW(A1)
-		(A#>0)+(B#>0) SUM(A#>0,1) COUNT(A#/B#) COUNTA(A#/B#)`)
+		(A#>0)+(B#>0) SUM(A#>0,1) COUNT(A#/B#) COUNTA(A#/B#) TRIM(A#) VALUE(A#) VLOOKUP(3,A#:B#,2) VLOOKUP(0,A#:B#,2,0)
+		VLOOKUP("có",A#:B#,2,FALSE) VLOOKUP(12,A#:B#,2,0)&"x" VLOOKUP(B#,A#:B#,1,0) MATCH(B#,A#:B#,0) MATCH(1,A#:B#)
+		INDEX(A#:B#,2) INDEX(A#:B#,1,A#) DATE(2026,A#,B#) DAY(A#*9000) MONTH(A#+46000) YEAR(A#)`)
 	values := []any{nil, 0, 3, -2.5, 1.005, "Có", "x", "12"}
 	var rows [][3]any
 	for _, formula := range formulas {
@@ -99,6 +109,12 @@ func TestEveryComputedFormulaAgreesWithLibreOffice(t *testing.T) {
 			rows = append(rows, [3]any{values[i/len(values)], values[i%len(values)], formula})
 		}
 	}
+	for some := range slices.Chunk(rows, MaxRows-1000) {
+		compareWithLibreOffice(t, some)
+	}
+}
+
+func compareWithLibreOffice(t *testing.T, rows [][3]any) {
 	content, results := computed(rows)
 	x, left := recalculated(t, content), 0
 	for i, result := range results {
@@ -143,5 +159,43 @@ func TestATotalHoldsNoErrorValue(t *testing.T) {
 		if got := fmt.Sprint(must(recalculated(t, must(b.Bytes())).GetRows("Báo cáo"))); strings.Contains(got, "#") {
 			t.Errorf("LibreOffice shows %s", got)
 		}
+	}
+}
+
+func TestWordsCountAsZeroOnlyWhereAFormulaNeedsANumber(t *testing.T) {
+	f := must(Read(drawn(withShares), nil))
+	b, worded := must(f.newBook(nil)), map[Ref]bool{{Row: 2, Col: 2}: true}
+	for formula, want := range map[string]string{
+		`IF(B2=0,"",C2/B2)`:         `IF(N(B2)=0,"",C2/N(B2))`,
+		`IF(ISNUMBER(B2),C2/B2,"")`: `IF(ISNUMBER(B2),C2/N(B2),"")`,
+		`IF(B2="Không",0,B2+C2)`:    `IF(B2="Không",0,N(B2)+C2)`,
+		`ISERROR(B2+1)`:             `ISERROR(N(B2)+1)`,
+		`B2&" - "&C2`:               `B2&" - "&C2`,
+		`COUNTA(C2,B2)`:             `COUNTA(C2,B2)`,
+	} {
+		if got := b.countWordsAsZero(formula, 0, worded); got != want {
+			t.Errorf("%s: got %s, want %s", formula, got, want)
+		}
+	}
+}
+
+func TestADeepChainOfFormulasIsLeftToTheSpreadsheet(t *testing.T) {
+	var rows [][3]any
+	for row := 1; row <= 25; row++ {
+		rows = append(rows, [3]any{1, 2, strings.Repeat("-", 1000) + address(row+1, 3)})
+	}
+	_, results := computed(rows)
+	if first, last := results[0], results[len(results)-1]; first != uncertain || last != 0.0 {
+		t.Errorf("the chain's first formula gives %v, and its last %v", first, last)
+	}
+}
+
+func TestATemplateWithMegabytesOfFormulasIsRefused(t *testing.T) {
+	x := excelize.NewFile()
+	shared := excelize.FormulaOpts{Type: new(excelize.STCellFormulaTypeShared), Ref: new("A1:A600")}
+	check(x.SetCellFormula("Sheet1", "A1", `"`+strings.Repeat("a", 8000)+`"`, shared))
+	check(x.SetCellValue("Sheet1", "B600", "end"))
+	if _, err := readSheets(must(x.WriteToBuffer()).Bytes()); err == nil || err.Error() != tooLarge().Error() {
+		t.Errorf("got %v", err)
 	}
 }

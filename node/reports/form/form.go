@@ -25,6 +25,8 @@ const (
 	MaxText     = 2000      // characters in a cell
 	maxCells    = 40_000
 	maxUnzipped = 16 << 20
+
+	maxFormulaBytes = 100 * maxCells
 )
 
 // Kind is what an input takes, and so how the answers of several communes combine.

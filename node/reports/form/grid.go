@@ -143,8 +143,8 @@ func (l look) display(n float64) string {
 	_, places, _ := strings.Cut(l.format, ".")
 	decimals := min(strings.Count(places, "0")+strings.Count(places, "#"), 6)
 	scale := math.Pow10(decimals)
-	whole, fraction, _ := strings.Cut(strconv.FormatFloat(math.Round(significant(n*scale))/scale, 'f', decimals, 64),
-		".")
+	rounded := math.Round(significant(n*scale)) / scale
+	whole, fraction, _ := strings.Cut(strconv.FormatFloat(rounded, 'f', decimals, 64), ".")
 	for i := len(whole) - 3; i > 0 && whole[i-1] != '-' && strings.Contains(l.format, ","); i -= 3 {
 		whole = whole[:i] + "." + whole[i:]
 	}

@@ -173,7 +173,7 @@ func readSheets(content []byte) (sheets []*sheet, err error) {
 	r := &reader{file: file, looks: map[int]look{}, room: maxCells}
 	for i, name := range file.GetSheetList() {
 		s, err := r.sheet(i, name)
-		if r.room < 0 {
+		if r.room < 0 || r.formulaBytes > maxFormulaBytes {
 			return nil, tooLarge()
 		}
 		if err != nil {
@@ -191,6 +191,8 @@ type reader struct {
 	file  *excelize.File
 	looks map[int]look
 	room  int // cells
+
+	formulaBytes int // so far; a shared formula counts for each of its cells
 }
 
 func (r *reader) sheet(index int, name string) (*sheet, error) {
@@ -251,7 +253,10 @@ func (r *reader) cell(sheet string, row, col int, text string) (c *cell, err err
 		kind, _ := r.file.GetCellType(sheet, at)
 		c.number = kind == excelize.CellTypeUnset || kind == excelize.CellTypeNumber
 	}
-	c.formula, err = r.file.GetCellFormula(sheet, at)
+	if r.formulaBytes <= maxFormulaBytes {
+		c.formula, err = r.file.GetCellFormula(sheet, at)
+		r.formulaBytes += len(c.formula)
+	}
 	return c, err
 }
 

@@ -83,7 +83,8 @@ var (
 func (v Values) Encode() string {
 	var out strings.Builder
 	var next Ref
-	for _, r := range order.Sorted(maps.Keys(v), func(a, b Ref) int { return cmp.Or(a.Sheet-b.Sheet, a.Col-b.Col, a.compare(b)) }) {
+	byColumn := func(a, b Ref) int { return cmp.Or(a.Sheet-b.Sheet, a.Col-b.Col, a.compare(b)) }
+	for _, r := range order.Sorted(maps.Keys(v), byColumn) {
 		switch {
 		case v[r] == "":
 			continue
