@@ -3,6 +3,7 @@ package api
 import (
 	"context"
 	"net/http"
+	"slices"
 	"sync"
 	"time"
 
@@ -42,6 +43,7 @@ func (s *server) reportDesk() *reports.Desk {
 	d := &reports.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now}
 	if s.Communes != nil {
 		d.SaveIn = s.Communes.SaveIn
+		d.Scoped, _ = s.sight.Engine.(reports.ScopedRecords)
 	} else if c := s.Node.Info().Commune; c != nil {
 		d.Office = c.Name
 	}
@@ -87,7 +89,7 @@ type ReportTemplate struct {
 	Workbook []byte            `json:"workbook"`
 	Marks    map[string]string `json:"marks,omitempty" maxProperties:"2000" doc:"By cell: fixed, number, rate, text or moment; with a figure, as rate:dossiers.on_time."`
 
-	Ties  []sources.Tie `json:"ties,omitempty" maxItems:"1000" doc:"Left out: those of the last form of the same kind."`
+	Ties  []sources.Tie `json:"ties,omitempty" maxItems:"1000" doc:"Only confirmed ties, and marks with a figure, fill cells. Left out: the ties of the last form of the same kind, if any; the built-in forms need none. Headings alone fill nothing."`
 	Trial *reportTrial  `json:"trial,omitempty" doc:"For a preview: whose records the ties are counted in."`
 }
 
@@ -161,7 +163,26 @@ type reportInput struct {
 	Sending int    `query:"sending" minimum:"0" doc:"An earlier answer, counted from 1."`
 }
 
+var errListsOthers = node.Errorf(node.Forbidden,
+	"Báo cáo này liệt kê cả hồ sơ ngoài lĩnh vực của bạn. Hãy nhờ cán bộ xem được mọi hồ sơ lập và gửi.",
+	"this report lists dossiers outside your fields too; ask an officer who sees all of them to send it")
+
+// admit keeps a report from an officer who is limited to some fields of work, if it lists the records of all.
+func (r reporting) admit(ctx context.Context, id string) error {
+	if limitsOf(ctx).fields == nil {
+		return nil
+	}
+	listed, err := r.desk().Listed(ctx, id)
+	if slices.ContainsFunc(listed, func(c *schema.Collection) bool { return isLimited(ctx, c) }) {
+		return errListsOthers
+	}
+	return err
+}
+
 func (r reporting) open(ctx context.Context, in *reportInput) (*reportOutput, error) {
+	if err := r.admit(ctx, in.ID); err != nil {
+		return nil, err
+	}
 	page, err := r.desk().Open(ctx, in.ID, in.Commune, in.Sending)
 	return &reportOutput{page}, err
 }
@@ -199,6 +220,9 @@ type fillReportInput struct {
 }
 
 func (r reporting) fill(ctx context.Context, in *fillReportInput) (*reportOutput, error) {
+	if err := r.admit(ctx, in.ID); err != nil {
+		return nil, err
+	}
 	if in.Body.Workbook != nil {
 		return r.after(ctx, in.ID, r.desk().TakeWorkbook(ctx, in.ID, in.Body.Workbook))
 	}
@@ -222,6 +246,9 @@ type sendReportInput struct {
 }
 
 func (r reporting) send(ctx context.Context, in *sendReportInput) (*reportOutput, error) {
+	if err := r.admit(ctx, in.ID); err != nil {
+		return nil, err
+	}
 	return r.after(ctx, in.ID, r.desk().Send(ctx, sessionOf(ctx).Officer.Name, in.ID, in.Body.Version, in.Body.Final))
 }
 

@@ -38,6 +38,36 @@ func (e *Engine) EachRecord(collection string, f func(id crdt.RecordID, madeMS i
 	})
 }
 
+// EachInScope is EachRecord for one commune. It finds the records in the search index and reads no others, so it
+// fails with node.Unavailable while that index is being built.
+func (e *Engine) EachInScope(
+	c *schema.Collection, scope crdt.Scope, f func(id crdt.RecordID, madeMS int64, values map[string]any) error,
+) error {
+	return e.cfg.Store.View(func(tx *store.Tx) error {
+		ids, err := e.search.InScope(tx, c, scope)
+		if err != nil {
+			return err
+		}
+		for _, id := range ids {
+			r, err := tx.Record(c.ID, id)
+			if err != nil {
+				return err
+			}
+			if r == nil {
+				continue
+			}
+			read, err := e.read(tx, r)
+			if err == nil && read.Shown() {
+				err = f(id, madeMS(r), read.Values)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}
+
 // madeMS is when a record was made, as its device claimed; 0 where that isn't known.
 func madeMS(r *crdt.Record) int64 {
 	if made := r.Cells[crdt.FieldExistence].Writes; len(made) > 0 {

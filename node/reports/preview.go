@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
@@ -96,8 +97,10 @@ func (d *Desk) Try(ctx context.Context, o Order) (*ReportPage, error) {
 		out.Lines[i] = t.line(l, onLine[l.Key])
 		out.Lines[i].Counts = describe(trial.OfLine(l), &out.Lines[i].Trial)
 	}
-	if len(o.Communes) > 0 {
-		if err := d.tryOut(ctx, trial, &report{from: out.From, to: out.To}, o.Communes[0], numbers); err != nil {
+	if len(o.Communes) > 0 && d.Scoped != nil {
+		// While the search index is being built, the clerk can go on without the numbers.
+		err := d.tryOut(ctx, trial, &report{from: out.From, to: out.To}, o.Communes[0], numbers)
+		if err != nil && node.CodeOf(err) != node.Unavailable {
 			return nil, err
 		}
 		tryShares(trial, f, cells, out.Lines)
@@ -198,20 +201,19 @@ type trialRecords struct {
 }
 
 // trialPatience is how many times as long as it took to read them the trial's records are used while others arrive.
-// Finding them takes reading all communes', which a large province can't do for each of the clerk's clicks.
+// A province's records change all the time, and a large commune's take too long to read for each of the clerk's clicks.
 const trialPatience = 30
 
 func (c communeRecords) EachRecord(collection string, f func(crdt.RecordID, int64, map[string]any) error) error {
 	d, began := c.desk, c.desk.Now()
 	last, _ := d.trials.Load(collection)
 	read, _ := last.(trialRecords)
-	if position := d.Engine.Position(); read.scope != c.scope || read.position != position &&
-		!began.Before(read.goodUntil) {
+	position := d.Engine.Position()
+	if read.scope != c.scope || read.position != position && !began.Before(read.goodUntil) {
 		read = trialRecords{scope: c.scope, position: position}
-		err := d.Engine.EachPlaced(collection, func(x engine.Placed) error {
-			if x.Scope == c.scope {
-				read.records = append(read.records, x)
-			}
+		register, _ := d.Pack().Collection(collection)
+		err := d.Scoped.EachInScope(register, c.scope, func(id crdt.RecordID, madeMS int64, v map[string]any) error {
+			read.records = append(read.records, engine.Placed{ID: id, MadeMS: madeMS, Values: v})
 			return nil
 		})
 		if err != nil {

@@ -34,6 +34,11 @@ type Engine interface {
 	Position() uint64
 }
 
+// ScopedRecords reads one commune's records at a province. *engine.Engine implements it.
+type ScopedRecords interface {
+	EachInScope(*schema.Collection, crdt.Scope, func(id crdt.RecordID, madeMS int64, values map[string]any) error) error
+}
+
 // Desk is the reports of one node. A province has SaveIn, and an office has its name.
 type Desk struct {
 	Engine Engine
@@ -41,6 +46,7 @@ type Desk struct {
 	Now    func() time.Time
 	Office string
 	SaveIn func(context.Context, []engine.Save) ([][]crdt.RecordID, error)
+	Scoped ScopedRecords // for a preview's trial numbers; without it there are none
 
 	editing sync.Mutex // held from reading a draft to writing it
 	kept    cache

@@ -2,6 +2,7 @@ package reports
 
 import (
 	"cmp"
+	"context"
 	"encoding/json"
 	"slices"
 	"strings"
@@ -12,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/reports/stock"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // storedTie is a tie in a request. Words finds its line again in the next form of the same kind.
@@ -40,6 +42,23 @@ func (d *Desk) plan(r *report, f *form.Form) (*sources.Plan, error) {
 		ties = append(ties, t.Tie)
 	}
 	return sources.Follow(f, d.Pack(), ties)
+}
+
+// Listed returns the registers whose records a report shows one by one, and not only as numbers.
+func (d *Desk) Listed(ctx context.Context, id string) ([]*schema.Collection, error) {
+	r, err := d.find(id)
+	if err != nil {
+		return nil, err
+	}
+	f, err := d.form(ctx, r)
+	if err != nil {
+		return nil, err
+	}
+	plan, err := d.plan(r, f)
+	if err != nil {
+		return nil, err
+	}
+	return plan.Listed(), nil
 }
 
 // tying is a template with the clerk's choices, and with proposals for the lines that she hasn't decided.

@@ -31,7 +31,7 @@ func newTied(t *testing.T) tied {
 	}
 	nodes.Advance(start.Sub(nodes.Now()))
 	w := tied{&world{T: t, province: desk(hub), office: desk(box)}, hub, box, func() { nodes.Sync(hub, box) }}
-	w.province.SaveIn = hub.SaveIn
+	w.province.SaveIn, w.province.Scoped = hub.SaveIn, hub
 	for _, channel := range []string{"1", "2"} {
 		box.Create("dossiers", map[string]any{
 			"MaTTHC": "1.001193", "ChuHoSo": "Người Mẫu", "KenhThucHien": channel, "NgayTiepNhan": onDay(9, 9),
@@ -136,4 +136,16 @@ func TestStockFormsAndFiguresInMarksNeedNoConfirming(t *testing.T) {
 	w.shows(w.draft(o), "B3= empty;2 register")
 	o.Template, o.Marks = must(stock.Monthly(2026, 11)), nil
 	w.shows(w.draft(o), "D6=1 register")
+}
+
+func TestAReportSaysWhichRegistersItLists(t *testing.T) {
+	w := newTied(t)
+	counts := w.draft(orderFor(byChannel, clerksTies)).Report.ID
+	w.same("registers that are only counted", len(must(w.office.Listed(t.Context(), counts))), 0)
+	page := w.draft(orderFor("DANH SÁCH HỒ SƠ\n!STT|Chủ hồ sơ|Ghi chú\n|1||\n|2||", []sources.Tie{
+		{Line: "table:A3", Confirmed: true, Register: "dossiers"},
+		{Line: "column:B3", Confirmed: true, Shows: "ChuHoSo"},
+	}))
+	w.shows(page, "B3=Người Mẫu register")
+	w.same("the listed register", must(w.office.Listed(t.Context(), page.Report.ID))[0].ID, "dossiers")
 }

@@ -47,8 +47,8 @@ const (
 	textField   = "text"
 )
 
-// useOf returns what a tie can use a field for, or "" for the program's own fields, files, and the officer whom a
-// complaint is about.
+// useOf returns what a tie can use a field for, or "" for the program's own fields, files, and the fields that
+// say that a record is restricted and whom it is about.
 func (r *register) useOf(name string) string {
 	if name == sector || name == procedure {
 		if r.Sectors == nil {
@@ -58,7 +58,8 @@ func (r *register) useOf(name string) string {
 	}
 	f, ok := r.collection.Field(name)
 	switch secret := r.collection.Secret; {
-	case !ok || f.KeptBy != "" || f.Link != nil || f.Type == schema.Files || secret != nil && name == secret.About:
+	case !ok || f.KeptBy != "" || f.Link != nil || f.Type == schema.Files,
+		secret != nil && (name == secret.About || name == secret.Flag):
 		return ""
 	case f.Type == schema.Bool || f.List != "":
 		return choiceField

@@ -256,8 +256,8 @@ func (c *counter) span(s *Source) (fromMS, untilMS int64) {
 	months := 12*(end.Year()-from.Year()) + int(end.Month()-from.Month())
 	switch last := until.Add(-time.Second); {
 	case s.year:
-		return min(from.UnixMilli(), time.Date(last.Year(), 1, 1, 0, 0, 0, 0,
-			last.Location()).UnixMilli()), until.UnixMilli()
+		newYear := time.Date(last.Year(), 1, 1, 0, 0, 0, 0, last.Location())
+		return min(from.UnixMilli(), newYear.UnixMilli()), until.UnixMilli()
 	case s.shift == lastYear:
 		from, until = from.AddDate(-1, 0, 0), end.AddDate(-1, 0, 0)
 	case s.shift == previousPeriod && from.Day() == end.Day() && months > 0:

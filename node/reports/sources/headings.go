@@ -32,8 +32,8 @@ func listsTopics(heading string, r *register) bool {
 		})
 }
 
-var padding = strings.NewReplacer("giai quyet dung", "dung", "xu ly dung", "dung", "hoan thanh dung", "dung", "ti le",
-	"ty le",
+var padding = strings.NewReplacer(
+	"giai quyet dung", "dung", "xu ly dung", "dung", "hoan thanh dung", "dung", "ti le", "ty le",
 	"ket qua", "", "thuc hien", "", "so lieu", "", "so luong", "", "gia tri", "",
 	"trong ky", "", "ky nay", "", "nop ", "", "%", "")
 

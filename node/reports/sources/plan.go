@@ -62,6 +62,16 @@ func (p *Plan) Of(r form.Ref) *Source {
 	return p.sources[r]
 }
 
+// Listed returns the registers whose fields some list shows, in no order.
+func (p *Plan) Listed() (all []*schema.Collection) {
+	for _, s := range p.sources {
+		if s.shows != "" && !slices.Contains(all, s.register.collection) {
+			all = append(all, s.register.collection)
+		}
+	}
+	return all
+}
+
 func newPlan(f *form.Form, pack *schema.Pack, load func(*schema.Pack) ([]*register, []share, error)) (*Plan, error) {
 	registers, shares, err := load(pack)
 	if err != nil {

@@ -29,6 +29,15 @@ func (x *Index) Between(tx *store.Tx, c *schema.Collection, f *schema.Field, fro
 	return found.ids, err
 }
 
+// InScope returns one commune's records of a collection, in no order.
+func (x *Index) InScope(tx *store.Tx, c *schema.Collection, scope crdt.Scope) ([]crdt.RecordID, error) {
+	s, err := x.search(tx, c)
+	if err != nil {
+		return nil, err
+	}
+	return s.having(s.exact(indexScope, []byte(scope), []byte{0}))
+}
+
 // Matching returns the records that meet a query's Scope, Flagged, Conflicted and Filters, in no order. If most records
 // do, it may return the others instead. The query has at least one condition, and its filters are all Equal.
 func (x *Index) Matching(tx *store.Tx, c *schema.Collection, q Query) (ids []crdt.RecordID, others bool, err error) {

@@ -7440,7 +7440,7 @@ export interface components {
             marks?: {
                 [key: string]: string;
             };
-            /** @description Left out: those of the last form of the same kind. */
+            /** @description Only confirmed ties, and marks with a figure, fill cells. Left out: the ties of the last form of the same kind, if any; the built-in forms need none. Headings alone fill nothing. */
             ties?: components["schemas"]["Tie"][] | null;
             title: string;
             to: string;
@@ -7513,7 +7513,7 @@ export interface components {
             marks?: {
                 [key: string]: string;
             };
-            /** @description Left out: those of the last form of the same kind. */
+            /** @description Only confirmed ties, and marks with a figure, fill cells. Left out: the ties of the last form of the same kind, if any; the built-in forms need none. Headings alone fill nothing. */
             ties?: components["schemas"]["Tie"][] | null;
             /** @description For a preview: whose records the ties are counted in. */
             trial?: components["schemas"]["ReportTrial"];
