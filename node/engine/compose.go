@@ -121,6 +121,9 @@ type Placed struct {
 	MadeMS  int64
 	Values  map[string]any
 	Arrived bool // a machine of an office has signed for all that this device, or its province, wrote in it
+	// Forged is set if an office's machine has written a field that only the province writes. This program refuses to
+	// save that, but syncing takes whatever a certified machine has signed.
+	Forged bool
 }
 
 // EachPlaced calls f with every record of a collection: a province has those of all its communes.
@@ -131,7 +134,32 @@ func (e *Engine) EachPlaced(collection string, f func(Placed) error) error {
 			if err != nil || !read.Shown() {
 				return err
 			}
-			return f(Placed{ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Values: read.Values, Arrived: e.arrival.AtOffice(r)})
+			return f(Placed{
+				ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Values: read.Values,
+				Arrived: e.arrival.AtOffice(r), Forged: e.isForged(r),
+			})
 		})
+	})
+}
+
+func (e *Engine) isForged(r *crdt.Record) bool {
+	c, ok := e.cfg.Pack.Collection(r.Collection)
+	if !ok || !c.WrittenBy(schema.FromProvince) {
+		return false
+	}
+	byOffice := func(w crdt.Write) bool {
+		role, known := e.cfg.RoleOf(w.Dot.Log.Device)
+		return known && role != identity.RoleHub
+	}
+	return slices.ContainsFunc(c.Fields, func(f *schema.Field) bool {
+		if c.FieldBy(f, schema.FromOffice) {
+			return false
+		}
+		for _, element := range r.Sets[f.ID] {
+			if slices.ContainsFunc(element.Writes, byOffice) {
+				return true
+			}
+		}
+		return slices.ContainsFunc(r.Cells[f.ID].Writes, byOffice)
 	})
 }

@@ -40,10 +40,11 @@ var announcements = downlink.Declare[struct {
 // kept is how many of a server's announcements an office still tries. Each dead address delays a call.
 const kept = 3
 
-// copiesOf returns the copies of a server's announcements, the newest first.
+// copiesOf returns the copies of a server's announcements, the newest first. It leaves out what an office's machine has
+// written, which the server would otherwise take for its own and send to all communes.
 func copiesOf(records downlink.Records, server string) ([]engine.Placed, error) {
 	copies, err := announcements.Where(records, func(record engine.Placed) bool {
-		return announcements.Server.Get(record.Values) == server
+		return !record.Forged && announcements.Server.Get(record.Values) == server
 	})
 	order.Sort(copies, func(a, b engine.Placed) int {
 		return cmp.Compare(announcements.AtMS.Get(b.Values), announcements.AtMS.Get(a.Values))

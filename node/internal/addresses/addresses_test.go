@@ -2,6 +2,7 @@ package addresses
 
 import (
 	"context"
+	"fmt"
 	"testing"
 	"time"
 
@@ -135,6 +136,24 @@ func TestOfficeCannotAnnounceAddresses(t *testing.T) {
 	if err := announcements.Save(t.Context(), f.box, "lan", forged); err == nil {
 		t.Error("an office has written an announcement")
 	}
+}
+
+func TestAnnouncementThatAnOfficeHasSignedIsIgnored(t *testing.T) {
+	f := newFixture(t)
+	f.announce("true.example")
+	impostor, server, atMS := f.Impostor(baoLam), f.hub.ID.String(), must(f.Status()).AnnouncedMS
+	f.Push(f.hub, impostor)
+	out := announcements.Outbox("")
+	for key, at := range map[string]int64{fmt.Sprint(server, "/", atMS): atMS, "newer": atMS + 1000} {
+		out.Add("c/"+baoLam, announcements.Put(key, announcements.Server.Set(server), announcements.AtMS.Set(at),
+			announcements.Addresses.Set("false.example:8740")))
+	}
+	check(t, out.Send(t.Context(), impostor.SaveIn))
+	f.Push(impostor, f.hub)
+	equal(t, "the server's addresses", must(f.List()), []string{"true.example:8740"})
+	check(t, f.Publish(t.Context())) // It writes the overwritten copy again.
+	f.Push(f.hub, f.box)
+	equal(t, "at the office", must(Announced(f.box, f.hub.ID)), "[[true.example:8740]]")
 }
 
 func TestMalformedAddressesChangeNothing(t *testing.T) {

@@ -112,6 +112,13 @@ func (w *World) Laptop(commune string) *Node {
 	return w.add(identity.RoleLaptop, crdt.Scope("c/"+commune))
 }
 
+// Impostor adds a machine that is certified as a commune's box, but whose [Node.SaveIn] writes what a province does.
+func (w *World) Impostor(commune string) *Node {
+	n := w.add(identity.RoleHub, crdt.Scope("c/"+commune))
+	w.roles.Store(n.ID, identity.RoleBox)
+	return n
+}
+
 func (w *World) add(role identity.Role, scopes ...crdt.Scope) *Node {
 	w.t.Helper()
 	w.nodes++

@@ -273,3 +273,16 @@ func TestMachinesAgreeAfterEachStoredHalfOfACycle(t *testing.T) {
 	enginetest.Equal(t, "the laptop's list", enginetest.Must(laptop.List()), listed)
 	enginetest.Equal(t, "states", []string{listed.Decisions[0].State, listed.Decisions[1].State}, []string{"skipped", "in_force"})
 }
+
+func TestOfficeCannotMergeCommunes(t *testing.T) {
+	w := enginetest.New(t)
+	province, impostor := newProvince(t, w), w.Impostor(a.Code)
+	log, out := communeChanges, communeChanges.Outbox("")
+	out.Add(downlink.ScopeOf(a.Code), log.Create(log.From.Set(today), log.Merged.Set([]string{b.Code}),
+		log.Into.Set(c.Code)))
+	enginetest.Check(t, out.Send(t.Context(), impostor.SaveIn))
+	w.Push(impostor, province.Node)
+	enginetest.Equal(t, "records that arrived", len(province.All(communeCollection)), 1)
+	enginetest.Equal(t, "decisions", len(enginetest.Must(province.List()).Decisions), 0)
+	enginetest.Equal(t, "merged communes", province.cfg.Pack().Successors.Communes.MergedCount(), 0)
+}
