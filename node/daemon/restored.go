@@ -5,13 +5,11 @@ import (
 	"errors"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/link"
 )
-
-// askTimeout is how long a restored machine waits for each peer that it asks about its revocation.
-const askTimeout = 20 * time.Second
 
 // CheckRestored asks whether a machine that was just restored has been revoked since its backup. It returns an error
 // with the code node.Forbidden if so. unconfirmed is the name of its province if that couldn't be asked.
@@ -45,13 +43,14 @@ func (d *Daemon) askPeersAboutSelf(ctx context.Context) (accepted bool, err erro
 		return false, err
 	}
 	d.onClose(d.host.Close)
-	carrier := d.carrier(peers) // It tries each way to a server, and asks for the notice when it is refused.
+	dialer := d.carrier(peers) // It tries each way to a server, and asks for the notice when it is refused.
 	for _, peer := range peers {
 		if peer.Address == "" || accepted || d.revocation.Err() != nil {
 			continue
 		}
-		call, cancel := context.WithTimeout(ctx, askTimeout)
-		conn, err := carrier.Dial(call, peer.Address, peer.PeerKey)
+		ways := d.router.Count(peer.Address, peer.PeerKey)
+		call, cancel := context.WithTimeout(ctx, time.Duration(ways)*carrier.WayTimeout)
+		conn, err := dialer.Dial(call, peer.Address, peer.PeerKey)
 		if err == nil {
 			role, _ := d.roleOf(peer.Device)
 			accepted = role == identity.RoleHub

@@ -70,11 +70,15 @@ type Router struct {
 	mu           sync.Mutex        // guards the maps
 	inUse        map[string]string // the address of the latest connection, by server
 	thinFailures map[crdt.Device]int
+	failedRounds map[crdt.Device]failedRounds
 }
 
 // New returns a Router.
 func New(cfg Config) *Router {
-	return &Router{cfg: cfg, inUse: map[string]string{}, thinFailures: map[crdt.Device]int{}}
+	return &Router{
+		cfg: cfg, inUse: map[string]string{}, thinFailures: map[crdt.Device]int{},
+		failedRounds: map[crdt.Device]failedRounds{},
+	}
 }
 
 // List returns the ways to all servers of the province, each server's in the order in which they are tried. It is empty

@@ -8,14 +8,17 @@ import (
 	"io"
 	"net/http"
 	"net/url"
+	"os"
 	"strings"
 	"testing"
 	"testing/synctest"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/carrier"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/nodetest"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -73,16 +76,23 @@ func (o *office) restart() {
 type network struct {
 	replica.Carrier
 	answers map[string]error
+	delay   time.Duration // before an answer
 	dialled []string
 }
 
 func (n *network) Dial(ctx context.Context, address string, _ ed25519.PublicKey) (replica.Conn, error) {
 	n.dialled = append(n.dialled, address)
-	if err, answers := n.answers[address]; answers {
-		return silentConn{}, err
+	err, answers := n.answers[address]
+	delay := n.delay
+	if !answers {
+		err, delay = os.ErrDeadlineExceeded, time.Minute // as the link does
 	}
-	<-ctx.Done()
-	return nil, ctx.Err()
+	select {
+	case <-time.After(delay):
+		return silentConn{}, err
+	case <-ctx.Done():
+		return nil, ctx.Err()
+	}
 }
 
 type silentConn struct{ replica.Conn }
@@ -120,6 +130,46 @@ func TestNewAddressIsTriedOnceWhileTheOldStillAnswers(t *testing.T) {
 	equal(t, "after the announcement", o.call(t, old), "[new:8740 old:8740]")
 	equal(t, "the next time", o.call(t, old), "[old:8740]")
 	equal(t, "after the move", o.call(t, map[string]error{"new:8740": nil}), "[old:8740 new:8740]")
+}
+
+func TestSlowConnectionStillGetsThroughWhenThereAreSeveralWays(t *testing.T) {
+	o := newOffice(t)
+	o.announced = [][]string{{"new:8740"}}
+	synctest.Test(t, func(t *testing.T) {
+		slow := o.router.Fast(&network{answers: map[string]error{"old:8740": nil}, delay: 25 * time.Second})
+		if _, err := slow.Dial(t.Context(), "old:8740", o.server.Claims.PeerKey); err == nil {
+			t.Error("the first call has waited long for one way")
+		}
+		must(slow.Dial(t.Context(), "old:8740", o.server.Claims.PeerKey))
+	})
+}
+
+func TestOfficeOnTheThinLinkWaitsForAllFastWaysOnlyOnce(t *testing.T) {
+	o := newOffice(t)
+	o.announced = [][]string{{"https://new", "new:8740"}}
+	key := o.server.Claims.PeerKey
+	synctest.Test(t, func(t *testing.T) {
+		tcp, udp := &network{}, &network{answers: map[string]error{"old:8740": nil}}
+		thinAddresses := map[string]string{string(key): "old:8740"}
+		both := carrier.NewFallback(o.router.Fast(tcp), udp, thinAddresses, time.Now, nodetest.Log)
+		both.Ways = o.router.Count
+		call := func() string {
+			<-time.After(time.Hour) // The fast ways go first again.
+			tcp.dialled = nil
+			began := time.Now()
+			must(both.Dial(t.Context(), "old:8740", key))
+			return fmt.Sprint(time.Since(began), tcp.dialled)
+		}
+		equal(t, "the first call", call(), "1m0s [https://new new:8740 old:8740]")
+		equal(t, "the second", call(), "20s [https://new]")
+		tcp.answers = map[string]error{"new:8740": nil}
+		equal(t, "when TCP works", call(), "0s [new:8740]")
+		tcp.answers = nil
+		equal(t, "when it is gone again", call(), "1m0s [new:8740 https://new old:8740]")
+		equal(t, "after that", call(), "40s [new:8740 https://new]")
+		o.announced = [][]string{{"newer:8740"}}
+		equal(t, "after an announcement", call(), "40s [newer:8740 old:8740]")
+	})
 }
 
 func TestRefusalEndsTheRound(t *testing.T) {
