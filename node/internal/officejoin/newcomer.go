@@ -2,6 +2,7 @@ package officejoin
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -184,6 +185,9 @@ func (n *Newcomer) checkWelcome(w join.Welcome) error {
 	if ours, theirs := n.cfg.Now(), time.UnixMilli(w.Office.NowMS); ours.Sub(theirs).Abs() > clockTolerance {
 		return errClocksDiffer(ours, theirs)
 	}
+	if w.Admitted && n.confirmed == nil && n.sent != nil { // The program was stopped after the words.
+		n.confirmed = n.sent.Confirmed
+	}
 	// Only the office whose words were confirmed on an earlier connection may skip the comparison.
 	if w.Admitted && (n.confirmed == nil || !bytes.Equal(n.confirmed.Authority, w.Office.Authority)) {
 		return errWordsDiffer
@@ -214,8 +218,10 @@ func (a attempt) confirm(ctx context.Context, conn *join.Conn, office join.Offic
 		return err
 	}
 	// The inviter may admit these keys next. If this program is then stopped, it has to come back with the same ones.
-	if same && a.newcomer.sent == nil {
-		if err := a.newcomer.saveKeys(sentRequest{Machine: a.machine}); err != nil {
+	if same {
+		sent := *cmp.Or(a.newcomer.sent, &sentRequest{Machine: a.machine})
+		sent.Confirmed = &office
+		if err := a.newcomer.saveKeys(sent); err != nil {
 			return err
 		}
 	}

@@ -27,6 +27,8 @@ type sentRequest struct {
 	Code    string `json:"code"` // authenticates the request and the answer
 	Machine string `json:"machine"`
 	File    string `json:"file"`
+	// Confirmed is the office whose words a person has last confirmed over the network.
+	Confirmed *join.Office `json:"confirmed,omitempty"`
 }
 
 // DriveCode returns the code of the newcomer's request on a USB drive, or "" if it has written none.

@@ -153,6 +153,48 @@ func TestEitherPersonCanVoidTheCodeBySayingThatTheWordsDiffer(t *testing.T) {
 	}
 }
 
+func TestNewcomerThatIsStoppedAfterTheWordsComesBackAsTheSameMachine(t *testing.T) {
+	for _, route := range []string{"the same code", "a new code", "a drive"} {
+		v, store := newInviter(t)
+		n, request := newNewcomer(t.TempDir()), invite(t, v)
+		running, stop := context.WithCancel(t.Context())
+		stopped := make(chan struct{})
+		v.cfg.Audit = func(_ context.Context, event acts.Act) error {
+			if event.Kind == acts.CertifyMachine {
+				stop()
+				<-stopped
+			}
+			return nil
+		}
+		_, err := n.Join(running, request, verdicts(t, v, true, true))
+		if close(stopped); err == nil || home.IsNode(n.Dir) {
+			t.Fatalf("%s: the join wasn't interrupted: %v", route, err)
+		}
+		state, changed := v.latest().snapshot()
+		for ; state.State != stateJoined; state, changed = v.latest().snapshot() {
+			<-changed
+		}
+		n = newNewcomer(n.Dir)
+		switch route {
+		case "the same code":
+			must(n.Join(t.Context(), request, verdicts(t, v, true, true)))
+		case "a new code":
+			v.Uninvite()
+			must(n.Join(t.Context(), invite(t, v), verdicts(t, v, true, true)))
+		default:
+			drive := t.TempDir()
+			code, _, err := n.ByStick(t.Context(), drive, request.Machine)
+			must(v.InviteByStick(t.Context(), officer, api.StickInvite{Path: drive, Code: must(code, err)}))
+			_, _, err = n.ByStick(t.Context(), drive, "")
+			must(0, err)
+		}
+		v.Uninvite()
+		if device := readSelf(n.Dir).Claims.Device.String(); device != state.Device || len(store.digits) != 3 {
+			t.Errorf("%s: it was admitted as %s and is %s; digits: %v", route, state.Device, device, store.digits)
+		}
+	}
+}
+
 func TestRevokedMachineIsNotAdmittedAgain(t *testing.T) {
 	v, store := newInviter(t)
 	v.cfg.Revoked = func(crdt.Device) bool { return true }
