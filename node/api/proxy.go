@@ -22,10 +22,11 @@ var errOnlyAtMachine = node.Errorf(node.Forbidden,
 var forwardingHeaders = []string{"X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-Ip", "Forwarded"}
 
 // markProxied notes in a request's context whether it came through a proxy. The Host header alone can't say that,
-// because a proxy may rewrite it, or pass on a caller's "localhost".
+// because a proxy may rewrite it, or pass on a caller's "localhost". An nginx that was given nothing but proxy_pass
+// adds no header either, but it speaks HTTP/1.0, which no browser does.
 func (s *server) markProxied(r *http.Request) *http.Request {
 	forwarded := slices.ContainsFunc(forwardingHeaders, func(name string) bool { return r.Header.Get(name) != "" })
-	if !forwarded && (s.Proxy == "" || r.Host != s.Proxy) {
+	if !forwarded && r.ProtoAtLeast(1, 1) && (s.Proxy == "" || r.Host != s.Proxy) {
 		return r
 	}
 	r = r.WithContext(context.WithValue(r.Context(), proxiedKey{}, true))

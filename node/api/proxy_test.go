@@ -11,16 +11,20 @@ func TestProxiedRequestIsNeverTakenForALocalOne(t *testing.T) {
 	o := newOffice(t, func(c *Config) { c.Proxy = public })
 	for name, c := range map[string]struct {
 		host, header string
-		local        bool
+		local, old   bool
 	}{
 		"at the machine":               {host: o.host, local: true},
 		"by the public name":           {host: public},
 		"a proxy that rewrites Host":   {host: o.host, header: "X-Forwarded-For"},
 		"a proxy with its own headers": {host: o.host, header: "Forwarded"},
+		"nginx with only proxy_pass":   {host: o.host, old: true},
 	} {
 		ask := func(method, path, body string) *httptest.ResponseRecorder {
 			r := httptest.NewRequest(method, prefix+path, strings.NewReader(body))
 			r.Host = c.host
+			if c.old {
+				r.Proto, r.ProtoMinor = "HTTP/1.0", 0
+			}
 			r.Header.Set("Content-Type", "application/json")
 			r.Header.Set("Authorization", "Bearer "+o.cfg.Control.Secret)
 			if c.header != "" {

@@ -39,9 +39,6 @@ func (s *server) listRules(ctx context.Context, _ *struct{}) (out *rulesOutput, 
 	if s.Asking == nil && s.Asked == nil {
 		return nil, errNoProvince
 	}
-	if s.seesOnlyFigures(ctx) {
-		return nil, errNoRight
-	}
 	out = &rulesOutput{}
 	for _, k := range rules.Kinds {
 		c, _ := s.Rules.Pack.Collection(k.Collection)
@@ -51,6 +48,11 @@ func (s *server) listRules(ctx context.Context, _ *struct{}) (out *rulesOutput, 
 		return nil, err
 	}
 	out.Body.Rules, err = s.Rules.List()
+	if s.seesOnlyFigures(ctx) {
+		for _, rule := range out.Body.Rules {
+			rule.By = ""
+		}
+	}
 	return out, err
 }
 

@@ -434,6 +434,14 @@ func TestAProvincesViewerGetsFiguresAndNoCitizen(t *testing.T) {
 		t.Error("the viewer got no figure")
 	}
 	viewer.want(200, "GET", "kpis", nil)
+	viewer.want(403, "GET", "node/status", nil)
+	viewer.want(403, "POST", "node/doctor", nil)
+	admin.want(200, "POST", "province/rules", object{
+		"kind": "copy_fees", "from": "2026-01-01", "basis": "QĐ 12", "values": object{"TrangDau": 2, "TrangSau": 1},
+	})
+	if _, text := viewer.send("GET", "rules", nil); !strings.Contains(text, "QĐ 12") || strings.Contains(text, "Mẫu") {
+		t.Errorf("the viewer should get the rules without their author: %.300s", text)
+	}
 }
 
 func noError(t *testing.T, err error) {

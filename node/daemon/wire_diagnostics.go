@@ -132,12 +132,12 @@ func (d *Daemon) lastContacts() (map[crdt.Device]int64, error) {
 }
 
 func (d *Daemon) knownMachines() (all []diagnostics.MachineFacts, err error) {
-	lastContacts, err := d.lastContacts()
-	heartbeats := d.health.Machines()
+	direct, err := d.lastContacts()
+	heartbeats, relayed := d.health.Machines(), d.health.LastContacts() // by USB drive and through other machines too
 	for _, c := range d.self.Directory.All() {
 		all = append(all, diagnostics.MachineFacts{
 			Claims: c, RevokedMS: d.checkpoints.RevokedAtMS(c), BlockedMS: d.blocks.BlockedAtMS(c.Device),
-			LastContactMS: lastContacts[c.Device], Version: heartbeats[c.Device].Last.Version,
+			LastContactMS: max(direct[c.Device], relayed[c.Device]), Version: heartbeats[c.Device].Last.Version,
 		})
 	}
 	return all, err

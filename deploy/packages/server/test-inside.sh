@@ -78,12 +78,12 @@ eventually grep 'event: change' /test/events
 say "a colleague signs in by the link that the page gives; live updates pass the proxy"
 
 [ "$(call head GET /overview/sets/operations)" = 200 ]
-for path in '/figures/all.received/rows' '/figures/all.received?by=officer' /office/officers /province/offices /rules \
+for path in '/figures/all.received/rows' '/figures/all.received?by=officer' /office/officers /province/offices \
   /reports /mergers /node/status /access; do
   [ "$(call head GET "$path")" = 403 ]
 done
 [ "$(call head POST /collections/dossiers/search '{}')" = 403 ]
-say "a viewer sees figures, and no records, officers, offices, rules or reports"
+say "a viewer sees figures, and no records, officers, offices or reports"
 
 [ "$(call nobody GET /officers)" = 200 ]
 answer 'length == 0' >/dev/null

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"net"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"syscall"
@@ -130,10 +131,7 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 
 // adviseOnPort tells a port that is closed from one whose packets are dropped.
 func adviseOnPort(found HealthCheck, p *probe) HealthCheck {
-	port := "443"
-	if _, given, err := net.SplitHostPort(p.Address); err == nil && given != "" && given[0] != '/' {
-		port = given
-	}
+	port := strconv.Itoa(ports.Number(p.Address))
 	switch {
 	case oserr.Is(p.err, syscall.ECONNREFUSED):
 		return found.advise(
