@@ -230,7 +230,8 @@ func (s *server) registerSession(api huma.API) {
 	add(s, api, op, func(ctx context.Context, in *passwordInput) (*struct{}, error) {
 		return nil, s.Auth.SetPassword(ctx, sessionOf(ctx), in.Body.Password, in.Body.Current)
 	})
-	add(s, api, open(http.MethodGet, "/officers", "officers", "Who may sign in here. A protected machine lists nobody, nor does a proxy."),
+	add(s, api, open(http.MethodGet, "/officers", "officers",
+		"Who may sign in here. A protected machine lists nobody, nor does a proxy."),
 		func(ctx context.Context, _ *struct{}) (*officersOutput, error) {
 			out := &officersOutput{}
 			if s.hidesNames() || isProxied(ctx) {

@@ -33,7 +33,8 @@ func revokedWhileOff(t *testing.T) (province *daemon.Daemon, dir string) {
 			t.Errorf("the diagnosis of a healthy office: %s", said)
 		}
 	})
-	if _, err := province.Revoke(t.Context(), "Lò Thị Mẫu", api.RevokeOrder{Machine: device, Reason: "mất"}); err != nil {
+	if _, err := province.Revoke(t.Context(), "Lò Thị Mẫu",
+		api.RevokeOrder{Machine: device, Reason: "mất"}); err != nil {
 		t.Fatal(err)
 	}
 	return province, dir

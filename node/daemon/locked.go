@@ -33,7 +33,8 @@ func NewLocked(dir string, opts Options) (*Locked, error) {
 		d.front = newFront(l, opts.Log)
 		d.onClose(d.closePage)
 		d.page = api.New(api.Config{
-			Hosts: hosts(l), Proxy: self.Config.ProxyHost(), UI: opts.UI, Now: opts.Now, Log: opts.Log, Routes: gate.Routes(),
+			Hosts: hosts(l), Proxy: self.Config.ProxyHost(), UI: opts.UI, Now: opts.Now, Log: opts.Log,
+			Routes: gate.Routes(),
 			Locked: &api.Locked{Machine: self.Claims.Name, Office: self.Claims.Issuer},
 		})
 		return nil

@@ -112,14 +112,15 @@ func (p provinceAddress) Run(ctx context.Context, c *console) error {
 		}
 	}
 	if behind > 0 {
-		c.say("Còn %d xã chưa xác nhận. Hãy giữ địa chỉ cũ tới khi đủ; nếu nó đã ngừng, gửi USB (vungxa bundle export) "+
-			"hoặc nhờ xã tự nhập địa chỉ mới.",
+		c.say("Còn %d xã chưa xác nhận. Hãy giữ địa chỉ cũ tới khi đủ; nếu nó đã ngừng, "+
+			"gửi USB (vungxa bundle export) hoặc nhờ xã tự nhập địa chỉ mới.",
 			"Communes that haven't confirmed: %d. Keep the old address until all have. If it is gone, send a USB "+
 				"drive (vungxa bundle export), or have them type the new address.", behind)
 	}
 	if c.level == level.Centre && len(p.Addresses) > 0 {
 		c.say("Trung ương không gửi gì xuống. Tỉnh đã tham gia cần tự nhập địa chỉ mới: vungxa connection --address.",
-			"The centre sends nothing down. Provinces that have joined type a new address: vungxa connection --address.")
+			"The centre sends nothing down. Provinces that have joined type a new address: "+
+				"vungxa connection --address.")
 	}
 	return nil
 }

@@ -28,7 +28,8 @@ type joinCmd struct {
 // Run lets an office join its province.
 func (j joinCmd) Run(ctx context.Context, c *console) error {
 	if j.Proxy != "" && j.Code == "" {
-		return node.Errorf(node.Invalid, "--proxy đi cùng mã trên thư mời. Để chỉ đổi proxy: vungxa connection --proxy.",
+		return node.Errorf(node.Invalid,
+			"--proxy đi cùng mã trên thư mời. Để chỉ đổi proxy: vungxa connection --proxy.",
 			"--proxy goes with an invitation's code; to change only the proxy, use vungxa connection --proxy")
 	}
 	proxy, err := withProxyPassword(c, j.Proxy)

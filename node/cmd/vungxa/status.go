@@ -74,7 +74,9 @@ func (f inspectFlags) diagnose(
 	if err != nil {
 		return d, err
 	}
-	public := diagnostics.Config{Dir: f.Dir, Version: f.version(c), State: diagnostics.Stopped, Now: time.Now, Log: c.log}
+	public := diagnostics.Config{
+		Dir: f.Dir, Version: f.version(c), State: diagnostics.Stopped, Now: time.Now, Log: c.log,
+	}
 	if running != nil {
 		door, err := c.door(ctx, running, job)
 		if err == nil {

@@ -22,11 +22,11 @@ func (r clockReading) differs() bool { return r.ahead.Abs() > clockTolerance }
 
 func adviseOnClock(c HealthCheck) []HealthCheck {
 	return []HealthCheck{c.advise(
-		"Hãy sửa ngày, giờ và múi giờ ở máy bị sai, và bật tự đặt giờ. Nếu cứ tắt máy là lại sai, hãy thay pin đồng hồ. "+
-			"Đồng hồ sai làm sai hạn xử lý và thứ tự các lần lưu.",
+		"Hãy sửa ngày, giờ và múi giờ ở máy bị sai, và bật tự đặt giờ. "+
+			"Nếu cứ tắt máy là lại sai, hãy thay pin đồng hồ. Đồng hồ sai làm sai hạn xử lý và thứ tự các lần lưu.",
 		"Correct the date, time and time zone on the machine that is wrong, and switch on automatic time. If it is "+
-			"wrong again after each start, replace the clock's battery. A wrong clock falsifies due dates and the order "+
-			"of saves.")}
+			"wrong again after each start, replace the clock's battery. "+
+			"A wrong clock falsifies due dates and the order of saves.")}
 }
 
 // checkClockAlone finds a clock that is earlier than something that has already happened.
@@ -76,7 +76,8 @@ func compareClock(d *Diagnosis, other clockReading) []HealthCheck {
 	if other.ahead < 0 {
 		direction = Sentence{"chậm", "behind"}
 	}
-	return adviseOnClock(check("clock", Failed, "Đồng hồ máy này %[2]s %[1]s so với %[3]s: ở đây là %[4]s, ở đó là %[5]s.",
+	return adviseOnClock(check("clock", Failed,
+		"Đồng hồ máy này %[2]s %[1]s so với %[3]s: ở đây là %[4]s, ở đó là %[5]s.",
 		"This machine's clock is %[1]s %[2]s %[3]s: it is %[4]s here, and %[5]s there.",
 		span(other.ahead), direction, other.name, moment(now), moment(now.Add(-other.ahead))))
 }

@@ -137,7 +137,8 @@ func checkConnections(d *Diagnosis) (checks []HealthCheck) {
 }
 
 func refusedBy(id, name string) HealthCheck {
-	return check(id, Failed, "%s trả lời, nhưng từ chối máy này.", "%s answers, but refuses this machine.", name).advise(
+	return check(id, Failed, "%s trả lời, nhưng từ chối máy này.",
+		"%s answers, but refuses this machine.", name).advise(
 		"Hãy hỏi quản trị viên xem máy này có bị cắt hoặc chặn không: lệnh vungxa machines ở máy kia cho biết. "+
 			"Nếu máy kia vừa khôi phục từ bản sao lưu cũ, có thể nó chưa biết máy này.",
 		"Ask the administrator whether this machine is revoked or blocked: vungxa machines on the other one tells. "+

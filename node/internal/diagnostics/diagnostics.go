@@ -128,7 +128,9 @@ func (s *Service) Part() part.Part {
 // Routes returns the feature's routes. s may be nil if they are only described. Any officer may use them, because it is
 // she who has to tell an administrator on the telephone what is wrong. Only a province's viewers of figures may not.
 func Routes(s *Service) []route.Route {
-	serve := func(run func(context.Context) Diagnosis) func(context.Context, route.Caller, *struct{}) (Diagnosis, error) {
+	serve := func(
+		run func(context.Context) Diagnosis,
+	) func(context.Context, route.Caller, *struct{}) (Diagnosis, error) {
 		return func(ctx context.Context, caller route.Caller, _ *struct{}) (Diagnosis, error) {
 			rights := s.cfg.Rights(caller.Officer.Roles)
 			manages := slices.Contains(rights, schema.Manage)

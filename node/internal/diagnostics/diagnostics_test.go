@@ -71,10 +71,12 @@ func healthy() *situation {
 	s.Config = Config{
 		Self:  &home.Self{Config: &home.Config{}, Claims: identity.Claims{Role: identity.RoleBox}},
 		State: Running, Province: func() string { return "Cao Bằng" }, Now: func() time.Time { return noon },
-		Room: func() (store.Room, error) { return s.room, nil }, Networks: func() []Network { return []Network{network} },
+		Room:     func() (store.Room, error) { return s.room, nil },
+		Networks: func() []Network { return []Network{network} },
 		Stored: &Stored{
 			RevokedAtMS: func() int64 { return s.revokedMS }, Damage: func() api.Damage { return api.Damage{} },
-			Unsent: func() (int, *int64, error) { return 0, nil, nil }, Conflicts: func() (int, error) { return 0, nil },
+			Unsent:     func() (int, *int64, error) { return 0, nil, nil },
+			Conflicts:  func() (int, error) { return 0, nil },
 			Joining:    func() (api.JoiningState, error) { return s.joining, nil },
 			LastBackup: func() (time.Time, bool) { return s.backup, !s.backup.IsZero() },
 			Daily:      func() (backups.DailyBackups, error) { return backups.DailyBackups{}, nil },
@@ -118,10 +120,13 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 			s.Self.Claims.Role, s.ahead[crdt.Device{2}] = identity.RoleHub, -90*time.Minute
 		}, "clock:warning", "(+1h30)"},
 		"the server's own clock": {func(s *situation) {
-			s.Self.Claims.Role, s.ahead[crdt.Device{2}], s.ahead[crdt.Device{3}] = identity.RoleHub, time.Hour, time.Hour
+			s.Self.Claims.Role, s.ahead[crdt.Device{2}], s.ahead[crdt.Device{3}] =
+				identity.RoleHub, time.Hour, time.Hour
 		}, "clock:failed", "This machine's clock"},
 		"the server's own name": {func(s *situation) {
-			s.Stored.PublicAddresses = func() ([]string, error) { return []string{"https://a.example", "10.0.0.1:1"}, nil }
+			s.Stored.PublicAddresses = func() ([]string, error) {
+				return []string{"https://a.example", "10.0.0.1:1"}, nil
+			}
 			s.Resolve = func(context.Context, string) ([]string, error) { return nil, os.ErrNotExist }
 		}, "dns:warning", "a.example"},
 		"filtered port": {
@@ -129,7 +134,8 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 			"port:failed", "TCP port 8710 doesn't answer",
 		},
 		"filtered port, while the session still looks open": {
-			func(s *situation) { s.unreachable(webport.ErrUnreachable); s.peer.State = Connected }, "port:failed", "firewall",
+			func(s *situation) { s.unreachable(webport.ErrUnreachable); s.peer.State = Connected },
+			"port:failed", "firewall",
 		},
 		"closed port": {
 			func(s *situation) { s.unreachable(webport.ErrUnreachable, syscall.ECONNREFUSED) },
@@ -143,7 +149,8 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 			func(s *situation) { s.unreachable(link.ErrRefused) }, "port:failed", "vungxa machines",
 		},
 		"revoked": {
-			func(s *situation) { s.unreachable(link.ErrRefused); s.revokedMS = 1 }, "certificate:failed", "vungxa rescue",
+			func(s *situation) { s.unreachable(link.ErrRefused); s.revokedMS = 1 },
+			"certificate:failed", "vungxa rescue",
 		},
 		"nobody has agreed": {func(s *situation) { s.joining.Offer = "Cao Bằng" }, "certificate:failed", "agrees"},
 		"locked": {
@@ -190,7 +197,8 @@ func TestRefusedMachineIsNotPromisedAConnection(t *testing.T) {
 	told := lost
 	told.Err = &reconcile.Refusal{Code: reconcile.Revoked, Remote: true}
 	for _, p := range []PeerStatus{
-		Describe(lost, Standing{SelfRevoked: true}), Describe(lost, Standing{HangsUp: true}), Describe(told, Standing{}),
+		Describe(lost, Standing{SelfRevoked: true}), Describe(lost, Standing{HangsUp: true}),
+		Describe(told, Standing{}),
 	} {
 		if p.State != Refuses || strings.Contains(p.Why.VI, "sẽ nối lại") {
 			t.Errorf("%s: %s", p.State, p.Why.VI)
@@ -223,7 +231,8 @@ func TestConnectionLogTellsOfChangesOnly(t *testing.T) {
 		}
 		err := pass(t.Context())
 		got := text.String()
-		if err != nil || !strings.Contains(got, step.want) || step.want == "" && got != "" || strings.Contains(got, "Lan") {
+		if err != nil || !strings.Contains(got, step.want) || step.want == "" &&
+			got != "" || strings.Contains(got, "Lan") {
 			t.Errorf("%s, %s: got %q, %v; want %q", step.state, step.why, got, err, step.want)
 		}
 	}

@@ -132,7 +132,8 @@ func (s *Service) checkMembers(ctx context.Context) []HealthCheck {
 	case "alone":
 		return nil
 	case "whole":
-		return []HealthCheck{check(id, OK, "Cả %d máy chủ đều làm việc.", "All %d servers are at work.", len(all.Members))}
+		return []HealthCheck{check(id, OK, "Cả %d máy chủ đều làm việc.",
+			"All %d servers are at work.", len(all.Members))}
 	case "changing":
 		found = check(id, Note, "Một máy chủ đang được thêm hoặc bỏ.", "A server is being added or removed.")
 	case "short":
@@ -227,7 +228,8 @@ func (s *Service) checkUpdate(d *Diagnosis) []HealthCheck {
 	}
 	found := check("update", Note, "Phiên bản %s chưa được cài.", "Version %s isn't installed yet.", standing.Offered)
 	if standing.Machines[i].State == updates.Failed {
-		found = check("update", Warning, "Không cài được phiên bản %s.", "Version %s can't be installed.", standing.Offered)
+		found = check("update", Warning, "Không cài được phiên bản %s.",
+			"Version %s can't be installed.", standing.Offered)
 	}
 	return []HealthCheck{found.advise("Lệnh vungxa update status cho biết lý do.", "vungxa update status says why.")}
 }

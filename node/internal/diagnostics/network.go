@@ -146,9 +146,9 @@ func adviseOnPort(found HealthCheck, p *probe) HealthCheck {
 	return found.advise(
 		"Cổng TCP %s không trả lời: tường lửa chặn, mất mạng, hoặc máy kia tắt. Nếu vẫn vào được Internet, hãy nhờ "+
 			"người quản trị mạng mở cổng này, hoặc dùng địa chỉ https:// của tỉnh, qua proxy nếu cần.",
-		"TCP port %s doesn't answer: a firewall blocks it, the network is down, or that machine is off. If the Internet "+
-			"works here, have the network's administrator open this port, or use the province's https:// address, "+
-			"through a proxy if need be.", port)
+		"TCP port %s doesn't answer: a firewall blocks it, the network is down, or that machine is off. "+
+			"If the Internet works here, have the network's administrator open this port, "+
+			"or use the province's https:// address, through a proxy if need be.", port)
 }
 
 // checkOwnNames looks up the names that a server has announced. It doesn't call them, because what a server reaches of
@@ -172,8 +172,8 @@ func (s *Service) checkOwnNames(ctx context.Context) (checks []HealthCheck) {
 		hosts = append(hosts, host)
 		found, err := s.cfg.Resolve(ctx, host)
 		if err == nil {
-			checks = append(checks, check("dns", OK, "Tên %s của máy chủ trỏ tới %s.", "The server's name %s resolves to %s.",
-				host, strings.Join(found, ", ")))
+			checks = append(checks, check("dns", OK, "Tên %s của máy chủ trỏ tới %s.",
+				"The server's name %s resolves to %s.", host, strings.Join(found, ", ")))
 			continue
 		}
 		checks = append(checks, check("dns", Warning, "Ở đây không tra được tên %s của máy chủ.",

@@ -120,7 +120,8 @@ func (s *Service) Preview(ctx context.Context, draft MergerDraft, withFigures bo
 	}
 	pack := s.cfg.Pack()
 	out := MergerPreview{
-		Says: step.Describe(), Year: s.cfg.Now().In(pack.Zone()).Year(), Figures: []overview.About{}, Rows: []MergerRow{},
+		Says: step.Describe(), Year: s.cfg.Now().In(pack.Zone()).Year(),
+		Figures: []overview.About{}, Rows: []MergerRow{},
 	}
 	if !withFigures || len(pack.FigureSets) == 0 || len(step.Merged) == 0 {
 		return out, nil

@@ -131,7 +131,9 @@ func (s site) count(q engine.Query) int {
 }
 
 func TestDeclarationsMatchThePack(t *testing.T) {
-	for _, declared := range []downlink.Collection{communeChanges.Collection, hamletChanges.Collection, periods.Collection} {
+	for _, declared := range []downlink.Collection{
+		communeChanges.Collection, hamletChanges.Collection, periods.Collection,
+	} {
 		enginetest.Check(t, declared.Check(enginetest.Pack(t)))
 	}
 }
@@ -147,7 +149,8 @@ func TestCommunesAddUpUnderTheirSuccessor(t *testing.T) {
 	apart := province.byCommune()
 	draft := MergerDraft{From: today, Merged: []string{a.Code}, Into: b.Code, Name: "Xã Mới"}
 	preview := enginetest.Must(province.Preview(t.Context(), draft, true))
-	enginetest.Equal(t, "the preview's result", fmt.Sprint(preview.Rows[2].Name, *preview.Rows[2].Values[0].Value), "Xã Mới4")
+	enginetest.Equal(t, "the preview's result",
+		fmt.Sprint(preview.Rows[2].Name, *preview.Rows[2].Values[0].Value), "Xã Mới4")
 	enginetest.Equal(t, "after the preview", province.byCommune(), apart)
 
 	first := province.decide(today, b.Code, "Xã Mới", a.Code)
@@ -259,7 +262,8 @@ func TestNameTypedIntoTheRegisterReplacesADecidedOne(t *testing.T) {
 	office := newOffice(t, enginetest.New(t), a, "Nà Pù")
 	office.decide(today, "Nà Pù", "Đoàn Kêt")
 	office.Edit("hamlets", office.All("hamlets")[0].ID, map[string]any{"Ten": "Đoàn Kết", "Ma": "Nà Pù"})
-	enginetest.Equal(t, "hamlets", enginetest.Must(office.List()).Units, []MergerUnit{{Code: "Nà Pù", Name: "Đoàn Kết"}})
+	enginetest.Equal(t, "hamlets", enginetest.Must(office.List()).Units,
+		[]MergerUnit{{Code: "Nà Pù", Name: "Đoàn Kết"}})
 }
 
 func TestMachinesAgreeAfterEachStoredHalfOfACycle(t *testing.T) {
@@ -271,7 +275,8 @@ func TestMachinesAgreeAfterEachStoredHalfOfACycle(t *testing.T) {
 	w.Sync(box.Node, laptop.Node)
 	listed := enginetest.Must(box.List())
 	enginetest.Equal(t, "the laptop's list", enginetest.Must(laptop.List()), listed)
-	enginetest.Equal(t, "states", []string{listed.Decisions[0].State, listed.Decisions[1].State}, []string{"skipped", "in_force"})
+	enginetest.Equal(t, "states", []string{listed.Decisions[0].State, listed.Decisions[1].State},
+		[]string{"skipped", "in_force"})
 }
 
 func TestOfficeCannotMergeCommunes(t *testing.T) {

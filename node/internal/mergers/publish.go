@@ -18,7 +18,8 @@ type period struct{ from, until, successor, name string }
 
 func (p period) values() []downlink.Value {
 	return []downlink.Value{
-		periods.From.Set(p.from), periods.Until.Set(p.until), periods.Successor.Set(p.successor), periods.Name.Set(p.name),
+		periods.From.Set(p.from), periods.Until.Set(p.until),
+		periods.Successor.Set(p.successor), periods.Name.Set(p.name),
 	}
 }
 

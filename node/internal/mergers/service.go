@@ -60,7 +60,9 @@ func New(cfg Config) *Service {
 func (s *Service) Part() part.Part {
 	p := part.Part{Name: "mergers", Routes: Routes(s)}
 	if s.cfg.Province != nil {
-		p.Loops = []loop.Loop{{Name: "mergers.publish", Run: s.Publish, Watch: []string{communeCollection}, LeaderOnly: true}}
+		p.Loops = []loop.Loop{{
+			Name: "mergers.publish", Run: s.Publish, Watch: []string{communeCollection}, LeaderOnly: true,
+		}}
 	}
 	return p
 }
@@ -186,7 +188,9 @@ func (s *Service) decisions(st state, undelivered []engine.Placed) (all []Merger
 	}
 	final := st.on(succession.Forever)
 	for i, step := range slices.Backward(slices.Concat(withdrawn, final.Steps())) {
-		d := MergerDecision{ID: step.ID, From: step.From, Says: step.Describe(), Basis: basis[step.ID], State: "in_force"}
+		d := MergerDecision{
+			ID: step.ID, From: step.From, Says: step.Describe(), Basis: basis[step.ID], State: "in_force",
+		}
 		switch {
 		case i < len(withdrawn):
 			d.State = "withdrawn"

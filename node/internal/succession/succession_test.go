@@ -22,7 +22,8 @@ func TestChangesHoldFromTheirDays(t *testing.T) {
 		"2027-07-01": "C [C B A] Xã C (Xã A cũ)",
 	} {
 		m := On(day, chain, original)
-		if got := fmt.Sprint(m.Successor("A"), " ", m.Members(m.Successor("A")), " ", m.PartName("A", "Xã A")); got != want {
+		if got := fmt.Sprint(m.Successor("A"), " ", m.Members(m.Successor("A")), " ",
+			m.PartName("A", "Xã A")); got != want {
 			t.Errorf("on %s: %s, want %s", day, got, want)
 		}
 	}

@@ -124,10 +124,12 @@ var explanations = []struct {
 		"Địa chỉ này không trả lời bằng HTTPS. Hãy kiểm tra cổng và tường lửa.",
 		"This address doesn't answer by HTTPS. Check the port and the firewall."},
 	{webport.ErrServerDown,
-		"Máy chủ web trả lời, nhưng Vùng Xa phía sau đang tắt hoặc quá tải. Nếu kéo dài, hãy báo người quản trị máy chủ.",
+		"Máy chủ web trả lời, nhưng Vùng Xa phía sau đang tắt hoặc quá tải. " +
+			"Nếu kéo dài, hãy báo người quản trị máy chủ.",
 		"The web server answers, but Vùng Xa behind it is down or busy. If that lasts, tell its administrator."},
 	{webport.ErrNoWebSocket,
-		"Máy chủ web ở địa chỉ này không chuyển tiếp tới Vùng Xa. Hãy kiểm tra địa chỉ, hoặc báo người quản trị máy chủ.",
+		"Máy chủ web ở địa chỉ này không chuyển tiếp tới Vùng Xa. " +
+			"Hãy kiểm tra địa chỉ, hoặc báo người quản trị máy chủ.",
 		"The web server there doesn't pass on to Vùng Xa. Check the address, or tell the server's administrator."},
 	{link.ErrWrongPeer,
 		"Ở địa chỉ này là một máy Vùng Xa khác.",

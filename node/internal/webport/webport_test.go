@@ -41,7 +41,9 @@ func newServer(t *testing.T) (port net.Listener, address string) {
 		}
 	}()
 	reverse := httputil.NewSingleHostReverseProxy(&url.URL{Scheme: "http", Host: port.Addr().String()})
-	reverse.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) { w.WriteHeader(http.StatusBadGateway) }
+	reverse.ErrorHandler = func(w http.ResponseWriter, _ *http.Request, _ error) {
+		w.WriteHeader(http.StatusBadGateway)
+	}
 	front := httptest.NewTLSServer(reverse)
 	t.Cleanup(front.Close)
 	return port, front.URL

@@ -76,7 +76,10 @@ func newHost(c HostConfig, s socket) (*Host, error) {
 	if c.Directory == nil || c.Now == nil {
 		return nil, errors.New("thin: a host needs a directory and a clock")
 	}
-	e, err := NewEndpoint(Config{Keys: c.Keys, Peer: peerOf(c.Directory, c.AcceptRevoked), Rand: c.Rand, Stall: c.Stall, MaxLines: c.MaxLines})
+	e, err := NewEndpoint(Config{
+		Keys: c.Keys, Peer: peerOf(c.Directory, c.AcceptRevoked), Rand: c.Rand,
+		Stall: c.Stall, MaxLines: c.MaxLines,
+	})
 	if err != nil {
 		return nil, err
 	}
