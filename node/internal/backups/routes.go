@@ -85,7 +85,9 @@ type BackupDrive struct {
 	Label string `json:"label"`
 }
 
-func (s *Scheduler) status(context.Context, route.Caller, *struct{}) (DailyBackups, error) { return s.Status() }
+func (s *Scheduler) status(context.Context, route.Caller, *struct{}) (DailyBackups, error) {
+	return s.Status()
+}
 
 // Status returns the destinations, each with its newest backup and its latest failure.
 func (s *Scheduler) Status() (DailyBackups, error) {
