@@ -219,7 +219,10 @@ func (v *converter) understand(c *cell, from sheet.Cell, row sheet.Row) (sheet.C
 	case slices.Contains(v.numbers, f) && f.Generated == schema.GeneratedYearly:
 		return v.yearlyNumber(from)
 	case f.Type == schema.List && f.List != "":
-		if _, known := c.list.find(from.Text); !known {
+		// A cell with an item on each line, or without any known item, may have commas within its items.
+		known := func(item string) bool { _, found := c.list.find(item); return found }
+		if !known(from.Text) && !strings.Contains(from.Text, c.split) &&
+			slices.ContainsFunc(itemBreak.Split(from.Text, -1), known) {
 			from.Text = itemBreak.ReplaceAllString(from.Text, c.split)
 		}
 	case from.Kind == sheet.Number:
