@@ -316,7 +316,11 @@ func swapTables(t *testing.T, gen, other string, anyName bool) (swapped bool) {
 	for id, mine := range ours.live {
 		from := id
 		if anyName {
-			from = slices.Max(slices.Collect(maps.Keys(theirs.live)))
+			for _, their := range slices.Sorted(maps.Keys(theirs.live)) { // The newest of the same level is taken.
+				if theirs.live[their] == mine {
+					from = their
+				}
+			}
 		}
 		if their, ok := theirs.live[from]; !ok || their != mine {
 			continue
