@@ -18,7 +18,8 @@ export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
 # With one configuration, vet, staticcheck, the tests and the build share what Go has compiled.
 # Only the race detector and the desktop window need cgo, and they ask for it.
 export CGO_ENABLED := 0
-BUILD := $(WORKSHOP)/go.sh build -ldflags "-s -w -X main.version=$(VERSION)"
+# Aligning functions to 16 bytes instead of 32 makes the program smaller.
+BUILD := $(WORKSHOP)/go.sh build -ldflags "-s -w -funcalign=16 -X main.version=$(VERSION)"
 
 .PHONY: help
 help: ## list the targets

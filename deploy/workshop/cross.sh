@@ -18,7 +18,7 @@ for target in $targets; do
   os=${target%/*} arch=${target#*/}
   out=bin/cross/vungxa-$os-$arch
   [ "$os" = windows ] && out=$out.exe
-  CGO_ENABLED=0 GOOS=$os GOARCH=$arch deploy/workshop/go.sh build -trimpath -ldflags "-s -w" -o "$out" "$1"
+  CGO_ENABLED=0 GOOS=$os GOARCH=$arch deploy/workshop/go.sh build -trimpath -ldflags "-s -w -funcalign=16" -o "$out" "$1"
   bytes=$(stat -c %s "$out")
   printf '   %-14s %10d bytes, %d %% of the budget\n' "$target" "$bytes" $((100 * bytes / budget))
   [ "$bytes" -le $bytes_max ] || heavy=1
@@ -32,7 +32,7 @@ if [ "$(go env GOHOSTOS)/$(go env GOHOSTARCH)" != linux/amd64 ]; then
 fi
 export CGO_ENABLED=0 GOOS=linux GOARCH=386
 if [ -z "${WHOLE:-}" ]; then
-  go build -trimpath -ldflags "-s -w" -o bin/cross/refusing "$1"
+  go build -trimpath -ldflags "-s -w -funcalign=16" -o bin/cross/refusing "$1"
   if said=$(bin/cross/refusing --lang en version 2>&1) || [[ $said != *"use the 64-bit build"* ]]; then
     echo "a 32-bit build should refuse to start, and says: $said" >&2
     exit 1

@@ -1,12 +1,28 @@
+import { readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { gzipSync } from 'node:zlib'
 import react from '@vitejs/plugin-react'
+import type { Plugin } from 'vite'
 import { defineConfig } from 'vitest/config'
 
 // VUNGXA_NODE names a running node for `npm run dev`, for example
 // http://127.0.0.1:4701. The node checks the exact Host, so the proxy sends it.
 const node = process.env.VUNGXA_NODE
 
+/** Replaces each script and style sheet by NAME.gz, which saves a megabyte in the program. web.go unpacks them. */
+const compressAssets: Plugin = {
+  name: 'compress-assets',
+  writeBundle({ dir = 'dist' }, bundle) {
+    for (const name of Object.keys(bundle).filter((name) => /\.(js|css)$/.test(name))) {
+      const path = join(dir, name)
+      writeFileSync(`${path}.gz`, gzipSync(readFileSync(path), { level: 9 }))
+      rmSync(path)
+    }
+  },
+}
+
 export default defineConfig({
-  plugins: [react()],
+  plugins: [react(), compressAssets],
   build: {
     target: 'es2022',
     // The page's policy is default-src 'self': no font or image may become a data: address.

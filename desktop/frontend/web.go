@@ -7,7 +7,10 @@ package frontend
 
 import (
 	"archive/zip"
+	"compress/gzip"
 	"embed"
+	"errors"
+	"io"
 	"io/fs"
 	"strings"
 )
@@ -36,11 +39,34 @@ func Files() fs.FS {
 // newest is the build if there is one, else the archive.
 func newest(built fs.FS, archive string) fs.FS {
 	if _, err := fs.Stat(built, IndexFile); err == nil {
-		return built
+		return unpacked{built}
 	}
 	page, err := zip.NewReader(strings.NewReader(archive), int64(len(archive)))
 	if err != nil {
 		return built // which the server says is empty; a test opens the archive
 	}
-	return page
+	return unpacked{page}
 }
+
+// unpacked shows a file NAME.gz as NAME. The build compresses scripts and style sheets, to keep the program small.
+type unpacked struct{ fs.FS }
+
+func (u unpacked) Open(name string) (fs.File, error) {
+	packed, err := u.FS.Open(name + ".gz")
+	if err != nil {
+		return u.FS.Open(name)
+	}
+	content, err := gzip.NewReader(packed)
+	if err != nil {
+		return nil, errors.Join(err, packed.Close())
+	}
+	return unpackedFile{packed, content}, nil
+}
+
+// unpackedFile reads a compressed file's content. Its Stat describes the compressed file.
+type unpackedFile struct {
+	fs.File
+	content io.Reader
+}
+
+func (f unpackedFile) Read(p []byte) (int, error) { return f.content.Read(p) }
