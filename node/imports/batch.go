@@ -121,7 +121,7 @@ func (s *saver) save(ctx context.Context, b batch) error {
 			j.findings = append(j.findings, concerns...)
 			// Without a mapping, no prefix keeps two lists' numbers apart.
 			if outcomes[0].State == Changed && s.Mapping == nil && len(concerns) == 0 {
-				j.note(changesRecord.found(), "", j.Key)
+				j.noteChange()
 			}
 			j.findings, outcomes = append(j.findings, s.report.outcome(outcomes[0])...), outcomes[1:]
 		case rejected:

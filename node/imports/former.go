@@ -14,6 +14,18 @@ import (
 // also read by the basic rules, which are those of the first release and never change, and the sink is given that key
 // too. Whatever is added to the reading of lists has to be skipped when converter.basic is set.
 
+var readDifferently = cause{Noted, "changes", "dòng này đã nhập trước đây; mục đó được sửa theo tệp",
+	"this row was imported before; its record is changed to what the file says"}
+
+// noteChange says that a row changes a record. The key of a row without a number means nothing to a person.
+func (j *judged) noteChange() {
+	if isContentKey(j.Key) {
+		j.note(readDifferently.found(), "", "")
+	} else {
+		j.note(changesRecord.found(), "", j.Key)
+	}
+}
+
 // basicReader returns a converter that reads the same list by the basic rules, or nil if they could not import it.
 func (v *converter) basicReader() *converter {
 	b := v.Job.converter()

@@ -173,7 +173,7 @@ func (v *converter) noteLayout(row, above sheet.Row, j *judged) {
 			t.header.At(i).Text == "" && v.proposed[i].Field == "" && 2*len(v.proposed[i].Samples) <= len(t.sample))
 		switch {
 		case c.Text == "":
-		case headless:
+		case headless, t.isMergedWithLeft(i) && v.proposed[i].Field == "" && v.proposed[i-1].Field != "":
 			j.note(strayCell.found(), sheet.Letter(i), shownText(c))
 		case i < len(v.proposed) && v.proposed[i].remarks && voidWord.MatchString(schema.Fold(c.Text)):
 			j.note(calledVoid.found(), t.headings[i], c.Text)

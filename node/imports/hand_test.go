@@ -203,6 +203,13 @@ func TestFormattingIsUsedOrNamed(t *testing.T) {
 	}
 }
 
+func TestASecondNumberUnderAMergedHeadingIsNamed(t *testing.T) {
+	const file = `<table><tr><td>Thôn<td colspan="2">Nhân khẩu<tr><td>Nà Một<td>120<td>135</table>`
+	if got := list(t, "hamlets", "<html>"+file+"</html>").shown("SoKhau"); got != "120; 2 stray-cell" {
+		t.Errorf("got %s", got)
+	}
+}
+
 func TestAWorkbookOpensWhereverItsPartsLie(t *testing.T) {
 	usual := formattedWorkbook(t)
 	parts, err := zip.NewReader(bytes.NewReader(usual), int64(len(usual)))

@@ -75,6 +75,15 @@ func TestRowsThatAreNowReadBetterKeepTheirRecords(t *testing.T) {
 		values := map[string]any{"NguoiYeuCau": "x", "GiayTo": "nt", "SoBan": int64(1)}
 		enginetest.Must(o.Upsert(t.Context(), "lan", "copies", []engine.Row{{Key: key, Values: values}}, false))
 	}
+	job, _ := o.job("copies", file, imports.Choices{})
+	job.Found = func(e imports.RowError) error {
+		if strings.HasPrefix(e.Value.Reveal(), "row/") {
+			t.Errorf("the report shows the key %s", e.Value.Reveal())
+		}
+		return nil
+	}
+	dry := imports.EngineSink{Engine: o.Node, Collection: "copies", Officer: "lan", Dry: true}
+	enginetest.Must(job.Run(t.Context(), dry))
 	enginetest.Equal(t, "after the upgrade", o.take("copies", file, imports.Choices{}), "1 2 0 0")
 	enginetest.Equal(t, "once more", o.take("copies", file, imports.Choices{}), "0 0 3 0")
 	enginetest.Equal(t, "fees", o.all("copies", "Phi"), "[4000 4000 8000]")

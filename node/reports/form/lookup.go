@@ -51,7 +51,7 @@ func (c *calculator) lookUp(e *expression, at Ref) any {
 }
 
 // position returns where a value stands among every step-th cell, counted from 1. In a sorted table that is the last
-// number that isn't larger. Wildcards, sorted texts and tables that only claim to be sorted are left to the spreadsheet.
+// number that isn't larger. Wildcards, sorted texts and tables that aren't in fact sorted are left to the spreadsheet.
 func (c *calculator) position(wanted any, cells []Ref, step int, sorted any) any {
 	text, isText := wanted.(string)
 	n, isNumber := wanted.(float64)
