@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/province"
 )
@@ -168,10 +170,26 @@ func (m memberJoin) Run(ctx context.Context, c *console) error {
 	c.say("Máy này đang được thêm vào %s. Khi chạy, nó tự lấy dữ liệu rồi phục vụ các xã.", "This machine is being added to %s. When it runs it fills itself, and then serves offices.", config.Province.Name)
 	c.say("Chạy nó:             vungxa run --dir %s", "Run it:               vungxa run --dir %s", shell.Quote(m.Dir))
 	c.say("Mở trong tường lửa:  %s", "Open in the firewall: %s", strings.Join(daemon.Ports(config), ", "))
+	if ports.IsWeb(m.Code) || ports.IsWeb(m.Address) {
+		m.explainReverseProxy(c, ports.Of(config.Sync))
+	}
 	if province.HasKey(m.Dir) {
 		c.say("Khóa của tỉnh, niêm phong bằng câu mật khẩu, nay cũng nằm ở đây.", "The province's key, sealed by its passphrase, lies here too now.")
 	}
 	return nil
+}
+
+// explainReverseProxy names the step without which offices that can use only port 443 never reach the new member.
+func (m memberJoin) explainReverseProxy(c *console, syncPort uint16) {
+	address := m.Address
+	if !ports.IsWeb(address) {
+		address = ports.HTTPS + cmp.Or(address, "DNS-NAME")
+	}
+	c.say("Nếu dùng proxy ngược, chỉ cần mở tcp/443, và tcp/%d giữa các máy chủ. Khi máy đã chạy, hãy báo cho các xã:",
+		"Behind a reverse proxy, open only tcp/443, and tcp/%d between the members. Once it runs, tell the offices:",
+		syncPort)
+	command := "    vungxa province address --dir " + shell.Quote(m.Dir) + " " + address
+	c.say("%s", "%s", command)
 }
 
 type memberRemove struct {

@@ -4,6 +4,7 @@ import (
 	"net"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/vungxa/vungxa/node/internal/addresses"
 	"github.com/vungxa/vungxa/node/internal/ports"
@@ -59,6 +60,7 @@ func (d *Desk) host() string {
 }
 
 // SetHost makes an address the first public one. A new address replaces the others. Empty keeps the current one.
+// The bare name of a reverse proxy in use means that proxy, or else offices would be sent to a port that is closed.
 func (d *Desk) SetHost(typed string) error {
 	if typed == "" || typed == d.host() {
 		return nil
@@ -68,8 +70,14 @@ func (d *Desk) SetHost(typed string) error {
 		return err
 	}
 	current := d.publicAddresses()
-	if i := slices.Index(current, chosen[0]); i >= 0 {
-		chosen = slices.Concat(chosen, current[:i], current[i+1:])
+	i := slices.Index(current, chosen[0])
+	if i < 0 {
+		i = slices.IndexFunc(current, func(address string) bool {
+			return ports.IsWeb(address) && strings.EqualFold(ports.HostOf(address), strings.TrimSpace(typed))
+		})
+	}
+	if i >= 0 {
+		chosen = slices.Concat(current[i:i+1], current[:i], current[i+1:])
 	}
 	return d.own().Set(chosen)
 }

@@ -26,3 +26,17 @@ func TestLettersAndAnswersFollowThePublicAddresses(t *testing.T) {
 		t.Errorf("after choosing the second address for letters: %v", all)
 	}
 }
+
+func TestBareNameKeepsTheReverseProxy(t *testing.T) {
+	s := newServer(t)
+	s.Self.Config.Sync, s.Self.Config.Join = ":8740", ":8741"
+	for typed, want := range map[string]string{
+		"A.example": "https://a.example", "a.example:8740": "a.example", "b.example": "b.example",
+	} {
+		must(t, s.Desk.own().Set([]string{"https://a.example"}))
+		must(t, s.Desk.SetHost(typed))
+		if got := s.Desk.JoinAddress(); got != want {
+			t.Errorf("after %s, letters name %s; want %s", typed, got, want)
+		}
+	}
+}

@@ -41,6 +41,9 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 	if err := errors.Join(founding.CheckMachineName(member.Machine), err); err != nil {
 		return err
 	}
+	if ports.IsWeb(member.Address) { // Members call each other directly, and not through a reverse proxy.
+		member.Address = ports.HostOf(member.Address)
+	}
 	return founding.Create(dir, func() error {
 		keys, err := identity.NewKeys(rand)
 		if err != nil {
