@@ -1,6 +1,6 @@
 // Who works at the office. Nobody is taken away: who leaves keeps their name beside what they saved.
 import { Button, Checkbox, Select, TextInput } from '@mantine/core'
-import { useMutation, useQueryClient } from '@tanstack/react-query'
+import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useSendOnce } from '../api/idempotency'
 import { useApi, useNode } from '../api/queries'
@@ -249,11 +249,19 @@ function Code({
   const [device, setDevice] = useState('')
   const made = useMutation({ mutationFn: () => api.officerCode(officer.id, device) })
   const code = made.data ?? first
+  // A server's peers are the offices' machines. Its fellow members have a list of their own.
+  const atServer = node?.role === 'province'
+  const cluster = useQuery({
+    queryKey: ['office', 'provinceMembers'],
+    queryFn: () => api.provinceMembers(),
+    enabled: atServer,
+  }).data
+  const others = atServer
+    ? cluster?.members.filter(({ here }) => !here)
+    : node?.peers.filter(({ role }) => role !== 'province')
   const machines = [
     { value: '', label: `${node?.name ?? ''} (${t('officers.here')})` },
-    ...(node?.peers ?? [])
-      .filter(({ role }) => (role === 'province') === (node?.role === 'province'))
-      .map((peer) => ({ value: peer.device, label: peer.name })),
+    ...(others ?? []).map((other) => ({ value: other.device, label: other.name })),
   ]
   if (code === undefined)
     return (

@@ -1,0 +1,40 @@
+import { screen } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { Api } from '../api/client'
+import type { OfficeOfficer } from '../api/types'
+import { schema } from '../testing/pack'
+import { draw, fakeApi } from '../testing/render'
+import { OfficersPage } from './OfficersPage'
+
+it("makes a sign-in code for another of the province's members", async () => {
+  const node = await fakeApi().node()
+  const officerCode = vi.fn<Api['officerCode']>(() => new Promise(() => {}))
+  const officer: OfficeOfficer = {
+    id: 'hoa',
+    name: 'Hoa',
+    roles: [],
+    fields: [],
+    left: null,
+    last_seen_ms: null,
+    password_set: true,
+    stand_in: '',
+  }
+  const members = [
+    { device: 'd1', name: 'Máy chủ 1', here: true },
+    { device: 'd2', name: 'Máy chủ 2', here: false },
+  ]
+  const api = fakeApi({
+    node: () => Promise.resolve({ ...node, role: 'province', peers: [] }),
+    officeOfficers: () => Promise.resolve([officer]),
+    provinceMembers: () => Promise.resolve({ members } as Awaited<ReturnType<Api['provinceMembers']>>),
+    officerCode,
+  })
+  await draw(<OfficersPage schema={schema} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: /^Cấp mã đăng nhập/ }))
+  await userEvent.click(await screen.findByRole('combobox'))
+  await userEvent.click(await screen.findByText('Máy chủ 2'))
+  expect(screen.queryByText('Máy chủ 1')).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Cấp mã' }))
+  expect(officerCode).toHaveBeenCalledWith('hoa', 'd2')
+})
