@@ -46,7 +46,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 	}
 	if d.self.Config.Province != nil {
 		cfg.Stored.PublicAddresses = addresses.Own{Self: d.self, Engine: d.engine}.List
-		cfg.Resolve = net.DefaultResolver.LookupHost
+		cfg.Resolve, cfg.DialWeb = net.DefaultResolver.LookupHost, diagnostics.DialWeb
 	}
 	if d.forRunning {
 		cfg.State, cfg.Live = diagnostics.Running, &diagnostics.Live{

@@ -2,7 +2,7 @@
 //
 // One model, the [Diagnosis], serves the commands status and doctor, their JSON and the page "This machine". It has
 // facts, and a list of checks, each with a finding and advice. [Service.Status] only looks at what the node knows.
-// [Service.Doctor] also tries the network, but contacts nothing except the node's own peers and proxy.
+// [Service.Doctor] also tries the network, but contacts nothing except the node's own peers and proxies.
 //
 // How much can be said depends on how far the node is open. Its public files are always readable. [Stored] needs the
 // store's key, and [Live] a running node. What can't be known is left out, and never reported as healthy.
@@ -51,6 +51,8 @@ type Config struct {
 	Firewall func() string
 	// Resolve looks a name up in DNS. Only a server needs it.
 	Resolve func(ctx context.Context, host string) ([]string, error)
+	// DialWeb tries a server's own https:// address. It may be nil.
+	DialWeb func(ctx context.Context, address string) error
 	// Rights returns those of an officer's roles. Only the routes need it.
 	Rights func(roles []string) []schema.Right
 

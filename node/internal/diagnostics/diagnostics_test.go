@@ -35,11 +35,15 @@ var (
 	server = crdt.Device{1}
 )
 
+// otherMember is the address of a second server of the province.
+const otherMember = "two.example:8710"
+
 // situation is a healthy office, until a test changes it.
 type situation struct {
 	Config
 	peer      PeerStatus
 	probes    map[string]error // by address
+	proxy     string
 	webTime   time.Time
 	ahead     map[crdt.Device]time.Duration
 	room      store.Room
@@ -60,11 +64,25 @@ func healthy() *situation {
 		Clocks: func(context.Context) map[crdt.Device]time.Duration { return s.ahead },
 		Ways: func() (all []ways.Way, _ error) {
 			for address := range s.probes {
-				all = append(all, ways.Way{Server: server.String(), Address: address, Kind: ways.TCP})
+				way := ways.Way{Server: server.String(), Address: address, Kind: ways.TCP, Source: ways.Configured}
+				if strings.HasPrefix(address, "https://") {
+					way.Kind, way.Source = ways.WebSocket, ways.Announced
+				}
+				if address == otherMember {
+					way.Server = crdt.Device{2}.String()
+				}
+				all = append(all, way)
+				if way.Kind == ways.WebSocket && s.proxy != "" {
+					way.Proxy = s.proxy
+					all = append(all, way)
+				}
 			}
 			return all, nil
 		},
 		Probe: func(_ context.Context, w ways.Way) (ways.Findings, error) {
+			if w.Proxy != "" {
+				return ways.Findings{}, webport.ErrProxyRefused
+			}
 			return ways.Findings{ServerTime: s.webTime}, s.probes[w.Address]
 		},
 	}
@@ -93,6 +111,12 @@ func healthy() *situation {
 // unreachable makes the only way fail.
 func (s *situation) unreachable(errs ...error) {
 	s.peer.State, s.ahead, s.probes["tinh.example:8710"] = Down, nil, errors.Join(errs...)
+}
+
+// behindReverseProxy makes it a server whose call to its own address ends with an error.
+func (s *situation) behindReverseProxy(err error) {
+	s.Stored.PublicAddresses = func() ([]string, error) { return []string{"https://192.0.2.1"}, nil }
+	s.DialWeb = func(context.Context, string) error { return err }
 }
 
 func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
@@ -129,6 +153,23 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 			}
 			s.Resolve = func(context.Context, string) ([]string, error) { return nil, os.ErrNotExist }
 		}, "dns:warning", "a.example"},
+		"the server's reverse proxy is off": {
+			func(s *situation) { s.behindReverseProxy(syscall.ECONNREFUSED) }, "port:warning", "nginx",
+		},
+		"the server can't call itself": {func(s *situation) { s.behindReverseProxy(os.ErrDeadlineExceeded) }, "", ""},
+		"only port 443 is meant to be open": {func(s *situation) {
+			s.unreachable(webport.ErrUnreachable)
+			s.probes["https://tinh.example"] = webport.ErrUnreachable
+		}, "port:failed", "needs a proxy"},
+		"only the proxy is meant to work": {func(s *situation) {
+			s.unreachable(webport.ErrName)
+			s.proxy, s.probes["https://tinh.example"] = "proxy.example:3128", webport.ErrName
+		}, "proxy:failed", "the server is down"},
+		"locked, so its https address is unknown": {
+			func(s *situation) { s.unreachable(webport.ErrName); s.State, s.Stored, s.Live = Locked, nil, nil },
+			"node:failed", "password",
+		},
+		"one of the members is down": {func(s *situation) { s.probes[otherMember] = webport.ErrUnreachable }, "", ""},
 		"filtered port": {
 			func(s *situation) { s.unreachable(webport.ErrUnreachable, os.ErrDeadlineExceeded) },
 			"port:failed", "TCP port 8710 doesn't answer",
@@ -165,6 +206,12 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 		"full disk":        {func(s *situation) { s.room.Free = 1 << 20 }, "disk:failed", "nothing can be saved"},
 		"no backup":        {func(s *situation) { s.backup = time.Time{} }, "backup:warning", "never"},
 		"old backup":       {func(s *situation) { s.backup = noon.AddDate(0, -1, 0) }, "backup:warning", "2026-09-05"},
+		"no backup yet on a connected drive": {func(s *situation) {
+			s.backup = time.Time{}
+			s.Stored.Daily = func() (backups.DailyBackups, error) {
+				return backups.DailyBackups{Destinations: []backups.BackupDestination{{Connected: true}}}, nil
+			}
+		}, "backup:warning", "within minutes"},
 		"failing loop": {
 			func(s *situation) { s.loops = []loop.Status{{Name: "scrub", Failures: 3, LastError: os.ErrClosed}} },
 			"loops:failed", "scrub",

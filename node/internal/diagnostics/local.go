@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/backups"
 	"github.com/vungxa/vungxa/node/internal/officestatus"
 	"github.com/vungxa/vungxa/node/updates"
 )
@@ -206,6 +207,11 @@ func (s *Service) checkBackup(d *Diagnosis) (checks []HealthCheck) {
 			"Another machine with the same records was backed up recently."))
 	case d.BackupMS == 0:
 		found = check(id, Warning, "Máy này chưa sao lưu lần nào.", "This machine has never been backed up.")
+	}
+	if slices.ContainsFunc(daily.Destinations, func(to backups.BackupDestination) bool { return to.Connected }) {
+		return append(checks, found.advise(
+			"Ổ sao lưu đang cắm. Khi nút chạy, nó tự sao lưu trong vài phút; hãy xem ở Cài đặt › Sao lưu.",
+			"The drive is connected. A running node backs up within minutes; see Settings › Backup."))
 	}
 	if len(daily.Destinations) > 0 {
 		return append(checks, found.advise("Hãy cắm lại ổ sao lưu.", "Connect the drive for backups again."))

@@ -71,8 +71,7 @@ func (s *Service) survey(ctx context.Context) (seen survey) {
 	return seen
 }
 
-// checkWays has a line for each way. One that fails is no fault while another reaches the same peer, since an office
-// behind a strict firewall has such ways by design.
+// checkWays has a line for each way.
 func (s *Service) checkWays(d *Diagnosis, seen survey) (checks []HealthCheck) {
 	reached := map[string]bool{}
 	for _, reading := range seen.clocks { // A session can look open for minutes after the network has gone.
@@ -86,9 +85,10 @@ func (s *Service) checkWays(d *Diagnosis, seen survey) (checks []HealthCheck) {
 			continue
 		}
 		found := s.checkWay(d, p)
-		if found.Result == Failed && reached[p.Server] && !errors.Is(p.err, link.ErrRefused) {
-			found.Result, found.Advice = Note, new(sentence("Máy này tới được %s bằng đường khác.",
-				"This machine reaches %s by another way.", p.name))
+		if found.Result == Failed && !errors.Is(p.err, link.ErrRefused) {
+			if why := excuse(d, p, seen.probes, reached[p.Server]); why != nil {
+				found.Result, found.Advice = Note, why
+			}
 		}
 		checks = append(checks, found)
 		if p.CertificateError != nil {
@@ -99,6 +99,34 @@ func (s *Service) checkWays(d *Diagnosis, seen survey) (checks []HealthCheck) {
 		}
 	}
 	return checks
+}
+
+// excuse returns why a way's failure isn't the fault to mend, or nil. An office behind a strict firewall has ways that
+// fail by design, and advice about them would send its administrator after the wrong cause.
+func excuse(d *Diagnosis, p *probe, all []*probe, reached bool) *Sentence {
+	peerHasWay := func(match func(*probe) bool) bool {
+		return slices.ContainsFunc(all, func(other *probe) bool { return other.Server == p.Server && match(other) })
+	}
+	isUpward := func(way *probe) bool { return way.Source != "" } // Only the ways to the level above have a source.
+	switch {
+	case reached:
+		return new(sentence("Máy này tới được %s bằng đường khác.", "This machine reaches %s by another way.", p.name))
+	case isUpward(p) && slices.ContainsFunc(all, func(other *probe) bool { return isUpward(other) && other.err == nil }):
+		return new(sentence("Một máy chủ khác đang trả lời thay.", "Another server answers in its place."))
+	case p.Proxy == "" && peerHasWay(func(other *probe) bool { return other.Proxy != "" }):
+		return new(sentence("Đường này chỉ dùng ở mạng không cần proxy.",
+			"This way is only for a network that needs no proxy."))
+	case p.Source != ways.Configured:
+		return nil
+	case peerHasWay(func(other *probe) bool { return other.Kind == ways.WebSocket }):
+		return new(sentence("Tỉnh dùng địa chỉ https:// thì không cần mở cổng này.",
+			"A province with an https:// address needn't open this port."))
+	case !d.StoreRead:
+		return new(sentence(
+			"Chưa mở kho thì không đọc được địa chỉ https:// và proxy, nên có thể máy này dùng đường khác.",
+			"An https:// address and a proxy can't be read until the store is open, so this machine may use another way."))
+	}
+	return nil
 }
 
 func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
@@ -133,6 +161,12 @@ func (s *Service) checkWay(d *Diagnosis, p *probe) HealthCheck {
 func adviseOnPort(found HealthCheck, p *probe) HealthCheck {
 	port := strconv.Itoa(ports.Number(p.Address))
 	switch {
+	case oserr.Is(p.err, syscall.ECONNREFUSED) && p.Kind == ways.WebSocket:
+		return found.advise(
+			"Cổng TCP %s từ chối kết nối: proxy ngược của tỉnh không chạy, hoặc tường lửa chặn cổng. "+
+				"Hãy hỏi người quản trị máy chủ.",
+			"TCP port %s refuses connections: the province's reverse proxy isn't running, or a firewall rejects the port. "+
+				"Ask the server's administrator.", port)
 	case oserr.Is(p.err, syscall.ECONNREFUSED):
 		return found.advise(
 			"Cổng TCP %s từ chối kết nối: Vùng Xa ở máy kia không chạy, hoặc tường lửa chặn cổng. "+
@@ -142,6 +176,12 @@ func adviseOnPort(found HealthCheck, p *probe) HealthCheck {
 	case oserr.Is(p.err, syscall.ENETUNREACH):
 		return found.advise("Máy này không có mạng. Hãy kiểm tra dây mạng hoặc Wi-Fi.",
 			"This machine has no network. Check its cable or Wi-Fi.")
+	case p.Kind == ways.WebSocket:
+		return found.advise(
+			"Cổng TCP %s không trả lời: tường lửa chặn, mất mạng, hoặc máy chủ tắt. Nếu vẫn vào được Internet, hãy hỏi "+
+				"người quản trị mạng xem cơ quan có phải dùng proxy không, và báo người quản trị máy chủ.",
+			"TCP port %s doesn't answer: a firewall blocks it, the network is down, or the server is off. If the Internet "+
+				"works here, ask whether this network needs a proxy, and tell the server's administrator.", port)
 	}
 	return found.advise(
 		"Cổng TCP %s không trả lời: tường lửa chặn, mất mạng, hoặc máy kia tắt. Nếu vẫn vào được Internet, hãy nhờ "+
@@ -151,8 +191,7 @@ func adviseOnPort(found HealthCheck, p *probe) HealthCheck {
 			"or use the province's https:// address, through a proxy if need be.", port)
 }
 
-// checkOwnNames looks up the names that a server has announced. It doesn't call them, because what a server reaches of
-// itself says little about what its offices reach.
+// checkOwnNames looks up the names that a server has announced, and calls its reverse proxies.
 func (s *Service) checkOwnNames(ctx context.Context) (checks []HealthCheck) {
 	if s.cfg.Stored == nil || s.cfg.Stored.PublicAddresses == nil {
 		return nil
@@ -181,7 +220,41 @@ func (s *Service) checkOwnNames(ctx context.Context) (checks []HealthCheck) {
 			"Hãy kiểm tra bản khai DNS của tên này, và chạy vungxa doctor ở một xã.",
 			"Check the name's DNS record, and run vungxa doctor at an office."))
 	}
+	for _, address := range addresses {
+		if ports.IsWeb(address) && s.cfg.State == Running && s.cfg.DialWeb != nil {
+			checks = append(checks, checkOwnProxy(address, s.cfg.DialWeb(ctx, address)))
+		}
+	}
 	return checks
+}
+
+// checkOwnProxy words the outcome of a server's call to its own reverse proxy. Silence is no fault, because many
+// networks don't let a machine reach its own public address.
+func checkOwnProxy(address string, err error) HealthCheck {
+	const id = "port"
+	switch {
+	case err == nil:
+		return check(id, OK, "Proxy ngược ở %s nhận kết nối WebSocket.", "The reverse proxy at %s accepts WebSocket.",
+			address)
+	case errors.Is(err, webport.ErrNoWebSocket), errors.Is(err, webport.ErrServerDown),
+		oserr.Is(err, syscall.ECONNREFUSED):
+		return check(id, Warning, "Từ máy này, %s không dẫn tới Vùng Xa.", "From here, %s doesn't lead to Vùng Xa.",
+			address).because(err).advise(
+			"Hãy xem proxy ngược (nginx) có chạy và có chuyển WebSocket ở /vungxa/ tới cổng join trong node.json không.",
+			"Check that the reverse proxy (nginx) runs, and passes WebSocket below /vungxa/ to the port join of node.json.")
+	}
+	return check(id, Note, "Từ máy này không tới được %s.", "%s can't be reached from here.", address).because(err).advise(
+		"Có mạng không cho máy chủ tự gọi mình. Hãy chạy vungxa doctor ở một xã.",
+		"Some networks don't let a server call itself. Run vungxa doctor at an office.")
+}
+
+// DialWeb opens and closes the WebSocket on which offices sync. It is the usual [Config.DialWeb].
+func DialWeb(ctx context.Context, address string) error {
+	conn, _, err := webport.Dial(ctx, address, webport.PathSync, nil)
+	if err == nil {
+		conn.Close()
+	}
+	return err
 }
 
 // checkListening looks at the ports on which others call this node.

@@ -118,8 +118,10 @@ var explanations = []struct {
 		"Proxy đòi tên đăng nhập và mật khẩu, hoặc không nhận mật khẩu đã nhập.",
 		"The proxy wants a user name and password, or doesn't accept the ones given."},
 	{webport.ErrProxyRefused,
-		"Proxy không nối tới máy chủ. Hãy nhờ người quản trị mạng cho phép địa chỉ này.",
-		"The proxy doesn't connect to the server. Ask the network's administrator to allow this address."},
+		"Proxy không nối tới máy chủ: máy chủ đang tắt, hoặc proxy cấm địa chỉ này. " +
+			"Hãy hỏi người quản trị máy chủ, rồi người quản trị mạng.",
+		"The proxy doesn't connect to the server: the server is down, or the proxy forbids this address. " +
+			"Ask the server's administrator, and then the network's."},
 	{webport.ErrTLS,
 		"Địa chỉ này không trả lời bằng HTTPS. Hãy kiểm tra cổng và tường lửa.",
 		"This address doesn't answer by HTTPS. Check the port and the firewall."},
