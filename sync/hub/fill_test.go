@@ -74,7 +74,8 @@ func TestMemberThatLostItsStoreIsFilledByTheOthers(t *testing.T) {
 	awaitFilled(second)
 	awaitFilled(third)
 	check(first.Promote(ctx, configs[1].Member), first.Promote(ctx, configs[2].Member))
-	check(third.Share(ctx, Item{Kind: "k", Name: "n", Value: []byte("v")}), propose(third), third.Snapshot(), third.Close())
+	check(third.Share(ctx, Item{Kind: "k", Name: "n", Value: []byte("v")}))
+	check(propose(third), third.Snapshot(), third.Close())
 	check(first.Snapshot(), propose(first))
 
 	newStore(&configs[2])
@@ -137,12 +138,13 @@ func TestLargestAppendCrossesALineOfTwoMegabits(t *testing.T) {
 					q := rpc.Command.(*raft.AppendEntriesRequest)
 					follows := q.PrevLogEntry == last && q.PrevLogTerm == last && q.Entries[0].Index == last+1
 					last += uint64(len(q.Entries))
+					follows = follows && q.LeaderCommitIndex == last // No piece commits what it doesn't bring.
 					rpc.Respond(&raft.AppendEntriesResponse{Success: follows, LastLog: last}, nil)
 				case <-ctx.Done():
 				}
 			}
 		}()
-		var q raft.AppendEntriesRequest
+		q := raft.AppendEntriesRequest{LeaderCommitIndex: commandsAhead}
 		for i := range uint64(commandsAhead) {
 			q.Entries = append(q.Entries, &raft.Log{Index: i + 1, Term: i + 1, Data: make([]byte, MaxCommand)})
 		}

@@ -18,7 +18,9 @@ type fsm struct {
 	items   Items
 	sealer  Sealer
 	epoch   uint64
-	applied atomic.Uint64 // written by raft's own goroutine
+	alone   bool          // there are no other members
+	storing sync.Mutex    // held while the store's index is raised
+	applied atomic.Uint64 // the store's index
 
 	moved   signal       // applied has
 	changed signal       // who leads, or what follows
@@ -109,11 +111,24 @@ func (f *fsm) applyAll(logs []*raft.Log, answers []any) {
 
 // keep runs the steps that make the commands up to an index durable, and reports whether they succeeded.
 func (f *fsm) keep(index uint64, steps ...func() error) bool {
+	f.storing.Lock()
+	defer f.storing.Unlock()
 	for _, step := range steps {
 		if err := f.patiently(step); err != nil {
 			_ = f.fail(fmt.Errorf("hub: command %d: store: %w", index, err)) // ApplyBatch answers with it.
 			return false
 		}
+	}
+	f.reached(index)
+	return true
+}
+
+// skipTo raises the store's index over entries that are no commands, and reports whether it did.
+func (f *fsm) skipTo(index uint64) bool {
+	f.storing.Lock()
+	defer f.storing.Unlock()
+	if f.applied.Load() >= index || f.failure() != nil || f.store.ApplySegments(index, nil) != nil {
+		return false
 	}
 	f.reached(index)
 	return true

@@ -80,6 +80,10 @@ func (g *gate) AppendEntries(id raft.ServerID, to raft.ServerAddress, q *raft.Ap
 	for rest := q.Entries; ; {
 		n := fitting(rest)
 		piece.Entries, rest, *a = rest[:n], rest[n:], raft.AppendEntriesResponse{}
+		piece.LeaderCommitIndex = q.LeaderCommitIndex
+		if len(rest) > 0 { // The member may still have an earlier leader's entries after this piece.
+			piece.LeaderCommitIndex = min(q.LeaderCommitIndex, piece.Entries[n-1].Index)
+		}
 		err := g.NetworkTransport.AppendEntries(id, to, &piece, a)
 		g.answers.Store(id, err == nil)
 		if err != nil || !a.Success || len(rest) == 0 {

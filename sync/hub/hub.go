@@ -72,16 +72,18 @@ const SealOverhead = 256
 
 // Errors of this package, for errors.Is.
 var (
-	ErrBehind      = errors.New("raft's directory is behind the store: it was lost, replaced or restored from an older copy; put back the newest copy of it, or begin a new hub epoch")
+	ErrBehind = errors.New("raft's directory is behind the store: it was lost, replaced or restored from an " +
+		"older copy; put back the newest copy of it, or begin a new hub epoch")
 	ErrStoreBehind = errors.New("the store is older than raft's directory, which has no copy of what it lacks")
 	ErrCommand     = errors.New("raft's log holds bytes that are no command of this program")
 	ErrSnapshot    = errors.New("damaged snapshot")
-	ErrHole        = errors.New("the store has a hole, so no snapshot of it is taken until a peer or `vungxa repair` has filled it")
-	ErrReadOnly    = errors.New("the store can't be written just now")
-	ErrAway        = errors.New("no majority of the members can be reached from here")
-	ErrChanged     = errors.New("another member has written the item meanwhile")
-	ErrNotLeader   = raft.ErrNotLeader
-	ErrClosed      = raft.ErrRaftShutdown
+	ErrHole        = errors.New("the store has a hole, so no snapshot of it is taken until a peer or " +
+		"`vungxa repair` has filled it")
+	ErrReadOnly  = errors.New("the store can't be written just now")
+	ErrAway      = errors.New("no majority of the members can be reached from here")
+	ErrChanged   = errors.New("another member has written the item meanwhile")
+	ErrNotLeader = raft.ErrNotLeader
+	ErrClosed    = raft.ErrRaftShutdown
 )
 
 // Config says how a hub is opened.
@@ -168,7 +170,7 @@ func Open(c Config) (_ *Hub, err error) {
 	if h.fsm, err = newFSM(c.Store, c.Sealer); err != nil {
 		return nil, err
 	}
-	h.fsm.items = c.Items
+	h.fsm.items, h.fsm.alone = c.Items, c.Layer == nil
 	return h, h.open(c)
 }
 

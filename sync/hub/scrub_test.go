@@ -1,9 +1,12 @@
 package hub
 
 import (
+	"io"
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/hashicorp/raft"
 )
 
 func TestScrubRemovesTheLogsFilesAndTheOldSnapshot(t *testing.T) {
@@ -15,8 +18,11 @@ func TestScrubRemovesTheLogsFilesAndTheOldSnapshot(t *testing.T) {
 	}
 	n.propose(log.next(t))
 	n.close()
-	old := must(filepath.Glob(filepath.Join(dir, dirLog, "*.wal")))
-	old = append(old, must(filepath.Glob(filepath.Join(dir, "snapshots", "*")))...)
+	old := must(filepath.Glob(filepath.Join(dir, "raft", dirLog, "*.wal")))
+	old = append(old, must(filepath.Glob(filepath.Join(dir, "raft", dirSnapshots, "*")))...)
+	if len(old) < 2 {
+		t.Fatalf("before the scrub there are only %v", old)
+	}
 
 	n = start(t, dir, nil)
 	if err := n.Scrub(t.Context()); err != nil {
@@ -29,4 +35,20 @@ func TestScrubRemovesTheLogsFilesAndTheOldSnapshot(t *testing.T) {
 	}
 	n.propose(log.next(t))
 	n.holds(5)
+}
+
+// A program from before markers reads the snapshot if commandAbove says so, and would refuse to start.
+func TestAnOlderProgramNeedsNothingFromAMarker(t *testing.T) {
+	dir, log := t.TempDir(), newTestLog(1)
+	n := start(t, dir, nil)
+	n.propose(log.next(t))
+	if err := n.Scrub(t.Context()); err != nil { // Its marker ends with a barrier, which is no command.
+		t.Fatal(err)
+	}
+	marker := must(must(raft.NewFileSnapshotStore(filepath.Join(dir, "raft"), 1, io.Discard)).List())[0]
+	if applied := must(n.store.Applied()); must(n.commandAbove(applied, marker.Index)) {
+		t.Errorf("the store is at index %d, and the marker at %d", applied, marker.Index)
+	}
+	n.propose(log.next(t))
+	n.holds(2)
 }

@@ -72,6 +72,12 @@ func (s *snapshot) Release() {}
 // Persist writes the snapshot. What the store gets meanwhile may be in it too:
 // whoever restores it passes over what he holds when its command comes.
 func (s *snapshot) Persist(sink raft.SnapshotSink) error {
+	// An older program can't read a marker, and tries to if the store's index is below Raft's and the log is empty.
+	// Members compare their indexes, so only a single server can raise its own.
+	var term, index uint64
+	if _, err := fmt.Sscanf(sink.ID(), "%d-%d-", &term, &index); err == nil && s.fsm.alone && s.fsm.skipTo(index) {
+		s.header.Applied = index
+	}
 	if err := s.write(sink); err != nil {
 		return errors.Join(err, sink.Cancel())
 	}
