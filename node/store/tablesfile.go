@@ -95,9 +95,9 @@ func readTables(name string, keys keyring.Keys) (t tablesFile, err error) {
 	}
 	log, _ := os.ReadFile(name + tablesLogSuffix) // An unreadable log is like an empty one.
 	for purpose := logPurpose(file); len(log) >= 4; {
-		end := 4 + int(binary.BigEndian.Uint32(log))
+		end := 4 + int64(binary.BigEndian.Uint32(log)) // A torn length would overflow an int of 32 bits.
 		var c tablesChange
-		if end > len(log) || unseal(keys, purpose, log[4:end], &c) != nil || c.Number != t.Number+1 {
+		if end > int64(len(log)) || unseal(keys, purpose, log[4:end], &c) != nil || c.Number != t.Number+1 {
 			break
 		}
 		t.Number, t.Manifest, t.Tables, t.Damage = c.Number, c.Manifest, c.with(t.Tables), c.Damage
