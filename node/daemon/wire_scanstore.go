@@ -15,6 +15,7 @@ func (d *Daemon) newScanStore() *scanstore.Service {
 		Share: func(ctx context.Context, kind, name string, value []byte) error {
 			return d.cluster.Share(ctx, kind, name, value)
 		},
+		Clustered: func() bool { return d.cluster.Clustered() },
 		UpToDate: func(ctx context.Context) error {
 			if !d.cluster.Clustered() {
 				return nil

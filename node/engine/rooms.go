@@ -217,5 +217,8 @@ func (e *Engine) Arrived(all ...attach.Hash) error { return e.files.Arrived(all.
 // Lost calls [refs.Index.Lost].
 func (e *Engine) Lost(h attach.Hash) error { return e.files.Lost(h) }
 
+// LostIn calls [refs.Index.LostIn].
+func (e *Engine) LostIn(scopes []crdt.Scope, h attach.Hash) error { return e.files.LostIn(scopes, h) }
+
 // Named calls [refs.Named].
 func Named(entry *crdt.Entry) []attach.Hash { return refs.Named(entry) }

@@ -70,3 +70,23 @@ func (x *Index) noteMissing(names []string) error {
 		return nil
 	})
 }
+
+// LostIn is like Lost, but looks only at the given scopes instead of reading the whole index.
+func (x *Index) LostIn(scopes []crdt.Scope, h attach.Hash) error {
+	x.Write.Lock()
+	defer x.Write.Unlock()
+	defer x.Tell()
+	return x.Store.Update(func(tx *store.Tx) error {
+		for _, scope := range scopes {
+			name := file{scope, h}.name()
+			referred, err := tx.Local(KindFile, name)
+			if err == nil && referred != nil {
+				err = tx.PutLocal(KindLacked, name, []byte{lackedDamaged})
+			}
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+}

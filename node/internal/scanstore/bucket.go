@@ -23,6 +23,7 @@ import (
 
 const (
 	nameSettings  = "settings"
+	nameLost      = "lost" // a notice between members, with the hash of an attachment whose object is lost
 	purposeNames  = "scan names 1"
 	purposeObject = "scan 1"
 	markerName    = "marker"

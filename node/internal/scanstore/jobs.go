@@ -166,7 +166,7 @@ func (s *Service) Check(ctx context.Context, request CheckRequest) (result Check
 			return nil
 		}
 		result.Lost++
-		return s.requestAgain(h)
+		return s.requestAgain(ctx, h)
 	})
 	return result, err
 }

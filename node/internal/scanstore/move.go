@@ -78,11 +78,16 @@ func (s *Service) moveQueued(ctx context.Context, b bucket) error {
 // upload writes an attachment to the bucket, unless no record refers to it or the bucket is known to have it. It
 // reports whether the bucket has it now, and returns errNotHere if the directory has no sound copy.
 func (s *Service) upload(ctx context.Context, b bucket, h attach.Hash) (stored bool, err error) {
-	if used, err := s.cfg.Engine().PointsTo(s.cfg.Scopes, h); err != nil || !used {
+	if used, err := s.isReferredTo(h); err != nil || !used {
 		return false, err
 	}
 	if held, err := s.Holds(h); err != nil || held {
 		return held, err
+	}
+	if here, err := s.cfg.Attachments.HasLocal(h); err != nil {
+		return false, err
+	} else if !here {
+		return false, errNotHere
 	}
 	file, err := s.cfg.Attachments.Open(h)
 	if code := node.CodeOf(err); code == node.NotFound || code == node.Damaged {
@@ -94,12 +99,9 @@ func (s *Service) upload(ctx context.Context, b bucket, h attach.Hash) (stored b
 	return err == nil, err
 }
 
-// noteStored notes that the bucket has attachments, except those that were erased during their upload.
-func (s *Service) noteStored(hashes ...attach.Hash) error {
-	if len(hashes) == 0 {
-		return nil
-	}
-	err := s.cfg.Store.Update(func(tx *store.Tx) error {
+// addToIndex notes that the bucket has attachments, except those that were erased during their transfer.
+func (s *Service) addToIndex(hashes ...attach.Hash) error {
+	return s.cfg.Store.Update(func(tx *store.Tx) error {
 		for _, h := range hashes {
 			erased, err := tx.Local(kindErased, h.String())
 			if err == nil && erased == nil {
@@ -111,6 +113,14 @@ func (s *Service) noteStored(hashes ...attach.Hash) error {
 		}
 		return nil
 	})
+}
+
+// noteStored adds attachments to the index, and has their offices told.
+func (s *Service) noteStored(hashes ...attach.Hash) error {
+	if len(hashes) == 0 {
+		return nil
+	}
+	err := s.addToIndex(hashes...)
 	if err == nil {
 		err = s.cfg.Engine().Arrived(hashes...)
 	}
@@ -163,7 +173,7 @@ func (s *Service) evict(ctx context.Context, b bucket, h attach.Hash) error {
 	}
 	switch err := b.find(ctx, h); {
 	case errors.Is(err, errAbsent):
-		return s.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(kindStored, h.String()) })
+		return s.requestAgain(ctx, h)
 	case err != nil:
 		return err
 	}
@@ -245,7 +255,7 @@ func (s *Service) deleteErased(ctx context.Context, b bucket) error {
 		}
 		for _, name := range names {
 			h, _ := attach.ParseHash(name)
-			used, err := s.cfg.Engine().PointsTo(s.cfg.Scopes, h)
+			used, err := s.isReferredTo(h)
 			if err == nil && !used {
 				err = b.delete(ctx, b.keyOf(h))
 			}

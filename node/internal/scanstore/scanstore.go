@@ -9,6 +9,7 @@
 package scanstore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -57,6 +58,8 @@ type Config struct {
 	Scopes []crdt.Scope
 	// Share writes a local item on every member.
 	Share func(ctx context.Context, kind, name string, value []byte) error
+	// Clustered reports whether the province has other members.
+	Clustered func() bool
 	// UpToDate returns once this server has applied everything that the cluster has committed.
 	UpToDate func(context.Context) error
 	// SameProgram returns an error unless all members run this program.
@@ -99,10 +102,7 @@ func (s *Service) Part() part.Part {
 		Jobs: []part.Job{
 			part.NewJob(JobUse, s.Use), part.NewJob(JobStatus, s.Status), part.NewJob(JobCheck, s.Check),
 		},
-		Items: []part.Item{{Kind: kindSettings, Apply: func(_ hub.Item, store func() error) error {
-			defer s.wake.Notify()
-			return store()
-		}}},
+		Items: []part.Item{{Kind: kindSettings, Apply: s.apply}},
 		Loops: []loop.Loop{{
 			Name: "scans.move", Run: s.Move, Every: passEvery, Wake: s.wake, Backoff: loop.Backoff{Max: passEvery},
 		}},
@@ -111,6 +111,19 @@ func (s *Service) Part() part.Part {
 			return nil
 		},
 	}
+}
+
+// apply takes in a shared item. The notice of a lost object is obeyed, but not stored.
+func (s *Service) apply(item hub.Item, store func() error) error {
+	defer s.wake.Notify()
+	if item.Name != nameLost {
+		return store()
+	}
+	h, _ := attach.ParseHash(string(item.Value))
+	if err := s.noteLost(h); node.CodeOf(err) != node.Damaged { // Damage in the index must not stop the member.
+		return err
+	}
+	return nil
 }
 
 // Unavailable returns the part of an office, which refuses the commands.
@@ -143,11 +156,47 @@ var errNotHere = node.Errorf(node.NotFound,
 
 // Fetch implements attach.Remote. An object that is missing or damaged is requested from the office again.
 func (s *Service) Fetch(h attach.Hash, keep func(io.Reader) error) error {
-	if held, err := s.Holds(h); err != nil {
+	held, err := s.Holds(h)
+	if err != nil {
 		return err
 	} else if !held {
-		return errNotHere
+		return s.fetchUnlisted(h, keep)
 	}
+	if err := s.download(h, keep); !isLost(err) {
+		return err
+	}
+	if err := s.requestAgain(context.Background(), h); err != nil {
+		return err
+	}
+	return node.Errorf(node.NotFound,
+		"Tệp này bị mất hoặc hỏng trong kho đối tượng. Tỉnh đã yêu cầu xã gửi lại.",
+		"this file is missing or damaged in the object store; the office has been asked for it again")
+}
+
+// fetchUnlisted tries the bucket for an attachment that the index lacks. Another member may have uploaded it, and the
+// loop can take hours to find that out.
+func (s *Service) fetchUnlisted(h attach.Hash, keep func(io.Reader) error) error {
+	if inUse, err := s.InUse(); err != nil || !inUse {
+		return cmp.Or(err, error(errNotHere))
+	}
+	if used, err := s.isReferredTo(h); err != nil || !used {
+		return cmp.Or(err, error(errNotHere))
+	}
+	if err := s.download(h, keep); isLost(err) {
+		return errNotHere
+	} else if err != nil {
+		return err
+	}
+	if err := s.addToIndex(h); err != nil {
+		return err
+	}
+	if used, err := s.isReferredTo(h); err != nil || used {
+		return err
+	}
+	return s.dropFromIndex(h) // It was erased meanwhile.
+}
+
+func (s *Service) download(h attach.Hash, keep func(io.Reader) error) error {
 	if err := s.recentFailure(); err != nil {
 		return err
 	}
@@ -155,27 +204,37 @@ func (s *Service) Fetch(h attach.Hash, keep func(io.Reader) error) error {
 	if err != nil {
 		return err
 	}
-	err = b.read(context.Background(), h, keep)
-	if isLost(err) {
-		if err := s.requestAgain(h); err != nil {
-			return err
-		}
-		return node.Errorf(node.NotFound,
-			"Tệp này bị mất hoặc hỏng trong kho đối tượng. Tỉnh đã yêu cầu xã gửi lại.",
-			"this file is missing or damaged in the object store; the office has been asked for it again")
-	}
-	return s.noteOutcome(err)
+	return s.noteOutcome(b.read(context.Background(), h, keep))
 }
 
 // isLost reports whether the bucket has answered, but without the attachment.
 func isLost(err error) bool { return errors.Is(err, errAbsent) || node.CodeOf(err) == node.Damaged }
 
-func (s *Service) requestAgain(h attach.Hash) error {
-	err := s.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(kindStored, h.String()) })
-	if err != nil {
+// requestAgain tells every member of a lost object, because its office may be connected to any of them.
+func (s *Service) requestAgain(ctx context.Context, h attach.Hash) error {
+	if !s.cfg.Clustered() {
+		return s.noteLost(h)
+	}
+	ctx, cancel := context.WithTimeout(ctx, requestTimeout)
+	defer cancel()
+	return s.cfg.Share(ctx, kindSettings, nameLost, []byte(h.String()))
+}
+
+// noteLost has an attachment uploaded again from the directory, or else requested from its office.
+func (s *Service) noteLost(h attach.Hash) error {
+	if err := s.dropFromIndex(h); err != nil {
 		return err
 	}
-	return s.cfg.Engine().Lost(h)
+	defer s.Want(h)
+	return s.cfg.Engine().LostIn(s.cfg.Scopes, h)
+}
+
+func (s *Service) dropFromIndex(h attach.Hash) error {
+	return s.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(kindStored, h.String()) })
+}
+
+func (s *Service) isReferredTo(h attach.Hash) (bool, error) {
+	return s.cfg.Engine().PointsTo(s.cfg.Scopes, h)
 }
 
 // Erase forgets an erased attachment at once, and notes that its object is to be deleted. It uses no network.

@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/s3/s3test"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store/keyring"
+	"github.com/vungxa/vungxa/sync/hub"
 )
 
 var (
@@ -54,7 +55,7 @@ func newProvince(t *testing.T, members int) *province {
 		m.Service = New(Config{
 			Store: m.node.Store, Attachments: m.files, Engine: func() *engine.Engine { return m.node.Engine },
 			Scopes: []crdt.Scope{"c/01290"}, Share: p.share, Stored: func(attach.Hash) {},
-			UpToDate: func(context.Context) error { return nil }, SameProgram: func(context.Context) error { return nil },
+			Clustered: func() bool { return members > 1 }, UpToDate: succeed, SameProgram: succeed,
 			Now: func() time.Time { return time.Now().Add(p.ahead) }, Rand: rand.Reader, // Files have real times.
 		})
 		m.client = p.server.Client // Signatures need the real time too.
@@ -63,9 +64,12 @@ func newProvince(t *testing.T, members int) *province {
 	return p
 }
 
+func succeed(context.Context) error { return nil }
+
 func (p *province) share(_ context.Context, kind, name string, value []byte) (err error) {
 	for _, m := range p.members {
-		err = errors.Join(err, m.node.StoreLocal(kind, name, value))
+		store := func() error { return m.node.StoreLocal(kind, name, value) }
+		err = errors.Join(err, m.apply(hub.Item{Kind: kind, Name: name, Value: value}, store))
 	}
 	return err
 }
@@ -193,6 +197,33 @@ func TestWhatTheBucketLosesIsRequestedAgain(t *testing.T) {
 	equal(t, "after they were sent again", m.counts(t), "3 stored, 0 local")
 	for i, h := range hashes {
 		equal(t, "the content", enginetest.Must(m.read(h)), contents[i])
+	}
+}
+
+func TestAMemberReadsFromTheBucketWhatAnotherHasJustUploaded(t *testing.T) {
+	p := newProvince(t, 2)
+	p.moveAll()
+	first, second := p.members[0], p.members[1]
+	h := p.attach("a scan")[0]
+	_, err := second.read(h)
+	enginetest.Refused(t, "before the upload", err, node.NotFound)
+	check(t, first.Move(t.Context()))
+	equal(t, "after the upload", enginetest.Must(second.read(h)), "a scan")
+	equal(t, "the second member", second.counts(t), "1 stored, 1 local")
+}
+
+// An office is connected to one member, which needn't be the one that notices a loss.
+func TestEveryMemberRequestsWhatTheBucketHasLost(t *testing.T) {
+	p := newProvince(t, 2)
+	h := p.attach("a scan")[0]
+	first, second := p.moveAll(), p.members[1]
+	check(t, second.Move(t.Context()))
+	check(t, p.server.Delete(t.Context(), enginetest.Must(first.bucket()).keyOf(h)))
+	equal(t, "the check", enginetest.Must(second.Check(t.Context(), CheckRequest{})), CheckResult{Checked: 1, Lost: 1})
+	for _, m := range p.members {
+		check(t, m.Move(t.Context()))
+		equal(t, "it counts as stored", enginetest.Must(m.Holds(h)), false)
+		equal(t, "files to request", m.lacks(t), 1)
 	}
 }
 
