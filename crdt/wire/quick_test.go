@@ -26,7 +26,9 @@ func TestQuickCodingKeepsSaltsExceptOfErasedSpans(t *testing.T) {
 	log, salt := crdt.LogID{Scope: "c/03646"}, Salt{1}
 	whole := must(EncodeEntry(&crdt.Entry{
 		Log: log, Seq: 1, Pack: crdt.Pack{ID: "commune"}, Key: EntryKey(salt, 1),
-		Ops: []crdt.Op{{Collection: "dossiers", Record: crdt.Ref{Dot: crdt.Dot{Log: log, Seq: 1}}, Field: 1, Value: []byte{1}}},
+		Ops: []crdt.Op{{
+			Collection: "dossiers", Record: crdt.Ref{Dot: crdt.Dot{Log: log, Seq: 1}}, Field: 1, Value: []byte{1},
+		}},
 	}))
 	for name, c := range map[string]struct {
 		entry []byte
@@ -37,7 +39,8 @@ func TestQuickCodingKeepsSaltsExceptOfErasedSpans(t *testing.T) {
 			Salts: map[uint64]Salt{0: salt},
 		}
 		back := must(DecodeSegment(must(EncodeSegmentQuickly(s))))
-		if _, err := back.Open(); err != nil || !equalEntries(back.Entries, s.Entries) || !maps.Equal(back.Salts, c.salts) {
+		if _, err := back.Open(); err != nil || !equalEntries(back.Entries, s.Entries) ||
+			!maps.Equal(back.Salts, c.salts) {
 			t.Errorf("%s: %d salts, %v", name, len(back.Salts), err)
 		}
 	}

@@ -71,7 +71,9 @@ func (n *Node) verifyCertificates(count func(Finding)) error {
 	if node.CodeOf(err) == node.Damaged {
 		err = nil // on the store's list
 	}
-	for _, device := range order.Sorted(maps.Keys(wanted), func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) }) {
+	for _, device := range order.Sorted(maps.Keys(wanted), func(a, b crdt.Device) int {
+		return slices.Compare(a[:], b[:])
+	}) {
 		if _, known := now.Directory.ByDevice(device); !known {
 			count(Finding{Part: "certificates", Kind: "missing", Place: device.String(), Do: certificateDo, What: node.Text{
 				VI: "Không có chứng thư của máy này, nên không kết nối được với nó và không kiểm được chữ ký niêm phong của nó.",

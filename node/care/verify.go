@@ -109,7 +109,8 @@ func (n *Node) verifyErasures(count func(Finding)) error {
 	}
 	if n.Store.Large() {
 		advice = node.Text{
-			VI: "Máy chủ này dọn bản cũ mỗi đêm, từ 22 giờ. Nếu sáng hôm sau lệnh vẫn còn ở đây, hãy xem nhật ký của máy.",
+			VI: "Máy chủ này dọn bản cũ mỗi đêm, từ 22 giờ. " +
+				"Nếu sáng hôm sau lệnh vẫn còn ở đây, hãy xem nhật ký của máy.",
 			EN: "This server purges every night from 22:00. If the order is still listed in the morning, see its log.",
 		}
 	}

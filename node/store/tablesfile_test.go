@@ -11,7 +11,9 @@ import (
 
 func manyTables(n int) (t tablesFile) {
 	for id := range uint64(n) {
-		t.Tables = append(t.Tables, tableMark{ID: id, Sum: make([]byte, macSize), First: []byte("a"), Last: []byte("z")})
+		t.Tables = append(t.Tables, tableMark{
+			ID: id, Sum: make([]byte, macSize), First: []byte("a"), Last: []byte("z"),
+		})
 	}
 	return t
 }

@@ -83,7 +83,9 @@ func (t *Tracker) Devices() ([]Device, error) {
 		})
 	})
 	var out []Device
-	for _, d := range order.Sorted(maps.Keys(devices), func(a, b crdt.Device) int { return slices.Compare(a[:], b[:]) }) {
+	for _, d := range order.Sorted(maps.Keys(devices), func(a, b crdt.Device) int {
+		return slices.Compare(a[:], b[:])
+	}) {
 		out = append(out, *devices[d])
 	}
 	return out, err

@@ -60,7 +60,9 @@ func (s *Session) planned() *plan {
 			}
 			return turn - int(flag(log == begun))
 		}
-		slices.SortFunc(p.logs[lane], func(a, b crdt.LogID) int { return cmp.Or(cmp.Compare(waits(a), waits(b)), a.Compare(b)) })
+		slices.SortFunc(p.logs[lane], func(a, b crdt.LogID) int {
+			return cmp.Or(cmp.Compare(waits(a), waits(b)), a.Compare(b))
+		})
 	}
 	s.out.plan = p
 	return p

@@ -112,7 +112,8 @@ func (b *bench) oneMember(ctx context.Context) error {
 	}
 	many, err := b.single(ctx, p, "connected")
 	if err == nil {
-		fmt.Printf("with %d offices connected: %v; %.2f times that with one\n", b.offices, many, ratio(many.time, alone.time))
+		fmt.Printf("with %d offices connected: %v; %.2f times that with one\n",
+			b.offices, many, ratio(many.time, alone.time))
 	}
 	return err
 }
@@ -134,7 +135,8 @@ func (b *bench) inBacklog(ctx context.Context, p *loadgen.Province) error {
 	each := used / time.Duration(b.backlog)
 	sqlite, err := sqliteCost(ctx, b.dir, p.Dossiers, b.backlog, segment)
 	if err == nil {
-		fmt.Printf("a save in a backlog of %d: %s; SQLite %s; %.1f times\n", b.backlog, ms(each), ms(sqlite), ratio(each, sqlite))
+		fmt.Printf("a save in a backlog of %d: %s; SQLite %s; %.1f times\n",
+			b.backlog, ms(each), ms(sqlite), ratio(each, sqlite))
 	}
 	return err
 }
@@ -170,7 +172,8 @@ func (b *bench) threeMembers(ctx context.Context) error {
 	p.Close() // etcd gets the machine to itself.
 	etcd, err := etcdRate(ctx, b.dir, p.Dossiers, members, b.saves)
 	if err == nil {
-		fmt.Printf("%d offices, three members: %v; etcd %v; %.2f of etcd's rate\n", writers, ours, etcd, ratio(etcd.took, ours.took))
+		fmt.Printf("%d offices, three members: %v; etcd %v; %.2f of etcd's rate\n",
+			writers, ours, etcd, ratio(etcd.took, ours.took))
 	}
 	return err
 }
@@ -221,7 +224,8 @@ type rate struct {
 }
 
 func (r rate) String() string {
-	return fmt.Sprintf("%.0f saves a second, %s each", float64(r.saves)/r.took.Seconds(), ms(r.used/time.Duration(r.saves)))
+	return fmt.Sprintf("%.0f saves a second, %s each",
+		float64(r.saves)/r.took.Seconds(), ms(r.used/time.Duration(r.saves)))
 }
 
 func ms(d time.Duration) string { return fmt.Sprintf("%.3g ms", d.Seconds()*1000) }

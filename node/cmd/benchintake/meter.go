@@ -17,7 +17,9 @@ import (
 )
 
 // measure returns the processor time that the servers use for some work, including what they put off until after it.
-func (b *bench) measure(ctx context.Context, p *loadgen.Province, row string, work func() error) (time.Duration, error) {
+func (b *bench) measure(
+	ctx context.Context, p *loadgen.Province, row string, work func() error,
+) (time.Duration, error) {
 	awaitQuiet(p)
 	if b.profiles != "" {
 		perf := exec.CommandContext(ctx, "perf", "record", "-q", "-g", "-e", "cpu-clock", "-F", "1000",
@@ -51,7 +53,8 @@ var syncCall = regexp.MustCompile(`\b(fsync|fdatasync|msync)\(`)
 // countSyncs returns how often the servers wait for the disk during some work.
 func countSyncs(ctx context.Context, dir string, p *loadgen.Province, work func() error) (int, error) {
 	trace := filepath.Join(dir, "syncs")
-	strace := exec.CommandContext(ctx, "strace", "-f", "-e", "trace=fsync,fdatasync,msync", "-o", trace, "-p", processIDs(p))
+	strace := exec.CommandContext(ctx, "strace",
+		"-f", "-e", "trace=fsync,fdatasync,msync", "-o", trace, "-p", processIDs(p))
 	messages, err := strace.StderrPipe()
 	if err != nil {
 		return 0, err

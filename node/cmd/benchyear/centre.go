@@ -50,7 +50,9 @@ func measureCentre(ctx context.Context, program, dir string, sums map[string][]s
 		return fmt.Errorf("the centre's overview covers %d of %d provinces", cover.Provinces, len(provinces))
 	}
 	results.add("The centre", "%d provinces, %d communes, %d days", cover.Provinces, cover.Heard, len(days))
-	err = page.measure(ctx, results, []request{{"The overview", overview, ""}, {"Its table of provinces", byCommune, ""}})
+	err = page.measure(ctx, results, []request{
+		{"The overview", overview, ""}, {"Its table of provinces", byCommune, ""},
+	})
 	results.add("Memory", "%d MiB", ownMemory(server.PID())>>20)
 	results.add("Disk", "%d MB", diskUsage(server.Dir)/1e6)
 	return err

@@ -73,7 +73,9 @@ func cost(pid int, work func() error) (time.Duration, error) {
 
 func (y *year) fill(ctx context.Context, size int) error {
 	more := max(size-y.held, communes)
-	used, err := cost(y.server.PID(), func() error { return errors.Join(y.Fill(ctx, more), settle(ctx, y.server.PID())) })
+	used, err := cost(y.server.PID(), func() error {
+		return errors.Join(y.Fill(ctx, more), settle(ctx, y.server.PID()))
+	})
 	y.held += more
 	y.results.add("A save in a backlog, with its compactions", "%s", short(used/time.Duration(more)))
 	y.results.add("Memory after taking them in", "%d MiB", ownMemory(y.server.PID())>>20)

@@ -120,7 +120,8 @@ func (p *Province) certifyOffices(dir string) (certificates [][]byte, err error)
 			return nil, err
 		}
 		office.number = i
-		p.Offices, certificates = append(p.Offices, office), append(certificates, office.authority, office.log.Certificate)
+		p.Offices = append(p.Offices, office)
+		certificates = append(certificates, office.authority, office.log.Certificate)
 	}
 	return certificates, nil
 }

@@ -15,8 +15,9 @@ import (
 
 // An office's node runs beside everything else on a cheap machine, so its memory is limited. A server's is not.
 const (
-	// The garbage collector works harder as the heap nears the limit. An import keeps up to 150 MiB alive, and would spend
-	// half its time collecting at the lower one. So the limit is a quarter of the machine's memory, within these bounds.
+	// The garbage collector works harder as the heap nears the limit. An import keeps up to 150 MiB alive, and would
+	// spend half its time collecting at the lower one. So the limit is a quarter of the machine's memory, within these
+	// bounds.
 	memoryLimit, memoryLimitMax = 120 << 20, 208 << 20
 
 	memoryMargin = 8 << 20  // this far above the limit, bulk writers wait

@@ -141,7 +141,9 @@ func (c Client) sign(request *http.Request, content []byte) {
 	for _, part := range scope {
 		key = mac(key, part)
 	}
-	toSign := []string{"AWS4-HMAC-SHA256", stamp, strings.Join(scope, "/"), hexHash([]byte(strings.Join(canonical, "\n")))}
+	toSign := []string{
+		"AWS4-HMAC-SHA256", stamp, strings.Join(scope, "/"), hexHash([]byte(strings.Join(canonical, "\n"))),
+	}
 	request.Header.Set("Authorization", fmt.Sprintf("AWS4-HMAC-SHA256 Credential=%s/%s, SignedHeaders=%s, Signature=%x",
 		c.AccessKey, strings.Join(scope, "/"), signedHeaders, mac(key, strings.Join(toSign, "\n"))))
 }

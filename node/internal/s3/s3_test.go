@@ -14,8 +14,10 @@ import (
 // signed, not sent.
 func TestSignatureMatchesThePublishedExample(t *testing.T) {
 	client := Client{
-		Bucket: Bucket{Region: "us-east-1", AccessKey: "example", SecretKey: "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY"},
-		Now:    func() time.Time { return time.Date(2013, 5, 24, 0, 0, 0, 0, time.UTC) },
+		Bucket: Bucket{
+			Region: "us-east-1", AccessKey: "example", SecretKey: "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY",
+		},
+		Now: func() time.Time { return time.Date(2013, 5, 24, 0, 0, 0, 0, time.UTC) },
 	}
 	request := httptest.NewRequest(http.MethodGet, "https://examplebucket.s3.amazonaws.com/test.txt", nil)
 	request.Header.Set("Range", "bytes=0-9")

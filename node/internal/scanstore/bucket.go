@@ -190,7 +190,8 @@ func explain(err error) error {
 	case refused && refusal.Status == http.StatusForbidden:
 		return node.Errorf(node.Unavailable,
 			"Kho đối tượng từ chối (%w). Hãy kiểm tra khóa truy cập, khóa bí mật, vùng và quyền trên bucket.",
-			"access was denied (%w); check the access key, the secret key, the region and the rights to the bucket", err)
+			"access was denied (%w); check the access key, the secret key, the region and the rights to the bucket",
+			err)
 	case refused && refusal.Status == http.StatusNotFound:
 		return node.Errorf(node.Unavailable, "Không có bucket này (%w). Hãy tạo bucket, hoặc kiểm tra địa chỉ.",
 			"there is no such bucket (%w); create it, or check the address", err)

@@ -132,7 +132,8 @@ func validate(b s3.Bucket) error {
 	case !bucketName.MatchString(b.Name):
 		return node.Errorf(node.Invalid, "Tên bucket gồm 3 đến 63 chữ thường, chữ số, dấu chấm hoặc gạch ngang.",
 			"a bucket's name has 3 to 63 lower-case letters, digits, dots or hyphens")
-	case !credential.MatchString(b.Region) || !credential.MatchString(b.AccessKey) || !credential.MatchString(b.SecretKey):
+	case !credential.MatchString(b.Region) || !credential.MatchString(b.AccessKey) ||
+		!credential.MatchString(b.SecretKey):
 		return node.Errorf(node.Invalid, "Vùng, khóa truy cập và khóa bí mật không được trống hay có dấu cách.",
 			"the region, the access key and the secret key can't be empty or have spaces")
 	}

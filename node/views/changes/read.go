@@ -54,7 +54,9 @@ type reading struct {
 
 // Read answers a query without waiting.
 func (j Journal) Read(tx *store.Tx, of views.Source, q Query) (Page, error) {
-	q.Collections = order.Sorted(slices.Values(q.Collections), func(a, b *schema.Collection) int { return strings.Compare(a.ID, b.ID) })
+	q.Collections = order.Sorted(slices.Values(q.Collections), func(a, b *schema.Collection) int {
+		return strings.Compare(a.ID, b.ID)
+	})
 	now, err := j.now(tx, of.Pack, q)
 	if err != nil {
 		return Page{}, err

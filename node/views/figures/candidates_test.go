@@ -54,7 +54,8 @@ func TestFewRecordsAreReadForARareFigureAndNoneIsMissed(t *testing.T) {
 			return true
 		}))
 		if rows != c.want || *reads > 100 {
-			t.Errorf("%s in %v: %d rows from %d records; want %d from at most 100", c.figure, c.query, rows, *reads, c.want)
+			t.Errorf("%s in %v: %d rows from %d records; want %d from at most 100",
+				c.figure, c.query, rows, *reads, c.want)
 		}
 	}
 }

@@ -29,7 +29,8 @@ func afterCrash(t *testing.T, w *enginetest.World, province *enginetest.Node) (f
 func sameFigures(t *testing.T, got, want *figures.Figures) {
 	t.Helper()
 	enginetest.Equal(t, "the sums", enginetest.Must(got.DailySums()), enginetest.Must(want.DailySums()))
-	enginetest.Equal(t, "the monthly figures", enginetest.Must(got.Answer(0)).Sets, enginetest.Must(want.Answer(0)).Sets)
+	enginetest.Equal(t, "the monthly figures",
+		enginetest.Must(got.Answer(0)).Sets, enginetest.Must(want.Answer(0)).Sets)
 }
 
 func TestAProvinceReadsNoRecordForItsFiguresAfterACrash(t *testing.T) {
