@@ -168,6 +168,10 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 	order, sure := v.orderOf(d)
 	format := cmp.Or(usualFormats[v.Choices.Dates], d.format, usualFormats[order])
 	w, ok := d.read(from)
+	lacksYear := !ok && !atEnd && v.takesTitleYear(c, from)
+	if lacksYear {
+		w, ok = readDate(from.Text + "/" + v.table.titleYear())
+	}
 	switch {
 	case !ok && atEnd:
 		return nil, cutValue.found()
@@ -187,6 +191,9 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 	if !exists {
 		return nil, noSuchDay.found(format)
 	}
+	if lacksYear {
+		finding = cmp.Or(finding, yearOfTitle.found())
+	}
 	if from.Kind == sheet.Date && (d.maySwap() || v.allDates.maySwap()) && w.day != w.month {
 		finding = cmp.Or(finding, maybeSwapped.found())
 	}
@@ -205,6 +212,37 @@ func (v *converter) dated(c *cell, from sheet.Cell, atEnd bool) (any, *RowError)
 		finding = cmp.Or(finding, why.found())
 	}
 	return t.UnixMilli(), finding
+}
+
+var (
+	dayAndMonth = regexp.MustCompile(`^\d\d?/\d\d?$`)
+	namedYear   = regexp.MustCompile(`\bnam:? (20\d\d)\b`) // in folded text
+	yearOfTitle = cause{Doubtful, "title-year", "ô không ghi năm; đã lấy năm ghi ở đầu sổ",
+		"the cell has no year; the one in the list's title was taken"}
+)
+
+// takesTitleYear reports whether a cell is the day of an entry in a year's book, written without that year. A row's
+// other dates may lie in the year before or after.
+func (v *converter) takesTitleYear(c *cell, from sheet.Cell) bool {
+	kpi := v.Collection.KPI
+	return !v.basic && v.Mapping == nil && kpi != nil && c.field.Name == kpi.Received &&
+		dayAndMonth.MatchString(from.Text)
+}
+
+// titleYear returns the year that the rows above the headings name, or "" if they name none or several.
+func (t *table) titleYear() (year string) {
+	for _, row := range t.head {
+		if row.Number >= t.header.Number {
+			break
+		}
+		for _, m := range namedYear.FindAllStringSubmatch(schema.Fold(strings.Join(row.Filled(), " ")), -1) {
+			if year != "" && year != m[1] {
+				return ""
+			}
+			year = m[1]
+		}
+	}
+	return year
 }
 
 // dayOf is the office's day: web systems export its midnight as 17:00Z of the day before.

@@ -13,8 +13,10 @@ import (
 // These keep their accents: Tống and Công are names.
 var (
 	totalLine = regexp.MustCompile(`(?i)^(?:(?:tổng|cộng|tong|(?:grand |sub)?totals?|sum)\s*(?:[:(\d]|$)|(?:tổng cộng|tổng số|tong cong|tong so)(?:[\s:]|$))`)
-	signLine  = regexp.MustCompile(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|(?:phó )?chủ tịch$|[^,]{0,40}, ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
-	unit      = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |1[.,]?000 ?)?(?:đồng|vn[dđ]|đ)|` +
+	partTotal = regexp.MustCompile(`(?i)^(?:toàn (?:xã|phường|đặc khu)$|` +
+		`(?:tổng|cộng) (?:toàn|chung|trang|ngày|tuần|tháng|quý|năm)(?:[\s:]|$))`)
+	signLine = regexp.MustCompile(`(?i)^(?:người lập|nơi nhận|ghi chú:|tm\.|kt\.|\(ký|danh sách (?:này|trên|gồm|có)|(?:phó )?chủ tịch$|[^,]{0,40}, ngày[\s\d.…]+tháng[\s\d.…]+năm[\s\d.…]*$)`)
+	unit     = regexp.MustCompile(`(?i)^(?:\(.*\)|\[.*\]|(?:nghìn |ngàn |triệu |1[.,]?000 ?)?(?:đồng|vn[dđ]|đ)|` +
 		`dd/mm/y+|mm/dd/y+|bản|trang|người|hộ|ngày|[-–%])$`)
 	filler  = regexp.MustCompile(`^[-–—_.…=]+$`)
 	section = regexp.MustCompile(`^[IVX]+\.?$`)
@@ -35,6 +37,7 @@ func (f *framing) isFrame(row sheet.Row) bool {
 	case strings.EqualFold(strings.TrimRight(first, ": "), "tổng cộng"),
 		totalLine.MatchString(first) && every(texts[1:], amount.MatchString), few && signLine.MatchString(first):
 		f.foot = true
+	case partTotal.MatchString(first) && len(texts) > 1 && every(texts[1:], amount.MatchString):
 	case few && f.foot && !slices.ContainsFunc(texts, hasDigit):
 	case few && section.MatchString(first), f.repeatsHeader(row), every(texts, filler.MatchString):
 	case row.Number <= f.header.Number+2 && explainsColumns(texts):

@@ -27,6 +27,7 @@ var (
 	monthAndYear = regexp.MustCompile(`^(\pL{3}\d{0,2})-(\d\d)$`) // what Excel writes into CSV for a typed 1/2026
 	itemBreak    = regexp.MustCompile(`\s*[;,]\s*`)
 	fullName     = regexp.MustCompile(`^\p{Lu}\pL+ (?:Văn|Thị) \p{Lu}\pL+$`)
+	paperName    = regexp.MustCompile(`^(?:Giấy|Hợp đồng|Sơ yếu|Tờ khai|Căn cước|Học bạ|Di chúc|Văn bản)(?: \p{Ll}|$)`)
 	mobileNumber = regexp.MustCompile(`^0[35789]\d{8}$`)
 	nothing      = regexp.MustCompile(`(?i)^(?:[-–—x0.]*|không(?: có| rõ)?|chưa có|ko|k|n/a)$`)
 	lookAlikes   = strings.NewReplacer("Ð", "Đ", "ð", "đ", "Ɖ", "Đ", "ɖ", "đ")
@@ -276,8 +277,8 @@ func (v *converter) isMisplaced(f *schema.Field, text string) bool {
 	case f.Name == v.person.Address:
 		return isDay || isNumber || fullName.MatchString(text) || emailAddress.MatchString(text)
 	case f.Person:
-		return !strings.ContainsFunc(text, unicode.IsLetter) || address.MatchString(text) &&
-			!strings.HasPrefix(text, "Tổ ")
+		return !strings.ContainsFunc(text, unicode.IsLetter) || paperName.MatchString(text) ||
+			address.MatchString(text) && !strings.HasPrefix(text, "Tổ ")
 	case v.Mapping != nil || slices.Contains(v.numbers, f):
 		return false
 	case v.Collection.Clock != nil && f.Name == v.Collection.Clock.Procedure:

@@ -183,6 +183,9 @@ func (v *converter) claimsOf(l lexicon, column int, path []string) (all []claim)
 	for _, above := range path[:len(path)-1] {
 		add(above+" "+leaf, 0, nil)
 		add(leaf+" "+above, 0, nil)
+		if alias := brackets.FindString(above); alias != "" { // as in "Bên bán (Bên A)"
+			add(leaf+" "+strings.Trim(alias, "()"), 0, nil)
+		}
 	}
 	if !isVague(leaf) {
 		add(leaf, leafPenalty, nil)

@@ -61,6 +61,7 @@ headings:
     NguoiGiao: Lãnh đạo giao | Lãnh đạo chỉ đạo | Người chỉ đạo | Lãnh đạo phụ trách | Người giao việc
     NgayGiao: Ngày giao việc | Ngày giao nhiệm vụ | Ngày bắt đầu | Ngày chỉ đạo | Ngày phân công
     Han: Thời gian hoàn thành | Thời gian thực hiện
+    CoQuan: Cấp giao | Cơ quan giao nhiệm vụ | Cơ quan chỉ đạo
     KetQua: Kết quả thực hiện | Kết quả xử lý | Kết quả đạt được
     SanPham: Sản phẩm | Sản phẩm đầu ra | Sản phẩm dự kiến | Kết quả đầu ra
     SoVanBan: Văn bản chỉ đạo | Văn bản giao nhiệm vụ | Văn bản giao việc | Căn cứ | Theo văn bản
