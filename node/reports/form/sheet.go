@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"errors"
+	"html"
 	"io"
 	"math"
 	"regexp"
@@ -317,8 +318,12 @@ func (r *reader) validations(s *sheet, all []*sheet) {
 	}
 }
 
+// characterReference matches a letter that some programs write by its number. The library leaves it in a validation.
+var characterReference = regexp.MustCompile(`&#(\d+|x[[:xdigit:]]+);`)
+
 // items returns the items of a drop-down list, which are given in quotes, as a range, or by a range's name.
 func (r *reader) items(source string, s *sheet, all []*sheet) (items []string) {
+	source = characterReference.ReplaceAllStringFunc(source, html.UnescapeString)
 	if strings.HasPrefix(source, `"`) {
 		for item := range strings.FieldsFuncSeq(source, func(r rune) bool { return strings.ContainsRune(`",;`, r) }) {
 			items = append(items, oneLine(item))

@@ -370,6 +370,8 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 		in.Kind = Rate
 	case !amount && (wordsHead.MatchString(k.leaf) || own.unit == "" && wordsLabel.MatchString(Plain(name))):
 		in.Kind = Text
+	case !k.summed && (digitsLabel.MatchString(Plain(name)) || digitsLabel.MatchString(k.leaf)):
+		in.Kind = Text
 	case t.Shape == List && !amount && !amountHead.MatchString(Plain(strings.Join(k.heads, " "))):
 		in.Kind = Text
 	}

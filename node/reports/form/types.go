@@ -82,8 +82,8 @@ func (in *Input) Figure() string {
 
 // These match texts with their accents, in lower case, where Plain would confuse words such as "số" and "so".
 var (
-	measured = regexp.MustCompile(`(^|[\s(,/])(đồng|vnđ|ha|km|m|m2|m3|m²|m³|tấn|tạ|kg|lít|kinh phí|diện tích|số tiền|` +
-		`giá trị|khối lượng|sản lượng|chiều dài|vốn|lệ phí)($|[\s),/])`)
+	measured = regexp.MustCompile(`(^|[\s(,/])(đồng|vnđ|ha|km|m|m2|m3|m²|m³|mét|tấn|tạ|kg|lít|kinh phí|diện tích|` +
+		`số tiền|giá trị|khối lượng|sản lượng|chiều dài|vốn|lệ phí)($|[\s),/])`)
 	countHead = regexp.MustCompile(`^(số|tổng|tử số|mẫu số)( |$)`)
 	valueHead = regexp.MustCompile(`^số (liệu|lượng|báo cáo|thực hiện|kỳ|năm|tháng|quý)( |$)`)
 	eitherOr  = regexp.MustCompile(`(có|đạt|đã|đúng|rồi)\s*(?:/|hoặc|hay)\s*((?:không|chưa|sai)(?: đạt| có)?)`)
@@ -100,14 +100,21 @@ var (
 		`(don vi|co quan|nguoi|can bo) (chu tri|phu trach|thuc hien|phoi hop|dau moi))$`)
 	wordsLabel = regexp.MustCompile(`^(ho (va )?ten|ten|dia chi|so dien thoai|kho khan|nguyen nhan|mo ta|nhan xet|` +
 		`kien nghi de xuat|de xuat kien nghi)\b`)
+	// digitsLabel names digits that mean nothing once they are added up: a number to call, or a calendar year.
+	digitsLabel = regexp.MustCompile(`^(sdt|so tai khoan|ma so thue|dien thoai (lien he|lien lac|can bo|nguoi|cua)|` +
+		`nam (sinh|dat|duoc|thanh lap|xay dung|cong nhan|dua vao))\b`)
 )
 
 // refineType proposes an input's type, once its kind has been read from its format and its place.
 func (in *Input) refineType(c *cell) {
-	words := strings.ToLower(strings.TrimSpace(in.Name() + " " + in.Unit))
+	words, own := in.Name()+" "+in.Unit, slices.Concat(last(in.Labels), last(in.Heads))
+	if head := strings.Join(last(in.Heads), ""); in.Kind == Text && remarkHead.MatchString(Plain(head)) {
+		words, own = head, []string{head} // A remark doesn't answer its row's question.
+	}
+	words = strings.ReplaceAll(strings.ToLower(strings.TrimSpace(words)), "hợp đồng", "") // a contract isn't money
 	either := eitherOr.FindStringSubmatch(words)
 	open := !c.numeric() && c.limit == nil && in.Kind != Moment
-	asks := slices.ContainsFunc(slices.Concat(last(in.Labels), last(in.Heads)), func(text string) bool {
+	asks := slices.ContainsFunc(own, func(text string) bool {
 		return question.MatchString(strings.ToLower(text))
 	})
 	switch {

@@ -164,7 +164,7 @@ func loadRegisters(pack *schema.Pack) ([]*register, []share, error) {
 		}
 	}
 	for _, r := range all {
-		r.learn(slices.Concat(r.labelPhrases(pack), file.Proposed, r.phrasesOf(pack, file)))
+		r.learn(slices.Concat(r.labelPhrases(pack), file.Proposed, r.Proposed, r.phrasesOf(pack, file)))
 	}
 	return all, file.Shares, nil
 }

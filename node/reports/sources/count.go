@@ -216,6 +216,8 @@ func (c *counter) finish(t *tally) {
 	found := Found{Value: fmt.Sprint(t.total), Collection: t.register.ID, Records: t.records[t.register]}
 	if t.whole != nil {
 		found.Value = form.FormatNumber(math.Round(10000*float64(t.total)/float64(t.among)) / 100)
+	} else if t.unit > 1 {
+		found.Value = t.cell.InUnits(t.total, t.unit)
 	}
 	for _, b := range t.books.registers {
 		found.Books = append(found.Books, BookEntries{b.ID, t.records[b]})

@@ -36,6 +36,12 @@ var terms = map[string]node.Text{
 	"": {VI: "không ghi", EN: "not given"},
 }
 
+var moneyUnits = map[int64]node.Text{
+	1e3: {VI: "đổi ra nghìn đồng", EN: "in thousands"},
+	1e6: {VI: "đổi ra triệu đồng", EN: "in millions"},
+	1e9: {VI: "đổi ra tỷ đồng", EN: "in billions"},
+}
+
 // Describe says what a source counts, so that a person can check the program's reading.
 func (p *Plan) Describe(s *Source) node.Text {
 	if s.Figure != nil {
@@ -60,6 +66,9 @@ func (p *Plan) describe(s *Source, in func(node.Text) string) string {
 		if word != "" {
 			parts = append(parts, name(word))
 		}
+	}
+	if s.unit > 1 {
+		parts = append(parts, in(moneyUnits[s.unit]))
 	}
 	if s.date != "" {
 		parts = append(parts, name(s.date)+" "+name("within"))

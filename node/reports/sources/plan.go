@@ -24,6 +24,9 @@ type Source struct {
 	shift    string  // previousPeriod or lastYear, to count another period than the report's
 	whole    *Source // of a percentage: the records of which this source's are a share
 
+	unit int64       // of a sum of money: how many đồng its cell counts as one; 0 for anything else
+	cell *form.Input // that has this unit
+
 	year, within, rest, named bool
 	besideEarly               bool // what was early has a cell of its own
 }

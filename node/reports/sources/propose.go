@@ -206,6 +206,9 @@ func (r *register) readLine(l *form.Line, rates bool) *reading {
 		return &reading{}
 	}
 	in, texts := l.Inputs[0], slices.Clone(l.Texts)
+	if l.Axis == form.Row && in.Section == "" && len(in.Labels) == 0 {
+		texts = nil // A row without a name is called by its address, which says nothing.
+	}
 	var sectors []string
 	if l.Axis == form.Row || l.Axis == form.OneCell {
 		texts = append(texts, in.Unit)

@@ -3,6 +3,7 @@ package sources
 import (
 	"cmp"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -148,6 +149,9 @@ func (p *Plan) follow(in *form.Input) (*Source, *node.Text) {
 	if s != nil && s.shows == "" && (in.Kind == form.Rate) != s.isRate() && (s.Figure == nil || s.isRate()) {
 		return nil, whyType
 	}
+	if s != nil && s.addsMoney() {
+		s.unit, s.cell = p.form.MoneyUnit(in), in
+	}
 	return s, why
 }
 
@@ -155,6 +159,14 @@ func (p *Plan) follow(in *form.Input) (*Source, *node.Text) {
 func Fillable(in *form.Input) bool {
 	return in.Kind == form.Number || in.Kind == form.Rate ||
 		in.Table.Grows() && (in.Table.Shape == form.List || in.Col == in.Table.NameColumn)
+}
+
+func (s *Source) addsMoney() bool {
+	if s.sum == "" || s.whole != nil {
+		return false
+	}
+	f, ok := s.register.collection.Field(s.sum)
+	return ok && strings.Contains(f.Label.VI, "đồng")
 }
 
 func (s *Source) isRate() bool {

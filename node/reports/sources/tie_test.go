@@ -121,6 +121,8 @@ func TestProposalsFillOnlyOnceConfirmed(t *testing.T) {
 |Hồ sơ tiếp nhận||
 |Hồ sơ của người cao tuổi||
 |Nhiệm vụ đã hoàn thành||`, "B3=4|B5=1|C3=1"},
+		{"one row without a name", "NHIỆM VỤ\n!Được giao|Đã hoàn thành|Chưa hoàn thành\n|||", "A3=3|B3=1|C3=2"},
+		{"the counter's own words", "MỘT CỬA\n!Thủ tục|HS tại quầy|HS online\n|Khai sinh||", "B3=1|C3=1"},
 		{"a register that only the pack knows", "CUỘC HỌP\n!Chỉ tiêu|Số lượng\n|Số cuộc họp|", "B3=1"},
 	} {
 		f := must(form.Read(must(stock.Bytes(c.sketch)), nil))
@@ -160,6 +162,22 @@ func TestThePickerOffersThePacksRegistersAndFields(t *testing.T) {
 	} {
 		if offered[field] != want {
 			t.Errorf("%s: offered is %v", field, offered[field])
+		}
+	}
+}
+
+func TestMoneyIsFilledInTheFormsUnit(t *testing.T) {
+	for sketch, want := range map[string]string{
+		"!Việc|Thu\n|Phí|":                                 "B2=4000",
+		"!Việc|Thu (1.000đ)\n|Phí|":                        "B2=4",
+		"!Việc|ĐVT|Thu\n|Phí|Triệu đồng|":                  "C2=0,004",
+		"Đơn vị tính: nghìn đồng\n!Việc|Thu\n|Phí|":        "B3=4",
+		"Đơn vị tính: nghìn đồng\n!Việc|Thu (đồng)\n|Phí|": "B3=4000",
+	} {
+		cell, _, _ := strings.Cut(want, "=")
+		ties := chosen("cell:" + cell + ` "register":"dossiers","sum":"Phi"`)
+		if got := filled(must(form.Read(must(stock.Bytes(sketch)), nil)), ties); got != want {
+			t.Errorf("%q: got %s, want %s", sketch, got, want)
 		}
 	}
 }

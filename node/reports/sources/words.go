@@ -69,6 +69,7 @@ type register struct {
 	ByDay     bool                `yaml:"by_day"` // deadlines are compared by the day
 	Punctual  []string            `yaml:"punctual"`
 	Phrases   []phrase            `yaml:"phrases"`
+	Proposed  []phrase            `yaml:"proposed"` // as the vocabulary's, for this register alone
 	Sectors   []string            `yaml:"sectors"`
 	Elsewhere []string            `yaml:"elsewhere"`
 	Columns   map[string][]string `yaml:"columns"`

@@ -35,6 +35,7 @@ proposed:
   - {say: [trước hẹn, sớm hẹn, trước thời hạn], timing: [early]}
   - {say: [đúng hẹn, đúng tiến độ, kịp thời], timing: [punctual]}
   - {say: [chưa tới hạn, trong thời hạn, chưa quá hạn, không quá hạn, không trễ hạn], timing: [early, punctual]}
+  - {say: [trước và đúng hẹn, đúng và trước hẹn, sớm và đúng hạn], timing: [early, punctual]}
   - {say: [trễ, trễ hẹn, quá hẹn, chậm, chậm trễ, chậm hạn, chậm tiến độ, muộn, bị trễ, bị quá hạn], timing: [late]}
 
 # A share is worked out from the report's own cells where it has them, so that the two agree.
@@ -61,6 +62,11 @@ registers:
       - {say: [khai sinh, đăng ký khai sinh], field: procedure, codes: [đăng ký khai sinh], names: true}
       - {say: [khai tử, đăng ký khai tử], field: procedure, codes: [đăng ký khai tử], names: true}
       - {say: [kết hôn, đăng ký kết hôn], field: procedure, codes: [đăng ký kết hôn], names: true}
+    proposed:
+      - {say: [HS], names: true}
+      - {say: [online, qua mạng], field: KenhThucHien, codes: ["2"]}
+      - {say: [tại quầy], field: KenhThucHien, codes: ["1", ""]}
+      - {say: [BCCI, bưu điện], field: KenhThucHien, codes: ["3"]}
     # A row under "Lĩnh vực" counts the procedures whose sector has the same of these words.
     sectors: [hộ tịch, chứng thực, đất đai, bảo trợ, người có công, hộ kinh doanh, hợp tác, xây dựng, quy hoạch, nhà ở, giáo dục, cư trú, con nuôi, môi trường, thủy lợi,
               thủy sản, lâm nghiệp, nông nghiệp, chăn nuôi, trồng trọt, thú y, giảm nghèo, trẻ em, y tế, văn hóa, tôn giáo, hòa giải, đường bộ, quân sự, thi đua, căn cước]
@@ -71,6 +77,9 @@ registers:
   - id: petitions
     titles: [phản ánh kiến nghị, phản ánh, PAKN]
     by: [Kenh, LinhVuc, Thon, BoPhan]
+    proposed:
+      - {say: [giao thông, đường sá], field: LinhVuc, codes: [roads]}
+      - {say: [an ninh trật tự, ANTT], field: LinhVuc, codes: [security]}
     phrases:
       - {say: [cổng dịch vụ công, cổng dịch vụ công quốc gia, cổng DVC quốc gia], field: Kenh, codes: [Trực tuyến]}
       - {say: [đường dây nóng], field: Kenh, codes: [Điện thoại]}
