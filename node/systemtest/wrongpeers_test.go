@@ -179,7 +179,9 @@ func (v *victim) start(good daemon.Peer) {
 	v.must(err)
 	v.must(daemon.Enrol(dir, config, daemon.Keys(v.self.Keys), ring.Keys(), v.self.Certificate, v.other.Certificate, v.thief.Certificate, v.abroad.Certificate))
 	v.Daemon, err = daemon.New(dir, daemon.Options{
-		UI: fstest.MapFS{}, Now: time.Now, Rand: rand.Reader, Log: slog.New(slog.NewTextHandler(v.log, nil)),
+		UI: fstest.MapFS{}, Now: time.Now, Rand: rand.Reader,
+		// The end of each single session is logged at this level.
+		Log: slog.New(slog.NewTextHandler(v.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	})
 	v.must(err)
 	ctx, stop := context.WithCancel(context.Background())
