@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/internal/mergers"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/identity"
@@ -27,8 +28,10 @@ func (d *Daemon) displayName(c identity.Claims) string {
 	if d.self.Config.Province == nil || c.Role == identity.RoleHub || c.Issuer == "" {
 		return c.Name
 	}
-	return c.Name + ", " + c.Issuer
+	return c.Name + ", " + d.officeOf(c)
 }
+
+func (d *Daemon) officeOf(c identity.Claims) string { return mergers.OfficeOf(d.Pack(), c) }
 
 // Changed returns a channel that is closed when Info may next differ.
 func (d *Daemon) Changed() <-chan struct{} { return d.replica.Changed() }

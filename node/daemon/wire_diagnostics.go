@@ -38,6 +38,7 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 		Stored: &diagnostics.Stored{
 			RevokedAtMS: d.revokedAtMS, Unsent: d.engine.Unsent, Damage: d.damage, Machines: d.knownMachines,
 			Joining: d.provinceJoiner().Joining, LastBackup: d.backups().LastTime, Daily: d.dailyBackups().Status,
+			OfficeName: func() string { return d.Pack().Successors.OfficeName },
 			Conflicts: func() (int, error) {
 				waiting, err := d.engine.Waiting(maxConflictsCounted)
 				return waiting.Conflicts, err
@@ -136,7 +137,8 @@ func (d *Daemon) knownMachines() (all []diagnostics.MachineFacts, err error) {
 	heartbeats, relayed := d.health.Machines(), d.health.LastContacts() // by USB drive and through other machines too
 	for _, c := range d.self.Directory.All() {
 		all = append(all, diagnostics.MachineFacts{
-			Claims: c, RevokedMS: d.checkpoints.RevokedAtMS(c), BlockedMS: d.blocks.BlockedAtMS(c.Device),
+			Claims: c, Office: d.officeOf(c),
+			RevokedMS: d.checkpoints.RevokedAtMS(c), BlockedMS: d.blocks.BlockedAtMS(c.Device),
 			LastContactMS: max(direct[c.Device], relayed[c.Device]), Version: heartbeats[c.Device].Last.Version,
 		})
 	}

@@ -137,6 +137,12 @@ func called(name string) []string {
 	return []string{name}
 }
 
+// IsCalled reports whether a text is a whole name, with or without its kind (Xã, Phường, Đặc khu). Accents and letter
+// case don't count.
+func IsCalled(name, text string) bool {
+	return slices.Contains(called(strings.Join(schema.Words(name), " ")), strings.Join(schema.Words(text), " "))
+}
+
 // Named gives the communes whose whole name a text is, with or without what they are (Xã,
 // Phường, Đặc khu) and their province. Accents and letter case don't count.
 func Named(text string) (found []Commune) {

@@ -6,11 +6,14 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/places"
@@ -168,7 +171,15 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 	if err := checkLevel(c, p.Dir); err != nil {
 		return err
 	}
+	codes, err := p.codesByPresentName(ctx, c)
+	if err != nil {
+		return err
+	}
 	for _, text := range p.Communes {
+		if code, found := codes[text]; found {
+			o.Communes = append(o.Communes, code)
+			continue
+		}
 		commune, err := memberOf(c, text, p.Dir)
 		if err != nil {
 			return err
@@ -201,6 +212,21 @@ func (p provinceInvite) Run(ctx context.Context, c *console) error {
 		"{Communes} invited: %d. Open %s in a browser to print it; whoever has a code can join in that {commune}'s "+
 			"place.", len(made.Communes), p.To)
 	return nil
+}
+
+// codesByPresentName asks the server for the communes that were given by name, since it may have renamed them.
+func (p *provinceInvite) codesByPresentName(ctx context.Context, c *console) (map[string]string, error) {
+	isName := func(text string) bool { return strings.ContainsFunc(text, unicode.IsLetter) }
+	if c.level != level.Province || !slices.ContainsFunc(p.Communes, isName) {
+		return nil, nil
+	}
+	codes, err := askProvince(ctx, c, p.atProvince, authority.CodesJob, p.Communes,
+		func(at api.Province) (map[string]string, error) { return at.(*authority.Desk).CodesOf(p.Communes) })
+	p.again = true
+	if node.CodeOf(err) == node.NotFound { // An older program is running, or inviting will say what is missing.
+		return nil, nil
+	}
+	return codes, err
 }
 
 type provinceList struct{ atProvince }

@@ -46,6 +46,9 @@ const (
 	jobCertify  = "province-certify"
 )
 
+// CodesJob looks communes up by their present names.
+const CodesJob = "commune-codes"
+
 // ErrNoProvince refuses a province's command on any other node.
 var ErrNoProvince = level.Errorf(node.NotFound,
 	"Thư mục này không phải của máy chủ {tỉnh}. Lệnh vungxa {province} new lập một máy chủ {tỉnh}.",
@@ -109,6 +112,7 @@ func (d *Desk) Part() part.Part {
 		Jobs: []part.Job{
 			newJob(jobCommunes, func(struct{}) (api.ProvinceCommunes, error) { return d.Communes() }),
 			newJob(jobInvite, func(r api.InviteOrder) (api.Invited, error) { return d.Invite(d.cfg.Console, r) }),
+			newJob(CodesJob, d.CodesOf),
 			newJob(jobLetters, d.Letters),
 			newJob(jobCertify, d.Certify),
 		},
@@ -121,7 +125,7 @@ func (d *Desk) Part() part.Part {
 
 // NoDesk returns the part of a node that admits no offices. It refuses the commands.
 func NoDesk() part.Part {
-	refused := part.RefusedJobs(ErrNoProvince, jobCommunes, jobInvite, jobLetters, jobCertify)
+	refused := part.RefusedJobs(ErrNoProvince, jobCommunes, jobInvite, jobLetters, jobCertify, CodesJob)
 	return part.Part{Name: "desk", Jobs: refused}
 }
 

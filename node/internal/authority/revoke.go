@@ -122,9 +122,11 @@ func (r *Revoker) Revoke(ctx context.Context, by string, request api.RevokeOrder
 func (r *Revoker) findMachine(text string) (none identity.Claims, err error) {
 	var found []identity.Claims
 	for _, c := range r.Self.Directory.All() {
-		meant := c.Device.String() == strings.TrimSpace(text) || remotepage.IsNamed(text, c)
+		today := r.Desk.renamed(c)
+		meant := c.Device.String() == strings.TrimSpace(text) ||
+			remotepage.IsNamed(text, c) || remotepage.IsNamed(text, today)
 		if meant && (c.Role != identity.RoleHub || r.Cluster.IsFormer(c.Device)) {
-			found = append(found, c)
+			found = append(found, today)
 		}
 	}
 	isRevoked := func(c identity.Claims) bool { return r.Checkpoints.IsRevoked(c.Device) }
@@ -182,7 +184,7 @@ func (r *Revoker) Machines() (machines []api.ProvinceMachine, err error) {
 			continue
 		}
 		machine := api.ProvinceMachine{
-			Device: c.Device.String(), Name: c.Name, Office: c.Issuer,
+			Device: c.Device.String(), Name: c.Name, Office: r.Desk.renamed(c).Issuer,
 			Commune: communeOf(c), Main: c.Role == identity.RoleBox,
 		}
 		if atMS := lastHeard[c.Device]; atMS != 0 {

@@ -50,7 +50,7 @@ const grantIdle = 15 * time.Minute
 // openJobs show no records and let nobody in. Bundles are encrypted for certified machines.
 var openJobs = []string{
 	Job, "verify", "visit", "update", "province-members", "bundle-export", "bundle-import", "bundle-inspect",
-	"status", "doctor", "machines",
+	"status", "doctor", "machines", "commune-codes",
 }
 
 // commandOfJob names the command of each job that is called differently.

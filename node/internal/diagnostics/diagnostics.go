@@ -91,6 +91,8 @@ type Stored struct {
 	LastBackup  func() (time.Time, bool)
 	Daily       func() (backups.DailyBackups, error)
 	Machines    func() ([]MachineFacts, error)
+	// OfficeName returns the name that the province has given the commune since the office was founded, or "".
+	OfficeName func() string
 	// PublicAddresses returns those that a server has announced. It is nil in an office.
 	PublicAddresses func() ([]string, error)
 }

@@ -94,6 +94,7 @@ func healthy() *situation {
 		Stored: &Stored{
 			RevokedAtMS: func() int64 { return s.revokedMS }, Damage: func() api.Damage { return api.Damage{} },
 			Unsent:     func() (int, *int64, error) { return 0, nil, nil },
+			OfficeName: func() string { return "" },
 			Conflicts:  func() (int, error) { return 0, nil },
 			Joining:    func() (api.JoiningState, error) { return s.joining, nil },
 			LastBackup: func() (time.Time, bool) { return s.backup, !s.backup.IsZero() },
@@ -316,4 +317,15 @@ func TestPeerClocksAllowForDelayAndForOlderPrograms(t *testing.T) {
 			t.Errorf("got %v", got)
 		}
 	})
+}
+
+func TestStatusHasTheCommunesPresentName(t *testing.T) {
+	s := healthy()
+	s.Self.Config.Commune = &home.Commune{Name: "Xã Cũ"}
+	for renamed, want := range map[string]string{"": "Xã Cũ", "Xã Mới": "Xã Mới"} {
+		s.Stored.OfficeName = func() string { return renamed }
+		if got := New(s.Config).Status(t.Context()).Office; got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
 }

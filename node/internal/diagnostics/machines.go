@@ -22,7 +22,7 @@ const (
 type Machine struct {
 	Device string `json:"device"`
 	Name   string `json:"name"`
-	Office string `json:"office"` // whoever has certified it
+	Office string `json:"office"` // whoever has certified it, by today's name
 	Kind   string `json:"kind"`
 	// State is Here, Connected, Down, Revoked, Blocked or, on a stopped node, Unknown.
 	State         string `json:"state"`
@@ -35,7 +35,7 @@ type Machine struct {
 type MachineFacts struct {
 	Claims                              identity.Claims
 	RevokedMS, BlockedMS, LastContactMS int64
-	Version                             string
+	Office, Version                     string
 }
 
 // Machines lists the machines by office and name. It needs the store.
@@ -52,7 +52,7 @@ func (s *Service) Machines(context.Context, struct{}) ([]Machine, error) {
 	all := make([]Machine, len(known))
 	for i, facts := range known {
 		m := Machine{
-			Device: facts.Claims.Device.String(), Name: facts.Claims.Name, Office: facts.Claims.Issuer,
+			Device: facts.Claims.Device.String(), Name: facts.Claims.Name, Office: facts.Office,
 			Kind: KindOf(facts.Claims), State: Down, LastContactMS: facts.LastContactMS, Version: facts.Version,
 		}
 		if m.Device == d.Device {

@@ -1,6 +1,7 @@
 package diagnostics
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -156,6 +157,7 @@ func (s *Service) facts() Diagnosis {
 	}
 	if stored := s.cfg.Stored; stored != nil {
 		d.StoreRead, d.RevokedMS = true, stored.RevokedAtMS()
+		d.Office = cmp.Or(stored.OfficeName(), d.Office)
 		if made, ok := stored.LastBackup(); ok {
 			d.BackupMS = made.UnixMilli()
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/succession"
 	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 const (
@@ -107,6 +108,15 @@ func AddTo(pack *schema.Pack, records downlink.Records, day string, atProvince b
 		out.Successors.OfficeName, out.Successors.FormerNames, err = officeNames(records, day)
 	}
 	return out.WithItems(changedHamlets(&out)), err
+}
+
+// OfficeOf returns today's name of a machine's office. Its certificate keeps the name that it was issued under.
+func OfficeOf(pack *schema.Pack, machine identity.Claims) string {
+	if machine.Role == identity.RoleHub || len(machine.Scopes) == 0 {
+		return machine.Issuer
+	}
+	s := pack.Successors
+	return cmp.Or(s.OfficeName, s.Communes.PartName(downlink.CommuneOf(machine.Scopes[0]), machine.Issuer))
 }
 
 func hamletsByCommune(records []engine.Placed, day string) (maps map[string]*succession.Map) {
