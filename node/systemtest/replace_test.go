@@ -229,7 +229,11 @@ func TestRevokedMachineThatWasRestoredOfflineIsStoppedAndRescued(t *testing.T) {
 	trapped.begun(t)
 	p.petition(trapped, "lưu trên máy đã bị cắt")
 	p.command(trapped, "", "bundle", "export", "--to", drive).code(t)
-	p.command(p.province, "", "bundle", "import", "--from", drive).code(t)
+	imported := p.command(p.province, "", "bundle", "import", "--from", drive)
+	imported.says(t, 0, "is revoked, so its unsent work isn't accepted. Take this drive back")
+	if strings.Contains(imported.out.String(), "nothing new") {
+		t.Errorf("the province treats the machine as any other: %s", imported.out.String())
+	}
 	p.command(trapped, "", "bundle", "import", "--from", drive).says(t, 1, "has revoked this machine")
 	p.command(trapped, "", "join").says(t, 1, "has revoked this machine")
 	if _, err := trapped.page.create("petitions", values{"NoiDung": "nữa"}); err == nil {

@@ -4,8 +4,11 @@ import (
 	"crypto/ed25519"
 	"crypto/sha256"
 	"encoding/base32"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/sync/bundle"
 )
 
@@ -39,17 +42,47 @@ func (s *Service) takeNotice(drive *bundle.Stick) error {
 	return s.cfg.Notices.Err()
 }
 
-// leaveNotices answers the files that revoked machines have written.
-func (s *Service) leaveNotices(drive *bundle.Stick, files []bundle.File) {
-	answered := map[crdt.Device]bool{}
+// leaveNotices answers the files that revoked machines have written, and says so in the result that describes them.
+func (s *Service) leaveNotices(drive *bundle.Stick, files []bundle.File, result *api.StickSwapped) {
+	answered, revoked := map[crdt.Device]bool{}, map[crdt.Device]node.Text{}
 	for _, f := range files {
 		writer, known := s.cfg.Self.Directory.ByDevice(f.By)
 		if s.cfg.Notices == nil || !known || answered[f.By] {
 			continue
 		}
 		answered[f.By] = true
-		if notice, err := s.cfg.Notices.For(writer.PeerKey); err == nil {
-			_ = drive.Write(noticeFile(f.By), notice) // A write-protected drive still delivers the other files.
+		notice, err := s.cfg.Notices.For(writer.PeerKey)
+		if err != nil {
+			continue
+		}
+		revoked[f.By] = noticeLeft
+		if drive.Write(noticeFile(f.By), notice) != nil { // A write-protected drive still delivers the other files.
+			revoked[f.By] = noticeNotLeft
+		}
+		result.Written = slices.DeleteFunc(result.Written, func(w api.StickWritten) bool {
+			_, failed := w.Problem.Get()
+			return w.Device == f.By.String() && len(w.Files) == 0 && !failed // "Nothing new" would mislead.
+		})
+	}
+	for i, f := range files {
+		if text, isRevoked := revoked[f.By]; isRevoked {
+			result.Files[i].Says = api.NewLabel(text)
 		}
 	}
 }
+
+// What is said of a revoked machine's file.
+var (
+	noticeLeft = node.Text{
+		VI: "Máy ghi tệp này đã bị cắt; việc chưa gửi của nó không được nhận. Hãy mang USB này về máy đó và nhận " +
+			"ở đó, để máy biết và ngừng nhận việc. Lấy việc chưa gửi ra bằng vungxa rescue.",
+		EN: "The machine that wrote this is revoked, so its unsent work isn't accepted. Take this drive back and " +
+			"receive it there, so that the machine stops taking work. vungxa rescue takes the unsent work out.",
+	}
+	noticeNotLeft = node.Text{
+		VI: "Máy ghi tệp này đã bị cắt; việc chưa gửi của nó không được nhận. Chưa ghi được thông báo cho máy đó " +
+			"lên USB: hãy gạt chốt khóa ghi hoặc xóa bớt tệp, nhận lại, rồi mang USB về máy đó.",
+		EN: "The machine that wrote this is revoked, so its unsent work isn't accepted. The notice for it couldn't " +
+			"be written: unlock the drive or make room, receive it again, and take it back to that machine.",
+	}
+)

@@ -176,7 +176,6 @@ func (s *Service) SwapStick(ctx context.Context, r api.StickOrder) (result api.S
 		if err != nil {
 			return Explain(err)
 		}
-		s.leaveNotices(drive, swap.Files)
 		result = api.StickSwapped{
 			Path: r.Path, Entries: swap.Entries, Receipts: swap.Receipts, Files: s.describeFiles(swap.Files),
 		}
@@ -184,6 +183,7 @@ func (s *Service) SwapStick(ctx context.Context, r api.StickOrder) (result api.S
 			written := s.describeExport([]crdt.Device{device}, exported, swap.Failed[device])
 			result.Written = append(result.Written, written)
 		}
+		s.leaveNotices(drive, swap.Files, &result)
 		order.Sort(result.Written, func(a, b api.StickWritten) int { return strings.Compare(a.Name, b.Name) })
 		return nil
 	})
@@ -230,11 +230,11 @@ func (s *Service) Import(ctx context.Context, r Request) (result api.StickSwappe
 		if err != nil {
 			return Explain(err)
 		}
-		s.leaveNotices(drive, imported.Files)
 		result = api.StickSwapped{
 			Path: r.Path, Entries: imported.Entries, Receipts: imported.Receipts,
 			Files: s.describeFiles(imported.Files),
 		}
+		s.leaveNotices(drive, imported.Files, &result)
 		return nil
 	})
 	return result, err
