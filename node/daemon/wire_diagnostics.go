@@ -59,6 +59,9 @@ func (d *Daemon) Diagnostics() *diagnostics.Service {
 				return d.officeUpdates.Standing()
 			},
 		}
+		if d.desk != nil {
+			cfg.Live.Communes = d.desk.Communes
+		}
 		if d.admin != nil {
 			cfg.Live.Members = d.admin.Members
 		}

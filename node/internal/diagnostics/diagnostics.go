@@ -103,6 +103,8 @@ type Live struct {
 	Loops func() []loop.Status
 	// Members is nil except on a server of a province or the centre.
 	Members func(context.Context) (api.ProvinceMembers, error)
+	// Communes says how far each has come in joining. It is nil in an office.
+	Communes func() (api.ProvinceCommunes, error)
 	// ColleaguesBackup returns the newest backup of another machine with the same records, or the zero time.
 	ColleaguesBackup func() time.Time
 	// Update returns what this machine reports of the newest version that it was offered.

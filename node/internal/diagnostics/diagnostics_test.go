@@ -148,6 +148,12 @@ func TestDoctorNamesEachFaultAndNothingElse(t *testing.T) {
 			s.Self.Claims.Role, s.ahead[crdt.Device{2}], s.ahead[crdt.Device{3}] =
 				identity.RoleHub, time.Hour, time.Hour
 		}, "clock:failed", "This machine's clock"},
+		"an office waits to be certified": {func(s *situation) {
+			s.Self.Config.Province = &home.Commune{Code: "04"}
+			s.Live.Communes = func() (api.ProvinceCommunes, error) {
+				return api.ProvinceCommunes{Communes: []api.ProvinceCommune{{State: "joined"}, {State: "waits"}}}, nil
+			}
+		}, "certificate:warning", "Offices that wait to be certified: 1."},
 		"the server's own name": {func(s *situation) {
 			s.Stored.PublicAddresses = func() ([]string, error) {
 				return []string{"https://a.example", "10.0.0.1:1"}, nil

@@ -7,8 +7,11 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/node/internal/level"
 	"github.com/vungxa/vungxa/node/internal/officestatus"
+	"github.com/vungxa/vungxa/node/province"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -24,7 +27,7 @@ const (
 func (s *Service) localChecks(ctx context.Context, d *Diagnosis) []HealthCheck {
 	return slices.Concat(
 		s.checkNode(), s.checkCertificate(d), checkConnections(d), s.checkUnsent(d), s.checkMembers(ctx),
-		s.checkDisk(d), s.checkStore(), s.checkBackup(d), s.checkUpdate(d), s.checkLoops(),
+		s.checkWaitingOffices(), s.checkDisk(d), s.checkStore(), s.checkBackup(d), s.checkUpdate(d), s.checkLoops(),
 	)
 }
 
@@ -117,6 +120,29 @@ func (s *Service) checkUnsent(d *Diagnosis) []HealthCheck {
 	return []HealthCheck{check("unsent", Warning, "%d việc chưa tới tỉnh, lâu nhất %s.",
 		"%d saves haven't reached the province, the oldest for %s.", d.Unsent, span(age)).advise(
 		"Nếu chưa có mạng, hãy mang bằng USB.", "Until there is a connection, carry them on a USB drive.")}
+}
+
+// checkWaitingOffices warns of offices that can send nothing until an administrator certifies them.
+func (s *Service) checkWaitingOffices() []HealthCheck {
+	const id = "certificate"
+	if s.cfg.Live == nil || s.cfg.Live.Communes == nil {
+		return nil
+	}
+	all, err := s.cfg.Live.Communes()
+	if err != nil {
+		return unreadable(id, err)
+	}
+	waiting := slices.DeleteFunc(all.Communes, func(c api.ProvinceCommune) bool {
+		return province.State(c.State) != province.Waits
+	})
+	if len(waiting) == 0 {
+		return nil
+	}
+	fill := level.Of(s.cfg.Self.Config.Province.Code).Fill
+	return []HealthCheck{check(id, Warning, fill("%d {văn phòng} đang chờ chứng nhận."),
+		fill("{Offices} that wait to be certified: %d."), len(waiting)).advise(
+		fill("Xem bằng vungxa {province} list, rồi chứng nhận bằng vungxa {province} certify."),
+		fill("See them with vungxa {province} list, and certify them with vungxa {province} certify."))}
 }
 
 func (s *Service) checkMembers(ctx context.Context) []HealthCheck {
