@@ -74,7 +74,7 @@ func (n serverNew) found(ctx context.Context, c *console, p places.Province) err
 		c.warn("Câu mật khẩu niêm phong khóa của {tỉnh}. Nó được hỏi mỗi khi chứng nhận {văn phòng} mới.",
 			"A passphrase that seals the {province}'s key. It is asked for whenever new {offices} are certified.")
 	}
-	passphrase, err := ask.newLine()
+	passphrase, err := ask.newPassphrase()
 	if err != nil {
 		return err
 	}
@@ -378,7 +378,7 @@ func (k provinceKeyEnter) Run(c *console) error {
 		}
 		typed = append(typed, line)
 	}
-	passphrase, err := ask.newLine()
+	passphrase, err := ask.newPassphrase()
 	if err != nil {
 		return err
 	}

@@ -230,11 +230,20 @@ func (a *asker) newPassword() (keyring.Secret, error) {
 
 // newLine asks for the words of a password to come, at a terminal twice.
 func (a *asker) newLine() (string, error) {
-	first, err := a.line("Mật khẩu mới: ", "New password: ")
+	return a.twice("Mật khẩu mới", "New password")
+}
+
+// newPassphrase is like newLine, for the passphrase of a server's key.
+func (a *asker) newPassphrase() (string, error) {
+	return a.twice("Câu mật khẩu mới của khóa {tỉnh}", "New passphrase of the {province}'s key")
+}
+
+func (a *asker) twice(vi, en string) (string, error) {
+	first, err := a.line(vi+": ", en+": ")
 	if err != nil || a.lines != nil {
 		return first, err
 	}
-	again, err := a.line("Gõ lại mật khẩu mới: ", "New password again: ")
+	again, err := a.line("Gõ lại "+strings.ToLower(vi)+": ", en+" again: ")
 	if err == nil && again != first {
 		err = node.Errorf(node.Invalid, "Hai lần gõ không giống nhau. Hãy chạy lại.", "the two passwords differ; run it again")
 	}
