@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/json"
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -45,7 +46,8 @@ func (n connectionCmd) Run(ctx context.Context, c *console) error {
 		c.say("Proxy: %s", "Proxy: %s", now.Proxy)
 	}
 	if now.Address != "" {
-		c.say("Địa chỉ đã nhập: %s", "Address entered here: %s", now.Address)
+		c.say("Địa chỉ trên thư mời, hoặc đã nhập ở đây: %s", "Address from the invitation, or entered here: %s",
+			now.Address)
 	}
 	if len(now.Ways) == 0 {
 		c.say("Máy này hiện không tự gọi tới {tỉnh}.", "This machine doesn't call {a province} itself now.")
@@ -53,7 +55,7 @@ func (n connectionCmd) Run(ctx context.Context, c *console) error {
 	}
 	c.say("Các đường tới {tỉnh}, theo thứ tự thử (* là đường dùng gần nhất):",
 		"The ways to the {province}, in the order of trying (* was used last):")
-	for _, way := range now.Ways {
+	for _, way := range distinctWays(now.Ways) {
 		mark, through := " ", ""
 		if way.Worked {
 			mark = "*"
@@ -64,6 +66,21 @@ func (n connectionCmd) Run(ctx context.Context, c *console) error {
 		c.say("%s %-10s %s%s", "%s %-10s %s%s", mark, way.Kind, way.Address, through)
 	}
 	return nil
+}
+
+// distinctWays lists a way once, although it may lead to each of a province's servers.
+func distinctWays(all []ways.Way) (distinct []ways.Way) {
+	for _, way := range all {
+		i := slices.IndexFunc(distinct, func(w ways.Way) bool {
+			return w.Kind == way.Kind && w.Address == way.Address && w.Proxy == way.Proxy
+		})
+		if i < 0 {
+			distinct = append(distinct, way)
+		} else if way.Worked {
+			distinct[i].Worked = true
+		}
+	}
+	return distinct
 }
 
 // withProxyPassword asks for the password of a proxy that has only a user, so that it needn't be on the command line.
