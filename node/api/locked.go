@@ -20,8 +20,10 @@ var errLocked = node.Errorf(node.Unauthenticated,
 
 func (s *server) registerLocked(api huma.API) {
 	add(s, api, open(http.MethodGet, "/setup", "setup", "Says that the node is locked."),
-		func(context.Context, *struct{}) (*setupOutput, error) {
-			return &setupOutput{setupAnswer{Machine: s.Locked.Machine, Office: s.Locked.Office, Locked: true}}, nil
+		func(ctx context.Context, _ *struct{}) (*setupOutput, error) {
+			return &setupOutput{setupAnswer{
+				Machine: s.Locked.Machine, Office: s.Locked.Office, Locked: true, Proxied: isProxied(ctx),
+			}}, nil
 		})
 	s.registerParts(api)
 }

@@ -37,6 +37,9 @@ func TestProxiedRequestIsNeverTakenForALocalOne(t *testing.T) {
 		if named := strings.Contains(ask("GET", "/officers", "").Body.String(), `"lan"`); named != c.local {
 			t.Errorf("%s: officers are listed: %v", name, named)
 		}
+		if told := strings.Contains(ask("GET", "/setup", "").Body.String(), `"proxied":true`); told == c.local {
+			t.Errorf("%s: the page is told of a proxy: %v", name, told)
+		}
 		if status := ask("POST", "/import/dossiers", `{"rows": []}`).Code; (status != 403) != c.local {
 			t.Errorf("%s: the command line's secret gives the status %d", name, status)
 		}

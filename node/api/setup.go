@@ -59,6 +59,7 @@ type setupAnswer struct {
 	NamesHidden bool   `json:"names_hidden,omitempty" doc:"The officers aren't listed, so each types her name to sign in."`
 	Revoked     *label `json:"revoked,omitempty" doc:"Why nobody can sign in: the province has revoked this machine."`
 	Locked      bool   `json:"locked,omitempty" doc:"The machine is protected, and waits for /unlock."`
+	Proxied     bool   `json:"proxied,omitempty" doc:"The request came through a proxy, so /recovery is refused."`
 }
 
 // Arriving is how far the records have come of an office that this machine has joined.
@@ -109,6 +110,7 @@ func (s *server) registerSetup(api huma.API) {
 	add(s, api, open(http.MethodGet, "/setup", "setup", "Whether an office is still to be founded here."),
 		func(ctx context.Context, _ *struct{}) (*setupOutput, error) {
 			out := &setupOutput{setupAnswer{Needed: s.Setup != nil, NamesHidden: s.hidesNames() || isProxied(ctx)}}
+			out.Body.Proxied = isProxied(ctx)
 			if s.Setup == nil {
 				i := s.Node.Info()
 				out.Body.Machine = i.Name

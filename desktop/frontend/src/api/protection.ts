@@ -17,10 +17,10 @@ export const protectionCalls = (client: Http, run: Run) => ({
 
 /** These need no session. */
 export const unlockCalls = (anonymous: Http, knock: Run) => ({
-  /** Whether the machine waits for a password, and whether it is a protected one at all. */
+  /** Whether the machine waits for a password, whether it is a protected one at all, and how it is reached. */
   lockState: async () => {
-    const { locked = false, names_hidden = false } = await knock(anonymous.GET('/api/v0/setup'))
-    return { locked, protected: locked || names_hidden }
+    const { locked = false, names_hidden = false, proxied = false } = await knock(anonymous.GET('/api/v0/setup'))
+    return { locked, protected: locked || names_hidden, proxied }
   },
   unlock: (body: Schemas['UnlockRequest']) => knock(anonymous.POST('/api/v0/unlock', { body })),
   newRecoveryCode: async () => (await knock(anonymous.GET('/api/v0/recovery/new-code'))).code,

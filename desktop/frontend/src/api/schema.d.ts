@@ -7967,6 +7967,8 @@ export interface components {
             /** @description There is no office here yet: found one. */
             needed: boolean;
             office?: string;
+            /** @description The request came through a proxy, so /recovery is refused. */
+            proxied?: boolean;
             /** @description Why nobody can sign in: the province has revoked this machine. */
             revoked?: components["schemas"]["Label"];
         };

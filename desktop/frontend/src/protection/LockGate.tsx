@@ -39,13 +39,17 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
   const [recovering, setRecovering] = useState(false)
   if (!state.isFetched && officer === null) return null // The end of a session is shown without waiting.
   const locked = state.data?.locked === true
+  const proxied = state.data?.proxied === true // The sheet then only unlocks: a password is reset at the machine.
   const recovery = (
     <button type="button" className={entrance.other} onClick={() => setRecovering(true)}>
       {t('protect.recovery.open')}
     </button>
   )
-  if (recovering) return <Recovery api={api} onEnter={onEnter} locked={locked} onClose={() => setRecovering(false)} />
-  if (!locked) return children(state.data?.protected === true && recovery)
+  if (recovering)
+    return (
+      <Recovery api={api} onEnter={onEnter} locked={locked} proxied={proxied} onClose={() => setRecovering(false)} />
+    )
+  if (!locked) return children(state.data?.protected === true && !proxied && recovery)
   return (
     <Entrance title={t('app.name')} tabTitle={t('protect.locked.title')}>
       <Whose api={api} />
@@ -118,7 +122,9 @@ function UnlockForm({ api, onEnter, officer }: Omit<Props, 'children'>) {
   )
 }
 
-function Recovery({ api, onEnter, locked, onClose }: Entering & { locked: boolean; onClose: () => void }) {
+type RecoveryProps = Entering & { locked: boolean; proxied: boolean; onClose: () => void }
+
+function Recovery({ api, onEnter, locked, proxied, onClose }: RecoveryProps) {
   const { t } = useWords()
   const client = useQueryClient()
   const [code, setCode] = useState('')
@@ -151,7 +157,7 @@ function Recovery({ api, onEnter, locked, onClose }: Entering & { locked: boolea
         onCancel={onClose}
       >
         <DigitsInput label={t('protect.recovery.code')} name="recovery" value={code} onChange={setCode} />
-        {locked && (
+        {locked && !proxied && (
           <Checkbox
             label={t('protect.recovery.forgotten')}
             checked={forgotten}

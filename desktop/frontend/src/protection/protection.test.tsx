@@ -11,10 +11,10 @@ import { NotForRealData, ProtectionAsked } from './notices'
 
 const signedIn = { secret: 's', officer: { id: 'hoa', name: 'Nông Thị Hoa' } } as SignedIn
 
-async function drawLocked() {
+async function drawLocked(proxied = false) {
   let locked = true
   const api = fakeApi({
-    lockState: () => Promise.resolve({ locked, protected: true }),
+    lockState: () => Promise.resolve({ locked, protected: true, proxied }),
     unlock: vi.fn<Api['unlock']>(({ password }) => {
       if (password === 'sai') return Promise.reject(new Problem('unauthenticated', 401, 'Mật khẩu này không mở được.'))
       locked = false
@@ -26,7 +26,12 @@ async function drawLocked() {
   const onEnter = vi.fn()
   await draw(
     <LockGate api={api} officer={null} onEnter={onEnter}>
-      {() => 'the sign-in page'}
+      {(recovery) => (
+        <>
+          <p>the sign-in page</p>
+          {recovery}
+        </>
+      )}
     </LockGate>,
     { api },
   )
@@ -53,6 +58,17 @@ it('resets nobody’s password when the sheet only unlocks', async () => {
   await screen.findByText('the sign-in page')
   expect(api.unlock).toHaveBeenCalledWith({ code: '000014' })
   expect(api.recover).not.toHaveBeenCalled()
+  expect(screen.queryByRole('button', { name: 'Dùng tờ khôi phục' })).not.toBeNull()
+})
+
+it('offers the sheet through a proxy only to unlock', async () => {
+  await drawLocked(true)
+  await userEvent.click(screen.getByRole('button', { name: 'Dùng tờ khôi phục' }))
+  expect(screen.queryByRole('checkbox')).toBeNull()
+  await userEvent.keyboard('000014')
+  await userEvent.click(screen.getByRole('button', { name: 'Mở khóa' }))
+  await screen.findByText('the sign-in page')
+  expect(screen.queryByRole('button', { name: 'Dùng tờ khôi phục' })).toBeNull()
 })
 
 it('lets in an administrator who has forgotten her password', async () => {

@@ -79,7 +79,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     renewSheet: vi.fn(refuse),
     requireProtection: vi.fn(refuse),
     answerRecovery: vi.fn(refuse),
-    lockState: vi.fn(() => Promise.resolve({ locked: false, protected: false })),
+    lockState: vi.fn(() => Promise.resolve({ locked: false, protected: false, proxied: false })),
     unlock: vi.fn(refuse),
     newRecoveryCode: vi.fn(() => Promise.resolve('000014-006697')),
     recoveryRequest: vi.fn(() => Promise.resolve('')),
