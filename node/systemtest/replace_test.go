@@ -230,7 +230,7 @@ func TestRevokedMachineThatWasRestoredOfflineIsStoppedAndRescued(t *testing.T) {
 	p.petition(trapped, "lưu trên máy đã bị cắt")
 	p.command(trapped, "", "bundle", "export", "--to", drive).code(t)
 	imported := p.command(p.province, "", "bundle", "import", "--from", drive)
-	imported.says(t, 0, "is revoked, so its unsent work isn't accepted. Take this drive back")
+	imported.says(t, 3, "is revoked, so its unsent work isn't accepted. Take this drive back")
 	if strings.Contains(imported.out.String(), "nothing new") {
 		t.Errorf("the province treats the machine as any other: %s", imported.out.String())
 	}
