@@ -123,7 +123,8 @@ func (s *saver) save(ctx context.Context, b batch) error {
 			if outcomes[0].State == Changed && s.Mapping == nil && len(concerns) == 0 {
 				j.noteChange()
 			}
-			j.findings, outcomes = append(j.findings, s.report.outcome(outcomes[0])...), outcomes[1:]
+			j.findings = append(j.findings, s.explainRefusal(j.Row, outcomes[0], s.report.outcome(outcomes[0]))...)
+			outcomes = outcomes[1:]
 		case rejected:
 			s.report.Rejected++
 		case repeated:

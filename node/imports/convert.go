@@ -98,7 +98,9 @@ func (v *converter) convert(row sheet.Row, mark string) judged {
 	}
 	if creating := v.identify(row, &j); j.fate == taken {
 		for _, f := range v.Collection.Validate(j.Values, creating) {
-			if j.Defaults[f.Field] == nil {
+			if finding := v.unrecognised(j.Row, f.Field); finding != nil {
+				j.note(finding, finding.Column, finding.Value.text)
+			} else if j.Defaults[f.Field] == nil {
 				j.note(new(refusal(f.Message)), v.columnOf(f.Field), "")
 			}
 		}

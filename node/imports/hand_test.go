@@ -80,6 +80,11 @@ func TestListsInTheWaysThatOfficesWriteThem(t *testing.T) {
 		{"a group with a second name", "transactions",
 			"Giao dịch;Bên bán (Bên A);;Bên mua (Bên B);\n;Họ tên;CCCD;Họ tên;CCCD\n" +
 				"Bán nhà;An;001080000001;Ba;001080000002", "SoGiayToA SoGiayToB", "001080000001|001080000002"},
+		{"vague headings over cells that fit", "documents",
+			"Ngày đến;Ngày tháng;Trích yếu;Mức độ\n3/11/2026;30/10/26;A;Hoả tốc\n4/11/2026;2/11/26;B;Bình thường",
+			"NgayDen NgayVanBan DoKhan", "3/11/2026|2026-10-30|Hỏa tốc; 4/11/2026|2026-11-02|Thường"},
+		{"vague headings over cells that don't fit", "documents",
+			"Ngày đến;Ngày tháng;Trích yếu;Mức độ\n3/11/2026;Thứ ba;A;Cấp 2", "NgayVanBan DoKhan", "|"},
 		{"the year stands in the title", "documents",
 			"SỔ VĂN BẢN ĐẾN NĂM 2025;\nNgày đến;Trích yếu\n03/11;A", "NgayDen", "3/11/2025; 3 title-year"},
 		{"one date in a column that isn't imported", "dossiers",

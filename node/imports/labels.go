@@ -2,7 +2,9 @@ package imports
 
 import (
 	"cmp"
+	"strings"
 
+	"github.com/vungxa/vungxa/node/infer/words"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -45,8 +47,17 @@ func (v *converter) lookUp(f *schema.Field, given string) (item schema.Item) {
 		item.Code, item.Label.VI = p.Code, p.Name
 		return item
 	}
-	for _, p := range all.Find(given, nil, maxLookups) {
-		if schema.Fold(p.Name) == schema.Fold(given) || schema.Fold(p.Short) == schema.Fold(given) {
+	if item = procedureCalled(all, given, schema.Fold); item.Code == "" && !v.basic {
+		item = procedureCalled(all, writtenOut(given), writtenOut)
+	}
+	return item
+}
+
+// procedureCalled returns the one procedure whose full or short name is the given one, once both are spelt alike.
+func procedureCalled(all *procedures.List, name string, spell func(string) string) (item schema.Item) {
+	wanted := spell(name)
+	for _, p := range all.Find(name, nil, maxLookups) {
+		if wanted != "" && (spell(p.Name) == wanted || spell(p.Short) == wanted) {
 			if item.Code != "" {
 				return schema.Item{}
 			}
@@ -54,4 +65,55 @@ func (v *converter) lookUp(f *schema.Field, given string) (item schema.Item) {
 		}
 	}
 	return item
+}
+
+// procedureAbbreviations are usual in the names of procedures, beside those that package words knows, such as ĐK. Some
+// mean other things elsewhere. That does no harm, because the whole name has to match.
+var procedureAbbreviations = map[string]string{
+	"ct": "chung thuc", "ks": "khai sinh", "kh": "ket hon", "kt": "khai tu", "tthn": "tinh trang hon nhan",
+	"dkks": "dang ky khai sinh", "dkkh": "dang ky ket hon", "dkkt": "dang ky khai tu",
+}
+
+// writtenOut returns the name of a procedure without accents, punctuation, abbreviations and a leading "Thủ tục".
+func writtenOut(name string) string {
+	all := words.Split(name, len(name))
+	for i, w := range all {
+		all[i].Plain = cmp.Or(procedureAbbreviations[w.Plain], w.Plain)
+	}
+	return strings.TrimPrefix(words.Plain(all), "thu tuc ")
+}
+
+var unknownName = cause{LeftOut, "unknown-name",
+	"máy không nhận ra tên này; hãy viết đủ tên như trong danh mục, hoặc thêm cột “%[1]s” vào tệp",
+	"this name is not recognised; write it in full as the catalogue does, or add a column “%[2]s” to the file"}
+
+// unrecognised returns a finding about the cell that names something, such as a procedure, for which no code was found.
+// It returns nil if the row has no such name for the code field.
+func (v *converter) unrecognised(r Row, field string) *RowError {
+	if v.Mapping != nil {
+		return nil // names aren't looked up
+	}
+	for _, label := range v.Collection.Fields {
+		name, _ := r.Values[label.Name].(string)
+		if label.LabelOf == field && name != "" && r.Values[field] == nil && r.Defaults[field] == nil {
+			code, _ := v.Collection.Field(field)
+			finding := unknownName.found(code.Label.VI, code.Label.EN)
+			finding.Column, finding.Value = v.columnOf(label.Name), Private{name}
+			return finding
+		}
+	}
+	return nil
+}
+
+// explainRefusal points at the name that wasn't recognised, if the sink has refused a row for lack of its code. Only
+// the sink knows whether the record exists and has a code already, and its reason names the fields at fault.
+func (v *converter) explainRefusal(r Row, o Outcome, findings []RowError) []RowError {
+	for _, f := range v.Collection.Fields {
+		if o.State == Refused && strings.Contains(o.Reason.EN, " "+f.Name+": ") {
+			if finding := v.unrecognised(r, f.Name); finding != nil {
+				return []RowError{*finding}
+			}
+		}
+	}
+	return findings
 }

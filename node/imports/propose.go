@@ -136,7 +136,22 @@ func (v *converter) proposeFully(names lexicon) {
 		}
 	}
 	v.proposeByContent()
+	v.proposeByVagueHeadings()
 	v.findStatusAmongResults()
+}
+
+// proposeByVagueHeadings takes a column such as "Mức độ" for the urgency if that is what its cells say.
+func (v *converter) proposeByVagueHeadings() {
+	for _, f := range Fields(v.Collection) {
+		for _, heading := range entries(usual().Vague[v.Collection.ID][f.Name]) {
+			c := v.newCell(f)
+			hasMeaning := func(text string) bool { _, known := c.meaning(text); return known }
+			v.guess(f.Name, func(p Proposal) bool {
+				return bareName(p.Heading) == plainName(heading) &&
+					(mostly(p.Samples, hasMeaning) || f.Type != schema.Code && v.suits(f, p.Samples))
+			})
+		}
+	}
 }
 
 var remarksHeading = regexp.MustCompile(`^(?:ghichu|chuthich|luuy|notes?|tinhtrang|trangthai)$`)

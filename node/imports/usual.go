@@ -18,6 +18,7 @@ var usualFile []byte
 // usualTerms are the headings and words that offices use in place of the pack's labels.
 type usualTerms struct {
 	Headings map[string]map[string]string `yaml:"headings"` // by collection and field
+	Vague    map[string]map[string]string `yaml:"vague"`    // likewise; they count only if the cells fit the field
 	Words    map[string]map[string]string `yaml:"words"`    // by code list and code
 }
 

@@ -129,6 +129,12 @@ headings:
     SoKhau: Số khẩu | Nhân khẩu | Khẩu | Dân số | Tổng số nhân khẩu | Tổng số khẩu | Số dân
     PhuTrach: Phụ trách | Người phụ trách địa bàn
 
+# Headings that could mean several things. They are proposed for a field only if most cells below them fit it.
+vague:
+  documents:
+    NgayVanBan: Ngày tháng | Ngày tháng năm
+    DoKhan: Mức độ | Tính chất
+
 # Words, by code list and code. "Đã", "rồi" and remarks on timeliness need no entry: see usualMeaning in usual.go.
 words:
   TrangThaiNhiemVu:
