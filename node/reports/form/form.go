@@ -57,7 +57,8 @@ type Input struct {
 	Mark    string // the clerk's correction, if any
 
 	whole, percent, formatted bool
-	prefix                    string // the words before the dots that the answer replaces
+	prefix                    string   // the words before the dots that the answer replaces
+	former                    *rowName // nil unless a unit was taken out of its row's name
 }
 
 // Name says what an input is in the template's words.

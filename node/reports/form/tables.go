@@ -52,6 +52,7 @@ type column struct {
 	role   role
 	summed bool
 	gaps   bool // it has no figures of its own, beyond an example
+	units  bool // it counts as a label, but holds units: see units.go
 }
 
 type role int
@@ -167,6 +168,7 @@ func (b *block) assignRoles() {
 		case 2*words < len(rows) || words == 0 || remarkHead.MatchString(k.leaf):
 			leading = leading && (b.hiddenCol[col] || codeHead.MatchString(k.leaf))
 		case leading:
+			k.units = b.first(label) > 0 && b.holdsUnits(col, rows)
 			k.role = label
 		default:
 			k.role = given
@@ -188,6 +190,8 @@ type line struct {
 	labels []string
 	unit   string
 	depth  int // 1 for "I", 2 for "1", 3 for "1.1", more for "a)", "-" and "Trong đó"
+
+	endsInUnit bool // its last label is really its unit
 }
 
 func (b *block) line(row int) line {
@@ -198,9 +202,10 @@ func (b *block) line(row int) line {
 	number := b.at(row, b.first(serial)).text
 	for col := b.left; col <= b.right; col++ {
 		if c := b.at(row, col); b.columns[col].role == label && !blank(c.text) {
-			text := oneLine(c.text)
+			text, before := oneLine(c.text), len(l.labels)
 			number = cmp.Or(numbering.FindString(text), number)
 			l.labels = slices.Compact(append(l.labels, numbering.ReplaceAllString(text, "")))
+			l.endsInUnit = b.columns[col].units && before > 0 && len(l.labels) > before
 		}
 	}
 	switch number = strings.TrimRight(number, ".) "); {
@@ -344,17 +349,13 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 	k, own := b.columns[c.left], path[len(path)-1]
 	in := b.newInput(c)
 	in.Table, in.Heads, in.Unit = t, k.heads, own.unit
-	for i, l := range path {
-		switch {
-		case t.Shape != Fixed:
-			in.Preset = "" // an example row
-		case len(own.labels) == 0 && b.first(label) > 0:
-			in.Labels = []string{"dòng " + strconv.Itoa(c.top)} // for the commune to name
-		case l.depth == 1 && i < len(path)-1:
-			in.Section = strings.Join(l.labels, ", ")
-		default:
-			in.Labels = append(in.Labels, l.labels...)
-		}
+	switch {
+	case t.Shape != Fixed:
+		in.Preset = "" // an example row
+	case len(own.labels) == 0 && b.first(label) > 0:
+		in.Labels = []string{"dòng " + strconv.Itoa(c.top)} // for the commune to name
+	default:
+		in.Section, in.Labels = nameRow(path)
 	}
 	name := strings.Join(own.labels, " ")
 	if t.Shape == Fixed && own.depth > 0 && (communeHead.MatchString(t.RowsAre) || communeName.MatchString(name)) {
@@ -376,7 +377,20 @@ func (b *block) input(t *Table, c *cell, path []line) *Input {
 		in.Kind = Text
 	}
 	in.refineType(c)
+	in.setUnitApart(path)
 	return in
+}
+
+// nameRow returns the section and the labels of the last row of a path.
+func nameRow(path []line) (section string, labels []string) {
+	for i, l := range path {
+		if l.depth == 1 && i < len(path)-1 {
+			section = strings.Join(l.labels, ", ")
+		} else {
+			labels = append(labels, l.labels...)
+		}
+	}
+	return section, labels
 }
 
 var (

@@ -154,6 +154,8 @@ func TestFindingsAndDoubts(t *testing.T) {
 			"[B3] []"},
 		{"a check under the table", drawn("!Việc|Số\n|Thu|\n|Chi|\n\nĐối chiếu:|=IF(B2=B3,\"Khớp\",\"Không khớp\")"),
 			"B2=5;4", "[] [Đối chiếu: Không khớp]"},
+		{"a part beside a column of units", drawn("!Việc|Đơn vị|Số liệu\n|Đã nhận|Hồ sơ|\n|- Qua mạng|Hồ sơ|"),
+			"C2=8;20", "[C3] []"},
 	} {
 		b, cells := must(must(Read(c.content, nil)).Fill("", day, must(Decode(c.values)))), []Ref{}
 		for _, found := range b.Findings() {

@@ -13,6 +13,7 @@ import (
 // understood. That is right for the built-in templates, which are tested, and it is how requests were filled that were
 // sent before there were ties. Any other template needs [Follow].
 func Understand(f *form.Form, pack *schema.Pack) (*Plan, error) {
+	f = f.WithFormerNames()
 	p, err := newPlan(f, pack, loadWords)
 	if err != nil {
 		return nil, err

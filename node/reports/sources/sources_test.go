@@ -76,6 +76,9 @@ func TestWhatHeadingsCount(t *testing.T) {
 		{"households that nobody entered", "Tổng số hộ:||\n!Thôn, bản|Tổng số hộ|Tổng số hộ nghèo\n|||", "A3=Nà Một|A3+1=Pác Hai|B3=50"},
 		{"a register that isn't kept", "ĐƠN THƯ\n!Loại|Tiếp nhận\n|Khiếu nại|", ""},
 		{"the rest beside an unknown row", "TTHC\n!Lĩnh vực|Tiếp nhận|Quá hạn\n|Hộ tịch||\n|Nội vụ||\n|Khác||", "B3=4"},
+		{"a unit that was part of the name",
+			"TTHC\n!Chỉ tiêu|Đơn vị|Số liệu\n|Hồ sơ đã giải quyết|Hồ sơ|\n|Hồ sơ tiếp nhận|Cái|\n|- Trực tuyến|Hồ sơ|",
+			"C3=4"},
 		{"dossiers of something else", "HỖ TRỢ SAU BÃO\n!Chỉ tiêu|Số lượng\n|Số hồ sơ tiếp nhận|", ""},
 	} {
 		plan, got := must(Understand(must(form.Read(must(stock.Bytes(c.sketch)), nil)), pack)), form.Values{}
