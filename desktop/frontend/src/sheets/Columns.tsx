@@ -5,6 +5,7 @@ import type { Choices, Preview, PreviewColumn } from '../api/sheets'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, listOf } from '../schema/fields'
+import { Note } from '../ui/Note'
 import { Table, type Column } from '../ui/Table'
 import { FieldChooser } from './FieldChooser'
 import { Converted } from './Outcome'
@@ -97,9 +98,30 @@ function useCodes({ schema, collection }: CollectionProps, name: string) {
   }))
 }
 
+const unanswered = ({ field, unknown }: PreviewColumn, { words }: Choices) =>
+  unknown.filter((word) => (words?.[field]?.[word] ?? word) === word)
+
 /** Whether a column's field was guessed, or some of its words still have no meaning. */
-const isDoubtful = ({ by, field, unknown }: PreviewColumn, { words }: Choices) =>
-  by === 'content' || unknown.some((word) => (words?.[field]?.[word] ?? word) === word)
+const isDoubtful = (column: PreviewColumn, choices: Choices) =>
+  column.by === 'content' || unanswered(column, choices).length > 0
+
+const wordsNamed = 3
+
+/** Names the words that still have no meaning, because their column is often too far down to be seen. */
+export function OpenQuestions({ columns, choices }: { columns: PreviewColumn[]; choices: Choices }) {
+  const { t } = useWords()
+  return columns.map((column) => {
+    const words = unanswered(column, choices).map((word) => `“${word}”`)
+    const named = words.slice(0, wordsNamed).join(', ') + (words.length > wordsNamed ? '…' : '')
+    return (
+      words.length > 0 && (
+        <Note key={column.letter} tone="wait">
+          {t('sheets.unanswered', { words: named, column: column.heading })}
+        </Note>
+      )
+    )
+  })
+}
 
 /** The field that a column goes into, and the questions about it. */
 function Target({ column, ...props }: Props & { column: PreviewColumn }) {

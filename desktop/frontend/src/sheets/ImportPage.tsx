@@ -13,7 +13,7 @@ import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { saveFile } from '../ui/saveFile'
-import { Columns } from './Columns'
+import { Columns, OpenQuestions } from './Columns'
 import { fileName } from './fileName'
 import { Outcome } from './Outcome'
 import css from './sheets.module.css'
@@ -57,7 +57,12 @@ export function ImportPage({ schema, collection }: CollectionProps) {
               choose={steps.choose}
               disabled={work.isPending}
             />
-            <Outcome work={work} overwrite={steps.overwrite} notes={preview.notes} />
+            <Outcome
+              work={work}
+              overwrite={steps.overwrite}
+              notes={preview.notes}
+              questions={<OpenQuestions columns={preview.columns} choices={chosen.choices} />}
+            />
           </div>
         )}
       </Page>

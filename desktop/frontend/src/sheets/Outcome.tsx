@@ -1,5 +1,6 @@
 // What an import did or would do, with every kind of finding by row and column.
 import { Button } from '@mantine/core'
+import type { ReactNode } from 'react'
 import type { ImportReport, Made } from '../api/sheets'
 import type { Label } from '../api/types'
 import { showCount } from '../format/number'
@@ -17,7 +18,9 @@ const levels = ['held', 'left-out', 'doubtful', 'flagged', 'noted'] as const
 
 const sentence = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
-export function Outcome({ work, overwrite, notes }: Pick<Import, 'work' | 'overwrite'> & { notes: Label[] }) {
+type Props = Pick<Import, 'work' | 'overwrite'> & { notes: Label[]; questions: ReactNode }
+
+export function Outcome({ work, overwrite, notes, questions }: Props) {
   const { t, label, language } = useWords()
   const made = work.data ?? null
   const dry = work.variables?.dry ?? true
@@ -39,6 +42,7 @@ export function Outcome({ work, overwrite, notes }: Pick<Import, 'work' | 'overw
           {t('sheets.stoppedHint')}
         </Note>
       )}
+      {dry && questions}
       {(made?.result.notes ?? notes).map((note) => (
         <Note key={note.vi} tone="plain">
           {sentence(label(note))}
