@@ -69,16 +69,16 @@ clean: ## remove what was built, not var/ (that is data)
 
 # ---- tests: each step is a target of its own; quick ones first
 
-QUICK_STEPS := format tidy ui-install ui-check vet staticcheck ui-test ui-build unit api story
-SLOW_STEPS := compat system campaigns race cross windows
+QUICK_STEPS := format tidy ui-install ui-check vet ui-test ui-build unit api story
+SLOW_STEPS := staticcheck compat system campaigns race cross windows
 .PHONY: test test-slow test-all fresh $(QUICK_STEPS) $(SLOW_STEPS)
 
 test test-slow: export WHOLE := 1
-test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in about 7 minutes
+test: tools fresh $(QUICK_STEPS) ## run the checks for every change, in about 9 minutes
 	@$(WORKSHOP)/step.sh --sum
 
 # Make runs `fresh` only once, so after `test` this summary covers the steps of both.
-test-slow: tools fresh $(SLOW_STEPS) ## run the slower checks: compatibility, processes, campaigns, races, cross builds
+test-slow: tools fresh $(SLOW_STEPS) ## run the slower checks: staticcheck, compatibility, processes, campaigns, races, cross builds
 	@$(WORKSHOP)/step.sh --sum
 
 test-all: test test-slow ## run both
