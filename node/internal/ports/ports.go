@@ -117,9 +117,9 @@ func ProvinceAddresses(listen string) (sync, join string, err error) {
 	}
 	var addresses [2]string
 	for i := range addresses {
-		wanted := hostPort(host, 0)
-		if port != 0 {
-			wanted = hostPort(host, port+i)
+		wanted := hostPort(host, port+i)
+		if port == 0 {
+			wanted = hostPort(host, lastingPort(host))
 		}
 		l, err := net.Listen("tcp", wanted)
 		if err != nil {
@@ -129,6 +129,24 @@ func ProvinceAddresses(listen string) (sync, join string, err error) {
 		addresses[i] = hostPort(host, int(Of(l.Addr().String())))
 	}
 	return addresses[0], addresses[1], nil
+}
+
+// lastingPort returns a free port to keep in a configuration, or zero if it finds none. The system would choose one of
+// those that it also gives to outgoing connections, which may take it before the node starts. So its choice only serves
+// to pick a lower one.
+func lastingPort(host string) int {
+	const first, count, tries = 10_000, 10_000, 20
+	l, err := net.Listen("tcp", hostPort(host, 0))
+	if err != nil {
+		return 0
+	}
+	defer l.Close()
+	for i := range tries {
+		if port := first + (int(Of(l.Addr().String()))+i)%count; isFree(host, port) {
+			return port
+		}
+	}
+	return 0
 }
 
 // Advertised returns what a person can type on another machine to reach an invitation's listener, the most likely
