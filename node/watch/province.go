@@ -69,7 +69,9 @@ func (s *survey) unheardSinceRestore() officestatus.ProvinceNeed {
 		return need
 	}
 	for _, o := range s.offices {
-		if o.Machines > 0 && o.since().UnixMilli() < s.RestoredMS {
+		// The time of a restore is rounded down to the second, so a contact in that second may be from before it.
+		heard := o.since().UnixMilli()
+		if o.Machines > 0 && (heard < s.RestoredMS || heard < s.RestoredMS+1000 && !o.Connected) {
 			need.Communes = append(need.Communes, o.Code)
 		}
 	}
