@@ -27,7 +27,13 @@ type Measure struct {
 	After formula.Formula // a stock begins only after this moment, and never if it is missing
 	Until formula.Formula // a stock ends at this moment, and never if it is missing
 	Sum   formula.Formula
+	// Places is how many decimal places of Sum are kept. Amounts are whole numbers of the last place, so they add up
+	// exactly.
+	Places int
 }
+
+// Number returns what an amount, or a sum of amounts, stands for.
+func (m *Measure) Number(amount int64) float64 { return float64(amount) / math.Pow10(m.Places) }
 
 // Row is a record as figures see it.
 type Row struct {
@@ -72,7 +78,7 @@ func (m *Measure) span(r *Row) span {
 		if math.Abs(n) > MaxAmount {
 			return span{}
 		}
-		s.amount = int64(math.Round(n))
+		s.amount = int64(math.Round(n * math.Pow10(m.Places)))
 	}
 	if s.from >= s.until || !m.Stock && date == always {
 		return span{}

@@ -381,7 +381,8 @@ func (nextOf) Schema(huma.Registry) *huma.Schema {
 type field struct {
 	Name       string          `json:"name"`
 	Label      label           `json:"label"`
-	Type       string          `json:"type" enum:"text,multiline,code,date,datetime,bool,integer,list"`
+	Type       string          `json:"type" enum:"text,multiline,code,date,datetime,bool,integer,list,decimal,money"`
+	Unit       string          `json:"unit,omitempty" doc:"What an integer or a decimal counts, such as ha."`
 	List       *string         `json:"list" doc:"Code list of a code or list field."`
 	LabelOf    *string         `json:"label_of" doc:"Code field whose label a form writes here when the code is chosen."`
 	Required   bool            `json:"required"`
@@ -498,7 +499,7 @@ func fieldOf(f *schema.Field) field {
 		Name: f.Name, Label: labelOf(f.Label), Type: string(f.Type), List: orNull(f.List), LabelOf: orNull(f.LabelOf), Required: f.Required,
 		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable, Person: f.Person,
 		Source: orNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
-		Answer: f.Answer, Year: f.Year,
+		Answer: f.Answer, Year: f.Year, Unit: f.Unit,
 	}
 	if l := f.Link; l != nil {
 		out.Link = &fieldLink{l.To, labelOf(l.Label), l.Asks, l.Counts != ""}

@@ -18,6 +18,7 @@ var (
 	byType  = map[schema.Type]sheet.Column{
 		schema.Text: {Width: 28}, schema.Code: {Width: 22}, schema.Multiline: {Width: 60}, schema.List: {Width: 60},
 		schema.Integer: {Look: sheet.AsNumber, Width: 12}, schema.Date: {Look: sheet.AsDay, Width: 13}, schema.Datetime: {Look: sheet.AsMoment, Width: 18},
+		schema.Decimal: {Look: sheet.AsFraction, Width: 14}, schema.Money: {Look: sheet.AsNumber, Width: 18},
 	}
 )
 
@@ -88,7 +89,7 @@ func (l List) heading(f *schema.Field) string {
 			return l.say(printed.Label)
 		}
 	}
-	return l.say(f.Label)
+	return l.say(f.LabelWithUnit())
 }
 
 // labels shows a code by its label, unless that could mean another code too, or has a field of its own.

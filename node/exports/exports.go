@@ -133,6 +133,8 @@ func (l List) cellOf(f *schema.Field) func(*engine.View) any {
 			return l.say(answers[v])
 		case []string:
 			return lines(v, label)
+		case schema.Fixed:
+			return v.Float()
 		case int64:
 			if f.Type == schema.Datetime {
 				return time.UnixMilli(v).In(zone)

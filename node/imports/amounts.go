@@ -36,7 +36,11 @@ var (
 	amountShared = cause{Doubtful, "merged-amount",
 		"một số tiền gộp cho nhiều dòng; chỉ ghi vào dòng đầu, dòng này để trống",
 		"one amount is merged over several rows; the first has all of it, and this one none"}
-	countShared = cause{Doubtful, "merged-count", "một số gộp cho nhiều dòng; mỗi dòng đều nhận số này, hãy xem lại",
+	measureShared = cause{Doubtful, "merged-measure",
+		"một số gộp cho nhiều dòng; chỉ ghi vào dòng đầu, dòng này để trống",
+		"one number is merged over several rows; the first has all of it, and this one none"}
+	fractionRounded = cause{Noted, "rounded", "đã làm tròn đến 4 chữ số sau dấu phẩy", "rounded to 4 decimal places"}
+	countShared     = cause{Doubtful, "merged-count", "một số gộp cho nhiều dòng; mỗi dòng đều nhận số này, hãy xem lại",
 		"one number is merged over several rows, and each got all of it; check that"}
 )
 
@@ -44,7 +48,7 @@ var (
 const minAmount = 500
 
 func isMoney(f *schema.Field) bool {
-	return f.Type == schema.Integer && strings.Contains(f.Label.VI, "đồng")
+	return f.Type == schema.Money || f.Type == schema.Integer && strings.Contains(f.Label.VI, "đồng")
 }
 
 // scaleIn returns how many đồng the unit in a folded text is, or 0 if it names none.
@@ -62,6 +66,9 @@ func scaleIn(text string) float64 {
 
 // scaleOf returns the unit of a column of amounts: by its heading, or else by a line such as "ĐVT: nghìn đồng".
 func (t *table) scaleOf(column int) float64 {
+	if strings.HasSuffix(t.saidAbout(column), "(dong)") { // whatever else the heading says
+		return 1
+	}
 	scale := scaleIn(t.saidAbout(column))
 	for _, row := range t.head {
 		if scale == 0 && row.Number < t.header.Number {
@@ -116,9 +123,31 @@ func decimal(text string) float64 {
 func (c *cell) count(from sheet.Cell) (sheet.Cell, *cause) {
 	if m := counted.FindStringSubmatch(schema.Fold(from.Text)); m != nil {
 		from.Text = m[1]
+	} else if number, ok := strings.CutSuffix(strings.ToLower(from.Text), strings.ToLower(c.field.Unit)); ok {
+		from.Text = strings.TrimSpace(number)
 	}
 	if from.Repeated {
 		return from, &countShared
+	}
+	return from, nil
+}
+
+// measure prepares a cell for a decimal field. A percentage is read as it is shown, and a computed number is rounded.
+func (c *cell) measure(from sheet.Cell) (sheet.Cell, *cause) {
+	if from.Repeated {
+		return sheet.Cell{}, &measureShared
+	}
+	n, err := strconv.ParseFloat(from.Text, 64)
+	if from.Kind != sheet.Number || err != nil {
+		return from, nil
+	}
+	if strings.HasSuffix(from.Shown, "%") {
+		n *= 100
+	}
+	rounded := math.Round(n*float64(schema.FixedOne)) / float64(schema.FixedOne)
+	from.Text = strconv.FormatFloat(rounded, 'f', -1, 64)
+	if math.Abs(rounded-n) > 1e-6 { // more than what binary fractions add
+		return from, &fractionRounded
 	}
 	return from, nil
 }

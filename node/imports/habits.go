@@ -214,6 +214,8 @@ func (v *converter) understand(c *cell, from sheet.Cell, row sheet.Row) (sheet.C
 		return from, &monthOnly
 	case isMoney(f):
 		return c.amount(from)
+	case f.Type == schema.Decimal:
+		return c.measure(from)
 	case f.Type == schema.Integer:
 		return c.count(from)
 	case v.Mapping != nil || c.dates != nil:

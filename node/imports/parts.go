@@ -132,7 +132,7 @@ func (v *converter) joinNeighbours(i int) {
 	endsName := f.Person && right.Heading == right.Letter && mostly(right.Samples, oneWord.MatchString) &&
 		!slices.ContainsFunc(right.Samples, isAnswer)
 	switch {
-	case f.Type == schema.Integer && !isYear(f): // two numbers side by side would read as one: 120 135
+	case f.Type.IsNumber() && !isYear(f): // two numbers side by side would read as one: 120 135
 	case left.Field != "" && len(right.Samples) > 0 && (v.table.isMergedWithLeft(i) || endsName):
 		right.Field, right.By, right.place = f.Name, left.By, left.place
 	case f.Type == schema.Datetime && isHour(right) && !v.isHourOfNext(i):

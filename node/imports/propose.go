@@ -100,6 +100,9 @@ func lexiconOf(c *schema.Collection) lexicon {
 	}
 	for _, f := range Fields(c) {
 		l.add(f.Name, 2, f.Label.VI, f.Label.EN, f.Name, brackets.ReplaceAllString(f.Label.VI, ""))
+		if withUnit := f.LabelWithUnit(); withUnit != f.Label {
+			l.add(f.Name, 1, withUnit.VI, withUnit.EN)
+		}
 	}
 	for _, r := range roles(c) {
 		l.add(r.field, 6, strings.Split(r.names, "|")...)
@@ -158,7 +161,7 @@ var remarksHeading = regexp.MustCompile(`^(?:ghichu|chuthich|luuy|notes?|tinhtra
 
 // contradicts reports whether a column that should have dates or numbers has only words.
 func (v *converter) contradicts(f *schema.Field, p Proposal) bool {
-	return (isDate(f) && !v.isDeadline(f) || f.Type == schema.Integer && !isMoney(f)) && len(p.Samples) > 0 &&
+	return (isDate(f) && !v.isDeadline(f) || f.Type.IsNumber() && !isMoney(f)) && len(p.Samples) > 0 &&
 		!slices.ContainsFunc(p.Samples, func(c sheet.Cell) bool { return hasDigit(c.Text) })
 }
 
@@ -261,6 +264,6 @@ func (v *converter) suits(f *schema.Field, samples []sheet.Cell) bool {
 	c := v.newCell(f)
 	return mostly(samples, func(text string) bool {
 		value, _ := v.value(c, sheet.Cell{Text: text}, false)
-		return value != nil && (!f.Person || !hasDigit(text)) && (c.dates != nil || f.Type == schema.Integer || !dataLike.MatchString(text))
+		return value != nil && (!f.Person || !hasDigit(text)) && (c.dates != nil || f.Type.IsNumber() || !dataLike.MatchString(text))
 	})
 }

@@ -2,6 +2,7 @@ package imports
 
 import (
 	"cmp"
+	"encoding/json"
 	"math"
 	"regexp"
 	"strconv"
@@ -91,7 +92,7 @@ func (v *vocabulary) find(word string) (string, bool) {
 // value reads a text that isn't empty.
 func (v *converter) value(c *cell, from sheet.Cell, atEnd bool) (any, *RowError) {
 	t := c.field.Type
-	textual := c.dates == nil && t != schema.Integer && t != schema.Bool
+	textual := c.dates == nil && !t.IsNumber() && t != schema.Bool
 	_, coded := c.codes.find(from.Text)
 	var finding *RowError
 	switch {
@@ -175,7 +176,11 @@ func (c *cell) parse(from sheet.Cell) (any, *node.FieldError) {
 		if answer, ok := answers[schema.Fold(text)]; ok {
 			return answer, nil
 		}
-	case schema.Integer:
+	case schema.Decimal:
+		if from.Kind == sheet.Number {
+			return c.field.Parse(json.Number(text))
+		}
+	case schema.Integer, schema.Money:
 		if n, ok := wholeNumber(text, from.Kind); ok {
 			return c.field.Parse(n)
 		}

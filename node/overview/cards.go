@@ -18,7 +18,7 @@ type About struct {
 	ID     string    `json:"id"`
 	Label  node.Text `json:"label"`
 	Name   node.Text `json:"name" doc:"The label without the register."`
-	Unit   string    `json:"unit" enum:"count,percent,points,days,minutes,dong"`
+	Unit   string    `json:"unit" enum:"count,percent,points,days,minutes,dong,decimal"`
 	Better string    `json:"better,omitempty" enum:"high,low"`
 	Max    *float64  `json:"max"`
 }

@@ -2,6 +2,7 @@ package overview
 
 import (
 	"context"
+	"math"
 	"time"
 
 	"github.com/vungxa/vungxa/node/views/figures"
@@ -27,6 +28,8 @@ type Record struct {
 	Code   string `json:"code"`
 	Date   string `json:"date"`
 	Amount int64  `json:"amount"`
+	// Decimal is the exact amount where a figure adds up decimals. Amount is then rounded.
+	Decimal float64 `json:"decimal,omitempty"`
 }
 
 // Answer explains each figure of an order.
@@ -75,7 +78,12 @@ func (d *Desk) records(ctx context.Context, q figures.Query, id string, limit in
 			if ms := hit.Collection.Moment(hit.In.Date.Name, hit.Values); ms != nil {
 				date = time.UnixMilli(*ms).In(d.Pack.Zone()).Format(time.DateOnly)
 			}
-			records = append(records, Record{count.ID, hit.ID.String(), code, date, hit.Amount})
+			record := Record{Figure: count.ID, ID: hit.ID.String(), Code: code, Date: date, Amount: hit.Amount}
+			if measure := hit.In.Measure; measure.Places > 0 {
+				record.Decimal = measure.Number(hit.Amount)
+				record.Amount = int64(math.Round(record.Decimal))
+			}
+			records = append(records, record)
 			return len(records) < end
 		})
 	}

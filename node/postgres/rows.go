@@ -56,6 +56,7 @@ func (r Row) gone() bool { return len(r.Values) == 1 }
 var sqlTypes = map[schema.Type]string{
 	schema.Text: "text", schema.Multiline: "text", schema.Code: "text", schema.Date: "date", schema.Datetime: "timestamptz",
 	schema.Bool: "boolean", schema.Integer: "bigint", schema.List: "text[]",
+	schema.Decimal: "numeric", schema.Money: "bigint",
 }
 
 // Records are what pages are made of.
@@ -128,6 +129,8 @@ func literal(t schema.Type, value any) *string {
 			text += `,"` + inArray.Replace(item) + `"`
 		}
 		text = "{" + strings.TrimPrefix(text, ",") + "}"
+	case schema.Fixed:
+		text = v.Plain()
 	default:
 		text = fmt.Sprint(v)
 	}

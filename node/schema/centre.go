@@ -18,7 +18,8 @@ func (c *Collection) ForCentre(values map[string]any) (fields []*Field) {
 
 func (v *verifier) centre(key string, c *Collection, fields map[string]*Field) {
 	for i, name := range c.Centre {
-		v.named(fields, name, fmt.Sprintf("%s.centre[%d]", key, i), Text, Multiline, Code, Date, Datetime, Bool, Integer, List)
+		v.named(fields, name, fmt.Sprintf("%s.centre[%d]", key, i),
+			Text, Multiline, Code, Date, Datetime, Bool, Integer, Decimal, Money, List)
 	}
 	if c.CentreWhen != nil {
 		v.want(len(c.Centre) > 0, key+".centre_when", "it says when fields go to the centre, and none does; name them under centre")

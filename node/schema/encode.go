@@ -11,7 +11,7 @@ import (
 var cborNull = []byte{0xf6}
 
 // Encode gives the value's canonical CBOR: null, text, bool, integer, or an
-// array of texts. v is of the Go form; anything else is a fault of the program
+// array of texts. A decimal is its integer of ten-thousandths. v is of the Go form; anything else is a fault of the program
 // and panics.
 func (f *Field) Encode(v any) []byte {
 	if v == nil {
@@ -36,6 +36,9 @@ func (f *Field) Decode(b []byte) (any, error) {
 		return nil, fmt.Errorf("field %s: %w", f.Name, err)
 	}
 	v := goForm(raw)
+	if n, ok := v.(int64); ok && f.Type == Decimal {
+		v = Fixed(n)
+	}
 	if v != nil && !f.fits(v) {
 		return nil, fmt.Errorf("field %s: the stored value is no %s; it was written by a newer program or is damaged", f.Name, f.Type)
 	}
@@ -97,7 +100,10 @@ func (f *Field) fits(v any) bool {
 	case Bool:
 		_, ok := v.(bool)
 		return ok
-	case Integer:
+	case Decimal:
+		n, ok := v.(Fixed)
+		return ok && n <= maxFixed && n >= -maxFixed
+	case Integer, Money:
 		n, ok := v.(int64)
 		return ok && n <= maxInteger && n >= -maxInteger
 	case Datetime:

@@ -15,7 +15,7 @@ import (
 
 var (
 	figureForm  = regexp.MustCompile(`^[a-z][a-z0-9_]*(\.[a-z][a-z0-9_]*)?$`)
-	figureUnits = []string{"count", "percent", "points", "days", "minutes", "dong"}
+	figureUnits = []string{"count", "percent", "points", "days", "minutes", "dong", "decimal"}
 )
 
 // maxFigures bounds the work that a pack can add to every save.
@@ -104,7 +104,18 @@ func (v *verifier) figure(key string, d FigureDefinition, of string) {
 		v.want(err == nil, key+".rows", "%v", err)
 		f.Listed = listed
 	}
+	if summed, ok := f.summedField(); ok && f.Unit == "count" {
+		f.Unit = cmp.Or(map[Type]string{Decimal: "decimal", Money: "dong"}[summed.Type], f.Unit)
+	}
 	v.pack.Figures = append(v.pack.Figures, f)
+}
+
+// summedField returns the field that the figure adds up, if its sum is nothing but a field.
+func (f *Figure) summedField() (*Field, bool) {
+	if f.Counted == nil {
+		return nil, false
+	}
+	return f.Counted.Collection.Field(f.Sum)
 }
 
 // figureID has no hyphen, which a formula would read as a minus.
@@ -168,8 +179,13 @@ func (v *verifier) counting(key string, f *Figure, c *Collection) {
 		Where: v.formula(key+".where", f.Where, formula.Condition, in.name),
 		After: v.formula(key+".after", f.After, formula.Moment, in.name),
 		Until: v.formula(key+".until", f.Until, formula.Moment, in.name),
-		Sum:   v.formula(key+".sum", f.Sum, formula.Number, in.name),
 	}
+	f.Measure.Sum = v.formula(key+".sum", f.Sum, formula.Number, func(name string) (formula.Name, error) {
+		if added, ok := in.FieldFor(name); ok && added.Type == Decimal {
+			f.Measure.Places = FixedPlaces
+		}
+		return in.name(name)
+	})
 	in.Measures = append(in.Measures, f.Measure)
 	for _, name := range f.Mend {
 		_, ok := in.FieldFor(name)

@@ -125,6 +125,7 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 var formulaTypes = map[Type]formula.Type{
 	Text: formula.Text, Multiline: formula.Text, Code: formula.Text, Date: formula.Moment, Datetime: formula.Moment,
 	Bool: formula.Condition, Integer: formula.Number, List: formula.Number, Files: formula.Number,
+	Decimal: formula.Number, Money: formula.Number,
 }
 
 func momentValue(ms *int64) formula.Value {
@@ -140,6 +141,8 @@ func formulaValue(v any) formula.Value {
 		return formula.Saying(v)
 	case int64:
 		return formula.Exactly(float64(v))
+	case Fixed:
+		return formula.Exactly(v.Float())
 	case bool:
 		return formula.Whether(v)
 	case []string:

@@ -323,6 +323,8 @@ const (
 	Datetime  Type = "datetime"  // int64: ms since the Unix epoch
 	Bool      Type = "bool"      // bool
 	Integer   Type = "integer"   // int64, exact in JSON: at most 2^53-1 either way
+	Decimal   Type = "decimal"   // Fixed
+	Money     Type = "money"     // int64: whole đồng
 	List      Type = "list"      // []string: texts, or codes of Field.List
 	Files     Type = "files"     // []string: each the Item of a File
 )
@@ -376,6 +378,8 @@ type Field struct {
 	// Max is the longest text, in characters; of a list, of each item. 0 in the
 	// file becomes the type's default, so that a loaded text has always a limit.
 	Max int `yaml:"max"`
+	// Unit is what an integer or a decimal counts, such as "ha". It changes no index row, so views' digests omit it.
+	Unit string `yaml:"unit" json:"-"`
 
 	Required bool `yaml:"required"`
 	Filter   bool `yaml:"filter"`

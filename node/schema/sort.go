@@ -45,6 +45,8 @@ func (f *Field) SortKey(v any) []byte {
 		return append(key, textOrder.key(v)...)
 	case int64:
 		return binary.BigEndian.AppendUint64(key, uint64(v)^1<<63)
+	case Fixed:
+		return f.SortKey(int64(v))
 	case bool:
 		if v {
 			return append(key, 1)

@@ -41,6 +41,10 @@ func (f *Field) Parse(v any) (any, *node.FieldError) {
 		return f.parseBool(v)
 	case Integer:
 		return f.parseInteger(v)
+	case Decimal:
+		return f.parseDecimal(v)
+	case Money:
+		return f.parseMoney(v)
 	case Datetime:
 		return f.parseDatetime(v)
 	case List, Files:

@@ -4,12 +4,13 @@ import (
 	"fmt"
 	"regexp"
 	"slices"
+	"unicode/utf8"
 )
 
 var (
-	allTypes     = []Type{Text, Multiline, Code, Date, Datetime, Bool, Integer, List, Files}
+	allTypes     = []Type{Text, Multiline, Code, Date, Datetime, Bool, Integer, Decimal, Money, List, Files}
 	textTypes    = []Type{Text, Multiline, Code, List}
-	orderedTypes = []Type{Text, Code, Date, Datetime, Bool, Integer}
+	orderedTypes = []Type{Text, Code, Date, Datetime, Bool, Integer, Decimal, Money}
 )
 
 // fields verifies each field and gives them by name.
@@ -57,7 +58,8 @@ func (v *verifier) field(key string, f *Field) {
 // policyTypes is which types a policy can read; nil: all.
 var policyTypes = map[string][]Type{
 	"": nil, PolicyLWW: nil, PolicyReview: nil,
-	PolicyMax: {Date, Datetime, Bool, Integer}, PolicyMin: {Date, Datetime, Bool, Integer},
+	PolicyMax:    {Date, Datetime, Bool, Integer, Decimal, Money},
+	PolicyMin:    {Date, Datetime, Bool, Integer, Decimal, Money},
 	PolicySerial: {Text}, PolicyState: {Code},
 }
 
@@ -94,6 +96,8 @@ func (v *verifier) fieldUse(key string, f *Field) {
 	v.want(!f.Sortable || is(orderedTypes...), key+".sortable", "a %s has no order; delete this key", f.Type)
 	v.want(!f.Filter || is(orderedTypes...), key+".filter", "a %s can't be filtered; use search", f.Type)
 	v.want(!f.Search || is(textTypes...), key+".search", "a %s has no words; use filter", f.Type)
+	v.want(f.Unit == "" || is(Integer, Decimal), key+".unit", "a %s has no unit; delete this key", f.Type)
+	v.want(utf8.RuneCountInString(f.Unit) <= maxUnit, key+".unit", "want at most %d characters", maxUnit)
 	v.want(!f.Person || is(Text), key+".person", "only a text holds a person's name")
 	v.want(f.Form == "" || (f.Form == FormTime && is(Text)) || (f.Form == FormHours && is(Integer)), key+".form", "want %s, at a text, %s, at an integer, or nothing, not %q", FormTime, FormHours, f.Form)
 	v.want(f.Generated == "" || slices.Contains([]string{GeneratedTemporary, GeneratedNumber, GeneratedYearly}, f.Generated) && is(Text), key+".generated", "want %s, %s or %s, at a text, or nothing, not %q", GeneratedTemporary, GeneratedNumber, GeneratedYearly, f.Generated)

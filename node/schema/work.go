@@ -72,7 +72,7 @@ func (c *Collection) columns(printed bool) (columns []PrintedColumn) {
 	}
 	for i, column := range columns {
 		if f, ok := c.Field(column.Field); ok {
-			columns[i].Label = cmp.Or(column.Label, f.Label)
+			columns[i].Label = cmp.Or(column.Label, f.LabelWithUnit())
 		}
 	}
 	return columns

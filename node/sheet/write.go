@@ -37,6 +37,7 @@ const (
 	AsDecimal
 	AsDay
 	AsMoment
+	AsFraction // like AsDecimal, but CSV never has three decimal places, which could be read as a group of thousands
 )
 
 // Column describes a column that is written.
@@ -97,6 +98,9 @@ func (w *csvWriter) Write(values ...any) error {
 			texts[i] = strconv.FormatInt(v, 10)
 		case float64:
 			texts[i] = strconv.FormatFloat(v, 'f', -1, 64)
+			if _, places, _ := strings.Cut(texts[i], "."); len(places) == 3 && w.columns[i].Look == AsFraction {
+				texts[i] += "0"
+			}
 		case time.Time:
 			texts[i] = w.columns[i].Look.date(v)
 		}

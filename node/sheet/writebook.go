@@ -22,7 +22,10 @@ const sheetPart = "xl/worksheets/sheet1.xml"
 // escapeLike is text that a reader could take for an escaped character.
 var escapeLike = regexp.MustCompile(`_x[0-9A-Fa-f]{4}`)
 
-var numberFormats = map[Look]string{AsText: "@", AsNumber: "#,##0", AsDecimal: "General", AsDay: `dd\/mm\/yyyy`, AsMoment: `dd\/mm\/yyyy hh:mm`}
+var numberFormats = map[Look]string{
+	AsText: "@", AsNumber: "#,##0", AsDecimal: "General", AsFraction: "General",
+	AsDay: `dd\/mm\/yyyy`, AsMoment: `dd\/mm\/yyyy hh:mm`,
+}
 
 // workbookWriter has excelize make a workbook with the headings alone, and streams the rows into
 // its sheet.

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -188,8 +189,14 @@ func decimal(n *float64) string {
 	return strconv.FormatFloat(math.Round(*n*100)/100, 'f', -1, 64)
 }
 
+// exact writes a sum with all the places that a decimal field has.
+func exact(n float64) string { return strconv.FormatFloat(math.Round(n*1e4)/1e4, 'f', -1, 64) }
+
 func (c *console) amount(a overview.Amount, unit string) string {
 	value := decimal(a.Value) + map[string]string{"percent": "%"}[unit]
+	if unit == "decimal" && a.Value != nil {
+		value = exact(*a.Value)
+	}
 	switch {
 	case a.State == "not_applicable":
 		return c.text(node.Text{VI: "không áp dụng", EN: "doesn't apply"})
@@ -234,14 +241,16 @@ func (k kpiExplain) Run(ctx context.Context, c *console) error {
 }
 
 func (c *console) countedRecords(part overview.Part, records []overview.Record) {
-	var listed int64
+	var listed float64
 	for _, r := range records {
 		if r.Figure == part.ID {
-			listed += r.Amount
-			fmt.Fprintf(c.out, "    %+d  %s  %s  %s\n", r.Amount, r.ID, r.Date, r.Code)
+			amount := cmp.Or(r.Decimal, float64(r.Amount))
+			listed += amount
+			fmt.Fprintf(c.out, "    %s  %s  %s  %s\n", strings.Replace("+"+exact(amount), "+-", "-", 1), r.ID, r.Date, r.Code)
 		}
 	}
-	if listed != 0 && part.Now.Value != nil && listed != int64(*part.Now.Value) {
-		c.say("    %d nữa từ các hồ sơ khác (--records)", "    %d more from other records (--records)", int64(*part.Now.Value)-listed)
+	if listed != 0 && part.Now.Value != nil && exact(listed) != exact(*part.Now.Value) {
+		c.say("    %s nữa từ các hồ sơ khác (--records)", "    %s more from other records (--records)",
+			exact(*part.Now.Value-listed))
 	}
 }

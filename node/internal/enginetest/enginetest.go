@@ -5,6 +5,7 @@
 package enginetest
 
 import (
+	"cmp"
 	"context"
 	"crypto/ed25519"
 	"crypto/sha256"
@@ -80,6 +81,9 @@ func Refused(t testing.TB, what string, err error, code node.Code) {
 
 // World is a set of nodes that know each other's roles.
 type World struct {
+	// Pack is what the nodes use that are added from now on. It is the built-in one if nil.
+	Pack *schema.Pack
+
 	t       testing.TB
 	elapsed atomic.Int64
 	roles   sync.Map // identity.Role by crdt.Device
@@ -126,7 +130,8 @@ func (w *World) add(role identity.Role, scopes ...crdt.Scope) *Node {
 	n := &Node{world: w, dir: w.t.TempDir(), key: ed25519.NewKeyFromSeed(seed[:]), savesLeft: -1}
 	n.ID = identity.DeviceOf(identity.Public(n.key))
 	n.config = engine.Config{
-		Pack: Pack(w.t), Role: role, Scopes: scopes, RoleOf: w.roleOf, Now: w.Now, Rand: rand.NewChaCha8(seed),
+		Pack: cmp.Or(w.Pack, Pack(w.t)), Role: role, Scopes: scopes, RoleOf: w.roleOf, Now: w.Now,
+		Rand: rand.NewChaCha8(seed),
 	}
 	w.roles.Store(n.ID, role)
 	n.open()

@@ -65,7 +65,7 @@ func (r *register) useOf(name string) string {
 		return choiceField
 	case f.Type == schema.Date || f.Type == schema.Datetime:
 		return dateField
-	case f.Type == schema.Integer:
+	case f.Type.IsNumber():
 		return numberField
 	case f.Answer:
 		return ""

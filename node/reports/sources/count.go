@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reports/form"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Records are an office's registers.
@@ -61,6 +62,7 @@ type tally struct {
 	records map[*register][]crdt.RecordID
 	total   int64
 	among   int64 // the whole of a percentage
+	decimal bool  // total and among are a [schema.Fixed]
 	gaps    bool  // a record lacks the number to add
 }
 
@@ -180,6 +182,9 @@ func (c *counter) count(r *register, cells []*tally) error {
 				continue
 			}
 			n, has := x.values[t.sum].(int64)
+			if fixed, ok := x.values[t.sum].(schema.Fixed); ok {
+				n, has, t.decimal = int64(fixed), true, true
+			}
 			if t.sum == "" {
 				n, has = 1, true
 			}
@@ -216,6 +221,8 @@ func (c *counter) finish(t *tally) {
 	found := Found{Value: fmt.Sprint(t.total), Collection: t.register.ID, Records: t.records[t.register]}
 	if t.whole != nil {
 		found.Value = form.FormatNumber(math.Round(10000*float64(t.total)/float64(t.among)) / 100)
+	} else if t.decimal {
+		found.Value = schema.Fixed(t.total).String()
 	} else if t.unit > 1 {
 		found.Value = t.cell.InUnits(t.total, t.unit)
 	}

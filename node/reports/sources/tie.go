@@ -166,7 +166,7 @@ func (s *Source) addsMoney() bool {
 		return false
 	}
 	f, ok := s.register.collection.Field(s.sum)
-	return ok && strings.Contains(f.Label.VI, "đồng")
+	return ok && (f.Type == schema.Money || f.Type == schema.Integer && strings.Contains(f.Label.VI, "đồng"))
 }
 
 func (s *Source) isRate() bool {

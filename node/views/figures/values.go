@@ -194,7 +194,7 @@ func (s *sums) count(figure *schema.Figure, takes func(string) bool) formula.Val
 			sum += n
 		}
 	}
-	n, doubt := float64(sum), float64(s.Unsent)
+	n, doubt := figure.Measure.Number(sum), float64(s.Unsent)
 	switch {
 	case doubt == 0:
 		return formula.Exactly(n)

@@ -198,5 +198,6 @@ func (x *Index) madeOf(tx *store.Tx, number uint32) (*parts, error) {
 // sortTells says whether the sort index tells a field's values apart, so that filters need no
 // rows of their own. Texts and codes that are written differently may be sorted alike.
 func sortTells(f *schema.Field) bool {
-	return f.Sortable && slices.Contains([]schema.Type{schema.Date, schema.Datetime, schema.Bool, schema.Integer}, f.Type)
+	return f.Sortable &&
+		(f.Type.IsNumber() || slices.Contains([]schema.Type{schema.Date, schema.Datetime, schema.Bool}, f.Type))
 }

@@ -4986,7 +4986,9 @@ export interface components {
             sortable: boolean;
             source: string | null;
             /** @enum {string} */
-            type: "text" | "multiline" | "code" | "date" | "datetime" | "bool" | "integer" | "list";
+            type: "text" | "multiline" | "code" | "date" | "datetime" | "bool" | "integer" | "list" | "decimal" | "money";
+            /** @description What an integer or a decimal counts, such as ha. */
+            unit?: string;
             /** @description The field that holds this date's year, if only that is known. */
             year?: string;
         };
@@ -6271,7 +6273,7 @@ export interface components {
             /** @description The label without the register. */
             name: components["schemas"]["Text"];
             /** @enum {string} */
-            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong";
+            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
         };
         OverviewAmount: {
             /** Format: double */
@@ -6322,7 +6324,7 @@ export interface components {
             /** @description Its value in each of the frame's periods, or null. */
             trend: (number | null)[];
             /** @enum {string} */
-            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong";
+            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
         };
         OverviewCover: {
             /**
@@ -6463,7 +6465,7 @@ export interface components {
             name: components["schemas"]["Text"];
             now: components["schemas"]["OverviewAmount"];
             /** @enum {string} */
-            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong";
+            unit: "count" | "percent" | "points" | "days" | "minutes" | "dong" | "decimal";
         };
         OverviewPeriod: {
             from: string;

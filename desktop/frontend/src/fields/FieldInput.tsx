@@ -6,7 +6,9 @@ import type { CodeList, Collection, Field } from '../api/types'
 import { folded } from '../format/fold'
 import { pick, useWords } from '../i18n'
 import { dateKind, isDayKind, splitLines } from '../schema/fields'
+import { isNumber, unitOf } from '../schema/numbers'
 import { DateField } from '../ui/DateField'
+import css from './fields.module.css'
 import { EmptyListOffer } from './FillList'
 import { useSuggestions } from './suggestions'
 
@@ -76,6 +78,7 @@ function PlainInput(props: InputProps) {
   const { t } = useWords()
   const { field, typed, onType } = props
   const common = useCommon(props)
+  const unit = unitOf(field)
   if (field.generated !== '')
     return (
       <TextInput
@@ -100,7 +103,10 @@ function PlainInput(props: InputProps) {
   return (
     <TextInput
       {...common}
-      inputMode={field.type === 'integer' ? 'numeric' : 'text'}
+      inputMode={field.type === 'decimal' ? 'decimal' : isNumber(field) ? 'numeric' : 'text'}
+      rightSection={unit === '' ? undefined : <span className={css.unit}>{unit}</span>}
+      rightSectionWidth={unit === '' ? undefined : `${unit.length + 3}ch`}
+      rightSectionPointerEvents="none"
       value={typed}
       onChange={(e) => onType(e.currentTarget.value)}
     />

@@ -2,9 +2,10 @@
 import { Tooltip } from '@mantine/core'
 import type { CodeList, Field, Schema, Value } from '../api/types'
 import { showDate } from '../format/time'
-import { showCount } from '../format/number'
+import { showDecimal } from '../format/number'
 import { pick, useWords, type Language, type Translate } from '../i18n'
 import { isTemporary, listOf, showMomentOf } from '../schema/fields'
+import { unitOf } from '../schema/numbers'
 import css from './fields.module.css'
 
 /** The label of a code; a code that the list doesn't know is shown as it is. */
@@ -25,13 +26,15 @@ export function valueText(
   const list = listOf(schema, field)
   if (Array.isArray(value)) return value.length === 0 ? null : value.map((v) => codeText(list, v, language)).join('; ')
   if (typeof value === 'boolean') return value ? t('record.yes') : t('record.no')
-  if (typeof value === 'number') return holdsYear(schema, field) ? String(value) : showCount(value, language)
+  if (typeof value === 'number')
+    return isYear(schema, field) ? String(value) : `${showDecimal(value, language)} ${unitOf(field)}`.trim()
   if (field.type === 'date') return showDate(value)
   if (field.type === 'datetime') return showMomentOf(field, value)
   return codeText(list, value, language)
 }
 
-function holdsYear(schema: Schema, { name }: Field): boolean {
+function isYear(schema: Schema, { name, type, label }: Field): boolean {
+  if (type === 'integer' && label.vi.startsWith('Năm ')) return true
   return schema.collections.some(({ fields }) => fields.some(({ year }) => year === name))
 }
 

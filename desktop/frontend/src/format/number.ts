@@ -8,6 +8,11 @@ export function showCount(n: number, language: Language): string {
   return new Intl.NumberFormat(locales[language], { maximumFractionDigits: 0 }).format(n)
 }
 
+/** A decimal field's value, with all of its places. */
+export function showDecimal(n: number, language: Language): string {
+  return new Intl.NumberFormat(locales[language], { maximumFractionDigits: 4 }).format(n)
+}
+
 /** Bytes as people know sizes of files: units of 1024. */
 export function showBytes(n: number, language: Language): string {
   const units = ['B', 'KB', 'MB', 'GB', 'TB']

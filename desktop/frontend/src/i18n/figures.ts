@@ -93,6 +93,7 @@ export const figuresVi = {
       days: '{{n}} ngày',
       minutes: '{{n}} phút',
       dong: '{{n}} đ',
+      decimal: '{{n}}',
     },
     band: {
       good: 'tốt',
@@ -286,6 +287,7 @@ export const figuresEn = {
       days: '{{n}} days',
       minutes: '{{n}} min',
       dong: '{{n}} ₫',
+      decimal: '{{n}}',
     },
     band: {
       good: 'good',

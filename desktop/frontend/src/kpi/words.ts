@@ -4,8 +4,9 @@ import { useWords } from '../i18n'
 
 type Unit = About['unit']
 
-const decimals: Record<Unit, number> = { count: 0, percent: 1, points: 2, days: 1, minutes: 0, dong: 0 }
-const formats = { vi: new Intl.NumberFormat('vi-VN'), en: new Intl.NumberFormat('en-GB') }
+const decimals: Record<Unit, number> = { count: 0, percent: 1, points: 2, days: 1, minutes: 0, dong: 0, decimal: 4 }
+const places = { maximumFractionDigits: decimals.decimal }
+const formats = { vi: new Intl.NumberFormat('vi-VN', places), en: new Intl.NumberFormat('en-GB', places) }
 
 /** A share is never rounded up to all, nor down to none. */
 function rounded(n: number, unit: Unit, round = Math.round): number {

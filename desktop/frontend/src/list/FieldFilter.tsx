@@ -6,6 +6,7 @@ import { useSuggestions } from '../fields/suggestions'
 import { isNoDay, parseDate } from '../format/time'
 import { pick, useWords } from '../i18n'
 import { listOf } from '../schema/fields'
+import { readNumber } from '../schema/numbers'
 import { filterKind, type Condition } from '../schema/search'
 import { DateField } from '../ui/DateField'
 import css from './list.module.css'
@@ -14,7 +15,7 @@ type Props = { schema: Schema; field: Field; condition: Condition; set: (conditi
 
 export function FieldFilter(props: Props) {
   const kind = filterKind(props.schema, props.field)
-  if (kind === 'range') return <RangeFilter {...props} />
+  if (kind === 'range' || kind === 'amount') return <RangeFilter {...props} />
   if (kind === 'text') return <TextFilter {...props} />
   return <ChoiceFilter {...props} />
 }
@@ -73,9 +74,25 @@ function SuggestionFilter({ codes, typed, onType, ...common }: SuggestionProps) 
   return <Autocomplete {...common} openOnFocus={false} {...useSuggestions({ ...codes, items }, typed, onType)} />
 }
 
-function RangeFilter({ field, condition, set }: Props) {
+function RangeFilter({ schema, field, condition, set }: Props) {
   const { t, label } = useWords()
-  const edge = (at: 'from' | 'to') => (
+  const amount = (at: 'from' | 'to') => {
+    const key = at === 'from' ? 'least' : 'most'
+    const typed = condition[key] ?? ''
+    const read = readNumber(field, typed)
+    return (
+      <TextInput
+        size="xs"
+        inputMode="decimal"
+        aria-label={`${label(field.label)}, ${t(`list.${at}`)}`}
+        disabled={condition.empty === true}
+        value={typed}
+        onChange={(e) => set({ ...condition, [key]: e.currentTarget.value })}
+        error={typed.trim() === '' || typeof read === 'number' ? undefined : t(`form.${read}`)}
+      />
+    )
+  }
+  const day = (at: 'from' | 'to') => (
     <DayInput
       name={`${label(field.label)}, ${t(`list.${at}`)}`}
       typed={condition[at] ?? ''}
@@ -83,6 +100,7 @@ function RangeFilter({ field, condition, set }: Props) {
       disabled={condition.empty === true}
     />
   )
+  const edge = filterKind(schema, field) === 'amount' ? amount : day
   return (
     <div role="group" aria-label={label(field.label)}>
       <span className={css.rangeLabel}>{label(field.label)}</span>

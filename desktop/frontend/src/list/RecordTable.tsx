@@ -12,6 +12,7 @@ import { receives } from '../reception/state'
 import { useTakeStep } from '../record/NextSteps'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, shownCode } from '../schema/fields'
+import { isNumber } from '../schema/numbers'
 import type { FieldSort } from '../schema/search'
 import { Chip, ProgressChip } from '../ui/Chip'
 import { Table, type Column } from '../ui/Table'
@@ -72,7 +73,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
     id: field.name,
     header: label(field.label),
     value: (record) => text(record, field),
-    ...(field.type === 'integer' ? { kind: 'number' } : {}),
+    ...(isNumber(field) ? { kind: 'number' } : {}),
     ...(isDate(field) || field.name === collection.code ? { width: 'fit' } : {}),
     ...(field.sortable ? { sortable: 'asc' } : {}),
   })

@@ -6,10 +6,12 @@ import { useApi } from '../api/queries'
 import type { Field, Page, Rec, Search } from '../api/types'
 import { Link, paths } from '../app/router'
 import { valueText } from '../fields/FieldValue'
+import { showDecimal } from '../format/number'
 import { showDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
+import { unitOf } from '../schema/numbers'
 import { isNarrowed, tabOf, toSearch, type ListState } from '../schema/search'
 import { OnPaper, Sheet } from '../ui/Paper'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -38,7 +40,9 @@ export function Register({
     const value = record.values[field.name]
     return field.type === 'datetime' && typeof value === 'string'
       ? showDay(Date.parse(value))
-      : valueText(schema, field, value, language, t)
+      : typeof value === 'number' && unitOf(field) !== '' // the heading has the unit
+        ? showDecimal(value, language)
+        : valueText(schema, field, value, language, t)
   }
   return (
     <Sheet title={label(collection.printed?.title ?? collection.label)} below={below}>

@@ -2,6 +2,7 @@
 // Nothing here knows a collection by name: everything follows from /schema.
 import type { CodeList, Collection, Field, Rec, Schema, Value } from '../api/types'
 import { isNoDay, parseDate, parseDateTime, showDate, showDateTime, toEndOfDay, type DateKind } from '../format/time'
+import { readNumber, typedNumber, type NumberComplaint } from './numbers'
 
 export function findField(collection: Collection, name: string): Field | undefined {
   return collection.fields.find((field) => field.name === name)
@@ -36,6 +37,7 @@ export function showMomentOf(field: Field, iso: string): string {
 export function toTyped(field: Field, value: Value | undefined): string {
   if (value === null || value === undefined) return ''
   if (Array.isArray(value)) return value.join('\n')
+  if (typeof value === 'number') return typedNumber(field, value)
   if (field.type === 'date') return showDate(String(value))
   // A moment keeps its 00:00. Without it, one of today would be read back as now.
   if (field.type === 'datetime' && field.deadline !== true) return showDateTime(String(value))
@@ -44,7 +46,7 @@ export function toTyped(field: Field, value: Value | undefined): string {
 }
 
 export type Complaint =
-  | { kind: 'required' | 'badDate' | 'badDateTime' | 'noSuchDay' | 'badInteger' | 'notInList' }
+  | { kind: 'required' | 'badDate' | 'badDateTime' | 'noSuchDay' | NumberComplaint | 'notInList' }
   | { kind: 'tooLong'; max: number; length: number }
 
 export type Reading = { value: Value; complaint?: never } | { value?: never; complaint: Complaint }
@@ -64,7 +66,11 @@ export function fromTyped(field: Field, list: CodeList | null, typed: string): R
     case 'bool':
       return { value: typed === 'true' }
     case 'integer':
-      return orComplain(parseInteger(typed), 'badInteger')
+    case 'decimal':
+    case 'money': {
+      const read = readNumber(field, typed)
+      return typeof read === 'number' ? { value: read } : { complaint: { kind: read } }
+    }
     case 'list':
       return readList(field, list, typed)
     case 'code':
@@ -76,12 +82,6 @@ export function fromTyped(field: Field, list: CodeList | null, typed: string): R
 
 function orComplain(value: string | number | null, kind: Exclude<Complaint['kind'], 'tooLong'>): Reading {
   return value === null ? { complaint: { kind } } : { value }
-}
-
-function parseInteger(typed: string): number | null {
-  const text = typed.trim()
-  const n = Number(text)
-  return /^[-+]?\d+$/.test(text) && Number.isSafeInteger(n) ? n : null
 }
 
 function inList(list: CodeList | null, code: string): boolean {

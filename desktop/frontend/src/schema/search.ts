@@ -2,11 +2,12 @@
 import type { Collection, Field, Filter, Label, Schema, Search, SearchedTick, Whose } from '../api/types'
 import { dayMs, parseDate } from '../format/time'
 import { findField, isClosed, listOf } from './fields'
+import { readNumber } from './numbers'
 
 export const pageSize = 50
 
 /** The typed conditions on one field. `empty` asks for records where it is missing. */
-export type Condition = { eq?: string; from?: string; to?: string; empty?: boolean }
+export type Condition = { eq?: string; from?: string; to?: string; least?: string; most?: string; empty?: boolean }
 
 export type QuickFilter = 'open' | 'overdue' | 'conflicted' | 'flagged'
 
@@ -52,11 +53,12 @@ export function firstState(): ListState {
   }
 }
 
-export type FilterKind = 'choice' | 'range' | 'bool' | 'text'
+export type FilterKind = 'choice' | 'range' | 'amount' | 'bool' | 'text'
 
 export function filterKind(schema: Schema, field: Field): FilterKind {
   if (field.type === 'date' || field.type === 'datetime') return 'range'
   if (field.type === 'bool') return 'bool'
+  if (field.type === 'decimal' || field.type === 'money') return 'amount'
   return isClosed(listOf(schema, field)) ? 'choice' : 'text'
 }
 
@@ -81,7 +83,9 @@ export function activeFields(state: ListState): string[] {
   return Object.entries(state.conditions)
     .filter(
       ([, c]) =>
-        c.empty === true || (c.eq ?? '').trim() !== '' || [c.from, c.to].some((day) => parseDate(day ?? '') !== null),
+        c.empty === true ||
+        [c.eq, c.least, c.most].some((typed) => (typed ?? '').trim() !== '') ||
+        [c.from, c.to].some((day) => parseDate(day ?? '') !== null),
     )
     .map(([name]) => name)
 }
@@ -116,6 +120,13 @@ function toFilters(field: Field, condition: Condition | undefined): Filter[] {
     const day = parseDate(condition[op] ?? '')
     if (day !== null)
       filters.push({ field: field.name, op, value: field.type === 'datetime' ? edgeOfDay(day, op) : day })
+  }
+  for (const [op, typed] of [
+    ['from', condition.least],
+    ['to', condition.most],
+  ] as const) {
+    const value = readNumber(field, typed ?? '')
+    if (typeof value === 'number') filters.push({ field: field.name, op, value })
   }
   return filters
 }
