@@ -26,10 +26,11 @@ func (d *Desk) Start(c *schema.Collection, said map[string]any) map[string]any {
 		out = map[string]any{}
 	}
 	out[c.StatusField] = c.Starts
-	if c.KPI == nil {
-		return out
+	began := c.Sort.Field // a register without deadlines is ordered by when its records began
+	if c.KPI != nil {
+		began = c.KPI.Received
 	}
-	if f, ok := c.Field(c.KPI.Received); ok && f.Type == schema.Datetime && out[f.Name] == nil {
+	if f, ok := c.Field(began); ok && f.Type == schema.Datetime && out[f.Name] == nil {
 		out[f.Name] = now
 	}
 	return out

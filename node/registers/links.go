@@ -89,6 +89,9 @@ func (o *Office) Progress(ctx context.Context, v *engine.View) (Progress, error)
 
 func (o *Office) progress(ctx context.Context, v *engine.View, depth int) (p Progress, err error) {
 	for _, link := range o.Desk.Pack().LinksTo(v.Collection) {
+		if link.Collection.KPI == nil && len(o.Desk.Pack().LinksTo(link.Collection.ID)) == 0 {
+			continue // such as a reply, which is no piece of work
+		}
 		children, err := o.Children(ctx, link, v.ID)
 		if err != nil {
 			return p, err
@@ -119,6 +122,9 @@ func (o *Office) Propose(link schema.Backlink, origin *engine.View) (map[string]
 		value := origin.Values[there]
 		if at := from.Moment(there, origin.Values); f.Type == schema.Datetime && at != nil {
 			value = *at
+		}
+		if s, isText := value.(string); isText && f.Type == schema.List {
+			value = []string{s}
 		}
 		if value, fault := f.Parse(value); fault == nil && value != nil {
 			values[here] = value

@@ -44,6 +44,9 @@ func (c *Collection) Encrypts(f *Field) bool {
 		c.CodeField, c.KeyField, c.OfficialField, c.StatusField, c.AssignedField,
 		work.By, work.With, work.Department, work.Hamlet, work.Kind,
 	}
+	if n := c.Numbering; n != nil { // the machine that gives the numbers needn't be a marked one
+		needed = append(needed, n.Number, n.Symbol, n.Series)
+	}
 	decides := slices.ContainsFunc(c.Secret.When, func(q Condition) bool { return q.Field == f.Name })
 	isText := f.Type == Text || f.Type == Multiline || f.Type == List
 	return isText && f.Link == nil && f.Generated == "" && !decides && !slices.Contains(needed, f.Name)

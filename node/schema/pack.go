@@ -166,6 +166,9 @@ type Collection struct {
 
 	Privacy Privacy `yaml:"privacy" json:"-"` // left out of the digests of views, which it doesn't change
 
+	Numbering *Numbering `yaml:"numbering" json:"-"` // nil: the records get no consecutive numbers
+	Frozen    *Frozen    `yaml:"frozen" json:"-"`    // nil: the records can always be changed
+
 	Fee     *FeeFields `yaml:"fee"`     // nil: the records have no fee
 	Answers *Answers   `yaml:"answers"` // nil: procedures ask nothing
 
@@ -388,6 +391,9 @@ type Field struct {
 	// Person says that the text is a person's name: it is sorted by its last
 	// word, then the middle ones, then the first, as Vietnamese lists are.
 	Person bool `yaml:"person"`
+
+	// Consecutive says that the text begins with a number, by whose value it is sorted.
+	Consecutive bool `yaml:"consecutive" json:",omitempty"`
 
 	// LabelOf names the code field whose label a form writes here when the code is
 	// chosen; what a person has written there stays. Empty: none.

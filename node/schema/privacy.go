@@ -13,6 +13,8 @@ type Privacy struct {
 	Disclosed []string `yaml:"disclosed"`
 	// People are the further people whom a record names, besides the collection's person.
 	People []PersonFields `yaml:"people"`
+	// Mentions names the texts and lists in which a person's name may stand among other words.
+	Mentions []string `yaml:"mentions"`
 	// Reusable marks records that outlive their people. An erasure takes what is there, and the fields can be filled
 	// again.
 	Reusable bool `yaml:"reusable"`
@@ -94,6 +96,9 @@ func (v *verifier) privacy(key string, c *Collection, fields map[string]*Field) 
 	}
 	for i, name := range p.Disclosed {
 		v.named(fields, name, fmt.Sprintf("%s.disclosed[%d]", key, i))
+	}
+	for i, name := range p.Mentions {
+		v.named(fields, name, fmt.Sprintf("%s.mentions[%d]", key, i), Text, Multiline, List)
 	}
 	for i, person := range p.People {
 		at := fmt.Sprintf("%s.people[%d]", key, i)

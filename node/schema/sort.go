@@ -39,7 +39,7 @@ func (f *Field) SortKey(v any) []byte {
 			return append(key, yearlyKey(v)...)
 		case f.Person:
 			return append(key, personKey(v)...)
-		case f.Type == Code:
+		case f.Type == Code, f.Consecutive:
 			return append(key, codeOrder.key(v)...)
 		}
 		return append(key, textOrder.key(v)...)

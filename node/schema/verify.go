@@ -146,6 +146,8 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.from(key, c)
 	v.centre(key, c, fields)
 	v.privacy(key+".privacy", c, fields)
+	v.numbering(key+".numbering", c, fields)
+	v.frozen(key+".frozen", c, fields)
 	v.defaults(key, c, fields)
 }
 

@@ -100,6 +100,7 @@ func (v *verifier) fieldUse(key string, f *Field) {
 	v.want(utf8.RuneCountInString(f.Unit) <= maxUnit, key+".unit", "want at most %d characters", maxUnit)
 	v.want(!f.Person || is(Text), key+".person", "only a text holds a person's name")
 	v.want(f.Form == "" || (f.Form == FormTime && is(Text)) || (f.Form == FormHours && is(Integer)), key+".form", "want %s, at a text, %s, at an integer, or nothing, not %q", FormTime, FormHours, f.Form)
+	v.want(!f.Consecutive || is(Text), key+".consecutive", "only a text begins with a number; delete this key")
 	v.want(f.Generated == "" || slices.Contains([]string{GeneratedTemporary, GeneratedNumber, GeneratedYearly}, f.Generated) && is(Text), key+".generated", "want %s, %s or %s, at a text, or nothing, not %q", GeneratedTemporary, GeneratedNumber, GeneratedYearly, f.Generated)
 }
 

@@ -76,6 +76,7 @@ func (v *verifier) printed(key string, p *Printed, fields map[string]*Field) {
 			continue
 		}
 		v.named(fields, column.Field, at+".field")
+		v.optional(fields, column.After, at+".after")
 	}
 }
 

@@ -51,6 +51,7 @@ type PrintedColumn struct {
 	Label  node.Text `yaml:"label"`
 	Serial bool      `yaml:"serial"`
 	Text   string    `yaml:"text"`
+	After  string    `yaml:"after" json:",omitempty"` // a second field, whose value the cell begins with
 }
 
 // PrintedColumns returns the fields of the printed register with their headings, as exports and imports know them.

@@ -41,16 +41,18 @@ collections:
     code_prefix: VB
     status: TrangThai
     assigned: NguoiLam
-    columns: [So, SoVanBan, TrichYeu, CoQuan, Han, TrangThai]
+    columns: [SoDen, So, SoVanBan, TrichYeu, CoQuan, Han, TrangThai]
     sort: {field: NgayDen, desc: true}
     asks: [TrichYeu, SoVanBan, NgayVanBan, CoQuan, Loai, DoKhan, Han]
     kpi: {received: NgayDen, resolved: NgayXong, due: Han, closed: [done, kept]}
     starts: new
     work: {department: BoPhan, kind: DoKhan, by: NguoiVaoSo, with: PhoiHop, first: HanDau}
+    numbering: {number: SoDen, date: NgayDen, asked: XinSoLuc, series: DaySo}
     printed:
       title: {vi: Sổ đăng ký văn bản đến, en: Register of incoming documents}
       columns:
         - {field: NgayDen}
+        - {field: SoDen}
         - {field: So}
         - {field: CoQuan, label: {vi: Tác giả, en: Issuer}}
         - {field: SoVanBan}
@@ -66,7 +68,7 @@ collections:
       - {id: assign, label: {vi: Chuyển xử lý, en: Pass on}, from: [new, assigned], to: assigned, offers: [BoPhan, NguoiLam, YKien], sets: [NgayChuyen]}
       - {id: extend, label: {vi: Gia hạn, en: Extend}, from: [new, assigned], asks: [Han, LyDo], clock: extend}
       - {id: keep, label: {vi: Lưu để biết, en: File}, from: [new, assigned], to: kept, sets: [NgayXong]}
-    database: [So, Loai, DoKhan, TrangThai, BoPhan, NgayVanBan, NgayDen, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
+    database: [So, SoDen, Loai, DoKhan, TrangThai, BoPhan, NgayVanBan, NgayDen, Han, HanDau, NgayXong, _received, _resolved, _due, _first_due, _closed, _extended]
     privacy: {personal: [TrichYeu, YKien, LyDo]}
     fields:
       - {id: 1, name: So, label: {vi: Số đến, en: Number}, type: text, max: 64, generated: yearly, sortable: true, search: true, policy: serial,
@@ -93,6 +95,10 @@ collections:
       - {id: 18, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500,
          hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}
       - {id: 19, name: NgayChuyen, label: {vi: Ngày chuyển, en: Passed on}, type: datetime}
+      - {id: 20, name: SoDen, label: {vi: Số đến liên tục, en: Consecutive number}, type: text, max: 48, consecutive: true, filter: true, sortable: true, search: true, policy: serial,
+         hint: {vi: "Để trống để máy cấp. Nếu hệ thống của tỉnh đã cấp số thì ghi số đó", en: "Leave it to the program, or type the number from the province's system"}}
+      - {id: 50, name: XinSoLuc, label: {vi: Xin cấp số lúc, en: Number asked for at}, type: datetime, filter: true, sortable: true, kept_by: numbering}
+      - {id: 51, name: DaySo, label: {vi: Dãy số, en: Series}, type: text, max: 80, kept_by: numbering}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
       - {id: 62, name: GiaHanLuc, label: {vi: Gia hạn lúc, en: Extended at}, type: datetime, policy: min, kept_by: extensions}
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
@@ -100,7 +106,7 @@ collections:
       - label: {vi: Văn bản, en: Document}
         fields: [SoVanBan, NgayVanBan, CoQuan, Loai, DoKhan, Han, TrichYeu]
       - label: {vi: Xử lý, en: Handling}
-        fields: [So, TrangThai, NgayDen, BoPhan, NguoiLam, YKien, NgayChuyen, NguoiVaoSo, HanDau, NgayXong, LyDo, PhoiHop]
+        fields: [SoDen, So, TrangThai, NgayDen, BoPhan, NguoiLam, YKien, NgayChuyen, NguoiVaoSo, HanDau, NgayXong, LyDo, PhoiHop]
     checks:
       - id: due-before-received
         order: [NgayDen, Han]

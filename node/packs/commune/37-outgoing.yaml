@@ -1,0 +1,219 @@
+# Outgoing documents (văn bản đi). A draft is submitted, signed, and then issued, which gives it its consecutive number
+# and its date. Package node/internal/numbering gives the numbers, and keeps the last two collections of this file.
+
+code_lists:
+  # A code is the kind's abbreviation in a symbol. An official letter has none there, so CV is only its code.
+  LoaiVanBanDi:
+    label: {vi: Loại văn bản, en: Kind of document}
+    source: Nghị định 30/2020/NĐ-CP, Điều 7 và Phụ lục III
+    confidence: V
+    items:
+      - {code: CV, label: {vi: Công văn, en: Official letter}}
+      - {code: TB, label: {vi: Thông báo, en: Notice}}
+      - {code: GM, label: {vi: Giấy mời, en: Invitation}}
+      - {code: QĐ, label: {vi: Quyết định, en: Decision}}
+      - {code: TTr, label: {vi: Tờ trình, en: Submission}}
+      - {code: BC, label: {vi: Báo cáo, en: Report}}
+      - {code: BB, label: {vi: Biên bản, en: Minutes}}
+      - {code: KH, label: {vi: Kế hoạch, en: Plan}}
+      - {code: NQ, label: {vi: Nghị quyết, en: Resolution}}
+      - {code: CT, label: {vi: Chỉ thị, en: Directive}}
+      - {code: QC, label: {vi: Quy chế, en: Statute}}
+      - {code: QyĐ, label: {vi: Quy định, en: Regulation}}
+      - {code: TC, label: {vi: Thông cáo, en: Communiqué}}
+      - {code: HD, label: {vi: Hướng dẫn, en: Guidance}}
+      - {code: CTr, label: {vi: Chương trình, en: Programme}}
+      - {code: PA, label: {vi: Phương án, en: Scheme}}
+      - {code: ĐA, label: {vi: Đề án, en: Proposal}}
+      - {code: DA, label: {vi: Dự án, en: Project}}
+      - {code: HĐ, label: {vi: Hợp đồng, en: Contract}}
+      - {code: CĐ, label: {vi: Công điện, en: Dispatch}}
+      - {code: BGN, label: {vi: Bản ghi nhớ, en: Memorandum}}
+      - {code: BTT, label: {vi: Bản thỏa thuận, en: Agreement}}
+      - {code: GUQ, label: {vi: Giấy ủy quyền, en: Authorisation}}
+      - {code: GGT, label: {vi: Giấy giới thiệu, en: Letter of introduction}}
+      - {code: GNP, label: {vi: Giấy nghỉ phép, en: Leave permit}}
+      - {code: PG, label: {vi: Phiếu gửi, en: Cover slip}}
+      - {code: PC, label: {vi: Phiếu chuyển, en: Transfer slip}}
+      - {code: PB, label: {vi: Phiếu báo, en: Advice slip}}
+
+  # A code is what is printed before the body or the office that the signer acts for.
+  QuyenHanKy:
+    label: {vi: Quyền hạn của người ký, en: Authority to sign}
+    source: Nghị định 30/2020/NĐ-CP, Phụ lục I
+    confidence: V
+    items:
+      - {code: TM., label: {vi: Thay mặt, en: On behalf of}}
+      - {code: KT., label: {vi: Ký thay, en: For the head}}
+      - {code: Q., label: {vi: Quyền, en: Acting}}
+      - {code: TL., label: {vi: Thừa lệnh, en: By order of}}
+      - {code: TUQ., label: {vi: Thừa ủy quyền, en: By delegation of}}
+
+  TrangThaiVanBanDi:
+    label: {vi: Trạng thái văn bản đi, en: Status of an outgoing document}
+    source: Các bước theo Nghị định 30/2020/NĐ-CP, Điều 15 và 18; tên trạng thái do phần mềm đặt
+    confidence: S
+    items:
+      - {code: draft, label: {vi: Đang soạn, en: Draft}}
+      - {code: submitted, label: {vi: Chờ ký, en: To sign}}
+      - {code: signed, label: {vi: Đã ký, en: Signed}}
+      - {code: numbering, label: {vi: Chờ cấp số, en: Waiting for its number}}
+      - {code: issued, label: {vi: Đã ban hành, en: Issued}}
+      - {code: withdrawn, label: {vi: Đã thu hồi, en: Withdrawn}}
+
+collections:
+  - id: outgoing
+    label: {vi: Văn bản đi, en: Outgoing documents}
+    source: Nghị định 30/2020/NĐ-CP, Phụ lục IV, mẫu sổ đăng ký văn bản đi
+    confidence: V
+    title: TrichYeu
+    code: SoDi
+    status: TrangThai
+    assigned: NguoiSoan
+    columns: [SoDi, NgayBanHanh, Loai, TrichYeu, NguoiKy, TrangThai]
+    sort: {field: SoanLuc, desc: true}
+    asks: [Loai, TrichYeu, NguoiKy, KinhGui, NoiNhan, NoiDung]
+    starts: draft
+    work: {department: BoPhan, by: NguoiSoan, approval: [submitted]}
+    secret: {flag: HanChe, about: VeCanBo, roles: [lanh-dao, tinh-giam-sat]}
+    numbering:
+      {number: SoDi, date: NgayBanHanh, asked: XinSoLuc, series: DaySo, kind: Loai, symbol: KyHieu, waits: numbering, then: issued}
+    frozen:
+      statuses: [signed, numbering, issued, withdrawn]
+      except: [NoiLuu, SoBan, NgayChuyen, KyNhan, GhiChu, LyDo, HanChe, VeCanBo]
+    printed:
+      title: {vi: Sổ đăng ký văn bản đi, en: Register of outgoing documents}
+      paper_only: true
+      columns:
+        - {field: SoDi, label: {vi: "Số, ký hiệu văn bản", en: Number and symbol}}
+        - {field: NgayBanHanh, label: {vi: Ngày tháng văn bản, en: Date}}
+        - {field: TrichYeu, after: Loai, label: {vi: Tên loại và trích yếu nội dung văn bản, en: Kind and subject}}
+        - {field: NguoiKy}
+        - {field: NoiNhan, after: KinhGui, label: {vi: Nơi nhận văn bản, en: Recipients}}
+        - {field: NoiLuu}
+        - {field: SoBan}
+        - {field: NgayChuyen}
+        - {field: KyNhan}
+        - {field: GhiChu}
+    moves:
+      - {id: submit, label: {vi: Trình ký, en: Submit}, from: [draft], to: submitted}
+      - {id: sign, label: {vi: Ký duyệt, en: Sign}, from: [draft, submitted], to: signed, by: leader, approves: true}
+      - {id: issue, label: {vi: "Cấp số, ban hành", en: Number and issue}, from: [signed], to: numbering}
+      - {id: record, label: {vi: Ghi số do nơi khác cấp, en: Record a number given elsewhere}, from: [signed, numbering], to: issued, asks: [SoDi, NgayBanHanh]}
+      - {id: return, label: {vi: Trả lại để sửa, en: Send back}, from: [submitted, signed, numbering], to: draft, asks: [LyDo], approves: true}
+      - {id: send, label: {vi: Ghi việc gửi, en: Note the dispatch}, from: [issued], asks: [NgayChuyen], offers: [SoBan, NoiLuu, KyNhan, GhiChu]}
+      - {id: withdraw, label: {vi: Thu hồi văn bản, en: Withdraw}, from: [issued], to: withdrawn, asks: [LyDo], by: leader}
+    database: [SoDi, NgayBanHanh, Loai, TrangThai, BoPhan, NgayChuyen]
+    privacy:
+      personal: [TrichYeu, KinhGui, NoiNhan, NoiDung, CanCu, KyNhan, GhiChu, LyDo]
+      mentions: [TrichYeu, KinhGui, NoiNhan]
+      disclosed: [SoDi, NgayBanHanh, Loai, TrangThai]
+    fields:
+      - {id: 1, name: Loai, label: {vi: Loại, en: Kind}, type: code, list: LoaiVanBanDi, required: true, filter: true, sortable: true, search: true, policy: review}
+      # Without "V/v" or the kind's name, which a template adds.
+      - {id: 2, name: TrichYeu, label: {vi: Trích yếu, en: Subject}, type: text, max: 500, required: true, search: true, policy: review}
+      # The signature block reads: QuyenHan and ThayCho ("TM. ỦY BAN NHÂN DÂN", "KT. CHỦ TỊCH"), ChucVu, NguoiKy.
+      # "Q." stands before ChucVu instead, and needs no ThayCho.
+      - {id: 3, name: NguoiKy, label: {vi: Người ký, en: Signer}, type: text, max: 50, person: true, filter: true, sortable: true, search: true, policy: review}
+      - {id: 4, name: ChucVu, label: {vi: Chức vụ, en: Signer's title}, type: text, max: 100, policy: review}
+      - {id: 5, name: QuyenHan, label: {vi: Quyền hạn, en: Authority to sign}, type: code, list: QuyenHanKy, policy: review}
+      - {id: 6, name: ThayCho, label: {vi: Ký cho, en: Signs for}, type: text, max: 100, policy: review,
+         hint: {vi: "Tập thể hoặc chức vụ, ví dụ Ủy ban nhân dân, Chủ tịch", en: "The body or the office, such as the committee or its chairman"}}
+      # The addressees stand after "Kính gửi". The recipients are the others: a template adds "Như trên" and "Lưu: VT".
+      - {id: 7, name: KinhGui, label: {vi: Kính gửi, en: Addressees}, type: list, max: 300, search: true, policy: review}
+      - {id: 8, name: NoiNhan, label: {vi: Nơi nhận, en: Recipients}, type: list, max: 300, search: true, policy: review}
+      - {id: 9, name: BoPhan, label: {vi: Đơn vị soạn, en: Drafting unit}, type: code, list: BoPhan, filter: true, sortable: true}
+      # What follows the number: "QĐ-UBND", or for a letter the issuer and the drafting unit, "UBND-KT".
+      - {id: 10, name: KyHieu, label: {vi: Ký hiệu, en: Symbol}, type: text, max: 30, policy: review}
+      # The consecutive number with the symbol, as it is printed: "05/QĐ-UBND". It and the date are empty until the issue.
+      - {id: 11, name: SoDi, label: {vi: "Số, ký hiệu", en: Number}, type: text, max: 48, consecutive: true, filter: true, sortable: true, search: true, policy: serial,
+         hint: {vi: "Ví dụ 125/QĐ-UBND", en: "Such as 125/QĐ-UBND"}}
+      - {id: 12, name: NgayBanHanh, label: {vi: Ngày văn bản, en: Date}, type: date, filter: true, sortable: true, policy: min}
+      # A short body, one paragraph on each line. Longer text is written in Word, and that file is attached.
+      - {id: 13, name: NoiDung, label: {vi: Nội dung, en: Text}, type: multiline, max: 8000, search: true, policy: review}
+      # The legal grounds of a decision, each without the word "Căn cứ".
+      - {id: 14, name: CanCu, label: {vi: Căn cứ, en: Legal grounds}, type: list, max: 500, policy: review}
+      - {id: 15, name: TrangThai, label: {vi: Trạng thái, en: Status}, type: code, list: TrangThaiVanBanDi, filter: true, sortable: true, policy: review}
+      - {id: 16, name: NguoiSoan, label: {vi: Người soạn, en: Drafted by}, type: code, list: CanBo, filter: true, sortable: true}
+      - {id: 17, name: SoanLuc, label: {vi: Ngày soạn, en: Drafted}, type: datetime, filter: true, sortable: true, policy: min}
+      # Columns 6 to 10 of the register, which are filled in after the issue.
+      - {id: 18, name: NoiLuu, label: {vi: "Đơn vị, người nhận bản lưu", en: File copy kept by}, type: text}
+      - {id: 19, name: SoBan, label: {vi: Số lượng bản, en: Copies}, type: integer}
+      - {id: 20, name: NgayChuyen, label: {vi: Ngày chuyển, en: Sent}, type: date, filter: true, sortable: true}
+      - {id: 21, name: KyNhan, label: {vi: Ký nhận, en: Received by}, type: text}
+      - {id: 22, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500, search: true}
+      - {id: 23, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500}
+      - {id: 24, name: HanChe, label: {vi: Hạn chế người xem, en: Restricted}, type: bool, policy: max,
+         hint: {vi: Chỉ lãnh đạo và người soạn mới xem được, en: Only leaders and the drafter see it}}
+      - {id: 25, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
+         hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
+      # What the document answers or was made from. At most one of these is set.
+      - {id: 30, name: TuVanBan, label: {vi: Từ văn bản đến, en: From the document}, type: text, max: 64, filter: true,
+         link: {to: documents, label: {vi: Soạn văn bản trả lời, en: Draft a reply}, asks: [Loai, TrichYeu],
+           copies: {TrichYeu: TrichYeu, KinhGui: CoQuan, BoPhan: BoPhan}}}
+      - {id: 31, name: TuPhanAnh, label: {vi: Từ phản ánh, en: From the petition}, type: text, max: 64, filter: true,
+         link: {to: petitions, label: {vi: Soạn văn bản trả lời, en: Draft a reply}, asks: [Loai, TrichYeu],
+           copies: {KinhGui: NguoiGui, NoiDung: TraLoi, BoPhan: BoPhan}}}
+      - {id: 32, name: TuDonThu, label: {vi: Từ đơn thư, en: From the letter}, type: text, max: 64, filter: true,
+         link: {to: letters, label: {vi: Soạn văn bản trả lời, en: Draft a reply}, asks: [Loai, TrichYeu],
+           copies: {KinhGui: NguoiGui, NoiDung: TraLoi, BoPhan: BoPhan}}}
+      - {id: 33, name: TuCuocHop, label: {vi: Từ cuộc họp, en: From the meeting}, type: text, max: 64, filter: true,
+         link: {to: meetings, label: {vi: Soạn thông báo kết luận, en: Draft a notice of conclusions}, asks: [Loai, TrichYeu],
+           copies: {TrichYeu: Ten}}}
+      - {id: 34, name: TuHoSo, label: {vi: Từ hồ sơ, en: From the dossier}, type: text, max: 64, filter: true,
+         link: {to: dossiers, label: {vi: Soạn văn bản, en: Draft a document}, asks: [Loai, TrichYeu],
+           copies: {TrichYeu: TenTTHC, KinhGui: ChuHoSo}}}
+      - {id: 50, name: XinSoLuc, label: {vi: Xin cấp số lúc, en: Number asked for at}, type: datetime, filter: true, sortable: true, kept_by: numbering}
+      - {id: 51, name: DaySo, label: {vi: Dãy số, en: Series}, type: text, max: 80, kept_by: numbering}
+      - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
+      - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
+    sections:
+      - label: {vi: Văn bản, en: Document}
+        fields: [SoDi, NgayBanHanh, Loai, KyHieu, TrichYeu, KinhGui, NoiNhan, CanCu, NoiDung]
+      - label: {vi: Ký, en: Signature}
+        fields: [NguoiKy, ChucVu, QuyenHan, ThayCho, TrangThai, LyDo]
+      - label: {vi: Soạn và gửi, en: Drafting and dispatch}
+        fields: [BoPhan, NguoiSoan, SoanLuc, NgayChuyen, SoBan, NoiLuu, KyNhan, GhiChu, HanChe, VeCanBo]
+    checks:
+      - id: signer-missing
+        when: {field: TrangThai, in: [submitted, signed]}
+        then: {field: NguoiKy, set: true}
+        severity: refuse
+        message: {vi: "Hãy chọn người ký trước khi trình", en: "Choose the signer first"}
+
+  # One record for each series of numbers, under the series' id. Holder and confirmation each name the appointment that
+  # they belong to, so that a mixture of two machines' writes confirms nobody.
+  - id: number_series
+    label: {vi: Dãy số văn bản, en: Series of document numbers}
+    place: settings
+    kept_by: numbering
+    title: Ma
+    columns: [Ma]
+    sort: {field: Ma}
+    fields:
+      - {id: 1, name: Ma, label: {vi: Mã, en: Id}, type: text, max: 64, sortable: true}
+      - {id: 2, name: Loai, label: {vi: Các loại văn bản, en: Kinds of document}, type: list, max: 64}
+      - {id: 3, name: MayGiu, label: {vi: Máy giữ và lần giao, en: Holder and appointment}, type: text}
+      - {id: 4, name: MayTruoc, label: {vi: Máy giữ trước và lần giao, en: Previous holder and appointment}, type: text}
+      - {id: 5, name: DaThoi, label: {vi: Lần giao đã thôi, en: Appointment that was given up}, type: text}
+      - {id: 6, name: XacNhan, label: {vi: Lần giao và lần ghi đã xác nhận, en: Confirmed appointment and incarnation}, type: text}
+      - {id: 7, name: Ngay, label: {vi: Ngày cấp số hoặc xác nhận gần nhất, en: Day of the last number or confirmation}, type: date}
+    sections:
+      - label: {vi: Dãy số, en: Series}
+        fields: [Ma, Loai, MayGiu, MayTruoc, DaThoi, XacNhan, Ngay]
+
+  # How far a series has got in one year. It outlives deleted documents, so their numbers aren't given again.
+  - id: number_counts
+    label: {vi: Số văn bản đã cấp, en: Document numbers given}
+    place: settings
+    kept_by: numbering
+    title: DaySo
+    columns: [DaySo, DaCap, XacNhan]
+    sort: {field: DaySo}
+    fields:
+      - {id: 1, name: DaySo, label: {vi: Dãy số và năm, en: Series and year}, type: text, max: 80, sortable: true}
+      - {id: 2, name: DaCap, label: {vi: Số cuối đã cấp, en: Last number given}, type: integer, policy: max}
+      - {id: 3, name: XacNhan, label: {vi: Số cuối đã xác nhận, en: Last number confirmed}, type: integer, policy: max}
+    sections:
+      - label: {vi: Số đã cấp, en: Numbers given}
+        fields: [DaySo, DaCap, XacNhan]

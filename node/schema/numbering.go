@@ -1,0 +1,76 @@
+package schema
+
+import "slices"
+
+// KeeperNumbering keeps the series of consecutive numbers, and the fields that tie a record to its series.
+const KeeperNumbering = "numbering"
+
+// Numbering names the fields of a register whose records get consecutive numbers, counted by the year.
+type Numbering struct {
+	Number string `yaml:"number"` // the number as it is printed, with the symbol if there is one
+	Date   string `yaml:"date"`   // the day that the number belongs to
+	Asked  string `yaml:"asked"`  // since when the record has waited for its number
+	Series string `yaml:"series"` // the series and year that gave the number; empty for one that was typed
+
+	Kind   string `yaml:"kind"`   // the code by which the register may have several series; optional
+	Symbol string `yaml:"symbol"` // what follows the number; optional
+	// Waits is the status in which a record waits for its number and its date, and Then the one that it gets with them.
+	// Without them, a record asks for its number when it is created.
+	Waits string `yaml:"waits"`
+	Then  string `yaml:"then"`
+}
+
+// Frozen says when the records of a register can't be changed any more.
+type Frozen struct {
+	Statuses []string `yaml:"statuses"`
+	Except   []string `yaml:"except"` // the fields that can still be changed
+}
+
+// IsFrozen reports whether a record has a frozen status, or a consecutive number in a register that has such statuses.
+func (c *Collection) IsFrozen(values map[string]any) bool {
+	if c.Frozen == nil {
+		return false
+	}
+	status, _ := values[c.StatusField].(string)
+	return slices.Contains(c.Frozen.Statuses, status) || c.ConsecutiveNumber(values) != ""
+}
+
+// ConsecutiveNumber returns a record's consecutive number as it is printed, or "".
+func (c *Collection) ConsecutiveNumber(values map[string]any) string {
+	if c.Numbering == nil {
+		return ""
+	}
+	number, _ := values[c.Numbering.Number].(string)
+	return number
+}
+
+func (v *verifier) numbering(key string, c *Collection, fields map[string]*Field) {
+	n := c.Numbering
+	if n == nil {
+		return
+	}
+	v.named(fields, n.Number, key+".number", Text)
+	v.named(fields, n.Date, key+".date", Date, Datetime)
+	v.optional(fields, n.Kind, key+".kind", Code)
+	v.optional(fields, n.Symbol, key+".symbol", Text)
+	asked, series := fields[n.Asked], fields[n.Series]
+	v.want(asked != nil && asked.Type == Datetime && asked.KeptBy == KeeperNumbering, key+".asked",
+		"want a datetime field with kept_by: %s", KeeperNumbering)
+	v.want(series != nil && series.Type == Text && series.KeptBy == KeeperNumbering, key+".series",
+		"want a text field with kept_by: %s", KeeperNumbering)
+	if n.Waits != "" || n.Then != "" {
+		v.statuses(key+".waits", c, fields, []string{n.Waits, n.Then})
+		v.named(fields, n.Date, key+".date", Date)
+	}
+}
+
+func (v *verifier) frozen(key string, c *Collection, fields map[string]*Field) {
+	if c.Frozen == nil {
+		return
+	}
+	v.want(len(c.Frozen.Statuses) > 0, key+".statuses", "name the statuses in which a record is frozen")
+	v.statuses(key+".statuses", c, fields, c.Frozen.Statuses)
+	for _, name := range c.Frozen.Except {
+		v.named(fields, name, key+".except")
+	}
+}
