@@ -88,9 +88,10 @@ var localKinds = map[string]LocalKind{
 	"beats/":  {true, Dropped, NoValues},
 
 	// A province's object store: its settings and key, what it holds, and what is still to be deleted there.
-	"scanstore":    {true, Newest, NoValues},
-	"scan":         {true, Kept, NoValues},
-	"scan-erasure": {true, Kept, NoValues},
+	"scanstore":     {true, Newest, NoValues},
+	"scan":          {true, Kept, NoValues},
+	"scan-erasure":  {true, Kept, NoValues},
+	"scan-deleting": {true, Kept, NoValues},
 
 	// The access log.
 	"access":      {true, Kept, NoValues},

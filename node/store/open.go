@@ -313,8 +313,10 @@ func (s *Store) openBadger() (err error) {
 		}
 	}()
 	s.sizes = s.wantedSizes().fitting(s.gen)
-	s.manifest.sum = nil // Badger may have shortened or replaced it, so all of it is read next.
+	s.manifest.sum = nil  // Badger may have shortened or replaced it, so all of it is read next.
+	s.merge.marks.Clear() // Badger may use the IDs of removed tables again.
 	o := s.sizes.badgerOptions(s.gen, s.badgerKey(), s.opts)
+	o.Logger = mergeLog{o.Logger, &s.merge}
 	if s.distrusted() || s.space.resting {
 		// They would read what can't be believed, or write where there is no room.
 		o = o.WithNumCompactors(0).WithNumLevelZeroTablesStall(math.MaxInt32)

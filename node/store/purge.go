@@ -26,43 +26,68 @@ import (
 //   - Badger's tables and logs are merged into one level, in which each key is there
 //     once, in its newest version.
 //
-// It names what it removed, for people. Readers are waited for, and new ones wait,
-// some seconds; writers wait until it is done: about as long as it takes to write the store anew.
-// Called again after an error or a crash, it does what is left.
-func (s *Store) Purge() (removed []string, err error) {
+// It returns the names of what it removed. A large store is read and written meanwhile. In any other, readers and
+// writers wait about as long as it takes to write the store again. Called again after an error or a crash, it does
+// what is left.
+func (s *Store) Purge() (removed []string, err error) { return s.PurgeContext(context.Background()) }
+
+// PurgeContext is like [Store.Purge]. The purge of a large store ends early with ctx, after the current compaction.
+func (s *Store) PurgeContext(ctx context.Context) (removed []string, err error) {
+	s.merge.running.Lock()
+	defer s.merge.running.Unlock()
+	if err := s.readRest(ctx); err != nil {
+		return nil, err
+	}
 	s.write.Lock()
-	defer s.write.Unlock()
+	removed, err = s.removeCopies()
+	// Badger doesn't merge a lone level 0 while it runs, but a store that has no other level is merged in a moment.
+	online := s.Large() && slices.ContainsFunc(s.tables.Tables, func(t tableMark) bool { return t.Level > 0 })
+	if err == nil && online {
+		err = s.roomToMerge()
+	} else if err == nil {
+		err = s.purgeClosed()
+	}
+	s.write.Unlock()
+	if err == nil && online {
+		err = s.purgeOnline(ctx)
+	}
+	return removed, err
+}
+
+var errPurgeOfDamaged = node.Errorf(node.ReadOnly,
+	"Kho dữ liệu có chỗ hỏng nên chưa dọn được bản cũ của những gì đã xóa. Hãy sửa kho bằng `vungxa repair`.",
+	"the store is damaged, so older copies of what was erased can't be cleared yet; run `vungxa repair`")
+
+// removeCopies removes what lies beside the store and in lost/, if the store itself is sound. The caller holds write.
+func (s *Store) removeCopies() (removed []string, err error) {
 	if err := s.refusesWrites(); err != nil {
 		return nil, err
 	}
 	if err := s.tend(); err != nil {
 		return nil, err
 	}
-	if err := s.readRest(context.Background()); err != nil {
-		return nil, err
-	}
 	if s.distrusted() {
-		return nil, node.Errorf(node.ReadOnly,
-			"Kho dữ liệu có chỗ hỏng nên chưa dọn được bản cũ của những gì đã xóa. Hãy sửa kho bằng `vungxa repair`.",
-			"the store is damaged, so older copies of what was erased can't be cleared yet; run `vungxa repair`")
+		return nil, errPurgeOfDamaged
 	}
 	if removed, err = RemoveAside(s.dir); err != nil {
 		return removed, err
 	}
 	lost, err := removeLost(s.path(dirLost))
-	if removed = append(removed, lost...); err != nil {
-		return removed, err
-	}
+	return append(removed, lost...), err
+}
+
+// purgeClosed merges the tables while the store is closed to everyone else. The caller holds write.
+func (s *Store) purgeClosed() error {
 	if !s.alone() {
-		return removed, node.Errorf(node.Unavailable,
+		return node.Errorf(node.Unavailable,
 			"Kho dữ liệu đang được đọc nên chưa dọn được bản cũ của những gì đã xóa; máy sẽ tự làm lại ở lần khởi động sau.",
 			"the store is being read, so older copies of what was erased aren't cleared yet; the next start does it by itself")
 	}
 	defer s.gate.Unlock()
 	if err := s.flatten(); err != nil {
-		return removed, s.stop(fmt.Errorf("clear older copies: %w", err))
+		return s.stop(fmt.Errorf("clear older copies: %w", err))
 	}
-	return removed, s.space.restock(s.dir)
+	return s.space.restock(s.dir)
 }
 
 // ErrPurgeLater is for whoever puts a purge off, as a large province does until the night. It is no failure.
@@ -73,17 +98,21 @@ var ErrPurgeLater = errors.New("older copies of erased values stay until the nig
 const aloneTries = 500
 
 func (s *Store) alone() bool {
-	pause := s.opts.Pause
-	if pause == nil {
-		pause = func() { time.Sleep(20 * time.Millisecond) }
-	}
 	for range aloneTries {
 		if s.gate.TryLock() {
 			return true
 		}
-		pause()
+		s.pause()
 	}
 	return false
+}
+
+func (s *Store) pause() {
+	if s.opts.Pause != nil {
+		s.opts.Pause()
+		return
+	}
+	time.Sleep(20 * time.Millisecond)
 }
 
 // flatten merges everything: closing makes a table of the memory tables, Flatten merges

@@ -8,7 +8,6 @@ import (
 	"log/slog"
 	"os"
 	"sync/atomic"
-	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -419,14 +418,10 @@ func (s *Store) hold() {
 		return
 	}
 	s.ingested = 0
-	pause := s.opts.Pause
-	if pause == nil {
-		pause = func() { time.Sleep(20 * time.Millisecond) }
-	}
 	for range holdsMax {
 		if !s.opts.Busy() {
 			return
 		}
-		pause()
+		s.pause()
 	}
 }

@@ -66,7 +66,8 @@ type Store struct {
 
 	doubt atomic.Bool // some of damage is a range
 
-	ids rowIDs // of index rows that were read
+	ids   rowIDs // of index rows that were read
+	merge merge
 
 	unread     atomic.Pointer[unread] // tables that are still to be held to their digests; nil: none
 	behind     <-chan struct{}        // closed when they have been, or stopBehind was called; set by Open
@@ -87,6 +88,7 @@ func refusal(err error) error {
 
 // Close waits for what is under way and closes the store.
 func (s *Store) Close() error {
+	s.merge.closing.Store(true)
 	s.stopReading()
 	s.write.Lock()
 	defer s.write.Unlock()

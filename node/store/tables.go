@@ -70,6 +70,9 @@ var errGone = errors.New("the table is gone")
 // markTable digests a table of a Badger that runs. A compaction may end the table
 // meanwhile: Badger empties the file and then removes it.
 func (s *Store) markTable(id uint64, t manifestTable) (tableMark, error) {
+	if mark, ok := s.merge.marks.LoadAndDelete(id); ok {
+		return mark.(tableMark), nil
+	}
 	name := table.NewFilename(id, s.gen)
 	key, err := s.dataKey(t.key)
 	if err != nil {
@@ -85,6 +88,22 @@ func (s *Store) markTable(id uint64, t manifestTable) (tableMark, error) {
 		return tableMark{}, errGone
 	}
 	return tableMark{}, err
+}
+
+// finishedTable digests a table that the MANIFEST may not name yet. It fails unless the table's end is there, which
+// Badger writes last.
+func (d *digester) finishedTable(name string, key *pb.DataKey, buffer []byte) (mark tableMark, err error) {
+	info, err := os.Stat(name)
+	if err != nil {
+		return mark, err
+	}
+	if mark.First, mark.Last, err = tailKeys(name, info.Size(), key, buffer); err != nil {
+		return mark, err
+	}
+	if mark.Size, mark.Sum, err = d.fileSum(name, buffer); err == nil && mark.Size != info.Size() {
+		err = errGone
+	}
+	return mark, err
 }
 
 // dataKey is a key of Badger's.
