@@ -23,7 +23,8 @@ import (
 
 const (
 	nameSettings  = "settings"
-	nameLost      = "lost" // a notice between members, with the hash of an attachment whose object is lost
+	nameLost      = "lost"     // a notice between members, with the hash of an attachment whose object is lost
+	nameDeleting  = "deleting" // a notice with the hash of an attachment whose object is about to be deleted
 	purposeNames  = "scan names 1"
 	purposeObject = "scan 1"
 	markerName    = "marker"

@@ -41,7 +41,7 @@ func (s *Service) Move(ctx context.Context) error {
 		return err
 	}
 	for _, step := range []func(context.Context, bucket) error{
-		s.moveQueued, s.deleteErased, s.moveOld, s.lookForMissing,
+		s.endDeletions, s.moveQueued, s.deleteErased, s.moveOld, s.lookForMissing,
 	} {
 		if err := step(ctx, b); err != nil {
 			return s.noteOutcome(err)
@@ -99,13 +99,15 @@ func (s *Service) upload(ctx context.Context, b bucket, h attach.Hash) (stored b
 	return err == nil, err
 }
 
-// addToIndex notes that the bucket has attachments, except those that were erased during their transfer.
-func (s *Service) addToIndex(hashes ...attach.Hash) error {
-	return s.cfg.Store.Update(func(tx *store.Tx) error {
+// addToIndex notes that the bucket has attachments, and returns them. It leaves out those that were erased during their
+// transfer, and those that a member may be deleting.
+func (s *Service) addToIndex(hashes ...attach.Hash) (added []attach.Hash, err error) {
+	err = s.cfg.Store.Update(func(tx *store.Tx) error {
 		for _, h := range hashes {
 			erased, err := tx.Local(kindErased, h.String())
-			if err == nil && erased == nil {
-				err = tx.PutLocal(kindStored, h.String(), []byte{1})
+			deleting, deletingErr := tx.Local(kindDeleting, h.String())
+			if err = errors.Join(err, deletingErr); err == nil && erased == nil && deleting == nil {
+				added, err = append(added, h), tx.PutLocal(kindStored, h.String(), []byte{1})
 			}
 			if err != nil {
 				return err
@@ -113,6 +115,7 @@ func (s *Service) addToIndex(hashes ...attach.Hash) error {
 		}
 		return nil
 	})
+	return added, err
 }
 
 // noteStored adds attachments to the index, and has their offices told.
@@ -120,8 +123,8 @@ func (s *Service) noteStored(hashes ...attach.Hash) error {
 	if len(hashes) == 0 {
 		return nil
 	}
-	err := s.addToIndex(hashes...)
-	if err == nil {
+	hashes, err := s.addToIndex(hashes...)
+	if err == nil && len(hashes) > 0 {
 		err = s.cfg.Engine().Arrived(hashes...)
 	}
 	if err != nil {
@@ -228,46 +231,4 @@ func (s *Service) lookUp(ctx context.Context, b bucket, h attach.Hash, verify bo
 		return false, nil
 	}
 	return err == nil, err
-}
-
-// DeleteErased deletes the objects of erased attachments. An erasure isn't confirmed before it has succeeded.
-func (s *Service) DeleteErased(ctx context.Context) error {
-	s.working.Lock()
-	defer s.working.Unlock()
-	b, err := s.bucket()
-	if errors.Is(err, errNoBucket) {
-		return nil
-	} else if err != nil {
-		return err
-	}
-	return s.deleteErased(ctx, b)
-}
-
-func (s *Service) deleteErased(ctx context.Context, b bucket) error {
-	for {
-		names, err := s.cfg.Store.LocalNames(kindErased, "", batchSize)
-		if err != nil || len(names) == 0 {
-			return err
-		}
-		// A member that replays an old erasure must first learn whether the same file has been attached again since.
-		if err := s.cfg.UpToDate(ctx); err != nil {
-			return err
-		}
-		for _, name := range names {
-			h, _ := attach.ParseHash(name)
-			used, err := s.isReferredTo(h)
-			if err == nil && !used {
-				err = b.delete(ctx, b.keyOf(h))
-			}
-			if err == nil {
-				err = s.cfg.Store.Update(func(tx *store.Tx) error { return tx.DeleteLocal(kindErased, name) })
-			}
-			if err != nil {
-				return err
-			}
-			if used {
-				s.Want(h)
-			}
-		}
-	}
 }

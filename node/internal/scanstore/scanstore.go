@@ -29,9 +29,10 @@ import (
 
 // The kinds of local items.
 const (
-	kindSettings = "scanstore"    // the shared Settings
-	kindStored   = "scan"         // by hash: the bucket has this attachment
-	kindErased   = "scan-erasure" // by hash: the attachment was erased, and its object is still to be deleted
+	kindSettings = "scanstore"     // the shared Settings
+	kindStored   = "scan"          // by hash: the bucket has this attachment
+	kindErased   = "scan-erasure"  // by hash: the attachment was erased, and its object is still to be deleted
+	kindDeleting = "scan-deleting" // by hash: when a member announced that it would delete the object
 )
 
 // The jobs of the command line.
@@ -113,13 +114,18 @@ func (s *Service) Part() part.Part {
 	}
 }
 
-// apply takes in a shared item. The notice of a lost object is obeyed, but not stored.
+// apply takes in a shared item. A notice about an object is obeyed, but not stored.
 func (s *Service) apply(item hub.Item, store func() error) error {
 	defer s.wake.Notify()
-	if item.Name != nameLost {
+	if item.Name != nameLost && item.Name != nameDeleting {
 		return store()
 	}
 	h, _ := attach.ParseHash(string(item.Value))
+	if item.Name == nameDeleting {
+		if err := s.expectDeletion(h); err != nil {
+			return err
+		}
+	}
 	if err := s.noteLost(h); node.CodeOf(err) != node.Damaged { // Damage in the index must not stop the member.
 		return err
 	}
@@ -187,7 +193,7 @@ func (s *Service) fetchUnlisted(h attach.Hash, keep func(io.Reader) error) error
 	} else if err != nil {
 		return err
 	}
-	if err := s.addToIndex(h); err != nil {
+	if _, err := s.addToIndex(h); err != nil {
 		return err
 	}
 	if used, err := s.isReferredTo(h); err != nil || used {

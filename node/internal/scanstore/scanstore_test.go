@@ -14,11 +14,13 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
+	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/s3"
 	"github.com/vungxa/vungxa/node/internal/s3/s3test"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/store/keyring"
 	"github.com/vungxa/vungxa/sync/hub"
 )
@@ -258,4 +260,29 @@ func TestAnErasureLeavesAFileInTheBucketThatIsUsedAgain(t *testing.T) {
 	check(t, m.DeleteErased(t.Context()))
 	check(t, m.Move(t.Context()))
 	equal(t, "the file", enginetest.Must(m.read(h)), "a scan")
+}
+
+// The second member hasn't purged yet when the first deletes the object, and then the scan is attached again.
+func TestNoMemberCountsAnObjectAsStoredThatAnotherHasDeleted(t *testing.T) {
+	p := newProvince(t, 2)
+	h := p.attach("a scan")[0]
+	first, second := p.moveAll(), p.members[1]
+	check(t, second.Move(t.Context()))
+	check(t, first.node.Store.Update(func(tx *store.Tx) error { // as its purge does
+		return tx.DeleteLocal(refs.KindFile, "c/01290/"+h.String())
+	}))
+	check(t, first.Erase(h))
+	first.cfg.UpToDate = func(ctx context.Context) error { return second.Move(ctx) } // It still finds the object.
+	check(t, first.DeleteErased(t.Context()))
+	first.cfg.UpToDate = succeed
+	equal(t, "it counts as stored", enginetest.Must(second.Holds(h)), false)
+	equal(t, "files to request", second.lacks(t), 1)
+
+	p.attach("a scan")
+	p.ahead += deletionLasts
+	for _, m := range p.members {
+		check(t, m.Move(t.Context()))
+		equal(t, "it counts as stored after the upload", enginetest.Must(m.Holds(h)), true)
+	}
+	equal(t, "the file", enginetest.Must(second.read(h)), "a scan")
 }
