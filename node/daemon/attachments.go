@@ -1,13 +1,13 @@
 package daemon
 
 import (
+	"context"
 	"path/filepath"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/attachsync"
-	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -49,17 +49,26 @@ func (d *Daemon) attachmentsAt(dir string) (*attach.Store, error) {
 func (d *Daemon) Attachments() *attach.Store { return d.attachments }
 
 // forget carries an erasure beyond the records: to attachments, to older copies in the store's files, and to copies
-// of the store that were set aside. The log names the copies that it removes.
+// of the store that were set aside.
 func (d *Daemon) forget(erased []attach.Hash) error {
-	if d.purgesAtNight() && (d.eraser == nil || !d.eraser.Purging()) {
-		return store.ErrPurgeLater
+	if err := d.eraseAttachments(erased); err != nil {
+		return err
 	}
+	return d.purgeStore(context.Background())
+}
+
+func (d *Daemon) eraseAttachments(erased []attach.Hash) error {
 	for _, h := range erased {
 		if err := d.files.Erase(h); err != nil {
 			return err
 		}
 	}
-	removed, err := d.store.Purge()
+	return nil
+}
+
+// purgeStore logs the copies of the store that it removes.
+func (d *Daemon) purgeStore(ctx context.Context) error {
+	removed, err := d.store.PurgeContext(ctx)
 	for _, name := range removed {
 		d.opts.Log.Warn("an order to erase was obeyed: a copy put aside, which may have held what it names, "+
 			"was removed", "path", name)

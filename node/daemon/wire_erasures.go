@@ -30,12 +30,15 @@ func (d *Daemon) erasures() *erasures.Service {
 		}
 		cfg.SaveIn, cfg.Silent = d.writer.SaveIn, d.isCentre()
 		cfg.Nightly = d.purgesAtNight
+		cfg.PurgeNightly = func(ctx context.Context) error {
+			return d.engine.ObeyInBackground(ctx, d.eraseAttachments, d.purgeStore)
+		}
 	}
 	d.eraser = erasures.New(cfg)
 	return d.eraser
 }
 
-// purgesAtNight reports whether a purge would keep too many offices waiting by day. A command purges at once.
+// purgesAtNight reports whether a purge is too much work for the day. A command purges at once.
 func (d *Daemon) purgesAtNight() bool { return d.forRunning && d.store.Large() }
 
 // machinesHolding returns the machines that are certified for a scope, without servers that have left the province.

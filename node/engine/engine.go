@@ -69,6 +69,8 @@ type Config struct {
 	// counts as carried out: it takes these attachments away, and has whatever else
 	// lies beside the store's items obey. It must not use the engine.
 	Forget func(erased []attach.Hash) error
+	// PurgesLater, unless nil, reports that Forget would take too long. Orders then wait for ObeyInBackground.
+	PurgesLater func() bool
 	// Saved, unless nil, is called with the entry of each Save before that returns, and may wait.
 	Saved func(context.Context, crdt.Pos)
 

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/attach/refs"
 	"github.com/vungxa/vungxa/node/decisions/erasure"
 	"github.com/vungxa/vungxa/node/ledger"
@@ -137,6 +138,9 @@ func (e *Engine) eraseEntry(ops []ErasedOp) (damage, err error) {
 
 // forget has what lies beside the store's items obey orders, too.
 func (e *Engine) forget(orders ...Erasure) error {
+	if e.cfg.PurgesLater != nil && e.cfg.PurgesLater() {
+		return store.ErrPurgeLater
+	}
 	noted, orphans, err := e.files.Orphaned()
 	if err == nil && e.cfg.Forget != nil {
 		err = e.cfg.Forget(orphans)
@@ -300,11 +304,43 @@ func (e *Engine) obeyConfigured() error {
 func (e *Engine) obey(due []Erasure) (left, err error) {
 	e.write.Lock()
 	defer e.write.Unlock()
+	obeyed, left, err := e.eraseDue(due)
+	if err == nil && len(obeyed) > 0 {
+		left = errors.Join(left, e.forget(obeyed...))
+	}
+	return left, err
+}
+
+// ObeyInBackground is Obey for a large store, which goes on saving meanwhile. Instead of Config.Forget it calls remove
+// with a few erased attachments at a time, while saves wait, and then purge, while they don't.
+func (e *Engine) ObeyInBackground(
+	ctx context.Context, remove func([]attach.Hash) error, purge func(context.Context) error,
+) error {
+	e.write.Lock()
+	obeyed, left, err := e.eraseDue(nil)
+	e.write.Unlock()
+	if err != nil || len(obeyed) == 0 {
+		return errors.Join(err, left)
+	}
+	if err = e.files.RemoveOrphans(ctx, remove); err == nil {
+		err = purge(ctx)
+	}
+	for _, order := range obeyed {
+		if err == nil {
+			err = erasure.Note(e.cfg.Store, order, erasure.Done)
+		}
+	}
+	return errors.Join(err, left)
+}
+
+// eraseDue applies these orders and the unfinished ones to records and logs, and returns those that now wait only for
+// a purge. The caller holds e.write.
+func (e *Engine) eraseDue(due []Erasure) (obeyed []Erasure, left, err error) {
 	if left, err = e.finishRules(); err != nil {
 		e.owe(jobErasures)
-		return left, err
+		return nil, left, err
 	}
-	due, obeyed := slices.Clone(due), []Erasure(nil)
+	due = slices.Clone(due)
 	err = erasure.Each(e.cfg.Store, func(er Erasure, state byte) {
 		switch state {
 		case erasure.Ordered:
@@ -327,10 +363,7 @@ func (e *Engine) obey(due []Erasure) (left, err error) {
 	if err != nil {
 		e.owe(jobErasures)
 	}
-	if err == nil && len(obeyed) > 0 {
-		left = errors.Join(left, e.forget(obeyed...))
-	}
-	return left, err
+	return obeyed, left, err
 }
 
 // Unobeyed are the orders that were given here and not wholly carried out.

@@ -2,7 +2,6 @@ package refs
 
 import (
 	"context"
-	"encoding/hex"
 	"errors"
 	"slices"
 
@@ -45,64 +44,75 @@ func NoteErasedIn(tx *store.Tx, raw []byte, ops []erasure.Op) error {
 	return nil
 }
 
-// Orphaned are the attachments that are noted so, and those of them to which nothing
-// else here points: another record that holds the same file keeps it, since no order
-// names that one. From here on they are asked for and given no more.
+// Orphaned returns the attachments that are noted so, and those of them to which nothing else here refers. Another
+// record with the same file keeps it, since no order names that record. From now on the orphans are neither requested
+// nor sent. The caller holds Write.
 func (x *Index) Orphaned() (noted, orphans []attach.Hash, err error) {
-	err = x.Store.View(func(tx *store.Tx) error {
-		return tx.Locals(localErasedFile, func(name string, _ []byte) error {
-			var h attach.Hash
-			if n, err := hex.Decode(h[:], []byte(name)); err == nil && n == len(h) {
-				noted = append(noted, h)
-			}
-			return nil
-		})
-	})
-	if err != nil || len(noted) == 0 {
+	if noted, err = x.erasedFiles(); err != nil || len(noted) == 0 {
 		return nil, nil, err
 	}
-	kept, pointed := map[attach.Hash]bool{}, map[file]bool{}
-	err = x.pointing(context.Background(), func(f file) error {
-		if slices.Contains(noted, f.hash) {
-			kept[f.hash], pointed[f] = true, true
-		}
-		return nil
-	}).all()
-	if err == nil {
-		err = x.unpointed(noted, pointed)
+	search := &orphanSearch{index: x, noted: noted}
+	if err := search.run(context.Background()); err != nil {
+		return noted, nil, err
 	}
-	orphans = slices.DeleteFunc(slices.Clone(noted), func(h attach.Hash) bool { return kept[h] })
+	orphans, err = search.release(noted)
 	return noted, orphans, err
 }
 
 // Forget forgets what was looked at.
 func (x *Index) Forget(noted []attach.Hash) error {
-	return x.Store.Update(func(tx *store.Tx) error {
-		for _, h := range noted {
-			if err := tx.DeleteLocal(localErasedFile, h.String()); err != nil {
-				return err
-			}
-		}
-		return nil
+	return x.updateEach(noted, func(tx *store.Tx, h attach.Hash) error {
+		return tx.DeleteLocal(localErasedFile, h.String())
 	})
 }
 
-// unpointed are the noted files that are to go with an order to erase: all of the
-// orphans, and of the others those of the scopes in which nothing points to them now.
-func (x *Index) unpointed(noted []attach.Hash, kept map[file]bool) error {
-	return x.Store.Update(func(tx *store.Tx) error {
-		var gone []string
-		err := tx.Locals(KindFile, func(name string, _ []byte) error {
-			if f, ok := fileNamed(name); ok && slices.Contains(noted, f.hash) && !kept[f] {
-				gone = append(gone, name)
+// removePiece is how many erased attachments are dealt with while the writers wait.
+const removePiece = 16
+
+// RemoveOrphans does the work of Orphaned and Forget beside the writers, and calls remove with the orphans in between.
+// It takes Write itself, for a few attachments at a time.
+func (x *Index) RemoveOrphans(ctx context.Context, remove func([]attach.Hash) error) error {
+	noted, err := x.erasedFiles()
+	if err != nil || len(noted) == 0 {
+		return err
+	}
+	// An erasure during the search clears this mark, and so keeps the note for the next search.
+	err = x.updateEach(noted, func(tx *store.Tx, h attach.Hash) error {
+		return tx.PutLocal(localErasedFile, h.String(), []byte{1})
+	})
+	search := &orphanSearch{index: x, noted: noted}
+	if err == nil {
+		err = search.run(ctx)
+	}
+	for some := range slices.Chunk(noted, removePiece) {
+		if err == nil {
+			err = search.remove(ctx, some, remove)
+		}
+	}
+	return err
+}
+
+func (x *Index) erasedFiles() (noted []attach.Hash, err error) {
+	err = x.Store.View(func(tx *store.Tx) error {
+		return tx.Locals(localErasedFile, func(name string, _ []byte) error {
+			if h, ok := attach.ParseHash(name); ok {
+				noted = append(noted, h)
 			}
 			return nil
 		})
-		for _, name := range gone {
-			if err == nil {
-				err = dropFile(tx, name)
-			}
-		}
-		return err
 	})
+	return noted, err
+}
+
+// updateEach calls f with each attachment, in transactions that the store can take.
+func (x *Index) updateEach(all []attach.Hash, f func(*store.Tx, attach.Hash) error) (err error) {
+	for err == nil && len(all) > 0 {
+		err = x.Store.Update(func(tx *store.Tx) (err error) {
+			for ; err == nil && len(all) > 0 && tx.Full() < 0.5; all = all[1:] {
+				err = f(tx, all[0])
+			}
+			return err
+		})
+	}
+	return err
 }

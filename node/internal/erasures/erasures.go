@@ -24,7 +24,6 @@ import (
 	"strconv"
 	"strings"
 	"sync"
-	"sync/atomic"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -71,14 +70,15 @@ type Config struct {
 	Silent bool
 	// Nightly, unless nil, reports whether purges wait for the night.
 	Nightly func() bool
-	Now     func() time.Time
+	// PurgeNightly takes the place of [engine.Engine.Obey] for those purges.
+	PurgeNightly func(context.Context) error
+	Now          func() time.Time
 }
 
 // Service gives orders, obeys them, and knows who else has.
 type Service struct {
 	cfg     Config
 	applied loop.Signal // wakes the purge
-	purging atomic.Bool
 
 	mu       sync.Mutex                   // guards erased
 	erased   map[crdt.RecordID]crdt.Scope // the orders whose values are gone from records and logs

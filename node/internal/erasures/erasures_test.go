@@ -9,6 +9,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/attach"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/erasures"
@@ -42,6 +43,14 @@ func (o *office) service(n *enginetest.Node) *erasures.Service {
 	cfg := erasures.Config{
 		Engine: n.Engine, Pack: enginetest.Pack(o.t), Device: n.ID, Now: o.Now, Scrub: o.scrub,
 		Nightly: func() bool { return o.nightly },
+		PurgeNightly: func(ctx context.Context) error {
+			return n.ObeyInBackground(ctx, func([]attach.Hash) error { return nil }, func(ctx context.Context) error {
+				// This would never return if the purge kept saves waiting.
+				n.Create("petitions", map[string]any{"NoiDung": "Saved during the purge"})
+				_, err := n.Store.PurgeContext(ctx)
+				return err
+			})
+		},
 		Machines: func(crdt.Scope) []erasures.Machine {
 			return []erasures.Machine{
 				{Device: o.box.ID, Name: "box"}, {Device: o.laptop.ID, Name: "laptop"}, {Device: o.province.ID, Name: "province"},
@@ -247,6 +256,7 @@ func TestNightlyPurgesComeOnceANightAndReceiptsWaitForThem(t *testing.T) {
 	equal(t, "waiting by day", o.waiting(), []string{"box", "laptop", "province"})
 	after(time.Hour, "at 22:30", 1)
 	equal(t, "waiting at night", o.waiting(), []string{"laptop", "province"})
+	equal(t, "unfinished orders", len(enginetest.Must(o.box.Unobeyed())), 0)
 
 	o.box.Edit("petitions", o.petition, map[string]any{"NguoiGui": marker})
 	enginetest.Must(s.Order(t.Context(), o.request("")))

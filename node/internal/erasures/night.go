@@ -6,8 +6,8 @@ import (
 	"github.com/vungxa/vungxa/node/due"
 )
 
-// A purge rewrites the whole store, and nothing is read or saved meanwhile. That takes a large province minutes, so it
-// purges once a night for all of the day's orders, before the daily backup. Its receipts wait for that.
+// A purge may rewrite the whole store. A large province goes on working meanwhile, but it takes minutes of processor
+// time, so it purges once a night for all of the day's orders. Its receipts wait for that.
 const (
 	nightBegins = 22 * time.Hour
 	nightLasts  = 7 * time.Hour
@@ -44,6 +44,3 @@ func (s *Service) afterNightlyPurge() error {
 	s.restEnds = now.Add(nightLeft(now))
 	return s.cfg.Engine.StoreLocal(kindPurged, "waiting", []byte{})
 }
-
-// Purging reports whether [Service.Purge] is at work. Where purges wait for the night, nothing else may start one.
-func (s *Service) Purging() bool { return s.purging.Load() }

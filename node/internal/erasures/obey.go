@@ -99,9 +99,11 @@ func (s *Service) purgeThrough(ctx context.Context, count int64) (clean bool, er
 	if waits, err := s.waitsForNight(began); waits {
 		return false, err
 	}
-	s.purging.Store(true)
-	err = s.cfg.Engine.Obey()
-	s.purging.Store(false)
+	if s.nightly() {
+		err = s.cfg.PurgeNightly(ctx)
+	} else {
+		err = s.cfg.Engine.Obey()
+	}
 	if err == nil && s.cfg.Scrub != nil {
 		err = s.cfg.Scrub(ctx)
 	}
