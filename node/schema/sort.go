@@ -1,15 +1,13 @@
 package schema
 
 import (
-	"bytes"
 	"encoding/binary"
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
-	"sync"
 
-	"golang.org/x/text/collate"
-	"golang.org/x/text/language"
+	"github.com/vungxa/vungxa/node/internal/collation"
 )
 
 // The first byte of a sort key. Missing values stand after all others in
@@ -19,10 +17,6 @@ const (
 	SortPresent = 0x01
 	SortMissing = 0xff
 )
-
-// maxSortRunes bounds a sort key's length: texts that agree so far are equal to
-// the index.
-const maxSortRunes = 96
 
 // SortKey gives bytes whose order is the order of the values: texts by the CLDR
 // order of Vietnamese, codes likewise but with runs of digits as numbers
@@ -40,9 +34,9 @@ func (f *Field) SortKey(v any) []byte {
 		case f.Person:
 			return append(key, personKey(v)...)
 		case f.Type == Code, f.Consecutive:
-			return append(key, codeOrder.key(v)...)
+			return append(key, collation.NumericKey(v)...)
 		}
-		return append(key, textOrder.key(v)...)
+		return append(key, collation.Key(v)...)
 	case int64:
 		return binary.BigEndian.AppendUint64(key, uint64(v)^1<<63)
 	case Fixed:
@@ -63,56 +57,16 @@ func yearlyKey(number string) []byte {
 	if m := yearly.FindStringSubmatch(number); m != nil {
 		number = fmt.Sprintf("%s/%s-%010s", m[3], m[2], m[1])
 	}
-	return textOrder.key(number)
+	return collation.Key(number)
 }
 
-// order makes keys of one collation. A Collator keeps state while it works, so
-// each goroutine borrows one, with its buffer.
-type order struct{ pool sync.Pool }
-
-type collator struct {
-	collator *collate.Collator
-	buffer   collate.Buffer
-}
-
-func newOrder(o ...collate.Option) *order {
-	return &order{sync.Pool{New: func() any { return &collator{collator: collate.New(language.Vietnamese, o...)} }}}
-}
-
-var (
-	textOrder = newOrder()
-	codeOrder = newOrder(collate.Numeric)
-)
-
-func (o *order) key(s string) []byte {
-	c := o.pool.Get().(*collator)
-	defer o.pool.Put(c)
-	c.buffer.Reset()
-	return bytes.Clone(c.collator.KeyFromString(&c.buffer, cut(s)))
-}
-
-// personKey compares the last word whole, tones included, before the middle
-// ones are looked at, and those before the first. No weight within a collation
-// key is 0 except the two pairs of zeros between its levels, so a following
-// zero byte ends one key before any longer key that it begins.
+// personKey compares the last word of a name, including its tones, then the middle words, and then the first.
 func personKey(name string) []byte {
 	words := strings.Fields(name)
 	if len(words) < 2 {
-		return textOrder.key(name)
+		return collation.Key(name)
 	}
 	last := len(words) - 1
-	key := append(textOrder.key(words[last]), 0)
-	key = append(append(key, textOrder.key(strings.Join(words[1:last], " "))...), 0)
-	return append(key, textOrder.key(words[0])...)
-}
-
-func cut(s string) string {
-	n := 0
-	for i := range s {
-		if n == maxSortRunes {
-			return s[:i]
-		}
-		n++
-	}
-	return s
+	middle := strings.Join(words[1:last], " ")
+	return slices.Concat(collation.Key(words[last]), collation.Key(middle), collation.Key(words[0]))
 }

@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt/wire"
+	"github.com/vungxa/vungxa/node/internal/collation"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -81,8 +82,10 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 	for _, f := range c.Fields {
 		form := views.FieldForm(f)
 		all = append(all, form)
-		if f.Sortable {
+		if sortTells(f) {
 			add(form, indexSort, fieldBytes(f))
+		} else if f.Sortable {
+			add([]any{form, collation.Version}, indexSort, fieldBytes(f))
 		}
 		if f.Filter && !sortTells(f) {
 			add([]any{form, packing}, indexEqual, fieldBytes(f))
