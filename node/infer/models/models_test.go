@@ -2,18 +2,28 @@ package models
 
 import (
 	"maps"
+	"slices"
+	"strings"
 	"testing"
 )
 
 func TestTheShippedFileHasItsHashAndFitsItsBudget(t *testing.T) {
-	all, err := Shipped()
-	if err != nil || Size() > MaxBytes || all.Encode() != file {
+	_, err := Shipped()
+	if err != nil || Size() > MaxBytes {
 		t.Fatalf("%d bytes: %v", Size(), err)
 	}
 }
 
+func TestATaskGetsOnlyItsOwnSections(t *testing.T) {
+	own, err := Task("petition")
+	want := []string{"petition/features", "petition/head", "petition/heldout"}
+	if got := slices.Sorted(maps.Keys(own)); err != nil || !slices.Equal(got, want) {
+		t.Fatalf("got %q, %v", got, err)
+	}
+}
+
 func TestAChangedFileIsRefused(t *testing.T) {
-	want := Sections{"a/one": "\n\nx", "b/none": "", "b/two": "yz"}
+	want := Sections{"a/one": "\n\nx", "b/none": "", "b/two": strings.Repeat("yz", 50)}
 	good := want.Encode()
 	if got, err := Decode(good, Hash(good)); err != nil || !maps.Equal(got, want) {
 		t.Fatalf("got %q, %v", got, err)

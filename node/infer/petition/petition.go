@@ -70,7 +70,7 @@ type Model struct {
 
 // Shipped returns the program's own model.
 var Shipped = sync.OnceValues(func() (*Model, error) {
-	all, err := models.Shipped()
+	all, err := models.Task("petition")
 	if err != nil {
 		return nil, err
 	}

@@ -52,7 +52,7 @@ type Model struct {
 
 // Shipped returns the program's own model.
 var Shipped = sync.OnceValues(func() (*Model, error) {
-	all, err := models.Shipped()
+	all, err := models.Task("procedure")
 	if err != nil {
 		return nil, err
 	}
