@@ -3,16 +3,17 @@
 //
 // The files in the directory data are:
 //
-//	most-used.json  16 procedures, worked out one by one: which papers in which case; their questions are in the pack
-//	social.json     10 more of that kind, for social assistance, people with merit and pupils
-//	others.jsonl    the national portal's pages of 20 July 2026
-//	economy.jsonl   the same for taxes, customs, cooperatives and shipping
-//	more.jsonl      public lists of October and November 2026, transcribed by a model; most have only a name
-//	replaced.json   old codes and their successors; all but the first are inferred from the subject
-//	everyday.json   what people call the procedures that they often ask for (model-written)
+//	most-used.json    16 procedures, worked out one by one: which papers in which case; the pack has their questions
+//	social.json       10 more of that kind, for social assistance, people with merit and pupils
+//	others.jsonl.gz   the national portal's pages of 20 July 2026
+//	economy.jsonl.gz  the same for taxes, customs, cooperatives and shipping
+//	more.jsonl        public lists of October and November 2026, transcribed by a model; most have only a name
+//	replaced.json     old codes and their successors; all but the first are inferred from the subject
+//	everyday.json     what people call the procedures that they often ask for (model-written)
 //
 // The portal's tables were scraped as running text. Rows that came out as fragments have been left out, and their
-// procedures are marked with [Procedure.PapersIncomplete]. A test keeps fragments out of the files.
+// procedures are marked with [Procedure.PapersIncomplete]. A test keeps fragments out of the files. The two large
+// files are compressed with `gzip -9n`, to keep the program small.
 //
 // An office can add or correct a procedure, and its version comes first: see [Own].
 package procedures
@@ -20,9 +21,12 @@ package procedures
 import (
 	"bytes"
 	"cmp"
+	"compress/gzip"
 	_ "embed"
 	"encoding/json"
+	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"sync"
@@ -143,12 +147,12 @@ var more []byte
 //go:embed data/replaced.json
 var replaced []byte
 
-//go:embed data/others.jsonl
+//go:embed data/others.jsonl.gz
 var others []byte
 
 // Of the same kind: taxes, customs, cooperatives, shipping.
 //
-//go:embed data/economy.jsonl
+//go:embed data/economy.jsonl.gz
 var economy []byte
 
 // What people call a procedure whose name says it otherwise, by its code.
@@ -201,7 +205,12 @@ func load() (*List, error) {
 			l.add(entry{code: p.Code, name: p.Name, short: p.Short, field: p.Field, whole: p})
 		}
 	}
-	for _, file := range [][]byte{others, more, economy} {
+	otherLines, otherErr := gunzip(others)
+	economyLines, economyErr := gunzip(economy)
+	if err := errors.Join(otherErr, economyErr); err != nil {
+		return nil, fmt.Errorf("unpack the procedures: %w", err)
+	}
+	for _, file := range [][]byte{otherLines, more, economyLines} {
 		for line := range bytes.Lines(file) {
 			var head struct{ Code, Name, Field string }
 			if err := json.Unmarshal(line, &head); err != nil {
@@ -211,6 +220,14 @@ func load() (*List, error) {
 		}
 	}
 	return l, nil
+}
+
+func gunzip(packed []byte) ([]byte, error) {
+	content, err := gzip.NewReader(bytes.NewReader(packed))
+	if err != nil {
+		return nil, err
+	}
+	return io.ReadAll(content)
 }
 
 // textTypes gives the [Ask.Type] of the answers that are stored as text but entered as a code or a number.
