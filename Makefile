@@ -13,13 +13,11 @@ UI := desktop/frontend
 MAIN := ./node/cmd/vungxa
 WORKSHOP := deploy/workshop
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
-# Without paths in what is compiled, a fresh clone finds it in Go's cache.
-export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath
+# Without paths in what is compiled, a fresh clone finds it in Go's cache. Tests are compiled as the program is.
+export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath $(shell $(WORKSHOP)/inlining.sh)
 # With one configuration, vet, staticcheck, the tests and the build share what Go has compiled.
 # Only the race detector and the desktop window need cgo, and they ask for it.
 export CGO_ENABLED := 0
-# Aligning functions to 16 bytes instead of 32 makes the program smaller.
-BUILD := $(WORKSHOP)/go.sh build -ldflags "-s -w -funcalign=16 -X main.version=$(VERSION)"
 
 .PHONY: help
 help: ## list the targets
@@ -36,12 +34,12 @@ run: tools build ## build everything and start the demo: a province, an office's
 
 build: $(UI)/dist/index.html ## build the UI and the binary, bin/vungxa
 	@echo "Building bin/vungxa..."
-	@$(BUILD) -o bin/vungxa $(MAIN)
+	@$(WORKSHOP)/program.sh bin/vungxa $(VERSION)
 
 .PHONY: build-windows
 build-windows: $(UI)/dist/index.html ## build the UI and the node for Windows, bin/vungxa.exe, as an update carries it
 	@echo "Building bin/vungxa.exe..."
-	@GOOS=windows GOARCH=amd64 $(BUILD) -o bin/vungxa.exe $(MAIN)
+	@GOOS=windows GOARCH=amd64 $(WORKSHOP)/program.sh bin/vungxa.exe $(VERSION)
 
 # npm ci empties node_modules first, so the stamp inside says which lock file it holds.
 $(UI)/node_modules/.stamp: $(UI)/package-lock.json

@@ -23,7 +23,7 @@ trap 'rm -rf "$stage"' EXIT
 
 # node OS ARCH FILE: the node, as every package carries it.
 node() {
-  CGO_ENABLED=0 GOOS=$1 GOARCH=$2 deploy/workshop/go.sh build -trimpath -buildvcs=false -ldflags "-s -w -funcalign=16 -X main.version=$VERSION" -o "$3" ./node/cmd/vungxa
+  GOOS=$1 GOARCH=$2 deploy/workshop/program.sh "$3" "$VERSION" -buildvcs=false
 }
 
 # licences OS ARCH PROGRAM...: the texts of everybody whose work the programs carry.

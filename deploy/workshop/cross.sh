@@ -18,7 +18,7 @@ for target in $targets; do
   os=${target%/*} arch=${target#*/}
   out=bin/cross/vungxa-$os-$arch
   [ "$os" = windows ] && out=$out.exe
-  CGO_ENABLED=0 GOOS=$os GOARCH=$arch deploy/workshop/go.sh build -trimpath -ldflags "-s -w -funcalign=16" -o "$out" "$1"
+  GOOS=$os GOARCH=$arch deploy/workshop/program.sh "$out" dev
   bytes=$(stat -c %s "$out")
   printf '   %-14s %10d bytes, %d %% of the budget\n' "$target" "$bytes" $((100 * bytes / budget))
   [ "$bytes" -le $bytes_max ] || heavy=1

@@ -22,9 +22,6 @@ const IndexFile = "index.html"
 //go:embed all:dist
 var dist embed.FS
 
-//go:embed page.zip
-var kept string
-
 // Files returns the UI's build with dist/ as its root. Files under assets/
 // carry a content hash in their name and never change; every other file may.
 func Files() fs.FS {

@@ -75,7 +75,11 @@ modules() {
 programs() {
   local build=(env CGO_ENABLED=0 GOOS=linux GOARCH=amd64 go build -trimpath -buildvcs=false -ldflags "-s -w -buildid= -X main.version=$VERSION")
   "${build[@]}" -o "$root/init" ./firmware/cmd/boxinit
-  if [ -n "${PROGRAM:-}" ]; then install "$PROGRAM" "$root/bin/vungxa"; else "${build[@]}" -o "$root/bin/vungxa" ./node/cmd/vungxa; fi
+  if [ -n "${PROGRAM:-}" ]; then
+    install "$PROGRAM" "$root/bin/vungxa"
+  else
+    GOOS=linux GOARCH=amd64 deploy/workshop/program.sh "$root/bin/vungxa" "$VERSION" -buildvcs=false
+  fi
 }
 
 # system makes one file of it all. The initramfs isn't compressed: deltas between two would be large.
