@@ -20,6 +20,8 @@ import (
 	"slices"
 
 	"golang.org/x/mod/semver"
+
+	"github.com/vungxa/vungxa/internal/order"
 )
 
 // Hash is the SHA-256 of a file.
@@ -89,7 +91,7 @@ func (m *Manifest) Parts() (all []Part) {
 // For gives the parts of which a machine that has a file can make this one, the smallest first.
 func (f File) For(has Hash) []Part {
 	fit := slices.DeleteFunc(slices.Clone(f.Parts), func(p Part) bool { return !p.Whole() && p.From != has })
-	slices.SortFunc(fit, func(a, b Part) int { return int(a.Size - b.Size) })
+	order.Sort(fit, func(a, b Part) int { return int(a.Size - b.Size) })
 	return fit
 }
 

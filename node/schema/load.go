@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"io/fs"
 	"path"
-	"slices"
 	"strings"
 	"time"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema/yamlfile"
 )
@@ -174,7 +174,7 @@ func (p *Pack) resolve() {
 			}
 		}
 	}
-	slices.SortStableFunc(p.Days, func(a, b Day) int { return strings.Compare(a.Day, b.Day) })
+	order.Stable(p.Days, func(a, b Day) int { return strings.Compare(a.Day, b.Day) })
 	for _, c := range p.Collections {
 		c.office = p.Zone()
 		c.byName, c.byID = map[string]*Field{}, map[uint32]*Field{}
@@ -195,7 +195,7 @@ func (p *Pack) openLists() []Item {
 			items = append(items, Item{Code: id, Label: l.Label})
 		}
 	}
-	slices.SortFunc(items, func(a, b Item) int { return strings.Compare(a.Code, b.Code) })
+	order.Sort(items, func(a, b Item) int { return strings.Compare(a.Code, b.Code) })
 	return items
 }
 

@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/sync/identity"
 	"github.com/vungxa/vungxa/sync/reconcile"
 	"github.com/vungxa/vungxa/sync/replica"
@@ -110,7 +111,7 @@ func (b *Bundles) room(s *Stick, o Order, readers int) int {
 
 // readers sorts the readers, and returns their keys.
 func (b *Bundles) readers(o *Order) (keys []*ecdh.PublicKey, err error) {
-	o.To = slices.SortedFunc(slices.Values(o.To), func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
+	o.To = order.Sorted(slices.Values(o.To), func(a, b crdt.Device) int { return bytes.Compare(a[:], b[:]) })
 	o.To = slices.Compact(o.To)
 	if len(o.To) == 0 || len(o.To) > MaxReaders {
 		return nil, fmt.Errorf("a bundle for %d devices; at least 1 and at most %d", len(o.To), MaxReaders)

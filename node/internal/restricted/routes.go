@@ -5,10 +5,10 @@ import (
 	"context"
 	"fmt"
 	"net/http"
-	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/erasures"
@@ -142,7 +142,7 @@ func (v *Vault) describeOffices() []MarkingOffice {
 				Marked: marked, AllKeys: marked && o.hasAllKeys(c.Device),
 			})
 		}
-		slices.SortFunc(described.Machines, func(a, b MarkingMachine) int { return cmp.Compare(a.Name, b.Name) })
+		order.Sort(described.Machines, func(a, b MarkingMachine) int { return cmp.Compare(a.Name, b.Name) })
 		all = append(all, described)
 	}
 	return all

@@ -10,6 +10,7 @@ import (
 	"io"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -36,7 +37,7 @@ func Bytes(name string, b []byte) File {
 // Node is what is backed up of a node: files, and the items of its store, as export
 // gives them. Two files of one name are an error.
 func Node(files []File, export Items) Items {
-	files = slices.SortedFunc(slices.Values(files), func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
+	files = order.Sorted(slices.Values(files), func(a, b File) int { return cmp.Compare(a.Name, b.Name) })
 	return func(yield func(key, value []byte) error) error {
 		for _, f := range files {
 			if err := f.items(yield); err != nil {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/gofrs/flock"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store/durable"
 )
@@ -89,7 +90,7 @@ func merge(blocks []*block) *file {
 			f.slots = append(f.slots, b)
 		}
 	}
-	slices.SortFunc(f.slots, func(a, b *block) int { return cmp.Compare(a.Slot, b.Slot) })
+	order.Sort(f.slots, func(a, b *block) int { return cmp.Compare(a.Slot, b.Slot) })
 	return f
 }
 

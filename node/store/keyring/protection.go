@@ -5,6 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
+	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 )
 
@@ -114,6 +115,6 @@ func (f *file) protection() Protection {
 	for ; lost != 0; lost &= lost - 1 {
 		p.Slots = append(p.Slots, Slot{Number: bits.TrailingZeros16(lost) + 1, Kind: "damaged", Damaged: true})
 	}
-	slices.SortFunc(p.Slots, func(a, b Slot) int { return cmp.Compare(a.Number, b.Number) })
+	order.Sort(p.Slots, func(a, b Slot) int { return cmp.Compare(a.Number, b.Number) })
 	return p
 }
