@@ -186,5 +186,8 @@ func packagePrefix(t reflect.Type) string {
 	if t.Kind() == reflect.Pointer {
 		t = t.Elem()
 	}
-	return map[string]string{"overview": "Overview", "directives": "Directives", "submit": "Submit", "centre": "Centre"}[path.Base(t.PkgPath())]
+	return map[string]string{
+		"overview": "Overview", "directives": "Directives", "submit": "Submit", "centre": "Centre",
+		"definitions": "Register",
+	}[path.Base(t.PkgPath())]
 }

@@ -317,6 +317,7 @@ type collection struct {
 
 	Place    string               `json:"place,omitempty" enum:"settings" doc:"settings: it is found there and not in the menu, and needs the right manage to write. Absent: in the menu."`
 	KeptBy   string               `json:"kept_by,omitempty" doc:"It is written by routes of its own alone, as /office/officers."`
+	Retired  bool                 `json:"retired,omitempty" doc:"It takes no new records."`
 	Single   bool                 `json:"single,omitempty" doc:"It has one record: creating another changes that."`
 	Defaults list[map[string]any] `json:"defaults,omitempty" doc:"What holds while it has no record. The office is to set its own."`
 }
@@ -392,6 +393,7 @@ type field struct {
 	Sortable   bool            `json:"sortable"`
 	Person     bool            `json:"person,omitempty" doc:"It holds a person's name."`
 	Answer     bool            `json:"answer,omitempty" doc:"It holds the answer to a procedure's question, which is personal data."`
+	Retired    bool            `json:"retired,omitempty" doc:"A form shows it only if it has a value."`
 	Year       string          `json:"year,omitempty" doc:"The field that holds this date's year, if only that is known."`
 	Source     *string         `json:"source"`
 	Confidence confidence      `json:"confidence"`
@@ -456,7 +458,7 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 		ID: c.ID, Label: labelOf(c.Label), Title: c.TitleField, Code: orNull(c.CodeField), Status: orNull(c.StatusField),
 		Columns: c.Columns, Sort: sort(c.Sort), Source: orNull(c.Source), Confidence: confidence(c.Confidence),
 		CodePrefix: c.CodePrefix, Asks: c.Asks,
-		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults,
+		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults, Retired: c.Retired,
 		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent, Printed: printedRegisterOf(c),
 	}
 	if c.KPI != nil {
@@ -499,7 +501,7 @@ func fieldOf(f *schema.Field) field {
 		Name: f.Name, Label: labelOf(f.Label), Type: string(f.Type), List: orNull(f.List), LabelOf: orNull(f.LabelOf), Required: f.Required,
 		Generated: f.Generated, Review: f.Review(), Filter: f.Filter, Sortable: f.Sortable, Person: f.Person,
 		Source: orNull(f.Source), Confidence: confidence(f.Confidence), Form: f.Form, Max: f.Max,
-		Answer: f.Answer, Year: f.Year, Unit: f.Unit,
+		Answer: f.Answer, Year: f.Year, Unit: f.Unit, Retired: f.Retired,
 	}
 	if l := f.Link; l != nil {
 		out.Link = &fieldLink{l.To, labelOf(l.Label), l.Asks, l.Counts != ""}

@@ -35,6 +35,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/checkpoints"
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/definitions"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/errands"
@@ -110,6 +111,7 @@ type Daemon struct {
 	ring        *keyring.Ring
 	pack        *schema.Pack
 	packCache   packCache
+	registers   definitions.Selection // the province's registers that the pack has
 	store       *store.Store
 	attachments *attach.Store
 	scans       *scanstore.Service // nil except on a server
@@ -166,6 +168,7 @@ type services struct {
 	usb         *usbdrive.Service
 	remotePages *remotepage.Service
 	enrolment   enrolment
+	loader      *definitions.Loader
 
 	// In an office.
 	errands       *errands.Office

@@ -33,6 +33,11 @@ func (d *Daemon) Dump(ctx context.Context, o DumpOrder, tell func(any) error) (d
 			return done, err
 		}
 	}
+	if d.engine == nil {
+		if err := d.addRegisters(); err != nil {
+			return done, err
+		}
+	}
 	if _, known := d.pack.Collection(o.Collection); o.Collection != "" && !known {
 		return done, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", o.Collection)
 	}

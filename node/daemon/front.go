@@ -7,6 +7,7 @@ import (
 	"log/slog"
 	"net"
 	"net/http"
+	"strings"
 	"sync"
 
 	"github.com/vungxa/vungxa/node/api"
@@ -25,6 +26,7 @@ type front struct {
 	handler http.Handler
 	ready   chan struct{} // closed while there is a handler
 	active  int           // requests under way
+	working int           // those of them that aren't event streams or tunnels, which never end
 	drained chan struct{} // closed when no request is under way; nil unless drain waits for that
 }
 
@@ -81,8 +83,22 @@ func (f *front) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return // The client has gone.
 	}
 	defer f.leave()
+	if !strings.HasSuffix(r.URL.Path, "/api/v0/events") && r.Header.Get("Upgrade") == "" {
+		f.addWork(1)
+		defer f.addWork(-1)
+	}
 	h.ServeHTTP(w, r)
 }
+
+func (f *front) addWork(n int) (working int) {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	f.working += n
+	return f.working
+}
+
+// busy reports whether a request is being worked on, such as a save, an import or a sync by USB drive.
+func (f *front) busy() bool { return f.addWork(0) > 0 }
 
 func (f *front) enter(ctx context.Context) http.Handler {
 	for {

@@ -107,6 +107,9 @@ func (d *Daemon) openStoreOnly() (err error) {
 }
 
 func (d *Daemon) openEngine() (err error) {
+	if err := d.addRegisters(); err != nil {
+		return err
+	}
 	d.engine, err = engine.Open(engine.Config{
 		Store: d.store, Pack: d.pack, Device: d.self.Claims.Device, Role: d.self.Claims.Role,
 		Scopes: d.self.Config.Scopes, Sign: d.sign, RoleOf: d.roleOf, CheckSeal: d.self.Directory.VerifySeal,

@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/blocklist"
 	"github.com/vungxa/vungxa/node/internal/cash"
 	"github.com/vungxa/vungxa/node/internal/cluster"
+	"github.com/vungxa/vungxa/node/internal/definitions"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -57,6 +58,7 @@ func (d *Daemon) commonParts() []part.Part {
 		d.remotePagePart(),
 		d.revokedPart(),
 		d.vault.Part(),
+		d.registerLoaderPart(),
 		d.loopStatusPart(),
 		d.connectionLogPart(),
 		d.Diagnostics().Part(),
@@ -88,6 +90,7 @@ func (d *Daemon) officeParts() []part.Part {
 func (d *Daemon) provinceParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
 		d.submissionsPart(),
+		d.definitionsPart(),
 		d.mergersPart(),
 		d.uplinkPart(),
 	})
@@ -151,6 +154,8 @@ func (d *Daemon) withoutAuthority() []part.Part {
 func describedRoutes() []route.Route {
 	return slices.Concat(
 		cash.Routes(nil),
+		definitions.Routes(nil),
+		definitions.NodeRoutes(nil),
 		mergers.Routes(nil),
 		addresses.Routes(nil),
 		ways.Routes(nil),

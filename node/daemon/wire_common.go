@@ -163,6 +163,7 @@ func (d *Daemon) dataPart() part.Part {
 	return part.Part{Name: "data", API: func(cfg *api.Config) { cfg.Writers = d.Writers }, Jobs: []part.Job{
 		part.NewStreamingJob("export", d.ExportList),
 		part.NewStreamingJob("code-lists", d.codeLists),
+		part.NewJob(RegistersJob, d.registerOverlays),
 		part.NewStreamingJob("import-words", d.ImportWords),
 		part.NewStreamingJob("dump", d.Dump),
 		part.NewStreamingJob("kpi", d.Figures),

@@ -15,6 +15,10 @@ func OpenSticks(dir string, opts Options) (*Daemon, error) {
 	return d.open(d.lock, d.openKeys, d.readSelf, d.limitMemory, d.loadPack, d.openStore, d.openAttachments,
 		d.openEngine, d.openHealth, d.makeParts, d.openHub, d.openReplica, func() error {
 			d.onClose(d.uplink.Close) // A command may open the uplink's node.
+			d.onClose(func() error {  // The next command then knows the registers that the drive has brought.
+				d.loader.AdoptNow(context.Background())
+				return nil
+			})
 			return d.usb.Open()
 		})
 }
@@ -27,6 +31,7 @@ func (d *Daemon) usbDrivePart() part.Part {
 			return d.isLost(c) || d.cluster.NeedsNoDrive(c.Device)
 		},
 		BeforeExport: func(ctx context.Context) {
+			d.loader.AdoptNow(ctx)
 			if d.errands != nil {
 				d.errands.RunNow(ctx)
 			}

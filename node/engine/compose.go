@@ -142,6 +142,18 @@ func (e *Engine) EachPlaced(collection string, f func(Placed) error) error {
 	})
 }
 
+// HeldBy returns the machines of offices whose receipts cover a record as it stands.
+func (e *Engine) HeldBy(collection string, id crdt.RecordID) (holders []crdt.Device, err error) {
+	err = e.cfg.Store.View(func(tx *store.Tx) error {
+		r, err := tx.Record(collection, id)
+		if r != nil {
+			holders = e.arrival.Holders(r)
+		}
+		return err
+	})
+	return holders, err
+}
+
 func (e *Engine) isForged(r *crdt.Record) bool {
 	c, ok := e.cfg.Pack.Collection(r.Collection)
 	if !ok || !c.WrittenBy(schema.FromProvince) {

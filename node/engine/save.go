@@ -289,7 +289,11 @@ func (w *writer) change(c Change) (crdt.RecordID, error) {
 		return crdt.RecordID{}, err
 	}
 	id := t.record.Ref.ID()
-	values := maps.Clone(c.Values)
+	if creating && collection.Retired {
+		return id, collection.RetiredError()
+	}
+	values := map[string]any{}
+	maps.Copy(values, c.Values)
 	if err := w.generate(collection, c.Key != "", creating, id, values); err != nil {
 		return id, err
 	}
@@ -477,6 +481,9 @@ func unknownField(name string) error {
 func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.RecordID, values map[string]any) error {
 	for _, f := range c.Fields {
 		v, given := values[f.Name]
+		if f.KeptBy == schema.KeeperEntry && f.Type == schema.Datetime && creating && v == nil {
+			values[f.Name] = w.engine.nowMS()
+		}
 		if f.Generated == "" || v != nil || !creating && (keyed || !given) {
 			continue
 		}

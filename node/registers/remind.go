@@ -120,7 +120,7 @@ func (t terms) reminders(c *schema.Collection, v *engine.View, now int64) (all [
 	}
 	atCounter := c.Clock != nil && v.Values[c.Work.Department] == nil // a dossier needs no holder there
 	switch accept := after(*received, term.accept); {
-	case v.Values[c.AssignedField] == nil && !atCounter:
+	case c.AssignedField != "" && v.Values[c.AssignedField] == nil && !atCounter:
 		escalate(Nobody, accept)
 	case term.accept > 0 && status == c.Starts && now > accept:
 		escalate(Unaccepted, accept)

@@ -16,6 +16,7 @@ const (
 	Release   = "release"
 	Rule      = "rule"
 	NextPhase = "phase"
+	Register  = "register"
 )
 
 // cargo is how one kind of thing reaches communes. Doing something twice does no harm.
@@ -27,6 +28,9 @@ type cargo interface {
 }
 
 func (p *Province) cargo(kind string) cargo {
+	if kind == Register && p.Registers != nil {
+		return registerCargo{news{p}}
+	}
 	return map[string]cargo{Release: releaseCargo{p}, Rule: ruleCargo{news{p}}, NextPhase: phaseCargo{news{p}}}[kind]
 }
 

@@ -40,6 +40,8 @@ type Province struct {
 	Now      func() time.Time
 	Rand     io.Reader
 
+	Registers Registers // nil: no register goes out in waves
+
 	busy     sync.Mutex // held from reading the rollouts until what follows is written
 	read     []*rollout // as they were ...
 	revision uint64     // ... with these events

@@ -18,8 +18,8 @@ var (
 	figureUnits = []string{"count", "percent", "points", "days", "minutes", "dong", "decimal"}
 )
 
-// maxFigures bounds the work that a pack can add to every save.
-const maxFigures = 1000
+// MaxFigures bounds the work that a pack can add to every save.
+const MaxFigures = 1000
 
 // compileFigures adds the figures to a pack whose collections are sound. A figure may use only
 // those before it, so there are no cycles.
@@ -29,8 +29,8 @@ func compileFigures(p *Pack, files []*source) (problems []*yamlfile.Problem) {
 		v := &verifier{pack: p, src: s}
 		for i, d := range s.Figures {
 			key := fmt.Sprintf("figures[%d]", i)
-			if len(p.Figures)+max(1, len(d.Of)) > maxFigures {
-				return append(problems, s.file.Problem(key, "a pack has at most %d figures; delete some", maxFigures))
+			if len(p.Figures)+max(1, len(d.Of)) > MaxFigures {
+				return append(problems, s.file.Problem(key, "a pack has at most %d figures; delete some", MaxFigures))
 			}
 			v.figures(key, d)
 		}

@@ -51,6 +51,9 @@ func (c *Counted) Row(scope string, s Standing) *tally.Row {
 func (c *Counted) FieldFor(name string) (*Field, bool) {
 	dates := cmp.Or(c.Collection.KPI, &KPIFields{})
 	parts := map[string]string{"received": dates.Received, "resolved": dates.Resolved, "due": dates.Due, "status": c.Collection.StatusField}
+	if entered, ok := c.Collection.Kept(KeeperEntry); ok && dates.Received == "" {
+		parts["received"] = entered.Name
+	}
 	for i, dimension := range tally.Dimensions {
 		parts[dimension] = c.Dimensions[i]
 	}

@@ -18,6 +18,7 @@ type document struct {
 	Pack        *head                `yaml:"pack"`
 	CodeLists   map[string]*CodeList `yaml:"code_lists"`
 	Collections []*Collection        `yaml:"collections"`
+	Extensions  []Extension          `yaml:"extensions"`
 	Roles       []*Role              `yaml:"roles"`
 	Days        []Day                `yaml:"days"`
 	Figures     []FigureDefinition   `yaml:"figures"`
@@ -58,6 +59,9 @@ func Load(base fs.FS, overlays ...fs.FS) (*Pack, error) {
 		files = append(files, more...)
 	}
 	p, problems := join(files)
+	if len(problems) == 0 {
+		problems = extend(p, files)
+	}
 	if len(problems) == 0 {
 		problems = verify(p, files)
 	}

@@ -164,6 +164,8 @@ type Collection struct {
 
 	UniqueTitle bool `yaml:"unique_title"` // a machine refuses to give two records the same title
 
+	Retired bool `yaml:"retired" json:"-"` // it takes no new records; those that it has can be read and corrected
+
 	Privacy Privacy `yaml:"privacy" json:"-"` // left out of the digests of views, which it doesn't change
 
 	Numbering *Numbering `yaml:"numbering" json:"-"` // nil: the records get no consecutive numbers
@@ -404,6 +406,9 @@ type Field struct {
 	// Year names the integer field that holds the year of this date, if only that is known.
 	Year string `yaml:"year" json:",omitempty"`
 
+	// Retired hides the field from forms in which it is empty. It is left out of JSON, as Link is.
+	Retired bool `yaml:"retired" json:"-"`
+
 	// Link is left out of JSON, from which views take their digests: it changes no index row.
 	Link *Link `yaml:"link" json:"-"`
 
@@ -510,7 +515,7 @@ type Item struct {
 	Source     string     `yaml:"source"`
 	Confidence Confidence `yaml:"confidence"`
 
-	Ended bool `yaml:"-" json:"-"` // by a rule of the province or CodeList.Ends: it is no longer suggested
+	Ended bool `yaml:"retired" json:"-"` // by the pack, a province's rule or CodeList.Ends: it is no longer offered
 
 	Successor string `yaml:"-" json:"-"` // of a hamlet that was merged into another one
 	Listed    string `yaml:"-" json:"-"` // a hamlet's name in its register, if a decision may have changed the label

@@ -9,12 +9,14 @@ type Secret struct {
 	About string      `yaml:"about"` // the officer complained of, who never sees it; may be empty
 	When  []Condition `yaml:"when"`  // any of these makes it secret too
 	Roles []string    `yaml:"roles"`
+
+	Always bool `yaml:"always" json:",omitempty"` // every record is secret
 }
 
 // IsSecret reports whether only a few may see the record.
 func (c *Collection) IsSecret(values map[string]any) bool {
 	s := c.Secret
-	return s != nil && (values[s.Flag] == true || values[s.About] != nil ||
+	return s != nil && (s.Always || values[s.Flag] == true || values[s.About] != nil ||
 		slices.ContainsFunc(s.When, func(q Condition) bool { return q.met(values) }))
 }
 

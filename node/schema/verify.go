@@ -14,7 +14,7 @@ import (
 
 var (
 	idForm    = regexp.MustCompile(`^[a-z][a-z0-9_-]{0,47}$`)
-	nameForm  = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9]{0,47}$`)
+	nameForm  = regexp.MustCompile(`^([A-Za-z][A-Za-z0-9]{0,47}|` + ProvincePrefix + `[a-z0-9_]{1,43})$`)
 	checkForm = regexp.MustCompile(`^[a-z][a-z0-9-]{0,47}$`)
 )
 

@@ -79,6 +79,9 @@ var localKinds = map[string]LocalKind{
 	"view":         {false, Dropped, Expires},
 	"view-log":     {false, Dropped, Expires},
 
+	// The province's registers that the node opens with. Its records give them again.
+	"registers": {true, Kept, NoValues},
+
 	// What is known of other machines.
 	"heard":   {true, Kept, NoValues},
 	"peer":    {false, Dropped, Expires},

@@ -152,6 +152,30 @@ func (t *Tracker) AtOffice(r *crdt.Record) bool {
 	return all
 }
 
+// Holders returns the machines of offices that have signed for all that was written in a record.
+func (t *Tracker) Holders(r *crdt.Record) (holders []crdt.Device) {
+	t.state.Lock()
+	defer t.state.Unlock()
+	for signer := range t.signers[r.Scope] {
+		role, known := t.RoleOf(signer)
+		receipt := t.receipts[receiptName{signer, r.Scope}]
+		if receipt == nil || !known || role == identity.RoleHub {
+			continue
+		}
+		all := true
+		r.EachCell(func(c crdt.Cell) {
+			for _, w := range c.Writes {
+				head, _ := receipt.Head(w.Pos().Log)
+				all = all && head.Seq >= w.Pos().Seq
+			}
+		})
+		if all {
+			holders = append(holders, signer)
+		}
+	}
+	return holders
+}
+
 // atOffice is true also for a write that isn't this side's to deliver. The caller holds t.state.
 func (t *Tracker) atOffice(p crdt.Pos) bool {
 	own := p.Log.Device == t.Device

@@ -80,7 +80,7 @@ type Recipient struct {
 // Rollout is one release, rule or phase on its way.
 type Rollout struct {
 	ID         string         `json:"id"`
-	Kind       string         `json:"kind" enum:"release,rule,phase"`
+	Kind       string         `json:"kind" enum:"release,rule,phase,register"`
 	Subject    string         `json:"subject" doc:"The version, the rule's id or the phase's number."`
 	Title      string         `json:"title"`
 	State      string         `json:"state" enum:"going,paused,stopped,done,back"`

@@ -7,12 +7,14 @@ import (
 	"io"
 	"os"
 	"os/user"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/internal/definitions"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/sheet"
 )
@@ -184,6 +186,12 @@ func (r importCmd) target(ctx context.Context, c *console, job *imports.Job) (*i
 
 func (r importCmd) runningTarget(ctx context.Context, opts daemon.Options, job *imports.Job,
 	door client.Door) (*importTarget, error) {
+	var registers []string
+	err := door.Do(ctx, daemon.RegistersJob, struct{}{}, nil, &registers)
+	if err != nil && node.CodeOf(err) != node.NotFound { // An older node has none.
+		return nil, err
+	}
+	opts.Packs = append(slices.Clip(opts.Packs), definitions.Files(registers...))
 	pack, err := daemon.PackIn(r.Dir, opts)
 	if err == nil {
 		err = r.aim(job, pack)

@@ -604,6 +604,186 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/definitions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The province's registers, and the built-in ones that it can add to.
+         * @description Needs the right manage.
+         */
+        get: operations["definitions"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The problems of a definition, or else its form.
+         * @description Needs the right manage.
+         */
+        post: operations["check-definition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/drafts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Save a draft, which may still have problems.
+         * @description Needs the right manage.
+         */
+        post: operations["save-definition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/read-yaml": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The definition in the YAML of an overlay.
+         * @description Needs the right manage.
+         */
+        post: operations["read-definition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/write-yaml": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A definition as the YAML of an overlay.
+         * @description Needs the right manage.
+         */
+        post: operations["write-definition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A register's draft and latest version, and who has which.
+         * @description Needs the right manage.
+         */
+        get: operations["definition"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/{id}/draft": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Go back to the latest version.
+         * @description Needs the right manage.
+         */
+        delete: operations["discard-definition"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/{id}/retire": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Close a register to new records, or reopen it.
+         * @description Needs the right manage.
+         */
+        post: operations["retire-definition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/{id}/send": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send the draft, as a new version if it has changed.
+         * @description Needs the right manage.
+         */
+        post: operations["send-definition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/demo/lines/{device}": {
         parameters: {
             query?: never;
@@ -1221,6 +1401,23 @@ export interface paths {
          * @description Needs the right manage.
          */
         get: operations["loops"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/node/registers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The versions of the province's registers that this node can't use, and records that wait for one. */
+        get: operations["node-registers"];
         put?: never;
         post?: never;
         delete?: never;
@@ -4294,6 +4491,8 @@ export interface components {
             place?: "settings";
             /** @description The register on paper. */
             printed?: components["schemas"]["PrintedRegister"];
+            /** @description It takes no new records. */
+            retired?: boolean;
             sections: components["schemas"]["Section"][];
             /** @description It has one record: creating another changes that. */
             single?: boolean;
@@ -4981,6 +5180,8 @@ export interface components {
             /** @description It holds a person's name. */
             person?: boolean;
             required: boolean;
+            /** @description A form shows it only if it has a value. */
+            retired?: boolean;
             /** @description Differing values wait for a person. */
             review: boolean;
             sortable: boolean;
@@ -7262,6 +7463,275 @@ export interface components {
             register: components["schemas"]["Text"];
             status: components["schemas"]["Text"];
         };
+        RegisterAddition: {
+            choices: components["schemas"]["RegisterChoice"][];
+            list: string;
+        };
+        RegisterBuiltIn: {
+            /** @description An extension may have counts. */
+            countable: boolean;
+            id: string;
+            label: components["schemas"]["Text"];
+            /** @description The code lists that take further choices. */
+            lists: components["schemas"]["RegisterList"][];
+        };
+        RegisterCatalog: {
+            built_in: components["schemas"]["RegisterBuiltIn"][];
+            registers: components["schemas"]["RegisterSummary"][];
+            /** @description This server can send in waves. */
+            waves: boolean;
+        };
+        RegisterChecked: {
+            /** @description With its id, names and codes. */
+            definition: components["schemas"]["RegisterDefinition"];
+            /** @description Its one collection; null while there are problems. */
+            preview: components["schemas"]["Schema"] | null;
+            problems: components["schemas"]["RegisterProblem"][];
+        };
+        RegisterChoice: {
+            /** @description Of a status: the record is finished. */
+            closes?: boolean;
+            /** @description What records store. The server gives it. */
+            code?: string;
+            /**
+             * Format: int64
+             * @description From 1. It is never given to another choice of the field.
+             */
+            id: number;
+            label: string;
+            retired?: boolean;
+        };
+        RegisterCondition: {
+            choices?: number[];
+            /** Format: int64 */
+            field: number;
+            /** @enum {string} */
+            is: "in" | "yes" | "no" | "filled" | "empty";
+        };
+        RegisterCount: {
+            /**
+             * @description Which direction is good. A target needs it.
+             * @enum {string}
+             */
+            better?: "high" | "low";
+            /**
+             * Format: int64
+             * @description A choice, status or bool field. Each of its values gets a figure too.
+             */
+            by?: number;
+            /**
+             * Format: int64
+             * @description The number or money field that a sum adds up.
+             */
+            field?: number;
+            /**
+             * Format: int64
+             * @description From 1.
+             */
+            id: number;
+            /** @enum {string} */
+            kind: "count" | "sum" | "share";
+            label: string;
+            /** Format: int64 */
+            target?: number;
+            /** @description Only records that meet all of these count. */
+            where?: components["schemas"]["RegisterCondition"][];
+        };
+        RegisterDefinition: {
+            /** @description Only in an extension. */
+            additions?: components["schemas"]["RegisterAddition"][];
+            counts: components["schemas"]["RegisterCount"][];
+            /** @description In the order of the form. */
+            fields: components["schemas"]["RegisterField"][];
+            /** @description Empty for a new register. The id of a built-in register makes this an extension. */
+            id: string;
+            label: string;
+            /** @description Only leaders and the officers that a record names see it. */
+            restricted?: boolean;
+            /** @description It takes no new records. Only the route retire changes this. */
+            retired?: boolean;
+        };
+        RegisterDelivery: {
+            code: string;
+            /**
+             * Format: int64
+             * @description Its last contact.
+             */
+            heard_ms?: number;
+            joined: boolean;
+            machines: components["schemas"]["RegisterMachine"][];
+            name: string;
+            /**
+             * Format: int64
+             * @description The newest version that it was sent; 0: none.
+             */
+            sent: number;
+            /**
+             * @description Empty if nothing was sent.
+             * @enum {string}
+             */
+            state: "" | "using" | "waiting" | "too_old" | "failed";
+            /**
+             * Format: int64
+             * @description The newest version that one of its machines uses; 0: none.
+             */
+            using: number;
+        };
+        RegisterDetail: {
+            /** @description The draft differs from that version. */
+            changed: boolean;
+            /** @description All communes of the province. */
+            communes: components["schemas"]["RegisterDelivery"][];
+            /** @description What the editor shows. */
+            draft: components["schemas"]["RegisterDefinition"];
+            /** @description Pass it back when saving or sending the draft. */
+            revision: string;
+            /** @description The latest version. Its fields can't be removed or retyped. */
+            sent: components["schemas"]["RegisterDefinition"] | null;
+            /**
+             * Format: int64
+             * @description Its number; 0: the register was never sent.
+             */
+            version: number;
+        };
+        RegisterDraft: {
+            definition: components["schemas"]["RegisterDefinition"];
+            /** @description Of the draft that it was made from; none for a new one. */
+            revision?: string;
+        };
+        RegisterField: {
+            /** @description Of the types choice, choices and status. */
+            choices?: components["schemas"]["RegisterChoice"][];
+            hint?: string;
+            /**
+             * Format: int64
+             * @description From 1. It is never given to another field of the register.
+             */
+            id: number;
+            label: string;
+            /** @description Its name in records, formulas and PostgreSQL. The server gives it. */
+            name?: string;
+            /** @description An erasure removes it. It isn't counted or sent to PostgreSQL. */
+            personal?: boolean;
+            required?: boolean;
+            /** @description Forms no longer ask for it. Its values stay. */
+            retired?: boolean;
+            /** @enum {string} */
+            type: "text" | "multiline" | "integer" | "decimal" | "money" | "date" | "bool" | "choice" | "choices" | "name" | "phone" | "identity" | "address" | "hamlet" | "officer" | "status" | "deadline";
+            /** @description Of a whole or decimal number, such as ha. */
+            unit?: string;
+        };
+        RegisterFile: {
+            name?: string;
+            yaml: string;
+        };
+        RegisterImported: {
+            definition: components["schemas"]["RegisterDefinition"];
+            /** @description What the file has and a definition can't express. */
+            left_out: components["schemas"]["Text"][];
+            /** @description Of the draft with the same id, if there is one. */
+            revision: string;
+        };
+        RegisterList: {
+            /** @description The labels of its own choices. */
+            choices: string[];
+            id: string;
+            /** @description Of the field that uses it. */
+            label: components["schemas"]["Text"];
+        };
+        RegisterMachine: {
+            name: string;
+            /** @description The version of its program, if it has told it. */
+            program: string;
+            /** @description Why it failed, in English, for support. */
+            reason?: string;
+            /** @enum {string} */
+            state: "using" | "waiting" | "too_old" | "failed";
+            /** Format: int64 */
+            using: number;
+        };
+        RegisterPending: {
+            unusable: components["schemas"]["RegisterUnusable"][];
+            waiting: components["schemas"]["RegisterUnknown"][];
+        };
+        RegisterProblem: {
+            /**
+             * Format: int64
+             * @description The id of the count that it is about.
+             */
+            count?: number;
+            /**
+             * Format: int64
+             * @description The id of the field that it is about.
+             */
+            field?: number;
+            /** @description The code list of the addition that it is about. */
+            list?: string;
+            message: components["schemas"]["Text"];
+        };
+        RegisterRetirement: {
+            retired: boolean;
+        };
+        RegisterSending: {
+            /** @description None: the whole province. */
+            communes?: string[];
+            /** @description Of the draft that the person has seen. */
+            revision: string;
+            /** @description Send it in the roadmap's waves, to communes that have joined. */
+            waves?: boolean;
+        };
+        RegisterSummary: {
+            /** @description The draft differs from that version. */
+            changed: boolean;
+            /**
+             * Format: int64
+             * @description Those of them that use the latest.
+             */
+            current: number;
+            /** @description It adds to a built-in register. */
+            extends: boolean;
+            id: string;
+            label: string;
+            retired: boolean;
+            /**
+             * Format: int64
+             * @description The communes that have joined and were sent any version.
+             */
+            sent: number;
+            /**
+             * Format: int64
+             * @description Those with a machine that is too old, or can't use its version.
+             */
+            trouble: number;
+            /**
+             * Format: int64
+             * @description The latest; 0: it was never sent.
+             */
+            version: number;
+        };
+        RegisterUnknown: {
+            id: string;
+            /** @description The province has defined it. Otherwise an overlay or a newer program has. */
+            province: boolean;
+            /**
+             * Format: int64
+             * @description With deleted ones, which only the definition tells apart.
+             */
+            records: number;
+        };
+        RegisterUnusable: {
+            id: string;
+            label: string;
+            /** @description A newer program can use it. */
+            too_old: boolean;
+            /**
+             * Format: int64
+             * @description The version that it goes on with; 0: none.
+             */
+            using: number;
+            /** Format: int64 */
+            version: number;
+        };
         Reminder: {
             /** Format: int64 */
             due_ms: number | null;
@@ -7669,7 +8139,7 @@ export interface components {
             days: components["schemas"]["Reached"][];
             id: string;
             /** @enum {string} */
-            kind: "release" | "rule" | "phase";
+            kind: "release" | "rule" | "phase" | "register";
             /**
              * Format: int64
              * @description How many waves are open.
@@ -9981,6 +10451,299 @@ export interface operations {
             };
         };
     };
+    definitions: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterCatalog"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "check-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RegisterDefinition"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterChecked"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "save-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RegisterDraft"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterDetail"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "read-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RegisterFile"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterImported"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "write-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RegisterDefinition"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterFile"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    definition: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterDetail"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "discard-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterCatalog"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "retire-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RegisterRetirement"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterDetail"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "send-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["RegisterSending"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterDetail"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "cut-line": {
         parameters: {
             query?: never;
@@ -11232,6 +11995,35 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["LoopStatuses"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "node-registers": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterPending"];
                 };
             };
             /** @description A problem */

@@ -26,7 +26,7 @@ export function lackText(phases: Phase[], lack: Lack, t: Translate, language: La
 }
 
 export function titleOf({ kind, title }: { kind: string; title: string }, t: Translate): string {
-  const known = (['release', 'rule', 'phase'] as const).find((one) => one === kind)
+  const known = (['release', 'rule', 'phase', 'register'] as const).find((one) => one === kind)
   return known === undefined ? title : t(`roadmap.kind.${known}`, { title })
 }
 

@@ -1,0 +1,89 @@
+package daemon
+
+import (
+	"context"
+	"io/fs"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/definitions"
+	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/rollout"
+	"github.com/vungxa/vungxa/node/packs"
+	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// RegistersJob gives the command line the province's registers that a running node has, as the YAML of overlays.
+const RegistersJob = "register-overlays"
+
+func (d *Daemon) registerOverlays(context.Context, struct{}) ([]string, error) {
+	return d.registers.Overlays(), nil
+}
+
+// packWith returns the pack of this kind of office, with the overlays of the command line and some more.
+func (d *Daemon) packWith(overlays ...fs.FS) (*schema.Pack, error) {
+	overlays = slices.Concat(d.opts.Packs, overlays)
+	if d.self != nil && d.self.Config.Commune != nil {
+		return packs.Of(d.self.Config.Commune.Code, overlays...)
+	}
+	return packs.Commune(overlays...)
+}
+
+// addRegisters adds the province's registers to the pack. They are in the store, so this follows its opening.
+func (d *Daemon) addRegisters() error {
+	pack, selection, err := definitions.Load(d.store, d.packWith, d.opts.Log)
+	if pack != nil {
+		d.pack, d.registers = pack, selection
+	}
+	return err
+}
+
+func (d *Daemon) registerLoaderPart() part.Part {
+	d.loader = &definitions.Loader{
+		Store: d.store, Engine: d.engine, Packs: d.packWith, Pack: d.pack, Loaded: d.registers,
+		Reopen: d.reopenWhenIdle, Log: d.opts.Log,
+	}
+	if d.self.Claims.Role != identity.RoleHub {
+		d.loader.Device = d.self.Claims.Device.String()
+	}
+	return d.loader.Part()
+}
+
+// How often reopenWhenIdle looks whether requests are under way, and for how long at most.
+const (
+	idlePoll    = 100 * time.Millisecond
+	maxIdleWait = 30 * time.Minute
+)
+
+// reopenWhenIdle reopens the node without cutting off an import or a USB drive, and one member after the other.
+func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
+	d.cluster.AwaitTurn(ctx)
+	for waited := time.Duration(0); waited < maxIdleWait && d.front.busy() && ctx.Err() == nil; waited += idlePoll {
+		loop.Sleep(ctx, idlePoll)
+	}
+	if err := ctx.Err(); err != nil {
+		return err
+	}
+	return d.Reopen(ctx, func(string) error { return nil })
+}
+
+// definitionsPart comes after rolloutPart in a list, because registers may go out in waves.
+func (d *Daemon) definitionsPart() part.Part {
+	book := &definitions.Book{
+		Engine: d.engine, Scope: d.self.Config.Scopes[0], Packs: d.packWith, SaveIn: d.SaveIn,
+		CatchUp: d.cluster.CatchUp, Program: d.opts.Program,
+		Communes: func() ([]roadmap.Commune, error) { return rollout.Communes(d.monitoring) },
+		MachineName: func(device crdt.Device) string {
+			claims, _ := d.self.Directory.ByDevice(device)
+			return claims.Name
+		},
+	}
+	if d.roadmap != nil {
+		d.roadmap.Registers, book.Waves = book, d.roadmap.SendRegister
+	}
+	return book.Part()
+}
