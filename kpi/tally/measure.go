@@ -86,6 +86,9 @@ func (m *Measure) span(r *Row) span {
 	return s
 }
 
+// Counts reports whether there is any range in which a record adds to the measure.
+func (m *Measure) Counts(r *Row) bool { return m.span(r).amount != 0 }
+
 // Clock is a moment, and the zone in which days are counted.
 type Clock struct {
 	NowMS         int64

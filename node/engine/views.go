@@ -22,7 +22,9 @@ type (
 func (e *Engine) openSearch() (err error) {
 	of := e.source()
 	of.Read = e.readNow
-	e.search, err = search.New(search.Config{Source: of, Field: e.fieldOf, Ticked: e.ticked, Stopped: e.rebuild.failed})
+	e.search, err = search.New(search.Config{
+		Source: of, Field: e.fieldOf, Ticked: e.ticked, Stopped: e.rebuild.failed, ByScope: len(e.cfg.Scopes) > 1,
+	})
 	if err != nil {
 		return err
 	}

@@ -24,6 +24,7 @@ type FigureDefinition struct {
 	Until string   `yaml:"until"`
 	Sum   string   `yaml:"sum"`
 	Mend  []string `yaml:"mend"` // fields in which a listed record is corrected
+	Rare  bool     `yaml:"rare"` // few records count, so the search index lists them
 
 	Value string `yaml:"value"`
 	Rows  string `yaml:"rows"` // the figure whose records are listed behind this one

@@ -6,11 +6,11 @@ figures:
      heading: {vi: "{register} đã tiếp nhận", en: "{register} received"}}
   - {id: resolved, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: đã giải quyết, en: resolved}, at: resolved,
      where: "!dropped", heading: {vi: "{register} đã giải quyết", en: "{register} resolved"}}
-  - {id: withdrawn, of: [dossiers], label: {vi: công dân rút, en: withdrawn}, at: resolved, where: status == "7",
+  - {id: withdrawn, of: [dossiers], rare: true, label: {vi: công dân rút, en: withdrawn}, at: resolved, where: status == "7",
      heading: {vi: Hồ sơ công dân rút, en: Dossiers withdrawn}}
-  - {id: refused, of: [dossiers], label: {vi: không tiếp nhận, en: refused}, at: resolved, where: status == "3",
+  - {id: refused, of: [dossiers], rare: true, label: {vi: không tiếp nhận, en: refused}, at: resolved, where: status == "3",
      heading: {vi: Hồ sơ không tiếp nhận, en: Dossiers refused}}
-  - {id: stopped, of: [dossiers], label: {vi: dừng xử lý, en: stopped}, at: resolved, where: status == "8",
+  - {id: stopped, of: [dossiers], rare: true, label: {vi: dừng xử lý, en: stopped}, at: resolved, where: status == "8",
      heading: {vi: Hồ sơ dừng xử lý, en: Dossiers stopped}}
   # A dossier that ends without a result isn't resolved, but it is on time or late like any other, as the national
   # portal counts it. Otherwise stopping a late dossier would improve the figures.
@@ -22,6 +22,7 @@ figures:
     where: resolved <= first_due
   - id: late
     of: [dossiers, petitions, tasks, letters, documents, all]
+    rare: true
     label: {vi: xong trễ hạn, en: resolved late}
     heading: {vi: "{register} xong trễ hạn", en: "{register} resolved late"}
     at: resolved
@@ -35,6 +36,7 @@ figures:
     until: resolved
   - id: overdue
     of: [dossiers, petitions, tasks, letters, documents, all]
+    rare: true
     label: {vi: đang quá hạn, en: overdue}
     heading: {vi: "{register} đang quá hạn", en: "Overdue {register}"}
     note:
@@ -60,11 +62,13 @@ figures:
     bands: [75, 90]
   - id: extended_resolved
     of: [dossiers, petitions, tasks, letters, documents, all]
+    rare: true
     label: {vi: xong sau khi gia hạn, en: resolved after an extension}
     at: resolved
     where: has(extended)
   - id: extended_open
     of: [dossiers, petitions, tasks, letters, documents, all]
+    rare: true
     label: {vi: "đã gia hạn, chưa xong", en: extended and still open}
     where: has(received) && (has(resolved) || !closed)
     after: extended
@@ -78,7 +82,7 @@ figures:
       en: Extended work, among what was resolved in the period or was open at its end.
     value: extended_resolved + extended_open
     better: low
-  - {id: untimed, of: [dossiers, petitions], label: {vi: xong mà không tính được thời gian, en: resolved without a known duration}, at: resolved, where: "!(resolved >= received) && !dropped"}
+  - {id: untimed, of: [dossiers, petitions], rare: true, label: {vi: xong mà không tính được thời gian, en: resolved without a known duration}, at: resolved, where: "!(resolved >= received) && !dropped"}
   - {id: minutes, of: [dossiers, petitions], label: {vi: tổng thời gian giải quyết, en: total time taken}, at: resolved, where: resolved >= received && !dropped, sum: "minutes(received, resolved)", unit: minutes}
   - id: days
     of: [dossiers, petitions]
@@ -90,7 +94,7 @@ figures:
     better: low
   - {id: online, of: [dossiers], label: {vi: nộp trực tuyến, en: submitted online}, at: received, where: KenhThucHien == "2"}
   - {id: online_share, of: [dossiers], label: {vi: tỷ lệ trực tuyến, en: share online}, value: "share(online, received)", rows: online, unit: percent, better: high}
-  - {id: supplemented, of: [dossiers], label: {vi: phải bổ sung, en: asked for more papers}, at: received, where: has(NgayYeuCauBoSung)}
+  - {id: supplemented, of: [dossiers], rare: true, label: {vi: phải bổ sung, en: asked for more papers}, at: received, where: has(NgayYeuCauBoSung)}
   - {id: supplement_share, of: [dossiers], label: {vi: tỷ lệ phải bổ sung, en: share asked for more papers}, value: "share(supplemented, received)", rows: supplemented, unit: percent, better: low}
   - {id: rated, of: [petitions], label: {vi: có đánh giá, en: rated}, at: resolved, where: has(HaiLong)}
   - {id: satisfied, of: [petitions], label: {vi: được đánh giá hài lòng, en: rated satisfied}, at: resolved, where: HaiLong == "good"}

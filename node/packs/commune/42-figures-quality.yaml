@@ -5,23 +5,27 @@ figures:
   - {id: records, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: số hồ sơ, en: records}}
   - id: wrong
     of: [dossiers, petitions, tasks, letters, documents, all]
+    rare: true
     label: {vi: ngày hoặc trạng thái không khớp, en: dates or status don't fit}
     where: flagged
     mend: [flagged]
   - id: incomplete
     of: [dossiers, petitions, tasks, letters, all]
+    rare: true
     label: {vi: "thiếu ngày nhận, hạn hoặc trạng thái", en: "no date, deadline or status"}
     where: "!has(received) || !has(status) || !(has(due) || waiting || closed)"
     mend: [received, due, status]
-  - {id: incomplete, of: [documents], label: {vi: "thiếu ngày đến, số hoặc cơ quan gửi", en: "no date, number or sender"}, where: "!has(received) || !has(SoVanBan) || !has(CoQuan)", mend: [received, SoVanBan, CoQuan]}
-  - {id: conflicting, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: có xung đột chưa xử lý, en: two values to choose from}, where: conflicted}
+  - {id: incomplete, of: [documents], rare: true, label: {vi: "thiếu ngày đến, số hoặc cơ quan gửi", en: "no date, number or sender"}, where: "!has(received) || !has(SoVanBan) || !has(CoQuan)", mend: [received, SoVanBan, CoQuan]}
+  - {id: conflicting, of: [dossiers, petitions, tasks, letters, documents, all], rare: true, label: {vi: có xung đột chưa xử lý, en: two values to choose from}, where: conflicted}
   - id: bad_phone
     of: [dossiers, petitions, letters, all]
+    rare: true
     label: {vi: số điện thoại sai dạng, en: malformed telephone number}
     where: has(SoDienThoai) && !matches(SoDienThoai, "[(]?[+0]([ .()-]*[0-9]){9,14}")
     mend: [SoDienThoai]
   - id: bad_number
     of: [dossiers]
+    rare: true
     label: {vi: số định danh không đủ 12 chữ số, en: identity number not of 12 digits}
     where: has(MaDoiTuong) && !in(LoaiDoiTuong, "1", "2") && !matches(MaDoiTuong, "([ .]?[0-9]){12}")
     mend: [MaDoiTuong, LoaiDoiTuong]
@@ -38,9 +42,9 @@ figures:
     mend: [status, resolved]
 
   # Split by kind, these tell the next model which topics this one misses.
-  - {id: topic_corrected, of: [petitions], label: {vi: xếp lĩnh vực khác gợi ý, en: topic other than suggested}, at: received, where: has(GoiYLinhVuc)}
-  - {id: unit_corrected, of: [petitions], label: {vi: giao bộ phận khác gợi ý, en: department other than suggested}, at: received, where: has(GoiYBoPhan)}
-  - {id: urgency_corrected, of: [petitions], label: {vi: mức khẩn khác gợi ý, en: urgency other than suggested}, at: received, where: has(GoiYKhan)}
+  - {id: topic_corrected, of: [petitions], rare: true, label: {vi: xếp lĩnh vực khác gợi ý, en: topic other than suggested}, at: received, where: has(GoiYLinhVuc)}
+  - {id: unit_corrected, of: [petitions], rare: true, label: {vi: giao bộ phận khác gợi ý, en: department other than suggested}, at: received, where: has(GoiYBoPhan)}
+  - {id: urgency_corrected, of: [petitions], rare: true, label: {vi: mức khẩn khác gợi ý, en: urgency other than suggested}, at: received, where: has(GoiYKhan)}
 
   - {id: quality.lacking, label: {vi: Hồ sơ thiếu thông tin, en: Incomplete records}, value: all.incomplete + documents.incomplete}
   - {id: quality.unclean, label: {vi: Thông tin sai hoặc chưa thống nhất, en: Malformed or conflicting values}, value: all.conflicting + all.bad_phone + dossiers.bad_number}

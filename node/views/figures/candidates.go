@@ -22,6 +22,20 @@ type matcher interface {
 	Matching(tx *store.Tx, c *schema.Collection, q search.Query) (ids []crdt.RecordID, others bool, err error)
 }
 
+// counter is an Index that knows which records a rare figure counts.
+type counter interface {
+	Counted(tx *store.Tx, count *schema.Figure, from, to any) ([]crdt.RecordID, error)
+}
+
+// recordsOn returns the records of a day among which are all that a count has there.
+func (f *Figures) recordsOn(tx *store.Tx, count *schema.Figure, day tally.Day) ([]crdt.RecordID, error) {
+	from, to := f.ends(day, count.Date)
+	if index, ok := f.index.(counter); ok {
+		return index.Counted(tx, count, from, to)
+	}
+	return f.index.Between(tx, count.Counted.Collection, count.Date, from, to)
+}
+
 // equalsCode matches a formula that only compares a field with a code.
 var equalsCode = regexp.MustCompile(`^(\w+) == "(\w+)"$`)
 

@@ -27,13 +27,17 @@ func TestFewRecordsAreReadForARareFigureAndNoneIsMissed(t *testing.T) {
 			values["NgayKetThucXuLy"], values["TrangThaiHoSo"] = nil, "4"
 		case 2:
 			values["NgayKetThucXuLy"] = day(-2)
+		case 3:
+			values["SoDienThoai"] = "12"
+		case 4:
+			values["SoDienThoai"], values["NgayTiepNhan"] = "12", nil
 		}
 		changes = append(changes, engine.Change{Collection: "dossiers", Values: values})
 	}
 	for some := range slices.Chunk(changes, 30) {
 		enginetest.Must(box.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: some}))
 	}
-	other.Write(changes[3])
+	other.Write(changes[5])
 	w.Push(box, province)
 	w.Push(other, province)
 
@@ -46,6 +50,7 @@ func TestFewRecordsAreReadForARareFigureAndNoneIsMissed(t *testing.T) {
 		{"dossiers.open", figures.Query{Range: november}, 6},
 		{"dossiers.open", figures.Query{Range: tally.Range{From: november.From, To: today - 3}}, 12},
 		{"dossiers.withdrawn", figures.Query{Range: november}, 6},
+		{"dossiers.bad_phone", figures.Query{Range: november}, 12},
 		{"dossiers.received", figures.Query{Range: november, Scopes: []string{"c/00002"}}, 1},
 	} {
 		rows, reads := 0, province.Figures().CountReads()

@@ -64,8 +64,7 @@ func (f *Figures) each(ctx context.Context, q Query, count *schema.Figure, yield
 		var narrowed candidates
 		misses := 0
 		for _, day := range days {
-			from, to := f.ends(day, count.Date)
-			ids, err := f.index.Between(tx, count.Counted.Collection, count.Date, from, to)
+			ids, err := f.recordsOn(tx, count, day)
 			if err != nil {
 				return err
 			}

@@ -68,6 +68,8 @@ func (r *band) narrow(from, to []byte) {
 	}
 }
 
+func (r band) unpacked() bool { return !isPacked(r.prefix) }
+
 func (r band) bounded() bool {
 	return !bytes.Equal(r.from, r.prefix) || !bytes.Equal(r.to, after(r.prefix))
 }

@@ -144,7 +144,7 @@ func (x *Index) build(tx *store.Tx, g store.Generations) (switched bool, err err
 		if err != nil {
 			return false, err
 		}
-		for _, c := range rowChanges([]views.Change{{Before: &views.Record{}, After: read}}) {
+		for _, c := range x.rowChanges([]views.Change{{Before: &views.Record{}, After: read}}) {
 			changes, n = append(changes, c), n+len(c.after)
 		}
 		g.Build.At, g.Build.Done = places[0], g.Build.Done+1

@@ -54,7 +54,7 @@ func (k *Check) Record(r *views.Record) error {
 	collection := r.Collection.ID
 	k.shown[collection] += shown(r)
 	missing := false
-	for _, row := range k.made.shared(k.index.today, rowsOf(r)) {
+	for _, row := range k.made.shared(k.index.today, k.index.rowsOf(r)) {
 		has, err := k.has(Hit{collection, r.ID}, row)
 		if err != nil && node.CodeOf(err) != node.Damaged {
 			return err
@@ -174,7 +174,7 @@ func (k *Check) extraRows(ctx context.Context, collection string) error {
 		if err != nil {
 			return err
 		}
-		if !containsKey(rowsOf(read), row) {
+		if !containsKey(k.index.rowsOf(read), row) {
 			k.report(RowExtra, fmt.Sprintf("index %q of %s %v", string(kindOf(row)), collection, id))
 		}
 		return nil

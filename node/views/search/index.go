@@ -35,12 +35,15 @@ type Config struct {
 	// Stopped says why the work behind the office, of which Step is a part, has stopped;
 	// nil: it hasn't.
 	Stopped func() error
+	// ByScope also keeps each scope's records in their usual order, for a node that has many scopes.
+	ByScope bool
 }
 
 // Index is a views.View.
 type Index struct {
 	cfg   Config
-	today *parts // what today's pack makes an index of
+	today *parts                      // what today's pack makes an index of
+	rare  map[string][]*schema.Figure // by collection
 
 	mu  sync.Mutex // guards old
 	old *parts     // of the last index that was made of something else
@@ -48,11 +51,11 @@ type Index struct {
 
 // New is the index of a store by today's pack. Plan has to come before anything else.
 func New(cfg Config) (*Index, error) {
-	today, err := partsOf(cfg.Pack)
+	today, err := partsOf(cfg.Pack, cfg.ByScope)
 	if err != nil {
 		return nil, fmt.Errorf("plan the search index: %w", err)
 	}
-	return &Index{cfg: cfg, today: today}, nil
+	return &Index{cfg: cfg, today: today, rare: rareFigures(cfg.Pack)}, nil
 }
 
 // Publish has nothing to do: the rows are there with their records.

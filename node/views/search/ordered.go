@@ -29,31 +29,29 @@ type ordered struct {
 // themselves are read and sorted, which takes as long.
 const perMatch = 64
 
-// page is the ids of a page and the cursor of the next one.
-func (o *ordered) page() (ids []crdt.RecordID, next string, err error) {
-	rows, err := o.rows()
-	if err != nil {
-		return nil, "", err
-	}
+// page returns the ids in a page's rows, and sets the cursor of the next page. That is always a row of the whole sort
+// index, whichever rows were walked.
+func (o *ordered) page(rows [][]byte, found *Found) (ids []crdt.RecordID, err error) {
 	if len(rows) > o.q.Limit {
 		rows = rows[:o.q.Limit]
-		next = base64.RawURLEncoding.EncodeToString(rows[len(rows)-1])
+		last := slices.Concat(o.sortRows(o.by).prefix, rows[len(rows)-1][len(o.within.prefix):])
+		found.Next = base64.RawURLEncoding.EncodeToString(last)
 	}
 	for _, row := range rows {
 		id, err := store.IDOf(row)
 		if err != nil {
-			return nil, "", err
+			return nil, err
 		}
 		ids = append(ids, id)
 	}
-	return ids, next, nil
+	return ids, nil
 }
 
 // rows are the page's rows of the sort index, and one more if there is one. Where matches are
 // few, or lie far from the cursor, they are read and sorted themselves.
 func (o *ordered) rows() ([][]byte, error) {
 	if !o.some {
-		rows, _, err := o.walk(math.MaxInt)
+		rows, _, err := o.walk(math.MaxInt, o.has)
 		return rows, err
 	}
 	all, err := count(o.tx, o.c.ID)
@@ -64,20 +62,20 @@ func (o *ordered) rows() ([][]byte, error) {
 	if min(o.q.Limit, len(o.matches))*all/len(o.matches) > most { // only worth it if they lie close to the cursor
 		most /= 8
 	}
-	rows, found, err := o.walk(most)
+	rows, found, err := o.walk(most, o.has)
 	if err != nil || found {
 		return rows, err
 	}
 	rows, err = o.sort()
 	if node.CodeOf(err) == node.Damaged { // its row says where it belongs
-		rows, _, err = o.walk(math.MaxInt)
+		rows, _, err = o.walk(math.MaxInt, o.has)
 	}
 	return rows, err
 }
 
 // walk goes along the sort index from the cursor until it has found all that is wanted; false
 // if that takes more than so many rows.
-func (o *ordered) walk(most int) (rows [][]byte, found bool, err error) {
+func (o *ordered) walk(most int, wanted func(crdt.RecordID) (bool, error)) (rows [][]byte, found bool, err error) {
 	for _, part := range []byte{schema.SortPresent, schema.SortMissing} {
 		scan, ok := o.scan(part)
 		if !ok {
@@ -91,7 +89,11 @@ func (o *ordered) walk(most int) (rows [][]byte, found bool, err error) {
 				return false, nil
 			}
 			id, err := store.IDOf(row)
-			if o.has(id) {
+			if err != nil {
+				return false, err
+			}
+			is, err := wanted(id)
+			if is {
 				rows = append(rows, bytes.Clone(row))
 			}
 			most--
@@ -104,11 +106,11 @@ func (o *ordered) walk(most int) (rows [][]byte, found bool, err error) {
 	return rows, true, nil
 }
 
-func (o *ordered) has(id crdt.RecordID) bool {
+func (o *ordered) has(id crdt.RecordID) (bool, error) {
 	if o.some {
-		return holds(o.matches, id)
+		return holds(o.matches, id), nil
 	}
-	return !holds(o.without, id)
+	return !holds(o.without, id), nil
 }
 
 // scan is the walk over the records with a value, or over those without, from the cursor on;

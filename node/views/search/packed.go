@@ -142,17 +142,16 @@ func idIn(page []byte, slot uint32) (id crdt.RecordID) {
 	return id
 }
 
-// packed finds the records that lie in all of some packed bands. Where most do, it names
-// the others.
-func (s *search) packed(bands []band) (*found, error) {
+// bitmapOf returns the slots of the records that lie in all of some packed bands.
+func (s *search) bitmapOf(bands []band) (all bitmap, err error) {
 	slots, _, err := readNumber(s.tx, itemSlots+s.c.ID)
 	if err != nil {
 		return nil, err
 	}
-	var all bitmap
 	for _, r := range bands {
 		m := make(bitmap, (slots+7)/8)
-		if err := eachBlock(s.tx, r.prefix, func(_ []byte, first uint32, stored []byte) error { return m.add(first, stored) }); err != nil {
+		add := func(_ []byte, first uint32, stored []byte) error { return m.add(first, stored) }
+		if err := eachBlock(s.tx, r.prefix, add); err != nil {
 			return nil, err
 		}
 		for i := range all {
@@ -160,7 +159,17 @@ func (s *search) packed(bands []band) (*found, error) {
 		}
 		all = m
 	}
-	if all.count() <= int(slots)/2 {
+	return all, nil
+}
+
+// packed finds the records that lie in all of some packed bands. Where most do, it names
+// the others.
+func (s *search) packed(bands []band) (*found, error) {
+	all, err := s.bitmapOf(bands)
+	if err != nil {
+		return nil, err
+	}
+	if all.count() <= 8*len(all)/2 {
 		return s.inSlots(all)
 	}
 	for i := range all {
@@ -180,13 +189,8 @@ func (s *search) having(r band) ([]crdt.RecordID, error) {
 		ids, _, err := s.all([]band{r})
 		return ids, err
 	}
-	slots, _, err := readNumber(s.tx, itemSlots+s.c.ID)
+	m, err := s.bitmapOf([]band{r})
 	if err != nil {
-		return nil, err
-	}
-	m := make(bitmap, (slots+7)/8)
-	add := func(_ []byte, first uint32, stored []byte) error { return m.add(first, stored) }
-	if err := eachBlock(s.tx, r.prefix, add); err != nil {
 		return nil, err
 	}
 	f, err := s.inSlots(m)

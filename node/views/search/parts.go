@@ -25,10 +25,10 @@ type parts struct {
 }
 
 // partsOf are the parts of a pack's index.
-func partsOf(p *schema.Pack) (*parts, error) {
+func partsOf(p *schema.Pack, byScope bool) (*parts, error) {
 	out := &parts{digests: map[string]views.Digest{}}
 	for _, c := range p.Collections {
-		if err := out.collection(p, c); err != nil {
+		if err := out.collection(p, c, byScope); err != nil {
 			return nil, fmt.Errorf("what the index of %s is made of: %w", c.ID, err)
 		}
 	}
@@ -70,7 +70,7 @@ func (p *parts) both(today *parts) (*parts, error) {
 	return out, out.encode()
 }
 
-func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
+func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool) error {
 	var errs error
 	add := func(of any, kind byte, rest ...[]byte) {
 		digest, err := views.DigestOf(pack, of)
@@ -96,6 +96,12 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection) error {
 	}
 	add([]any{searched, packing, schema.FoldVersion}, indexToken)
 	add(packing, indexScope)
+	if f := usualOrder(c); byScope && f != nil {
+		add([]any{f.ID, views.FieldForm(f)}, indexScopeSort)
+	}
+	if rare := rareFigures(pack)[c.ID]; rare != nil {
+		add(rareForm(c, rare), indexRare)
+	}
 	add(all, byte(Conflict))
 	add(nil, byte(Edited))
 	add(nil, byte(Hidden))

@@ -40,7 +40,7 @@ const (
 func (m Mark) Rows(collection string) []byte { return store.Row(collection, []byte{byte(m)}) }
 
 // rowsOf is the index rows of a record, sorted.
-func rowsOf(r *views.Record) (rows [][]byte) {
+func (x *Index) rowsOf(r *views.Record) (rows [][]byte) {
 	c := r.Collection
 	if c == nil {
 		return nil
@@ -64,6 +64,10 @@ func rowsOf(r *views.Record) (rows [][]byte) {
 	switch r.Existence {
 	case crdt.Present:
 		addShown(r, add)
+		addRare(r, x.rare[c.ID], add)
+		if x.cfg.ByScope {
+			addScopeOrder(r, add)
+		}
 	case crdt.EditedAfter:
 		add(byte(Edited))
 	case crdt.Deleted:

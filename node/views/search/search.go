@@ -171,6 +171,15 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 	if within.bounded() && len(bands)+len(sets)+len(without) > 0 {
 		bands = append(bands, within)
 	}
+	byScope := o.narrowToScope()
+	if len(sets) == 0 && len(bands) > 0 && !slices.ContainsFunc(bands, band.unpacked) {
+		if rows, total, ok, err := o.widePage(bands, without, byScope); err != nil {
+			return nil, err
+		} else if ok {
+			found.Total = total
+			return o.page(rows, found)
+		}
+	}
 	if len(bands)+len(sets) > 0 {
 		ids, but, err := s.all(bands, sets...)
 		if err != nil {
@@ -194,8 +203,11 @@ func (s *search) page(found *Found) (ids []crdt.RecordID, err error) {
 	if err != nil || found.Total == 0 {
 		return nil, err
 	}
-	ids, found.Next, err = o.page()
-	return ids, err
+	rows, err := o.rows()
+	if err != nil {
+		return nil, err
+	}
+	return o.page(rows, found)
 }
 
 // sets are the ids that conditions ask for which aren't rows of one index, and those that

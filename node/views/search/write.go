@@ -26,7 +26,7 @@ func (x *Index) Write(tx *store.Tx, changes []views.Change) error {
 		}
 		return x.Write(tx, changes)
 	}
-	all := rowChanges(changes)
+	all := x.rowChanges(changes)
 	if made != nil {
 		if err := x.put(tx.In(g.Records, g.Index), made, all); err != nil {
 			return err
@@ -41,7 +41,7 @@ func (x *Index) Write(tx *store.Tx, changes []views.Change) error {
 
 // Load writes the rows of records into the generation that tx reads and writes.
 func (x *Index) Load(tx *store.Tx, changes []views.Change) error {
-	return x.put(tx, x.today, rowChanges(changes))
+	return x.put(tx, x.today, x.rowChanges(changes))
 }
 
 // rowChange is what a change makes of a record's rows.
@@ -52,7 +52,7 @@ type rowChange struct {
 	visible       bool // the record is shown afterwards
 }
 
-func rowChanges(changes []views.Change) []rowChange {
+func (x *Index) rowChanges(changes []views.Change) []rowChange {
 	all := make([]rowChange, 0, len(changes))
 	for _, c := range changes {
 		r := c.After
@@ -62,7 +62,10 @@ func rowChanges(changes []views.Change) []rowChange {
 		if r.Collection == nil {
 			continue
 		}
-		all = append(all, rowChange{Hit{r.Collection.ID, r.ID}, rowsOf(c.Before), rowsOf(c.After), shown(c.After) - shown(c.Before), c.After.Shown()})
+		all = append(all, rowChange{
+			Hit{r.Collection.ID, r.ID}, x.rowsOf(c.Before), x.rowsOf(c.After),
+			shown(c.After) - shown(c.Before), c.After.Shown(),
+		})
 	}
 	return all
 }

@@ -1,0 +1,91 @@
+package search
+
+import (
+	"bytes"
+	"math"
+	"slices"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views"
+)
+
+// This file keeps a province's lists from growing with its records.
+
+// indexScopeSort rows have each commune's records in their collection's usual order: scope, 0 and the sort key. Only an
+// index with Config.ByScope has them.
+const indexScopeSort = 'y'
+
+// usualOrder returns the field by which a collection's lists are sorted unless the officer chooses another, or nil.
+func usualOrder(c *schema.Collection) *schema.Field {
+	if f, ok := c.Field(c.Sort.Field); ok && f.Sortable {
+		return f
+	}
+	return nil
+}
+
+func addScopeOrder(r *views.Record, add func(kind byte, parts ...[]byte)) {
+	if f := usualOrder(r.Collection); f != nil {
+		add(indexScopeSort, []byte(r.Scope), []byte{0}, f.SortKey(r.Values[f.Name]))
+	}
+}
+
+// narrowToScope makes the walk go along one commune's rows instead of the province's, if the index has them.
+func (o *ordered) narrowToScope() (narrowed bool) {
+	if !o.index.cfg.ByScope || o.q.Scope == "" || len(o.q.MoreScopes) > 0 || o.by != usualOrder(o.c) {
+		return false
+	}
+	rows := o.band(indexScopeSort, []byte(o.q.Scope), []byte{0})
+	if o.current(rows.prefix) != nil {
+		return false // They are still being built.
+	}
+	whole := o.within
+	rows.from = slices.Concat(rows.prefix, whole.from[len(whole.prefix):])
+	if rest, bounded := bytes.CutPrefix(whole.to, whole.prefix); bounded {
+		rows.to = slices.Concat(rows.prefix, rest)
+	}
+	if o.cursor != nil {
+		o.cursor = slices.Concat(rows.prefix, o.cursor[len(whole.prefix):])
+	}
+	o.within = rows
+	return true
+}
+
+// widePage answers from the bitmap of some packed bands, without listing the records in it: it counts the bits, and
+// looks up the slot of each row along the sort index. It gives up, with ok false, where listing them is quicker.
+func (o *ordered) widePage(
+	bands []band, without []crdt.RecordID, byScope bool,
+) (rows [][]byte, total int, ok bool, err error) {
+	matches, err := o.bitmapOf(bands)
+	if err != nil {
+		return nil, 0, false, err
+	}
+	total = matches.count()
+	// So many slots can be looked up in the time that it takes to read the matches' pages of ids and sort them.
+	budget := min(total, 8*len(matches)/pageSlots)/2 + total/32
+	everyRow := byScope && len(bands) == 1
+	if len(without) > budget || !byScope && (total == 0 || o.q.Limit*8*len(matches)/total > budget) {
+		return nil, 0, false, nil
+	}
+	matching := func(id crdt.RecordID) (bool, error) {
+		slot, has, err := readNumber(o.tx, slotName(Hit{o.c.ID, id}))
+		return has && int(slot/8) < len(matches) && matches.has(slot), err
+	}
+	for _, id := range without {
+		if is, err := matching(id); err != nil {
+			return nil, 0, false, err
+		} else if is {
+			total--
+		}
+	}
+	if everyRow {
+		budget = math.MaxInt
+	}
+	rows, ok, err = o.walk(budget, func(id crdt.RecordID) (bool, error) {
+		if left := holds(without, id); left || everyRow {
+			return !left, nil
+		}
+		return matching(id)
+	})
+	return rows, total, ok, err
+}
