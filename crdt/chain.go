@@ -221,13 +221,18 @@ func (a *Authority) newest() *link {
 // Since is the checkpoints that lead to the newest, in their order, without those that lead
 // to the one whose hash begins so; and their hashes.
 func (a *Authority) Since(known [16]byte) (all []*Checkpoint, hashes []Hash) {
-	passed := map[*link]bool{}
-	for _, held := range [][]*link{a.chain, a.void} {
-		i := slices.IndexFunc(held, func(l *link) bool { return [16]byte(l.hash[:16]) == known })
-		if i < 0 {
-			continue
+	// As nearly always, it is one of the last in the chain, which has thousands after some years.
+	for i, l := range slices.Backward(a.chain) {
+		if [16]byte(l.hash[:16]) == known {
+			for _, l := range a.chain[i+1:] {
+				all, hashes = append(all, l.Checkpoint), append(hashes, l.hash)
+			}
+			return all, hashes
 		}
-		for l := held[i]; l != nil; l = l.prev {
+	}
+	passed := map[*link]bool{}
+	if i := slices.IndexFunc(a.void, func(l *link) bool { return [16]byte(l.hash[:16]) == known }); i >= 0 {
+		for l := a.void[i]; l != nil; l = l.prev {
 			passed[l] = true
 		}
 	}

@@ -1,0 +1,56 @@
+package decisions_test
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"runtime"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/decisions"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/node/store/keyring"
+)
+
+// BenchmarkLoad measures what a start spends on one commune's checkpoints of ten years: nine on each of 250 working
+// days, in which two logs have grown.
+func BenchmarkLoad(b *testing.B) {
+	const checkpoints, batch = 10 * 250 * 9, 500
+	s := enginetest.Must(store.Open(b.TempDir(), store.Options{Keys: keyring.Keys{Data: [32]byte{1}}, Ballast: -1}))
+	defer s.Close()
+	var previous crdt.Hash
+	for first := uint64(1); first <= checkpoints; first += batch {
+		enginetest.Check(b, s.Update(func(tx *store.Tx) error {
+			for n := first; n < first+batch; n++ {
+				c := &crdt.Checkpoint{Scope: "c/00001", At: crdt.Cite{Epoch: 1, Index: n}, Prev: previous, TimeMS: 1}
+				for device := range byte(2) {
+					log := crdt.LogID{Scope: c.Scope, Class: crdt.ClassRecords, Device: crdt.Device{device}}
+					c.Heads = append(c.Heads, crdt.Pin{Log: log, Seq: n, Hash: previous})
+					c.Witnesses = append(c.Witnesses, crdt.Witness{Log: log, Seq: n, TimeMS: 1})
+				}
+				previous = sha256.Sum256(fmt.Append(nil, n))
+				enginetest.Check(b, decisions.Keep(tx, c, previous, nil))
+				enginetest.Check(b, tx.DeleteLocal("flip", decisions.Name(c)))
+			}
+			return nil
+		}))
+	}
+	enginetest.Must(s.Purge())
+	var book *decisions.Book
+	for b.Loop() {
+		book = &decisions.Book{Store: s}
+		enginetest.Must(book.Load())
+	}
+	with := heap()
+	runtime.KeepAlive(book)
+	book = nil
+	b.ReportMetric((with-heap())/1e6, "MB")
+}
+
+func heap() float64 {
+	var stats runtime.MemStats
+	runtime.GC()
+	runtime.ReadMemStats(&stats)
+	return float64(stats.HeapAlloc)
+}
