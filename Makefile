@@ -231,8 +231,8 @@ bench-members: build ## what a save costs a province of COMMUNES (168), beside S
 
 .PHONY: province-year
 SIZES ?= 100000,1000000
-province-year: build ## fill a province of 168 communes to SIZES records (100000,1000000), and measure it and the centre; needs 8 GB in TMPDIR
-	@go run ./node/cmd/benchyear -records $(SIZES)
+province-year: build ## fill a province of 168 communes to SIZES records (100000,1000000), and measure it and the centre; DOCS=docs renews their tables; needs 8 GB in TMPDIR
+	@go run ./node/cmd/benchyear -records $(SIZES) -docs "$(DOCS)"
 
 .PHONY: long-list
 ROWS ?= 100000

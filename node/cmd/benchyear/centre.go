@@ -49,7 +49,7 @@ func measureCentre(ctx context.Context, program, dir string, sums map[string][]s
 	if cover.Provinces != len(provinces) {
 		return fmt.Errorf("the centre's overview covers %d of %d provinces", cover.Provinces, len(provinces))
 	}
-	results.add("The centre", "%d provinces, %d communes, %d days", cover.Provinces, cover.Heard, len(days))
+	results.add("The centre", "%d provinces, %s communes, %d days", cover.Provinces, grouped(cover.Heard), len(days))
 	err = page.measure(ctx, results, []request{
 		{"The overview", overview, ""}, {"Its table of provinces", byCommune, ""},
 	})

@@ -28,14 +28,15 @@ func main() {
 	sizes := flag.String("records", "100000,1000000", "the sizes to measure at, in ascending order")
 	parent := flag.String("dir", os.TempDir(), "a directory on the disk to measure, with 8 GB for a million records")
 	keep := flag.Bool("keep", false, "keep the data directories")
+	docs := flag.String("docs", "", "the manual's directory, to put the tables into; it needs two sizes")
 	flag.Parse()
-	if err := run(*program, *sizes, *parent, *keep); err != nil {
+	if err := run(*program, *sizes, *parent, *docs, *keep); err != nil {
 		fmt.Fprintln(os.Stderr, "benchyear:", err)
 		os.Exit(1)
 	}
 }
 
-func run(program, sizeList, parent string, keep bool) error {
+func run(program, sizeList, parent, docs string, keep bool) error {
 	sizes, err := parseSizes(sizeList)
 	if err != nil {
 		return err
@@ -47,12 +48,22 @@ func run(program, sizeList, parent string, keep bool) error {
 		return err
 	}
 	province, centre := &table{}, &table{}
-	sums, err := measureProvince(ctx, program, dir, sizes, province)
-	if err == nil {
-		err = measureCentre(ctx, program, dir, sums, centre)
+	y, err := measureProvince(ctx, program, dir, sizes, province)
+	fmt.Println(province)
+	if err == nil && len(sizes) > 1 {
+		sizing := y.growth.sizing()
+		fmt.Println(sizing)
+		if docs != "" {
+			err = errors.Join(province.replaceIn(docs, "benchmarks.md"), sizing.replaceIn(docs, "province.md"))
+		}
 	}
-	province.print()
-	centre.print()
+	if err == nil {
+		err = measureCentre(ctx, program, dir, y.sums, centre)
+		fmt.Println(centre)
+	}
+	if err == nil && len(sizes) > 1 && docs != "" {
+		err = centre.replaceIn(docs, "benchmarks.md")
+	}
 	if err != nil {
 		return fmt.Errorf("%w (the data and the servers' logs are in %s)", err, dir)
 	}
@@ -89,14 +100,15 @@ func (t *table) add(row, format string, args ...any) {
 	t.rows[i] = append(t.rows[i], value)
 }
 
-func (t *table) print() {
+func (t *table) String() string {
+	var b strings.Builder
 	for i, cells := range t.rows {
-		fmt.Println("|", strings.Join(cells, " | "), "|")
+		fmt.Fprintln(&b, "|", strings.Join(cells, " | "), "|")
 		if i == 0 {
-			fmt.Println("|" + strings.Repeat("---|", len(cells)))
+			fmt.Fprintln(&b, "|"+strings.Repeat("---|", len(cells)))
 		}
 	}
-	fmt.Println()
+	return b.String()
 }
 
 // short writes a duration with two or three digits.
@@ -106,6 +118,8 @@ func short(d time.Duration) string {
 		return fmt.Sprintf("%.2f ms", ms)
 	case ms < 1000:
 		return fmt.Sprintf("%.0f ms", ms)
+	case d >= 2*time.Minute:
+		return fmt.Sprintf("%.0f minutes", d.Minutes())
 	}
 	return fmt.Sprintf("%.1f s", d.Seconds())
 }

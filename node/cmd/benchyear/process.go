@@ -13,9 +13,10 @@ import (
 )
 
 // settle waits until a process has finished its background work, so that the next measurement doesn't include it.
+// It gives up waiting after ten minutes, since a measurement with some noise is better than none.
 func settle(ctx context.Context, pid int) error {
 	const window, idle = time.Second, 15 * time.Millisecond
-	for {
+	for range 10 * time.Minute / window {
 		before := loadgen.ProcessorTime(pid)
 		select {
 		case <-ctx.Done():
@@ -23,9 +24,10 @@ func settle(ctx context.Context, pid int) error {
 		case <-time.After(window):
 		}
 		if loadgen.ProcessorTime(pid)-before < idle {
-			return nil
+			break
 		}
 	}
+	return nil
 }
 
 // ownMemory returns the bytes that a process holds, without the files that it has mapped.

@@ -15,11 +15,15 @@ import (
 	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/loadgen"
 	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/store"
 )
 
 const (
 	communes    = 168
 	singleSaves = 200
+	// One round of filling takes so many records, and has failed if it takes longer than stuckAfter.
+	roundRecords = 100_000
+	stuckAfter   = 20 * time.Minute
 )
 
 // year is a province under measurement.
@@ -31,12 +35,10 @@ type year struct {
 	results *table
 	held    int                 // records
 	sums    map[string][]string // by day, as the centre would get them
+	growth  growth
 }
 
-// measureProvince returns the province's sums at its last size.
-func measureProvince(
-	ctx context.Context, program, dir string, sizes []int, results *table,
-) (map[string][]string, error) {
+func measureProvince(ctx context.Context, program, dir string, sizes []int, results *table) (*year, error) {
 	p, err := loadgen.Found(ctx, loadgen.Config{
 		Program: program, Dir: filepath.Join(dir, "province"), Offices: communes, Now: time.Now,
 	})
@@ -46,7 +48,8 @@ func measureProvince(
 	defer p.Close()
 	y := &year{Province: p, server: p.Members[0], dir: dir, results: results}
 	for i, size := range sizes {
-		results.add("A province of 168 communes", "%d records", size)
+		results.add("A province of 168 communes", "%s records", grouped(size))
+		y.growth.records = append(y.growth.records, float64(size))
 		if i > 0 {
 			if err := y.server.Start(ctx); err != nil {
 				return nil, err
@@ -61,7 +64,7 @@ func measureProvince(
 			}
 		}
 	}
-	return y.sums, nil
+	return y, nil
 }
 
 // cost returns the processor time that a process uses during some work.
@@ -74,7 +77,16 @@ func cost(pid int, work func() error) (time.Duration, error) {
 func (y *year) fill(ctx context.Context, size int) error {
 	more := max(size-y.held, communes)
 	used, err := cost(y.server.PID(), func() error {
-		return errors.Join(y.Fill(ctx, more), settle(ctx, y.server.PID()))
+		for left := more; left > 0; left -= roundRecords {
+			round, cancel := context.WithTimeout(ctx, stuckAfter)
+			err := y.Fill(round, min(left, roundRecords))
+			cancel()
+			if err != nil {
+				return err
+			}
+			fmt.Fprintf(os.Stderr, "%s  %d records to go\n", time.Now().Format(time.TimeOnly), max(0, left-roundRecords))
+		}
+		return settle(ctx, y.server.PID())
 	})
 	y.held += more
 	y.results.add("A save in a backlog, with its compactions", "%s", short(used/time.Duration(more)))
@@ -101,42 +113,49 @@ func (y *year) saveSingly(ctx context.Context) error {
 
 func (y *year) startAfterKill(ctx context.Context) error {
 	y.server.Kill()
-	return y.start(ctx, "A start after a kill, until the figures are there")
+	_, err := y.start(ctx, "A start after a kill, until the figures are there")
+	return err
 }
 
 func (y *year) startAfterStop(ctx context.Context) error {
 	if err := y.server.Stop(); err != nil {
 		return err
 	}
-	return y.start(ctx, "A start after a clean stop")
+	used, err := y.start(ctx, "A start after a clean stop")
+	y.growth.startSeconds = append(y.growth.startSeconds, used.Seconds())
+	return err
 }
 
-// start also checks that the figures count every record.
-func (y *year) start(ctx context.Context, row string) error {
+// start returns the processor time of a start, and checks that no record is lost.
+func (y *year) start(ctx context.Context, row string) (used time.Duration, err error) {
 	if err := y.server.Start(ctx); err != nil {
-		return err
+		return 0, err
 	}
-	page, err := signIn(ctx, y.server)
-	if err == nil {
-		err = page.awaitFigures(ctx)
+	if y.page, err = signIn(ctx, y.server); err == nil {
+		err = y.page.awaitFigures(ctx)
 	}
-	y.results.add(row, "%s", short(loadgen.ProcessorTime(y.server.PID())))
 	if err != nil {
-		return err
+		return 0, err
 	}
+	used = loadgen.ProcessorTime(y.server.PID())
+	y.results.add(row, "%s", short(used))
+	return used, y.checkCounts(ctx)
+}
+
+// checkCounts returns an error unless the lists and the figures count every record.
+func (y *year) checkCounts(ctx context.Context) error {
 	var all, undated struct{ Total int }
-	err = errors.Join(
-		page.ask(ctx, search, "{}", &all),
-		page.ask(ctx, search, `{"filters": [{"field": "NgayTiepNhan", "op": "empty"}]}`, &undated),
+	err := errors.Join(
+		y.page.ask(ctx, search, "{}", &all),
+		y.page.ask(ctx, search, `{"filters": [{"field": "NgayTiepNhan", "op": "empty"}]}`, &undated),
 	)
 	if err != nil {
 		return err
 	}
-	received, err := page.received(ctx)
+	received, err := y.page.received(ctx)
 	if counted := received + undated.Total; err == nil && (all.Total != y.held || counted != y.held) {
 		err = fmt.Errorf("%d dossiers were signed for, but %d are listed and %d counted", y.held, all.Total, counted)
 	}
-	y.page = page
 	return err
 }
 
@@ -152,6 +171,7 @@ func (y *year) pages(ctx context.Context) error {
 		{"The overview", overview, ""},
 		{"Its table of communes", byCommune, ""},
 		{"50 records behind the figure of overdue dossiers", "/figures/dossiers.overdue/rows", ""},
+		{"50 records behind a rare figure", "/figures/dossiers.supplemented/rows", ""},
 	})
 }
 
@@ -161,6 +181,8 @@ func (y *year) resources(ctx context.Context) error {
 	}
 	descriptors, err := os.ReadDir(fmt.Sprintf("/proc/%d/fd", y.server.PID()))
 	inStore := diskUsage(filepath.Join(y.server.Dir, home.DirStore))
+	y.growth.diskGB = append(y.growth.diskGB, float64(inStore)/1e9)
+	y.growth.files = append(y.growth.files, float64(len(descriptors)))
 	y.results.add("Memory after a start and those pages", "%d MiB", ownMemory(y.server.PID())>>20)
 	y.results.add("Open files", "%d", len(descriptors))
 	y.results.add("Disk for the store", "%d MB", inStore/1e6)
@@ -185,6 +207,9 @@ func (y *year) backUp(ctx context.Context) error {
 			return err
 		}
 		y.results.add(row, "%s", short(used))
+		if i > 0 {
+			y.growth.backupSeconds = append(y.growth.backupSeconds, used.Seconds())
+		}
 	}
 	y.results.add("Disk for a backup", "%d MB", diskUsage(to)/1e6)
 	return os.RemoveAll(to)
@@ -213,7 +238,36 @@ func (y *year) snapshotAndPurge(ctx context.Context) (err error) {
 		return err
 	}
 	y.results.add("A routine snapshot", "%s", short(used))
-	used, err = cost(os.Getpid(), func() error { _, err := d.Store().Purge(); return err })
-	y.results.add("The nightly purge after erasures, during which all else waits", "%s", short(used))
+	return y.purge(ctx, d.Store())
+}
+
+// purge writes to the store ten times a second meanwhile, and reports the longest that a write took on the clock.
+func (y *year) purge(ctx context.Context, s *store.Store) error {
+	write := func() error {
+		return s.Update(func(tx *store.Tx) error { return tx.PutMeta("benchmark", []byte{1}) })
+	}
+	if err := write(); err != nil { // The first write after a start also starts the compactors.
+		return err
+	}
+	var longest time.Duration
+	used, err := cost(os.Getpid(), func() error {
+		purged := make(chan error, 1)
+		go func() { _, err := s.PurgeContext(ctx); purged <- err }()
+		for {
+			select {
+			case err := <-purged:
+				return err
+			case <-time.After(100 * time.Millisecond):
+			}
+			began := time.Now()
+			if err := write(); err != nil {
+				return errors.Join(err, <-purged)
+			}
+			longest = max(longest, time.Since(began))
+		}
+	})
+	y.growth.purgeSeconds = append(y.growth.purgeSeconds, used.Seconds())
+	y.results.add("The nightly purge after erasures", "%s", short(used))
+	y.results.add("The longest write during that purge, on the clock", "%s", short(longest))
 	return err
 }
