@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/kpi/tally"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/views"
@@ -45,7 +46,7 @@ type counted struct {
 	found map[form.Ref]sources.Found
 }
 
-func (w *filling) version() string { return digest([]byte(w.values.Encode())) }
+func (w *filling) version() string { return downlink.Digest([]byte(w.values.Encode())) }
 
 // fill takes for each cell the first there is of: what was typed, what the registers say, what
 // was sent before, last period's number, the template's own words.

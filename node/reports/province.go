@@ -36,7 +36,7 @@ type Order struct {
 
 // ID names the report that an order asks for.
 func (o Order) ID() string {
-	named := fmt.Appendln(nil, o.Title, digest(o.Template), o.Marks.Encode(), o.From, o.To, o.Disaster)
+	named := fmt.Appendln(nil, o.Title, downlink.Digest(o.Template), o.Marks.Encode(), o.From, o.To, o.Disaster)
 	var choices []string
 	for _, t := range o.Ties {
 		if t.Edited = false; t.Confirmed {
@@ -46,7 +46,7 @@ func (o Order) ID() string {
 		}
 	}
 	slices.Sort(choices)
-	return digest(append(named, strings.Join(choices, "")...))[:12]
+	return downlink.Digest(append(named, strings.Join(choices, "")...))[:12]
 }
 
 var errPeriod = invalid("Kỳ báo cáo cần ngày đầu, rồi đến ngày cuối, không quá 5 năm.",
@@ -73,7 +73,7 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 		return "", invalid("Hạn gửi phải nằm trong hai năm tới.", "the deadline must be within the next two years")
 	}
 	r := &report{
-		id: o.ID(), title: o.Title, template: digest(o.Template), series: f.Series(), from: o.From, to: o.To,
+		id: o.ID(), title: o.Title, template: downlink.Digest(o.Template), series: f.Series(), from: o.From, to: o.To,
 		disaster: o.Disaster,
 	}
 	if r.marks, r.ties, err = t.encode(); err != nil {
@@ -91,7 +91,7 @@ func (d *Desk) Request(ctx context.Context, officer string, o Order) (id string,
 			break
 		}
 	}
-	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, pieces(o.Template))
+	return r.id, d.ask(ctx, officer, r, o.Due, o.Communes, forms.Pieces(o.Template))
 }
 
 // ask saves the template before the request, so that it also arrives first.

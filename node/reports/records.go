@@ -17,11 +17,7 @@ const (
 )
 
 // forms has the pieces of each template, in every commune that was asked for it.
-var forms = downlink.Declare[struct {
-	downlink.Collection
-	Key   downlink.Text `field:"Ma"`
-	Piece downlink.List `field:"Phan"` // base64, in chunks
-}](formsCollection, Keeper)
+var forms = downlink.DeclareFiles(formsCollection, Keeper)
 
 // requests has one record for each report and commune.
 var requests = downlink.Declare[struct {

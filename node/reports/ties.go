@@ -10,6 +10,7 @@ import (
 
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/reports/form"
 	"github.com/vungxa/vungxa/node/reports/sources"
 	"github.com/vungxa/vungxa/node/reports/stock"
@@ -72,7 +73,7 @@ type tying struct {
 
 // tie applies the clerk's choices to a template. With nil for them, it takes those of the last form of the same kind.
 func (d *Desk) tie(template []byte, marks form.Values, given []sources.Tie) (*tying, error) {
-	base, err := cached(&d.kept, "template", digest(template)+marks.Encode(), func() (*form.Form, error) {
+	base, err := cached(&d.kept, "template", downlink.Digest(template)+marks.Encode(), func() (*form.Form, error) {
 		return form.Read(template, marks)
 	})
 	if err != nil {
