@@ -1,0 +1,220 @@
+package docx
+
+import (
+	"archive/zip"
+	"bytes"
+	"io"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node"
+)
+
+// The limits of a template.
+const (
+	MaxBytes    = 512 << 10 // as a file
+	maxUnpacked = 4 << 20
+	maxParts    = 200
+)
+
+// The reasons why a file is no template.
+var (
+	ErrTooLarge = node.Errorf(node.TooLarge,
+		"Tệp mẫu quá lớn (tối đa %d KB, và %d MB sau khi giải nén). Hãy bỏ bớt hoặc nén ảnh trong tệp.",
+		"the template is too large (at most %d KB, and %d MB unpacked); remove or compress its pictures",
+		MaxBytes>>10, maxUnpacked>>20)
+	ErrNotWord = invalid("Đây không phải tệp Word. Hãy chọn một tệp .docx.",
+		"this is not a Word file; choose a .docx file")
+	ErrDamaged = invalid("Tệp này bị hỏng hoặc chưa chép xong. Hãy mở bằng Word rồi lưu lại thành .docx.",
+		"this file is damaged or incomplete; open it in Word and save it again as .docx")
+	ErrOldFormat = invalid("Đây là tệp Office kiểu cũ (.doc, .rtf). Hãy mở bằng Word rồi lưu thành .docx.",
+		"this is an old Office file (.doc, .rtf); open it in Word and save it as .docx")
+	ErrOpenDocument = invalid("Đây là tệp OpenDocument (.odt). Hãy mở bằng LibreOffice rồi lưu thành .docx.",
+		"this is an OpenDocument file (.odt); open it in LibreOffice and save it as .docx")
+	ErrPassword = invalid("Tệp này có mật khẩu. Hãy bỏ mật khẩu trong Word rồi lưu lại.",
+		"this file has a password; remove it in Word and save the file again")
+)
+
+func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }
+
+const (
+	contentTypes = "[Content_Types].xml"
+	documentType = "application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml"
+	templateType = "application/vnd.openxmlformats-officedocument.wordprocessingml.template.main+xml"
+)
+
+// Template is a checked Word file. It never changes, so several goroutines may fill it at once.
+type Template struct {
+	// Placeholders has what stands between each pair of braces, once, in the order of the document.
+	Placeholders []string
+	// Broken has the text around braces that form no placeholder, such as "{{Name}".
+	Broken []string
+	// Notes name what the clerk should know about the file.
+	Notes []node.Text
+
+	parts     map[string][]byte
+	trees     map[string]*element // the XML parts that were parsed; these replace those in parts
+	main      string              // the name of the part with the body
+	margins   map[string]string   // the headers and footers with placeholders, by the ids of their relationships
+	numbering string              // the name of the part that defines numbered lists, if there is one
+}
+
+// Open reads a template. Its errors say in a sentence what is wrong with the file.
+func Open(content []byte) (*Template, error) {
+	parts, err := unpack(content)
+	if err != nil {
+		return nil, err
+	}
+	t := &Template{parts: parts, trees: map[string]*element{}, margins: map[string]string{}}
+	if err := t.findBody(); err != nil {
+		return nil, err
+	}
+	if err := t.checkSafety(); err != nil {
+		return nil, err
+	}
+	t.prepare(t.trees[t.main])
+	for _, rel := range t.relationships(t.main) {
+		name := resolve(t.main, rel.get("Target"))
+		switch tree, kind := t.trees[name], path.Base(rel.get("Type")); {
+		case tree == nil:
+		case kind == "numbering":
+			t.numbering = name
+		case kind == "settings":
+			tree.remove("w:trackRevisions", "w:attachedTemplate")
+		case kind == "comments":
+			tree.children = nil
+		case (kind == "header" || kind == "footer") && t.prepare(tree):
+			t.margins[rel.get("Id")] = name
+		}
+	}
+	return t, nil
+}
+
+func unpack(content []byte) (map[string][]byte, error) {
+	if err := checkFormat(content); err != nil {
+		return nil, err
+	}
+	archive, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
+	if err != nil {
+		return nil, ErrDamaged
+	}
+	if len(archive.File) > maxParts {
+		return nil, ErrTooLarge
+	}
+	parts, seen, room := map[string][]byte{}, map[string]bool{}, int64(maxUnpacked)
+	for _, file := range archive.File {
+		name := strings.ReplaceAll(file.Name, `\`, "/") // as some archivers on Windows write it
+		switch {
+		case strings.HasSuffix(name, "/"):
+			continue
+		case file.Flags&1 != 0:
+			return nil, ErrPassword
+		case seen[strings.ToLower(name)] || path.Clean("/"+name) != "/"+name:
+			return nil, ErrDamaged
+		}
+		seen[strings.ToLower(name)] = true
+		if parts[name], err = read(file, room); err != nil {
+			return nil, err
+		}
+		room -= int64(len(parts[name]))
+	}
+	return parts, nil
+}
+
+// checkFormat recognises other formats by their first bytes.
+func checkFormat(content []byte) error {
+	compound := bytes.HasPrefix(content, []byte("\xd0\xcf\x11\xe0"))
+	switch {
+	case compound && bytes.Contains(content, []byte("E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00")):
+		return ErrPassword // Word wraps an encrypted file in a stream that is called EncryptedPackage.
+	case compound || bytes.HasPrefix(content, []byte(`{\rtf`)):
+		return ErrOldFormat
+	case !bytes.HasPrefix(content, []byte("PK")):
+		return ErrNotWord
+	case len(content) > MaxBytes:
+		return ErrTooLarge
+	}
+	return nil
+}
+
+// read unpacks at most room bytes, whatever size the archive claims.
+func read(file *zip.File, room int64) ([]byte, error) {
+	r, err := file.Open()
+	if err != nil {
+		return nil, ErrDamaged
+	}
+	defer func() { _ = r.Close() }() // It was only read.
+	content, err := io.ReadAll(io.LimitReader(r, room+1))
+	switch {
+	case err != nil:
+		return nil, ErrDamaged
+	case int64(len(content)) > room:
+		return nil, ErrTooLarge
+	}
+	return content, nil
+}
+
+// findBody parses the main part, and makes a document of a Word template (.dotx).
+func (t *Template) findBody() error {
+	if bytes.Contains(t.parts["mimetype"], []byte("opendocument")) {
+		return ErrOpenDocument
+	}
+	if t.parts[contentTypes] == nil {
+		return ErrNotWord
+	}
+	types, err := t.tree(contentTypes)
+	if err != nil {
+		return err
+	}
+	for _, entry := range types.children {
+		switch kind := entry.get("ContentType"); {
+		case strings.Contains(kind, "macroEnabled") || strings.Contains(kind, "vbaProject"):
+			return ErrMacros
+		case kind == documentType || kind == templateType:
+			entry.set("ContentType", documentType)
+			t.main = strings.TrimPrefix(entry.get("PartName"), "/")
+		}
+	}
+	if t.main == "" {
+		return ErrNotWord
+	}
+	root, err := t.tree(t.main)
+	if err == nil && root.child("w:body") == nil {
+		return ErrDamaged
+	}
+	return err
+}
+
+func (t *Template) tree(name string) (root *element, err error) {
+	if t.trees[name] == nil {
+		t.trees[name], err = parse(t.parts[name])
+	}
+	return t.trees[name], err
+}
+
+// relationshipsOf returns the name of the part that lists what another part refers to.
+func relationshipsOf(name string) string {
+	return path.Join(path.Dir(name), "_rels", path.Base(name)+".rels")
+}
+
+func (t *Template) relationships(name string) []*element {
+	if list := t.trees[relationshipsOf(name)]; list != nil {
+		return list.children
+	}
+	return nil
+}
+
+// resolve returns the name of the part that a relationship of another part points to.
+func resolve(from, target string) string {
+	if name, absolute := strings.CutPrefix(target, "/"); absolute {
+		return name
+	}
+	return path.Join(path.Dir(from), target)
+}
+
+func (t *Template) note(text node.Text) {
+	if !slices.Contains(t.Notes, text) {
+		t.Notes = append(t.Notes, text)
+	}
+}
