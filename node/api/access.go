@@ -23,6 +23,7 @@ import (
 // operationKinds are the operations whose kind of access doesn't follow from their path and their right.
 var operationKinds = map[string]access.Kind{
 	"export-list": access.Export, "export-table": access.Export, "report-workbook": access.Export,
+	"word-record": access.Export, "word-list": access.Export,
 	"file": access.Download, "print": access.Download,
 	"back-up": access.Export, "add-daily-backup": access.Export, // Whoever has its key can read all of a backup.
 	"person-extract": access.Export, "erasure-search": access.Search, "erasure-plan": access.Search,

@@ -52,10 +52,7 @@ func (s *server) exportList(ctx context.Context, in *exportListInput) (*huma.Str
 	if s.Communes != nil && c.Place == "" {
 		l.CommuneOf = func(v *engine.View) string { return overview.SuccessorName(l.Pack, downlink.CommuneOf(v.Scope)) }
 	}
-	if l.Query, err = s.queryOf(c, in.Body.Search); err != nil {
-		return nil, at("search.", err)
-	}
-	if l.Query.Tags, err = s.registers(ctx).Tags(registers.Whose(in.Body.Search.Whose)); err != nil {
+	if l.Query, err = s.listQuery(ctx, c.ID, in.Body.Search); err != nil {
 		return nil, err
 	}
 	l.Query.Cursor, l.Query.Limit = "", 1
@@ -66,6 +63,19 @@ func (s *server) exportList(ctx context.Context, in *exportListInput) (*huma.Str
 	return s.streamed(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
 		return l.Send(ctx, s.Engine, tell)
 	}), s.noteExport(ctx, c.Label.VI, first.Total, l.Format)
+}
+
+// listQuery returns the query of a list that a request describes under the key "search".
+func (s *server) listQuery(ctx context.Context, collection string, search searchBody) (q engine.Query, err error) {
+	c, err := s.collection(collection)
+	if err != nil {
+		return q, err
+	}
+	if q, err = s.queryOf(c, search); err != nil {
+		return q, at("search.", err)
+	}
+	q.Tags, err = s.registers(ctx).Tags(registers.Whose(search.Whose))
+	return q, err
 }
 
 // noteExport comes before the first byte. It leaves out the filter, which may name a citizen.

@@ -322,11 +322,6 @@ type collection struct {
 	Defaults list[map[string]any] `json:"defaults,omitempty" doc:"What holds while it has no record. The office is to set its own."`
 }
 
-type sort struct {
-	Field string `json:"field"`
-	Desc  bool   `json:"desc"`
-}
-
 type section struct {
 	Label  label        `json:"label"`
 	Fields list[string] `json:"fields"`

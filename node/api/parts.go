@@ -22,7 +22,8 @@ func (s *server) registerParts(api huma.API) {
 				confirm := func(ctx context.Context, password string) error {
 					return s.Auth.Confirm(ctx, session, password)
 				}
-				out, err := handle(ctx, route.Caller{Officer: session.Officer, Records: s.sight, Confirm: confirm})
+				caller := route.Caller{Officer: session.Officer, Records: s.sight, Confirm: confirm, Query: s.listQuery}
+				out, err := handle(ctx, caller)
 				return &out, err
 			})
 			if err != nil {

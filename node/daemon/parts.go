@@ -25,6 +25,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/internal/scanstore"
 	"github.com/vungxa/vungxa/node/internal/signin"
+	"github.com/vungxa/vungxa/node/internal/templates"
 	"github.com/vungxa/vungxa/node/internal/updater"
 	"github.com/vungxa/vungxa/node/internal/uplink"
 	"github.com/vungxa/vungxa/node/internal/ways"
@@ -78,6 +79,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.checkpoints.HandBackPart(),
 		d.numberingPart(),
 		d.mergersPart(),
+		d.templatesPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
@@ -92,6 +94,7 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.submissionsPart(),
 		d.definitionsPart(),
 		d.mergersPart(),
+		d.templatesPart(),
 		d.uplinkPart(),
 	})
 }
@@ -100,6 +103,7 @@ func (d *Daemon) provinceParts() []part.Part {
 func (d *Daemon) centreParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
 		d.provinceJoiner().Part(),
+		d.templatesPart(),
 		uplink.Unavailable(),
 	})
 }
@@ -157,6 +161,7 @@ func describedRoutes() []route.Route {
 		definitions.Routes(nil),
 		definitions.NodeRoutes(nil),
 		mergers.Routes(nil),
+		templates.Routes(nil),
 		addresses.Routes(nil),
 		ways.Routes(nil),
 		loopstatus.Routes(nil),

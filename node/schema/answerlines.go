@@ -60,7 +60,8 @@ func (c *Collection) readLine(questions []Question, line string) answerLine {
 	return answerLine{}
 }
 
-func isOpen(line string) bool { return strings.HasSuffix(line, ": "+later) }
+// IsOpenLine reports whether a line of answers only says that its question will be answered later.
+func IsOpenLine(line string) bool { return strings.HasSuffix(line, ": "+later) }
 
 // readAnswer reads an answer as an officer typed it. It returns the field that takes it, and nil if none does.
 func (f *Field) readAnswer(text string) (field string, value any) {
@@ -108,7 +109,7 @@ func (c *Collection) ReadLines(values map[string]any, lines []string) map[string
 func (c *Collection) unreadLines(values map[string]any, lines []string) []string {
 	questions := c.labelled(values)
 	return slices.DeleteFunc(slices.Clone(lines), func(line string) bool {
-		return isOpen(line) || c.readLine(questions, line).value != nil
+		return IsOpenLine(line) || c.readLine(questions, line).value != nil
 	})
 }
 
@@ -136,7 +137,7 @@ func (c *Collection) WriteLines(values map[string]any, old []string) []string {
 		text := c.answerText(q.Field, values)
 		kept := keep(func(line string, r answerLine) bool {
 			if r.value == nil {
-				return r.question == q.Field && text == "" && !isOpen(line)
+				return r.question == q.Field && text == "" && !IsOpenLine(line)
 			}
 			return r.question == q.Field && r.value == values[r.field]
 		})
@@ -162,7 +163,7 @@ func sameLines(a, b []string) bool {
 	return slices.Equal(slices.Sorted(slices.Values(a)), slices.Sorted(slices.Values(b)))
 }
 
-func withoutOpen(lines []string) []string { return slices.DeleteFunc(slices.Clone(lines), isOpen) }
+func withoutOpen(lines []string) []string { return slices.DeleteFunc(slices.Clone(lines), IsOpenLine) }
 
 // answerText returns an answer as people write it, or "".
 func (c *Collection) answerText(field string, values map[string]any) string {

@@ -33,6 +33,8 @@ type Caller struct {
 	Records Records
 	// Confirm checks her password again, before something that can't be undone.
 	Confirm func(ctx context.Context, password string) error
+	// Query checks a list's filters, and returns its query for Records.Search.
+	Query func(ctx context.Context, collection string, search SearchBody) (engine.Query, error)
 }
 
 // Records reads and saves records on a caller's behalf.

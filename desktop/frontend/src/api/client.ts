@@ -51,6 +51,7 @@ import { restrictedCalls } from './restricted'
 import { diagnosisCalls } from './diagnosis'
 import { firewallCalls } from './firewall'
 import { watchCalls } from './watch'
+import { wordCalls } from './word'
 
 export type ApiOptions = {
   baseUrl?: string
@@ -168,6 +169,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...askCalls(client, run),
     ...watchCalls(client, run),
     ...mergerCalls(client, run),
+    ...wordCalls(client, run),
     ...diagnosisCalls(client, run),
     ...firewallCalls(client, run),
     ...protectionCalls(client, run),

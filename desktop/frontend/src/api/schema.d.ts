@@ -564,6 +564,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/records/{id}/word": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A record as a Word file. It counts as an export.
+         * @description Needs the right read.
+         */
+        post: operations["word-record"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/records/{id}/word/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * That file with its values highlighted.
+         * @description Needs the right read.
+         */
+        post: operations["word-record-preview"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/search": {
         parameters: {
             query?: never;
@@ -598,6 +638,46 @@ export interface paths {
          * @description Needs the right write.
          */
         post: operations["similar"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/word": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A list, or unsaved values, as a Word file. It counts as an export.
+         * @description Needs the right read.
+         */
+        post: operations["word-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/collections/{c}/word/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * The beginning of that file, with its values highlighted.
+         * @description Needs the right read.
+         */
+        post: operations["word-list-preview"];
         delete?: never;
         options?: never;
         head?: never;
@@ -3893,6 +3973,135 @@ export interface paths {
         put?: never;
         /** Open the page of another node, over the lines that there are. */
         post: operations["visit"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/word/registers/{register}/placeholders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** Its placeholders. */
+        get: operations["word-placeholders"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/word/registers/{register}/templates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A register's templates. */
+        get: operations["word-offered"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/word/registers/{register}/templates/{template}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** A template's file. */
+        get: operations["word-template"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/word/registers/{register}/try": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Check a template, and fill it with labels. */
+        post: operations["word-try"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/word/templates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The uploaded templates, and who has them. */
+        get: operations["word-uploaded"];
+        put?: never;
+        /**
+         * Add a template, or replace its file.
+         * @description Needs the right manage.
+         */
+        post: operations["word-save"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/word/templates/{template}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Remove a template. A province's is withdrawn from its communes.
+         * @description Needs the right manage.
+         */
+        delete: operations["word-remove"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/word/templates/{template}/send": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Send a province's template to communes.
+         * @description Needs the right manage.
+         */
+        post: operations["word-send"];
         delete?: never;
         options?: never;
         head?: never;
@@ -9226,6 +9435,116 @@ export interface components {
             vi: string;
             works: boolean;
         };
+        WordFile: {
+            content: string;
+            /** @description A name for the file. It has no personal data. */
+            name: string;
+            /** @description Each record has a copy of the template to itself. */
+            pages: boolean;
+            /** @description It is a preview of only the first records. */
+            partial: boolean;
+            /**
+             * Format: int64
+             * @description How many records the whole file covers.
+             */
+            records: number;
+            /**
+             * Format: int64
+             * @description Records that are left out, because this machine can't read them.
+             */
+            skipped: number;
+            /** @description The id of the template that was used. */
+            template: string;
+            /** @description Placeholders that stay as they were typed. */
+            unknown: string[];
+        };
+        WordFindings: {
+            /** @description Braces that form no placeholder. */
+            broken: string[];
+            notes: components["schemas"]["WordText"][];
+            /** @description Placeholders that the register doesn't have. */
+            unknown: string[];
+        };
+        WordHolder: {
+            code: string;
+            name: string;
+            /** @enum {string} */
+            state: "none" | "older" | "queued" | "arrived";
+        };
+        WordPlaceholder: {
+            group: components["schemas"]["WordText"];
+            label: components["schemas"]["WordText"];
+            /** @description What is typed between the double braces. */
+            name: string;
+            /** @description Its table row or paragraph is repeated for each item of a list. */
+            repeats: boolean;
+        };
+        WordRecipients: {
+            /** @description Codes; absent: all that joined. */
+            communes?: string[];
+        };
+        WordRequest: {
+            /** @description A list instead of a record. Cursor and limit are ignored. */
+            search?: components["schemas"]["SearchBody"];
+            /** @description Its id; absent: the one that fits best. */
+            template?: string;
+            /** @description Unsaved values. Those that are invalid count as empty. */
+            values?: {
+                [key: string]: unknown;
+            };
+        };
+        WordSent: {
+            /**
+             * Format: int64
+             * @description Those that had it already aren't counted.
+             */
+            communes: number;
+        };
+        WordTemplate: {
+            id: string;
+            name: components["schemas"]["WordText"];
+            /** @enum {string} */
+            owner: "office" | "province" | "stock";
+            register: string;
+            /** @description The stock template in whose place it is chosen. */
+            replaces?: string;
+            saved_by?: string;
+            /** Format: int64 */
+            saved_ms?: number;
+        };
+        WordText: {
+            en: string;
+            vi: string;
+        };
+        WordTrial: {
+            content?: string;
+            /** @description Of a file that isn't saved. */
+            replaces?: string;
+            template?: string;
+        };
+        WordTried: {
+            content: string;
+            findings: components["schemas"]["WordFindings"];
+        };
+        WordUpload: {
+            /** @description The .docx file, of at most 512 KB. */
+            content: string;
+            /** @description Of the template to change. Its name and register stay. */
+            id?: string;
+            name?: string;
+            register?: string;
+            /** @description A stock template, in whose place it is chosen. */
+            replaces?: string;
+        };
+        WordUploaded: {
+            /** @description Absent if it can't be used. */
+            findings?: components["schemas"]["WordFindings"];
+            /** @description At a province: who has it. */
+            holders?: components["schemas"]["WordHolder"][];
+            /** @description Why it can't be used. */
+            problem?: components["schemas"]["WordText"];
+            template: components["schemas"]["WordTemplate"];
+        };
         WorkField: {
             /** @description For an officer's fields. */
             code: string;
@@ -10381,6 +10700,78 @@ export interface operations {
             };
         };
     };
+    "word-record": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WordRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordFile"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-record-preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WordRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordFile"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     search: {
         parameters: {
             query?: never;
@@ -10438,6 +10829,76 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Similar"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WordRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordFile"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-list-preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WordRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordFile"];
                 };
             };
             /** @description A problem */
@@ -16882,6 +17343,263 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Visited"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-placeholders": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                register: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordPlaceholder"][] | null;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-offered": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                register: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordTemplate"][] | null;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-template": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                register: string;
+                template: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordFile"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-try": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                register: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WordTrial"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordTried"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-uploaded": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordUploaded"][] | null;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-save": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WordUpload"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordTemplate"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-remove": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                template: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordTemplate"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "word-send": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                template: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WordRecipients"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WordSent"];
                 };
             };
             /** @description A problem */

@@ -13,6 +13,7 @@ import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
 import { updateEn } from './update'
 import { figuresEn } from './figures'
+import { wordEn } from './word'
 import { filesEn } from './files'
 import { pickerEn } from './picker'
 import { asksEn } from './asks'
@@ -415,6 +416,7 @@ export const en: typeof vi = {
   firstSteps: firstStepsEn,
   reception: receptionEn,
   files: filesEn,
+  word: wordEn,
   reports: reportsEn,
   picker: pickerEn,
   programs: programsEn,

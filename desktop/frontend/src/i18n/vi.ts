@@ -13,6 +13,7 @@ import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
 import { updateVi } from './update'
 import { figuresVi } from './figures'
+import { wordVi } from './word'
 import { filesVi } from './files'
 import { pickerVi } from './picker'
 import { asksVi } from './asks'
@@ -404,6 +405,7 @@ export const vi = {
   firstSteps: firstStepsVi,
   reception: receptionVi,
   files: filesVi,
+  word: wordVi,
   reports: reportsVi,
   picker: pickerVi,
   programs: programsVi,
