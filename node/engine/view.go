@@ -25,12 +25,12 @@ func (e *Engine) Each(collection string, f func(values map[string]any) error) er
 	return e.EachRecord(collection, func(_ crdt.RecordID, _ int64, values map[string]any) error { return f(values) })
 }
 
-// EachRecord is Each with the record's id and when it was made.
+// EachRecord is Each with the record's id and when it was made. It leaves out what [Placed.Forged] describes.
 func (e *Engine) EachRecord(collection string, f func(id crdt.RecordID, madeMS int64, values map[string]any) error) error {
 	return e.cfg.Store.View(func(tx *store.Tx) error {
 		return tx.Records(collection, func(r *crdt.Record) error {
 			read, err := e.read(tx, r)
-			if err != nil || !read.Shown() {
+			if err != nil || !read.Shown() || e.isForged(r) {
 				return err
 			}
 			return f(r.Ref.ID(), madeMS(r), read.Values)

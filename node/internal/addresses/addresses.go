@@ -44,7 +44,7 @@ const kept = 3
 // written, which the server would otherwise take for its own and send to all communes.
 func copiesOf(records downlink.Records, server string) ([]engine.Placed, error) {
 	copies, err := announcements.Where(records, func(record engine.Placed) bool {
-		return !record.Forged && announcements.Server.Get(record.Values) == server
+		return announcements.Server.Get(record.Values) == server
 	})
 	order.Sort(copies, func(a, b engine.Placed) int {
 		return cmp.Compare(announcements.AtMS.Get(b.Values), announcements.AtMS.Get(a.Values))

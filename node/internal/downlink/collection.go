@@ -72,10 +72,11 @@ func (c Collection) List(records Records) ([]engine.Placed, error) {
 	return c.Where(records, func(engine.Placed) bool { return true })
 }
 
-// Where returns the records for which keep reports true.
+// Where returns the records for which keep reports true. It leaves out those that an office's machine has written in
+// the province's name.
 func (c Collection) Where(records Records, keep func(engine.Placed) bool) (kept []engine.Placed, err error) {
 	err = records.EachPlaced(c.name, func(record engine.Placed) error {
-		if keep(record) {
+		if !record.Forged && keep(record) {
 			kept = append(kept, record)
 		}
 		return nil

@@ -177,3 +177,24 @@ func TestACopyArrivesWithItsReceiptAndIsQueuedAgainWhenAmended(t *testing.T) {
 		notices.Title.Set("B")))
 	enginetest.Equal(t, "amended", downlink.StatusOf(record(), false), downlink.Queued)
 }
+
+func TestARecordThatAnOfficeSignedInTheProvincesNameIsIgnored(t *testing.T) {
+	w := enginetest.New(t)
+	province, box, impostor := w.Province(communes...), w.Box(communes[0]), w.Impostor(communes[0])
+	enginetest.Must(notice("genuine", communes[0]).Send(t.Context(), province, province.SaveIn))
+	enginetest.Must(notice("forged", communes[0]).Send(t.Context(), impostor, impostor.SaveIn))
+	w.Push(impostor, box)
+	w.Sync(box, province)
+	for _, n := range []*enginetest.Node{province, box} {
+		var titles []string
+		for _, record := range enginetest.Must(notices.List(n)) {
+			titles = append(titles, notices.Title.Get(record.Values))
+		}
+		enginetest.Check(t, n.Each("rollout_news", func(values map[string]any) error { // as rules are read
+			titles = append(titles, notices.Title.Get(values))
+			return nil
+		}))
+		enginetest.Equal(t, "the records that are stored", len(n.All("rollout_news")), 2)
+		enginetest.Equal(t, "those that count", titles, []string{"genuine", "genuine"})
+	}
+}

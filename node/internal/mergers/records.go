@@ -58,7 +58,7 @@ var periods = downlink.Declare[struct {
 
 // read returns the log's records in the order in which they were made, which is the same on every machine.
 func (l changeLog) read(records downlink.Records) ([]engine.Placed, error) {
-	all, err := l.Where(records, func(record engine.Placed) bool { return !record.Forged })
+	all, err := l.List(records)
 	order.Sort(all, func(a, b engine.Placed) int {
 		return cmp.Or(cmp.Compare(a.MadeMS, b.MadeMS), bytes.Compare(a.ID[:], b.ID[:]))
 	})
