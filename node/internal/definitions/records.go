@@ -70,7 +70,7 @@ func (f versionFields) put(v version) engine.Change {
 
 // list returns the versions that the province has signed, by register and with the newest first.
 func (f versionFields) list(records downlink.Records) (all []version, err error) {
-	found, err := f.Where(records, func(p engine.Placed) bool { return f.Content.Has(p.Values) && !p.Forged })
+	found, err := f.Where(records, func(p engine.Placed) bool { return f.Content.Has(p.Values) })
 	for _, p := range found {
 		all = append(all, version{
 			Register: f.Register.Get(p.Values), Number: int(f.Number.Get(p.Values)), Label: f.Label.Get(p.Values),

@@ -204,6 +204,13 @@ func (n *Node) Restart() {
 	n.open()
 }
 
+// RestartWith is like Restart, with another pack.
+func (n *Node) RestartWith(pack *schema.Pack) {
+	n.world.t.Helper()
+	n.config.Pack = pack
+	n.Restart()
+}
+
 // Sign signs a message with the node's key.
 func (n *Node) Sign(message []byte) []byte { return ed25519.Sign(n.key, message) }
 

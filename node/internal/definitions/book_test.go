@@ -1,0 +1,148 @@
+package definitions
+
+import (
+	"bytes"
+	"errors"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/views/figures"
+)
+
+func house(owner string, people int64, moved bool) map[string]any {
+	return map[string]any{"tinh_chu_ho": owner, "tinh_so_nguoi": people, "tinh_nguy_co": "tinh_1", "tinh_da_di_doi": moved}
+}
+
+func TestTheRecordsAgreeWithThePack(t *testing.T) {
+	pack := enginetest.Pack(t)
+	must(t, errors.Join(versionRecords.Check(pack), copyRecords.Check(pack), reportRecords.Check(pack)))
+}
+
+func TestADraftIsSavedWithMistakesButNotSent(t *testing.T) {
+	t.Parallel()
+	p, d := newProvince(t), landslides()
+	d.Fields[4].Choices = nil
+	err := p.trySend(d)
+	enginetest.Refused(t, "sending", err, node.Invalid)
+	equal(t, "it names the field", strings.Contains(err.Error(), "Nguy cơ: Add at least one choice"), true)
+	equal(t, "a draft reopens the node", p.adopt(), false)
+
+	d = p.draft(houses)
+	d.Label = "Tên khác"
+	_, err = p.SaveDraft(t.Context(), "hoa", d, "what she saw yesterday")
+	enginetest.Refused(t, "a stale save", err, node.Conflict)
+	enginetest.Refused(t, "a stale send", p.Send(t.Context(), "hoa", houses, Sending{}), node.Conflict)
+	enginetest.Refused(t, "another province's commune", p.trySend(d, "99999"), node.Invalid)
+
+	must(t, p.DiscardDraft(t.Context(), "long", houses))
+	_, err = p.Detail(houses)
+	enginetest.Refused(t, "after discarding", err, node.NotFound)
+}
+
+func TestTheProvinceSeesWhoHasWhichVersion(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	a, b := p.box(codes[0]), p.box(codes[1])
+	p.FailAfter(3) // the draft, the version, and one of two communes
+	equal(t, "an interrupted sending", p.trySend(landslides(), codes[0], codes[1]), enginetest.ErrInterrupted)
+	p.publishTo(p.draft(houses), codes[0], codes[1])
+	equal(t, "sent", p.standing(houses), [][2]any{{Waiting, 0}, {Waiting, 0}, {"", 0}})
+
+	p.contact(a)
+	p.world.Sync(p.Node, b.Node) // An older program signs for the version, and doesn't report.
+	equal(t, "after a contact", p.standing(houses), [][2]any{{Using, 1}, {TooOld, 0}, {"", 0}})
+	equal(t, "for the waves", value(p.Outcomes(houses+"/1")),
+		map[string]roadmap.Outcome{codes[0]: {InUse: true}, codes[1]: {}, codes[2]: {}})
+	p.contact(b)
+	equal(t, "nothing new reopens the node", b.adopt(), false)
+
+	id := a.Create(houses, house("Giàng A Mẫu", 5, false))
+	must(t, p.Retire(t.Context(), "long", houses, true))
+	p.contact(a)
+	equal(t, "retired", p.standing(houses), [][2]any{{Using, 2}, {Waiting, 1}, {"", 0}})
+	a.Edit(houses, id, map[string]any{"tinh_da_di_doi": true})
+	another := engine.Change{Collection: houses, Values: house("Lý A Mẫu", 1, false)}
+	_, err := a.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: []engine.Change{another}})
+	enginetest.Refused(t, "a new record in a retired register", err, node.Forbidden)
+}
+
+func TestRecordsWaitForTheirDefinitionAndAreThenCounted(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	box, laptop := p.box(codes[0]), p.box(codes[0])
+	p.publishTo(landslides())
+	p.contact(box)
+	box.Create(houses, house("Giàng A Mẫu", 5, false))
+	box.Create(houses, house("Lý A Mẫu", 3, true))
+	p.world.Push(box.Node, laptop.Node)
+	equal(t, "waiting", value(laptop.loader.Pending()).Waiting, []Unknown{{houses, true, 2}})
+
+	laptop.adopt()
+	equal(t, "waiting afterwards", value(laptop.loader.Pending()).Waiting, []Unknown{})
+	must(t, laptop.AwaitIndex(t.Context()))
+	equal(t, "found", value(laptop.Search(t.Context(), engine.Query{Collection: houses, Text: "giang", Limit: 9})).Total, 1)
+	query := figures.Query{Range: value(laptop.Figures().Clock()).Today().Month()}
+	for id, want := range map[string]float64{"tinh_1": 2, "tinh_1_1": 2, "tinh_1_2": 0, "tinh_2": 5, "tinh_3": 50} {
+		equal(t, id, value(laptop.Figures().Values(t.Context(), query, houses+"."+id))[0].N, want)
+	}
+}
+
+func TestAnUnusableVersionLeavesTheLastGoodOne(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	box := p.box(codes[0])
+	p.publishTo(landslides())
+	good := canonical(p.draft(houses))
+	for i, bad := range []struct {
+		old, replacement string
+		state            State
+		reason           string
+	}{
+		{`"label":`, `"colour":"red","label":`, TooOld, ""},
+		{`"type":"multiline"`, `"type":"photo"`, TooOld, ""},
+		{`"type":"integer"`, `"type":"money"`, Failed, "contradicts version 1"},
+		{`"name":"tinh_thon"`, `"name":"tinh_chu_ho"`, Failed, "two fields are called"},
+		{`{`, `[`, Failed, "read version"},
+	} {
+		content := value(compress(bytes.Replace(good, []byte(bad.old), []byte(bad.replacement), 1)))
+		must(t, p.post(t.Context(), "long", version{Register: houses, Number: 2 + i, Content: content}, codes[:1]))
+		p.contact(box)
+		row := value(value(p.survey()).deliveries(houses))[0]
+		equal(t, bad.replacement, []any{row.State, row.Using}, []any{bad.state, 1})
+		if got := row.Machines[0].Reason; !strings.Contains(got, bad.reason) {
+			t.Errorf("%s: the province hears %q", bad.replacement, got)
+		}
+		equal(t, "the office's notice", value(box.loader.Pending()).Unusable,
+			[]Unusable{{houses, "", 2 + i, 1, bad.state == TooOld}})
+		box.Create(houses, house("Giàng A Mẫu", 5, false))
+	}
+}
+
+func TestAVersionThatAnOfficeSignedIsIgnored(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	box, impostor := p.box(codes[0]), &machine{Node: p.world.Impostor(codes[0])}
+	forged := value(encode(completed(landslides()), 1))
+	must(t, p.bookOf(impostor).post(t.Context(), "long", forged, codes[:1]))
+	p.world.Push(impostor.Node, box.Node)
+	p.world.Push(box.Node, p.Node)
+	equal(t, "it has arrived", len(p.All(Copies)), 1)
+	equal(t, "the office or the province adopts it", box.adopt() || p.adopt(), false)
+}
+
+func TestARestoredProvinceGetsItsVersionsBackFromACommune(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	box := p.box(codes[0])
+	p.publishTo(landslides())
+	p.contact(box)
+	restored := &machine{Node: p.world.Province(codes...), t: t}
+	p.world.Push(box.Node, restored.Node)
+	detail := value(p.bookOf(restored).Detail(houses))
+	equal(t, "the version", []any{detail.Version, detail.Changed}, []any{1, false})
+}
