@@ -15,6 +15,7 @@ import { reportCalls } from './reports'
 import { roadmapCalls } from './roadmap'
 import type { paths } from './schema'
 import { readSession } from './session'
+import { definitionCalls } from './definitions'
 import { safetyCalls } from './safety'
 import { sheetCalls } from './sheets'
 import { signInCalls, stepCalls } from './signin'
@@ -175,6 +176,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...protectionCalls(client, run),
     ...unlockCalls(anonymous, knock),
     ...safetyCalls(client, run),
+    ...definitionCalls(client, run),
     ...blockingCalls(client, run),
     ...privacyCalls(client, run),
     ...restrictedCalls(client, run),

@@ -2,6 +2,7 @@
 import { useNode } from '../api/queries'
 import { readHome } from '../api/session'
 import { FromProvince } from '../asks/FromProvince'
+import { PendingRegisters } from '../definitions/PendingRegisters'
 import { useWords } from '../i18n'
 import { UnreadNotices } from '../signin/UnreadNotices'
 import { ProtectionAsked } from '../protection/notices'
@@ -51,6 +52,7 @@ export function Alerts({ live }: { live: boolean }) {
       <UnreadNotices />
       <ProtectionAsked />
       <FromProvince />
+      <PendingRegisters />
     </div>
   )
 }

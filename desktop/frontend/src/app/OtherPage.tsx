@@ -20,6 +20,7 @@ const groupOfEntry: Record<string, (typeof groups)[number]> = {
   directives: 'work',
   reports: 'work',
   rules: 'province',
+  registers: 'province',
   roadmap: 'province',
   asks: 'province',
 }

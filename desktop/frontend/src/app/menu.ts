@@ -212,6 +212,14 @@ function useRows(route: Route): Row[] {
       current: at('rules'),
     },
     {
+      id: 'registers',
+      shown: hasOffices,
+      to: paths.registers,
+      label: t('definitions.title'),
+      hint: t('definitions.menuHint'),
+      current: at('registers'),
+    },
+    {
       id: 'roadmap',
       shown: hasOffices || road !== undefined,
       to: paths.roadmap,

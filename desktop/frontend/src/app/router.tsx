@@ -41,6 +41,11 @@ export const paths = {
   machine: '/machine',
   asks: '/asks',
   rules: '/rules',
+  /** The registers that a province has defined: their list, who has one, and its editor. */
+  registers: '/registers',
+  register: (id: string) => `/registers/${encodeURIComponent(id)}`,
+  newRegister: '/registers/new',
+  editRegister: (id: string) => `/registers/${encodeURIComponent(id)}/edit`,
   roadmap: '/roadmap',
   other: '/other',
   communes: '/communes',

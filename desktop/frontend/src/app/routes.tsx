@@ -8,6 +8,8 @@ import type { Heap, Schema } from '../api/types'
 import { AsksPage } from '../asks/AsksPage'
 import { useAtCentre } from '../centre/level'
 import { CopiesPage } from '../copies/CopiesPage'
+import { RegisterPage } from '../definitions/RegisterPage'
+import { RegistersPage } from '../definitions/RegistersPage'
 import { DirectivePage } from '../directives/DirectivePage'
 import { DirectivesPage } from '../directives/DirectivesPage'
 import { useWords } from '../i18n'
@@ -80,6 +82,8 @@ const routes = [
   route('office', '/offices/:commune', ({ commune }) => <OfficePage key={commune} commune={commune} />),
   route('asks', '/asks', () => <AsksPage />),
   route('rules', '/rules', () => withSchema((schema) => <RulesPage schema={schema} />)),
+  route('registers', '/registers', () => <RegistersPage />),
+  route('registers', '/registers/:id/:edit?', ({ id }) => <RegisterPage key={id} id={id} />),
   route('roadmap', '/roadmap', () => <Roadmap />),
 
   route('settings', '/settings/:part?', ({ part }) =>

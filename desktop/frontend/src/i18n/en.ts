@@ -8,6 +8,7 @@ import { cuttingEn } from './cutting'
 import { replaceEn } from './replace'
 import { privacyEn } from './privacy'
 import { restrictedEn } from './restricted'
+import { definitionsEn } from './definitions'
 import { mergersEn } from './mergers'
 import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
@@ -400,6 +401,7 @@ export const en: typeof vi = {
   ...replaceEn,
   update: updateEn,
   mergers: mergersEn,
+  definitions: definitionsEn,
   protect: protectionEn,
   access: accessEn,
   privacy: privacyEn,

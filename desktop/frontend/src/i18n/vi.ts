@@ -8,6 +8,7 @@ import { cuttingVi } from './cutting'
 import { replaceVi } from './replace'
 import { privacyVi } from './privacy'
 import { restrictedVi } from './restricted'
+import { definitionsVi } from './definitions'
 import { mergersVi } from './mergers'
 import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
@@ -389,6 +390,7 @@ export const vi = {
   ...replaceVi,
   update: updateVi,
   mergers: mergersVi,
+  definitions: definitionsVi,
   protect: protectionVi,
   access: accessVi,
   privacy: privacyVi,

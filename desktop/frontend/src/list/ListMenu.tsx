@@ -14,7 +14,7 @@ import { usePrintRegister } from './Register'
 export function ListMenu({ schema, collection, state }: CollectionProps & { state: ListState }) {
   const { t, label, language } = useWords()
   const api = useApi()
-  const mayImport = !useReadOnly(collection) && collection.single !== true
+  const mayImport = !useReadOnly(collection) && collection.single !== true && collection.retired !== true
   const { print, printing } = usePrintRegister({ schema, collection }, state)
   const book = receives(collection) ? collection.printed?.title : undefined
   const [choosingPeriod, setChoosingPeriod] = useState(false)

@@ -13,6 +13,7 @@ import type { CollectionProps } from '../record/RecordPage'
 import { findField, linksTo } from '../schema/fields'
 import { firstState, isNarrowed, pageSize, tabOf, toSearch, type ListState } from '../schema/search'
 import { ExportDeleted } from '../sheets/ExportDeleted'
+import { Note } from '../ui/Note'
 import { Loaded, Page } from '../ui/Page'
 import { focusRow, useRowKeys } from '../ui/Table'
 import { Board } from './Board'
@@ -44,7 +45,10 @@ export function ListPage({ schema, collection }: CollectionProps) {
   const { markOpened, takeOpened } = useListMemory()
   const readOnly = useReadOnly(collection)
   // What needs an origin is made on the origin's page.
-  const mayCreate = !readOnly && !collection.fields.some(({ link, required }) => required && link !== undefined)
+  const mayCreate =
+    !readOnly &&
+    collection.retired !== true &&
+    !collection.fields.some(({ link, required }) => required && link !== undefined)
   const create = () => navigate(paths.new(collection.id))
   const rows = useRef<HTMLDivElement>(null)
   useShortcuts({ ...useRowKeys(rows), ...(mayCreate ? { n: create } : {}) })
@@ -93,6 +97,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       }
     >
       <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
+      {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}
       {collection.id === 'hamlets' && <HamletsNote schema={pack.schema} />}
       <EmptyListOffer list={listFilledBy(collection.id) ?? null} />
       <div ref={rows} className={css.rows} data-total={query.data?.total}>

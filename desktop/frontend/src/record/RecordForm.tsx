@@ -142,7 +142,8 @@ function Fields({ filled, ...props }: FieldsProps & { filled: string[] }) {
   const { t } = useWords()
   const [unfolded, setUnfolded] = useState(false)
   // The procedure's name stands in the field in which it is chosen.
-  const editable = ({ name }: Field) =>
+  const editable = ({ name, retired }: Field) =>
+    (retired !== true || (record?.values[name] ?? null) !== null || form.typed(name) !== '') &&
     name !== collection.first_due &&
     (record === null || name !== collection.status) &&
     !(receives(collection) && name === fields.what)

@@ -35,7 +35,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   const locked = record.locked === true
   const all = layout(collection)
   const shown = (field: Field) =>
-    whole ||
+    (whole && field.retired !== true) ||
     !isEmpty(record.values[field.name]) ||
     isConflicted(record, field.name) ||
     record.flags.some((flag) => flag.fields.includes(field.name))
@@ -45,7 +45,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
       fields: fields.filter((field) => shown(field) && !repeatsTitle(collection, record, field)),
     }))
     .filter(({ fields }) => fields.length > 0)
-  const empty = all.flatMap(({ fields }) => fields).filter((field) => !shown(field)).length
+  const empty = all.flatMap(({ fields }) => fields).filter((field) => !shown(field) && field.retired !== true).length
   // A warning stands once: beside the first of its fields, or in a card if it names none.
   const names = sections.flatMap(({ fields }) => fields.map(({ name }) => name))
   const flagsAt = (place: string | undefined) =>
