@@ -315,11 +315,19 @@ type collection struct {
 	Urgent   string           `json:"urgent,omitempty" doc:"The field that marks a record as urgent."`
 	Printed  *printedRegister `json:"printed,omitempty" doc:"The register on paper."`
 
+	Consecutive string       `json:"consecutive,omitempty" doc:"The field with its consecutive number of the year."`
+	Frozen      *frozenRules `json:"frozen,omitempty" doc:"When its records can't be changed any more."`
+
 	Place    string               `json:"place,omitempty" enum:"settings" doc:"settings: it is found there and not in the menu, and needs the right manage to write. Absent: in the menu."`
 	KeptBy   string               `json:"kept_by,omitempty" doc:"It is written by routes of its own alone, as /office/officers."`
 	Retired  bool                 `json:"retired,omitempty" doc:"It takes no new records."`
 	Single   bool                 `json:"single,omitempty" doc:"It has one record: creating another changes that."`
 	Defaults list[map[string]any] `json:"defaults,omitempty" doc:"What holds while it has no record. The office is to set its own."`
+}
+
+type frozenRules struct {
+	Statuses list[string] `json:"statuses"`
+	Except   list[string] `json:"except" doc:"The fields that can still be changed."`
 }
 
 type section struct {
@@ -458,6 +466,12 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 	}
 	if c.KPI != nil {
 		out.Due = c.KPI.Due
+	}
+	if c.Numbering != nil {
+		out.Consecutive = c.Numbering.Number
+	}
+	if c.Frozen != nil {
+		out.Frozen = &frozenRules{c.Frozen.Statuses, c.Frozen.Except}
 	}
 	out.Hamlet, out.Fee, out.Answers = c.Working().Hamlet, (*feeFields)(c.Fee), answersLayoutOf(c)
 	for _, f := range c.Fields {

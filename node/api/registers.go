@@ -55,6 +55,7 @@ type printedColumn struct {
 	Label  label  `json:"label"`
 	Serial bool   `json:"serial,omitempty" doc:"The column numbers the rows."`
 	Text   string `json:"text,omitempty" doc:"What stands in every row."`
+	After  string `json:"after,omitempty" doc:"A second field, whose value the cell begins with."`
 }
 
 func printedRegisterOf(c *schema.Collection) *printedRegister {
@@ -63,7 +64,9 @@ func printedRegisterOf(c *schema.Collection) *printedRegister {
 		out.Title = labelOf(c.Printed.Title)
 	}
 	for _, column := range c.PaperColumns() {
-		out.Columns = append(out.Columns, printedColumn{column.Field, labelOf(column.Label), column.Serial, column.Text})
+		out.Columns = append(out.Columns, printedColumn{
+			column.Field, labelOf(column.Label), column.Serial, column.Text, column.After,
+		})
 	}
 	return out
 }

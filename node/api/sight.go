@@ -154,6 +154,9 @@ func (g guarded) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, e
 		if err := g.check(ctx, change.Collection, *change.Record); err != nil {
 			return nil, err
 		}
+		if err := g.s.checkFrozen(ctx, change); err != nil {
+			return nil, err
+		}
 	}
 	if err := g.s.checkFees(ctx, save.Changes); err != nil {
 		return nil, err

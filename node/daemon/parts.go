@@ -18,6 +18,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/mergers"
 	"github.com/vungxa/vungxa/node/internal/notices"
+	"github.com/vungxa/vungxa/node/internal/numbering"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/privacy"
 	"github.com/vungxa/vungxa/node/internal/protection"
@@ -78,6 +79,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.blocks.Part(),
 		d.checkpoints.HandBackPart(),
 		d.numberingPart(),
+		d.consecutiveNumbersPart(),
 		d.mergersPart(),
 		d.templatesPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),
@@ -160,6 +162,7 @@ func describedRoutes() []route.Route {
 		cash.Routes(nil),
 		definitions.Routes(nil),
 		definitions.NodeRoutes(nil),
+		numbering.Routes(nil),
 		mergers.Routes(nil),
 		templates.Routes(nil),
 		addresses.Routes(nil),

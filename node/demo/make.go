@@ -93,10 +93,12 @@ func fill(ctx context.Context, dir string, scope crdt.Scope, seed uint64, now ti
 		}
 		waiting = append(waiting, r)
 	}
-	if len(waiting) == 0 {
-		return nil
+	if len(waiting) > 0 {
+		if err := save(); err != nil {
+			return err
+		}
 	}
-	return save()
+	return holdSeries(ctx, office, dir, scope, now, rand)
 }
 
 // laptopDigit begins the laptop's numbers. The box, on which the office is founded, has 1.

@@ -182,7 +182,7 @@ func (w *writer) restrict(c *schema.Collection, t *touched, values map[string]an
 	if before == nil {
 		before = map[string]any{}
 	}
-	if t.before.Shown() && s.stored.reveal(c, before) && !onlyAddsFiles(c, before, values) {
+	if t.before.Shown() && s.stored.reveal(c, before) && !onlyAddsFiles(c, before, values) && !onlyNumbers(c, values) {
 		return s, ErrLocked
 	}
 	after := maps.Clone(before)
@@ -204,6 +204,20 @@ func (w *writer) restrict(c *schema.Collection, t *touched, values map[string]an
 		values[f.Name] = before[f.Name]
 	}
 	return s, s.stored.err
+}
+
+// onlyNumbers reports whether a change is that of package numbering, which writes nothing that is encrypted.
+func onlyNumbers(c *schema.Collection, values map[string]any) bool {
+	n := c.Numbering
+	if n == nil || values[n.Series] == nil {
+		return false
+	}
+	for name := range values {
+		if !slices.Contains([]string{n.Number, n.Date, n.Asked, n.Series, c.StatusField}, name) {
+			return false
+		}
+	}
+	return true
 }
 
 // onlyAddsFiles reports whether a change does nothing but attach files, as an officer does after she has taken a

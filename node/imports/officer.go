@@ -22,7 +22,10 @@ func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) er
 					"“%[2]s” of an existing record is changed on its page only; leave it as it was, or leave the column out", f.Label.VI, f.Label.EN)
 			}
 		}
-		return nil
+		if c.ConsecutiveNumber(stored) != "" && c.ConsecutiveNumber(stored) != c.ConsecutiveNumber(after) {
+			return refuse("số của văn bản đã có thì không sửa bằng tệp được", "a file can't change a document's number")
+		}
+		return c.RefuseFrozen(stored, after, nil)
 	}
 }
 
@@ -40,6 +43,9 @@ func (j Job) ruledFields() []string {
 	}
 	if c.KPI != nil && len(work.Approval) > 0 {
 		names = append(names, work.By, c.StatusField, c.KPI.Resolved)
+	}
+	if c.Frozen != nil {
+		names = append(names, work.By, c.StatusField, c.CodeField)
 	}
 	if c.Secret != nil {
 		names = append(names, c.Secret.About)

@@ -23,6 +23,7 @@ type saving struct {
 	conflicts []string        // fields in which a person has to choose
 	from      Origin          // once it has been looked up
 	others    []engine.Change // of linked records
+	anew      bool            // values are written even where they stand already
 }
 
 // Complete adds to an officer's change all that the pack makes follow from it. It returns that
@@ -38,15 +39,15 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.before, s.conflicts = v.Values, v.Conflicts
 	}
 	for _, step := range []func(context.Context) error{
-		s.refuseFixed, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.refuseAccused, s.locate, s.place,
-		s.settlePapers, s.endRequests, s.guardDeadline, s.redate, s.restoreAnswers, s.requote,
-		s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
+		s.refuseFixed, s.guardFrozen, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.refuseAccused,
+		s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate, s.restoreAnswers, s.requote,
+		s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide, s.checkTypedNumber, s.askForNumber, s.seal,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err
 		}
 	}
-	change.Values = s.said
+	change.Values, change.Anew = s.said, change.Anew || s.anew
 	return append([]engine.Change{change}, s.others...), nil
 }
 

@@ -234,6 +234,11 @@ func (o *Office) Move(v *engine.View, seen, id string, said map[string]any) (map
 			"Cơ quan không có lãnh đạo nào khác để duyệt, nên bạn tự làm bước tiếp theo.",
 			"the office has no other leader to ask, so take the next step yourself")
 	}
+	if known {
+		if err := o.checkStrictMove(c, m, v, seen); err != nil {
+			return nil, err
+		}
+	}
 	writes, err := o.Desk.Move(v, seen, id, o.Me.Name, said)
 	if err != nil {
 		return nil, err

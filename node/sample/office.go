@@ -61,7 +61,9 @@ func Office(seed uint64, now time.Time, pack *schema.Pack, scope crdt.Scope) []R
 	o.meetings()
 	o.documents()
 	o.letters()
+	o.outgoing()
 	o.number(pack)
+	o.numberConsecutively(pack.Zone())
 	order.Stable(o.records, func(a, b Record) int { return a.At.Compare(b.At) })
 	return o.records
 }

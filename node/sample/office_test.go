@@ -36,7 +36,7 @@ func TestAnOfficeHasEveryRegisterAndNoLinkLeadsNowhere(t *testing.T) {
 			counts[name]++
 		}
 	}
-	for _, name := range []string{"tasks", "meetings", "conclusions", "letters", "documents", "hamlets", "departments", "TuKetLuan", "TuDonThu", "TuVanBan", "TuPhanAnh"} {
+	for _, name := range []string{"tasks", "meetings", "conclusions", "letters", "documents", "hamlets", "departments", "TuKetLuan", "TuDonThu", "TuVanBan", "TuPhanAnh", "SoDi", "SoDen"} {
 		if counts[name] == 0 {
 			t.Errorf("there is no %s", name)
 		}

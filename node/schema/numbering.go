@@ -1,6 +1,11 @@
 package schema
 
-import "slices"
+import (
+	"reflect"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+)
 
 // KeeperNumbering keeps the series of consecutive numbers, and the fields that tie a record to its series.
 const KeeperNumbering = "numbering"
@@ -33,6 +38,34 @@ func (c *Collection) IsFrozen(values map[string]any) bool {
 	}
 	status, _ := values[c.StatusField].(string)
 	return slices.Contains(c.Frozen.Statuses, status) || c.ConsecutiveNumber(values) != ""
+}
+
+// RefuseFrozen returns an error if the values change what is frozen in a stored record. Files may be added but not
+// removed, a conflict may be settled, and a record without a number may get one. The status is left to the moves.
+func (c *Collection) RefuseFrozen(stored, values map[string]any, conflicts []string) error {
+	if !c.IsFrozen(stored) {
+		return nil
+	}
+	open := slices.Concat(c.Frozen.Except, conflicts, []string{c.StatusField})
+	if c.Numbering != nil && c.ConsecutiveNumber(stored) == "" {
+		open = append(open, c.Numbering.Number, c.Numbering.Date)
+	}
+	for _, f := range c.Fields {
+		value, given := values[f.Name]
+		changed := given && f.KeptBy == "" && !reflect.DeepEqual(value, stored[f.Name])
+		if f.Type == Files && given {
+			had, _ := stored[f.Name].([]string)
+			has, _ := value.([]string)
+			changed = slices.ContainsFunc(had, func(file string) bool { return !slices.Contains(has, file) })
+		}
+		if changed && !slices.Contains(open, f.Name) {
+			return node.Errorf(node.Conflict,
+				"Văn bản đã ký nên không sửa được “%[1]s”. Hãy trả lại để sửa; nếu đã ban hành thì soạn văn bản thay thế.",
+				"the document is signed, so “%[2]s” can't be changed; send it back, or replace it if it was issued",
+				f.Label.VI, f.Label.EN)
+		}
+	}
+	return nil
 }
 
 // ConsecutiveNumber returns a record's consecutive number as it is printed, or "".

@@ -2,9 +2,13 @@ package schema
 
 import "strings"
 
-// ShownCode returns a record's number as people are shown it: a yearly number has the collection's prefix.
+// ShownCode returns a record's number as people are shown it: a yearly number has the collection's prefix. A
+// consecutive number takes its place once there is one.
 func (c *Collection) ShownCode(values map[string]any) string {
 	code, _ := values[c.CodeField].(string)
+	if number := c.ConsecutiveNumber(values); number != "" && number != code {
+		return "Số " + number
+	}
 	if c.CodePrefix == "" || !yearly.MatchString(code) {
 		return code
 	}

@@ -12,6 +12,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"slices"
 	"sync"
 	"sync/atomic"
@@ -209,6 +210,27 @@ func (n *Node) RestartWith(pack *schema.Pack) {
 	n.world.t.Helper()
 	n.config.Pack = pack
 	n.Restart()
+}
+
+// Backup copies the node's directory as it is now, and returns a function that opens that copy as a further node with
+// the same key. That is a restored machine, or a second copy of one that still runs. It begins logs of its own.
+func (n *Node) Backup() (open func() *Node) {
+	w := n.world
+	w.t.Helper()
+	dir := w.t.TempDir()
+	Check(w.t, n.Close())
+	Check(w.t, os.CopyFS(dir, os.DirFS(n.dir)))
+	n.open()
+	return func() *Node {
+		w.t.Helper()
+		w.nodes++
+		restored := &Node{ID: n.ID, world: w, dir: dir, key: n.key, config: n.config, savesLeft: -1}
+		restored.config.Rand = rand.NewChaCha8(sha256.Sum256(fmt.Append(nil, "node ", w.nodes)))
+		restored.config.Elsewhere = func(kept []byte) ([]byte, bool, error) { return []byte(dir), string(kept) != dir, nil }
+		restored.open()
+		w.t.Cleanup(func() { Check(w.t, restored.Close()) })
+		return restored
+	}
 }
 
 // Sign signs a message with the node's key.

@@ -54,6 +54,9 @@ func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
 			hits[i].match, hits[i].as = matchSame, *anchor.c.Person
 		}
 	}
+	if err == nil {
+		hits, err = s.withDocuments(anchor.person(*anchor.c.Person), hits)
+	}
 	if slices.ContainsFunc(hits, func(h hit) bool { return !sees(h.record) }) {
 		return nil, node.Errorf(node.Forbidden,
 			"Có thể còn hồ sơ ngoài lĩnh vực của bạn. Hãy nhờ cán bộ một cửa hoặc lãnh đạo trả lời yêu cầu này.",
@@ -68,7 +71,7 @@ func (s *Service) Holdings(ref string, sees sight) (all []Candidate, err error) 
 	hits, err := s.recordsAbout(ref, sees)
 	for _, h := range hits {
 		var details []string
-		for _, fact := range s.facts(h.record, h.c.Details(h.as)) {
+		for _, fact := range append(s.facts(h.record, h.c.Details(h.as)), h.mentionsOf(h.name)...) {
 			details = append(details, fact.Value)
 		}
 		candidate := s.candidate(h)
@@ -104,7 +107,7 @@ type DisclosedFact struct {
 }
 
 // Extract returns what the chosen records hold about a person. Of a record that only mentions her, that is her own
-// details.
+// details, and of a document the lines that name her.
 func (s *Service) Extract(ref string, refs []string, sees sight) (all []DisclosedRecord, err error) {
 	hits, err := s.chosen(ref, refs, sees)
 	if err != nil {
@@ -113,15 +116,16 @@ func (s *Service) Extract(ref string, refs []string, sees sight) (all []Disclose
 	for _, h := range hits {
 		names := h.c.Details(h.as)
 		disclosed := DisclosedRecord{Register: h.c.Label, Deleted: h.Deleted, Withheld: []node.Text{}}
-		if h.isSubject() {
+		if h.isSubject() || h.isDocument() {
 			names = append(names, h.c.Privacy.Disclosed...)
 			for _, f := range h.c.PersonalFields() {
-				if h.Values[f.Name] != nil && !slices.Contains(names, f.Name) && (f.KeptBy == "" || f.Type == schema.Files) {
+				given := slices.Contains(names, f.Name) || h.namesHerIn(f)
+				if h.Values[f.Name] != nil && !given && (f.KeptBy == "" || f.Type == schema.Files) {
 					disclosed.Withheld = append(disclosed.Withheld, f.Label)
 				}
 			}
 		}
-		disclosed.Facts = s.facts(h.record, names)
+		disclosed.Facts = append(s.facts(h.record, names), h.mentionsOf(h.name)...)
 		all = append(all, disclosed)
 	}
 	return all, nil

@@ -60,11 +60,12 @@ func (p person) compare(other person) string {
 type hit struct {
 	record
 	match string
-	as    schema.PersonFields // where it names her
+	as    schema.PersonFields // where it names her; empty in a document
+	name  string              // hers, folded; only in a document
 }
 
 // isSubject reports whether the record is hers, and doesn't only mention her.
-func (h hit) isSubject() bool { return h.as == h.c.People()[0] }
+func (h hit) isSubject() bool { return !h.isDocument() && h.as == h.c.People()[0] }
 
 var matchOrder = []string{matchNumber, matchSame, matchMentioned, matchOtherName, matchNamesake}
 
@@ -86,7 +87,7 @@ func (s *Service) recordsOf(p person) (hits []hit, err error) {
 				match = matchMentioned
 			}
 			if match != "" {
-				places = append(places, hit{r, match, fields})
+				places = append(places, hit{record: r, match: match, as: fields})
 			}
 		}
 		if len(places) > 0 && !r.restricted() {
@@ -143,6 +144,9 @@ func (s *Service) Find(text string) (found []Candidate, err error) {
 		p = person{number: wanted}
 	}
 	hits, err := s.recordsOf(p)
+	if err == nil {
+		hits, err = s.withDocuments(p, hits)
+	}
 	for _, h := range hits {
 		if !slices.ContainsFunc(found, func(c Candidate) bool { return c.Ref == h.ref() }) {
 			found = append(found, s.candidate(h))
@@ -155,5 +159,6 @@ func (s *Service) Find(text string) (found []Candidate, err error) {
 func (r record) hasNumber(text string) bool {
 	is := func(number string) bool { return number != "" && strings.EqualFold(number, strings.TrimSpace(text)) }
 	number := r.text(r.c.CodeField)
-	return is(number) || number != "" && is(r.c.CodePrefix+" "+number) || is(r.text(r.c.OfficialField)) || is(r.ref())
+	return is(number) || is(r.c.ConsecutiveNumber(r.Values)) || number != "" && is(r.c.CodePrefix+" "+number) ||
+		is(r.text(r.c.OfficialField)) || is(r.ref())
 }

@@ -404,3 +404,26 @@ func TestACiphertextIsBoundToItsLabelAndHidesShortLengths(t *testing.T) {
 		equal(t, "it opens under the label "+label, ok, false)
 	}
 }
+
+func TestAnUnmarkedHolderNumbersAnEncryptedReplyWithoutReadingIt(t *testing.T) {
+	w, main := newWorld(t)
+	pc := w.laptop("pc")
+	main.mark(main)
+	save := func(m *machine, change engine.Change) ([]crdt.RecordID, error) {
+		change.Collection = "outgoing"
+		return m.engine.Save(t.Context(), engine.Save{Class: crdt.ClassRecords, Changes: []engine.Change{change}})
+	}
+	id := enginetest.Must(save(main, engine.Change{Values: map[string]any{
+		"Loai": "CV", "KyHieu": "UBND-VP", "TrichYeu": marker, "KinhGui": []string{marker}, "HanChe": true,
+	}}))[0]
+	w.meet(main, pc)
+	number := map[string]any{"SoDi": "01/UBND-VP", "DaySo": "outgoing/2026", "TrangThai": "issued"}
+	_, err := save(pc, engine.Change{Record: &id, Values: number})
+	check(t, err)
+	number["HanChe"] = false
+	_, err = save(pc, engine.Change{Record: &id, Values: number})
+	equal(t, "anything more", err, engine.ErrLocked)
+	v := enginetest.Must(pc.engine.Get(t.Context(), "outgoing", id))
+	equal(t, "at the PC", []any{v.Locked, v.Values["KyHieu"], v.Values["SoDi"]}, "[true UBND-VP 01/UBND-VP]")
+	equal(t, "a log has the marker", pc.holdsMarker(), false)
+}

@@ -18,9 +18,10 @@ type Reversal struct {
 }
 
 // Last returns the reversal of the newest step that still stands, from a record's saves, newest first. It returns nil
-// if there is none, if its status is in conflict, or if this machine no longer holds what the step replaced.
+// if there is none, if its status is in conflict, or if this machine no longer holds what the step replaced. Only moves
+// lead into a frozen status and out of it.
 func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal {
-	if _, ok := c.Kept(schema.KeeperSteps); !ok || slices.Contains(v.Conflicts, c.StatusField) {
+	if _, ok := c.Kept(schema.KeeperSteps); !ok || slices.Contains(v.Conflicts, c.StatusField) || c.IsFrozen(v.Values) {
 		return nil
 	}
 	var takenBack []Step
@@ -43,7 +44,7 @@ func Last(c *schema.Collection, v *engine.View, saves []engine.Saved) *Reversal 
 			step = Step{Officer: save.Officer, AtMS: save.AtMS}
 		}
 		values, ok := restore(c, v.Values, save, logged)
-		if !ok {
+		if !ok || c.IsFrozen(values) {
 			return nil
 		}
 		return &Reversal{ID: fmt.Sprintf("%v/%d", save.At.Log, save.At.Seq), Step: step, Values: values}

@@ -95,7 +95,7 @@ collections:
       - {id: 18, name: LyDo, label: {vi: Lý do, en: Reason}, type: text, max: 500,
          hint: {vi: "Khi gia hạn, tạm dừng, trả lại hoặc chuyển đi", en: "For extending, pausing, sending back or passing on"}}
       - {id: 19, name: NgayChuyen, label: {vi: Ngày chuyển, en: Passed on}, type: datetime}
-      - {id: 20, name: SoDen, label: {vi: Số đến liên tục, en: Consecutive number}, type: text, max: 48, consecutive: true, filter: true, sortable: true, search: true, policy: serial,
+      - {id: 20, name: SoDen, label: {vi: Số đến liên tục, en: Consecutive number}, type: text, max: 48, consecutive: true, filter: true, sortable: true, search: true, policy: review,
          hint: {vi: "Để trống để máy cấp. Nếu hệ thống của tỉnh đã cấp số thì ghi số đó", en: "Leave it to the program, or type the number from the province's system"}}
       - {id: 50, name: XinSoLuc, label: {vi: Xin cấp số lúc, en: Number asked for at}, type: datetime, filter: true, sortable: true, kept_by: numbering}
       - {id: 51, name: DaySo, label: {vi: Dãy số, en: Series}, type: text, max: 80, kept_by: numbering}

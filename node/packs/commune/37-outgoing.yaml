@@ -126,7 +126,7 @@ collections:
       # What follows the number: "QĐ-UBND", or for a letter the issuer and the drafting unit, "UBND-KT".
       - {id: 10, name: KyHieu, label: {vi: Ký hiệu, en: Symbol}, type: text, max: 30, policy: review}
       # The consecutive number with the symbol, as it is printed: "05/QĐ-UBND". It and the date are empty until the issue.
-      - {id: 11, name: SoDi, label: {vi: "Số, ký hiệu", en: Number}, type: text, max: 48, consecutive: true, filter: true, sortable: true, search: true, policy: serial,
+      - {id: 11, name: SoDi, label: {vi: "Số, ký hiệu", en: Number}, type: text, max: 48, consecutive: true, filter: true, sortable: true, search: true, policy: review,
          hint: {vi: "Ví dụ 125/QĐ-UBND", en: "Such as 125/QĐ-UBND"}}
       - {id: 12, name: NgayBanHanh, label: {vi: Ngày văn bản, en: Date}, type: date, filter: true, sortable: true, policy: min}
       # A short body, one paragraph on each line. Longer text is written in Word, and that file is attached.
@@ -198,9 +198,10 @@ collections:
       - {id: 5, name: DaThoi, label: {vi: Lần giao đã thôi, en: Appointment that was given up}, type: text}
       - {id: 6, name: XacNhan, label: {vi: Lần giao và lần ghi đã xác nhận, en: Confirmed appointment and incarnation}, type: text}
       - {id: 7, name: Ngay, label: {vi: Ngày cấp số hoặc xác nhận gần nhất, en: Day of the last number or confirmation}, type: date}
+      - {id: 8, name: NoiKhacCap, label: {vi: Hệ thống khác cấp số, en: Another system gives the numbers}, type: bool}
     sections:
       - label: {vi: Dãy số, en: Series}
-        fields: [Ma, Loai, MayGiu, MayTruoc, DaThoi, XacNhan, Ngay]
+        fields: [Ma, Loai, MayGiu, MayTruoc, DaThoi, XacNhan, Ngay, NoiKhacCap]
 
   # How far a series has got in one year. It outlives deleted documents, so their numbers aren't given again.
   - id: number_counts

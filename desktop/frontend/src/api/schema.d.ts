@@ -1557,6 +1557,100 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/numbering": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /** The series of consecutive numbers, and the numbers that several documents have. */
+        get: operations["numbering"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/numbering/documents/{register}/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Ask for a document's number, or replace one that is shared or was typed.
+         * @description Needs the right write.
+         */
+        post: operations["numbering-renumber"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/numbering/series/{id}/confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /** Confirm a series' last number at its holder. It needs the right write or manage. */
+        post: operations["numbering-confirm"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/numbering/series/{id}/holder": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Name the machine that holds a series.
+         * @description Needs the right manage.
+         */
+        put: operations["numbering-holder"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/numbering/series/{id}/kinds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Set a series' kinds of document. Given the main series, add a series for them.
+         * @description Needs the right manage.
+         */
+        put: operations["numbering-kinds"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/office/acts": {
         parameters: {
             query?: never;
@@ -4670,6 +4764,8 @@ export interface components {
             columns: string[];
             /** @enum {string|null} */
             confidence: "V" | "S" | "?" | null;
+            /** @description The field with its consecutive number of the year. */
+            consecutive?: string;
             /** @description Fields of certified copies, which have a page of their own; null: these are none. */
             copies: components["schemas"]["CopiesFields"] | null;
             /** @description What holds while it has no record. The office is to set its own. */
@@ -4683,6 +4779,8 @@ export interface components {
             fields: components["schemas"]["Field"][];
             /** @description The field in which the node keeps the first deadline; no form changes it. */
             first_due?: string;
+            /** @description When its records can't be changed any more. */
+            frozen?: components["schemas"]["FrozenRules"];
             /** @description The field with a record's hamlet. */
             hamlet?: string;
             id: string;
@@ -5177,6 +5275,11 @@ export interface components {
             late: boolean;
             vi: string;
         };
+        DuplicateNumber: {
+            documents: components["schemas"]["NumberedDocument"][];
+            register: string;
+            year: string;
+        };
         EndRuleInputBody: {
             /**
              * Format: date
@@ -5540,6 +5643,11 @@ export interface components {
         FoundingOfficer: {
             name: string;
             password: string;
+        };
+        FrozenRules: {
+            /** @description The fields that can still be changed. */
+            except: string[];
+            statuses: string[];
         };
         HealthCheck: {
             /** @description What to do. */
@@ -6350,6 +6458,12 @@ export interface components {
             /** @description A drive, or an existing directory on another disk. */
             path: string;
         };
+        NewNumber: {
+            /** @description Absent: the next one of its series. */
+            number?: string;
+            /** @description Of the record that was looked at. */
+            version: string;
+        };
         NewRecoveryCode: {
             code: string;
         };
@@ -6401,6 +6515,69 @@ export interface components {
             text: string;
             /** Format: int64 */
             until_ms: number;
+        };
+        NumberConfirmation: {
+            /**
+             * Format: int64
+             * @description The last number that was used this year, or 0.
+             */
+            last: number;
+            /** @description The previous holder is broken or switched off. */
+            previous_stopped?: boolean;
+            /** @description Today's date as she knows it, as 2026-12-31. Needed with asks_day. */
+            today?: string;
+        };
+        NumberHolder: {
+            /** @description A machine of the office, or external for another system. */
+            device: string;
+        };
+        NumberKinds: {
+            kinds: string[];
+        };
+        NumberSeries: {
+            /** @description A confirmation has to give today's date. */
+            asks_day: boolean;
+            /** @description The previous holder hasn't said that it has stopped. */
+            awaits_previous: boolean;
+            /** @description The last number can be confirmed on this machine. */
+            confirmable: boolean;
+            /** @description Its device; empty if there is none. */
+            holder: string;
+            /** @description As far as this machine has heard. */
+            holder_confirmed: boolean;
+            /** @description Empty if the machine was revoked, or isn't known here. */
+            holder_name: string;
+            id: string;
+            /** @description Empty for the main series, which has all other kinds. */
+            kinds: string[];
+            /**
+             * Format: int64
+             * @description This year's last number, as far as this machine knows.
+             */
+            last: number;
+            previous_name: string;
+            register: string;
+            /** @enum {string} */
+            state: "unheld" | "external" | "elsewhere" | "appointed" | "restored" | "new_year" | "odd_clock" | "ready";
+            /** @description The ids of the documents that wait for a number. */
+            waiting: string[];
+        };
+        NumberedDocument: {
+            deleted: boolean;
+            id: string;
+            number: string;
+        };
+        NumberingMachine: {
+            device: string;
+            name: string;
+        };
+        NumberingStatus: {
+            duplicates: components["schemas"]["DuplicateNumber"][];
+            /** @description Those that can be appointed. */
+            machines: components["schemas"]["NumberingMachine"][];
+            series: components["schemas"]["NumberSeries"][];
+            /** @description By this machine's clock. */
+            today: string;
         };
         Office: {
             /**
@@ -7196,6 +7373,8 @@ export interface components {
             codes: string[];
         };
         PrintedColumn: {
+            /** @description A second field, whose value the cell begins with. */
+            after?: string;
             /** @description Empty in a column with serial or text. */
             field: string;
             label: components["schemas"]["Label"];
@@ -12576,6 +12755,176 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["UnreadNotices"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    numbering: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NumberingStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "numbering-renumber": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                register: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NewNumber"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NumberingStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "numbering-confirm": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NumberConfirmation"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NumberingStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "numbering-holder": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NumberHolder"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NumberingStatus"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "numbering-kinds": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["NumberKinds"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["NumberingStatus"];
                 };
             };
             /** @description A problem */

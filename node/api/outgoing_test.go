@@ -1,0 +1,53 @@
+package api
+
+import "testing"
+
+func TestOutgoingDocumentIsSignedByALeaderAndThenFrozen(t *testing.T) {
+	o := staffed(t)
+	clerk, chairman := o.signIn("clerk"), o.signIn("chairman")
+	const records = "/api/v0/collections/outgoing/records"
+	for _, shortcut := range []fieldValues{{"TrangThai": "signed"}, {"SoDi": "05/TB-UBND"}} {
+		shortcut["Loai"], shortcut["TrichYeu"], shortcut["NguoiKy"] = "TB", "Thử", "Chủ Tịch"
+		clerk.ask("POST", records, fieldValues{"values": shortcut}).is(422)
+	}
+	r := clerk.put("outgoing", fieldValues{"Loai": "TB", "TrichYeu": "Lịch tiếp dân"})
+	clerk.press(r, "submit", nil).is(422) // without a signer
+	clerk.edit(r, fieldValues{"NguoiKy": "Chủ Tịch"}).is(200)
+	clerk.edit(r, fieldValues{"TrangThai": "signed"}).is(422)
+	clerk.ask("POST", r.path()+"/moves/issue", fieldValues{"version": r.Version}).is(409)
+	clerk.press(r, "submit", nil).is(200)
+	clerk.press(r, "sign", nil).is(403)
+	o.signIn("worker").press(r, "return", fieldValues{"LyDo": "Thử"}).is(403)
+	if waiting := chairman.ask("GET", "/api/v0/overview/approvals", nil).is(200).json["total"]; waiting != 1.0 {
+		t.Errorf("%v documents wait for the chairman; want 1", waiting)
+	}
+	seen := chairman.fresh(r).Version
+	clerk.edit(r, fieldValues{"NoiDung": "Thêm sau khi trình"}).is(200)
+	chairman.ask("POST", r.path()+"/moves/sign", fieldValues{"version": seen}).is(409)
+	if offer := chairman.press(r, "sign", nil).is(200).json["take_back"]; offer != nil {
+		t.Errorf("a signature can be taken back without sending the document back: %v", offer)
+	}
+
+	clerk.edit(r, fieldValues{"TrichYeu": "Khác"}).is(409)
+	chairman.ask("POST", r.path()+"/delete", fieldValues{"version": chairman.fresh(r).Version}).is(409)
+	number := fieldValues{"SoDi": "05/TB-UBND", "NgayBanHanh": "2026-11-23"}
+	clerk.press(r, "record", number).is(200)
+	clerk.edit(r, fieldValues{"SoDi": "06/TB-UBND"}).is(409)
+	clerk.edit(r, fieldValues{"GhiChu": "Gửi bưu điện"}).is(200)
+	clerk.press(r, "withdraw", fieldValues{"LyDo": "Sai ngày"}).is(403)
+	chairman.press(r, "withdraw", fieldValues{"LyDo": "Sai ngày"}).is(200)
+	clerk.fresh(r).has(t, fieldValues{"TrangThai": "withdrawn", "SoDi": "05/TB-UBND", "TrichYeu": "Lịch tiếp dân"})
+
+	second := chairman.put("outgoing", fieldValues{"Loai": "TB", "TrichYeu": "Thử", "NguoiKy": "Chủ Tịch"})
+	chairman.press(second, "sign", nil).is(200)
+	chairman.press(second, "record", number).is(422)
+}
+
+func TestReplyToARestrictedLetterIsRestricted(t *testing.T) {
+	o := staffed(t)
+	chairman := o.signIn("chairman")
+	letter := chairman.put("letters", fieldValues{"Loai": "denunciation", "NoiDung": "Tố cáo", "NguoiGui": "Vi Thị Thử"})
+	reply := chairman.put("outgoing", fieldValues{"Loai": "CV", "TrichYeu": "Trả lời", "TuDonThu": letter.ID})
+	chairman.fresh(reply).has(t, fieldValues{"HanChe": true})
+	o.signIn("clerk").ask("GET", reply.path(), nil).is(404)
+}

@@ -1,0 +1,43 @@
+package demo
+
+import (
+	"context"
+	"io"
+	"time"
+
+	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/daemon"
+	"github.com/vungxa/vungxa/node/internal/numbering"
+)
+
+// holdSeries lets the box go on with the consecutive numbers after those of the sample documents.
+func holdSeries(
+	ctx context.Context, box *daemon.Daemon, dir string, scope crdt.Scope, now time.Time, rand io.Reader,
+) error {
+	device, err := daemon.ReadDevice(dir)
+	if err != nil {
+		return err
+	}
+	series := numbering.New(numbering.Config{
+		Engine: box.Engine(), Pack: box.Pack, Scope: scope, Device: device.String(), Rand: rand,
+		Now:      func() time.Time { return now },
+		Machines: func() []numbering.NumberingMachine { return []numbering.NumberingMachine{{Device: device.String()}} },
+	})
+	for _, register := range []string{"documents", "outgoing"} {
+		var said numbering.NumberConfirmation
+		thisYear := register + now.In(box.Pack().Zone()).Format("/2006")
+		err := box.Engine().Each(register, func(values map[string]any) error {
+			if values["DaySo"] == thisYear {
+				said.Last++
+			}
+			return nil
+		})
+		if err == nil {
+			err = series.Confirm(ctx, Nodes[founder].Officer.Name, register, said)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,152 @@
+package numbering
+
+import (
+	"context"
+	"errors"
+	"regexp"
+	"slices"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// Give numbers the documents that wait in the series which this machine holds, in the order in which they asked. It
+// also gives up the series that were taken from it.
+func (s *Service) Give(ctx context.Context) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	if len(s.registers()) == 0 {
+		return nil
+	}
+	if err := s.release(ctx); err != nil {
+		return err
+	}
+	all, err := s.allSeries()
+	today := s.today()
+	for _, sr := range all {
+		if err == nil && s.stateOf(sr, today) == Ready {
+			err = s.giveIn(ctx, all, sr, today)
+		}
+	}
+	return err
+}
+
+func (s *Service) giveIn(ctx context.Context, all []series, sr series, today string) error {
+	c := sr.register
+	found, err := s.scan(c)
+	if err != nil || len(found.waiting) == 0 {
+		return err
+	}
+	counts, err := s.counts()
+	if err != nil {
+		return err
+	}
+	claimed := found.claimed()
+	for _, d := range found.waiting {
+		if seriesOf(all, c, d.kind) != sr.id {
+			continue
+		}
+		values := map[string]any{c.Numbering.Asked: nil}
+		if c.Numbering.Waits != "" {
+			values[c.StatusField] = c.Numbering.Then
+		}
+		changes := []engine.Change{{Collection: c.ID, Record: &d.id, Seen: d.version, Values: values}}
+		year := yearFor(sr, d, counts, today)
+		run := sr.run(year)
+		next := counts[run].last() + 1
+		for claimed[printedKey(year, format(next, d.symbol))] != nil { // An officer has typed that number.
+			next++
+		}
+		if d.number == "" {
+			values[c.Numbering.Number], values[c.Numbering.Series] = format(next, d.symbol), run
+			if c.Numbering.Waits != "" {
+				values[c.Numbering.Date] = today
+			}
+			changes = append(changes, countChange(run, fieldGiven, next), sr.change(map[string]any{fieldDay: today}))
+		}
+		// A document that can't be saved mustn't hold up those behind it.
+		failed := s.save(ctx, program, changes...)
+		if err = errors.Join(err, failed); failed == nil && d.number == "" {
+			counts[run] = count{given: next}
+		}
+	}
+	return err
+}
+
+// yearFor returns the year in which a document is numbered. An incoming one that arrived in December, and reaches the
+// holder in January, still belongs to the old year's register.
+func yearFor(sr series, d document, counts map[string]count, today string) string {
+	_, counted := counts[sr.run(d.year)]
+	if sr.register.Numbering.Waits == "" && counted && d.year < yearOf(today) {
+		return d.year
+	}
+	return yearOf(today)
+}
+
+var beginsWithNumber = regexp.MustCompile(`^0*[1-9]`)
+
+// Renumber gives a document the typed number, or with "" lets it wait for the next one of its series. That is for a
+// document without a number, one that shares its number, and one whose number was typed. The old number stays used.
+func (s *Service) Renumber(ctx context.Context, officer string, v *engine.View, seen, typed string) error {
+	s.mu.Lock()
+	defer s.mu.Unlock()
+	c, ok := s.cfg.Pack().Collection(v.Collection)
+	if !ok || c.Numbering == nil {
+		return node.Errorf(node.NotFound, "Sổ này không có số liên tục.", "this register has no consecutive numbers")
+	}
+	found, err := s.scan(c)
+	if err != nil {
+		return err
+	}
+	d := documentOf(c, engine.Held{ID: v.ID, MadeMS: v.CreatedMS, Values: v.Values})
+	shared := slices.ContainsFunc(found.duplicates(), func(group []document) bool {
+		return slices.ContainsFunc(group, func(other document) bool { return other.id == d.id })
+	})
+	switch {
+	case seen != v.Version:
+		return node.Errorf(node.Conflict, "Văn bản vừa thay đổi. Hãy xem lại rồi thử lại.",
+			"the document has just changed; look at it, and try again")
+	case d.number == "" && c.Numbering.Waits != "":
+		return node.Errorf(node.Conflict, "Văn bản đi chỉ có số khi được ban hành.", "it gets its number when it is issued")
+	case d.number != "" && d.run != "" && !shared:
+		return node.Errorf(node.Conflict, "Số này đã cấp và không trùng với văn bản nào, nên không đổi được.",
+			"this number was given and no other document has it, so it can't be changed")
+	}
+	values, err := s.renumbering(c, v, d, found, typed)
+	if err != nil {
+		return err
+	}
+	return s.save(ctx, officer, engine.Change{Collection: c.ID, Record: &v.ID, Seen: v.Version, Values: values})
+}
+
+// renumbering returns the values that Renumber saves.
+func (s *Service) renumbering(
+	c *schema.Collection, v *engine.View, d document, found registerScan, typed string,
+) (map[string]any, error) {
+	n := c.Numbering
+	field, _ := c.Field(n.Number)
+	number, fault := field.Parse(typed)
+	typed, _ = number.(string)
+	values := map[string]any{n.Number: number, n.Series: nil, n.Asked: nil}
+	isOther := func(other document) bool { return other.id != d.id }
+	switch {
+	case fault != nil || typed != "" && !beginsWithNumber.MatchString(typed):
+		return nil, node.Errorf(node.Invalid, "Hãy ghi số trước, ví dụ 125a hoặc 125a/QĐ-UBND.",
+			"begin with the number, such as 125a or 125a/QĐ-UBND")
+	case typed != "" && slices.ContainsFunc(found.claimed()[printedKey(d.year, typed)], isOther):
+		return nil, node.Errorf(node.Conflict, "Một văn bản khác của năm đó đã mang số này.",
+			"another document of that year has this number")
+	case typed != "" && printedKey(d.year, typed) == printedKey(d.year, d.number):
+		return nil, node.Errorf(node.Invalid, "Văn bản đang mang chính số này.", "the document has this very number")
+	case typed != "":
+		return values, nil
+	case n.Waits != "" && v.Values[c.StatusField] != n.Then:
+		return nil, node.Errorf(node.Conflict, "Văn bản này không còn hiệu lực để cấp số mới. Hãy tự ghi số, ví dụ 125a.",
+			"this document isn't in force, so it gets no new number; type one, such as 125a")
+	case n.Waits != "":
+		values[c.StatusField] = n.Waits
+	}
+	values[n.Asked] = s.cfg.Now().UnixMilli()
+	return values, nil
+}

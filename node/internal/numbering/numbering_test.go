@@ -1,0 +1,138 @@
+package numbering
+
+import (
+	"testing"
+	"time"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
+)
+
+const day = 24 * time.Hour
+
+func TestOnlyMachineContinuesThePaperRegisterAfterOneConfirmation(t *testing.T) {
+	pc := newOffice(t).add("PC")
+	first, second := pc.issue("QĐ"), pc.issue("TB")
+	equal(t, "before the confirmation", pc.number(first), nil)
+	equal(t, "waiting", len(pc.series(outgoing).Waiting), 2)
+	pc.confirm(outgoing, 8)
+	equal(t, "numbers", []any{pc.number(first), pc.number(second)}, "[09/QĐ-UBND 10/TB-UBND]")
+	issued := pc.view(outgoing, first).Values
+	equal(t, "status and date", []any{issued["TrangThai"], issued["NgayBanHanh"]}, "[issued 2026-11-23]")
+	refused(t, "a lower last number", pc.tryConfirm(outgoing, NumberConfirmation{Last: 9}), node.Invalid)
+	refused(t, "changing a given number", pc.renumber(outgoing, first, "77"), node.Conflict)
+}
+
+func TestDeletedAndTypedNumbersAreNotGivenAgain(t *testing.T) {
+	pc := newOffice(t).add("PC")
+	pc.confirm(incoming, 0)
+	deleted := pc.receive()
+	pc.node.Write(engine.Change{Collection: incoming, Record: &deleted, Delete: true})
+	typed := pc.node.Create(incoming, map[string]any{"TrichYeu": "Thử", "SoDen": "2"})
+	equal(t, "the next number", pc.arrival(pc.receive()), "03")
+	refused(t, "typing a number that is taken", pc.renumber(incoming, typed, "3"), node.Conflict)
+	refused(t, "typing no number", pc.renumber(incoming, typed, "số ba"), node.Invalid)
+	check(t, pc.renumber(incoming, typed, "2a"))
+}
+
+func TestKindsWithASeriesOfTheirOwnAreCountedApart(t *testing.T) {
+	pc := newOffice(t).add("PC")
+	pc.confirm(outgoing, 0)
+	pc.issue("QĐ")
+	check(t, pc.SetKinds(t.Context(), "minh", outgoing, []string{"QĐ", "NQ"}))
+	refused(t, "a kind in two series", pc.SetKinds(t.Context(), "minh", outgoing, []string{"NQ"}), node.Conflict)
+	refused(t, "an unknown kind", pc.SetKinds(t.Context(), "minh", outgoing, []string{"XX"}), node.Invalid)
+	decision := pc.issue("QĐ")
+	equal(t, "the new series", pc.series("outgoing-QĐ").State, Appointed)
+	pc.confirm("outgoing-QĐ", 0)
+	equal(t, "numbers", []any{pc.number(decision), pc.number(pc.issue("TB"))}, "[02/QĐ-UBND 02/TB-UBND]")
+	check(t, pc.SetKinds(t.Context(), "minh", "outgoing-QĐ", nil))
+	equal(t, "back in the main series", pc.number(pc.issue("QĐ")), "03/QĐ-UBND")
+	equal(t, "duplicates", len(pc.status().Duplicates), 0)
+}
+
+func TestHandOverWaitsForTheOldHolder(t *testing.T) {
+	o := newOffice(t)
+	box, laptop := o.add("Hộp"), o.add("Xách tay")
+	refused(t, "confirming without an appointment", box.tryConfirm(outgoing, NumberConfirmation{}), node.Conflict)
+	box.appoint(outgoing, box)
+	box.confirm(outgoing, 0)
+	draft := laptop.issue("TB")
+	laptop.meet(box)
+	equal(t, "the laptop's document after contact", laptop.number(draft), "01/TB-UBND")
+
+	laptop.appoint(outgoing, laptop)
+	box.issue("TB") // It hasn't heard yet.
+	refused(t, "while the box may go on", laptop.tryConfirm(outgoing, NumberConfirmation{Last: 1}), node.Conflict)
+	laptop.meet(box)
+	late := box.issue("TB")
+	equal(t, "the box has stopped", box.number(late), nil)
+	laptop.confirm(outgoing, laptop.series(outgoing).Last)
+	laptop.meet(box)
+	equal(t, "the new holder continues", box.number(late), "03/TB-UBND")
+}
+
+func TestHolderThatOnlySeemedDeadLeavesADuplicateThatAPersonMends(t *testing.T) {
+	o := newOffice(t)
+	box, laptop := o.add("Hộp"), o.add("Xách tay")
+	box.appoint(outgoing, box)
+	box.confirm(outgoing, 4)
+	box.meet(laptop)
+	laptop.appoint(outgoing, laptop)
+	check(t, laptop.tryConfirm(outgoing, NumberConfirmation{Last: 4, PreviousStopped: true}))
+	first, second := box.issue("QĐ"), laptop.issue("TB")
+	box.meet(laptop)
+	for _, m := range []*machine{box, laptop} {
+		equal(t, "duplicates", len(m.status().Duplicates), 1)
+	}
+	check(t, box.renumber(outgoing, first, ""))
+	box.meet(laptop)
+	equal(t, "numbers", []any{box.number(first), box.number(second)}, "[06/QĐ-UBND 05/TB-UBND]")
+	equal(t, "duplicates after mending", len(laptop.status().Duplicates), 0)
+}
+
+func TestRestoredHolderGivesNothingUntilItIsConfirmed(t *testing.T) {
+	pc := newOffice(t).add("PC")
+	pc.confirm(incoming, 0)
+	restore := pc.backup()
+	equal(t, "after a mere restart", pc.arrival(pc.receive()), "01")
+	restored := restore()
+	document := restored.receive()
+	equal(t, "restored", []any{restored.series(incoming).State, restored.arrival(document)}, []any{Restored, nil})
+	restored.confirm(incoming, 1)
+	equal(t, "confirmed from the paper register", restored.arrival(document), "02")
+	pc.meet(restored)
+	equal(t, "the original, if it still runs", pc.series(incoming).State, Restored)
+}
+
+func TestNewYearAndWrongClocksNeedTodaysDate(t *testing.T) {
+	o := newOffice(t)
+	pc := o.add("PC")
+	pc.confirm(incoming, 40)
+	for ahead, want := range map[time.Duration]State{-day: OddClock, 3000 * day: OddClock, 30 * day: Ready} {
+		pc.ahead = ahead
+		equal(t, "state", pc.series(incoming).State, want)
+	}
+	pc.ahead = 3000 * day
+	refused(t, "the true date", pc.tryConfirm(incoming, NumberConfirmation{Today: "2026-11-23"}), node.Conflict)
+
+	pc.ahead = 0
+	december := o.Now().Add(38 * day).UnixMilli()
+	o.Advance(40 * day)
+	late, fresh := pc.ask(incoming, map[string]any{"NgayDen": december}), pc.receive()
+	equal(t, "in January", []any{pc.series(incoming).State, pc.arrival(fresh)}, []any{NewYear, nil})
+	refused(t, "without the date", pc.tryConfirm(incoming, NumberConfirmation{}), node.Conflict)
+	check(t, pc.tryConfirm(incoming, NumberConfirmation{Today: "2027-01-02"}))
+	equal(t, "numbers", []any{pc.arrival(late), pc.arrival(fresh)}, "[41 01]")
+}
+
+func TestExternalSeriesGivesNothing(t *testing.T) {
+	pc := newOffice(t).add("PC")
+	pc.confirm(outgoing, 0)
+	check(t, pc.Appoint(t.Context(), "minh", outgoing, ExternalHolder))
+	equal(t, "number", pc.number(pc.issue("TB")), nil)
+	refused(t, "confirming", pc.tryConfirm(outgoing, NumberConfirmation{}), node.Conflict)
+	pc.appoint(outgoing, pc)
+	equal(t, "state", pc.series(outgoing).State, Appointed)
+	pc.confirm(outgoing, 0)
+}
