@@ -8,6 +8,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"errors"
+	"io/fs"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -63,11 +64,11 @@ func newOffice(t *testing.T, marked string) *office {
 	return o
 }
 
-func (o *office) open(marked string) {
+func (o *office) open(marked string, overlays ...fs.FS) {
 	if o.Bare != nil {
 		must(o.t, o.Close())
 	}
-	pack, err := schema.Load(fstest.MapFS{"pack.yaml": {Data: []byte(strings.NewReplacer("&l", "{vi: Thử, en: Test}", "MARKED", marked).Replace(testPack))}})
+	pack, err := schema.Load(fstest.MapFS{"pack.yaml": {Data: []byte(strings.NewReplacer("&l", "{vi: Thử, en: Test}", "MARKED", marked).Replace(testPack))}}, overlays...)
 	must(o.t, err)
 	o.Bare, err = engine.OpenBare(o.dir, o.key, engine.Config{Pack: pack, Role: identity.RoleBox, Scopes: []crdt.Scope{"c/03646"}, Now: time.Now, Rand: rand.Reader})
 	must(o.t, err)

@@ -54,8 +54,11 @@ func (f *Figures) DailySums() (days map[string][]string, err error) {
 	return days, err
 }
 
+// counts returns the counts that go to the centre. It doesn't know those that a province has defined for itself.
 func counts(p *schema.Pack) []*schema.Figure {
-	return slices.DeleteFunc(slices.Clone(p.Figures), func(f *schema.Figure) bool { return f.Counted == nil })
+	return slices.DeleteFunc(slices.Clone(p.Figures), func(f *schema.Figure) bool {
+		return f.Counted == nil || strings.Contains(f.ID, "."+schema.ProvincePrefix)
+	})
 }
 
 // Definitions is a short digest of what a pack counts. Sums under another one may not be comparable.
