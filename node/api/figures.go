@@ -188,6 +188,6 @@ func packagePrefix(t reflect.Type) string {
 	}
 	return map[string]string{
 		"overview": "Overview", "directives": "Directives", "submit": "Submit", "centre": "Centre",
-		"definitions": "Register",
+		"definitions": "Register", "proposal": "Proposal",
 	}[path.Base(t.PkgPath())]
 }

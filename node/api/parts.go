@@ -15,8 +15,9 @@ func (s *server) registerParts(api huma.API) {
 			s.registerPublic(api, r)
 			continue
 		}
-		op := withDefaults(api, s.signedIn(r.Right, r.Method, r.Path, r.ID, r.Summary))
-		r.Register(api, op, func(ctx context.Context, in any, handle route.Handler) (any, error) {
+		op := s.signedIn(r.Right, r.Method, r.Path, r.ID, r.Summary)
+		op.MaxBodyBytes = r.MaxBodyBytes
+		r.Register(api, withDefaults(api, op), func(ctx context.Context, in any, handle route.Handler) (any, error) {
 			out, err := serve(ctx, s, r.ID, in, func(ctx context.Context) (*any, error) {
 				session := sessionOf(ctx)
 				confirm := func(ctx context.Context, password string) error {

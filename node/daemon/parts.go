@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/numbering"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/privacy"
+	"github.com/vungxa/vungxa/node/internal/proposal"
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/restricted"
 	"github.com/vungxa/vungxa/node/internal/route"
@@ -163,6 +164,7 @@ func describedRoutes() []route.Route {
 		definitions.Routes(nil),
 		definitions.NodeRoutes(nil),
 		numbering.Routes(nil),
+		proposal.Routes(proposal.Config{}),
 		mergers.Routes(nil),
 		templates.Routes(nil),
 		addresses.Routes(nil),

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/definitions"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
+	"github.com/vungxa/vungxa/node/internal/proposal"
 	"github.com/vungxa/vungxa/node/internal/rollout"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/roadmap"
@@ -85,5 +86,7 @@ func (d *Daemon) definitionsPart() part.Part {
 	if d.roadmap != nil {
 		d.roadmap.Registers, book.Waves = book, d.roadmap.SendRegister
 	}
-	return book.Part()
+	p := book.Part()
+	p.Routes = append(p.Routes, proposal.Routes(proposal.Config{Check: book.Check, Now: d.opts.Now})...)
+	return p
 }

@@ -44,6 +44,13 @@ func (v *converter) newCell(f *schema.Field) *cell {
 			c.list.add(item.Label.EN, item.Code)
 			c.list.add(item.Code, item.Code)
 		}
+		for _, item := range l.Items {
+			for _, word := range l.Also[item.Code] {
+				if _, taken := c.list.find(word); !taken { // a label comes first
+					c.list.add(word, item.Code)
+				}
+			}
+		}
 		// An open list used to take such words as they are. For a closed one, a person had to say the same.
 		if !l.Open || !v.basic && v.Mapping == nil {
 			c.usual = usualWords(f.List, l)
@@ -155,6 +162,7 @@ var (
 	answers   = map[string]bool{
 		"true": true, "co": true, "x": true, "1": true, "yes": true, "y": true, "dung": true,
 		"false": false, "khong": false, "0": false, "no": false, "n": false, "sai": false,
+		"da": true, "roi": true, "v": true, "✓": true, "✔": true, "√": true, "×": true, "chua": false, "ko": false,
 	}
 )
 

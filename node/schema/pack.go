@@ -385,6 +385,8 @@ type Field struct {
 	Max int `yaml:"max"`
 	// Unit is what an integer or a decimal counts, such as "ha". It changes no index row, so views' digests omit it.
 	Unit string `yaml:"unit" json:"-"`
+	// Also lists further headings by which an import recognises the field.
+	Also []string `yaml:"also" json:"-"`
 
 	Required bool `yaml:"required"`
 	Filter   bool `yaml:"filter"`
@@ -494,6 +496,8 @@ type CodeList struct {
 	Records string `yaml:"records"`
 	// Ends names a date of those records, from which an item is no longer offered.
 	Ends string `yaml:"ends"`
+	// Also lists, by code, further words by which an import recognises an item.
+	Also map[string][]string `yaml:"also" json:"-"`
 }
 
 // What fills a code list: ids and labels of all open lists, of a commune's roles, or of the

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -24,6 +25,8 @@ const (
 	MaxLabel      = 100 // characters
 	MaxHint       = 200
 	MaxUnit       = 16
+	MaxAlso       = 20 // further headings of a field, or spellings of a choice
+	MaxAlsoLength = 200
 	maxNumber     = 9999 // of a field, a choice or a count
 )
 
@@ -80,6 +83,8 @@ type Field struct {
 	Required bool     `json:"required,omitempty"`
 	Personal bool     `json:"personal,omitempty" doc:"An erasure removes it. It isn't counted or sent to PostgreSQL."`
 	Retired  bool     `json:"retired,omitempty" doc:"Forms no longer ask for it. Its values stay."`
+
+	Also []string `json:"also,omitempty" nullable:"false" doc:"Further headings by which an import finds it."`
 }
 
 // Choice is one value that a field offers.
@@ -89,6 +94,8 @@ type Choice struct {
 	Label   string `json:"label"`
 	Closes  bool   `json:"closes,omitempty" doc:"Of a status: the record is finished."`
 	Retired bool   `json:"retired,omitempty"`
+
+	Also []string `json:"also,omitempty" nullable:"false" doc:"Further spellings by which an import finds it."`
 }
 
 // Addition has the choices that an extension adds to one built-in code list.
@@ -185,6 +192,7 @@ func (d Definition) complete(sent Definition) Definition {
 	for i := range d.Fields {
 		f := &d.Fields[i]
 		f.Label, f.Hint, f.Unit = cleanLabel(f.Label), cleanLabel(f.Hint), cleanLabel(f.Unit)
+		f.Also = cleanAlso(f.Also)
 		before, _ := sent.field(f.ID)
 		f.Name = cmp.Or(before.Name, freeName(f.Label, 36, taken))
 		taken = append(taken, f.Name)
@@ -216,6 +224,7 @@ func completeChoices(choices []Choice, prefix string, status bool) []Choice {
 	for i := range choices {
 		c := &choices[i]
 		c.Label, c.Code, c.Closes = cleanLabel(c.Label), fmt.Sprint(prefix, c.ID), c.Closes && status
+		c.Also = cleanAlso(c.Also)
 	}
 	return choices
 }
@@ -236,6 +245,17 @@ func freeName(label string, size int, taken []string) string {
 		name = fmt.Sprint(base, "_", n)
 	}
 	return name
+}
+
+// cleanAlso drops what exceeds the limits. These words only spare an office a question during an import.
+func cleanAlso(words []string) (clean []string) {
+	for _, word := range words {
+		word = cleanLabel(word)
+		if word != "" && utf8.RuneCountInString(word) <= MaxAlsoLength && len(clean) < MaxAlso {
+			clean = append(clean, word)
+		}
+	}
+	return clean
 }
 
 // cleanLabel normalises a text that a person has typed or pasted: one line, single spaces, and Unicode NFC.

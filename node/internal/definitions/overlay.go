@@ -103,6 +103,18 @@ func bilingual(t node.Text) string {
 
 func sequence(names []string) string { return "[" + strings.Join(names, ", ") + "]" }
 
+// quotedSequence writes texts that people have typed, or nothing if there are none.
+func quotedSequence(texts []string) string {
+	if len(texts) == 0 {
+		return ""
+	}
+	quoted := make([]string, len(texts))
+	for i, text := range texts {
+		quoted[i] = strconv.Quote(text)
+	}
+	return sequence(quoted)
+}
+
 // mapping writes pairs of keys and values, and leaves out those whose value is empty, false or 0.
 func mapping(pairs ...any) string {
 	var entries []string
@@ -144,6 +156,13 @@ func (w *yamlWriter) codeLists(d Definition) {
 		}
 		w.line("  %s:\n    label: %s\n    items:", d.listOf(f), text(f.Label))
 		w.items("      ", f.Choices)
+		var spellings []any
+		for _, c := range f.Choices {
+			spellings = append(spellings, c.Code, quotedSequence(c.Also))
+		}
+		if also := mapping(spellings...); also != "{}" {
+			w.line("    also: %s", also)
+		}
 	}
 }
 
@@ -168,7 +187,7 @@ func (w *yamlWriter) fields(d Definition) {
 		w.line("      - %s", mapping("id", firstField+f.ID, "name", f.Name, "label", text(f.Label), "hint", hint,
 			"type", as.typ, "list", d.listOf(f), "max", as.max, "unit", unit, "person", f.Type == Name,
 			"required", f.Required, "retired", f.Retired, "search", worded, "filter", ordered && !worded,
-			"sortable", ordered, "policy", schema.PolicyReview))
+			"sortable", ordered, "policy", schema.PolicyReview, "also", quotedSequence(f.Also)))
 	}
 }
 

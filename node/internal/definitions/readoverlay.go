@@ -97,11 +97,14 @@ func (r *overlayReader) fields(c *schema.Collection) {
 		}
 		field := Field{
 			ID: int(f.ID) % firstField, Name: f.Name, Label: f.Label.VI, Hint: f.Hint.VI, Type: typeOf(c, f),
-			Unit: f.Unit, Required: f.Required, Retired: f.Retired,
+			Unit: f.Unit, Also: f.Also, Required: f.Required, Retired: f.Retired,
 			Personal: slices.Contains(c.Privacy.Personal, f.Name),
 		}
 		if list := cmp.Or(r.file.CodeLists[f.List], r.builtIn.CodeLists[f.List]); list != nil && field.Type.hasChoices() {
 			field.Choices = choicesOf(list.Items, cmp.Or(c.KPI, &schema.KPIFields{}).Closed)
+			for i, choice := range field.Choices {
+				field.Choices[i].Also = list.Also[choice.Code]
+			}
 		}
 		if field.Type == "" || field.Type.hasChoices() && len(field.Choices) == 0 {
 			r.leaveOut("Ô", "The field", f.Label.VI)

@@ -24,6 +24,8 @@ type Operation struct {
 	Summary string
 	Public  bool // it needs no session, so the handler must check a secret of its own or give nothing away
 	Local   bool // a public route that is refused through a reverse proxy
+
+	MaxBodyBytes int64 // of a route that isn't public; 0 means 1 MiB
 }
 
 // Caller is the signed-in officer who sent a request.

@@ -744,6 +744,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/definitions/propose": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Propose a register from a list. Nothing is stored.
+         * @description Needs the right manage.
+         */
+        post: operations["propose-definition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/definitions/read-yaml": {
         parameters: {
             query?: never;
@@ -758,6 +778,26 @@ export interface paths {
          * @description Needs the right manage.
          */
         post: operations["read-definition"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/definitions/try": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Import a list in memory, and count it. Nothing is stored.
+         * @description Needs the right manage.
+         */
+        post: operations["try-definition"];
         delete?: never;
         options?: never;
         head?: never;
@@ -7475,6 +7515,80 @@ export interface components {
             was_ms: number;
             who: string;
         };
+        ProposalList: {
+            /** @description A workbook or CSV of at most 4 MiB and 5,000 rows. */
+            content: string;
+            name: string;
+            /** @description Absent: the fullest. */
+            sheet?: string;
+        };
+        ProposalProposal: {
+            definition: components["schemas"]["RegisterDefinition"];
+            /** @description The headings of the columns that became no field. */
+            dropped: string[];
+            /** Format: int64 */
+            rows: number;
+            sheet: string;
+            sheets: string[];
+            /**
+             * Format: int64
+             * @description Totals, subheadings and signatures.
+             */
+            skipped: number;
+            sources: components["schemas"]["ProposalSource"][];
+        };
+        ProposalRefusal: {
+            /**
+             * Format: int64
+             * @description The id of the field; absent if it is about whole rows.
+             */
+            field?: number;
+            /**
+             * Format: int64
+             * @description The first row's number in the file.
+             */
+            first: number;
+            reason: components["schemas"]["Text"];
+            /** Format: int64 */
+            rows: number;
+        };
+        ProposalResult: {
+            /** Format: int64 */
+            count: number;
+            /** @description For each value of the field that it is split by. */
+            parts: components["schemas"]["ProposalSlice"][];
+            /**
+             * Format: double
+             * @description null for a share of nothing.
+             */
+            value: number | null;
+        };
+        ProposalSlice: {
+            label: string;
+            /** Format: double */
+            value: number | null;
+        };
+        ProposalSource: {
+            /** @description Its different values, if they are few. */
+            choices?: components["schemas"]["RegisterChoice"][];
+            /** Format: int64 */
+            field: number;
+            /** @description One of its values. It may be personal data. */
+            sample: string;
+        };
+        ProposalTrial: {
+            counts: components["schemas"]["ProposalResult"][];
+            refusals: components["schemas"]["ProposalRefusal"][];
+            /**
+             * Format: int64
+             * @description Those that are taken, and counted.
+             */
+            rows: number;
+        };
+        ProposalTrialRequest: {
+            definition: components["schemas"]["RegisterDefinition"];
+            list: components["schemas"]["ProposalList"];
+        };
         Protection: {
             /**
              * @description What opens the store: the weakest of its key slots.
@@ -7877,6 +7991,8 @@ export interface components {
             problems: components["schemas"]["RegisterProblem"][];
         };
         RegisterChoice: {
+            /** @description Further spellings by which an import finds it. */
+            also?: string[];
             /** @description Of a status: the record is finished. */
             closes?: boolean;
             /** @description What records store. The server gives it. */
@@ -7988,6 +8104,8 @@ export interface components {
             revision?: string;
         };
         RegisterField: {
+            /** @description Further headings by which an import finds it. */
+            also?: string[];
             /** @description Of the types choice, choices and status. */
             choices?: components["schemas"]["RegisterChoice"][];
             hint?: string;
@@ -11186,6 +11304,39 @@ export interface operations {
             };
         };
     };
+    "propose-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProposalList"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProposalProposal"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     "read-definition": {
         parameters: {
             query?: never;
@@ -11206,6 +11357,39 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RegisterImported"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "try-definition": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ProposalTrialRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ProposalTrial"];
                 };
             };
             /** @description A problem */

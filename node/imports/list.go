@@ -1,0 +1,157 @@
+package imports
+
+import (
+	"cmp"
+	"context"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// List is a file's table as an import sees it, before there is any register to put it in.
+type List struct {
+	Title   string // the line above the table that names it; may be empty
+	Sheet   string
+	Sheets  []string
+	Columns []ListColumn
+	Rows    int // of data
+	Skipped int // totals, subheadings, signatures and rows that are struck through
+}
+
+// ListColumn is one of a list's columns.
+type ListColumn struct {
+	Letter string
+	// Headings are those above the column, from the top down. There are none if the column has no heading.
+	Headings []string
+	Serial   bool // it only counts the rows
+	Joined   bool // it stands under the same merged heading as the column before it
+	Cells    []sheet.Cell
+}
+
+// commonHeadings tell the header of an unknown list from its letterhead.
+const commonHeadings = "STT|TT|Số TT|Số thứ tự|Họ và tên|Họ tên|Họ tên chủ hộ|Họ và tên chủ hộ|Chủ hộ|Thôn|Xóm|" +
+	"Thôn, xóm|Thôn, bản|Địa chỉ|Ngày sinh|Năm sinh|Giới tính|Dân tộc|Điện thoại|Số điện thoại|Số CCCD|Ghi chú"
+
+// These match folded text.
+var (
+	notATitle = regexp.MustCompile(`^(?:\W|uy ban|ubnd|cong hoa|doc lap|don vi|dvt|mau so|bieu so|bieu mau|phu luc|` +
+		`kem theo|so ?:|xa |phuong |tinh (?:[^ht]|h[^i]|t[^r])|[^,]{0,40}, ngay )`)
+	surelyATitle = regexp.MustCompile(`^(?:danh sach|bang |bieu |tong hop|thong ke|ra soat|so theo doi|bao cao)`)
+)
+
+// ReadList finds the table in a file, and returns up to maxRows of its rows by column. A ditto mark is replaced by the
+// value above it. Without a chosen sheet, it takes the one whose first rows have the most cells.
+func ReadList(ctx context.Context, file Opener, chosenSheet string, maxRows int) (*List, error) {
+	names := lexicon{}
+	for _, heading := range entries(commonHeadings) {
+		names.add(heading, 0, heading)
+	}
+	v := Job{File: file, Collection: &schema.Collection{}}.converter()
+	var err error
+	if v.book, err = sheet.Open(file, sheet.Hint{IsHeading: names.knows}); err != nil {
+		return nil, err
+	}
+	defer v.book.Close()
+	list := &List{}
+	for _, s := range v.book.Sheets {
+		list.Sheets = append(list.Sheets, s.Name)
+	}
+	chosen := Choices{Sheet: cmp.Or(chosenSheet, fullestSheet(v.book))}
+	if v.table, err = findTable(v.book, names, chosen, false); err != nil {
+		return nil, err
+	}
+	if err := v.table.lostHeadings(); err != nil {
+		return nil, err
+	}
+	if v.table.header.Number == 0 {
+		return nil, refuse("không thấy dòng tiêu đề; hãy thêm một dòng ghi tên các cột ở trên danh sách",
+			"no header was found; add a row with the columns' names above the list")
+	}
+	v.stackHeadings(names)
+	list.Title, list.Sheet = v.table.title(), v.table.sheet.Name
+	for i, path := range v.table.paths {
+		_, leaf := split(path)
+		list.Columns = append(list.Columns, ListColumn{
+			Letter: sheet.Letter(i), Headings: path, Serial: isSerial(leaf), Joined: v.table.isMergedWithLeft(i),
+		})
+	}
+	return list, v.fill(ctx, list, maxRows)
+}
+
+// fullestSheet leaves a sheet that can't be read for findTable to report.
+func fullestSheet(book *sheet.Book) (name string) {
+	most := 0
+	for _, s := range book.Sheets {
+		head, _ := s.Head()
+		cells := 0
+		for _, row := range head {
+			cells += len(row.Filled())
+		}
+		if cells > most {
+			name, most = s.Name, cells
+		}
+	}
+	return name
+}
+
+func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
+	var above sheet.Row
+	_, err := v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {
+		struck, all := share(row, func(c sheet.Cell) bool { return c.Struck == sheet.WhollyStruck })
+		if isFrame || v.isAside(row) || 2*struck > all || !v.table.fits(row) {
+			list.Skipped++
+			return nil
+		}
+		if list.Rows++; list.Rows > maxRows {
+			return refuse("danh sách có hơn %d dòng; hãy dùng một phần của nó làm mẫu",
+				"the list has more than %d rows; use a part of it as the model", maxRows)
+		}
+		row.Cells = slices.Clone(row.Cells)
+		for i := range list.Columns {
+			if v.isDitto(nil, row.At(i).Text) {
+				row.Cells[i] = above.At(i)
+			}
+			if cell := row.At(i); len(list.Columns[i].Headings) > 0 || cell.Text != "" {
+				list.Columns[i].Cells = append(list.Columns[i].Cells, cell)
+			}
+		}
+		above = row
+		return nil
+	})
+	return err
+}
+
+// title returns the line above the header that names the list.
+func (t *table) title() (title string) {
+	for _, row := range t.head {
+		if row.Number >= t.headerRows[0].Number {
+			break
+		}
+		for _, text := range row.Filled() {
+			line, _, _ := strings.Cut(text, "\n")
+			switch folded := schema.Fold(line); {
+			case notATitle.MatchString(folded):
+			case surelyATitle.MatchString(folded):
+				return asHeading(line)
+			case title == "" && len(row.Filled()) == 1:
+				title = asHeading(line)
+			}
+		}
+	}
+	return title
+}
+
+// IsDate reports whether an import would read a cell as a day. A bare number doesn't count, although it could be read.
+func IsDate(c sheet.Cell) bool {
+	_, ok := readDate(c.Text)
+	return c.Kind == sheet.Date || ok && c.Kind == sheet.Text && len(nonDigits.FindAllString(c.Text, 2)) == 2
+}
+
+// Answer reads a text as yes or no, as an import does.
+func Answer(text string) (answer, ok bool) {
+	answer, ok = answers[schema.Fold(text)]
+	return answer, ok
+}

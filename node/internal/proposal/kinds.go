@@ -1,0 +1,214 @@
+package proposal
+
+import (
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/vungxa/vungxa/node/imports"
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// kind is what a column holds. It is finer than a field's type.
+type kind int
+
+const (
+	kindText kind = iota
+	kindNote
+	kindName
+	kindPhone
+	kindIdentity
+	kindAddress
+	kindHamlet
+	kindBirth
+	kindDate
+	kindYesNo
+	kindChoice
+	kindYear
+	kindInteger
+	kindDecimal
+	kindMoney
+)
+
+const (
+	// maxChoices is the most different values that a column of choices has.
+	maxChoices = 12
+	// maxChoiceRunes and maxLineRunes are the lengths beyond which a text is no choice, and no single line.
+	maxChoiceRunes = 60
+	maxLineRunes   = 120
+)
+
+// headed is the kinds that a heading's folded words decide, whatever the cells look like. The first match counts.
+var headed = []struct {
+	kind  kind
+	words *regexp.Regexp
+}{
+	{kindPhone, regexp.MustCompile(`\b(?:dien thoai|sdt|so dt|di dong)\b`)},
+	{kindIdentity, regexp.MustCompile(`^(?:so |ma |ma so )?(?:the )?(?:cccd|cmnd|can cuoc|dinh danh)\b`)},
+	{kindHamlet, regexp.MustCompile(`^(?:(?:ten|thuoc|dia chi|noi o) )?(?: ?(?:thon|xom|ban|ap|to dan pho|to|tdp|` +
+		`khu pho|khom|buon|lang))+$`)},
+	{kindAddress, regexp.MustCompile(`^(?:dia chi|noi o|noi cu tru|noi thuong tru|ho khau thuong tru|cho o)\b`)},
+	{kindName, regexp.MustCompile(`\bho (?:va )?ten\b|^(?:ten )?(?:chu ho|hoc sinh|nguoi dai dien|chu co so)$|` +
+		`^(?:can bo|nguoi) (?:phu trach|kiem tra|ra soat|lap|ghi)$`)},
+	{kindNote, regexp.MustCompile(`^(?:ghi chu|mo ta|noi dung|y kien|de xuat|kien nghi|dien giai)\b`)},
+	{kindText, regexp.MustCompile(`^(?:ma|so (?:thua|to ban do|hieu|quyet dinh|qd|van ban|tai khoan|tk|the|so|seri)|` +
+		`bien so|email)\b`)},
+}
+
+// These match a heading's folded words too, but count only where the cells agree or are missing.
+var (
+	birthWords   = regexp.MustCompile(`\b(?:ngay|nam) sinh\b|^sinh (?:ngay|nam)\b`)
+	dateWords    = regexp.MustCompile(`^(?:ngay|han|thoi han|thoi diem)\b`)
+	decimalWords = regexp.MustCompile(`\b(?:dien tich|san luong|khoi luong|trong luong|khoang cach|chieu dai|ty le)\b`)
+	countWords   = regexp.MustCompile(`^(?:so|tong so|tuoi)\b`)
+	moneyWords   = regexp.MustCompile(`\b(?:so tien|thanh tien|tien (?:ho tro|an|luong)|kinh phi|don gia|gia tri|` +
+		`muc (?:ho tro|huong|tro cap)|le phi|thu nhap)\b|^phi$`)
+	// sensitiveWords name what is personal data even as a number or a choice.
+	sensitiveWords = regexp.MustCompile(`\b(?:dan toc|ton giao|benh|suc khoe|khuyet tat|tai khoan|so tk|so the|bhyt|` +
+		`bhxh|email|thu nhap|nam sinh|sinh nam)\b`)
+)
+
+var (
+	phoneNumber    = regexp.MustCompile(`^(?:0|\+84)(?:[ .]?\d){9}$`)
+	identityNumber = regexp.MustCompile(`^0\d{11}$`)
+	longCode       = regexp.MustCompile(`^0\d{3,}$`)
+	yearNumber     = regexp.MustCompile(`^(?:19|20)\d\d$`)
+	withCurrency   = regexp.MustCompile(`(?i)\d ?(?:đ|₫|đồng|vn[dđ]|triệu|nghìn)$`)
+	numberAndUnit  = regexp.MustCompile(`^[\d.,]+ ?(\pL+[23²³]?|%)$`)
+	personName     = regexp.MustCompile(`(?i)^(?:nguyễn|trần|lê|phạm|hoàng|\pL+ (?:văn|thị|a))(?: \pL+){1,3}$`)
+)
+
+// nearlyAll reports whether there are cells, and at most one in ten fails a test. A list kept by hand has its slips.
+func nearlyAll(cells []sheet.Cell, is func(sheet.Cell) bool) bool {
+	misfits := len(slices.DeleteFunc(slices.Clone(cells), is))
+	return len(cells) > 0 && misfits <= (len(cells)+5)/10
+}
+
+func matching(form *regexp.Regexp) func(sheet.Cell) bool {
+	return func(c sheet.Cell) bool { return form.MatchString(c.Text) }
+}
+
+func isAnswer(c sheet.Cell) bool {
+	_, ok := imports.Answer(c.Text)
+	return ok
+}
+
+// isWhole takes 1.500 for a whole number, as the import of an integer does.
+func isWhole(c sheet.Cell) bool {
+	if c.Kind == sheet.Number {
+		n, _ := strconv.ParseFloat(c.Text, 64)
+		return n == float64(int64(n)) && !strings.HasSuffix(c.Shown, "%")
+	}
+	_, fault := (&schema.Field{Type: schema.Money}).Parse(c.Text)
+	return fault == nil
+}
+
+func isNumber(c sheet.Cell) bool {
+	_, fault := (&schema.Field{Type: schema.Decimal}).Parse(c.Text)
+	return c.Kind == sheet.Number || c.Kind == sheet.Text && c.Text != "" && (fault == nil || isWhole(c))
+}
+
+// kindOf judges a column. It may find the column's unit in its cells.
+func (c *column) kindOf() kind {
+	if c.options != nil {
+		return kindChoice
+	}
+	cells := c.filled()
+	for _, h := range headed {
+		isTick := h.kind != kindNote && nearlyAll(cells, isAnswer) && !nearlyAll(cells, isNumber)
+		if h.words.MatchString(c.words) && !isTick {
+			return h.kind
+		}
+	}
+	switch {
+	case len(cells) == 0:
+		return c.kindOfEmpty()
+	case birthWords.MatchString(c.words) && nearlyAll(cells, imports.IsDate):
+		return kindBirth
+	case nearlyAll(cells, imports.IsDate):
+		return kindDate
+	case nearlyAll(cells, matching(identityNumber)):
+		return kindIdentity
+	case nearlyAll(cells, matching(phoneNumber)):
+		return kindPhone
+	case nearlyAll(cells, isAnswer) && !nearlyAll(cells, isNumber):
+		return kindYesNo
+	case slices.ContainsFunc(cells, matching(longCode)):
+		return kindText
+	case nearlyAll(cells, matching(personName)):
+		return kindName
+	}
+	if number, ok := c.kindOfNumbers(cells); ok {
+		return number
+	}
+	return kindOfTexts(cells)
+}
+
+// kindOfEmpty judges a blank form's column by its heading alone.
+func (c *column) kindOfEmpty() kind {
+	switch {
+	case strings.HasPrefix(c.words, "nam ") && strings.HasPrefix(c.label, "Năm"):
+		return kindYear
+	case birthWords.MatchString(c.words):
+		return kindBirth
+	case dateWords.MatchString(c.words):
+		return kindDate
+	case moneyUnit.MatchString(c.unit), moneyWords.MatchString(c.words):
+		return kindMoney
+	case measureUnit.MatchString(c.unit), decimalWords.MatchString(c.words):
+		return kindDecimal
+	case c.unit != "", countWords.MatchString(c.words):
+		return kindInteger
+	case strings.HasPrefix(c.label, "Đã "):
+		return kindYesNo
+	}
+	return kindText
+}
+
+func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
+	isAmount := func(cell sheet.Cell) bool { return isNumber(cell) || withCurrency.MatchString(cell.Text) }
+	isMoney := moneyUnit.MatchString(c.unit) || c.unit == "" &&
+		(moneyWords.MatchString(c.words) || slices.ContainsFunc(cells, matching(withCurrency)))
+	if isMoney && nearlyAll(cells, isAmount) {
+		return kindMoney, true
+	}
+	unit, bare := c.unit, slices.Clone(cells)
+	for i, cell := range cells {
+		m := numberAndUnit.FindStringSubmatch(strings.ToLower(cell.Text))
+		if strings.HasSuffix(cell.Shown, "%") {
+			unit = "%"
+		} else if m != nil && (unit == m[1] || unit == "" && (measureUnit.MatchString(m[1]) || countUnit.MatchString(m[1]))) {
+			unit, bare[i].Text = m[1], strings.TrimSpace(strings.TrimSuffix(m[0], m[1]))
+		}
+	}
+	if !nearlyAll(bare, isNumber) {
+		return 0, false
+	}
+	c.unit = unit
+	hasFraction := func(cell sheet.Cell) bool { return isNumber(cell) && !isWhole(cell) }
+	switch {
+	case measureUnit.MatchString(unit), decimalWords.MatchString(c.words), slices.ContainsFunc(bare, hasFraction):
+		return kindDecimal, true
+	case nearlyAll(bare, matching(yearNumber)) && strings.Contains(strings.ToLower(c.label), "năm"):
+		return kindYear, true
+	}
+	return kindInteger, true
+}
+
+func kindOfTexts(cells []sheet.Cell) kind {
+	longest := 0
+	for _, cell := range cells {
+		longest = max(longest, utf8.RuneCountInString(cell.Text))
+	}
+	// Values have to recur before they count as choices.
+	switch n := len(choicesIn(cells)); {
+	case longest > maxLineRunes:
+		return kindNote
+	case longest <= maxChoiceRunes && n > 1 && n <= maxChoices && 2*n <= len(cells):
+		return kindChoice
+	}
+	return kindText
+}
