@@ -3,6 +3,7 @@ import createClient from 'openapi-fetch'
 import { askCalls } from './asks'
 import { at, fileBody, type Answer, type Run } from './calls'
 import { centreCalls } from './centre'
+import { editorCalls } from './editor'
 import { figureCalls } from './figures'
 import { keyed } from './idempotency'
 import { closeSession, sendInSession, sessionHeader } from './inSession'
@@ -177,6 +178,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...unlockCalls(anonymous, knock),
     ...safetyCalls(client, run),
     ...definitionCalls(client, run),
+    ...editorCalls(client, run),
     ...blockingCalls(client, run),
     ...privacyCalls(client, run),
     ...restrictedCalls(client, run),

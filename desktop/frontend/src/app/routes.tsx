@@ -12,6 +12,7 @@ import { RegisterPage } from '../definitions/RegisterPage'
 import { RegistersPage } from '../definitions/RegistersPage'
 import { DirectivePage } from '../directives/DirectivePage'
 import { DirectivesPage } from '../directives/DirectivesPage'
+import { EditorPage } from '../editor/EditorPage'
 import { useWords } from '../i18n'
 import { InboxPage } from '../inbox/InboxPage'
 import { ApprovalsPage } from '../kpi/Approvals'
@@ -83,7 +84,9 @@ const routes = [
   route('asks', '/asks', () => <AsksPage />),
   route('rules', '/rules', () => withSchema((schema) => <RulesPage schema={schema} />)),
   route('registers', '/registers', () => <RegistersPage />),
-  route('registers', '/registers/:id/:edit?', ({ id }) => <RegisterPage key={id} id={id} />),
+  route('registers', '/registers/new', () => <EditorPage key="" />),
+  route('registers', '/registers/:id/edit', ({ id }) => <EditorPage key={id} id={id} />),
+  route('registers', '/registers/:id', ({ id }) => <RegisterPage key={id} id={id} />),
   route('roadmap', '/roadmap', () => <Roadmap />),
 
   route('settings', '/settings/:part?', ({ part }) =>

@@ -1,5 +1,5 @@
 // The registers that the province has made, and how many communes have the latest version of each.
-import { Button } from '@mantine/core'
+import { Button, Menu } from '@mantine/core'
 import type { RegisterSummary } from '../api/definitions'
 import { navigate, paths } from '../app/router'
 import { useWords } from '../i18n'
@@ -9,7 +9,7 @@ import { Table, type Column } from '../ui/Table'
 import { useDefinitions } from './queries'
 
 export function RegistersPage() {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const catalog = useDefinitions()
   const remark = ({ extends: isExtension, retired, version, changed }: RegisterSummary) =>
     [
@@ -43,7 +43,23 @@ export function RegistersPage() {
     <Page
       title={t('definitions.title')}
       lead={t('definitions.lead')}
-      actions={<Button onClick={() => navigate(paths.newRegister)}>{t('definitions.add')}</Button>}
+      actions={
+        <>
+          <Menu>
+            <Menu.Target>
+              <Button variant="default">{t('editor.extend')}</Button>
+            </Menu.Target>
+            <Menu.Dropdown>
+              {catalog.data?.built_in.map(({ id, label: name }) => (
+                <Menu.Item key={id} onClick={() => navigate(paths.editRegister(id))}>
+                  {label(name)}
+                </Menu.Item>
+              ))}
+            </Menu.Dropdown>
+          </Menu>
+          <Button onClick={() => navigate(paths.newRegister)}>{t('definitions.add')}</Button>
+        </>
+      }
     >
       <Table
         pageKeys

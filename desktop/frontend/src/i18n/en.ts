@@ -9,6 +9,7 @@ import { replaceEn } from './replace'
 import { privacyEn } from './privacy'
 import { restrictedEn } from './restricted'
 import { definitionsEn } from './definitions'
+import { editorEn } from './editor'
 import { mergersEn } from './mergers'
 import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
@@ -400,6 +401,7 @@ export const en: typeof vi = {
   ...cuttingEn,
   ...replaceEn,
   update: updateEn,
+  editor: editorEn,
   mergers: mergersEn,
   definitions: definitionsEn,
   protect: protectionEn,

@@ -9,6 +9,7 @@ import { replaceVi } from './replace'
 import { privacyVi } from './privacy'
 import { restrictedVi } from './restricted'
 import { definitionsVi } from './definitions'
+import { editorVi } from './editor'
 import { mergersVi } from './mergers'
 import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
@@ -389,6 +390,7 @@ export const vi = {
   ...cuttingVi,
   ...replaceVi,
   update: updateVi,
+  editor: editorVi,
   mergers: mergersVi,
   definitions: definitionsVi,
   protect: protectionVi,

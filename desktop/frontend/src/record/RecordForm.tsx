@@ -75,7 +75,7 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
         />
       )}
       {openedOn === null && collection.person !== null && <PersonFromPaper person={collection.person} form={form} />}
-      <Fields
+      <RecordFields
         schema={schema}
         collection={collection}
         record={openedOn}
@@ -137,7 +137,7 @@ function PersonFromPaper({ person, form }: { person: NonNullable<Collection['per
 type FieldsProps = { schema: Schema; collection: Collection; record: Rec | null; form: FormState }
 
 /** A new record's form asks first for what the pack names, what is required and what is `filled` from the start. */
-function Fields({ filled, ...props }: FieldsProps & { filled: string[] }) {
+export function RecordFields({ filled, ...props }: FieldsProps & { filled: string[] }) {
   const { collection, record, form } = props
   const { t } = useWords()
   const [unfolded, setUnfolded] = useState(false)

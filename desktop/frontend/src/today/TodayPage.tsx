@@ -21,6 +21,7 @@ import { maxRows } from '../sheets/gather'
 import { SendReady } from '../submit/SendReady'
 import { Loaded, Page } from '../ui/Page'
 import { FirstSteps } from './FirstSteps'
+import { ProvinceRegisters } from './ProvinceRegisters'
 import { ReminderLine } from './Reminders'
 import { Tasks } from './Tasks'
 import css from './today.module.css'
@@ -98,6 +99,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
           <>
             <Heaps heaps={heaps} shown={heap} />
             {heap === null && <ReminderLine />}
+            {heap === null && <ProvinceRegisters schema={schema} />}
             {heap === null && <BackupWarning />}
             {heap === null && <FirstSteps schema={schema} />}
             {heap === 'official' && mayReceive && (
