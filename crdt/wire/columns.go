@@ -135,9 +135,10 @@ func writeColumns(s stream, seg *Segment, entries []*crdt.Entry, before *crdt.En
 	return w.broken()
 }
 
-// readColumns reads what writeColumns wrote, and gives the entries in carried
-// form. What it reads may be anyone's: it is as valid as EncodeEntry makes it.
-func readColumns(s stream, log crdt.LogID, first uint64, salts map[uint64]Salt, before *crdt.Entry) ([][]byte, error) {
+// readColumns reads what writeColumns wrote. Only the first entry has the hash before it; see carry.
+func readColumns(
+	s stream, log crdt.LogID, first uint64, salts map[uint64]Salt, before *crdt.Entry,
+) ([]*crdt.Entry, error) {
 	w := newWalk(s, log, first, salts)
 	w.reading = true
 	w.onto(before)
@@ -145,24 +146,31 @@ func readColumns(s stream, log crdt.LogID, first uint64, salts map[uint64]Salt, 
 	if err := cmp.Or(w.broken(), s.ended()); err != nil {
 		return nil, err
 	}
-	raw := make([][]byte, len(w.entries))
+	return w.entries, nil
+}
+
+// carry chains the entries that readColumns returned, and returns their carried form and the last one's hash. They may
+// come from anyone, and are as valid as EncodeEntry makes them. With reopen, each is replaced by what DecodeEntry makes
+// of its carried form before it is hashed, so that the result is exactly what a later reader will find.
+func carry(entries []*crdt.Entry, reopen bool) (carried [][]byte, hash crdt.Hash, err error) {
+	carried, hash = make([][]byte, len(entries)), entries[0].Prev
 	size := 0
-	hash := w.entries[0].Prev
-	for i, e := range w.entries {
-		e.Prev = hash
-		b, err := EncodeEntry(e)
+	for i := range entries {
+		entries[i].Prev = hash
+		if carried[i], err = EncodeEntry(entries[i]); err == nil && reopen {
+			entries[i], err = DecodeEntry(carried[i])
+		}
+		if err == nil {
+			hash, err = Hash(entries[i])
+		}
 		if err != nil {
-			return nil, err
+			return nil, hash, err
 		}
-		if hash, err = Hash(e); err != nil {
-			return nil, err
+		if size += len(carried[i]); size > MaxSegmentBody {
+			return nil, hash, fmt.Errorf("%w: entries of more than %d bytes", ErrFormat, MaxSegmentBody)
 		}
-		if size += len(b); size > MaxSegmentBody {
-			return nil, fmt.Errorf("%w: entries of more than %d bytes", ErrFormat, MaxSegmentBody)
-		}
-		raw[i] = b
 	}
-	return raw, nil
+	return carried, hash, nil
 }
 
 func (w *walk) broken() error { return cmp.Or(w.err, w.failed()) }

@@ -157,11 +157,11 @@ func TestEveryCodingIsLossless(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, coding := range []uint{codingColumns, codingMixed} {
-			b, err := s.columnsAs(coding, entries, nil)
+			b, err := Codec{}.columnsAs(s, coding, entries, nil)
 			if err != nil {
 				t.Fatal(err)
 			}
-			back, err := (&body{coding: coding, bytes: b}).entries(s.Log, s.First, s.Salts, nil)
+			back, err := Codec{}.carried(s, &body{coding: coding, bytes: b}, nil)
 			if odd := bytes.Contains(bytes.Join(s.Entries, nil), []byte("a\x00b")); odd {
 				continue
 			}

@@ -69,7 +69,7 @@ func columnsTwice(t *testing.T, coding uint, columns []byte) {
 	log := testLog(1)
 	salts := map[uint64]Salt{0: Salt(bytes.Repeat([]byte{1}, 16))}
 	read := &body{coding: coding, bytes: columns}
-	raw, err := read.entries(log, 2, salts, nil)
+	raw, err := Codec{}.carried(&Segment{Log: log, First: 2, Salts: salts}, read, nil)
 	if err != nil {
 		return
 	}
@@ -79,20 +79,20 @@ func columnsTwice(t *testing.T, coding uint, columns []byte) {
 	if err != nil {
 		return // a value that is not canonical, which columns don't look at
 	}
-	read.bytes = must(s.columnsAs(coding, entries, nil))
-	if back, err := read.entries(log, 2, salts, nil); err != nil || !equalEntries(back, raw) {
+	read.bytes = must(Codec{}.columnsAs(s, coding, entries, nil))
+	if back, err := (Codec{}).carried(s, read, nil); err != nil || !equalEntries(back, raw) {
 		t.Fatalf("what was read doesn't go through columns again: %v", err)
 	}
 }
 
 func columnSeeds(f *testing.F, coding uint) {
 	s := newOffice(1, everyWord).saves(f, 2, anyField)
-	f.Add(must(s.columnsAs(coding, decoded(f, s), nil)))
+	f.Add(must(Codec{}.columnsAs(s, coding, decoded(f, s), nil)))
 	e := fullEntry()
 	e.Seq, e.Ops[2].Over = 2, nil
 	encoded(f, e)
-	f.Add(must((&Segment{Log: e.Log, First: 2}).columnsAs(coding, []*crdt.Entry{e}, nil)))
-	f.Add(must((&Segment{Log: e.Log, First: 2}).columnsAs(coding, []*crdt.Entry{Erase(e, 1)}, nil)))
+	f.Add(must(Codec{}.columnsAs(&Segment{Log: e.Log, First: 2}, coding, []*crdt.Entry{e}, nil)))
+	f.Add(must(Codec{}.columnsAs(&Segment{Log: e.Log, First: 2}, coding, []*crdt.Entry{Erase(e, 1)}, nil)))
 }
 
 func FuzzMixedColumns(f *testing.F) {
@@ -109,7 +109,8 @@ func FuzzPlainColumns(f *testing.F) {
 	}
 	f.Add(p.raw, p.bytes)
 	f.Fuzz(func(t *testing.T, raw, columns []byte) {
-		entries, err := readColumns(&plain{reading: true, bytes: columns, raw: raw}, testLog(1), 2, map[uint64]Salt{0: {1}}, nil)
+		read := &plain{reading: true, bytes: columns, raw: raw}
+		entries, err := readCarried(read, testLog(1), 2, map[uint64]Salt{0: {1}}, nil)
 		if err == nil && len(entries) == 0 {
 			t.Fatal("no entries and no error")
 		}

@@ -122,9 +122,16 @@ func prime(p *predictor, lines []string) {
 }
 
 func copyPrimed() *predictor {
-	p := *primed
-	p.past = append([]byte(nil), p.past...)
-	return &p
+	p := new(predictor)
+	p.reset()
+	return p
+}
+
+// reset makes a predictor equal to the primed one.
+func (p *predictor) reset() {
+	past := append(p.past[:0], primed.past...)
+	*p = *primed
+	p.past = past
 }
 
 // question is one guess: the slots asked, and what came of it.
@@ -137,16 +144,15 @@ type question struct {
 	guess   int32 // that the bit is 1, in 1/4096
 }
 
-// ask makes the guess of contexts at a node.
-func (p *predictor) ask(of int, contexts []uint32, node uint32, expects int) question {
-	q := question{n: len(contexts), expects: expects}
+// ask makes the guess of contexts at a node. The question is the caller's, because there is one for every bit.
+func (p *predictor) ask(q *question, of int, contexts []uint32, node uint32, expects int) {
+	q.n, q.expects = len(contexts), expects
 	set := 0
-	for i, c := range contexts {
-		q.slots[i] = &p.slots[i][scramble(c, node)>>(32-tableBits)]
-		if *q.slots[i]&1023 > 0 {
-			q.evident[i] = int32(stretch[*q.slots[i]>>20])
-			set++
-		}
+	for i, c := range contexts { // Without a branch, the processor fetches all slots from memory at once.
+		slot := &p.slots[i][scramble(c, node)>>(32-tableBits)]
+		asked := int32(*slot&1023+1023) >> 10 // 1 if the slot's count is above zero, and else 0
+		q.slots[i], q.evident[i] = slot, asked*int32(stretch[*slot>>20])
+		set += int(asked)
 	}
 	if expects >= 0 {
 		slot := &p.trust[min(p.length, matchMax-1)]
@@ -160,7 +166,6 @@ func (p *predictor) ask(of int, contexts []uint32, node uint32, expects int) que
 		sum += int64(q.evident[i]) * int64(q.weights[i])
 	}
 	q.guess = squash(int32(min(max(sum>>16, -2047), 2047)))
-	return q
 }
 
 // learn tells what the bit was.

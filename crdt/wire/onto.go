@@ -29,10 +29,15 @@ var ErrNotOnto = errors.New("segment: it doesn't follow that entry")
 // EncodeSegmentOnto is EncodeSegment for a reader who holds the entry before the
 // segment, and of its span the salt, if the segment has it.
 func EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
+	return Codec{}.EncodeSegmentOnto(s, before)
+}
+
+// EncodeSegmentOnto is like the function [EncodeSegmentOnto].
+func (c Codec) EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
 	if before.Log != s.Log || before.Seq+1 != s.First {
 		return nil, fmt.Errorf("%w: seq %d after %d", ErrNotOnto, s.First, before.Seq)
 	}
-	b, err := s.pack(before)
+	b, err := c.pack(s, before)
 	if err != nil {
 		return nil, err
 	}
@@ -51,22 +56,28 @@ func EncodeSegmentOnto(s *Segment, before *crdt.Entry) ([]byte, error) {
 // Where the entry is of another branch than the sender's, all hashes are others,
 // and the seal doesn't verify.
 func DecodeSegmentOnto(b []byte, before *crdt.Entry, salt *Salt) (*Segment, error) {
+	d, err := Codec{}.DecodeSegmentOnto(b, before, salt)
+	return d.Segment, err
+}
+
+// DecodeSegmentOnto is like the function [DecodeSegmentOnto].
+func (c Codec) DecodeSegmentOnto(b []byte, before *crdt.Entry, salt *Salt) (Decoded, error) {
 	var w wireOnto
 	if err := Unmarshal(b, MaxSegment, &w); err != nil {
-		return nil, fmt.Errorf("segment: %w", err)
+		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
 	if err := checkFormat(w.Format); err != nil {
-		return nil, fmt.Errorf("segment: %w", err)
+		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
 	s := &Segment{Log: before.Log, First: before.Seq + 1}
 	held := map[uint64]Salt{}
 	switch {
 	case w.Held > 1 || w.Held == 1 && (Span(before.Seq) != Span(s.First) || len(w.Salts) > 0 && len(w.Salts[0]) > 0):
-		return nil, fmt.Errorf("segment: %w: a salt that is not of the span of the entry before", ErrFormat)
+		return Decoded{}, fmt.Errorf("segment: %w: a salt that is not of the span of the entry before", ErrFormat)
 	case w.Held == 1 && salt == nil:
-		return nil, fmt.Errorf("segment: %w", ErrNotHeld)
+		return Decoded{}, fmt.Errorf("segment: %w", ErrNotHeld)
 	case w.Held == 1:
 		held[Span(s.First)] = *salt
 	}
-	return s.unpack(&body{w.Seal, w.Salts, w.Coding, w.Body}, before, held)
+	return c.unpack(s, &body{w.Seal, w.Salts, w.Coding, w.Body}, before, held)
 }

@@ -9,7 +9,6 @@ import (
 	"maps"
 
 	"github.com/fxamacker/cbor/v2"
-	"github.com/klauspost/compress/zstd"
 
 	"github.com/vungxa/vungxa/crdt"
 )
@@ -62,8 +61,11 @@ var ErrNotHeld = fmt.Errorf("%w: the salt of the segment's first span is not hel
 
 // EncodeSegment gives a segment's bytes, in the coding that makes them fewest.
 // What DecodeSegment makes of them has been compared with the entries.
-func EncodeSegment(s *Segment) ([]byte, error) {
-	b, err := s.pack(nil)
+func EncodeSegment(s *Segment) ([]byte, error) { return Codec{}.EncodeSegment(s) }
+
+// EncodeSegment is like the function [EncodeSegment].
+func (c Codec) EncodeSegment(s *Segment) ([]byte, error) {
+	b, err := c.pack(s, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -73,8 +75,15 @@ func EncodeSegment(s *Segment) ([]byte, error) {
 // EncodeSegmentQuickly is like EncodeSegment, but only compresses the entries as they are. That takes more bytes and
 // far less time, which suits a disk or a connection between servers.
 func EncodeSegmentQuickly(s *Segment) ([]byte, error) {
-	b, err := s.packEntries()
+	array, err := s.entryArray()
 	if err != nil {
+		return nil, err
+	}
+	b := &body{coding: codingEntries}
+	if b.seal, err = Marshal(s.Seal); err != nil { // With the whole seal, neither side has to hash the last entry.
+		return nil, err
+	}
+	if b.bytes, err = compressQuickly(array); err != nil {
 		return nil, err
 	}
 	safe := Segment{First: s.First, Entries: s.Entries, Salts: maps.Clone(s.Salts)}
@@ -118,33 +127,31 @@ type body struct {
 
 // pack takes the coding that makes the fewest bytes, for a reader who holds the
 // entry before, if that is given.
-func (s *Segment) pack(before *crdt.Entry) (*body, error) {
-	whole, err := s.packEntries()
+func (c Codec) pack(s *Segment, before *crdt.Entry) (*body, error) {
+	array, err := s.entryArray()
 	if err != nil {
 		return nil, err
-	}
-	return s.chooseColumns(whole, before), nil
-}
-
-// packEntries compresses the entries in their carried form.
-func (s *Segment) packEntries() (*body, error) {
-	array, err := Marshal(s.Entries)
-	if err != nil {
-		return nil, err
-	}
-	if len(array) > MaxSegmentBody || len(s.Entries) > MaxSegmentEntries {
-		return nil, fmt.Errorf("segment of %d entries and %d bytes: too large to send", len(s.Entries), len(array))
 	}
 	seal, err := encodeSeal(s)
 	if err != nil {
 		return nil, err
 	}
-	return &body{seal: seal, coding: codingEntries, bytes: zstdEncoder.EncodeAll(array, nil)}, nil
+	whole := &body{seal: seal, coding: codingEntries, bytes: zstdEncoder.EncodeAll(array, nil)}
+	return c.chooseColumns(s, whole, before), nil
+}
+
+// entryArray returns the entries in their carried form as one array, if that is within a segment's limits.
+func (s *Segment) entryArray() ([]byte, error) {
+	array, err := Marshal(s.Entries)
+	if err == nil && (len(array) > MaxSegmentBody || len(s.Entries) > MaxSegmentEntries) {
+		err = fmt.Errorf("segment of %d entries and %d bytes: too large to send", len(s.Entries), len(array))
+	}
+	return array, err
 }
 
 // chooseColumns takes the columns if they are fewer bytes and give back the same
 // entries. Anything else is sent as it is.
-func (s *Segment) chooseColumns(whole *body, before *crdt.Entry) *body {
+func (c Codec) chooseColumns(s *Segment, whole *body, before *crdt.Entry) *body {
 	entries := make([]*crdt.Entry, len(s.Entries))
 	for i, b := range s.Entries {
 		e, err := DecodeEntry(b)
@@ -163,13 +170,13 @@ func (s *Segment) chooseColumns(whole *body, before *crdt.Entry) *body {
 		fewest -= 17 * len(salts)
 	}
 	for _, coding := range []uint{codingColumns, codingMixed} {
-		b, err := s.columnsAs(coding, entries, before)
+		b, err := c.columnsAs(s, coding, entries, before)
 		if err != nil || len(b) >= fewest {
 			continue
 		}
-		c := &body{seal: whole.seal, salts: salts, coding: coding, bytes: b}
-		if back, err := c.entries(s.Log, s.First, s.Salts, before); err == nil && equalEntries(back, s.Entries) {
-			best, fewest = c, len(b)
+		packed := &body{seal: whole.seal, salts: salts, coding: coding, bytes: b}
+		if back, err := c.carried(s, packed, before); err == nil && equalEntries(back, s.Entries) {
+			best, fewest = packed, len(b)
 		}
 	}
 	return best
@@ -200,12 +207,14 @@ func equalEntries(a, b [][]byte) bool {
 	return true
 }
 
-func (s *Segment) columnsAs(coding uint, entries []*crdt.Entry, before *crdt.Entry) ([]byte, error) {
+func (c Codec) columnsAs(s *Segment, coding uint, entries []*crdt.Entry, before *crdt.Entry) ([]byte, error) {
 	if coding == codingMixed {
 		if carriedSize(s.Entries) > mixedBytes {
 			return nil, errTooLong
 		}
-		m := newMixWriter(copyPrimed())
+		p, release := c.predictor()
+		defer release()
+		m := newMixWriter(p)
 		if err := writeColumns(m, s, entries, before); err != nil {
 			return nil, err
 		}
@@ -232,17 +241,19 @@ func carriedSize(entries [][]byte) (n int) {
 	return n
 }
 
-// entries reads the body of a run of a log's entries from first on.
-func (b *body) entries(log crdt.LogID, first uint64, salts map[uint64]Salt, before *crdt.Entry) ([][]byte, error) {
+// carried reads a body in columns, and returns its entries in their carried form.
+func (c Codec) carried(s *Segment, b *body, before *crdt.Entry) ([][]byte, error) {
+	entries, err := c.columns(s, b, before)
+	if err != nil {
+		return nil, err
+	}
+	carried, _, err := carry(entries, false)
+	return carried, err
+}
+
+// columns reads a body in columns. Of the segment it needs the log, the first seq and the salts.
+func (c Codec) columns(s *Segment, b *body, before *crdt.Entry) ([]*crdt.Entry, error) {
 	switch b.coding {
-	case codingEntries:
-		array, err := decompress(b.bytes)
-		if err != nil {
-			return nil, err
-		}
-		var entries [][]byte
-		err = Unmarshal(array, MaxSegmentBody, &entries)
-		return entries, err
 	case codingColumns:
 		n, k := binary.Uvarint(b.bytes)
 		if k <= 0 || n > uint64(len(b.bytes)-k) {
@@ -253,11 +264,29 @@ func (b *body) entries(log crdt.LogID, first uint64, salts map[uint64]Salt, befo
 		if err != nil {
 			return nil, err
 		}
-		return readColumns(&plain{reading: true, bytes: columns, raw: raw}, log, first, salts, before)
+		return readColumns(&plain{reading: true, bytes: columns, raw: raw}, s.Log, s.First, s.Salts, before)
 	case codingMixed:
-		return readColumns(newMixReader(copyPrimed(), b.bytes), log, first, salts, before)
+		p, release := c.predictor()
+		defer release()
+		return readColumns(newMixReader(p, b.bytes), s.Log, s.First, s.Salts, before)
 	}
 	return nil, fmt.Errorf("%w: coding %d; this program knows 0 to 2", ErrFormat, b.coding)
+}
+
+// readBody gives a segment its entries.
+func (c Codec) readBody(s *Segment, b *body, before *crdt.Entry) (d Decoded, err error) {
+	d.Segment = s
+	if b.coding == codingEntries {
+		array, err := decompress(b.bytes)
+		if err != nil {
+			return d, err
+		}
+		return d, Unmarshal(array, MaxSegmentBody, &s.Entries)
+	}
+	if d.opened, err = c.columns(s, b, before); err == nil {
+		s.Entries, d.last, err = carry(d.opened, true)
+	}
+	return d, err
 }
 
 // saltList is the salts of the segment's spans, in order, without what is missing
@@ -299,32 +328,42 @@ func encodeSeal(s *Segment) (cbor.RawMessage, error) {
 	return Marshal(s.Seal)
 }
 
-func (s *Segment) decodeSeal(b []byte) error {
+func (d Decoded) decodeSeal(b []byte) error {
 	if major(b) == majorArray {
-		return Unmarshal(b, len(b), &s.Seal)
+		return Unmarshal(b, len(b), &d.Seal)
 	}
-	s.Seal = Seal{Seq: s.Last(), Hash: ChainHash(s.Entries[len(s.Entries)-1])}
-	return Unmarshal(b, 2+ed25519.SignatureSize, &s.Seal.Signature)
+	d.Seal = Seal{Seq: d.Last(), Hash: d.last}
+	if d.opened == nil {
+		d.Seal.Hash = ChainHash(d.Entries[len(d.Entries)-1])
+	}
+	return Unmarshal(b, 2+ed25519.SignatureSize, &d.Seal.Signature)
 }
 
 // DecodeSegment reads what EncodeSegment writes. It checks form and limits: the
 // entries are opened, chained and verified by Open.
 func DecodeSegment(b []byte) (*Segment, error) {
+	d, err := Codec{}.DecodeSegment(b)
+	return d.Segment, err
+}
+
+// DecodeSegment is like the function [DecodeSegment].
+func (c Codec) DecodeSegment(b []byte) (Decoded, error) {
 	var w wireSegment
 	if err := Unmarshal(b, MaxSegment, &w); err != nil {
-		return nil, fmt.Errorf("segment: %w", err)
+		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
 	if err := checkFormat(w.Format); err != nil {
-		return nil, fmt.Errorf("segment: %w", err)
+		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
 	if len(w.Scope) == 0 || len(w.Scope) > crdt.MaxScope || w.First == 0 || w.First+MaxSegmentEntries < w.First {
-		return nil, fmt.Errorf("segment: %w: no scope or no first entry", ErrFormat)
+		return Decoded{}, fmt.Errorf("segment: %w: no scope or no first entry", ErrFormat)
 	}
 	if w.Log.Class > crdt.ClassBulk {
-		return nil, fmt.Errorf("segment: %w: of a log of class %d; logs have classes 0 to %d", ErrFormat, w.Log.Class, crdt.ClassBulk)
+		return Decoded{}, fmt.Errorf("segment: %w: of a log of class %d; logs have classes 0 to %d",
+			ErrFormat, w.Log.Class, crdt.ClassBulk)
 	}
 	s := &Segment{Log: w.Log.in(crdt.Scope(w.Scope)), First: w.First}
-	return s.unpack(&body{w.Seal, w.Salts, w.Coding, w.Body}, nil, nil)
+	return c.unpack(s, &body{w.Seal, w.Salts, w.Coding, w.Body}, nil, nil)
 }
 
 // LogOfNewer gives the log of a segment that is of a later format than this program reads:
@@ -342,29 +381,31 @@ func LogOfNewer(b []byte) (log crdt.LogID, ok bool) {
 }
 
 // unpack reads a body. A salt may be held of the first span.
-func (s *Segment) unpack(b *body, before *crdt.Entry, held map[uint64]Salt) (*Segment, error) {
+func (c Codec) unpack(s *Segment, b *body, before *crdt.Entry, held map[uint64]Salt) (Decoded, error) {
 	var err error
 	if s.Salts, err = saltMap(b.salts, s.First); err != nil {
-		return nil, fmt.Errorf("segment: %w", err)
+		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
 	maps.Copy(s.Salts, held)
-	if s.Entries, err = b.entries(s.Log, s.First, s.Salts, before); err != nil {
-		return nil, fmt.Errorf("segment: %w", err)
+	d, err := c.readBody(s, b, before)
+	if err != nil {
+		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
 	n := uint64(len(s.Entries))
 	if n == 0 || n > MaxSegmentEntries {
-		return nil, fmt.Errorf("segment: %w: %d entries; want 1 to %d", ErrFormat, n, MaxSegmentEntries)
+		return Decoded{}, fmt.Errorf("segment: %w: %d entries; want 1 to %d", ErrFormat, n, MaxSegmentEntries)
 	}
 	if spans := Span(s.Last()) - Span(s.First) + 1; uint64(len(b.salts)) > spans {
-		return nil, fmt.Errorf("segment: %w: %d salts of %d spans", ErrFormat, len(b.salts), spans)
+		return Decoded{}, fmt.Errorf("segment: %w: %d salts of %d spans", ErrFormat, len(b.salts), spans)
 	}
-	if err := s.decodeSeal(b.seal); err != nil {
-		return nil, fmt.Errorf("segment: %w", err)
+	if err := d.decodeSeal(b.seal); err != nil {
+		return Decoded{}, fmt.Errorf("segment: %w", err)
 	}
 	if s.Last() != s.Seal.Seq {
-		return nil, fmt.Errorf("segment: %w: %d entries from %d do not end at the seal of %d", ErrFormat, n, s.First, s.Seal.Seq)
+		return Decoded{}, fmt.Errorf("segment: %w: %d entries from %d do not end at the seal of %d",
+			ErrFormat, n, s.First, s.Seal.Seq)
 	}
-	return s, nil
+	return d, nil
 }
 
 // Open decodes a segment's entries and checks that each is the log's, follows
@@ -380,11 +421,8 @@ func (s *Segment) Open() ([]*crdt.Entry, error) {
 		if err != nil {
 			return nil, err
 		}
-		if e.Log != s.Log || e.Seq != s.First+uint64(i) {
-			return nil, fmt.Errorf("segment: %w: entry %d is not seq %d of its log", ErrFormat, i, s.First+uint64(i))
-		}
-		if _, salted := s.Salts[Span(e.Seq)]; salted && isErased(e) {
-			return nil, fmt.Errorf("segment: %w: seq %d was erased, and its span's salt, which opens it, is there", ErrFormat, e.Seq)
+		if err := s.checkPlace(i, e); err != nil {
+			return nil, err
 		}
 		if i > 0 && e.Prev != hash {
 			return nil, fmt.Errorf("segment: %w: the chain breaks at seq %d", ErrFormat, e.Seq)
@@ -393,79 +431,33 @@ func (s *Segment) Open() ([]*crdt.Entry, error) {
 			return nil, err
 		}
 	}
-	if hash != s.Seal.Hash {
-		return nil, fmt.Errorf("segment: %w: the seal of seq %d names another entry", ErrFormat, s.Seal.Seq)
+	if err := s.checkSealed(hash); err != nil {
+		return nil, err
 	}
 	return entries, nil
+}
+
+// checkPlace checks that an entry belongs at its index in the segment, and that its salt isn't there if it was erased.
+func (s *Segment) checkPlace(i int, e *crdt.Entry) error {
+	if e.Log != s.Log || e.Seq != s.First+uint64(i) {
+		return fmt.Errorf("segment: %w: entry %d is not seq %d of its log", ErrFormat, i, s.First+uint64(i))
+	}
+	if _, salted := s.Salts[Span(e.Seq)]; salted && isErased(e) {
+		return fmt.Errorf("segment: %w: seq %d was erased, and its span's salt, which opens it, is there",
+			ErrFormat, e.Seq)
+	}
+	return nil
+}
+
+// checkSealed checks that the seal names the hash of the last entry.
+func (s *Segment) checkSealed(last crdt.Hash) error {
+	if last != s.Seal.Hash {
+		return fmt.Errorf("segment: %w: the seal of seq %d names another entry", ErrFormat, s.Seal.Seq)
+	}
+	return nil
 }
 
 func opened(e *crdt.Entry) (*crdt.Entry, crdt.Hash, error) {
 	hash, err := Hash(e)
 	return e, hash, err
-}
-
-var (
-	zstdEncoder = must(zstd.NewWriter(nil, zstd.WithEncoderConcurrency(1), zstd.WithEncoderCRC(false),
-		zstd.WithEncoderLevel(zstd.SpeedBetterCompression), zstd.WithWindowSize(256<<10)))
-	zstdDecoder = must(zstd.NewReader(nil, zstd.WithDecoderConcurrency(1), zstd.WithDecoderMaxMemory(maxWindow), zstd.WithDecodeAllCapLimit(true)))
-)
-
-// maxWindow is what RFC 8878, section 3.1.1.1.2, asks every decoder to take. None
-// of it is allocated: what is unpacked is its own window.
-const maxWindow = 8 << 20
-
-// maxBlock is what one compressed block of zstd unpacks to at most.
-const maxBlock = 128 << 10
-
-func decompress(b []byte) ([]byte, error) {
-	n, err := oneFrame(b)
-	if err != nil {
-		return nil, err
-	}
-	out, err := zstdDecoder.DecodeAll(b, make([]byte, 0, min(n, MaxSegmentBody)))
-	if err != nil {
-		return nil, fmt.Errorf("%w: %w", ErrFormat, err)
-	}
-	return out, nil
-}
-
-// oneFrame walks the blocks of a zstd frame (RFC 8878, section 3.1.1.2), and
-// refuses anything before or after it. It gives how much may come out at most.
-func oneFrame(b []byte) (unpacked int, err error) {
-	var h zstd.Header
-	if err := h.Decode(b); err != nil {
-		return 0, fmt.Errorf("%w: no zstd frame: %w", ErrFormat, err)
-	}
-	if h.Skippable {
-		return 0, fmt.Errorf("%w: a zstd frame of nothing", ErrFormat)
-	}
-	rest := b[h.HeaderSize:]
-	for last := false; !last; {
-		if len(rest) < 3 {
-			return 0, fmt.Errorf("%w: a zstd frame that ends early", ErrFormat)
-		}
-		block := uint32(rest[0]) | uint32(rest[1])<<8 | uint32(rest[2])<<16
-		last = block&1 == 1
-		size := int(block >> 3)
-		switch block >> 1 & 3 {
-		case 1: // one byte again and again
-			unpacked, size = unpacked+size, 1
-		case 2:
-			unpacked += maxBlock
-		default:
-			unpacked += size
-		}
-		if rest = rest[3:]; size > len(rest) {
-			return 0, fmt.Errorf("%w: a zstd frame that ends early", ErrFormat)
-		}
-		rest = rest[size:]
-	}
-	sum := 0
-	if h.HasCheckSum {
-		sum = 4
-	}
-	if len(rest) != sum {
-		return 0, fmt.Errorf("%w: %d bytes after a zstd frame; want %d", ErrFormat, len(rest), sum)
-	}
-	return unpacked, nil
 }

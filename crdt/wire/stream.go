@@ -83,7 +83,8 @@ func (m *mixed) column(c class) *column {
 
 func (m *mixed) bit(of int, contexts []uint32, node uint32, expects int, bit uint32) uint32 {
 	m.guessed++
-	q := m.p.ask(of, contexts, node, expects)
+	var q question
+	m.p.ask(&q, of, contexts, node, expects)
 	if m.reading {
 		bit = m.coder.read(q.guess)
 	} else {

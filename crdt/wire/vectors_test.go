@@ -109,7 +109,7 @@ func segmentVectors(t *testing.T, line func(string, []byte), name string, s *Seg
 	for coding, as := range []string{"entries", "columns", "mixed"} {
 		w.Coding = uint(coding)
 		if w.Body = zstdEncoder.EncodeAll(must(Marshal(s.Entries)), nil); w.Coding != codingEntries {
-			w.Body = must(s.columnsAs(w.Coding, entries, nil))
+			w.Body = must(Codec{}.columnsAs(s, w.Coding, entries, nil))
 		}
 		segment := must(Marshal(w))
 		line(name+"-as-"+as, segment)

@@ -1,0 +1,55 @@
+package wire
+
+import "github.com/vungxa/vungxa/crdt"
+
+// Codec encodes and decodes segments like the functions of the same names, for a caller that handles many of them. The
+// bytes are the same. The zero Codec is ready to use.
+type Codec struct {
+	// Pool, if set, keeps predictors between calls. Each small segment needs one, of 1.5 MB.
+	Pool Pool
+}
+
+// Pool holds memory for reuse, as a sync.Pool without a New function does. Only a Codec may put values into it.
+type Pool interface {
+	Get() any
+	Put(any)
+}
+
+// predictor returns a predictor that has read only the dictionary, and a function that gives it back.
+func (c Codec) predictor() (_ *predictor, release func()) {
+	if c.Pool == nil {
+		return copyPrimed(), func() {}
+	}
+	p, reused := c.Pool.Get().(*predictor)
+	if !reused {
+		p = new(predictor)
+	}
+	p.reset()
+	return p, func() {
+		clear(p.past) // It has people's words, which may have to be erased.
+		c.Pool.Put(p)
+	}
+}
+
+// Decoded is a segment as a Codec has read it.
+type Decoded struct {
+	*Segment
+	opened []*crdt.Entry // nil unless the segment came in columns, whose entries are chained as they are read
+	last   crdt.Hash     // the chain hash of the last of them
+}
+
+// Open is like [Segment.Open] for the segment as it was decoded, but doesn't hash the entries a second time.
+func (d Decoded) Open() ([]*crdt.Entry, error) {
+	if d.opened == nil {
+		return d.Segment.Open()
+	}
+	for i, e := range d.opened {
+		if err := d.checkPlace(i, e); err != nil {
+			return nil, err
+		}
+	}
+	if err := d.checkSealed(d.last); err != nil {
+		return nil, err
+	}
+	return d.opened, nil
+}
