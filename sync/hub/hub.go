@@ -108,6 +108,7 @@ type Hub struct {
 	meta      *metadb.BoltMetaDB // of wal
 	fsm       *fsm
 	filler    *filler
+	batcher   batcher
 	transport transport
 	epoch     uint64
 	group     *group // nil: alone
@@ -319,6 +320,11 @@ func (h *Hub) commit(ctx context.Context, commands [][]byte, offered bool) (inde
 }
 
 func (h *Hub) commitHere(ctx context.Context, commands [][]byte) (uint64, error) {
+	if len(commands) == 1 {
+		if segments := batchable(commands[0]); segments != nil {
+			return h.commitInBatch(ctx, segments)
+		}
+	}
 	commands, err := h.sealed(commands)
 	if err != nil {
 		return 0, fmt.Errorf("hub: propose: %w", err)
