@@ -30,6 +30,7 @@ const (
 
 // LimitMemory sets the garbage collector's targets for an office's machine, unless the environment sets them.
 func LimitMemory() {
+	heapFloor.Store(nil) // The demo runs a server and its offices in one process.
 	if os.Getenv("GOMEMLIMIT") == "" {
 		debug.SetMemoryLimit(limitFor(MachineMemory()))
 	}
