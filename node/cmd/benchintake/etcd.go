@@ -10,6 +10,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"os/exec"
 	"path/filepath"
 	"strings"
@@ -37,6 +38,7 @@ func etcdRate(ctx context.Context, dir string, d *loadgen.Dossiers, members, sav
 			"--initial-cluster", strings.Join(cluster, ","),
 			"--listen-peer-urls", peers[i], "--initial-advertise-peer-urls", peers[i],
 			"--listen-client-urls", clients[i], "--advertise-client-urls", clients[i])
+		etcd.Env = append(os.Environ(), "GOGC=", "GOMEMLIMIT=") // It keeps its own settings, as our servers do.
 		if err := etcd.Start(); err != nil {
 			return r, err
 		}

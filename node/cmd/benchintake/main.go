@@ -169,11 +169,13 @@ func (b *bench) threeMembers(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	p.Close() // etcd gets the machine to itself.
+	// etcd gets the machine to itself. Our offices pack and sign their saves on the servers' processors, while etcd's
+	// clients have next to nothing to do, so the rates are compared by the servers' processor time as well.
+	p.Close()
 	etcd, err := etcdRate(ctx, b.dir, p.Dossiers, members, b.saves)
 	if err == nil {
-		fmt.Printf("%d offices, three members: %v; etcd %v; %.2f of etcd's rate\n",
-			writers, ours, etcd, ratio(etcd.took, ours.took))
+		fmt.Printf("%d offices, three members: %v; etcd %v; %.2f of etcd's rate, %.2f by processor time\n",
+			writers, ours, etcd, ratio(etcd.took, ours.took), ratio(etcd.used, ours.used))
 	}
 	return err
 }
