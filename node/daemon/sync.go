@@ -80,7 +80,7 @@ func (d *Daemon) replicaConfig(peers []replica.Peer, carrier replica.Carrier) re
 		Log: d.cluster.SharingEngine(), Ingest: d.ingest, Sign: d.receipt,
 		Hear: contactRecorder{d.engine, d.health}, Asides: d.peerClocks, Notes: d.engine,
 		Files: d.transfer.Beside(d.files), Checkpoints: d.checkpoints, Carrier: carrier, Meets: d.acceptPeer,
-		Incarnation: d.engine.Incarnation,
+		Incarnation: d.engine.Incarnation, SharesRaft: d.cluster.SharesRaft,
 
 		Cut: func(log crdt.LogID) (uint64, bool) { return d.engine.Authority(log.Scope).Cut(log) },
 		// A link's permitted hours are in office time.

@@ -103,7 +103,8 @@ type Engine struct {
 	rules       erasure.Rules
 	erasedCount atomic.Int64 // of the operations in erased
 
-	deletedKeys map[string]*deletedKeys // by collection, for imports; guarded by write
+	deletedKeys   map[string]*deletedKeys // by collection, for imports; guarded by write
+	deferredNotes map[string][]byte       // of peers, by name, for the next transaction; guarded by write
 
 	state       sync.Mutex // guards what follows
 	incarnation crdt.Incarnation
@@ -121,7 +122,7 @@ type Engine struct {
 // Open makes an engine of a store, and begins to compute the KPIs behind it.
 func Open(cfg Config) (*Engine, error) {
 	e := &Engine{cfg: cfg, changed: make(chan struct{}), revisions: map[string]uint64{}}
-	e.deletedKeys = map[string]*deletedKeys{}
+	e.deletedKeys, e.deferredNotes = map[string]*deletedKeys{}, map[string][]byte{}
 	e.connect()
 	e.rebuild.ctx, e.rebuild.cancel = context.WithCancel(context.Background())
 	e.owe(allJobs)
@@ -154,7 +155,7 @@ func (e *Engine) connect() {
 		Store: cfg.Store, Pack: cfg.Pack, Device: cfg.Device, Incarnation: e.Incarnation, Decided: e.decided, Ticks: e.arrival,
 		Show: e.listed, Edits: e.editsAfterDeletion, Numbered: numbered, NowMS: e.nowMS, Write: &e.write, Tell: e.announce,
 	}
-	e.files = &refs.Index{Store: cfg.Store, Write: &e.write, Tell: e.announce}
+	e.files = &refs.Index{Store: cfg.Store, Write: &e.write, Tell: e.announce, TellIn: e.announceIn}
 }
 
 // Close waits for what is under way. The store is its owner's to close.

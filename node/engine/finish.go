@@ -16,6 +16,7 @@ func (b *batch) finish() error {
 		b.arrivals, b.remakeDoubted, b.noteLates,
 		b.readAfter, b.noteNumbers, b.putRecords,
 		b.writeViews, func() error { return b.engine.arrival.WriteHeard(b.tx) }, func() error { return b.engine.saveClock(b.tx) },
+		b.writeDeferredNotes,
 	)
 }
 

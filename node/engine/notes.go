@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/store"
+	"github.com/vungxa/vungxa/sync/identity"
 )
 
 // What is remembered of a peer and what has come in part from it: local items, sealed
@@ -51,20 +52,54 @@ func (e *Engine) PutNote(peer crdt.Device, name string, value []byte) error {
 
 // putPiece writes a piece. What is empty and was never written stays so.
 func (e *Engine) putPiece(name string, b []byte) error {
+	e.write.Lock()
+	defer e.write.Unlock()
+	delete(e.deferredNotes, name)
 	if len(b) == 0 {
 		have, err := e.Local(localPeer, name)
 		if err != nil || len(have) == 0 {
 			return err
 		}
 	}
-	e.write.Lock()
-	defer e.write.Unlock()
 	return e.cfg.Store.Update(func(tx *store.Tx) error {
 		if err := e.arrival.WriteHeard(tx); err != nil { // The note counts deferred receipts as stored.
 			return err
 		}
 		return tx.PutLocal(localPeer, name, b)
 	})
+}
+
+// The notes that wait take at most a fifth of a transaction. An office's is about 1 KB.
+const maxDeferredNotes, maxDeferredNote = 32, 4 << 10
+
+// DeferNote implements replica.DeferredNotes on a server, where another office's save is never far off. Otherwise the
+// note that follows each save would cost as many syncs as the save.
+func (e *Engine) DeferNote(peer crdt.Device, name string, value []byte) bool {
+	if e.cfg.Role != identity.RoleHub || len(value) == 0 || len(value) > maxDeferredNote {
+		return false
+	}
+	e.write.Lock()
+	defer e.write.Unlock()
+	if len(e.deferredNotes) >= maxDeferredNotes {
+		return false
+	}
+	e.deferredNotes[peerNote(peer, name, 0)] = value
+	return true
+}
+
+// writeDeferredNotes adds the notes that wait to a transaction that has ample room for them. If it fails they are lost,
+// as any note may be.
+func (b *batch) writeDeferredNotes() error {
+	if b.tx.Full() > 0.5 {
+		return nil
+	}
+	defer clear(b.engine.deferredNotes)
+	for name, value := range b.engine.deferredNotes {
+		if err := b.tx.PutLocal(localPeer, name, value); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // Local is an item that belongs to this device and is in no log; nil where

@@ -26,3 +26,31 @@ func TestABackupHasNothingOfPeers(t *testing.T) {
 		t.Fatal(err)
 	}
 }
+
+func TestADeferredNoteIsWrittenWithTheNextTransactionUnlessItWasReplaced(t *testing.T) {
+	p := newPeer(t, "a", identity.RoleHub, t.TempDir(), map[crdt.Device]identity.Role{})
+	p.open()
+	defer p.close()
+	waiting, replaced := crdt.Device{1}, crdt.Device{2}
+	want := func(peer crdt.Device, text string) {
+		t.Helper()
+		if note, err := p.Note(peer, "memory"); err != nil || string(note) != text {
+			t.Errorf("the note is %q, %v; want %q", note, err, text)
+		}
+	}
+	if !p.DeferNote(waiting, "memory", []byte("deferred")) || !p.DeferNote(replaced, "memory", []byte("deferred")) {
+		t.Fatal("a server doesn't defer a note")
+	}
+	if p.DeferNote(waiting, "memory", make([]byte, maxDeferredNote+1)) {
+		t.Error("a large note is deferred")
+	}
+	if err := p.PutNote(replaced, "memory", []byte("newer")); err != nil {
+		t.Fatal(err)
+	}
+	want(waiting, "")
+	if err := p.transact(func(*batch) error { return nil }); err != nil {
+		t.Fatal(err)
+	}
+	want(waiting, "deferred")
+	want(replaced, "newer")
+}

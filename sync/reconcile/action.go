@@ -41,6 +41,11 @@ type Config struct {
 	Window int
 	// Budget is what the contact may use; zero values are no limit.
 	Budget Allowance
+	// Codec packs and unpacks segments. The zero one works, but allocates more.
+	Codec wire.Codec
+	// SharesRaft says that the peer is a member of the same province, to which Raft brings the entries of all other
+	// devices. See members.go.
+	SharesRaft bool
 }
 
 // Allowance bounds the frames of a contact, both ways, in bytes. Past Bytes only

@@ -50,7 +50,7 @@ func (s *Session) Wonder(hashes [][sha256.Size]byte) {
 // wonder asks when both sides hold the same records. It says whether there was anything to do.
 func (s *Session) wonder() bool {
 	a := &s.arrivals
-	if len(a.open) == 0 || !s.met || s.busy || s.stale || s.overBudget() {
+	if len(a.open) == 0 || !s.inStep() || s.busy || s.stale || s.overBudget() {
 		return false
 	}
 	some := a.open[:min(maxTold, len(a.open))]

@@ -49,7 +49,7 @@ func (s *Session) sayAgain() {
 // Idle says whether an aside that can wait hinders nothing: both sides hold the same, and the
 // contact may go on.
 func (s *Session) Idle() bool {
-	return s.met && !s.busy && !s.stale && !s.writing && len(s.outbox) == 0 && !s.overBudget()
+	return s.inStep() && !s.busy && !s.stale && !s.writing && len(s.outbox) == 0 && !s.overBudget()
 }
 
 func (s *Session) takeAside(m *aside) { s.question(Aside{Word: m.Word}, nil) }

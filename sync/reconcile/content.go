@@ -89,7 +89,7 @@ func (s *Session) takeHave(m *have) {
 // there was anything to do.
 func (s *Session) seek() bool {
 	c := &s.content
-	if !s.met || c.waiting || c.done || s.busy || s.stale || s.overBudget() {
+	if !s.inStep() || c.waiting || c.done || s.busy || s.stale || s.overBudget() {
 		return false
 	}
 	s.question(Seek{Scopes: s.scopes, Except: c.except}, nil)

@@ -99,6 +99,9 @@ func (s *Session) recall() {
 	}
 	s.memory = *m
 	s.memory.Mine++
+	if s.config.SharesRaft { // Raft has brought the peer more since then, which would all be sent again.
+		return
+	}
 	cert, ok := s.config.Known(s.config.Peer)
 	if !m.Known || !ok || hashOf(cert) != m.Peer || s.self() != m.Own {
 		return

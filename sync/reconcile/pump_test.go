@@ -125,6 +125,7 @@ type end struct {
 	refusal *reconcile.Refusal
 	frames  int // sent so far
 	bytes   int
+	seeking func()                      // is told of every Seek
 	hook    func(frame []byte)          // sees every frame that is sent
 	spoil   func(frame []byte) [][]byte // what comes here in its place
 }
@@ -313,6 +314,9 @@ func (e *end) work() bool {
 		e.store(a)
 		e.s.Kept()
 	case reconcile.Seek:
+		if e.seeking != nil {
+			e.seeking()
+		}
 		e.s.Sought(e.files.lacks(a.Except))
 	case reconcile.Fetch:
 		e.s.Fetched(e.files.piece(a))

@@ -185,7 +185,7 @@ func (s *Session) putReceipt(r *identity.Receipt) {
 	l := s.lanes[r.Scope]
 	it := &item{receipt: r, before: l.given[r.Signer]}
 	var err error
-	if r.Signer == s.own.Device && l.base != nil && !l.again && !s.plain {
+	if r.Signer == s.own.Device && l.base != nil && !l.again && !s.plain && !s.config.SharesRaft {
 		it.bytes, err = s.encodeDelta(r, l.base)
 	}
 	if it.bytes == nil && err == nil {
@@ -240,6 +240,13 @@ func (s *Session) takeReceipt(item []byte) {
 		s.declineReceipt(r.Signer, Refuse(Scope, "receipt of device %s: scope %q is not shared", r.Signer, r.Scope))
 		return
 	}
+	if !s.waitsForRaft(r) {
+		s.weighWhole(r)
+	}
+}
+
+// weighWhole weighs a receipt that didn't come as a delta, so that a bad signature can only be a forgery.
+func (s *Session) weighWhole(r *identity.Receipt) {
 	s.weigh(r, func() {
 		s.declineReceipt(r.Signer, Refuse(Receipt, "receipt of device %s", r.Signer))
 	})
@@ -262,7 +269,7 @@ func (s *Session) weigh(r *identity.Receipt, forged func()) {
 		s.declineReceipt(r.Signer, Refuse(Revoked, "receipt of device %s", r.Signer))
 		return
 	}
-	if err := r.Verify(s.dir); err != nil {
+	if !s.holdsReceipt(r) && r.Verify(s.dir) != nil {
 		forged()
 		return
 	}
@@ -279,6 +286,13 @@ func (s *Session) weigh(r *identity.Receipt, forged func()) {
 		}
 	}
 	s.look(below, func() { s.believe(r) }, func() {})
+}
+
+// holdsReceipt reports whether this very receipt is held, and so was verified before.
+func (s *Session) holdsReceipt(r *identity.Receipt) bool {
+	held := s.view[r.Scope].receipt(r.Signer)
+	return held != nil && held.Signature == r.Signature && held.HubEpoch == r.HubEpoch && held.Index == r.Index &&
+		slices.Equal(held.Heads, r.Heads)
 }
 
 // believe takes a verified receipt in.

@@ -11,9 +11,9 @@ import (
 )
 
 func (s *Session) takeSegmentItem(item []byte) {
-	seg, err := wire.DecodeSegment(item)
+	seg, err := s.config.Codec.DecodeSegment(item)
 	if err == nil {
-		s.takeSegment(seg)
+		s.takeSegment(seg, s.sealed(seg.Segment))
 		return
 	}
 	log, newer := wire.LogOfNewer(item)
@@ -42,28 +42,30 @@ func (s *Session) takeAfter(m *after) {
 			s.want(log, s.head(log).Seq+1, 0)
 			return
 		}
-		seg, err := wire.DecodeSegmentOnto(m.Item, s.base, s.salt)
-		if err != nil || !s.sealed(seg) {
+		seg, err := s.config.Codec.DecodeSegmentOnto(m.Item, s.base, s.salt)
+		if err != nil || !s.sealed(seg.Segment) {
 			s.want(log, s.head(log).Seq+1, 0)
 			return
 		}
-		s.takeSegment(seg)
+		s.takeSegment(seg, true)
 	})
 }
 
+// sealed reports whether a segment's seal is its device's own.
 func (s *Session) sealed(seg *wire.Segment) bool {
 	c, _, ok := s.writer(seg.Log.Device, seg.Log.Scope)
 	return ok && seg.Seal.Verify(seg.Log, c.SealKey)
 }
 
 // takeSegment checks a segment, and stores what is new of it. Anything wrong with
-// it is told, and blocks nothing else.
-func (s *Session) takeSegment(seg *wire.Segment) {
-	if r := s.vouched(seg); r != nil {
+// it is told, and blocks nothing else. The caller has verified the seal, with the given result.
+func (s *Session) takeSegment(decoded wire.Decoded, sealed bool) {
+	seg := decoded.Segment
+	if r := s.vouched(seg, sealed); r != nil {
 		s.declineLog(seg, r, 0)
 		return
 	}
-	entries, err := seg.Open()
+	entries, err := decoded.Open()
 	if err != nil {
 		s.declineLog(seg, Refuse(Chain, "log %s, seq %d to %d", seg.Log, seg.First, seg.Last()), 0)
 		return
@@ -92,7 +94,7 @@ func (s *Session) takeSegment(seg *wire.Segment) {
 
 // vouched checks that the log's device may write in the scope, that this is its
 // seal, and that its logs were not ended before.
-func (s *Session) vouched(seg *wire.Segment) *Refusal {
+func (s *Session) vouched(seg *wire.Segment, sealed bool) *Refusal {
 	if s.lanes[seg.Log.Scope] == nil {
 		return Refuse(Scope, "log %s: its scope is not shared", seg.Log)
 	}
@@ -102,7 +104,7 @@ func (s *Session) vouched(seg *wire.Segment) *Refusal {
 		return Refuse(Certificate, "device %s: none was sent", seg.Log.Device)
 	case !c.Covers(seg.Log.Scope) || !mayWrite(c.Role, seg.Log.Scope):
 		return Refuse(Scope, "device %s, log %s", seg.Log.Device, seg.Log)
-	case !seg.Seal.Verify(seg.Log, c.SealKey):
+	case !sealed:
 		return Refuse(Seal, "log %s, seq %d", seg.Log, seg.Seal.Seq)
 	}
 	if at, cut := s.cutAt(seg.Log); cut && seg.Last() > at {

@@ -93,6 +93,7 @@ func (s *Session) fill() {
 			s.flush()
 		case s.ackDue(ackAlone, ackBusy):
 			s.acknowledge()
+		case s.takeCaughtUp():
 		case s.nextFrame():
 		case s.speak():
 		case s.drop():

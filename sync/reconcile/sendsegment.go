@@ -86,7 +86,7 @@ func (s *Session) putSegment(seg *wire.Segment, before *crdt.Entry, again bool) 
 
 func (s *Session) encodeSegment(seg *wire.Segment, before *crdt.Entry) ([]byte, error) {
 	if before == nil {
-		pack := wire.EncodeSegment
+		pack := s.config.Codec.EncodeSegment
 		if s.prefersSpeed(seg) {
 			pack = wire.EncodeSegmentQuickly
 		}
@@ -96,7 +96,7 @@ func (s *Session) encodeSegment(seg *wire.Segment, before *crdt.Entry) ([]byte, 
 		}
 		return encode(carrier{Kind: kindSegment, Item: b})
 	}
-	b, err := wire.EncodeSegmentOnto(seg, before)
+	b, err := s.config.Codec.EncodeSegmentOnto(seg, before)
 	if err != nil {
 		return nil, err
 	}

@@ -38,6 +38,7 @@ type Session struct {
 	ours      word
 	answering bool // the peer has said how it stands, and waits for the same
 	met       bool // both hold the same, or did and know what has changed since
+	caughtUp  bool // the peer shares Raft, and all that it stated as its heads is held here
 	stated    bool // heads were sent that wait for the peer's
 	healed    int  // how often
 	plain     bool // nothing is left out of segments: the memory was wrong
@@ -49,6 +50,7 @@ type Session struct {
 	parting  parting
 	content  content
 	arrivals arrivals
+	ahead    aheadReceipts
 	early    [][]byte // asides that went with the first word
 
 	memory  Memory // as it was, with the counters of this session
@@ -241,6 +243,7 @@ func (s *Session) Changed(view View) {
 	if s.refusal != nil || !s.first {
 		return
 	}
+	s.leaveToRaft(before)
 	for _, scope := range s.scopes {
 		for log, h := range before[scope].Heads {
 			if now := view[scope].Heads[log].Seq; now < h.Seq && !gone[log] {

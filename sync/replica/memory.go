@@ -89,17 +89,36 @@ func (d *drive) putNote(name string, b []byte) error {
 
 // remember stores the memory of the peer, if it has changed.
 func (d *drive) remember(m *reconcile.Memory) error {
+	b := d.encodeMemory(m)
+	if d.kept != nil && !d.deferred && bytes.Equal(b, d.kept) {
+		return nil
+	}
+	d.kept, d.deferred = b, false
+	return d.putNote(noteMemory, b)
+}
+
+// rememberLater is like remember, but lets the memory wait for the next transaction if the notes can do that.
+func (d *drive) rememberLater(m *reconcile.Memory) error {
+	b := d.encodeMemory(m)
+	if d.kept != nil && bytes.Equal(b, d.kept) {
+		return nil
+	}
+	notes, ok := d.r.cfg.Notes.(DeferredNotes)
+	if d.kept, d.deferred = b, ok && notes.DeferNote(d.p.Device, noteMemory, b); d.deferred {
+		return nil
+	}
+	return d.putNote(noteMemory, b)
+}
+
+// encodeMemory returns the memory as it is stored, and shows people what it says of refusals.
+func (d *drive) encodeMemory(m *reconcile.Memory) []byte {
 	d.r.noteHeld(d.p, m)
 	b, err := m.Encode()
 	if err != nil { // more logs than it holds: then every session begins anew
 		d.r.cfg.Logger.Info("the notes on a peer can't be kept and are dropped", "peer", d.p.Device, "error", err)
-		b = nil
-	}
-	if d.kept != nil && bytes.Equal(b, d.kept) {
 		return nil
 	}
-	d.kept = b
-	return d.putNote(noteMemory, b)
+	return b
 }
 
 // soon has the memory stored a while after something was heard.

@@ -1,6 +1,7 @@
 package replica_test
 
 import (
+	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
@@ -44,5 +45,28 @@ func TestWhatCameInPartIsKeptWhileItComes(t *testing.T) {
 			t.Errorf("%d bytes of lane %d are on disk, %v; want most of 80 kB", len(p.Bytes), p.Lane, err)
 		}
 		halt(laptop, box)
+	})
+}
+
+func TestADeferredMemoryIsWrittenWhenTheSessionEnds(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		_, laptop, box, hub := office(t)
+		hub.defers = new(atomic.Int32)
+		stored := func() *reconcile.Memory {
+			b, err := hub.Note(box.node.Claims.Device, "memory")
+			must(t, err)
+			m, err := reconcile.DecodeMemory(b)
+			must(t, err)
+			return m
+		}
+		start(laptop, box, hub)
+		time.Sleep(time.Minute)
+		if hub.defers.Load() == 0 || stored().Known {
+			t.Errorf("%d notes are deferred, and one is written: %v", hub.defers.Load(), stored().Known)
+		}
+		halt(laptop, box, hub)
+		if !stored().Known {
+			t.Error("the session has ended without its memory")
+		}
 	})
 }

@@ -92,6 +92,13 @@ type Notes interface {
 	PutNote(peer crdt.Device, name string, value []byte) error
 }
 
+// DeferredNotes are Notes that can spare a note the syncs of its own transaction.
+type DeferredNotes interface {
+	// DeferNote keeps a note for the next transaction, or returns false if PutNote has to be used. Until it is written,
+	// Note returns the former one. A later PutNote or DeferNote replaces it.
+	DeferNote(peer crdt.Device, name string, value []byte) bool
+}
+
 // Hear learns when this node last had a sign of life from a device: its own words, or
 // entries or receipts of it that another device brought.
 type Hear interface {

@@ -39,6 +39,8 @@ type Config struct {
 	// Meets says of a device that isn't among Peers and calls, or is found nearby, whether
 	// it is a peer too; nil: none is.
 	Meets func(ed25519.PublicKey) (Peer, bool)
+	// SharesRaft reports whether a peer is another member of this node's Raft group. It may be nil.
+	SharesRaft func(crdt.Device) bool
 
 	Now    func() time.Time
 	Rand   io.Reader    // for jitter
@@ -75,7 +77,8 @@ type Replica struct {
 	peers   []*peer     // those of Config, then those that were met
 	begin   func(*peer) // tends a peer; nil while Run doesn't run
 
-	fetching *fetching
+	fetching   *fetching
+	predictors sync.Pool // for the sessions' wire.Codec
 
 	mu      sync.Mutex    // guards changed, and reads of cfg.Rand
 	changed chan struct{} // closed when what Peers says has changed

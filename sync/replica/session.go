@@ -23,7 +23,7 @@ const (
 
 // memberDelay is how long a member collects changes in the communes' scopes before it tells another member. Raft brings
 // that one the entries anyway, so all that waits is receipts, and many saves then share one.
-const memberDelay = 250 * time.Millisecond
+const memberDelay = time.Second
 
 var (
 	errReplaced = errors.New("the peer has called again")
@@ -62,7 +62,9 @@ type drive struct {
 	held              int              // how many logs the peer doesn't take
 	confirmed         int              // chains of checkpoints that the peer has acknowledged
 	kept              []byte           // the memory as it was written last
+	deferred          bool             // it may still wait for a transaction
 	keep              <-chan time.Time // when it is written again
+	confirming        <-chan time.Time // when it is written without delay, because HasHeard reads it
 	overtime          bool             // the time of the contact is used
 	spoke             bool             // the peer said something
 	talk              Talk             // nil: nothing is said beside the entries
@@ -139,6 +141,8 @@ func (d *drive) open(ctx context.Context) error {
 		Root: d.r.cfg.Root, Authorities: d.r.cfg.Directory.Authorities(), Own: d.r.cfg.Certificate, Scopes: d.r.cfg.Scopes,
 		PeerKey: d.conn.PeerKey(), Peer: d.p.Device, Known: d.r.cfg.Directory.Certificate, Writer: d.r.cfg.Directory.Writer,
 		Cut: d.r.cfg.Cut, Window: d.conn.Window(), Budget: d.r.allowance(d.p),
+		Codec:      wire.Codec{Pool: &d.r.predictors},
+		SharesRaft: d.r.cfg.SharesRaft != nil && d.r.cfg.SharesRaft(d.p.Device),
 	}
 	d.recall(&config)
 	if d.s, err = reconcile.New(config, seen.view); err != nil {
@@ -212,13 +216,7 @@ func (d *drive) loop(ctx context.Context) error {
 				d.r.heard(d.p)
 				d.soon()
 			}
-			if n := d.s.HeldCount(); n != d.held {
-				d.held = n
-				d.r.noteHeld(d.p, d.s.Memory())
-			}
-			if n := d.s.CheckpointsConfirmed(); n != d.confirmed {
-				d.confirmed, d.keep = n, time.After(0) // HasHeard reads the stored memory.
-			}
+			d.noteAnswers()
 		case err := <-d.unread:
 			if len(d.frames) > 0 { // they came before the end
 				d.unread <- err
@@ -240,9 +238,9 @@ func (d *drive) loop(ctx context.Context) error {
 			d.moreContent()
 		case <-d.keep:
 			d.keep = nil
-			if err := d.remember(d.s.Memory()); err != nil {
-				d.trouble(err)
-			}
+			d.answer(d.rememberLater(d.s.Memory()), func() {})
+		case <-d.confirming:
+			d.answer(d.remember(d.s.Memory()), func() {})
 		case <-spent:
 			spent = d.late()
 		case <-d.quiet():
@@ -259,6 +257,17 @@ func (d *drive) loop(ctx context.Context) error {
 			ended = nil
 			limit.Reset(grace)
 		}
+	}
+}
+
+// noteAnswers follows up on what the peer has refused or confirmed.
+func (d *drive) noteAnswers() {
+	if n := d.s.HeldCount(); n != d.held {
+		d.held = n
+		d.r.noteHeld(d.p, d.s.Memory())
+	}
+	if n := d.s.CheckpointsConfirmed(); n != d.confirmed {
+		d.confirmed, d.confirming = n, time.After(0)
 	}
 }
 

@@ -69,6 +69,7 @@ type station struct {
 	peers  []replica.Peer
 	ingest replica.Ingest // nil: the node's
 	retry  time.Duration  // the longest; 0: 60 s
+	defers *atomic.Int32  // counts deferred notes, which are never written; nil: none is deferred
 	files  *shelf         // attachments; nil: none
 	minded *minded        // the same, where they know what the province holds
 	scopes []crdt.Scope   // that it serves; nil: all of its certificate
@@ -95,6 +96,10 @@ func (s *station) PutNote(peer crdt.Device, name string, value []byte) error {
 	defer s.mu.Unlock()
 	s.notes[peer.String()+name] = value
 	return nil
+}
+
+func (s *station) DeferNote(crdt.Device, string, []byte) bool {
+	return s.defers != nil && s.defers.Add(1) > 0
 }
 
 func (s *station) Heard(d crdt.Device, atMS int64) {

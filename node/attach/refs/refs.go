@@ -17,6 +17,8 @@ type Index struct {
 	Store *store.Store
 	Write sync.Locker // shared by all writers of the store
 	Tell  func()      // wakes whoever waits for a change
+	// TellIn, if set, is used instead of Tell for a change that concerns only some scopes.
+	TellIn func(...crdt.Scope)
 }
 
 // Which attachments the entries of a scope point to, and which of them were not here
@@ -130,10 +132,27 @@ func (x *Index) AtProvince(scopes []crdt.Scope, h attach.Hash) (there bool, err 
 
 // ArrivedAtProvince notes that the province holds attachments.
 func (x *Index) ArrivedAtProvince(all []attach.Hash) error {
+	return x.settle(KindUnsure, all)
+}
+
+// settle takes attachments off the list of one kind, and wakes those who follow the scopes that it named them in.
+func (x *Index) settle(kind string, all []attach.Hash) error {
 	x.Write.Lock()
 	defer x.Write.Unlock()
-	defer x.Tell()
-	return x.dropLocals(KindUnsure, func(f file) bool { return slices.Contains(all, f.hash) })
+	var scopes []crdt.Scope
+	err := x.dropLocals(kind, func(f file) bool {
+		settled := slices.Contains(all, f.hash)
+		if settled {
+			scopes = append(scopes, f.scope)
+		}
+		return settled
+	})
+	if x.TellIn == nil || len(scopes) == 0 {
+		x.Tell()
+	} else {
+		x.TellIn(scopes...)
+	}
+	return err
 }
 
 // Lacked calls f with the attachments to which entries of these scopes point and that
@@ -180,15 +199,7 @@ func (x *Index) PointsTo(scopes []crdt.Scope, h attach.Hash) (points bool, err e
 }
 
 // Arrived notes that attachments are here.
-func (x *Index) Arrived(all ...attach.Hash) error {
-	x.Write.Lock()
-	defer x.Write.Unlock()
-	defer x.Tell()
-	return x.changeLacked(func(f file) bool { return slices.Contains(all, f.hash) })
-}
-
-// changeLacked takes what is told out of what is lacked.
-func (x *Index) changeLacked(gone func(file) bool) error { return x.dropLocals(KindLacked, gone) }
+func (x *Index) Arrived(all ...attach.Hash) error { return x.settle(KindLacked, all) }
 
 func (x *Index) dropLocals(kind string, gone func(file) bool) error {
 	return x.Store.Update(func(tx *store.Tx) error {

@@ -88,3 +88,13 @@ func TestCollectRemovesUnusedFilesButKeepsThoseOfDeletedRecords(t *testing.T) {
 	enginetest.Equal(t, "kept", []bool{enginetest.Must(files().Has(used)), enginetest.Must(files().Has(unused))},
 		"[true false]")
 }
+
+func TestAnArrivalWakesOnlyTheScopesThatLackedIt(t *testing.T) {
+	o, hash := newOffice(t), attach.Hash{1}
+	o.attach(hash)
+	var woken []crdt.Scope
+	o.index.Tell = func() { t.Error("all scopes are woken") }
+	o.index.TellIn = func(in ...crdt.Scope) { woken = in }
+	enginetest.Check(t, o.index.Arrived(hash))
+	enginetest.Equal(t, "woken", woken, scopes)
+}

@@ -184,6 +184,11 @@ func (c *Cluster) InGroup(device crdt.Device) bool {
 	return group.Member(device) != nil
 }
 
+// SharesRaft reports whether a device is another member that gets the offices' entries by Raft, as this one does.
+func (c *Cluster) SharesRaft(device crdt.Device) bool {
+	return c.Clustered() && slices.ContainsFunc(c.Others(), func(p Peer) bool { return p.Device == device })
+}
+
 // IsFormer reports whether a device was a member and no longer is.
 func (c *Cluster) IsFormer(device crdt.Device) bool {
 	group := c.certifiedGroup()
