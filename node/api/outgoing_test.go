@@ -49,5 +49,6 @@ func TestReplyToARestrictedLetterIsRestricted(t *testing.T) {
 	letter := chairman.put("letters", fieldValues{"Loai": "denunciation", "NoiDung": "Tố cáo", "NguoiGui": "Vi Thị Thử"})
 	reply := chairman.put("outgoing", fieldValues{"Loai": "CV", "TrichYeu": "Trả lời", "TuDonThu": letter.ID})
 	chairman.fresh(reply).has(t, fieldValues{"HanChe": true})
+	chairman.edit(reply, fieldValues{"HanChe": false}).is(422)
 	o.signIn("clerk").ask("GET", reply.path(), nil).is(404)
 }

@@ -60,6 +60,23 @@ func (s *saving) guardFrozen(context.Context) error {
 	return s.c.RefuseFrozen(s.before, s.said, s.conflicts)
 }
 
+// keepRestricted refuses to lift a document's restriction while the record that it answers and quotes is restricted.
+func (s *saving) keepRestricted(ctx context.Context) error {
+	if s.c.Frozen == nil || !s.c.IsSecret(s.before) {
+		return nil
+	}
+	from, err := (&Office{Engine: s.Whole, Desk: s.Desk}).origin(ctx, s.c, s.before)
+	if err != nil || from.View == nil {
+		return err
+	}
+	for name, value := range secrecy(s.c, s.collection(from.View), from.View.Values) {
+		if s.changes(name) && s.said[name] != value {
+			return refuse(name, "việc gốc còn hạn chế người xem, nên hãy để như cũ", "what it answers is still restricted")
+		}
+	}
+	return nil
+}
+
 func (s *saving) stepsField() string {
 	if f, ok := s.c.Kept(schema.KeeperSteps); ok {
 		return f.Name

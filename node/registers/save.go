@@ -39,9 +39,10 @@ func (o *Office) Complete(ctx context.Context, c *schema.Collection, change engi
 		s.before, s.conflicts = v.Values, v.Conflicts
 	}
 	for _, step := range []func(context.Context) error{
-		s.refuseFixed, s.guardFrozen, s.readNames, s.keepCode, s.inherit, s.enter, s.move, s.refuseAccused,
-		s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate, s.restoreAnswers, s.requote,
-		s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide, s.checkTypedNumber, s.askForNumber, s.seal,
+		s.refuseFixed, s.guardFrozen, s.keepRestricted, s.readNames, s.keepCode, s.inherit, s.enter, s.move,
+		s.refuseAccused, s.locate, s.place, s.settlePapers, s.endRequests, s.guardDeadline, s.redate,
+		s.restoreAnswers, s.requote, s.keepFirst, s.date, s.noteExtension, s.markOrigin, s.hide,
+		s.checkTypedNumber, s.askForNumber, s.seal,
 	} {
 		if err := step(ctx); err != nil {
 			return nil, err

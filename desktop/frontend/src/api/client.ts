@@ -49,6 +49,7 @@ import type {
 } from './types'
 import { submissionCalls } from './submissions'
 import { blockingCalls } from './blocking'
+import { numberingCalls } from './numbering'
 import { restrictedCalls } from './restricted'
 import { diagnosisCalls } from './diagnosis'
 import { firewallCalls } from './firewall'
@@ -182,6 +183,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...blockingCalls(client, run),
     ...privacyCalls(client, run),
     ...restrictedCalls(client, run),
+    ...numberingCalls(client, run),
     ...submissionCalls(client, run),
     ...roadmapCalls(client, run),
     offices: () => run(client.GET('/api/v0/province/offices')),

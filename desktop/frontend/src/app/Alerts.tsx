@@ -4,6 +4,7 @@ import { readHome } from '../api/session'
 import { FromProvince } from '../asks/FromProvince'
 import { PendingRegisters } from '../definitions/PendingRegisters'
 import { useWords } from '../i18n'
+import { DuplicateNumbers } from '../numbering/Notes'
 import { UnreadNotices } from '../signin/UnreadNotices'
 import { ProtectionAsked } from '../protection/notices'
 import { Note } from '../ui/Note'
@@ -49,6 +50,7 @@ export function Alerts({ live }: { live: boolean }) {
         </Note>
       )}
       {failed && <Note tone="bad">{t('view.failed')}</Note>}
+      <DuplicateNumbers />
       <UnreadNotices />
       <ProtectionAsked />
       <FromProvince />

@@ -7,6 +7,7 @@ import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
 import { replaceEn } from './replace'
 import { privacyEn } from './privacy'
+import { numberingEn, outgoingEn } from './outgoing'
 import { restrictedEn } from './restricted'
 import { definitionsEn } from './definitions'
 import { editorEn } from './editor'
@@ -408,6 +409,8 @@ export const en: typeof vi = {
   access: accessEn,
   privacy: privacyEn,
   restricted: restrictedEn,
+  outgoing: outgoingEn,
+  numbering: numberingEn,
   daily: dailyEn,
   limits: limitsEn,
   ...membersEn,

@@ -46,6 +46,8 @@ export const officeVi = {
     tokensHint: 'Mã truy cập để phần mềm khác đọc hoặc ghi các sổ trên máy này.',
     api: 'Giao diện lập trình (API)',
     apiHint: 'Tài liệu cho người viết phần mềm, xem được cả khi mất mạng.',
+    numbering: 'Cấp số văn bản',
+    numberingHint: 'Số đến và số đi chạy liên tục từ 01 mỗi năm. Mỗi dãy số do một máy cấp.',
     restricted: 'Máy được đọc hồ sơ hạn chế',
     restrictedHint: 'Đơn tố cáo và các hồ sơ hạn chế người xem chỉ đọc được trên máy được đánh dấu và ở tỉnh.',
     access: 'Nhật ký truy cập',
@@ -300,6 +302,8 @@ export const officeEn = {
     apiHint: 'Documentation for programmers, available with no network.',
     erasure: 'Erase personal data',
     erasureHint: 'Erase for good at a citizen’s request, or when the retention term has ended.',
+    numbering: 'Document numbers',
+    numberingHint: 'Incoming and outgoing numbers run from 01 each year. One machine gives those of each series.',
     restricted: 'Machines for restricted records',
     restrictedHint:
       'Denunciations and other restricted records can be read only on marked machines and at the province.',

@@ -7,6 +7,7 @@ import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
 import { replaceVi } from './replace'
 import { privacyVi } from './privacy'
+import { numberingVi, outgoingVi } from './outgoing'
 import { restrictedVi } from './restricted'
 import { definitionsVi } from './definitions'
 import { editorVi } from './editor'
@@ -397,6 +398,8 @@ export const vi = {
   access: accessVi,
   privacy: privacyVi,
   restricted: restrictedVi,
+  outgoing: outgoingVi,
+  numbering: numberingVi,
   daily: dailyVi,
   limits: limitsVi,
   ...membersVi,

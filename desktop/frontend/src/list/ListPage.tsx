@@ -9,6 +9,7 @@ import { EmptyListOffer, listFilledBy } from '../fields/FillList'
 import { showCount } from '../format/number'
 import { useWords } from '../i18n'
 import { HamletsNote } from '../mergers/HamletsNote'
+import { StalledSeries } from '../numbering/Notes'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, linksTo } from '../schema/fields'
 import { firstState, isNarrowed, pageSize, tabOf, toSearch, type ListState } from '../schema/search'
@@ -98,6 +99,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
     >
       <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
       {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}
+      {collection.consecutive !== undefined && <StalledSeries collection={collection} />}
       {collection.id === 'hamlets' && <HamletsNote schema={pack.schema} />}
       <EmptyListOffer list={listFilledBy(collection.id) ?? null} />
       <div ref={rows} className={css.rows} data-total={query.data?.total}>

@@ -112,7 +112,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
   const due = findField(collection, collection.due ?? '')
   if (due === undefined) return [...content([]), ...filled, ...fieldsOf([...others, ...code]).map(columnOf)]
 
-  const elsewhere = [collection.title, collection.due, collection.status, collection.assigned]
+  const elsewhere = [collection.title, collection.consecutive, collection.due, collection.status, collection.assigned]
   const facts = [collection.person?.name, ...others, ...code].filter((name) => !elsewhere.includes(name))
   return [
     { ...columnOf(due), header: t('remind.due'), kind: 'badge', cell: (record) => <Deadline record={record} /> },

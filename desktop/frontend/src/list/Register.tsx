@@ -3,7 +3,7 @@ import { useMutation } from '@tanstack/react-query'
 import { useEffect } from 'react'
 import type { Api } from '../api/client'
 import { useApi } from '../api/queries'
-import type { Field, Page, Rec, Search } from '../api/types'
+import type { Collection, Field, Page, Rec, Search } from '../api/types'
 import { Link, paths } from '../app/router'
 import { valueText } from '../fields/FieldValue'
 import { showDecimal } from '../format/number'
@@ -35,7 +35,8 @@ export function Register({
   const hasCommunes = records.some(({ commune }) => commune !== undefined)
   const text = (record: Rec, field: Field) => {
     // Anyone may pick up a sheet, so a secret record keeps only its number, dates and status.
-    const harmless = [collection.code, collection.status].includes(field.name) || field.type === 'datetime'
+    const dated = field.type === 'datetime' || (field.type === 'date' && collection.consecutive !== undefined)
+    const harmless = [collection.code, collection.consecutive, collection.status].includes(field.name) || dated
     if (record.secret === true && !harmless) return field.name === collection.title ? t('links.secret') : '•••'
     const value = record.values[field.name]
     return field.type === 'datetime' && typeof value === 'string'
@@ -43,6 +44,14 @@ export function Register({
       : typeof value === 'number' && unitOf(field) !== '' // the heading has the unit
         ? showDecimal(value, language)
         : valueText(schema, field, value, language, t)
+  }
+  const cell = (record: Rec, field: Field, after: string | undefined) => {
+    const first = record.secret === true ? undefined : findField(collection, after ?? '')
+    const both = [first && text(record, first), text(record, field)].filter(Boolean)
+    // A book says of a withdrawn document that it is, since its number stays.
+    const withdrawn = field.name === collection.title && record.values[collection.status ?? ''] === 'withdrawn'
+    const said = both.length === 0 ? null : both.join(field.type === 'list' ? '; ' : ': ')
+    return withdrawn && collection.frozen !== undefined ? `${said ?? ''} (${t('outgoing.withdrawnMark')})` : said
   }
   return (
     <Sheet title={label(collection.printed?.title ?? collection.label)} below={below}>
@@ -59,7 +68,7 @@ export function Register({
           {records.map((record, row) => (
             <tr key={record.id}>
               {hasCommunes && <td>{record.commune}</td>}
-              {columns.map(({ field, serial, text: fixed }, i) => (
+              {columns.map(({ field, serial, after, text: fixed }, i) => (
                 <td key={i} data-type={field?.name === collection.code ? 'number' : field?.type}>
                   {field === undefined ? (
                     serial === true ? (
@@ -68,10 +77,10 @@ export function Register({
                       fixed
                     )
                   ) : i !== linked ? (
-                    text(record, field)
+                    cell(record, field, after)
                   ) : (
                     <Link to={paths.record(collection.id, record.id)} data-row={record.id}>
-                      {text(record, field) ?? '–'}
+                      {cell(record, field, after) ?? '–'}
                     </Link>
                   )}
                 </td>
@@ -93,6 +102,13 @@ async function readAll(api: Api, collection: string, search: Search): Promise<Pa
   return rest && { ...page, items: [...page.items, ...rest.items] }
 }
 
+/** The book of outgoing documents has no drafts, and follows the days of issue and the numbers. */
+function asIssued({ consecutive = '' }: Collection, records: Rec[]): Rec[] {
+  const key = ({ values }: Rec) => [values.NgayBanHanh, values[consecutive]].join(' ')
+  const issued = records.filter(({ values }) => values[consecutive] !== null)
+  return issued.toSorted((a, b) => key(a).localeCompare(key(b), 'vi', { numeric: true }))
+}
+
 /**
  * Prints every row that the list's conditions find, oldest first as a book has them. `scope` says on the sheet what
  * those conditions are. `printing` has to be drawn.
@@ -103,7 +119,10 @@ export function usePrintRegister({ schema, collection }: CollectionProps, state:
   const sort = { field: (state.sort ?? collection.sort).field, desc: false }
   const search = { ...toSearch(collection, { ...state, cursors: [], sort }), limit: 200 }
   const { data, error, isPending, mutate, reset } = useMutation({
-    mutationFn: () => readAll(api, collection.id, search),
+    mutationFn: async () => {
+      const page = await readAll(api, collection.id, search)
+      return page && collection.frozen !== undefined ? { ...page, items: asIssued(collection, page.items) } : page
+    },
   })
   useEffect(() => {
     if (!data) return

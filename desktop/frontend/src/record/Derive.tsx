@@ -7,10 +7,12 @@ import { asProblem } from '../api/problem'
 import { useAcceptRecord, useApi, useLinks, useReadOnly } from '../api/queries'
 import type { Schema, Values } from '../api/types'
 import { useNotice } from '../app/notices'
+import { navigate, paths } from '../app/router'
 import { FieldInput } from '../fields/FieldInput'
 import { parseDateTime } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
+import { outgoing } from '../outgoing/proposals'
 import { completeDraft, readChanges, typeIn, type Draft } from '../schema/draft'
 import { findField, listOf, splitLines, type linksTo } from '../schema/fields'
 import { Dialog } from '../ui/Dialog'
@@ -18,8 +20,15 @@ import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { complaintTexts, placeErrors } from './complaints'
+import { bullet } from './conclusions'
 
-type Props = { schema: Schema; target: ReturnType<typeof linksTo>[number]; origin: string }
+type Props = {
+  schema: Schema
+  target: ReturnType<typeof linksTo>[number]
+  origin: string
+  /** The lines that the form of numbered records opens with. */
+  lines?: string[]
+}
 
 export function DeriveButton(props: Props) {
   const { label } = useWords()
@@ -31,9 +40,11 @@ export function DeriveButton(props: Props) {
   const group = links.data?.groups.find((known) => known.collection === collection.id && known.field === name)
   const close = () => setOpened(false)
   if (useReadOnly(collection)) return null
+  const draft = () => navigate(`${paths.new(collection.id)}?from=${name}/${props.origin}`)
+  const lines = props.lines?.length ? { [collection.title]: props.lines.join('\n') } : {}
   return (
     <>
-      <Button variant="default" size="compact-sm" onClick={() => setOpened(true)}>
+      <Button variant="default" size="compact-sm" onClick={collection.id === outgoing ? draft : () => setOpened(true)}>
         {label(link.label)}
       </Button>
       <Dialog
@@ -48,7 +59,7 @@ export function DeriveButton(props: Props) {
         ) : (
           <DeriveForm
             {...props}
-            proposed={typeIn(collection, group.proposed as Values)}
+            proposed={{ ...typeIn(collection, group.proposed as Values), ...lines }}
             typed={typed}
             setTyped={setTyped}
             close={close}
@@ -58,9 +69,6 @@ export function DeriveButton(props: Props) {
     </>
   )
 }
-
-/** "1. ", "2) " or "- " before a pasted line. */
-const bullet = /^(\d{1,2}[.)]|[-–•+])\s+/
 
 type FormProps = Props & { proposed: Draft; typed: Draft; setTyped: (typed: Draft) => void; close: () => void }
 

@@ -16,7 +16,8 @@ import css from './files.module.css'
 import page from './record.module.css'
 import { useIncoming, useUpload } from './useUpload'
 
-export function FilesPanel({ record, readOnly }: { record: Rec; readOnly: boolean }) {
+/** With `keeps`, files can be added but not removed. */
+export function FilesPanel({ record, readOnly, keeps = false }: { record: Rec; readOnly: boolean; keeps?: boolean }) {
   const { t } = useWords()
   const { add, saving, refused, failed } = useUpload(record)
   const over = useIncoming(!readOnly && record.files !== undefined, add)
@@ -83,7 +84,7 @@ export function FilesPanel({ record, readOnly }: { record: Rec; readOnly: boolea
       </ul>
       <Dialog opened={opened !== undefined} onClose={() => setOpen(null)} size="xl" title={opened?.name}>
         {opened !== undefined && (
-          <Opened record={record} file={opened} readOnly={readOnly} close={() => setOpen(null)} />
+          <Opened record={record} file={opened} readOnly={readOnly || keeps} close={() => setOpen(null)} />
         )}
       </Dialog>
     </section>

@@ -3,15 +3,18 @@ import { useLinks } from '../api/queries'
 import type { LinkGroup, Links as Linked, Rec, Schema } from '../api/types'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
+import { textOf } from '../outgoing/proposals'
 import { linksTo } from '../schema/fields'
 import { Chip, ProgressChip } from '../ui/Chip'
 import { ProblemNote } from '../ui/ProblemNote'
+import { conclusionsIn } from './conclusions'
 import { DeriveButton } from './Derive'
 import css from './links.module.css'
+import { incoming, OfferToClose } from './OfferToClose'
 import type { CollectionProps } from './RecordPage'
 import page from './record.module.css'
 
-export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> }) {
+export function Links({ schema, collection, record }: CollectionProps & { record: Pick<Rec, 'id'> & Partial<Rec> }) {
   const { t, label } = useWords()
   const targets = linksTo(schema, collection.id)
   const { data, error } = useLinks(
@@ -20,16 +23,31 @@ export function Links({ schema, collection, record }: CollectionProps & { record
     targets.length > 0 || collection.fields.some(({ link }) => link !== undefined),
   )
   if (data === undefined) return error && <ProblemNote error={error} />
+  const recorded = data.groups.find((group) => group.collection === 'conclusions')?.children ?? []
+  const concluded = conclusionsIn(
+    textOf(record.values, 'BienBan'),
+    recorded.map((child) => child.record.about),
+  )
+  const linesFor = ({ collection: { id } }: (typeof targets)[number]) => (id === 'conclusions' ? concluded : [])
+  const documents = schema.collections.find(({ id }) => id === incoming)
+  const document =
+    collection.id === incoming ? record.id : data.origins.find((o) => o.record?.collection === incoming)?.record?.id
   return (
     <>
+      {documents !== undefined && document !== undefined && (
+        <OfferToClose schema={schema} collection={documents} id={document} />
+      )}
       {data.origins.length > 0 && <Origins origins={data.origins} />}
       {targets.map((target, i) => (
         <section key={i} className={page.section} data-links={target.collection.id}>
           <div className={css.head}>
             <h2>{target.collection.id === collection.id ? t('links.parts') : label(target.collection.label)}</h2>
             {i === 0 && <ProgressChip progress={data.progress} />}
-            <DeriveButton schema={schema} target={target} origin={record.id} />
+            <DeriveButton schema={schema} target={target} origin={record.id} lines={linesFor(target)} />
           </div>
+          {linesFor(target).length > 0 && (
+            <p className={page.small}>{t('outgoing.fromMinutes', { n: concluded.length })}</p>
+          )}
           <ul className={css.rows}>
             {data.groups
               .find((group) => group.collection === target.collection.id && group.field === target.name)

@@ -10,6 +10,9 @@ import { useShortcuts } from '../app/shortcuts'
 import { DossierPage } from '../dossier/DossierPage'
 import { useWords } from '../i18n'
 import { hasProvince } from '../node/hasProvince'
+import { NewDocumentPage } from '../outgoing/NewDocumentPage'
+import { OutgoingPage } from '../outgoing/OutgoingPage'
+import { outgoing } from '../outgoing/proposals'
 import { ReceptionPage } from '../reception/ReceptionPage'
 import { receives } from '../reception/state'
 import { shownCode } from '../schema/fields'
@@ -54,6 +57,7 @@ export function NewPage({ schema, collection }: CollectionProps) {
   const holding = useWhatHolds(collection)
   if (prefill === null && whole === null && receives(collection))
     return <ReceptionPage collection={collection} openWhole={setWhole} />
+  if (prefill === null && collection.id === outgoing) return <NewDocumentPage schema={schema} collection={collection} />
   if (holding === null) return <Reading />
   return (
     <Frame collection={collection} title={title} focus={false}>
@@ -120,13 +124,15 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
         <EditForm
           key={id}
           schema={schema}
-          collection={collection}
+          collection={withoutFrozen(collection, record.data)}
           record={record.data}
           onSaved={onSaved}
           onCancel={() => navigate(here)}
         />
       </Frame>
     )
+  if (collection.id === outgoing && !deleted && record.data.locked !== true)
+    return <OutgoingPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
   if (receives(collection) && !deleted)
     return <DossierPage key={id} schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
   return (
@@ -140,6 +146,13 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
       <RecordView schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
     </Frame>
   )
+}
+
+/** The register with only those fields that can still be changed in a record. */
+function withoutFrozen(collection: Collection, { values }: Rec): Collection {
+  const { frozen, status } = collection
+  if (frozen === undefined || !frozen.statuses.some((code) => code === values[status ?? ''])) return collection
+  return { ...collection, fields: collection.fields.filter(({ name }) => frozen.except.includes(name)) }
 }
 
 /** What a record is about, its commune at a province, and its number. */

@@ -8,6 +8,7 @@ import { WordingButton } from '../copies/WordingDialog'
 import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { NumberNote } from '../numbering/Notes'
 import { DossierAnswers } from '../reception/DossierAnswers'
 import { RestrictedNote } from '../restricted/RestrictedNote'
 import { isConflicted, isDayKind, layout } from '../schema/fields'
@@ -66,6 +67,9 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
           record.moves?.some(({ id }) => id === petitions.move) === true && (
             <SavedSorting key={record.id} schema={schema} collection={collection} record={record} />
           )}
+        {!deleted && collection.consecutive !== undefined && (
+          <NumberNote collection={collection} record={record} readOnly={readOnly || locked} />
+        )}
         {record.secret === true && <RestrictedNote record={record} />}
         {!deleted && !locked && <Links schema={schema} collection={collection} record={record} />}
         {!deleted && <FilesPanel record={record} readOnly={readOnly} />}

@@ -122,10 +122,15 @@ export function isTemporary(field: Field, value: Value | undefined): boolean {
 
 const yearlyNumber = /^[1-9]\d*-\d\/\d{4}$/
 
-/** A record's number as lists and titles show it: with its register's prefix, and not at all while it is temporary. */
+/**
+ * A record's number as lists and titles show it: its consecutive number if it has one, or else its own with the
+ * register's prefix. A temporary one isn't shown.
+ */
 export function shownCode(collection: Collection, record: Rec): string | null {
   const field = findField(collection, collection.code ?? '')
   const code = field && record.values[field.name]
+  const number = record.values[collection.consecutive ?? '']
+  if (typeof number === 'string' && number !== code) return `Số ${number}`
   if (field === undefined || typeof code !== 'string' || isTemporary(field, code)) return null
   return collection.code_prefix !== undefined && yearlyNumber.test(code) ? `${collection.code_prefix} ${code}` : code
 }

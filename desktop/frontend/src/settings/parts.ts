@@ -5,6 +5,7 @@ import { SwitchesPage } from '../ai/SwitchesPage'
 import type { Schema } from '../api/types'
 import { SendPage } from '../centre/SendPage'
 import { MergersPage, MergersState } from '../mergers/MergersPage'
+import { SeriesPage, SeriesState } from '../numbering/SeriesPage'
 import { AlarmsPage } from '../offices/AlarmsPage'
 import { SitesPage } from '../offices/Sites'
 import { OrderPage } from '../portal/OrderPage'
@@ -43,6 +44,7 @@ export const parts = {
   officers: { Page: OfficersPage, State: states.OfficersState, at: everywhere },
   hours: { Page: HoursPage, State: states.HoursState, at: offices },
   calendar: { Page: CalendarPage, State: states.CalendarState, at: offices },
+  numbering: { Page: SeriesPage, State: SeriesState, at: ['commune'] },
   keys: { Page: KeysPage, State: states.KeysState, at: everywhere },
   signin: { Page: SignInRulesPage, State: SignInRulesState, at: everywhere },
   restricted: { Page: MarkingPage, State: MarkingState, at: ['commune', 'province'] },
@@ -81,6 +83,7 @@ export const groups = {
   work: [
     'own_procedures',
     'terms',
+    'numbering',
     'copy_fees',
     'attestation_fees',
     'attestation_wordings',

@@ -1,0 +1,78 @@
+// The drafting form beside its live preview. Each button saves what is typed before it does its own work.
+import { Button } from '@mantine/core'
+import { useMutation } from '@tanstack/react-query'
+import type { ReactNode } from 'react'
+import { useAcceptRecord, useApi } from '../api/queries'
+import type { Rec, Values } from '../api/types'
+import { useNotice } from '../app/notices'
+import { navigate, paths } from '../app/router'
+import { useWords } from '../i18n'
+import { singleClick } from '../record/NextSteps'
+import { Form } from '../ui/Form'
+import { DraftFields } from './DraftFields'
+import { Beside, useOpenInWord } from './Beside'
+import { Stages } from './Stages'
+import { useDraft, type DraftSource } from './useDraft'
+
+type Props = DraftSource & { office: Values | undefined; above?: ReactNode; below?: ReactNode }
+
+/** What follows the save: nothing, the Word file, or a move. */
+type Then = 'stay' | 'word' | 'submit' | 'sign'
+
+export function DraftForm({ above, below, ...props }: Props) {
+  const { collection, record } = props
+  const { t, label } = useWords()
+  const api = useApi()
+  const accept = useAcceptRecord()
+  const notice = useNotice()
+  const openInWord = useOpenInWord()
+  const form = useDraft(props)
+  const moveLabel = (id: string) => label(collection.moves.find((move) => move.id === id)?.label ?? { vi: id, en: id })
+  const follow = async (saved: Rec, then: Then) => {
+    if (then === 'stay') return notice(t('record.saved'))
+    if (then === 'word') return openInWord.open(saved)
+    accept(await api.move(collection.id, saved.id, then, { version: saved.version, values: {} }))
+    notice(`${moveLabel(then)}.`, t('record.saved'))
+  }
+  const act = useMutation({
+    mutationFn: async (then: Then) => {
+      const saved = await form.save(then === 'submit' || then === 'sign')
+      if (saved === null) return document.querySelector<HTMLElement>('form [aria-invalid=true]')?.focus()
+      await follow(saved, then)
+      if (record === null) navigate(paths.record(collection.id, saved.id), { replace: true, unguarded: true })
+    },
+  })
+  const button = (then: Then, text: string) => (
+    <Button
+      variant={then === 'submit' ? 'filled' : 'default'}
+      data-move={then}
+      aria-disabled={act.isPending}
+      onClick={singleClick(() => !act.isPending && act.mutate(then))}
+    >
+      {text}
+    </Button>
+  )
+  return (
+    <Beside record={record} values={form.values}>
+      {above}
+      <Form
+        onSubmit={() => act.mutate('stay')}
+        busy={act.isPending}
+        error={act.error ?? form.saving.error}
+        errorTitle={t(act.error === null ? 'problem.notSaved' : 'problem.title')}
+        dirty={form.dirty}
+        enterSubmits={false}
+        submitLabel={null}
+      >
+        <DraftFields {...props} form={form} />
+        <Stages record={record}>
+          {(record === null || form.dirty) && button('stay', t('form.save'))}
+          {openInWord.allowed && button('word', t('outgoing.openInWord'))}
+          {record?.moves?.some(({ id }) => id === 'sign') === true && button('sign', moveLabel('sign'))}
+          {button('submit', moveLabel('submit'))}
+        </Stages>
+      </Form>
+      {below}
+    </Beside>
+  )
+}

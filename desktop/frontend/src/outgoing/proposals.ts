@@ -1,0 +1,83 @@
+// What a new outgoing document is given without asking, learned from the office's settings and its recent documents.
+import type { Rec, Values } from '../api/types'
+import { folded } from '../format/fold'
+import { splitLines } from '../schema/fields'
+
+export const outgoing = 'outgoing'
+
+/** The kind of an official letter, whose symbol names the drafting unit instead of the kind. */
+export const letter = 'CV'
+
+export const textOf = (values: Values | undefined, name: string) => {
+  const value = values?.[name]
+  return typeof value === 'string' ? value : ''
+}
+
+/** "Phòng Văn hóa - Xã hội" gives VHXH, and "Văn phòng" VP. */
+function initials(unit: string): string {
+  const words = unit.replace(/^(phòng|bộ phận)\s+/i, '').match(/\p{L}+/gu) ?? []
+  return words.map((word) => word.charAt(0).toUpperCase()).join('')
+}
+
+/** The symbol that the office last used for such a document, or else the one by annex I of Nghị định 30/2020. */
+export function symbolFor(kind: string, unit: string, recent: Rec[]): string {
+  const symbols = (wanted: (values: Values) => boolean) =>
+    recent.filter(({ values }) => wanted(values)).flatMap(({ values }) => textOf(values, 'KyHieu') || [])
+  const [used] = symbols((values) => values.Loai === kind && (kind !== letter || textOf(values, 'BoPhan') === unit))
+  const issuer = symbols((values) => values.Loai !== letter)[0]?.split('-')[1] ?? 'UBND'
+  return used ?? (kind === letter ? `${issuer}-${initials(unit) || 'VP'}` : `${kind}-${issuer}`)
+}
+
+export const signerFields = ['NguoiKy', 'ChucVu', 'QuyenHan', 'ThayCho'] as const
+export type Signer = Record<(typeof signerFields)[number], string>
+
+export const signerIn = (values: Values | undefined) =>
+  Object.fromEntries(signerFields.map((name) => [name, textOf(values, name)])) as Signer
+
+export const signerKey = (signer: Signer) => signerFields.map((name) => signer[name]).join('|')
+
+/** Each way in which somebody has signed lately, the latest first, and then the signer of the settings. */
+export function signersOf(recent: Rec[], office: Values | undefined): Signer[] {
+  const title = textOf(office, 'ChucVuNguoiKy')
+  const ofSettings = { NguoiKy: textOf(office, 'NguoiKy'), ChucVu: title, QuyenHan: '', ThayCho: '' }
+  const forCommittee =
+    folded(title) === 'chu tich' && /^(uy ban nhan dan|ubnd)/.test(folded(textOf(office, 'TenCoQuan')))
+  const all = [
+    ...recent.map(({ values }) => signerIn(values)),
+    ...(forCommittee ? [{ ...ofSettings, QuyenHan: 'TM.', ThayCho: 'Ủy ban nhân dân' }] : []),
+    ofSettings,
+  ].filter(({ NguoiKy }) => NguoiKy !== '')
+  return [...new Map(all.map((signer) => [signerKey(signer), signer])).values()]
+}
+
+/** The offices that were written to lately. Replies to citizens and restricted documents suggest nobody. */
+export function recipientsOf(recent: Rec[]): string[] {
+  const aboutCitizen = ({ values }: Rec) => ['TuPhanAnh', 'TuDonThu', 'TuHoSo'].some((link) => textOf(values, link))
+  const lists = recent
+    .filter((record) => record.secret !== true && !aboutCitizen(record))
+    .flatMap(({ values }) => [values.KinhGui, values.NoiNhan])
+  return [...new Set(lists.flatMap((list) => (Array.isArray(list) ? list : [])))]
+}
+
+/** The first sentence of a text, cut at a word if it is long, and beginning in lower case unless that is an acronym. */
+function gist(text: string): string {
+  const [sentence = ''] = (splitLines(text)[0] ?? '').split(/[.!?](?:\s|$)/)
+  const short = sentence.length > 160 ? sentence.slice(0, 160).replace(/\s+\S*$/, '') : sentence
+  return /^\p{Lu}\p{Lu}/u.test(short) ? short : short.charAt(0).toLowerCase() + short.slice(1)
+}
+
+/** The kind and subject of a document that is made from a record. */
+export function openingFor({ collection, values, title }: Rec): Values {
+  switch (collection) {
+    case 'meetings':
+      return { Loai: 'TB', TrichYeu: `Kết luận tại ${gist(title)}` } // the template lists the conclusions
+    case 'petitions':
+      return { TrichYeu: `Trả lời phản ánh về việc ${gist(title)}` }
+    case 'letters':
+      return { TrichYeu: `Trả lời đơn ${gist(title)}` }
+    case 'documents':
+      return { TrichYeu: `Trả lời ${['văn bản', textOf(values, 'SoVanBan')].join(' ').trim()} về việc ${gist(title)}` }
+    default:
+      return {}
+  }
+}

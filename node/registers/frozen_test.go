@@ -1,0 +1,43 @@
+package registers
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/reception"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+func TestEditFromAnotherMachineConflictsWithTheSignedText(t *testing.T) {
+	w, pack := enginetest.New(t), enginetest.Pack(t)
+	box, laptop := w.Box("00001"), w.Laptop("00001")
+	c, _ := pack.Collection("outgoing")
+	id := box.Create(c.ID, map[string]any{"Loai": "TB", "TrichYeu": "Cũ", "NguoiKy": "Thử", "TrangThai": "submitted"})
+	w.Sync(box, laptop)
+	laptop.Edit(c.ID, id, map[string]any{"TrichYeu": "Mới", "NoiDung": "Thêm"})
+
+	desk := &reception.Desk{Engine: box.Engine, Pack: func() *schema.Pack { return pack }, Now: w.Now}
+	chairman := Office{Engine: box.Engine, Whole: box.Engine, Desk: desk, Me: auth.Officer{Roles: []string{"lanh-dao"}}}
+	v := enginetest.Must(box.Get(t.Context(), c.ID, id))
+	sign := engine.Change{Collection: c.ID, Record: &id, Seen: v.Version}
+	sign.Values = enginetest.Must(chairman.Move(v, v.Version, "sign", nil))
+	box.Write(enginetest.Must(chairman.Complete(t.Context(), c, sign))[0])
+	w.Sync(box, laptop)
+
+	v = enginetest.Must(box.Get(t.Context(), c.ID, id))
+	enginetest.Equal(t, "conflicts", slices.Sorted(slices.Values(v.Conflicts)), "[NoiDung TrichYeu]")
+	_, err := chairman.Move(v, v.Version, "issue", nil)
+	enginetest.Refused(t, "issuing it", err, node.Conflict)
+}
+
+func TestSignedDocumentTakesFilesAndKeepsThem(t *testing.T) {
+	c, _ := enginetest.Pack(t).Collection("outgoing")
+	stored := map[string]any{"TrangThai": "issued", "TepDinhKem": []string{"a"}}
+	enginetest.Check(t, c.RefuseFrozen(stored, map[string]any{"TepDinhKem": []string{"a", "b"}}, nil))
+	err := c.RefuseFrozen(stored, map[string]any{"TepDinhKem": []string{"b"}}, nil)
+	enginetest.Refused(t, "removing a file", err, node.Conflict)
+}
