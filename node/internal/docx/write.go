@@ -253,7 +253,8 @@ func (w *writer) restartList(id string) string {
 		for _, level := range look.children {
 			depth, start := level.get("w:ilvl"), level.child("w:start").get("w:val")
 			if start != "" && find(list, "w:ilvl", depth) == nil {
-				list.add(newElement("w:lvlOverride", "w:ilvl", depth).add(newElement("w:startOverride", "w:val", start)))
+				override := newElement("w:lvlOverride", "w:ilvl", depth)
+				list.add(override.add(newElement("w:startOverride", "w:val", start)))
 			}
 		}
 	}
