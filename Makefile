@@ -251,6 +251,10 @@ postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, cr
 object-store: ## keep scans in a real SeaweedFS, with outages; WEED is the path of its program
 	@$(WORKSHOP)/object-store.sh $(WEED)
 
+.PHONY: stock-templates
+stock-templates: ## render the stock Word templates with LibreOffice into bin/stock-templates, and measure them
+	@go test ./node/internal/templates -count=1 -v -run TestStockLayout -render "$(CURDIR)/bin/stock-templates"
+
 .PHONY: fleet comeback monitoring
 fleet: build ## a province of 120 communes in a browser, how fast its page is, and how well silences are explained
 	@go test -count=1 -v -run '^TestSilencesAreExplainedRightly$$' -bench Offices -benchtime 100x ./node/watch -provinces 50

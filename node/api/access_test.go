@@ -55,6 +55,7 @@ func TestEveryRouteLogsItsRefusalsAndItsReads(t *testing.T) {
 		}
 	}
 	known["person-extract"], known["erasure-search"], known["erasure-plan"] = true, true, true // package privacy
+	known["word-record"], known["word-list"] = true, true                                      // package templates
 	for operation, right := range needs {
 		method, path, _ := strings.Cut(operation, " ")
 		item := o.doc.Paths[path]

@@ -59,9 +59,10 @@ func newCatalogue(pack *schema.Pack, register *schema.Collection) *catalogue {
 	c.addOrigins()
 	c.addDerived()
 	if register.Answers != nil {
-		answers := c.group("LoiKhai", text("Từng câu trả lời của người khai", "Each of the applicant's answers"), c.answers)
+		answers := c.group("LoiKhai", text("Từng lời khai", "Each of the applicant's answers"), c.answers)
 		answers.add("CauHoi", text("Câu hỏi", "Question"), func(_ *page, i item) any { return i.name })
-		answers.add("TraLoi", text("Câu trả lời", "Answer"), func(_ *page, i item) any { return i.value }).fromRecord = true
+		answer := answers.add("TraLoi", text("Câu trả lời", "Answer"), func(_ *page, i item) any { return i.value })
+		answer.fromRecord = true
 	}
 	c.addList()
 	c.index()

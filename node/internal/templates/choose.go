@@ -165,10 +165,10 @@ func stockFields(register *schema.Collection, names []string) (fields []stock.Fi
 		if !ok || !isShown(f) {
 			continue
 		}
-		field := stock.Field{Name: name, Label: f.LabelWithUnit().VI, Width: 16, Number: f.Type.IsNumber()}
+		field := stock.Field{Name: name, Label: f.LabelWithUnit().VI, Width: 17, Number: f.Type.IsNumber()}
 		switch {
 		case f.Type == schema.Date || f.Type == schema.Datetime:
-			field.Width, field.Format = 15, "|ngày"
+			field.Width, field.Format = 17, "|ngày"
 		case f.Type == schema.Multiline || f.Max >= 300:
 			field.Width = 28
 		case field.Number:

@@ -42,7 +42,7 @@ func (c *catalogue) addFormalParts() {
 	}
 	setting := func(name string) func(*page) any { return func(p *page) any { return p.office[name] } }
 	office := c.group("CoQuan", text("Cơ quan, theo Cài đặt", "The office, from its settings"), nil)
-	add(office, "Ten", "Tên cơ quan trong câu", "Its name within a sentence", func(p *page) any { return p.officeName() })
+	add(office, "Ten", "Tên cơ quan trong câu", "Its name in text", func(p *page) any { return p.officeName() })
 	add(office, "TieuDe", "Tên cơ quan ở đầu trang", "Its name in the letterhead", (*page).letterhead)
 	add(office, "CapTren", "Cơ quan chủ quản", "Parent authority", setting("above"))
 	add(office, "DiaDanh", "Địa danh", "Place beside the date", setting("place"))
@@ -196,7 +196,7 @@ func trimmed(items []string) []string {
 func (p *page) addressees() any {
 	switch all := p.formalList(fieldAddressees); len(all) {
 	case 0:
-		return blank(gap + gap + gap)
+		return blank(gap + shortGap)
 	case 1:
 		return trimmed(all)[0] + "."
 	default:

@@ -32,6 +32,9 @@ var (
 	errLocked     = node.Errorf(node.Forbidden, "Hồ sơ này được mã hóa, máy này không đọc được.",
 		"this record is encrypted, and this machine can't read it")
 	errEmptyList = invalid("Danh sách không có dòng nào để lập văn bản.", "the list has no rows to make a file of")
+	// One stock template would show documents under their numbers, but with another kind or text than was signed.
+	errOutgoingList = invalid("Mỗi văn bản đi có mẫu riêng theo loại. Hãy mở từng văn bản để xuất, hoặc chọn Báo cáo.",
+		"each outgoing document has the template of its kind; export them one by one, or choose the report")
 )
 
 func invalid(vi, en string, args ...any) error { return node.Errorf(node.Invalid, vi, en, args...) }
@@ -203,6 +206,9 @@ func (s *Service) makeList(j *job, register *schema.Collection, o fileOrder) (Wo
 	chosen, err := s.choose(j, target{register: register, wanted: stock.Report}, o.Template)
 	if err != nil {
 		return WordFile{}, err
+	}
+	if register.ID == outgoingRegister && chosen.Owner == ownerStock && !j.coversList {
+		return WordFile{}, errOutgoingList
 	}
 	found, err := j.readList(query, o.preview)
 	if err != nil {

@@ -39,7 +39,7 @@ func (s *Service) holders(templates ...WordTemplate) (map[string][]WordHolder, e
 		return nil, err
 	}
 	shelf, copies := provinceShelf, map[crdt.RecordID]engine.Placed{}
-	standing, err := shelf.Where(s.Engine, func(r engine.Placed) bool { return !r.Forged && !shelf.Removed.Get(r.Values) })
+	standing, err := shelf.Where(s.Engine, func(r engine.Placed) bool { return !shelf.Removed.Get(r.Values) })
 	for _, record := range standing {
 		copies[record.ID] = record
 	}

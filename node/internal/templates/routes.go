@@ -99,7 +99,8 @@ func fileRoutes(s *Service) []route.Route {
 			ofRecord(true)),
 		route.New(post("/word", "word-list", "A list, or unsaved values, as a Word file. It counts as an export."),
 			ofOthers(false)),
-		route.New(post("/word/preview", "word-list-preview", "The beginning of that file, with its values highlighted."),
+		route.New(post("/word/preview", "word-list-preview",
+			"The beginning of that file, with its values highlighted."),
 			ofOthers(true)),
 	}
 }
@@ -126,11 +127,13 @@ func templateRoutes(s *Service) []route.Route {
 			func(_ context.Context, _ route.Caller, in *registerInput) ([]WordPlaceholder, error) {
 				return s.Placeholders(in.Register)
 			}),
-		route.New(op(http.MethodPost, register+"/try", anyone, "word-try", "Check a template, and fill it with labels."),
+		route.New(op(http.MethodPost, register+"/try", anyone, "word-try",
+			"Check a template, and fill it with labels."),
 			func(ctx context.Context, caller route.Caller, in *trialInput) (WordTried, error) {
 				return s.Try(ctx, caller, in.Register, in.Body)
 			}),
-		route.New(op(http.MethodGet, "/templates", anyone, "word-uploaded", "The uploaded templates, and who has them."),
+		route.New(op(http.MethodGet, "/templates", anyone, "word-uploaded",
+			"The uploaded templates, and who has them."),
 			func(ctx context.Context, _ route.Caller, _ *struct{}) ([]WordUploaded, error) { return s.Uploaded(ctx) }),
 		route.New(op(http.MethodPost, "/templates", schema.Manage, "word-save", "Add a template, or replace its file."),
 			func(ctx context.Context, caller route.Caller, in *uploadInput) (WordTemplate, error) {

@@ -97,7 +97,7 @@ func (s *Service) uploaded() (all []WordTemplate, err error) {
 			continue // An organisation such as the Fatherland Front joins no province.
 		}
 		standing, err := shelf.Where(s.Engine, func(r engine.Placed) bool {
-			return r.Scope == s.Scope && !r.Forged && !shelf.Removed.Get(r.Values) && shelf.Digest.Has(r.Values)
+			return r.Scope == s.Scope && !shelf.Removed.Get(r.Values) && shelf.Digest.Has(r.Values)
 		})
 		if err != nil {
 			return nil, err

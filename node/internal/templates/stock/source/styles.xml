@@ -3,7 +3,8 @@
 <w:styles xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main">
   <w:docDefaults>
     <w:rPrDefault><w:rPr>
-      <w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman" w:eastAsia="Times New Roman" w:cs="Times New Roman"/>
+      <w:rFonts w:ascii="Times New Roman" w:hAnsi="Times New Roman"
+        w:eastAsia="Times New Roman" w:cs="Times New Roman"/>
       <w:sz w:val="28"/><w:lang w:val="vi-VN"/>
     </w:rPr></w:rPrDefault>
     <w:pPrDefault><w:pPr><w:widowControl/></w:pPr></w:pPrDefault>
@@ -23,7 +24,7 @@
     <w:name w:val="Đường kẻ dưới cơ quan"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr>
       <w:keepNext/><w:pBdr><w:bottom w:val="single" w:sz="6" w:space="0" w:color="000000"/></w:pBdr>
-      <w:spacing w:before="0" w:after="0" w:line="40" w:lineRule="exact"/><w:ind w:left="1420" w:right="1420"/>
+      <w:spacing w:before="0" w:after="0" w:line="70" w:lineRule="exact"/><w:ind w:left="1420" w:right="1420"/>
     </w:pPr>
     <w:rPr><w:sz w:val="2"/></w:rPr>
   </w:style>
@@ -41,7 +42,7 @@
     <w:name w:val="Đường kẻ dưới tiêu ngữ"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr>
       <w:keepNext/><w:pBdr><w:bottom w:val="single" w:sz="6" w:space="0" w:color="000000"/></w:pBdr>
-      <w:spacing w:before="0" w:after="0" w:line="40" w:lineRule="exact"/><w:ind w:left="1190" w:right="1190"/>
+      <w:spacing w:before="0" w:after="0" w:line="70" w:lineRule="exact"/><w:ind w:left="1190" w:right="1190"/>
     </w:pPr>
     <w:rPr><w:sz w:val="2"/></w:rPr>
   </w:style>
@@ -49,7 +50,7 @@
     <w:name w:val="Đường kẻ dưới tiêu ngữ ở giữa trang"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr>
       <w:keepNext/><w:pBdr><w:bottom w:val="single" w:sz="6" w:space="0" w:color="000000"/></w:pBdr>
-      <w:spacing w:before="0" w:after="0" w:line="40" w:lineRule="exact"/><w:ind w:left="3110" w:right="3110"/>
+      <w:spacing w:before="0" w:after="0" w:line="70" w:lineRule="exact"/><w:ind w:left="3110" w:right="3110"/>
     </w:pPr>
     <w:rPr><w:sz w:val="2"/></w:rPr>
   </w:style>
@@ -82,7 +83,7 @@
     <w:name w:val="Đường kẻ dưới trích yếu"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr>
       <w:keepNext/><w:pBdr><w:bottom w:val="single" w:sz="6" w:space="0" w:color="000000"/></w:pBdr>
-      <w:spacing w:before="0" w:after="240" w:line="40" w:lineRule="exact"/><w:ind w:left="3900" w:right="3900"/>
+      <w:spacing w:before="0" w:after="240" w:line="70" w:lineRule="exact"/><w:ind w:left="3900" w:right="3900"/>
     </w:pPr>
     <w:rPr><w:sz w:val="2"/></w:rPr>
   </w:style>
@@ -104,16 +105,27 @@
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="CanCu">
     <w:name w:val="Căn cứ"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr>
-      <w:spacing w:before="0" w:after="120" w:line="264" w:lineRule="auto"/><w:ind w:firstLine="567"/><w:jc w:val="both"/>
+      <w:spacing w:before="0" w:after="120" w:line="264" w:lineRule="auto"/>
+      <w:ind w:firstLine="567"/><w:jc w:val="both"/>
     </w:pPr>
     <w:rPr><w:i/><w:sz w:val="28"/></w:rPr>
   </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="NoiDung">
     <w:name w:val="Nội dung"/><w:basedOn w:val="Normal"/><w:qFormat/>
     <w:pPr>
-      <w:spacing w:before="0" w:after="120" w:line="264" w:lineRule="auto"/><w:ind w:firstLine="567"/><w:jc w:val="both"/>
+      <w:spacing w:before="0" w:after="120" w:line="264" w:lineRule="auto"/>
+      <w:ind w:firstLine="567"/><w:jc w:val="both"/>
     </w:pPr>
     <w:rPr><w:sz w:val="28"/></w:rPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="DongKhai">
+    <w:name w:val="Dòng khai"/><w:basedOn w:val="Normal"/><w:qFormat/>
+    <w:pPr><w:spacing w:before="0" w:after="60"/><w:ind w:firstLine="567"/></w:pPr>
+    <w:rPr><w:sz w:val="26"/></w:rPr>
+  </w:style>
+  <w:style w:type="paragraph" w:customStyle="1" w:styleId="CamDoan">
+    <w:name w:val="Lời cam đoan"/><w:basedOn w:val="DongKhai"/><w:qFormat/>
+    <w:pPr><w:keepNext/><w:jc w:val="both"/></w:pPr>
   </w:style>
   <w:style w:type="paragraph" w:customStyle="1" w:styleId="Muc">
     <w:name w:val="Mục"/><w:basedOn w:val="Normal"/><w:qFormat/>

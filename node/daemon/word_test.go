@@ -1,0 +1,36 @@
+package daemon_test
+
+import (
+	"path/filepath"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+)
+
+func TestWordFilesObeyRightsAndAreLoggedAsExports(t *testing.T) {
+	dir := filepath.Join(provision(t), "box")
+	switchProtection(t, dir, true)
+	box := open(t, dir)
+	serve(t, box)
+	founder := signIn(t, box)
+	founder.ask("PUT", "session/password", object{"password": adminPassword})
+	chairman := founder.hires(object{"name": "Thắng", "roles": []string{"lanh-dao"}})
+	clerk := founder.hires(object{"name": "Lan", "roles": []string{"mot-cua"}})
+	withoutExport := founder.hires(object{"name": "Hùng", "roles": []string{"chuyen-mon"}})
+	const petitions = "collections/petitions"
+	create := func(values object) string {
+		return petitions + "/records/" + chairman.ask("POST", petitions+"/records", object{"values": values})["id"].(string)
+	}
+	plain, restricted := create(object{"NoiDung": "a"}), create(object{"NoiDung": "b", "HanChe": true})
+	none, all := object{}, object{"search": object{}}
+
+	withoutExport.gets(403, "POST", plain+"/word", none)
+	withoutExport.gets(403, "POST", petitions+"/word", all)
+	withoutExport.gets(200, "POST", plain+"/word/preview", none)
+	clerk.gets(404, "POST", restricted+"/word", none)
+	clerk.gets(404, "POST", restricted+"/word/preview", none)
+	clerk.gets(403, "POST", "word/templates", object{"content": ""})
+	enginetest.Equal(t, "the clerk's rows", pluck(clerk.ask("POST", petitions+"/word", all), "records"), "1")
+	chairman.gets(200, "POST", restricted+"/word", none)
+	enginetest.Equal(t, "the exports", chairman.readsLog("access?only=exports"), []string{"lan export", "thang export"})
+}
