@@ -47,6 +47,8 @@ export const paths = {
   newRegister: '/registers/new',
   editRegister: (id: string) => `/registers/${encodeURIComponent(id)}/edit`,
   roadmap: '/roadmap',
+  /** The page of Word templates, which officers who don't manage the office can read too. */
+  templates: (register: string) => `/templates/${encodeURIComponent(register)}`,
   other: '/other',
   communes: '/communes',
   /** One of a province's offices. */

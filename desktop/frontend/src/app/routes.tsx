@@ -36,6 +36,7 @@ import { ReportsPage } from '../reports/ReportsPage'
 import { OfficeRoadmap } from '../roadmap/OfficeRoadmap'
 import { RoadmapPage } from '../roadmap/RoadmapPage'
 import { RulesPage } from '../rules/RulesPage'
+import { TemplatesPage } from '../word/TemplatesPage'
 import { partOfRegister } from '../settings/parts'
 import { SettingsPage } from '../settings/SettingsPage'
 import { ImportPage } from '../sheets/ImportPage'
@@ -91,6 +92,9 @@ const routes = [
 
   route('settings', '/settings/:part?', ({ part }) =>
     withSchema((schema) => <SettingsPage schema={schema} part={part} />),
+  ),
+  route('templates', '/templates/:register?', ({ register }) =>
+    withSchema((schema) => <TemplatesPage schema={schema} register={register} />),
   ),
   route('access', '/access', () => <AccessPage />),
   route('machine', '/machine', () => <Machine />),

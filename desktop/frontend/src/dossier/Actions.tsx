@@ -11,6 +11,7 @@ import { singleClick } from '../record/NextSteps'
 import { receipt, usePrintSlip } from '../record/SlipsCard'
 import { useTakeBack } from '../record/TakeBack'
 import { Icon } from '../ui/icons'
+import { useRecordWord } from '../word/WordDialog'
 import { ControlSlip } from './ControlSlip'
 import { awaitsPapers, movesOf } from './dossier'
 import type { DossierProps } from './DossierPage'
@@ -64,6 +65,7 @@ export function PrintMenu({ readOnly, ...dossier }: DossierProps & { readOnly: b
   const { t, label } = useWords()
   const { record } = dossier
   const print = usePrintSlip(record)
+  const word = useRecordWord(dossier.collection, record)
   const [controlSlips, setControlSlips] = useState(0)
   const printed = readOnly ? [] : (record.printed ?? [])
   return (
@@ -86,6 +88,7 @@ export function PrintMenu({ readOnly, ...dossier }: DossierProps & { readOnly: b
             </Menu.Item>
           )}
           <Menu.Item onClick={() => setControlSlips(controlSlips + 1)}>{t('dossier.control.title')}</Menu.Item>
+          {word.open !== null && <Menu.Item onClick={word.open}>{t('word.export')}</Menu.Item>}
           {printed.length > 0 && <Menu.Label c="var(--ink-soft)">{t('dossier.printAgain')}</Menu.Label>}
           {printed.map(({ form, title, at_ms }) => (
             <Menu.Item key={`${form} ${at_ms}`} onClick={() => print.mutate({ form, printed_ms: at_ms })}>
@@ -94,6 +97,7 @@ export function PrintMenu({ readOnly, ...dossier }: DossierProps & { readOnly: b
           ))}
         </Menu.Dropdown>
       </Menu>
+      {word.dialog}
       {controlSlips > 0 && <ControlSlip key={controlSlips} {...dossier} onPrinted={() => setControlSlips(0)} />}
     </>
   )

@@ -1,7 +1,7 @@
 // A register's one menu for paper and Excel. It prints and exports all pages of what the list finds.
 import { Menu } from '@mantine/core'
 import { useState } from 'react'
-import { useApi, useReadOnly } from '../api/queries'
+import { useApi, useReadOnly, useWithheld } from '../api/queries'
 import { navigate, paths } from '../app/router'
 import { TrackingBookDialog } from '../dossier/TrackingBook'
 import { useWords } from '../i18n'
@@ -9,6 +9,8 @@ import { receives } from '../reception/state'
 import type { CollectionProps } from '../record/RecordPage'
 import { isNarrowed, tabOf, toSearch, type ListState } from '../schema/search'
 import { ExportMenu, type Offer } from '../ui/ExportMenu'
+import { hasWordFiles } from '../word/queries'
+import { WordDialog } from '../word/WordDialog'
 import { usePrintRegister } from './Register'
 
 export function ListMenu({ schema, collection, state }: CollectionProps & { state: ListState }) {
@@ -18,6 +20,8 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
   const { print, printing } = usePrintRegister({ schema, collection }, state)
   const book = receives(collection) ? collection.printed?.title : undefined
   const [choosingPeriod, setChoosingPeriod] = useState(false)
+  const offersWord = !useWithheld(null, 'export') && hasWordFiles(collection)
+  const [makingWord, setMakingWord] = useState(false)
   const printed =
     state.view === 'register' ? collection.printed?.columns.flatMap(({ field }) => field || []) : undefined
   const offer = (name: string, columns: string[]): Offer => ({
@@ -37,12 +41,24 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
       {choosingPeriod && (
         <TrackingBookDialog schema={schema} collection={collection} close={() => setChoosingPeriod(false)} />
       )}
+      {makingWord && (
+        <WordDialog
+          source={{ collection: collection.id, search: toSearch(collection, state) }}
+          onClose={() => setMakingWord(false)}
+        />
+      )}
       <ExportMenu
         title={label(collection.label)}
         offers={[offer(t('sheets.shown'), printed ?? collection.columns), offer(t('sheets.all'), [])]}
         scope={isNarrowed(state) ? t('sheets.onlyFound') : ofTab}
         onPrint={print}
       >
+        {offersWord && (
+          <>
+            <Menu.Divider />
+            <Menu.Item onClick={() => setMakingWord(true)}>{t('word.export')}</Menu.Item>
+          </>
+        )}
         {book !== undefined && (
           <>
             <Menu.Divider />

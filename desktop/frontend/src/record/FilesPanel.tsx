@@ -12,6 +12,7 @@ import { Note } from '../ui/Note'
 import { Dialog } from '../ui/Dialog'
 import { ProblemNote } from '../ui/ProblemNote'
 import { saveFile } from '../ui/saveFile'
+import { AttachedWord } from '../word/AttachedWord'
 import css from './files.module.css'
 import page from './record.module.css'
 import { useIncoming, useUpload } from './useUpload'
@@ -153,6 +154,7 @@ function Opened({
       )}
       {remove.isError && <ProblemNote error={remove.error} title={t('problem.notSaved')} />}
       {file.picture && content.data !== undefined && <Shown blob={content.data} name={file.name} />}
+      <AttachedWord record={record} file={file} />
       <p className={css.none}>
         {showBytes(file.size, language)} ·{' '}
         {t(file.at_province ? 'files.there' : file.here ? 'files.here' : 'files.coming')}

@@ -21,6 +21,7 @@ import { Note } from '../ui/Note'
 import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
+import { WordButton } from '../word/WordDialog'
 import { DeleteButton, useFocusAfterDeletion } from './Deletion'
 import { takePrefill } from './prefill'
 import { RecordForm } from './RecordForm'
@@ -141,7 +142,12 @@ export function RecordPage({ schema, collection, id, editing }: RecordPageProps)
       collection={collection}
       title={record.data.title}
       about={aboutOf(collection, record.data)}
-      action={fixed ? undefined : <Actions edit={edit} record={record.data} />}
+      action={
+        <>
+          <WordButton collection={collection} record={record.data} />
+          {!fixed && <Actions edit={edit} record={record.data} />}
+        </>
+      }
     >
       <RecordView schema={schema} collection={collection} record={record.data} readOnly={readOnly} />
     </Frame>

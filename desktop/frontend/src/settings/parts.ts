@@ -20,6 +20,7 @@ import { MembersPage } from '../province/MembersPage'
 import { MarkingPage, MarkingState } from '../restricted/MarkingPage'
 import { SignInRulesPage, SignInRulesState } from '../signin/RulesPage'
 import { SubmissionsPage } from '../submit/SubmissionsPage'
+import { TemplatesPage, TemplatesState } from '../word/TemplatesPage'
 import { ActsPage } from './ActsPage'
 import { BackupPage } from './BackupPage'
 import { CalendarPage } from './CalendarPage'
@@ -64,6 +65,7 @@ export const parts = {
   lost: { Page: LostPage, State: states.FleetState, at: ['province', 'centre'] },
   communeMergers: { Page: MergersPage, State: MergersState, at: ['province'] },
   hamletMergers: { Page: MergersPage, State: MergersState, at: offices },
+  templates: { Page: TemplatesPage, State: TemplatesState, at: belowCentre },
   sites: { Page: SitesPage, State: states.SitesState, at: ['province'] },
   alarms: { Page: AlarmsPage, State: states.AlarmsState, at: ['province'] },
   tokens: { Page: TokensPage, State: states.TokensState, at: belowCentre },
@@ -88,6 +90,7 @@ export const groups = {
     'attestation_fees',
     'attestation_wordings',
     'slip_forms',
+    'templates',
     'targets',
     'import_words',
     '*',

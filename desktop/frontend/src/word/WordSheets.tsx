@@ -10,10 +10,10 @@ import css from './word.module.css'
 const a4 = { width: 796, height: 1125 }
 
 /**
- * `content` is the file as base64. It is drawn in a frame that may run no script, so neither the file's styles nor
+ * `content` is the file, or its base64. It is drawn in a frame that may run no script, so neither the file's styles nor
  * anything else in it can reach the page.
  */
-export function WordSheets({ content }: { content: string }) {
+export function WordSheets({ content }: { content: string | Blob }) {
   const { t } = useWords()
   const { ref, width: room } = useElementSize<HTMLDivElement>()
   const [body, setBody] = useState<HTMLElement | null>(null)
@@ -23,7 +23,7 @@ export function WordSheets({ content }: { content: string }) {
     if (body === null) return undefined
     let current = true
     import('./render')
-      .then(({ draw }) => draw(bytesOf(content)))
+      .then(({ draw }) => draw(typeof content === 'string' ? bytesOf(content) : content))
       .then((nodes) => {
         if (!current) return
         body.replaceChildren(...nodes)

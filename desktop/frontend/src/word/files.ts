@@ -18,8 +18,8 @@ export async function base64Of(file: Blob): Promise<string> {
 export const saveWordFile = ({ content, name }: WordFile) =>
   saveFile(new Blob([bytesOf(content)], { type: mediaType }), name)
 
-/** Makes a Word file, and gives it to the browser's downloads. It needs the right to export. */
-export function useSaveWord() {
+/** Makes a Word file, and gives it to the browser's downloads. It needs the right to export. `hint` follows the notice. */
+export function useSaveWord(hint?: string) {
   const { t } = useWords()
   const api = useApi()
   const notice = useNotice()
@@ -27,7 +27,7 @@ export function useSaveWord() {
     mutationFn: (source: WordSource) => api.wordFile(source),
     onSuccess: (file) => {
       saveWordFile(file)
-      notice(t(file.skipped > 0 ? 'word.savedWithout' : 'word.saved', { name: file.name, n: file.skipped }))
+      notice(t(file.skipped > 0 ? 'word.savedWithout' : 'word.saved', { name: file.name, n: file.skipped }), hint)
     },
   })
 }

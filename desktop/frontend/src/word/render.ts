@@ -15,7 +15,7 @@ const sheetStyle = `
   section.docx:last-of-type { margin-bottom: 1px }`
 
 /** Returns the file's style sheets and pages. Its links lead nowhere. */
-export async function draw(file: Uint8Array): Promise<Node[]> {
+export async function draw(file: Uint8Array | Blob): Promise<Node[]> {
   const holder = document.createElement('div')
   holder.append(...(await renderDocument(await parseAsync(file, options), options)))
   for (const link of holder.querySelectorAll('a')) link.removeAttribute('href')
