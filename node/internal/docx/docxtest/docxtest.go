@@ -1,4 +1,8 @@
 // Package docxtest makes small Word files for tests, and reads the text of any.
+//
+// [File] makes a template from lines of text. For anything else, [Parts] wraps the XML of a body in the parts that a
+// file needs, which a test may change before [Zip] packs them. [Text] reads a filled file with the standard library's
+// decoder, so a test doesn't check package docx with its own parser.
 package docxtest
 
 import (
