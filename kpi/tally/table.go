@@ -10,6 +10,7 @@
 package tally
 
 import (
+	"maps"
 	"math/bits"
 	"slices"
 )
@@ -41,6 +42,11 @@ type step struct {
 // New returns an empty table. Without split, it keeps no sums by dimension.
 func New(c Clock, split bool) *Table {
 	return &Table{clock: c, split: split, books: map[bookKey]*book{}, waiting: map[Day]map[step]int64{}}
+}
+
+// Forget removes the sums of a register.
+func (t *Table) Forget(register string) {
+	maps.DeleteFunc(t.books, func(key bookKey, _ *book) bool { return key.register == register })
 }
 
 // Clock returns the moment up to which the table has counted.

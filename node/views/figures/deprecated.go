@@ -23,7 +23,7 @@ func (f *Figures) Kept() kpi.State {
 		}
 		return nil
 	}
-	err := f.of.Store.View(func(tx *store.Tx) error { return f.eachCounted(tx, count, func([]byte, error) {}) })
+	err := f.of.Store.View(func(tx *store.Tx) error { return f.eachCounted(tx, nil, count, func([]byte, error) {}) })
 	if err != nil {
 		return kpi.State{}
 	}

@@ -24,6 +24,7 @@ type Figures struct {
 	index    Index
 	monthly  map[string]*tally.Register // by collection
 	digested []byte                     // what of the pack the figures are made of
+	layout   map[string]registerLayout  // the same for each register
 	logging  bool
 	keeper   sync.WaitGroup // stores the table in the background
 	keepMu   sync.Mutex     // held while the stored table changes
@@ -59,15 +60,23 @@ var errStopped = errors.New("the figures are closing")
 func Open(of views.Source) (*Figures, error) {
 	f := &Figures{of: of, monthly: monthlyRegisters(of.Pack), quit: make(chan struct{})}
 	var err error
+	if f.layout, err = f.layouts(); err != nil {
+		return nil, err
+	}
 	if f.digested, err = f.digest(); err != nil {
 		return nil, err
 	}
 	f.logging = f.logs()
-	if err = f.resume(); err != nil {
+	missing, err := f.resume()
+	if err != nil {
 		return nil, err
 	}
 	if f.table == nil {
 		f.Renew()
+		return f, nil
+	}
+	if missing != nil {
+		f.countInto(f.table, missing)
 		return f, nil
 	}
 	f.ready, f.done = true, make(chan struct{})
@@ -77,8 +86,10 @@ func Open(of views.Source) (*Figures, error) {
 
 // Renew begins to read the records. No transaction comes between the state that is read and
 // the changes that follow, as the caller lets nobody write.
-func (f *Figures) Renew() {
-	fresh := f.newTable()
+func (f *Figures) Renew() { f.countInto(f.newTable(), nil) }
+
+// countInto is Renew for a table that lacks only some collections, or all if only is nil.
+func (f *Figures) countInto(fresh *tally.Table, only map[string]bool) {
 	done := make(chan struct{})
 	f.mu.Lock()
 	before := f.done
@@ -96,9 +107,9 @@ func (f *Figures) Renew() {
 			if err != nil {
 				return err
 			}
-			return f.eachCounted(tx, func(r *views.Record) error { return f.take(fresh, r) }, f.skip)
+			return f.eachCounted(tx, only, func(r *views.Record) error { return f.take(fresh, r) }, f.skip)
 		})
-		f.finish(fresh, err)
+		f.finish(fresh, only != nil, err)
 		f.of.Tell()
 		if before != nil {
 			<-before // whoever waits for this start waits for all
@@ -136,9 +147,12 @@ func (f *Figures) Close() error {
 }
 
 // eachCounted calls take for each record that a figure may count, and damaged for each one that can't be read.
-func (f *Figures) eachCounted(tx *store.Tx, take func(*views.Record) error, damaged func([]byte, error)) error {
+// It reads only some collections, unless only is nil.
+func (f *Figures) eachCounted(
+	tx *store.Tx, only map[string]bool, take func(*views.Record) error, damaged func([]byte, error),
+) error {
 	for _, c := range f.of.Pack.Collections {
-		if c.KPI == nil && f.of.Pack.Counted[c.ID] == nil && c.ID != Sums {
+		if c.KPI == nil && f.of.Pack.Counted[c.ID] == nil && c.ID != Sums || only != nil && !only[c.ID] {
 			continue
 		}
 		err := tx.Sound(c.ID, func(r *crdt.Record) error {
@@ -180,14 +194,14 @@ func (f *Figures) skip([]byte, error) {
 	f.unread++
 }
 
-func (f *Figures) finish(of *tally.Table, err error) {
+func (f *Figures) finish(of *tally.Table, partly bool, err error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	if f.table != of {
 		return
 	}
 	f.ready, f.err = err == nil, err
-	if f.logging && f.read >= minCounted {
+	if f.logging && (f.read >= minCounted || partly) {
 		f.keepSoon()
 	}
 }

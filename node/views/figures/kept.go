@@ -3,6 +3,7 @@ package figures
 import (
 	"bytes"
 	"crypto/sha256"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"maps"
@@ -45,52 +46,27 @@ type keptView struct {
 
 // digest is what of the pack the figures are made of.
 func (f *Figures) digest() ([]byte, error) {
-	h := sha256.New()
-	h.Write([]byte(keptLayout))
-	for _, c := range f.of.Pack.Collections {
-		if c.KPI == nil {
-			continue
-		}
-		d, err := views.DigestOf(f.of.Pack, views.Dates(c))
-		if err != nil {
-			return nil, err
-		}
-		h.Write(d[:])
-	}
-	d, err := views.DigestOf(f.of.Pack, f.counting())
-	return h.Sum(d[:]), err
-}
-
-// counting is all that decides what the table holds. Labels, targets and arithmetic don't.
-func (f *Figures) counting() []any {
-	all := []any{f.splits()}
-	for _, figure := range f.of.Pack.Figures {
-		if figure.Counted != nil {
-			all = append(all, figure.ID, figure.Clauses())
-		}
-	}
-	for _, c := range f.of.Pack.Collections {
-		if counted := f.of.Pack.Counted[c.ID]; counted != nil {
-			all = append(all, counted.Dimensions, c.StatusField, c.Working().First, c.Checks)
-			for _, field := range c.Fields {
-				all = append(all, field.ID, field.Name, field.Type, field.Policy)
-			}
-		}
-	}
-	return all
+	described, err := json.Marshal(f.layout)
+	sum := sha256.Sum256(described)
+	return sum[:], err
 }
 
 // resume notes the store's position and takes up what was kept. It leaves f.table nil if that can't be brought to this
-// position, or was computed by another pack or version, or under a clock ahead of today's.
-func (f *Figures) resume() error {
-	return f.of.Store.View(func(tx *store.Tx) (err error) {
+// position, or was computed by another version, or under a clock ahead of today's. If another pack has computed it, it
+// returns the collections that the table lacks.
+func (f *Figures) resume() (missing map[string]bool, err error) {
+	err = f.of.Store.View(func(tx *store.Tx) (err error) {
 		if f.position, err = views.Position(tx); err != nil {
 			return err
 		}
-		kept, at, err := f.keptState(tx)
+		kept, head, err := f.keptState(tx)
 		table := f.newTable()
-		if kept != nil && table.Resume(kept, f.registers()) == nil && table.Clock().NowMS <= f.of.NowMS()+leap {
-			if err = f.replay(tx, table, at); err == nil {
+		switch {
+		case kept == nil:
+		case !bytes.Equal(head.Of, f.digested):
+			f.table, missing, err = f.resumePartly(tx, head, kept)
+		case table.Resume(kept, f.registers()) == nil && table.Clock().NowMS <= f.of.NowMS()+leap:
+			if err = f.replay(tx, table, head.Position); err == nil {
 				f.table, f.keptBytes = table, len(kept)
 			}
 		}
@@ -99,6 +75,7 @@ func (f *Figures) resume() error {
 		}
 		return err
 	})
+	return missing, err
 }
 
 func (f *Figures) registers() []*tally.Register {
@@ -109,34 +86,33 @@ func (f *Figures) registers() []*tally.Register {
 	return registers
 }
 
-// keptState returns the stored table and its position, or nil if there is none of use.
-func (f *Figures) keptState(tx *store.Tx) (state []byte, at uint64, err error) {
+// keptState returns the stored table and its head, or nil if there is none of use.
+func (f *Figures) keptState(tx *store.Tx) (state []byte, head keptView, err error) {
 	b, err := tx.Local(keptKind, keptHead)
 	if err != nil || b == nil {
-		return nil, 0, err
+		return nil, head, err
 	}
-	var head keptView
-	if wire.Unmarshal(b, 1024, &head) != nil || !bytes.Equal(head.Of, f.digested) || head.Size > keptMax {
-		return nil, 0, nil
+	if wire.Unmarshal(b, 1024, &head) != nil || head.Size > keptMax {
+		return nil, head, nil
 	}
 	if head.Position != f.position && !f.logging {
-		return nil, 0, nil
+		return nil, head, nil
 	}
 	for _, name := range []string{keptFirst, keptSecond} {
 		state = make([]byte, 0, head.Size)
 		for i := range head.Pieces {
 			piece, err := tx.Local(keptKind, pieceName(name, i))
 			if err != nil {
-				return nil, 0, err
+				return nil, head, err
 			}
 			state = append(state, piece...)
 		}
 		if sha256.Sum256(state) == head.Digest {
 			f.keptIn = name
-			return state, head.Position, nil
+			return state, head, nil
 		}
 	}
-	return nil, 0, nil
+	return nil, head, nil
 }
 
 func pieceName(name string, i uint32) string { return name + strconv.FormatUint(uint64(i), 10) }
@@ -193,5 +169,11 @@ func (f *Figures) writeKept(name string, state []byte, position uint64) error {
 	if err != nil {
 		return err
 	}
-	return f.of.Store.Update(func(tx *store.Tx) error { return tx.PutLocal(keptKind, keptHead, b) })
+	described, err := json.Marshal(layout{head.Digest, f.layout})
+	if err != nil {
+		return err
+	}
+	return f.of.Store.Update(func(tx *store.Tx) error {
+		return errors.Join(tx.PutLocal(keptKind, keptHead, b), tx.PutLocal(keptKind, keptLayoutItem, described))
+	})
 }

@@ -1,6 +1,8 @@
 package search
 
 import (
+	"bytes"
+
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views"
@@ -46,10 +48,20 @@ func (x *Index) planned(tx *store.Tx) (bool, error) {
 		number = g.Build.Number
 	}
 	made, err := x.madeOf(tx, number)
-	return made == x.today && !g.Build.Records, err
+	if err != nil || g.Build.Number != 0 {
+		return made == x.today && !g.Build.Records, err
+	}
+	p, err := readPatch(tx, g)
+	if p != nil && len(p.Of) > 0 {
+		return bytes.Equal(p.Of, x.today.digest()), err
+	}
+	return made == x.today, err
 }
 
 func (x *Index) plan(tx *store.Tx) error {
+	if begun, err := x.beginPatch(tx); begun || err != nil {
+		return err
+	}
 	if err := x.begin(tx, false); err != nil {
 		return err
 	}
@@ -75,6 +87,11 @@ func (x *Index) begin(tx *store.Tx, records bool) error {
 	}
 	if err := x.trim(tx, g.Index); err != nil {
 		return err
+	}
+	if g.Index != 0 {
+		if err := new(patch).write(tx, g); err != nil {
+			return err
+		}
 	}
 	g.Last++
 	g.Build = store.Build{Number: g.Last, Records: records}
@@ -115,10 +132,17 @@ func (x *Index) Step(tx *store.Tx) (more, ready bool, err error) {
 	if err != nil {
 		return false, false, err
 	}
+	p, err := x.patching(tx, g)
+	if err != nil {
+		return false, false, err
+	}
 	made, err := x.madeOf(tx, g.Index)
 	switch {
 	case err != nil:
 		return false, false, err
+	case p != nil:
+		ready, err = x.advance(tx, g, p)
+		return true, ready, err
 	case g.Build.Number == 0 && made != x.today: // there was no room for it before
 		return true, true, x.plan(tx)
 	case g.Build.Number != 0 && !g.Build.Records:

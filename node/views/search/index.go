@@ -7,7 +7,7 @@
 //
 // The index is divided into parts, each with a digest of its definition in the pack. When the pack changes, a second
 // generation of the index is built beside the current one. Meanwhile the current one keeps answering from the parts
-// that both packs define alike (parts.go, build.go).
+// that both packs define alike (parts.go, build.go). A change of a province's registers is made in place (patch.go).
 //
 // Rows are stored on disk as rows.go encodes them, except that rows shared by many records are packed into bitmaps
 // (packed.go).
@@ -73,8 +73,11 @@ func (x *Index) State(tx *store.Tx) (views.State, error) {
 	if err != nil {
 		return views.State{}, err
 	}
+	p, err := x.patching(tx, g)
+	if err != nil {
+		return views.State{}, err
+	}
 	at, err := views.Position(tx)
-	return views.State{
-		Name: "search", Ready: g.Build.Number == 0 && g.Index != 0, Done: g.Build.Done, Position: at, Err: x.cfg.Stopped(),
-	}, err
+	ready := g.Build.Number == 0 && g.Index != 0 && p == nil
+	return views.State{Name: "search", Ready: ready, Done: g.Build.Done, Position: at, Err: x.cfg.Stopped()}, err
 }

@@ -20,7 +20,14 @@ func (x *Index) Write(tx *store.Tx, changes []views.Change) error {
 	if err != nil {
 		return err
 	}
-	if made != x.today && g.Build.Number == 0 { // there was no room for it before
+	if made != x.today && g.Build.Number == 0 { // A patch is under way, or there was no room for a build before.
+		p, err := x.patching(tx, g)
+		if err != nil {
+			return err
+		}
+		if p != nil {
+			return x.writeDuring(p, tx.In(g.Records, g.Index), made, x.rowChanges(changes))
+		}
 		if err := x.begin(tx, false); err != nil {
 			return err
 		}
