@@ -45,7 +45,8 @@ const (
 	Unmark         = "unmark"
 	Officer        = "officer"
 	OfficerCode    = "officer-code"
-	Merger         = "merger" // communes or hamlets were renamed or merged, or that was taken back
+	Merger         = "merger"   // communes or hamlets were renamed or merged, or that was taken back
+	Register       = "register" // a province has made a version of a register
 	Export         = "export"
 	Backup         = "backup"
 	DailyBackup    = "daily-backup"

@@ -76,7 +76,7 @@ func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
 func (d *Daemon) definitionsPart() part.Part {
 	book := &definitions.Book{
 		Engine: d.engine, Scope: d.self.Config.Scopes[0], Packs: d.packWith, SaveIn: d.SaveIn,
-		CatchUp: d.cluster.CatchUp, Program: d.opts.Program,
+		CatchUp: d.cluster.CatchUp, Program: d.opts.Program, Audit: d.acts(),
 		Communes: func() ([]roadmap.Commune, error) { return rollout.Communes(d.monitoring) },
 		MachineName: func(device crdt.Device) string {
 			claims, _ := d.self.Directory.ByDevice(device)

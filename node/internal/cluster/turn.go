@@ -9,7 +9,7 @@ import (
 
 const (
 	// turnLength is the time between two members' turns. It is long enough for a poll to notice a member that is away.
-	turnLength = 3 * PollInterval
+	turnLength = PollInterval + 2*time.Second
 	// maxTurnWait is how long a member waits for another that doesn't serve. That one may be gone for days.
 	maxTurnWait = 5 * time.Minute
 )

@@ -13,6 +13,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
@@ -33,6 +34,7 @@ type Book struct {
 	Communes func() ([]roadmap.Commune, error)
 	// MachineName returns the name in a machine's certificate.
 	MachineName func(crdt.Device) string
+	Audit       *acts.Log
 	// Program is the version of this program.
 	Program string
 	// Waves begins a rollout. It is nil if the province runs no roadmap.
@@ -303,7 +305,10 @@ func (b *Book) publish(ctx context.Context, by string, d Definition, r register)
 	if err != nil {
 		return v, err
 	}
-	return v, b.store(ctx, by, v)
+	if err := b.store(ctx, by, v); err != nil {
+		return v, err
+	}
+	return v, b.Audit.Note(ctx, acts.Act{Kind: acts.Register, By: by, About: fmt.Sprintf("%s (%d)", v.Label, v.Number)})
 }
 
 // recipients checks the codes of some communes. Without any, it returns those of the whole province.

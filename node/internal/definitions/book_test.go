@@ -8,10 +8,10 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/roadmap"
-	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 func house(owner string, people int64, moved bool) map[string]any {
@@ -65,6 +65,7 @@ func TestTheProvinceSeesWhoHasWhichVersion(t *testing.T) {
 	must(t, p.Retire(t.Context(), "long", houses, true))
 	p.contact(a)
 	equal(t, "retired", p.standing(houses), [][2]any{{Using, 2}, {Waiting, 1}, {"", 0}})
+	equal(t, "versions in the audit log", len(p.All(acts.Collection)), 2)
 	a.Edit(houses, id, map[string]any{"tinh_da_di_doi": true})
 	another := engine.Change{Collection: houses, Values: house("Lý A Mẫu", 1, false)}
 	_, err := a.Save(t.Context(), engine.Save{Officer: "lan", Class: crdt.ClassRecords, Changes: []engine.Change{another}})
@@ -84,11 +85,10 @@ func TestRecordsWaitForTheirDefinitionAndAreThenCounted(t *testing.T) {
 
 	laptop.adopt()
 	equal(t, "waiting afterwards", value(laptop.loader.Pending()).Waiting, []Unknown{})
-	must(t, laptop.AwaitIndex(t.Context()))
-	equal(t, "found", value(laptop.Search(t.Context(), engine.Query{Collection: houses, Text: "giang", Limit: 9})).Total, 1)
-	query := figures.Query{Range: value(laptop.Figures().Clock()).Today().Month()}
+	laptop.verify()
+	equal(t, "found", laptop.found(engine.Query{Text: "giang"}), 1)
 	for id, want := range map[string]float64{"tinh_1": 2, "tinh_1_1": 2, "tinh_1_2": 0, "tinh_2": 5, "tinh_3": 50} {
-		equal(t, id, value(laptop.Figures().Values(t.Context(), query, houses+"."+id))[0].N, want)
+		equal(t, id, laptop.figure(houses+"."+id), want)
 	}
 }
 

@@ -132,6 +132,9 @@ func (c *checker) fields(labels []string) {
 			"The hint is longer than %d characters.", MaxHint)
 		c.want(utf8.RuneCountInString(f.Unit) <= MaxUnit, "Đơn vị dài quá %d ký tự.",
 			"The unit is longer than %d characters.", MaxUnit)
+		c.want(!f.Required || !c.extends(),
+			"Ô thêm vào sổ có sẵn không thể bắt buộc, vì sổ đó còn được ghi từ nơi khác, như danh sách của Cổng.",
+			"A field that is added to a built-in register can't be required: its records also come from elsewhere.")
 		if f.Type.hasChoices() {
 			c.choices(f.Choices, nil)
 			c.want(f.Retired || slices.ContainsFunc(f.Choices, func(choice Choice) bool { return !choice.Retired }),

@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 func completed(d Definition) Definition {
@@ -68,6 +69,7 @@ func TestEachMistakeIsRefusedWithItsPlace(t *testing.T) {
 				d.Fields[4].Choices = append(d.Fields[4].Choices, Choice{ID: id, Label: fmt.Sprint(id)})
 			}
 		}},
+		{"can't be required", 1, 0, func(d *Definition) { d.ID = "letters" }},
 		{"no register", 0, 0, func(d *Definition) { d.ID = "officers" }},
 		{"can't be added to a built-in", 21, 0, func(d *Definition) { d.ID = "letters" }},
 	} {
@@ -194,6 +196,7 @@ func TestEveryBuiltInRegisterTakesFieldsAndChoices(t *testing.T) {
 	if _, fault := kind.Parse("tinh_letters_1"); fault != nil {
 		t.Error("the added choice is refused:", fault)
 	}
+	equal(t, "what the centre compares", figures.Definitions(pack), figures.Definitions(builtIn))
 	equal(t, "the shared pack is untouched", builtIn.CodeLists["LoaiDon"].Has("tinh_letters_1"), false)
 }
 

@@ -11,6 +11,7 @@ import (
 	"testing/fstest"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
@@ -31,7 +32,7 @@ var smallBase = sync.OnceValue(func() fs.FS {
   Thon: {label: {vi: Thôn, en: Hamlets}, open: true}
   CanBo: {label: {vi: Cán bộ, en: Officers}, open: true}
 `)}}
-	for _, name := range []string{"00-pack.yaml", "84-province-registers.yaml"} {
+	for _, name := range []string{"00-pack.yaml", "84-province-registers.yaml", "86-acts.yaml"} {
 		files[name] = &fstest.MapFile{Data: value(os.ReadFile("../../packs/commune/" + name))}
 	}
 	return files
@@ -146,6 +147,7 @@ func (p *province) bookOf(m *machine) *Book {
 	return &Book{
 		Engine: m.Node, Scope: enginetest.ProvinceScope, Packs: smallPacks, SaveIn: m.SaveIn, Program: "2.0",
 		CatchUp: func(context.Context) error { return nil }, Communes: p.communes, MachineName: crdt.Device.String,
+		Audit: &acts.Log{Engine: m.Engine},
 	}
 }
 

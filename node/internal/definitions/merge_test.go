@@ -12,7 +12,6 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/node/views/figures"
 )
 
 var histories = flag.Uint64("histories", 2, "how many random histories of versions to try, each from its own seed")
@@ -160,9 +159,8 @@ func (h *history) settle(t *testing.T) {
 			}
 			equal(t, "the values", record.Values, value(h.Get(t.Context(), houses, record.ID)).Values)
 		}
-		must(t, m.AwaitIndex(t.Context()))
-		equal(t, "listed", value(m.Search(t.Context(), engine.Query{Collection: houses, Limit: 1})).Total, len(records))
-		query := figures.Query{Range: value(m.Figures().Clock()).Today().Month()}
-		equal(t, "counted", value(m.Figures().Values(t.Context(), query, houses+".tinh_1"))[0].N, len(records))
+		m.verify()
+		equal(t, "listed", m.found(engine.Query{}), len(records))
+		equal(t, "counted", m.figure(houses+".tinh_1"), len(records))
 	}
 }

@@ -183,7 +183,7 @@ func (b *Book) checkRoute(_ context.Context, _ route.Caller, in *struct{ Body De
 }
 
 func (b *Book) save(ctx context.Context, caller route.Caller, in *struct{ Body Draft }) (Detail, error) {
-	id, err := b.SaveDraft(ctx, caller.Officer.ID, in.Body.Definition, in.Body.Revision)
+	id, err := b.SaveDraft(ctx, caller.Officer.Name, in.Body.Definition, in.Body.Revision)
 	if err != nil {
 		return Detail{}, err
 	}
@@ -191,7 +191,7 @@ func (b *Book) save(ctx context.Context, caller route.Caller, in *struct{ Body D
 }
 
 func (b *Book) discard(ctx context.Context, caller route.Caller, in *byID) (Catalog, error) {
-	if err := b.DiscardDraft(ctx, caller.Officer.ID, in.ID); err != nil {
+	if err := b.DiscardDraft(ctx, caller.Officer.Name, in.ID); err != nil {
 		return Catalog{}, err
 	}
 	return b.list(ctx, caller, nil)
@@ -225,7 +225,7 @@ func (b *Book) send(ctx context.Context, caller route.Caller, in *struct {
 	ID   string `path:"id" maxLength:"48"`
 	Body Sending
 }) (Detail, error) {
-	if err := b.Send(ctx, caller.Officer.ID, in.ID, in.Body); err != nil {
+	if err := b.Send(ctx, caller.Officer.Name, in.ID, in.Body); err != nil {
 		return Detail{}, err
 	}
 	return b.Detail(in.ID)
@@ -235,7 +235,7 @@ func (b *Book) retire(ctx context.Context, caller route.Caller, in *struct {
 	ID   string `path:"id" maxLength:"48"`
 	Body Retirement
 }) (Detail, error) {
-	if err := b.Retire(ctx, caller.Officer.ID, in.ID, in.Body.Retired); err != nil {
+	if err := b.Retire(ctx, caller.Officer.Name, in.ID, in.Body.Retired); err != nil {
 		return Detail{}, err
 	}
 	return b.Detail(in.ID)

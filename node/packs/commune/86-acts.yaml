@@ -23,6 +23,7 @@ code_lists:
       - {code: token, label: {vi: Cấp mã truy cập cho chương trình, en: Gave a program a token}}
       - {code: token-revoked, label: {vi: Thu hồi mã truy cập, en: Revoked a token}}
       - {code: merger, label: {vi: "Đổi tên, sáp nhập xã hoặc thôn", en: Renamed or merged communes or hamlets}}
+      - {code: register, label: {vi: Tạo hoặc sửa sổ cho các xã, en: Made or changed a register for the communes}}
       - {code: export, label: {vi: Xuất dữ liệu, en: Exported data}}
       - {code: update, label: {vi: Cập nhật chương trình, en: Updated the program}}
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}
