@@ -60,8 +60,14 @@ const (
 	maxIdleWait = 30 * time.Minute
 )
 
+// deliveryTime lets a server's connected offices fetch a new version before it closes their connections.
+const deliveryTime = 2 * time.Second
+
 // reopenWhenIdle reopens the node without cutting off an import or a USB drive, and one member after the other.
 func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
+	if d.hub != nil {
+		loop.Sleep(ctx, deliveryTime)
+	}
 	d.cluster.AwaitTurn(ctx)
 	for waited := time.Duration(0); waited < maxIdleWait && d.front.busy() && ctx.Err() == nil; waited += idlePoll {
 		loop.Sleep(ctx, idlePoll)

@@ -155,7 +155,9 @@ func (s *saving) enter(context.Context) error {
 		return nil
 	}
 	s.fill(s.w.By, s.Me.ID)
-	if number, ok := s.c.Field(s.c.CodeField); (ok && number.Numbered() || s.from.View != nil) && s.timed() && !s.c.Done(s.said) {
+	number, hasNumber := s.c.Field(s.c.CodeField)
+	_, notesEntry := s.c.Kept(schema.KeeperEntry)
+	if (hasNumber && number.Numbered() || notesEntry || s.from.View != nil) && s.timed() && !s.c.Done(s.said) {
 		s.fill(s.c.StatusField, s.c.Starts)
 		if f, ok := s.c.Field(s.c.KPI.Received); ok && f.Type == schema.Datetime {
 			s.fill(f.Name, s.Desk.Now().UnixMilli())
