@@ -23,6 +23,15 @@ const (
 	levelZeroTables = 2 // this many start a compaction
 )
 
+// From grownStore bytes of tables on, an office gathers more before each compaction, and has one level fewer. That
+// halves the compactions of a long import. Each needs more room, which the low water of a grownDisk has.
+const (
+	grownStore     = 16 << 20
+	grownDisk      = 8 * lowWaterMax
+	grownBaseLevel = 12 << 20
+	grownLevelZero = 6
+)
+
 const (
 	// A server's store is large from largeStore bytes of tables on, if the machine has largeMemory and largeDisk. Below
 	// that, an office's sizes serve just as well.
@@ -52,6 +61,9 @@ func sizesFor(opts Options, stored int64, disk uint64) sizes {
 	z := sizes{
 		memTable: memTableSize, table: tableSize, baseLevel: baseLevel, levelGrowth: levelGrowth,
 		levelZero: levelZeroTables, blockCache: 4 << 20, indexCache: 12 << 20,
+	}
+	if stored >= grownStore && disk >= grownDisk {
+		z.baseLevel, z.levelZero = grownBaseLevel, grownLevelZero
 	}
 	if memory := int64(opts.ServerMemory); memory >= largeMemory && disk >= largeDisk && stored >= largeStore {
 		// The caches fill only as they are used. The tables' indexes take a fiftieth of the store.

@@ -21,6 +21,7 @@ func TestSizesFollowRoleMemoryAndStore(t *testing.T) {
 		large        bool
 	}{
 		{"an office", 0, 100 * gib, gib, false},
+		{"an office with a small disk", 0, gib, 100 << 20, false},
 		{"a new server", 4 * gib, 100 * gib, 1 << 20, false},
 		{"a server with little memory", gib, 100 * gib, 100 * gib, false},
 		{"a server with a small disk", 4 * gib, 2 * gib, gib, false},
@@ -30,6 +31,9 @@ func TestSizesFollowRoleMemoryAndStore(t *testing.T) {
 		z := sizesFor(Options{ServerMemory: c.memory}, c.stored, c.disk)
 		if z.large != c.large || c.stored/z.table > tablesAimedAt {
 			t.Errorf("%s: large %v, with %d tables", c.name, z.large, c.stored/z.table)
+		}
+		if small := c.stored < grownStore || c.disk < grownDisk; small != (z.levelZero == levelZeroTables) {
+			t.Errorf("%s: a compaction waits for %d tables", c.name, z.levelZero)
 		}
 		if z.large && uint64(z.blockCache+z.indexCache) > c.memory/6 {
 			t.Errorf("%s: the caches take %d of %d bytes", c.name, z.blockCache+z.indexCache, c.memory)

@@ -283,7 +283,7 @@ func (s *Store) crowded() bool {
 			n++
 		}
 	}
-	return n > levelZeroTables
+	return n > s.sizes.levelZero
 }
 
 // change opens Badger anew with or without compactors, unless somebody reads just
