@@ -157,6 +157,7 @@ func (s *Store) noteSize() {
 		total += s.tables.Tables[i].Size
 	}
 	s.largest = max(s.largest, total)
+	s.fitIndexCache()
 }
 
 // writeTables makes s.tables durable. Unless change is nil, it has the tables that came and went since the last time.

@@ -109,6 +109,14 @@ func tableBytes(dir string) (total int64) {
 // wantedSizes returns the sizes that the store should be open with now. The caller holds write.
 func (s *Store) wantedSizes() sizes { return sizesFor(s.opts, s.largest, s.space.total) }
 
+// fitIndexCache lets a large store's cache of indexes grow only with the store, to three times what its tables need.
+// Badger never removes the indexes of merged tables from it, so it would fill up with those. The caller holds write.
+func (s *Store) fitIndexCache() {
+	if s.db != nil && s.sizes.large {
+		_, _ = s.db.CacheMaxCost(badger.IndexCache, min(s.sizes.indexCache, max(64<<20, s.largest/16))) // It has one.
+	}
+}
+
 // Large reports whether this is a server's store that has outgrown an office's settings. Work that reads or rewrites
 // all of such a store takes long enough to be throttled, or kept for the night.
 func (s *Store) Large() bool { return s.space.large.Load() }
