@@ -325,6 +325,7 @@ func (s *Store) openBadger() (err error) {
 		s.db = nil
 		return openError(s.dir, err)
 	}
+	s.fitIndexCache()
 	return nil
 }
 

@@ -9,6 +9,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
 	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
@@ -233,6 +234,7 @@ func (y *year) snapshotAndPurge(ctx context.Context) (err error) {
 	if y.sums, err = d.Engine().Figures().DailySums(); err != nil {
 		return err
 	}
+	runtime.GC() // Otherwise collecting the offices' logs, which are in this process, might count too.
 	used, err := cost(os.Getpid(), func() error { return d.ShortenRaftLog(ctx) })
 	if err != nil {
 		return err
