@@ -26,8 +26,8 @@ type column struct {
 
 var (
 	lastBrackets = regexp.MustCompile(`\s*\((?i:(?:đvt|đơn vị tính):? *)?([^()]{1,20})\)$`)
-	moneyUnit    = regexp.MustCompile(`(?i)^(?:(?:nghìn|ngàn|triệu|tr\.?|1[., ]?000(?:[., ]?000)?) ?)?(?:đồng|vn[dđ]|đ)` +
-		`(?:/.+)?$`)
+	moneyUnit    = regexp.MustCompile(`(?i)^(?:(?:nghìn|ngàn|triệu|tr\.?|1[., ]?000(?:[., ]?000)?) ?)?` +
+		`(?:đồng|vn[dđ]|đ)(?:/.+)?$`)
 	measureUnit = regexp.MustCompile(`(?i)^(?:ha|m|m2|m²|m3|m³|km|km2|km²|cm|kg|tấn|tạ|lít|sào|%|(?:tạ|tấn)/ha)$`)
 	countUnit   = regexp.MustCompile(`(?i)^(?:con|người|hộ|khẩu|cái|chiếc|cây|nhà|căn|ngày|tháng|suất|em|lượt|liều)$`)
 
@@ -140,7 +140,7 @@ func newColumn(headings []string, cells []sheet.Cell) column {
 	var parts []string
 	for _, heading := range headings {
 		m := lastBrackets.FindStringSubmatch(heading)
-		if m != nil && (moneyUnit.MatchString(m[1]) || measureUnit.MatchString(m[1]) || countUnit.MatchString(m[1])) {
+		if m != nil && (moneyUnit.MatchString(m[1]) || isUnit(m[1])) {
 			heading, c.unit = cmp.Or(strings.TrimSuffix(heading, m[0]), heading), strings.ToLower(m[1])
 		}
 		parts = append(parts, sentenceCase(heading))

@@ -111,6 +111,8 @@ func isNumber(c sheet.Cell) bool {
 	return c.Kind == sheet.Number || c.Kind == sheet.Text && c.Text != "" && (fault == nil || isWhole(c))
 }
 
+func isUnit(word string) bool { return measureUnit.MatchString(word) || countUnit.MatchString(word) }
+
 // kindOf judges a column. It may find the column's unit in its cells.
 func (c *column) kindOf() kind {
 	if c.options != nil {
@@ -180,7 +182,7 @@ func (c *column) kindOfNumbers(cells []sheet.Cell) (kind, bool) {
 		m := numberAndUnit.FindStringSubmatch(strings.ToLower(cell.Text))
 		if strings.HasSuffix(cell.Shown, "%") {
 			unit = "%"
-		} else if m != nil && (unit == m[1] || unit == "" && (measureUnit.MatchString(m[1]) || countUnit.MatchString(m[1]))) {
+		} else if m != nil && (unit == m[1] || unit == "" && isUnit(m[1])) {
 			unit, bare[i].Text = m[1], strings.TrimSpace(strings.TrimSuffix(m[0], m[1]))
 		}
 	}

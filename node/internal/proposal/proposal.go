@@ -8,8 +8,8 @@
 //
 // [Try] runs a real import into memory, and computes the definition's figures from the result.
 //
-// Nothing is stored. The page keeps the file and sends it with each request. Cells appear only in [Source.Sample], which
-// isn't part of the definition, and as the choices of fields that don't describe a person.
+// Nothing is stored. The page keeps the file and sends it with each request. Cells appear only in [Source], which isn't
+// part of the definition, and as the choices of fields that don't describe a person.
 package proposal
 
 import (

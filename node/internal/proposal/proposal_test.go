@@ -32,7 +32,8 @@ Tổng cộng;;;;21;;;;;;
 func describe(fields []definitions.Field) string {
 	var all []string
 	for _, f := range fields {
-		text := fmt.Sprint(f.Label, "=", f.Type, map[bool]string{true: "*"}[f.Required], map[bool]string{true: "!"}[f.Personal])
+		text := f.Label + "=" + string(f.Type)
+		text += map[bool]string{true: "*"}[f.Required] + map[bool]string{true: "!"}[f.Personal]
 		if f.Unit != "" {
 			text += " " + f.Unit
 		}
@@ -57,7 +58,8 @@ func try(t *testing.T, d definitions.Definition, content []byte) Trial {
 	if err != nil || len(problems) > 0 {
 		t.Fatalf("the definition is refused: %v, %v", problems, err)
 	}
-	return enginetest.Must(Try(t.Context(), d, pack, imports.Job{File: sheet.Bytes(content), Now: enginetest.Start.AddDate(1, 0, 0)}))
+	list := imports.Job{File: sheet.Bytes(content), Now: enginetest.Start.AddDate(1, 0, 0)}
+	return enginetest.Must(Try(t.Context(), d, pack, list))
 }
 
 func results(trial Trial) (all []string) {

@@ -45,8 +45,11 @@ type Slice struct {
 	Value *float64 `json:"value"`
 }
 
+// records are the values of each row that was taken.
+type records = []map[string]any
+
 // memory is an import's sink that keeps the rows.
-type memory struct{ rows []map[string]any }
+type memory struct{ rows records }
 
 func (m *memory) Upsert(_ context.Context, rows []imports.Row) ([]imports.Outcome, error) {
 	for _, row := range rows {
@@ -109,10 +112,10 @@ func (t *Trial) refuse(field int, e imports.RowError) {
 	t.Refusals = append(t.Refusals, Refusal{Field: field, Rows: 1, First: e.Row, Reason: e.Reason})
 }
 
-func resultOf(pack *schema.Pack, register string, count definitions.Count, rows []map[string]any, now time.Time) Result {
-	result := Result{Count: count.ID}
+func resultOf(pack *schema.Pack, register string, count definitions.Count, rows records, now time.Time) Result {
+	result, clock := Result{Count: count.ID}, tally.Clock{NowMS: now.UnixMilli(), OffsetMinutes: pack.OffsetMinutes}
 	valueOf := func(f *schema.Figure) *float64 {
-		if v := compute(f, rows, tally.Clock{NowMS: now.UnixMilli(), OffsetMinutes: pack.OffsetMinutes}); v.State == formula.Known {
+		if v := compute(f, rows, clock); v.State == formula.Known {
 			return &v.N
 		}
 		return nil
@@ -131,7 +134,7 @@ func resultOf(pack *schema.Pack, register string, count definitions.Count, rows 
 }
 
 // compute works a figure out as the overview would, if the rows were today's records.
-func compute(f *schema.Figure, rows []map[string]any, clock tally.Clock) formula.Value {
+func compute(f *schema.Figure, rows records, clock tally.Clock) formula.Value {
 	if f.Counted == nil {
 		var inputs []formula.Value
 		for _, input := range f.Inputs {
