@@ -11,10 +11,12 @@ import { capital, difference, useFigureWords } from './words'
 export function Value({ of, amount, bounds: bounded = true }: { of: About; amount: Amount; bounds?: boolean }) {
   const words = useFigureWords()
   const bounds = bounded ? words.bounds(amount, of.unit) : ''
+  const text = words.amount(amount, of.unit)
+  const long = amount.value !== null && text.length > 9
   return (
     <>
-      <span className={css.value} data-state={amount.state} data-value={amount.value ?? ''}>
-        {words.amount(amount, of.unit)}
+      <span className={css.value} data-state={amount.state} data-value={amount.value ?? ''} data-long={long}>
+        {text}
         {of.max !== null && <span> / {of.max}</span>}
       </span>
       {bounds !== '' && <small className={css.doubt}>{bounds}</small>}

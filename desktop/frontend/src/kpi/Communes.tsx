@@ -37,7 +37,7 @@ export function Communes({ cards, period, ask }: { cards: Card[]; period: Period
     sortable: worstFirst(card),
     sortValue: ({ values }) => values[i]?.value,
     value: ({ values: { [i]: one } }) =>
-      one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(2))),
+      one && (one.value === null ? amount(one, 'count') : Number(one.value.toFixed(card.unit === 'decimal' ? 4 : 2))),
     cell: ({ code, values }) => (
       <Link
         to={withQuery(paths.figure(card.id), { commune: code, period: periodText(period) })}
