@@ -24,6 +24,7 @@ func TestSavesThatCommitTogetherShareATransactionAndWakeOnlyTheirScopes(t *testi
 		}))
 	}
 	hub := open()
+	hub.Figures().Wait() // The first count wakes every scope when it ends.
 	var segments []*wire.Segment
 	for _, scope := range scopes[:2] {
 		office := enginetest.Must(memlog.New(key, string(scope), identity.RoleBox, scope))
