@@ -14,7 +14,7 @@ MAIN := ./node/cmd/vungxa
 WORKSHOP := deploy/workshop
 VERSION := $(shell git describe --tags --always --dirty 2>/dev/null || echo dev)
 # Without paths in what is compiled, a fresh clone finds it in Go's cache. Tests are compiled as the program is.
-export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath $(shell $(WORKSHOP)/inlining.sh)
+export GOFLAGS := $(shell go env GOFLAGS 2>/dev/null) -trimpath $(shell $(WORKSHOP)/compiler-flags.sh)
 # With one configuration, vet, staticcheck, the tests and the build share what Go has compiled.
 # Only the race detector and the desktop window need cgo, and they ask for it.
 export CGO_ENABLED := 0

@@ -5,11 +5,10 @@
 # written that isn't for arm64 too, and of 32 bits it builds only the store.
 set -euo pipefail
 cd "$(dirname "$0")/../.."
-# The program with its page and models is over its budget (docs/benchmarks.md says why). That is shown, and
-# bytes_max keeps the code from growing unnoticed.
-models=$(stat -c %s node/infer/models/models.bin)
+# The program for Windows is a little over its budget (docs/benchmarks.md). That is shown, and bytes_max keeps the
+# code from growing unnoticed.
 budget=60000000
-bytes_max=$((58000000 + models))
+bytes_max=61500000
 mkdir -p bin/cross
 heavy=0
 targets="linux/amd64 linux/arm64 windows/amd64"

@@ -5,6 +5,8 @@ cd "$(dirname "$0")/../.."
 # A built page makes the copy in page.zip unnecessary.
 tags=
 [ ! -e desktop/frontend/dist/index.html ] || tags=builtpage
+CGO_ENABLED=0 GOFLAGS="$(go env GOFLAGS) $(deploy/workshop/compiler-flags.sh)"
+export CGO_ENABLED GOFLAGS
 # Aligning functions to 16 bytes instead of 32 makes the program smaller.
-CGO_ENABLED=0 exec deploy/workshop/go.sh build -trimpath -tags "$tags" $(deploy/workshop/inlining.sh) \
+exec deploy/workshop/go.sh build -trimpath -tags "$tags" \
   -ldflags "-s -w -funcalign=16 -buildid= -X main.version=$2" -o "$1" "${@:3}" ./node/cmd/vungxa
