@@ -60,6 +60,20 @@ it('tells of an outage once, comes back by itself, and reads everything again', 
   await done
 })
 
+it('tells of no outage while the node reopens', async () => {
+  const { log, bodies, stream, accept } = wire()
+  const stop = new AbortController()
+  accept()
+  void follow(stream, stop.signal)
+  await vi.advanceTimersByTimeAsync(10)
+  const reopened = new Promise<Response>((resolve) => setTimeout(resolve, 8_000, new Response(new ReadableStream())))
+  vi.mocked(stream.fetch).mockReturnValueOnce(reopened)
+  bodies[0]?.close()
+  await vi.advanceTimersByTimeAsync(10_000)
+  expect(log).toEqual(['open', 'open'])
+  stop.abort()
+})
+
 it('gives up a connection that has gone silent', async () => {
   const { log, stream, accept } = wire()
   const stop = new AbortController()

@@ -53,8 +53,12 @@ export async function follow(stream: EventStream, signal: AbortSignal): Promise<
     })
     if (outcome === 'unauthenticated') return
     if (over()) return
-    if (!lost) stream.onLost()
-    lost = true
+    // A node ends its streams when it reopens, as for a new register, and holds the next request until it is ready.
+    // So it is lost only if that request fails too.
+    if (outcome === 'lost' && !lost) {
+      stream.onLost()
+      lost = true
+    }
     await pause(delayMs, signal)
     delayMs = Math.min(delayMs * 2, lastDelayMs)
   }
@@ -82,7 +86,7 @@ async function readOnce(stream: EventStream, signal: AbortSignal, opened: () => 
       timer = setTimeout(stop, silenceMs)
       push(decoder.decode(read.value, { stream: true }))
     }
-    return 'lost'
+    return 'ended'
   } catch {
     // A refused, cut or aborted stream looks the same from here: try again.
     return 'lost'

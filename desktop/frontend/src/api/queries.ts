@@ -108,10 +108,21 @@ export function useSchema() {
   return useQuery({ queryKey: ['schema'], queryFn: api.schema, staleTime: Infinity })
 }
 
+/** The index of a register that has just arrived is ready within moments, so the first refusals aren't shown. */
+const quietRetries = 8
+const quietRetryMs = 500
+
 export function useSearchPage(collection: string, search: Search, enabled = true) {
   const api = useApi()
+  const client = useQueryClient()
+  const queryKey = ['records', collection, 'search', search]
   return useQuery({
-    queryKey: ['records', collection, 'search', search],
+    queryKey,
+    retry: (failures, error) =>
+      asProblem(error).code === 'unavailable' &&
+      failures < quietRetries &&
+      client.getQueryState(queryKey)?.errorUpdateCount === 0,
+    retryDelay: quietRetryMs,
     queryFn: ({ signal }) => api.search(collection, search, signal),
     enabled,
     placeholderData: keepPreviousData,
