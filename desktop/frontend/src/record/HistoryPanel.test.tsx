@@ -131,3 +131,9 @@ it('keeps a long history in pages, and a long save short until it is asked for',
   expect(history).toHaveBeenLastCalledWith('boats', 'b1', '1')
   expect(screen.getByText('21–21 trên 21')).toBeDefined()
 })
+
+it('leaves out what the program notes for itself, but not a field that this machine does not know', async () => {
+  const unknown = wrote('tinh_moi', null, { what: 'unread' })
+  await open(whole([saved('s1', [wrote('tinh_ghi_luc', '2026-11-23T09:30:00Z'), unknown])]))
+  expect(screen.getByText('Ô không có trong mẫu ở máy này').closest('li')?.dataset.wrote).toBe('tinh_moi')
+})

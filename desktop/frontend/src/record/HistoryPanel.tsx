@@ -95,8 +95,11 @@ function Saves({ schema, collection, record }: CollectionProps & { record: Rec }
 function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved }) {
   const { t, language } = useWords()
   const [whole, setWhole] = useState(false)
-  const many = save.wrote.length > fieldsShown
-  const shown = whole || !many ? save.wrote : save.wrote.slice(0, fieldsShown)
+  // What the program notes for itself, such as the time of the first save, is in no form. A field that this machine
+  // doesn't know comes as "unread", and is shown.
+  const told = save.wrote.filter(({ what, field }) => what !== 'written' || findField(collection, field ?? ''))
+  const many = told.length > fieldsShown
+  const shown = whole || !many ? told : told.slice(0, fieldsShown)
   return (
     <li className={css.save} data-save={save.id}>
       <div className={css.head}>
@@ -116,7 +119,7 @@ function SaveItem({ schema, collection, save }: CollectionProps & { save: Saved 
       </ul>
       {many && (
         <Button variant="subtle" size="compact-xs" aria-expanded={whole} onClick={() => setWhole(!whole)}>
-          {whole ? t('history.fewer') : t('history.more', { count: save.wrote.length - fieldsShown })}
+          {whole ? t('history.fewer') : t('history.more', { count: told.length - fieldsShown })}
         </Button>
       )}
     </li>

@@ -62,6 +62,7 @@ export function NewPage({ schema, collection }: CollectionProps) {
   if (holding === null) return <Reading />
   return (
     <Frame collection={collection} title={title} focus={false}>
+      {collection.retired === true && <Note tone="wait">{t('definitions.retiredNote')}</Note>}
       <RecordForm
         schema={schema}
         collection={collection}
