@@ -3,9 +3,10 @@ import { Button } from '@mantine/core'
 import { useState } from 'react'
 import type { RegisterDelivery, RegisterDetail, RegisterMachine } from '../api/definitions'
 import { useApi, useWrite } from '../api/queries'
-import { navigate, paths } from '../app/router'
+import { Link, navigate, paths } from '../app/router'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
+import { useRoadmap } from '../roadmap/queries'
 import { Chip } from '../ui/Chip'
 import { FormDialog } from '../ui/Form'
 import { Note } from '../ui/Note'
@@ -51,6 +52,7 @@ export function RegisterPage({ id }: { id: string }) {
       {(loaded) => (
         <>
           {loaded.changed && loaded.version > 0 && <Note tone="plain">{t('definitions.changedNote')}</Note>}
+          <InWaves detail={loaded} />
           <Communes detail={loaded} />
           {action !== undefined && <Confirm detail={loaded} action={action} onClose={() => setAction(undefined)} />}
         </>
@@ -66,6 +68,26 @@ function Lead({ detail: { version, communes, sent } }: { detail: RegisterDetail 
   const current = joined.filter((row) => row.using >= version).length
   const standing = t('definitions.standing', { version, current, all: joined.length })
   return sent?.retired === true ? `${standing} · ${t('definitions.retired')}` : standing
+}
+
+/** Says why communes weren't sent the latest version, while that goes out in waves. */
+function InWaves({ detail: { draft, version, communes } }: { detail: RegisterDetail }) {
+  const { t } = useWords()
+  const unsent = communes.some((row) => row.joined && row.sent < version)
+  const rollout = useRoadmap(unsent).data?.rollouts.find(
+    ({ kind, subject, state }) =>
+      kind === 'register' && subject === `${draft.id}/${version}` && state !== 'done' && state !== 'back',
+  )
+  if (!unsent || rollout === undefined) return null
+  const { open: n, waves, state } = rollout
+  return (
+    <Note tone={state === 'going' ? 'plain' : 'wait'}>
+      <p>
+        {t('definitions.inWaves', { version, n, of: waves.length, state: t(`roadmap.state.${state}`) })}{' '}
+        <Link to={paths.roadmap}>{t('roadmap.title')}</Link>
+      </p>
+    </Note>
+  )
 }
 
 const states = ['failed', 'too_old', 'waiting', 'behind', 'unsent', 'using'] as const

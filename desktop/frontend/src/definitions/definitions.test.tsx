@@ -2,7 +2,13 @@ import { screen, waitFor, within } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
 import type { RegisterDelivery, RegisterDetail } from '../api/definitions'
+import { Problem } from '../api/problem'
+import { useSearchPage } from '../api/queries'
+import type { Roadmap } from '../api/roadmap'
+import { Rollouts } from '../roadmap/Rollouts'
+import { nodeState } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
+import { CommunesBehind, registerOfFigure } from './CommunesBehind'
 import { PendingRegisters } from './PendingRegisters'
 import { RegisterPage } from './RegisterPage'
 
@@ -65,4 +71,55 @@ test('an office sees that records wait, and which version it goes on with', asyn
   await draw(<PendingRegisters />, { api: fakeApi({ pendingRegisters: vi.fn(() => Promise.resolve(pending)) }) })
   expect(await screen.findByText(/đang giữ 7 mục/)).toBeTruthy()
   expect(screen.getByText(/bản 3 của sổ “Trâu bò”.*cập nhật.*với bản 2/)).toBeTruthy()
+})
+
+test("a register's figures name the communes that lack its latest version", async () => {
+  expect(registerOfFigure('dossiers.received')).toBeUndefined()
+  const communes = [...detail.communes, commune('Quảng Lâm', { using: 0, state: 'waiting' })]
+  const api = fakeApi({
+    node: () => Promise.resolve({ ...nodeState, role: 'province' }),
+    definition: vi.fn(() => Promise.resolve({ ...detail, communes })),
+  })
+  await draw(<CommunesBehind register={registerOfFigure('tinh_sat_lo.tinh_1')} />, { api })
+  expect(
+    await screen.findByText(/^Chưa báo đã nhận[^:]*: Quảng Lâm\. Còn dùng bản cũ[^:]*: Cô Ba, Lý Bôn\.$/),
+  ).toBeTruthy()
+  expect(api.definition).toHaveBeenCalledWith('tinh_sat_lo')
+})
+
+const wave = { size: 1, hard: 0, enough: 1, well: 0 }
+const rollout = { id: 'w1', kind: 'register', subject: 'tinh_sat_lo/2', title: 'Sạt lở', state: 'going', current: true }
+const roadmap = {
+  rollouts: [
+    { ...rollout, open: 1, waves: [wave, wave], policy: { work_days: 3 }, recipients: [], story: [], days: [] },
+  ],
+  communes: [],
+  phases: [],
+  releases: [],
+} as unknown as Roadmap
+
+test('a register says that its version goes out in waves', async () => {
+  const api = fakeApi({ definition: () => Promise.resolve(detail), roadmap: () => Promise.resolve(roadmap) })
+  await draw(<RegisterPage id="tinh_sat_lo" />, { api })
+  expect(await screen.findByText(/Bản 2 được gửi theo đợt: đợt 1 trên 2/)).toBeTruthy()
+})
+
+test('its rollout does not promise to take the version back', async () => {
+  await draw(<Rollouts page={roadmap} />)
+  await userEvent.click(screen.getByRole('button', { name: 'Ngừng gửi' }))
+  expect(await screen.findByText(/vẫn giữ và dùng nó/)).toBeTruthy()
+})
+
+test('the list of a register that has just arrived waits for its index without an error', async () => {
+  const errors: unknown[] = []
+  function List() {
+    const { data, error } = useSearchPage('tinh_sat_lo', {})
+    if (error !== null) errors.push(error)
+    return data && <p>ready</p>
+  }
+  const api = fakeApi()
+  vi.mocked(api.search).mockRejectedValueOnce(new Problem('unavailable', 503, 'indexing'))
+  await draw(<List />, { api })
+  await screen.findByText('ready', {}, { timeout: 5_000 })
+  expect(errors).toEqual([])
 })

@@ -32,7 +32,7 @@ export function CountsCard(editing: Editing) {
   const aside = (
     <span>
       {t(hasHamlet ? 'editor.byHamlet' : 'editor.byCommune')}
-      {trial && ` · ${t('editor.triedOn', { count: trial.rows })}`}
+      {trial && trial.rows > 0 && ` · ${t('editor.triedOn', { count: trial.rows })}`}
       {' · '}
       <button type="button" className={css.link} onClick={add}>
         {t('editor.addCount')}

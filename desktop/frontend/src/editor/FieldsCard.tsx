@@ -166,6 +166,7 @@ function Summary({ field, dropped, verdict, open }: Editing & { field: DefinedFi
   const spellings = choices.reduce((n, { also }) => n + Math.max(1, also?.length ?? 0), 0)
   const sample = dropped?.proposal.sources.find((source) => source.field === field.id)?.sample
   const refusal = verdict.trial?.refusals.find((one) => one.field === field.id)
+  if (!hasChoices(field.type) && !sample && !field.unit && !refusal) return null
   const folded = dropped !== null && spellings > choices.length
   return (
     <span className={css.summary}>

@@ -26,7 +26,7 @@ export function SendCard({ deliveries = [], waves, problems, busy, send }: Props
   const { t } = useWords()
   const joined = (useJoined().data ?? []).filter(({ successor }) => successor === undefined)
   const [chosen, setChosen] = useState<string[]>()
-  const [asking, setAsking] = useState<'some' | 'all'>()
+  const [asking, setAsking] = useState<'who' | 'some' | 'all'>()
   const holders = joined.filter(({ code }) => deliveries.some((one) => one.code === code && one.sent > 0))
   const usual = holders.length > 0 && holders.length < joined.length ? holders : joined.slice(0, firstFew)
   const some = chosen === undefined ? usual : joined.filter(({ code }) => chosen.includes(code))
@@ -34,6 +34,10 @@ export function SendCard({ deliveries = [], waves, problems, busy, send }: Props
   const names = some.slice(0, 6).map(({ name }) => name)
   const button = { disabled: problems > 0, 'aria-disabled': busy || undefined }
   const close = () => setAsking(undefined)
+  const sendToSome = () => {
+    send({ communes: codes })
+    close()
+  }
   return (
     <Card flush title={t('editor.send')} aside={problems > 0 && t('editor.toCorrect', { count: problems })}>
       {some.length > 0 && (
@@ -43,12 +47,12 @@ export function SendCard({ deliveries = [], waves, problems, busy, send }: Props
             <small>
               {names.join(', ')}
               {some.length > names.length && '…'} ·{' '}
-              <button type="button" className={css.link} onClick={() => setAsking('some')}>
+              <button type="button" className={css.link} onClick={() => setAsking('who')}>
                 {t('editor.changeCommunes')}
               </button>
             </small>
           </span>
-          <Button {...button} onClick={() => busy || send({ communes: codes })}>
+          <Button {...button} onClick={() => busy || setAsking('some')}>
             {t('editor.sendSome', { count: some.length })}
           </Button>
         </div>
@@ -58,11 +62,22 @@ export function SendCard({ deliveries = [], waves, problems, busy, send }: Props
           {t('editor.all')}
           <small>{t('editor.allHint')}</small>
         </span>
-        <Button {...button} variant="default" onClick={() => setAsking('all')}>
+        <Button {...button} variant="default" onClick={() => busy || setAsking('all')}>
           {t('editor.sendAll')}
         </Button>
       </div>
-      {asking === 'some' && <CommunesDialog codes={codes} choose={setChosen} close={close} />}
+      {asking === 'who' && <CommunesDialog codes={codes} choose={setChosen} close={close} />}
+      {asking === 'some' && (
+        <FormDialog
+          title={t('editor.sendSome', { count: some.length })}
+          onClose={close}
+          onSubmit={sendToSome}
+          submitLabel={t('editor.sendNow')}
+        >
+          <p>{some.map(({ name }) => name).join(', ')}</p>
+          <p className={css.remark}>{t('editor.afterSending')}</p>
+        </FormDialog>
+      )}
       {asking === 'all' && <ProvinceDialog waves={waves} send={send} close={close} />}
     </Card>
   )

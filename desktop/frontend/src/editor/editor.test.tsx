@@ -6,6 +6,7 @@ import type { Choice, Definition } from '../api/editor'
 import { draw, fakeApi } from '../testing/render'
 import { EditorPage } from './EditorPage'
 import { mergeChoice, removeField, retype, splitChoice } from './edits'
+import { SendCard } from './SendCard'
 
 const high: Choice = { id: 1, label: 'Cao', also: ['Cao', 'C'] }
 const low: Choice = { id: 2, label: 'Thấp', also: ['Thấp'] }
@@ -59,4 +60,15 @@ it('shows a refusal at its field, and keeps nothing of the dropped rows', async 
   expect(screen.getByRole('button', { name: 'Gửi cả tỉnh' })).toHaveProperty('disabled', true)
   unmount()
   await waitFor(() => expect(keepDraft.mock.lastCall?.[1]).toEqual({ definition: houses, revision: '', unsaved: true }))
+})
+
+it('asks before it sends to the first communes, since that is for good', async () => {
+  const send = vi.fn()
+  const joined = [{ code: '00721', name: 'Xã Đồng Văn' }] as Awaited<ReturnType<Api['joinedCommunes']>>
+  const api = fakeApi({ joinedCommunes: () => Promise.resolve(joined) })
+  await draw(<SendCard deliveries={[]} waves={false} problems={0} busy={false} send={send} />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: 'Gửi 1 xã' }))
+  expect(send).not.toHaveBeenCalled()
+  await userEvent.click(within(screen.getByRole('dialog')).getByRole('button', { name: 'Gửi' }))
+  expect(send.mock.calls).toEqual([[{ communes: ['00721'] }]])
 })

@@ -2,7 +2,7 @@
 export const definitionsVi = {
   title: 'Các sổ của tỉnh',
   menuHint: 'Tạo sổ mới, hoặc thêm ô vào sổ có sẵn, cho các xã',
-  lead: 'Sổ do tỉnh tạo tự đến các xã qua đường truyền hoặc USB.',
+  lead: 'Tỉnh tạo sổ một lần, các xã nhận qua mạng hoặc USB.',
   add: 'Thêm sổ',
   none: 'Tỉnh chưa tạo sổ nào. Hãy bấm “Thêm sổ”, rồi thả vào danh sách Excel đang dùng.',
   register: 'Sổ',
@@ -10,7 +10,7 @@ export const definitionsVi = {
   version: 'Bản {{version}}',
   draft: 'Bản nháp, chưa gửi',
   communesUsing: 'Xã đang dùng bản này',
-  ofCommunes: '{{current}} trong {{sent}} xã đã gửi',
+  ofCommunes: '{{current}} trên {{sent}} xã được gửi',
   needsHand: 'Cần hỗ trợ',
   communes: '{{n}} xã',
   extension: 'thêm vào sổ có sẵn',
@@ -19,7 +19,7 @@ export const definitionsVi = {
   changed: 'có sửa đổi chưa gửi',
   changedNote: 'Sổ này có sửa đổi chưa gửi. Các xã chưa thấy những sửa đổi đó.',
   neverSent: 'Bản nháp, các xã chưa thấy.',
-  standing: 'Bản {{version}} · {{current}} trong {{all}} xã đã kết nối đang dùng bản này',
+  standing: 'Bản {{version}} · {{current}} trên {{all}} xã đang dùng bản này',
   open: 'Xem sổ',
   edit: 'Sửa',
   whoHas: 'Xã nào có bản nào',
@@ -29,6 +29,12 @@ export const definitionsVi = {
   heard: 'Liên lạc lần cuối',
   noCommunes: 'Chưa có xã nào kết nối với tỉnh.',
   later: '{{n}} xã chưa kết nối với tỉnh sẽ nhận sổ ngay khi kết nối.',
+  inWaves: 'Bản {{version}} được gửi theo đợt: đợt {{n}} trên {{of}}, {{state}}.',
+  behind: {
+    without: 'Chưa báo đã nhận sổ này, nên có thể chưa có số liệu: {{names}}.',
+    older: 'Còn dùng bản cũ của sổ, nên có thể thiếu số liệu của các ô và lựa chọn mới: {{names}}.',
+    others: 'và {{n}} xã khác',
+  },
   state: {
     using: 'Có bản mới nhất',
     behind: 'Chưa gửi bản mới',
@@ -45,7 +51,8 @@ export const definitionsVi = {
   },
   action: { retire: 'Ngừng dùng', reopen: 'Dùng lại', discard: 'Xóa bản nháp', sendAll: 'Gửi mọi xã' },
   confirm: {
-    retire: 'Các xã sẽ không thêm được mục mới. Những gì đã ghi vẫn còn, vẫn xem, sửa và xuất được.',
+    retire:
+      'Các xã sẽ không thêm được mục mới, và sổ không còn hiện ở Tổng quan. Những gì đã ghi vẫn xem, sửa và xuất được.',
     reopen: 'Các xã có sổ này sẽ lại thêm được mục mới.',
     discard: 'Những sửa đổi chưa gửi sẽ mất. Các bản đã gửi vẫn giữ nguyên.',
     sendAll: 'Bản {{version}} sẽ đến mọi xã của tỉnh, kể cả những xã kết nối sau này.',
@@ -92,6 +99,12 @@ export const definitionsEn: typeof definitionsVi = {
   heard: 'Last contact',
   noCommunes: 'No commune has joined the province yet.',
   later: "Communes that haven't joined get the register when they do: {{n}}.",
+  inWaves: 'Version {{version}} goes out in waves: wave {{n}} of {{of}}, {{state}}.',
+  behind: {
+    without: 'Not known to have this register, so their figures may be missing: {{names}}.',
+    older: 'Still on an older version, so figures of new fields and choices may be missing: {{names}}.',
+    others: 'and {{n}} more',
+  },
   state: {
     using: 'Has the latest',
     behind: 'Not sent the latest',
@@ -108,7 +121,8 @@ export const definitionsEn: typeof definitionsVi = {
   },
   action: { retire: 'Retire', reopen: 'Use again', discard: 'Delete the draft', sendAll: 'Send to all communes' },
   confirm: {
-    retire: 'Communes will add no new records. What they have written stays, and can be read, corrected and exported.',
+    retire:
+      'Communes will add no new records, and the register leaves the overview. Its records can still be read, corrected and exported.',
     reopen: 'The communes that have this register will be able to add records again.',
     discard: 'The unsent changes will be lost. The versions that were sent stay as they are.',
     sendAll: 'Version {{version}} will go to every commune of the province, also to those that join later.',

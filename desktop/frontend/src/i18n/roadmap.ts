@@ -58,6 +58,13 @@ export const roadmapVi = {
     'Chưa đủ xã báo tốt. Vẫn mở đợt sau, hoặc kết thúc nếu đây là đợt cuối? Việc này được ghi lại cùng tên bạn.',
   back: 'Thu hồi',
   backAsk: 'Mọi xã đã nhận sẽ trở lại như trước ở lần kết nối tới. Dữ liệu đã lưu vẫn giữ nguyên.',
+  register: {
+    back: 'Ngừng gửi',
+    backAsk:
+      'Các đợt sau sẽ không được gửi bản này. Xã đã được gửi vẫn giữ và dùng nó; muốn sửa thì hãy gửi một bản mới.',
+    ended: 'đã ngừng gửi',
+    returned: 'vẫn giữ bản này',
+  },
   story: 'Diễn biến',
   byDay: 'Tỷ lệ xã đã nhận, theo ngày',
   reached: 'Đến ngày thứ {{day}}: {{all}}% các xã (nét liền), {{hard}}% xã khó khăn (nét đứt)',
@@ -160,6 +167,12 @@ export const roadmapEn: typeof roadmapVi = {
     'Too few offices have said that they are well. Open the next wave anyway, or end if this is the last? It is noted with your name.',
   back: 'Go back',
   backAsk: 'Every commune that has it returns to what it had, at its next contact. What was saved stays.',
+  register: {
+    back: 'Stop sending',
+    backAsk: "Later waves won't get this version. Communes that were sent it keep it; to correct it, send a new one.",
+    ended: 'no longer sent',
+    returned: 'keeping this version',
+  },
   story: 'What happened',
   byDay: 'Share of communes reached, by day',
   reached: 'By day {{day}}: {{all}}% of all (solid), {{hard}}% of the hard ones (dashed)',

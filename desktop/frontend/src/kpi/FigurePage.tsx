@@ -5,6 +5,7 @@ import { dimensions, type Explanation, type Question } from '../api/figures'
 import { Problem } from '../api/problem'
 import { useApi, useRights } from '../api/queries'
 import { paths } from '../app/router'
+import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { IssueButton } from '../directives/IssueDialog'
 import { ExportTasks } from '../sheets/ExportTasks'
 import { Table, type Column } from '../ui/Table'
@@ -62,6 +63,7 @@ export function FigurePage({ id }: { id: string }) {
       {province && question.commune !== undefined && <OneCommune code={question.commune} ask={ask} />}
       <Awaited query={explained} />
       <Source of={figure} />
+      <CommunesBehind register={registerOfFigure(card.id)} commune={question.commune} />
       <div className={css.columns}>
         <div className={css.stack}>
           <div className={css.tile} data-figure={id}>

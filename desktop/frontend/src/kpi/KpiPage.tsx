@@ -2,6 +2,7 @@
 import { Button } from '@mantine/core'
 import { useNode, useRights } from '../api/queries'
 import { useAtCentre } from '../centre/level'
+import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { useWords } from '../i18n'
 import { CardTable, Tiles } from './Cards'
 import { Communes, OneCommune } from './Communes'
@@ -69,6 +70,7 @@ export function KpiPage() {
       {data && !ranking && (
         <>
           <Source of={data} />
+          <CommunesBehind register={registerOfFigure(data.cards[0]?.id)} commune={question.commune} />
           <Tiles cards={data.cards} periods={data.periods} question={question} />
           {whole && <Communes key={data.cards[0]?.id} cards={data.cards} period={data.period} ask={ask} />}
           <div className={css.columns}>

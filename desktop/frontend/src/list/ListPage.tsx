@@ -7,6 +7,7 @@ import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { EmptyListOffer, listFilledBy } from '../fields/FillList'
 import { showCount } from '../format/number'
+import { CommunesBehind } from '../definitions/CommunesBehind'
 import { useWords } from '../i18n'
 import { HamletsNote } from '../mergers/HamletsNote'
 import { StalledSeries } from '../numbering/Notes'
@@ -100,6 +101,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
       {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}
       {collection.consecutive !== undefined && <StalledSeries collection={collection} />}
+      {collection.id.startsWith('tinh_') && <CommunesBehind register={collection.id} />}
       {collection.id === 'hamlets' && <HamletsNote schema={pack.schema} />}
       <EmptyListOffer list={listFilledBy(collection.id) ?? null} />
       <div ref={rows} className={css.rows} data-total={query.data?.total}>

@@ -21,6 +21,9 @@ const tones = { going: 'ok', paused: 'wait', stopped: 'bad', done: 'plain', back
 
 const ended = ({ state }: Rollout) => state === 'done' || state === 'back'
 
+/** A commune keeps a register's version, so taking that back only stops sending it. */
+const stays = ({ kind }: Rollout) => kind === 'register'
+
 export function Rollouts({ page }: { page: Roadmap }) {
   const { t } = useWords()
   const order = useOrder()
@@ -100,7 +103,10 @@ function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
   return (
     <details className={css.rollout} open={open} data-rollout={r.kind}>
       <summary>
-        <b>{titleOf(r, t)}</b> <Chip tone={tones[r.state]}>{t(`roadmap.state.${r.state}`)}</Chip>
+        <b>{titleOf(r, t)}</b>{' '}
+        <Chip tone={tones[r.state]}>
+          {t(stays(r) && r.state === 'back' ? 'roadmap.register.ended' : `roadmap.state.${r.state}`)}
+        </Chip>
         <small>{t('roadmap.waveOf', { n: r.open, of: r.waves.length })}</small>
         {stop !== undefined && <span className={css.why}>{eventText(page, r, stop, t, language)}</span>}
       </summary>
@@ -108,7 +114,7 @@ function RolloutCard({ page, r }: { page: Roadmap; r: Rollout }) {
       <p className={css.key}>
         <small>{t('roadmap.wellMeans', { n: r.policy.work_days })}</small>
       </p>
-      {r.current && r.state !== 'back' && <Steering r={r} />}
+      {r.current && r.state !== 'back' && !(stays(r) && ended(r)) && <Steering r={r} />}
       <details className={css.story} open={!open}>
         <summary>{t('roadmap.story')}</summary>
         <ByDay r={r} />
@@ -138,6 +144,8 @@ function WaveCell({ page, r, n }: { page: Roadmap; r: Rollout; n: number }) {
       ? t('roadmap.opensWhen', { n: before.enough, wave: n - 1, well: before.well })
       : t('roadmap.after', { n: n - 1 })
   }
+  const stateText = (state: (typeof states)[number]) =>
+    t(stays(r) && state === 'returned' ? 'roadmap.register.returned' : `roadmap.office.${state}`)
   const heaps = states
     .map((state) => ({
       state,
@@ -149,12 +157,12 @@ function WaveCell({ page, r, n }: { page: Roadmap; r: Rollout; n: number }) {
       <div className={css.tiles}>
         {heaps.flatMap(({ state, of }) =>
           of.map(({ code }) => {
-            const says = `${nameOf(page, code)}: ${t(`roadmap.office.${state}`)}`
+            const says = `${nameOf(page, code)}: ${stateText(state)}`
             return <Link key={code} to={paths.office(code)} title={says} aria-label={says} data-state={state} />
           }),
         )}
       </div>
-      <small>{heaps.map(({ state, of }) => `${of.length} ${t(`roadmap.office.${state}`)}`).join(' · ')}</small>
+      <small>{heaps.map(({ state, of }) => `${of.length} ${stateText(state)}`).join(' · ')}</small>
     </>
   )
 }
@@ -165,6 +173,7 @@ function Steering({ r }: { r: Rollout }) {
   const [asking, setAsking] = useState<'back' | 'onward' | null>(null)
   const give = (what: RoadmapOrder['do']) =>
     order.mutate({ do: what, rollout: r.id, wave: r.open }, { onSettled: () => setAsking(null) })
+  const keyOf = (what: 'back' | 'onward') => (stays(r) && what === 'back' ? 'register.back' : what)
   const toggle = r.state === 'going' ? 'pause' : 'resume'
   return (
     <div className={css.foot}>
@@ -179,7 +188,7 @@ function Steering({ r }: { r: Rollout }) {
         disabled={order.isPending}
         onClick={() => (r.state === 'stopped' ? give('back') : setAsking('back'))}
       >
-        {t('roadmap.back')}
+        {t(`roadmap.${keyOf('back')}`)}
       </Button>
       {r.state === 'going' && (
         <Button variant="default" onClick={() => setAsking('onward')}>
@@ -192,11 +201,11 @@ function Steering({ r }: { r: Rollout }) {
           title={titleOf(r, t)}
           onClose={() => setAsking(null)}
           busy={order.isPending}
-          submitLabel={t(`roadmap.${asking}`)}
+          submitLabel={t(`roadmap.${keyOf(asking)}`)}
           submitProps={{ 'data-autofocus': true }}
           onSubmit={() => give(asking)}
         >
-          <p>{t(`roadmap.${asking}Ask`)}</p>
+          <p>{t(`roadmap.${keyOf(asking)}Ask`)}</p>
         </FormDialog>
       )}
     </div>

@@ -52,6 +52,7 @@ export function eventText(page: Roadmap, { kind }: Rollout, e: RolloutEvent, t: 
   if (e.what === 'fault') return `${nameOf(page, e.commune ?? '')}: ${values.why}${traits === '' ? '' : ` (${traits})`}`
   if (e.what === 'opened' && e.wave === 1) return t('roadmap.event.first')
   if (e.what === 'stopped' && values.n === 0) return t('roadmap.event.changed')
+  if (e.what === 'back' && kind === 'register') return t('roadmap.register.back')
   const what = (['planned', 'opened', 'paused', 'resumed', 'done', 'back', 'stopped'] as const).find(
     (one) => one === e.what,
   )
