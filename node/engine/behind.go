@@ -139,6 +139,37 @@ func (e *Engine) behindStep(ctx context.Context) (done bool, err error) {
 	if err := ctx.Err(); err != nil {
 		return false, err
 	}
+	return e.generationStep()
+}
+
+// stepWhile does the work on the generations itself, for as long as a caller needs more of it. The lock is held during
+// each step: it is e.write, or nil if the caller holds that.
+func (e *Engine) stepWhile(ctx context.Context, lock sync.Locker, needed func(*store.Tx) (bool, error)) error {
+	for done := false; !done; {
+		more := false
+		err := e.cfg.Store.View(func(tx *store.Tx) (err error) {
+			more, err = needed(tx)
+			return errors.Join(err, ctx.Err())
+		})
+		if err != nil || !more {
+			return err
+		}
+		if lock != nil {
+			lock.Lock()
+		}
+		done, err = e.generationStep()
+		if lock != nil {
+			lock.Unlock()
+		}
+		if err != nil {
+			return fmt.Errorf("finish the search index: %w", err)
+		}
+	}
+	return nil
+}
+
+// generationStep does one transaction of the work on the generations. The caller holds e.write.
+func (e *Engine) generationStep() (done bool, err error) {
 	ready, dropped := false, []byte(nil)
 	err = e.cfg.Store.Update(func(tx *store.Tx) (err error) {
 		more := false

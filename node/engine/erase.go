@@ -142,6 +142,9 @@ func (e *Engine) forget(orders ...Erasure) error {
 		return store.ErrPurgeLater
 	}
 	noted, orphans, err := e.files.Orphaned()
+	if err == nil {
+		err = e.stepWhile(context.Background(), nil, e.search.HasStaleRows)
+	}
 	if err == nil && e.cfg.Forget != nil {
 		err = e.cfg.Forget(orphans)
 	}
@@ -323,6 +326,9 @@ func (e *Engine) ObeyInBackground(
 		return errors.Join(err, left)
 	}
 	if err = e.files.RemoveOrphans(ctx, remove); err == nil {
+		err = e.stepWhile(ctx, &e.write, e.search.HasStaleRows)
+	}
+	if err == nil {
 		err = purge(ctx)
 	}
 	for _, order := range obeyed {

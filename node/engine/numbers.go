@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
-	"github.com/vungxa/vungxa/node/views/search"
 )
 
 // Series is with what the numbers begin that a machine gives: BL-261223-1007 is the seventh
@@ -94,7 +93,7 @@ func (e *Engine) nextOf(tx *store.Tx, c *schema.Collection, f *schema.Field, r r
 	for err == nil {
 		next++
 		var same []crdt.RecordID
-		if same, err = search.WithValue(tx, c, f, r.number(next), 1); len(same) == 0 {
+		if same, err = e.search.WithText(tx, c, f, r.number(next), 1); len(same) == 0 {
 			break
 		}
 	}

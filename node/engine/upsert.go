@@ -11,6 +11,7 @@ import (
 	"github.com/vungxa/vungxa/crdt/wire"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/search"
 )
 
@@ -57,7 +58,7 @@ type Outcome struct {
 var errDry = errors.New("dry run")
 
 // Upsert stores rows of a source as one bulk save. With dry it only says what
-// it would do.
+// it would do. If the order of the collection is being rebuilt, it finishes that first.
 func (e *Engine) Upsert(ctx context.Context, officer, collection string, rows []Row, dry bool) ([]Outcome, error) {
 	if err := e.writable(); err != nil {
 		return nil, err
@@ -72,13 +73,21 @@ func (e *Engine) Upsert(ctx context.Context, officer, collection string, rows []
 	if err := e.prepareCipher(ctx, Change{Collection: collection}); err != nil {
 		return nil, err
 	}
+	// Rows find their records by the sort index. Without it, they would create those a second time.
+	err := e.stepWhile(ctx, &e.write, func(tx *store.Tx) (bool, error) {
+		sorts, err := e.search.Sorts(tx, c)
+		return !sorts, err
+	})
+	if err != nil {
+		return nil, err
+	}
 	e.write.Lock()
 	defer e.write.Unlock()
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
 	var outcomes []Outcome
-	err := e.compose(officer, crdt.ClassBulk, func(w *writer) error {
+	err = e.compose(officer, crdt.ClassBulk, func(w *writer) error {
 		outcomes = outcomes[:0]
 		for _, row := range rows {
 			o, err := w.upsert(c, row)

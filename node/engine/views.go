@@ -28,6 +28,7 @@ func (e *Engine) openSearch() (err error) {
 	if err != nil {
 		return err
 	}
+	e.inbox.WithNumber = e.search.WithText
 	e.views = []views.View{e.search}
 	return e.planIndex()
 }

@@ -36,9 +36,12 @@ type Inbox struct {
 	Edits func(*store.Tx, *crdt.Record) ([]crdt.Write, error)
 	// Numbered gives the field with a collection's numbers; nil if it has none.
 	Numbered func(*schema.Collection) *schema.Field
-	NowMS    func() int64
-	Write    sync.Locker // shared by all writers of the store
-	Tell     func()      // wakes whoever waits for a change
+	// WithNumber, if set, finds the first records that have a number, also while the index is being rebuilt.
+	WithNumber func(*store.Tx, *schema.Collection, *schema.Field, string, int) ([]crdt.RecordID, error)
+
+	NowMS func() int64
+	Write sync.Locker // shared by all writers of the store
+	Tell  func()      // wakes whoever waits for a change
 }
 
 // Kind is why a person has to look at a record.

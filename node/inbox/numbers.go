@@ -34,11 +34,11 @@ func (in *Inbox) NoteNumbers(tx *store.Tx, changes []views.Change) error {
 		if before == after {
 			continue
 		}
-		handsOf(changed, c, f, before).left++
-		handsOf(changed, c, f, after).came++
+		handsOf(changed, c, before).left++
+		handsOf(changed, c, after).came++
 	}
 	for name, h := range changed {
-		if err := noteNumber(tx, name, h); err != nil {
+		if err := in.noteNumber(tx, name, h); err != nil {
 			return err
 		}
 	}
@@ -51,14 +51,13 @@ type numberOf struct{ collection, number string }
 // hands is how many records a transaction takes a number from, and gives it to.
 type hands struct {
 	c          *schema.Collection
-	f          *schema.Field
 	left, came int
 }
 
-func handsOf(all map[numberOf]*hands, c *schema.Collection, f *schema.Field, number string) *hands {
+func handsOf(all map[numberOf]*hands, c *schema.Collection, number string) *hands {
 	name := numberOf{c.ID, number}
 	if all[name] == nil {
-		all[name] = &hands{c: c, f: f}
+		all[name] = &hands{c: c}
 	}
 	return all[name]
 }
@@ -71,11 +70,18 @@ func numberIn(r *views.Record, f *schema.Field) string {
 	return number
 }
 
-func noteNumber(tx *store.Tx, of numberOf, h *hands) error {
+func (in *Inbox) withNumber(tx *store.Tx, c *schema.Collection, number string, limit int) ([]crdt.RecordID, error) {
+	if in.WithNumber == nil {
+		return search.WithValue(tx, c, in.Numbered(c), number, limit)
+	}
+	return in.WithNumber(tx, c, in.Numbered(c), number, limit)
+}
+
+func (in *Inbox) noteNumber(tx *store.Tx, of numberOf, h *hands) error {
 	if of.number == "" {
 		return nil
 	}
-	had, err := search.WithValue(tx, h.c, h.f, of.number, 2+h.left)
+	had, err := in.withNumber(tx, h.c, of.number, 2+h.left)
 	if err != nil {
 		return err
 	}
@@ -99,7 +105,7 @@ func (in *Inbox) equalNumbers(tx *store.Tx, limit int, f func(collection, number
 		if !known || in.Numbered(c) == nil || limit <= 0 {
 			return nil
 		}
-		ids, err := search.WithValue(tx, c, in.Numbered(c), number, limit)
+		ids, err := in.withNumber(tx, c, number, limit)
 		if err != nil {
 			return err
 		}

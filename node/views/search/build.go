@@ -152,6 +152,17 @@ func (x *Index) Step(tx *store.Tx) (more, ready bool, err error) {
 	return false, false, nil
 }
 
+// HasStaleRows reports whether the store may hold rows that no longer follow their records, and so keep what was erased
+// from those: in a part that is being rebuilt, or in a generation that is still to be removed.
+func (x *Index) HasStaleRows(tx *store.Tx) (bool, error) {
+	g, err := tx.Generations()
+	if err != nil {
+		return false, err
+	}
+	made, err := x.madeOf(tx, g.Index)
+	return len(g.Drop) > 0 || made != nil && made != x.today, err
+}
+
 // build indexes the next records of a build, or ends it: from then on its
 // index is read.
 func (x *Index) build(tx *store.Tx, g store.Generations) (switched bool, err error) {

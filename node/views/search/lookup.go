@@ -3,6 +3,7 @@ package search
 import (
 	"bytes"
 	"encoding/base64"
+	"slices"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -63,7 +64,68 @@ func (x *Index) WithWord(tx *store.Tx, c *schema.Collection, word string, f func
 	})
 }
 
-// WithValue is the first records that have a value in a sortable field.
+// Sorts reports whether the index has the order of all of a collection's sortable fields.
+func (x *Index) Sorts(tx *store.Tx, c *schema.Collection) (bool, error) {
+	s, err := x.search(tx, c)
+	if err != nil {
+		return false, err
+	}
+	missing := func(f *schema.Field) bool { return f.Sortable && !s.has(s.sortRows(f)) }
+	return !slices.ContainsFunc(c.Fields, missing), nil
+}
+
+// has reports whether the index that is read has a band as today's pack makes it.
+func (s *search) has(r band) bool { return s.made != nil && s.made.has(s.index.today, r.prefix) }
+
+// WithText is like WithValue for a text. While the field's order is being rebuilt, it looks for the text's words
+// instead, which is slower. It finds nothing if the index has neither.
+func (x *Index) WithText(
+	tx *store.Tx, c *schema.Collection, f *schema.Field, text string, limit int,
+) (ids []crdt.RecordID, err error) {
+	s, err := x.search(tx, c)
+	if err != nil {
+		return nil, err
+	}
+	if s.has(s.sortRows(f)) {
+		return WithValue(tx, c, f, text, limit)
+	}
+	candidates, err := s.withWordsOf(f, text)
+	if err != nil {
+		return nil, err
+	}
+	key := f.SortKey(text)
+	for _, id := range candidates {
+		r, err := x.readAt(tx, store.Place(c.ID, id))
+		if err != nil {
+			return nil, err
+		}
+		if r.Shown() && bytes.Equal(f.SortKey(r.Values[f.Name]), key) {
+			if ids = append(ids, id); len(ids) == limit {
+				break
+			}
+		}
+	}
+	return ids, nil
+}
+
+// withWordsOf returns the records that may have a text in a field. It goes by the text's numbers, if there are any.
+func (s *search) withWordsOf(f *schema.Field, text string) ([]crdt.RecordID, error) {
+	var words []band
+	for _, word := range schema.Words(text) {
+		words = append(words, s.exact(indexToken, wordKey(word), []byte{0}))
+	}
+	if !f.Search || len(words) == 0 || !s.has(words[0]) {
+		return nil, nil
+	}
+	if !slices.ContainsFunc(words, band.unpacked) {
+		return s.having(words[0])
+	}
+	ids, _, err := s.all(slices.DeleteFunc(words, func(r band) bool { return !r.unpacked() }))
+	return ids, err
+}
+
+// WithValue returns the first records that have a value in a sortable field. It misses records unless [Index.Sorts]
+// reports true.
 func WithValue(tx *store.Tx, c *schema.Collection, f *schema.Field, value any, limit int) (ids []crdt.RecordID, err error) {
 	prefix := store.Row(c.ID, []byte{indexSort}, fieldBytes(f), f.SortKey(value))
 	err = tx.ScanRows(store.Scan{Prefix: prefix}, func(row []byte) (bool, error) {

@@ -97,7 +97,7 @@ func (p *parts) collection(pack *schema.Pack, c *schema.Collection, byScope bool
 	add([]any{searched, packing, schema.FoldVersion}, indexToken)
 	add(packing, indexScope)
 	if f := usualOrder(c); byScope && f != nil {
-		add([]any{f.ID, views.FieldForm(f)}, indexScopeSort)
+		add(p.digests[string(store.Row(c.ID, []byte{indexSort}, fieldBytes(f)))], indexScopeSort) // the same keys
 	}
 	if rare := rareFigures(pack)[c.ID]; rare != nil {
 		add(rareForm(c, rare), indexRare)
