@@ -114,6 +114,10 @@ func (s *Store) mergeLevels(ctx context.Context) (err error) {
 		case s.distrusted():
 			return errPurgeOfDamaged
 		}
+		// The store can't be reopened without compactors during the merge, so the merge itself has to stop.
+		if room, err := s.space.ask(s.dir); err == nil && room.Free < largeLowWater {
+			return noRoomToMerge(room.Free, largeLowWater)
+		}
 		return ctx.Err()
 	}
 	s.merge.check.Store(&check)
@@ -286,9 +290,13 @@ func (s *Store) roomToMerge() error {
 	if err != nil || room.Free >= needed {
 		return err
 	}
+	return noRoomToMerge(room.Free, needed)
+}
+
+func noRoomToMerge(free, needed uint64) error {
 	return node.Errorf(node.Unavailable,
 		"Ổ đĩa chỉ còn trống %d MiB, mà cần %d MiB để dọn bản cũ của những gì đã xóa. Hãy giải phóng hoặc tăng dung "+
 			"lượng; máy sẽ tự làm lại.",
 		"the disk has %d MiB free, and clearing older copies of what was erased needs %d MiB; make room, and it is "+
-			"tried again", room.Free>>20, needed>>20)
+			"tried again", free>>20, needed>>20)
 }

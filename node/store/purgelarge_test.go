@@ -95,6 +95,17 @@ func TestALargePurgeStopsWithItsContextAndNeedsRoom(t *testing.T) {
 		t.Errorf("without room: %v", err)
 	}
 	room.Free = 50 << 30
+	ask := s.space.ask
+	s.space.ask = func(dir string) (Room, error) {
+		if s.merge.check.Load() != nil {
+			return Room{Free: largeLowWater - 1, Total: room.Total}, nil
+		}
+		return ask(dir)
+	}
+	if _, err := s.Purge(); node.CodeOf(err) != node.Unavailable {
+		t.Errorf("with a disk that fills during the merge: %v", err)
+	}
+	s.space.ask = ask
 	_, err := s.PurgeContext(atEachCheck{t.Context(), func() error {
 		if s.merge.check.Load() != nil {
 			return context.Canceled
