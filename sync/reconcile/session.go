@@ -41,7 +41,7 @@ type Session struct {
 	caughtUp  bool // the peer shares Raft, and all that it stated as its heads is held here
 	stated    bool // heads were sent that wait for the peer's
 	healed    int  // how often
-	plain     bool // nothing is left out of segments: the memory was wrong
+	plain     bool // nothing is left out of segments until the digests agree: the memory was wrong
 
 	out      sending
 	in       receiving
@@ -490,7 +490,7 @@ func (s *Session) share(theirs []crdt.Scope) {
 
 // same notes that the peer holds just what this side does.
 func (s *Session) same() {
-	s.met, s.healed = true, 0
+	s.met, s.healed, s.plain = true, 0, false
 	s.out.doubt, s.out.plan = nil, nil
 	clear(s.out.unfinished)
 	for _, scope := range s.scopes {
