@@ -39,7 +39,11 @@ func (h *Hub) Call(ctx context.Context, member, about string, question []byte) (
 	if g == nil {
 		return nil, fmt.Errorf("hub: call %s: this member is alone", member)
 	}
-	ctx, stop := context.WithTimeout(ctx, patience)
+	limit := patience
+	if about == aboutOrder {
+		limit = busyPatience // The caller's context ends earlier, unless commands are being applied.
+	}
+	ctx, stop := context.WithTimeout(ctx, limit)
 	defer stop()
 	of, _ := g.calls.LoadOrStore(member, make(chan struct{}, MaxCalls))
 	calls := of.(chan struct{})
@@ -96,12 +100,17 @@ func (g *group) serve() {
 }
 
 func (g *group) answer(conn net.Conn) {
-	ctx, stop := context.WithTimeout(g.ctx, patience+time.Second)
+	ctx, stop := context.WithCancel(g.ctx)
 	defer stop()
+	limit := time.AfterFunc(patience+time.Second, stop)
+	defer limit.Stop()
 	context.AfterFunc(ctx, func() { _ = conn.Close() }) // the caller notices
 	var question message
 	if receive(conn, &question) != nil {
 		return
+	}
+	if question.Text == aboutOrder {
+		limit.Reset(busyPatience)
 	}
 	answer, err := message{Epoch: g.h.epoch}, error(nil)
 	if answer.Body, err = g.respond(ctx, conn.RemoteAddr().String(), question); err != nil {

@@ -22,6 +22,8 @@ type fsm struct {
 	storing sync.Mutex    // held while the store's index is raised
 	applied atomic.Uint64 // the store's index
 
+	applying atomic.Bool // the store is at work on committed commands
+
 	moved   signal       // applied has
 	changed signal       // who leads, or what follows
 	stuck   atomic.Int32 // how many wait for room on the disk
@@ -113,6 +115,8 @@ func (f *fsm) applyAll(logs []*raft.Log, answers []any) {
 func (f *fsm) keep(index uint64, steps ...func() error) bool {
 	f.storing.Lock()
 	defer f.storing.Unlock()
+	f.applying.Store(true)
+	defer f.applying.Store(false)
 	for _, step := range steps {
 		if err := f.patiently(step); err != nil {
 			_ = f.fail(fmt.Errorf("hub: command %d: store: %w", index, err)) // ApplyBatch answers with it.

@@ -27,6 +27,9 @@ type Group struct {
 // patience is how long a member tries to have something committed: some elections.
 const patience = 8 * time.Second
 
+// busyPatience is how long it tries while it is applying earlier commands, as when many offices bring their backlogs.
+const busyPatience = 2 * time.Minute
+
 // logsCached is how many commands the leader has at hand, unsealed.
 const logsCached = 2 * commandsAhead
 
@@ -102,7 +105,12 @@ type done struct {
 
 // submit has the leader do an order, and waits for its effect here. It may be done twice.
 func (g *group) submit(ctx context.Context, o *order) (uint64, error) {
-	trying, stop := context.WithTimeout(ctx, patience)
+	index := g.h.Index()
+	trying, stop := patientContext(ctx, func() bool {
+		before := index
+		index = g.h.Index()
+		return len(o.Command) > 0 && g.h.Standing().Leader != "" && (index > before || g.h.fsm.applying.Load())
+	})
 	defer stop()
 	defer context.AfterFunc(g.ctx, stop)()
 	var why error = ErrNotLeader
@@ -121,13 +129,33 @@ func (g *group) submit(ctx context.Context, o *order) (uint64, error) {
 		case err == nil:
 			return d.Applied, nil
 		}
-		why = err
+		if why = err; errors.Is(err, context.Canceled) && trying.Err() != nil {
+			why = context.DeadlineExceeded // The caller hasn't cancelled anything.
+		}
 		g.pause(trying, changed, tryAgain)
 	}
 	if err := errors.Join(ctx.Err(), g.h.fsm.failure()); err != nil {
 		return 0, err
 	}
 	return 0, fmt.Errorf("hub: %w: %w", ErrAway, why)
+}
+
+// patientContext returns a context that ends after patience. If busy then reports true, it gets as long again, up to
+// busyPatience. Giving up on a majority that is only busy would disconnect the office, which then sends the same again.
+func patientContext(ctx context.Context, busy func() bool) (context.Context, context.CancelFunc) {
+	ctx, stop := context.WithTimeout(ctx, busyPatience)
+	go func() {
+		defer stop()
+		for ticks, waiting := time.Tick(patience), true; waiting; {
+			select {
+			case <-ticks:
+				waiting = busy()
+			case <-ctx.Done():
+				return
+			}
+		}
+	}()
+	return ctx, stop
 }
 
 // once asks who leads now, for as long as it does.
