@@ -106,7 +106,7 @@ staticcheck: ## staticcheck, in the version that go.mod pins
 
 PACKAGES := $$(go list ./... | grep -v /deploy/)
 # A campaign repeats many random histories, kills or damaged files.
-CAMPAIGNS := Test(Histories|AllHistoriesOfFour|Killed[A-Za-z]+|PowerCuts|FlippedBits|SpoiledFiles)
+CAMPAIGNS := Test(Histories|AllHistoriesOfFour|Killed[A-Za-z]+|PowerCuts|FlippedBits|SpoiledFiles|ManyRecords)
 SYSTEM := node/systemtest
 # Many tests wait for timers or sockets, so more packages than cores run at once.
 JOBS := -p $$(($$(getconf _NPROCESSORS_ONLN) + 1))

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"regexp"
 	"slices"
@@ -14,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/roadmap"
 	"github.com/vungxa/vungxa/node/schema"
@@ -66,11 +66,6 @@ func (r register) revision() string {
 
 func (r register) changed() bool { return !bytes.Equal(canonical(r.draft), canonical(r.sent)) }
 
-func canonical(d Definition) []byte {
-	encoded, _ := json.Marshal(d) // It has only texts and whole numbers.
-	return encoded
-}
-
 var (
 	errNoRegister = node.Errorf(node.NotFound, "Không có sổ này.", "there is no such register")
 	errStale      = node.Errorf(node.Conflict, "Có người vừa sửa sổ này. Hãy mở lại sổ để xem bản mới.",
@@ -109,7 +104,7 @@ func (b *Book) registers() (map[string]register, error) {
 		if v.Number != draftNumber {
 			r.sent, r.latest = d, v
 		}
-		r.draft = d.complete(r.sent)
+		r.draft = d.numberedLike(r.sent).complete(r.sent)
 		all[v.Register] = r
 	}
 	return all, err
@@ -130,10 +125,14 @@ func (b *Book) change(ctx context.Context, f func(all map[string]register) error
 }
 
 // store writes drafts and versions in one save.
-func (b *Book) store(ctx context.Context, by string, v version) error {
+func (b *Book) store(ctx context.Context, by string, versions ...version) error {
+	var changes []engine.Change
+	for _, v := range versions {
+		changes = append(changes, versionRecords.put(v))
+	}
 	out := versionRecords.Outbox(by)
 	out.Class = crdt.ClassBulk // The server's other logs in its own scope aren't composed for Raft.
-	out.Add(b.Scope, versionRecords.put(v))
+	out.Add(b.Scope, changes...)
 	return out.Send(ctx, b.SaveIn)
 }
 
@@ -152,7 +151,7 @@ func (b *Book) prepare(d Definition, all map[string]register) (Definition, error
 		for id := range all {
 			taken = append(taken, id)
 		}
-		d.ID = freeName(d.Label, 28, taken)
+		d.ID = freeName(schema.ProvincePrefix, d.Label, idSize, taken)
 	case isBuiltIn && d.extends() && extendable(base):
 		d.Label = base.Label.VI
 	case !ownID.MatchString(d.ID):
@@ -239,7 +238,7 @@ func (b *Book) DiscardDraft(ctx context.Context, by, id string) error {
 		if _, ok := all[id]; !ok {
 			return errNoRegister
 		}
-		return b.store(ctx, by, version{Register: id, Number: draftNumber})
+		return b.store(ctx, by, noDraft(id))
 	})
 }
 
@@ -276,7 +275,7 @@ func (b *Book) Send(ctx context.Context, by, id string, s Sending) error {
 		if err != nil || len(problems) > 0 {
 			return cmp.Or(err, refusal(r.draft, problems))
 		}
-		latest, err = b.publish(ctx, by, r.draft, r)
+		latest, err = b.publish(ctx, by, r.draft, r, noDraft(id))
 		return err
 	})
 	if err != nil {
@@ -300,12 +299,13 @@ func refusal(d Definition, problems []Problem) error {
 	return refused
 }
 
-func (b *Book) publish(ctx context.Context, by string, d Definition, r register) (version, error) {
+// publish stores a definition as the register's next version, in one save with some others.
+func (b *Book) publish(ctx context.Context, by string, d Definition, r register, with ...version) (version, error) {
 	v, err := encode(d, r.latest.Number+1)
 	if err != nil {
 		return v, err
 	}
-	if err := b.store(ctx, by, v); err != nil {
+	if err := b.store(ctx, by, append(with, v)...); err != nil {
 		return v, err
 	}
 	return v, b.Audit.Note(ctx, acts.Act{Kind: acts.Register, By: by, About: fmt.Sprintf("%s (%d)", v.Label, v.Number)})

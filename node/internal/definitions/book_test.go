@@ -5,17 +5,21 @@ import (
 	"errors"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/roadmap"
 )
 
 func house(owner string, people int64, moved bool) map[string]any {
-	return map[string]any{"tinh_chu_ho": owner, "tinh_so_nguoi": people, "tinh_nguy_co": "tinh_1", "tinh_da_di_doi": moved}
+	return map[string]any{
+		"tinh_chu_ho": owner, "tinh_so_nguoi": people, "tinh_nguy_co": "tinh_rat_cao", "tinh_da_di_doi": moved,
+	}
 }
 
 func TestTheRecordsAgreeWithThePack(t *testing.T) {
@@ -106,7 +110,8 @@ func TestAnUnusableVersionLeavesTheLastGoodOne(t *testing.T) {
 		{`"label":`, `"colour":"red","label":`, TooOld, ""},
 		{`"type":"multiline"`, `"type":"photo"`, TooOld, ""},
 		{`"type":"integer"`, `"type":"money"`, Failed, "contradicts version 1"},
-		{`"name":"tinh_thon"`, `"name":"tinh_chu_ho"`, Failed, "two fields are called"},
+		{`"fields":[`, `"fields":[{"id":9,"name":"tinh_chu_ho","label":"x","type":"name","personal":true},`, Failed,
+			"two fields are called"},
 		{`{`, `[`, Failed, "read version"},
 	} {
 		content := value(compress(bytes.Replace(good, []byte(bad.old), []byte(bad.replacement), 1)))
@@ -145,4 +150,61 @@ func TestARestoredProvinceGetsItsVersionsBackFromACommune(t *testing.T) {
 	p.world.Push(box.Node, restored.Node)
 	detail := value(p.bookOf(restored).Detail(houses))
 	equal(t, "the version", []any{detail.Version, detail.Changed}, []any{1, false})
+}
+
+// grown returns a register with one more field and one more choice, whose numbers are the same for any label.
+func grown(d Definition, label string) Definition {
+	d.Fields[4].Choices = append(d.Fields[4].Choices, Choice{ID: len(d.Fields[4].Choices) + 1, Label: label})
+	d.Fields = append(d.Fields, Field{ID: len(d.Fields) + 1, Label: label, Type: Integer})
+	return d
+}
+
+func TestARestoredProvinceThatGivesANumberAgainReinterpretsNothing(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	box := p.box(codes[0])
+	p.publishTo(landslides(), codes[0])
+	restore := p.Backup()
+	p.open()
+	p.publishTo(grown(p.draft(houses), "Trâu"), codes[0])
+	p.contact(box)
+	id := box.Create(houses, map[string]any{"tinh_chu_ho": "Lý A Mẫu", "tinh_trau": int64(3), "tinh_nguy_co": "tinh_trau"})
+
+	p.world.Advance(time.Hour)
+	p.machine.Node = restore()
+	p.open()
+	p.publishTo(grown(p.draft(houses), "Bò"), codes[0])
+	p.contact(box)
+	shown := func(m *machine) []any {
+		v := value(m.Get(t.Context(), houses, id)).Values
+		return []any{v["tinh_trau"], v["tinh_bo"], v["tinh_nguy_co"]}
+	}
+	equal(t, "at the office", shown(box), []any{3, nil, "tinh_trau"})
+	equal(t, "at the province", shown(p.machine), []any{nil, nil, "tinh_trau"})
+	told := value(p.Detail(houses)).Communes[0].Machines[0]
+	equal(t, "the province hears of it", []any{told.State, strings.Contains(told.Reason, "“Trâu”")}, []any{Failed, true})
+
+	p.publishTo(grown(p.draft(houses), "Trâu"), codes[0])
+	p.contact(box)
+	equal(t, "after adding them again", p.standing(houses)[0], [2]any{Using, 3})
+	equal(t, "at the province", shown(p.machine), []any{3, nil, "tinh_trau"})
+}
+
+func TestADraftOrAFileDoesNotTakeOverTheNumberOfAFieldThatWasSent(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	p.publishTo(landslides(), codes[0])
+	other := grown(p.draft(houses), "Bò")
+	other.Counts[1].Field, other.Counts[1].Where = 8, []Condition{{5, IsOneOf, []int{3}}}
+	other = completed(other)
+	must(t, p.trySend(grown(p.draft(houses), "Trâu"), codes[0]))
+
+	must(t, p.store(t.Context(), "long", value(encode(other, draftNumber)))) // as a backup has it
+	file := &struct{ Body File }{File{YAML: string(Overlay(other))}}
+	for _, d := range []Definition{p.draft(houses), value(p.readYAML(t.Context(), route.Caller{}, file)).Definition} {
+		field, choice, count := d.Fields[7], d.Fields[4].Choices[2], d.Counts[1]
+		equal(t, "the new ones", []any{field.ID, field.Name, choice.ID, choice.Code}, []any{9, "tinh_bo", 4, "tinh_bo"})
+		equal(t, "what is counted", []any{count.Field, count.Where[0].Choices}, []any{9, []int{4}})
+		enginetest.Refused(t, "sending it without what was sent", p.trySend(d), node.Invalid)
+	}
 }

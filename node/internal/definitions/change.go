@@ -9,7 +9,7 @@ import (
 )
 
 // changes holds a definition to the rules of change. A commune may still write under any earlier version, so whatever
-// was sent keeps its meaning for ever.
+// was sent keeps its meaning for ever. Fields and choices are compared by name, as records know them.
 func (c *checker) changes(sent Definition) {
 	if sent.ID == "" {
 		return
@@ -18,7 +18,7 @@ func (c *checker) changes(sent Definition) {
 	c.want(c.Restricted == sent.Restricted, "Sổ đã gửi nên không đổi được quyền xem. Hãy tạo sổ mới.",
 		"Who sees a register can't change once it was sent. Make a new register.")
 	for _, before := range sent.Fields {
-		f, kept := c.field(before.ID)
+		f, kept := c.fieldNamed(before.Name)
 		if !kept {
 			c.at = Problem{}
 			c.want(false, "Ô “%s” đã gửi nên không xóa được. Hãy cho nó ngừng dùng.",
@@ -46,7 +46,7 @@ func (c *checker) changes(sent Definition) {
 
 func (c *checker) keptChoices(choices, sent []Choice) {
 	for _, before := range sent {
-		choice, kept := choiceOf(choices, before.ID)
+		choice, kept := choiceCoded(choices, before.Code)
 		c.want(kept, "Lựa chọn “%s” đã gửi nên không xóa được. Hãy cho nó ngừng dùng.",
 			"The choice “%s” was sent, so it can't be removed. Retire it.", before.Label)
 		c.want(!kept || choice.Closes == before.Closes,

@@ -90,7 +90,7 @@ func TestWhatWasSentKeepsItsMeaning(t *testing.T) {
 	} {
 		m.foundIn(t, sent)
 	}
-	d := clone(sent)
+	d := sent.clone()
 	d.Fields[0].Label, d.Fields[0].Name, d.Fields[1].Retired = "Họ tên", "tinh_other", true
 	d.Fields = append(d.Fields, Field{ID: 8, Label: "Chủ hộ", Type: Text})
 	d = d.complete(sent)
@@ -113,7 +113,7 @@ func TestAnOverlayReadsBackAsItsDefinition(t *testing.T) {
 		read, leftOut, err := ReadOverlay(Overlay(d), value(smallPacks()))
 		must(t, err)
 		equal(t, "left out", leftOut, []node.Text{})
-		equal(t, "the definition", string(canonical(read.complete(Definition{}))), string(canonical(d)))
+		equal(t, "the definition", string(canonical(read.numberedLike(d).complete(d))), string(canonical(d)))
 	}
 }
 
@@ -153,7 +153,7 @@ figures:
 `), value(smallPacks()))
 	must(t, err)
 	equal(t, "types", []Type{d.Fields[0].Type, d.Fields[1].Type}, []Type{Text, Bool})
-	equal(t, "the count's condition", d.Counts[0].Where, []Condition{{Field: 3, Is: IsYes}})
+	equal(t, "the count's condition", d.Counts[0].Where, []Condition{{Field: 2, Is: IsYes}})
 	equal(t, "problems", check(completed(d), Definition{}, value(smallPacks())), []Problem{})
 	equal(t, "left out", leftOut, []node.Text{
 		{VI: "Ô Lúc", EN: "The field Lúc"}, {VI: "Khóa code", EN: "The key code"},
@@ -190,14 +190,14 @@ func TestEveryBuiltInRegisterTakesFieldsAndChoices(t *testing.T) {
 	letters, _ := pack.Collection("letters")
 	witness, _ := letters.Field("tinh_nguoi_lam_chung")
 	kind, _ := letters.Field("Loai")
-	equal(t, "the field's id", witness.ID, schema.FirstProvinceField+101)
+	equal(t, "the field's id, on which stored records depend", witness.ID, 483068098)
 	equal(t, "an erasure covers it", slices.Contains(letters.PersonalFields(), witness), true)
 	equal(t, "a restricted letter encrypts it", letters.Encrypts(witness), true)
-	if _, fault := kind.Parse("tinh_letters_1"); fault != nil {
+	if _, fault := kind.Parse("tinh_letters_cua_tinh"); fault != nil {
 		t.Error("the added choice is refused:", fault)
 	}
 	equal(t, "what the centre compares", figures.Definitions(pack), figures.Definitions(builtIn))
-	equal(t, "the shared pack is untouched", builtIn.CodeLists["LoaiDon"].Has("tinh_letters_1"), false)
+	equal(t, "the shared pack is untouched", builtIn.CodeLists["LoaiDon"].Has("tinh_letters_cua_tinh"), false)
 }
 
 func TestPersonalAndRestrictedDataAreMarkedInThePack(t *testing.T) {

@@ -129,10 +129,10 @@ func (s *survey) machine(device crdt.Device, c roadmap.Commune, sent version, ho
 	}
 	refused := int(f.Refused.Get(report)) >= sent.Number
 	switch {
+	case refused && !f.TooOld.Get(report): // It may use another version with that number, from before a restore.
+		m.State, m.Reason = Failed, f.Reason.Get(report)
 	case m.Using >= sent.Number:
 		m.State = Using
-	case refused && !f.TooOld.Get(report):
-		m.State, m.Reason = Failed, f.Reason.Get(report)
 	case refused, holds && !s.able[device.String()] && !s.able[m.Program]:
 		m.State = TooOld
 	}

@@ -7,10 +7,12 @@
 // field of that type. A definition whose ID is that of a built-in register is an extension: its fields are added to
 // that register, and its [Addition] values add choices to the register's code lists.
 //
-// The page numbers fields, choices and counts itself, from 1, and never gives a number twice: a new one gets the
-// highest so far plus one. Counts refer to fields and choices by these numbers. The server derives every name from
-// them and from the labels: the register's ID, [Field.Name] and [Choice.Code]. All begin with schema.ProvincePrefix,
-// and stay as they are once they have been sent.
+// The page numbers fields, choices and counts itself, from 1: a new one gets the highest so far plus one. Counts refer
+// to fields and choices by these numbers. The server derives every name from the first label: the register's ID,
+// [Field.Name] and [Choice.Code]. All begin with schema.ProvincePrefix, and stay as they are once they have been sent.
+//
+// Records depend only on the names, and never on the page's numbers (names.go). A province that was restored from a
+// backup may give a number a second time, and must not thereby show one field's values in another.
 //
 // [Overlay] writes a definition as the YAML of an ordinary pack overlay, so the rest of the program needs no special
 // code for these registers. [ReadOverlay] goes the other way.

@@ -2,7 +2,6 @@ package definitions
 
 import (
 	"context"
-	"encoding/json"
 	"io/fs"
 	"log/slog"
 	"os"
@@ -82,11 +81,6 @@ func tracked(d Definition) Definition {
 	return d
 }
 
-func clone(d Definition) (copied Definition) {
-	_ = json.Unmarshal(canonical(d), &copied) // It reads what it has written.
-	return copied
-}
-
 // machine is a node with its loader.
 type machine struct {
 	*enginetest.Node
@@ -132,6 +126,7 @@ var codes = []string{"00001", "00002", "00003"}
 
 func newProvince(t testing.TB) *province {
 	p := &province{world: enginetest.New(t)}
+	p.world.Pack = value(smallPacks())
 	p.machine = &machine{Node: p.world.Province(codes...), t: t}
 	p.open()
 	return p
@@ -196,7 +191,7 @@ func (p *province) contact(m *machine) {
 	p.world.Sync(p.Node, m.Node)
 }
 
-func (p *province) draft(id string) Definition { return clone(value(p.Detail(id)).Draft) }
+func (p *province) draft(id string) Definition { return value(p.Detail(id)).Draft.clone() }
 
 // standing returns each commune's state, and the version that it uses.
 func (p *province) standing(id string) (rows [][2]any) {

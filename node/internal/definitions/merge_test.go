@@ -14,7 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-var histories = flag.Uint64("histories", 2, "how many random histories of versions to try, each from its own seed")
+var histories = flag.Uint64("histories", 12, "how many random histories of versions to try, each from its own seed")
 
 // history is a random life of one register: the province changes it, two machines of an office get the versions late
 // or skip them, and each writes under the version that it has.
@@ -28,21 +28,27 @@ type history struct {
 // TestRecordsWrittenUnderAnyVersionsMerge checks that all nodes end with the same records, and that each field shows a
 // value that was written into it, under whichever version.
 func TestRecordsWrittenUnderAnyVersionsMerge(t *testing.T) {
-	t.Parallel()
-	for seed := range *histories {
-		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
-			t.Parallel()
-			h := &history{newProvince(t), rand.New(rand.NewPCG(seed, 0)), map[crdt.RecordID]map[string][]any{}}
-			h.box(codes[0])
-			h.box(codes[0])
-			h.publishTo(landslides())
-			h.contact(h.machines[0])
-			for range 40 {
-				h.step()
-			}
-			h.settle(t)
-		})
+	playHistory(t, 0)
+}
+
+// TestHistories is the same with further seeds.
+func TestHistories(t *testing.T) {
+	for seed := uint64(1); seed <= *histories; seed++ {
+		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) { playHistory(t, seed) })
 	}
+}
+
+func playHistory(t *testing.T, seed uint64) {
+	t.Parallel()
+	h := &history{newProvince(t), rand.New(rand.NewPCG(seed, 0)), map[crdt.RecordID]map[string][]any{}}
+	h.box(codes[0])
+	h.box(codes[0])
+	h.publishTo(landslides())
+	h.contact(h.machines[0])
+	for range 40 {
+		h.step()
+	}
+	h.settle(t)
 }
 
 func pick[T any](r *rand.Rand, all []T) T { return all[r.IntN(len(all))] }
@@ -67,7 +73,7 @@ func (h *history) step() {
 
 // evolve makes one random change, and keeps it if the rules allow it. They alone keep the history safe.
 func (h *history) evolve(before Definition) Definition {
-	d := clone(before)
+	d := before.clone()
 	at := h.IntN(len(d.Fields))
 	f, label := &d.Fields[at], fmt.Sprint("Tên ", h.IntN(30))
 	types := slices.Sorted(maps.Keys(storedAs))

@@ -2,7 +2,7 @@ package definitions
 
 import (
 	"cmp"
-	"fmt"
+	"encoding/json"
 	"slices"
 	"strings"
 	"unicode"
@@ -140,6 +140,16 @@ type Condition struct {
 	Choices []int  `json:"choices,omitempty" nullable:"false"`
 }
 
+func canonical(d Definition) []byte {
+	encoded, _ := json.Marshal(d) // It has only texts and whole numbers.
+	return encoded
+}
+
+func (d Definition) clone() (copied Definition) {
+	_ = json.Unmarshal(canonical(d), &copied) // It reads what it has written.
+	return copied
+}
+
 // extends reports whether the definition adds to a built-in register.
 func (d Definition) extends() bool {
 	return d.ID != "" && !strings.HasPrefix(d.ID, schema.ProvincePrefix)
@@ -147,6 +157,10 @@ func (d Definition) extends() bool {
 
 func (d Definition) field(id int) (Field, bool) {
 	return find(d.Fields, func(f Field) bool { return f.ID == id })
+}
+
+func (d Definition) fieldNamed(name string) (Field, bool) {
+	return find(d.Fields, func(f Field) bool { return f.Name == name })
 }
 
 // inUse returns the field of a type that isn't retired and has the lowest ID, or the zero Field.
@@ -166,6 +180,10 @@ func (d Definition) addition(list string) Addition {
 
 func choiceOf(choices []Choice, id int) (Choice, bool) {
 	return find(choices, func(c Choice) bool { return c.ID == id })
+}
+
+func choiceCoded(choices []Choice, code string) (Choice, bool) {
+	return find(choices, func(c Choice) bool { return c.Code == code })
 }
 
 func find[T any](all []T, wanted func(T) bool) (found T, ok bool) {
@@ -194,20 +212,22 @@ func (d Definition) complete(sent Definition) Definition {
 		f.Label, f.Hint, f.Unit = cleanLabel(f.Label), cleanLabel(f.Hint), cleanLabel(f.Unit)
 		f.Also = cleanAlso(f.Also)
 		before, _ := sent.field(f.ID)
-		f.Name = cmp.Or(before.Name, freeName(f.Label, 36, taken))
+		f.Name = cmp.Or(before.Name, freeName(schema.ProvincePrefix, f.Label, nameSize, taken))
 		taken = append(taken, f.Name)
 		f.Personal = f.Personal || f.Type.describesPerson()
 		f.Required = f.Required && !f.Retired
 		if !f.Type.is(Integer, Decimal) {
 			f.Unit = ""
 		}
-		if f.Choices = completeChoices(f.Choices, schema.ProvincePrefix, f.Type == Status); !f.Type.hasChoices() {
+		if !f.Type.hasChoices() {
 			f.Choices = nil
 		}
+		f.Choices = completeChoices(f.Choices, before.Choices, schema.ProvincePrefix, f.Type == Status)
 	}
 	d.Additions = slices.DeleteFunc(slices.Clone(d.Additions), func(a Addition) bool { return len(a.Choices) == 0 })
-	for i := range d.Additions { // Two registers may share a list, so the code names the register.
-		d.Additions[i].Choices = completeChoices(d.Additions[i].Choices, schema.ProvincePrefix+d.ID+"_", false)
+	for i, a := range d.Additions { // Two registers may share a list, so the code names the register.
+		d.Additions[i].Choices = completeChoices(a.Choices, sent.addition(a.List).Choices,
+			schema.ProvincePrefix+d.ID+"_", false)
 	}
 	d.Counts = slices.Clone(d.Counts)
 	for i := range d.Counts {
@@ -219,32 +239,20 @@ func (d Definition) complete(sent Definition) Definition {
 	return d
 }
 
-func completeChoices(choices []Choice, prefix string, status bool) []Choice {
+func completeChoices(choices, sent []Choice, prefix string, status bool) []Choice {
+	var taken []string
+	for _, c := range sent {
+		taken = append(taken, c.Code)
+	}
 	choices = slices.Clone(choices)
 	for i := range choices {
 		c := &choices[i]
-		c.Label, c.Code, c.Closes = cleanLabel(c.Label), fmt.Sprint(prefix, c.ID), c.Closes && status
-		c.Also = cleanAlso(c.Also)
+		c.Label, c.Closes, c.Also = cleanLabel(c.Label), c.Closes && status, cleanAlso(c.Also)
+		before, _ := choiceOf(sent, c.ID)
+		c.Code = cmp.Or(before.Code, freeName(prefix, c.Label, codeSize, taken))
+		taken = append(taken, c.Code)
 	}
 	return choices
-}
-
-// freeName makes a name such as tinh_ho_ten from a label. It keeps at most size bytes of the label, and adds a number
-// if the name is taken.
-func freeName(label string, size int, taken []string) string {
-	words := strings.FieldsFunc(schema.Fold(label), func(r rune) bool {
-		return (r < 'a' || r > 'z') && (r < '0' || r > '9')
-	})
-	for len(words) > 1 && len(strings.Join(words, "_")) > size {
-		words = words[:len(words)-1]
-	}
-	stem := cmp.Or(strings.Join(words, "_"), "x")
-	base := schema.ProvincePrefix + stem[:min(size, len(stem))]
-	name := base
-	for n := 2; slices.Contains(taken, name); n++ {
-		name = fmt.Sprint(base, "_", n)
-	}
-	return name
 }
 
 // cleanAlso drops what exceeds the limits. These words only spare an office a question during an import.

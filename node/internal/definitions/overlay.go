@@ -39,9 +39,6 @@ var storedAs = map[Type]storage{
 	Deadline:  {typ: schema.Datetime},
 }
 
-// firstField plus a field's ID is its id in the pack. The ids below it are those of the program's own fields.
-const firstField = schema.FirstProvinceField + 100
-
 // The names of the fields that the program adds to a register.
 const (
 	enteredAt  = schema.ProvincePrefix + "ghi_luc"
@@ -184,7 +181,7 @@ func (w *yamlWriter) fields(d Definition) {
 		}
 		worded := as.typ == schema.Text || as.typ == schema.Multiline
 		ordered := !f.Type.is(Multiline, Choices)
-		w.line("      - %s", mapping("id", firstField+f.ID, "name", f.Name, "label", text(f.Label), "hint", hint,
+		w.line("      - %s", mapping("id", f.storedID(), "name", f.Name, "label", text(f.Label), "hint", hint,
 			"type", as.typ, "list", d.listOf(f), "max", as.max, "unit", unit, "person", f.Type == Name,
 			"required", f.Required, "retired", f.Retired, "search", worded, "filter", ordered && !worded,
 			"sortable", ordered, "policy", schema.PolicyReview, "also", quotedSequence(f.Also)))
@@ -207,11 +204,12 @@ func isPersonal(f Field) bool { return f.Personal }
 func isPublic(f Field) bool   { return !f.Personal }
 
 // people groups the fields that describe persons: the first phone number goes with the first name, and so on. Retired
-// fields are among them, because an erasure has to find their values.
+// fields come last, so that a field takes the place of the one that it replaces, and old values are still found.
 func (d Definition) people() (people []string) {
-	byID := order.Sorted(slices.Values(d.Fields), func(a, b Field) int { return cmp.Compare(a.ID, b.ID) })
+	byID := Definition{Fields: order.Sorted(slices.Values(d.Fields), func(a, b Field) int { return a.ID - b.ID })}
 	nth := func(t Type, n int) string {
-		names := Definition{Fields: byID}.names(func(f Field) bool { return f.Type == t })
+		names := append(byID.names(func(f Field) bool { return f.Type == t && !f.Retired }),
+			byID.names(func(f Field) bool { return f.Type == t && f.Retired })...)
 		return cmp.Or(names[min(n, len(names)):]...)
 	}
 	for n := 0; nth(Name, n) != ""; n++ {
@@ -227,6 +225,9 @@ func (w *yamlWriter) extension(d Definition) {
 		w.line("    section: %s", bilingual(node.Text{VI: "Tỉnh yêu cầu thêm", EN: "Added by the province"}))
 		w.line("    database: %s", sequence(d.names(isPublic)))
 		w.line("    personal: %s\n    people: %s", sequence(d.names(isPersonal)), sequence(d.people()))
+		if len(d.people()) == 0 { // Otherwise the fields may be about somebody else.
+			w.line("    disclosed: %s", sequence(d.names(isPersonal)))
+		}
 		w.fields(d)
 	}
 	for i, a := range d.Additions {
@@ -293,6 +294,10 @@ func (w *yamlWriter) privacy(d Definition) {
 	people, disclosed := d.people(), anyField
 	if len(people) > 1 {
 		disclosed = isPublic // The personal fields may be about somebody else.
+	}
+	if d.inUse(Name).ID != 0 { // A citizen's page is opened from a record of hers.
+		w.line("    person: %s", people[0])
+		people = people[1:]
 	}
 	w.line("    privacy:\n      personal: %s", sequence(d.names(isPersonal)))
 	w.line("      disclosed: %s\n      people: %s", sequence(d.names(disclosed)), sequence(people))

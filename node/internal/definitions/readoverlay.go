@@ -30,9 +30,9 @@ type overlayReader struct {
 	leftOut []node.Text
 }
 
-// ReadOverlay reads the YAML of an overlay that has one register or one extension. It gives back exactly what [Overlay]
-// has written, except that only a register with a deadline says which statuses close a record. Of a handwritten file
-// it takes what a definition can express, and lists the rest in leftOut.
+// ReadOverlay reads the YAML of an overlay that has one register or one extension. It gives back what [Overlay] has
+// written, with the fields and choices numbered in their order. Only a register with a deadline says which statuses
+// close a record. Of a handwritten file it takes what a definition can express, and lists the rest in leftOut.
 func ReadOverlay(content []byte, builtIn *schema.Pack) (d Definition, leftOut []node.Text, err error) {
 	r := &overlayReader{builtIn: builtIn}
 	if _, err := yamlfile.Read("YAML", content, &r.file); err != nil {
@@ -96,7 +96,7 @@ func (r *overlayReader) fields(c *schema.Collection) {
 			continue
 		}
 		field := Field{
-			ID: int(f.ID) % firstField, Name: f.Name, Label: f.Label.VI, Hint: f.Hint.VI, Type: typeOf(c, f),
+			ID: len(r.Fields) + 1, Name: f.Name, Label: f.Label.VI, Hint: f.Hint.VI, Type: typeOf(c, f),
 			Unit: f.Unit, Also: f.Also, Required: f.Required, Retired: f.Retired,
 			Personal: slices.Contains(c.Privacy.Personal, f.Name),
 		}
@@ -141,15 +141,11 @@ func typeOf(c *schema.Collection, f *schema.Field) Type {
 	return found
 }
 
-// choicesOf keeps the numbers that our own codes end in. Other choices are numbered in their order.
 func choicesOf(items []schema.Item, closed []string) (choices []Choice) {
 	for i, item := range items {
-		id, err := strconv.Atoi(item.Code[strings.LastIndexByte(item.Code, '_')+1:])
-		if err != nil || !strings.HasPrefix(item.Code, schema.ProvincePrefix) {
-			id = i + 1
-		}
 		choices = append(choices, Choice{
-			ID: id, Code: item.Code, Label: item.Label.VI, Retired: item.Ended, Closes: slices.Contains(closed, item.Code),
+			ID: i + 1, Code: item.Code, Label: item.Label.VI, Retired: item.Ended,
+			Closes: slices.Contains(closed, item.Code),
 		})
 	}
 	return choices
@@ -203,7 +199,7 @@ func (r *overlayReader) count(f schema.FigureDefinition, taken map[string]bool) 
 		count.Kind, f, taken[partID], taken[wholeID] = CountShare, part, true, true
 	}
 	if f.Sum != "" {
-		summed, _ := find(r.Fields, func(field Field) bool { return field.Name == f.Sum })
+		summed, _ := r.fieldNamed(f.Sum)
 		count.Kind, count.Field = CountSum, summed.ID
 	}
 	var understood bool

@@ -53,6 +53,9 @@ var (
 // draftNumber is the version number of a register's draft.
 const draftNumber = 0
 
+// noDraft returns what removes a register's draft.
+func noDraft(register string) version { return version{Register: register, Number: draftNumber} }
+
 // version is a definition as it is stored and sent.
 type version struct {
 	Register string   `json:"register"`
@@ -92,13 +95,14 @@ type Records interface {
 }
 
 // allVersions returns each draft and version once. A province that was restored from an old backup gets its later
-// versions back in the copies that its communes hold, so it never gives their numbers and fields a second meaning.
+// versions back in the copies that its communes hold. If it has given a number again by then, its own version counts.
 func allVersions(records Records) ([]version, error) {
 	own, errOwn := versionRecords.list(records)
 	copies, errCopies := copyRecords.list(records)
 	all := append(own, copies...)
 	order.Stable(all, newestFirst)
-	return slices.CompactFunc(all, func(a, b version) bool { return newestFirst(a, b) == 0 }), errors.Join(errOwn, errCopies)
+	all = slices.CompactFunc(all, func(a, b version) bool { return newestFirst(a, b) == 0 })
+	return all, errors.Join(errOwn, errCopies)
 }
 
 func revisionOf(records Records) uint64 { return records.Revision(Versions) + records.Revision(Copies) }

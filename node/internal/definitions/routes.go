@@ -218,7 +218,8 @@ func (b *Book) readYAML(_ context.Context, _ route.Caller, in *struct{ Body File
 		return Imported{}, err
 	}
 	all, err := b.registers()
-	return Imported{Definition: d.complete(all[d.ID].sent), Revision: all[d.ID].revision(), LeftOut: leftOut}, err
+	r := all[d.ID]
+	return Imported{Definition: d.numberedLike(r.sent).complete(r.sent), Revision: r.revision(), LeftOut: leftOut}, err
 }
 
 func (b *Book) send(ctx context.Context, caller route.Caller, in *struct {

@@ -111,15 +111,7 @@ const localKind = "registers"
 // out a register that this program can't use, so that the node opens all the same. The [Loader] then looks for
 // another version, and tells the province.
 func Load(st *store.Store, packs Packs, log *slog.Logger) (*schema.Pack, Selection, error) {
-	var stored []version
-	err := st.View(func(tx *store.Tx) error {
-		return tx.Locals(localKind, func(_ string, value []byte) error {
-			if v := (version{}); json.Unmarshal(value, &v) == nil {
-				stored = append(stored, v)
-			}
-			return nil
-		})
-	})
+	stored, err := storedVersions(st)
 	if node.CodeOf(err) == node.Damaged { // The store has noted it, and the records give the selection again.
 		err = nil
 	}
@@ -140,6 +132,19 @@ func Load(st *store.Store, packs Packs, log *slog.Logger) (*schema.Pack, Selecti
 	return pack, selection, nil
 }
 
+func storedVersions(st *store.Store) (stored []version, err error) {
+	err = st.View(func(tx *store.Tx) error {
+		return tx.Locals(localKind, func(_ string, value []byte) error {
+			if v := (version{}); json.Unmarshal(value, &v) == nil {
+				stored = append(stored, v)
+			}
+			return nil
+		})
+	})
+	return stored, err
+}
+
+// store writes the selection and reads it back. A node whose [Load] can't read it would reopen again and again.
 func (s Selection) store(st *store.Store) error {
 	for id, one := range s { // Each has a transaction of its own, which it may nearly fill.
 		value, err := json.Marshal(one.version)
@@ -150,5 +155,6 @@ func (s Selection) store(st *store.Store) error {
 			return err
 		}
 	}
-	return nil
+	_, err := storedVersions(st)
+	return err
 }

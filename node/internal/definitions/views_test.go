@@ -37,8 +37,14 @@ func (m *machine) found(q engine.Query) int {
 }
 
 func TestOnlyTheRegisterThatChangedIsIndexedAndCountedAgain(t *testing.T) {
+	changeOneRegister(t, crdt.MaxRecords)
+}
+
+// TestManyRecords is the same with enough records for several steps in the background.
+func TestManyRecords(t *testing.T) { changeOneRegister(t, 12*crdt.MaxRecords) }
+
+func changeOneRegister(t *testing.T, n int) {
 	t.Parallel()
-	const n = 12 * crdt.MaxRecords // enough for several steps in the background
 	p := newProvince(t)
 	box := p.box(codes[0])
 	p.publishTo(landslides())
