@@ -222,6 +222,21 @@ func (s *Service) decode(item string) (rule erasure.Rule, err error) {
 	return rule, err
 }
 
+// withProvinceFields adds the personal fields that the province has defined to a rule that erases a person for good.
+// The order's machine may not have had them yet, or they may have become personal since.
+func (s *Service) withProvinceFields(rule erasure.Rule) erasure.Rule {
+	c, known := s.cfg.Pack.Collection(rule.Collection)
+	if !known || !rule.Permanent() {
+		return rule
+	}
+	for _, f := range c.PersonalFields() {
+		if f.ID >= schema.FirstProvinceField && !slices.Contains(rule.Fields, f.ID) {
+			rule.Fields = append(rule.Fields, f.ID)
+		}
+	}
+	return rule
+}
+
 // Order is an order to erase.
 type Order struct {
 	ID     crdt.RecordID
@@ -246,7 +261,7 @@ func (s *Service) Orders() (orders []Order, err error) {
 		for _, item := range items {
 			if rule, err := s.decode(item); err == nil {
 				rule.Number, rule.Scope = Number(order.ID), order.Scope
-				order.Rules = append(order.Rules, rule)
+				order.Rules = append(order.Rules, s.withProvinceFields(rule))
 			}
 		}
 		if len(order.Rules) == len(items) {

@@ -94,11 +94,14 @@ func Pack(t testing.TB) *schema.Pack {
 
 // Engine opens an empty engine for a machine, and closes it when the test ends. Its clock starts at [Now] and advances
 // with each reading, so that a later save has a later time.
-func Engine(t testing.TB, self *home.Self) *engine.Bare {
+func Engine(t testing.TB, self *home.Self) *engine.Bare { return EngineWith(t, self, Pack(t)) }
+
+// EngineWith is like [Engine], with another pack.
+func EngineWith(t testing.TB, self *home.Self, pack *schema.Pack) *engine.Bare {
 	var readings atomic.Int64
 	now := func() time.Time { return Now().Add(time.Duration(readings.Add(1)) * time.Millisecond) }
 	e, err := engine.OpenBare(t.TempDir(), self.Keys.Seal, engine.Config{
-		Pack: Pack(t), Role: self.Claims.Role, Scopes: self.Config.Scopes, Now: now, Rand: rand.Reader,
+		Pack: pack, Role: self.Claims.Role, Scopes: self.Config.Scopes, Now: now, Rand: rand.Reader,
 		RoleOf: func(device crdt.Device) (identity.Role, bool) {
 			claims, ok := self.Directory.ByDevice(device)
 			return claims.Role, ok

@@ -38,6 +38,7 @@ var (
 
 type world struct {
 	t         *testing.T
+	pack      *schema.Pack // of the machines that are added from now on
 	authority *nodetest.Authority
 	files     *attach.Store // shared, as if attachments arrived at once
 	lost      map[crdt.Device]bool
@@ -55,7 +56,7 @@ type machine struct {
 // newWorld returns an office and its main machine.
 func newWorld(t *testing.T) (*world, *machine) {
 	t.Parallel()
-	w := &world{t: t, authority: nodetest.NewAuthority(t), lost: map[crdt.Device]bool{}}
+	w := &world{t: t, pack: nodetest.Pack(t), authority: nodetest.NewAuthority(t), lost: map[crdt.Device]bool{}}
 	w.files = enginetest.Must(attach.OpenStore(t.TempDir(), attach.Options{Keys: keyring.Keys{Data: [32]byte{1}}}))
 	main := w.laptop("main")
 	main.cfg.Self.Keys.Office = w.authority.Key
@@ -69,13 +70,13 @@ func (w *world) lose(m *machine)             { w.lost[m.cfg.Self.Claims.Device] 
 
 func (w *world) add(name string, role identity.Role, scopes ...crdt.Scope) *machine {
 	self := w.authority.Certify(name, role, scopes...)
-	m := &machine{w: w, engine: nodetest.Engine(w.t, self), id: self.Claims.Device.String()}
+	m := &machine{w: w, engine: nodetest.EngineWith(w.t, self, w.pack), id: self.Claims.Device.String()}
 	m.eraser = erasures.New(erasures.Config{
-		Engine: m.engine.Engine, Pack: nodetest.Pack(w.t), Device: self.Claims.Device, Now: nodetest.Now, Silent: true,
+		Engine: m.engine.Engine, Pack: w.pack, Device: self.Claims.Device, Now: nodetest.Now, Silent: true,
 		Machines: func(crdt.Scope) []erasures.Machine { return nil },
 	})
 	m.Vault = enginetest.Must(Open(Config{
-		Self: self, Engine: m.engine.Engine, Pack: nodetest.Pack(w.t), Attachments: w.files, Rand: rand.Reader,
+		Self: self, Engine: m.engine.Engine, Pack: w.pack, Attachments: w.files, Rand: rand.Reader,
 		Erasures: func() *erasures.Service { return m.eraser }, SaveIn: nodetest.SaveIn(m.engine),
 		Audit: func(context.Context, acts.Act) error { return nil },
 		Notify: func(_ context.Context, n notices.Notice) error {
