@@ -26,7 +26,7 @@ type front struct {
 	handler http.Handler
 	ready   chan struct{} // closed while there is a handler
 	active  int           // requests under way
-	working int           // those of them that aren't event streams or tunnels, which never end
+	working int           // those of them that don't just wait for news
 	drained chan struct{} // closed when no request is under way; nil unless drain waits for that
 }
 
@@ -83,11 +83,18 @@ func (f *front) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		return // The client has gone.
 	}
 	defer f.leave()
-	if !strings.HasSuffix(r.URL.Path, "/api/v0/events") && r.Header.Get("Upgrade") == "" {
+	if !waitsForNews(r) {
 		f.addWork(1)
 		defer f.addWork(-1)
 	}
 	h.ServeHTTP(w, r)
+}
+
+// waitsForNews reports whether a request is a tunnel, an event stream or a long poll. Their clients always have one
+// under way, and ask again when it ends.
+func waitsForNews(r *http.Request) bool {
+	_, path, _ := strings.Cut(r.URL.Path, "/api/v0/")
+	return path == "events" || path == "changes" || path == "jobs/database" || r.Header.Get("Upgrade") != ""
 }
 
 func (f *front) addWork(n int) (working int) {

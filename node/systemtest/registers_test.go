@@ -184,6 +184,41 @@ func commandsKnowTheRegister(t *testing.T, p *place) {
 	}
 }
 
+// restoredFromBackup backs a node up, stops it, and starts it from the backup in another directory.
+func (p *place) restoredFromBackup(t *testing.T) {
+	t.Helper()
+	key, backups := filepath.Join(t.TempDir(), "recovery.key"), t.TempDir()
+	told(t, "", "backup", "--dir", p.dir, "--to", backups, "--new-recovery", key)
+	p.process.stop(t, syscall.SIGTERM)
+	p.dir = filepath.Join(t.TempDir(), "restored")
+	told(t, "", "restore", "--dir", p.dir, "--from", backups, "--identity", key)
+	told(t, "", "repair", "--dir", p.dir)
+	told(t, "", "verify", "--dir", p.dir)
+	p.begun(t)
+}
+
+// TestARegisterSurvivesARestore restores an office and its province, and then changes the register.
+func TestARegisterSurvivesARestore(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 1, t.TempDir)
+	province, office := c.members[0], c.offices[0]
+	province.define(t, housesAtRisk(), definitions.Sending{})
+	office.offers(t, "tinh_so_nguoi")
+	office.house(t, values{"tinh_chu_ho": "Giàng A Mẫu", "tinh_so_nguoi": 5})
+	province.addsUpTo(t, 5)
+	for _, p := range []*place{office, province} {
+		p.restoredFromBackup(t)
+		p.addsUpTo(t, 5)
+	}
+
+	second := housesAtRisk()
+	second.ID, second.Fields = atRisk, append(second.Fields, definitions.Field{ID: 3, Label: "Đã dời", Type: "bool"})
+	province.define(t, second, definitions.Sending{})
+	office.offers(t, "tinh_da_doi")
+	office.house(t, values{"tinh_chu_ho": "Lý A Mẫu", "tinh_so_nguoi": 3, "tinh_da_doi": true})
+	province.addsUpTo(t, 8)
+}
+
 // TestMembersTakeTurnsToReopenForARegister sends a register in waves from a province of three members.
 func TestMembersTakeTurnsToReopenForARegister(t *testing.T) {
 	t.Parallel()
