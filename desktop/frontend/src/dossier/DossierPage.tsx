@@ -18,7 +18,7 @@ import { useTakeStep } from '../record/NextSteps'
 import shared from '../record/record.module.css'
 import type { CollectionProps } from '../record/RecordPage'
 import { Fact, isEmpty, Ticks } from '../record/RecordView'
-import { findField, isConflicted } from '../schema/fields'
+import { findField, isConflicted, layout } from '../schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Note } from '../ui/Note'
 import { Card, Page } from '../ui/Page'
@@ -68,6 +68,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
           <MissingCard record={record} take={readOnly ? null : take} />
           <DossierAnswers collection={collection} record={record} readOnly={readOnly} />
           <DossierFee collection={collection} record={record} readOnly={readOnly} />
+          <AddedFields {...dossier} readOnly={readOnly} />
           <ReceivedCard record={record} />
           <FilesPanel record={record} readOnly={readOnly} />
           <Details {...dossier} />
@@ -137,6 +138,28 @@ function Remarks({ record }: { record: Rec }) {
   )
 }
 
+const isAdded = ({ name }: Field) => name.startsWith('tinh_')
+
+/** The fields that the province has added. The counter doesn't ask for them, so the empty ones are shown too. */
+function AddedFields({ schema, collection, record, readOnly }: DossierProps & { readOnly: boolean }) {
+  const { t, label } = useWords()
+  const section = layout(collection).find((one) => one.fields.some(isAdded))
+  const shown = section?.fields.filter((field) => field.retired !== true || !isEmpty(record.values[field.name])) ?? []
+  if (!section?.label || shown.length === 0) return null
+  return (
+    <Card
+      title={label(section.label)}
+      aside={!readOnly && <Link to={paths.edit(collection.id, record.id)}>{t('record.edit')}</Link>}
+    >
+      <dl className={css.facts}>
+        {shown.map((field) => (
+          <Fact key={field.name} schema={schema} field={field} record={record} flags={[]} />
+        ))}
+      </dl>
+    </Card>
+  )
+}
+
 const ofCitizen = ['ChuHoSo', 'MaDoiTuong', 'NgaySinh', 'NamSinh', fields.phone, 'Email', 'DiaChi', 'Thon']
 const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fields.handedOver, fields.collector]
 
@@ -150,7 +173,7 @@ function Details({ schema, collection, record }: DossierProps) {
   const papers = isOpen(record) ? [fields.papers, fields.missing] : [fields.papers]
   const onCards = [...papers, collection.answers?.lines, ...Object.values(collection.fee ?? {})]
   const filled = collection.fields
-    .filter(({ answer }) => answer !== true)
+    .filter((field) => field.answer !== true && !isAdded(field))
     .filter((field) => amiss(field) || (!isEmpty(record.values[field.name]) && !onCards.includes(field.name)))
   const inOrder = (names: string[]) => names.flatMap((name) => filled.filter((field) => field.name === name))
   const others = filled.filter(({ name }) => ![...ofCitizen, ...ofDossier].includes(name))

@@ -3,6 +3,7 @@ import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../api/client'
 import type { Cell, Collection, Field, Move, Procedure, Rec, Saved, TakenStep, Values, Wrote } from '../api/types'
+import { paths } from '../app/router'
 import type { FeeFields } from '../reception/payment'
 import { boat, boats, schema } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
@@ -197,4 +198,19 @@ it('gives no hour for a due date that has none', async () => {
   await open(dossier({ [fields.due]: '2026-11-30T23:59:00+07:00' }))
   screen.getByText(/hẹn trong ngày 30\/11\/2026/)
   expect(screen.queryByText(/trước 23:59/)).toBeNull()
+})
+
+it('shows a field that the province has added while it is empty, with a way to fill it in', async () => {
+  const added: Field = { ...(boats.fields[1] as Field), name: 'tinh_dien', label: words('Diện ưu tiên') }
+  const extended: Collection = {
+    ...collection,
+    fields: [...collection.fields, added],
+    sections: [{ label: words('Tỉnh yêu cầu thêm'), fields: [added.name] }],
+  }
+  const record = dossier({})
+  const api = fakeApi({ record: () => Promise.resolve(record) })
+  await draw(<DossierPage schema={schema} collection={extended} record={record} readOnly={false} />, { api })
+  const card = within(screen.getByText('Diện ưu tiên').closest('section') as HTMLElement)
+  expect(card.getByRole('heading').textContent).toBe('Tỉnh yêu cầu thêm')
+  expect(card.getByRole('link', { name: 'Sửa' }).getAttribute('href')).toBe(paths.edit(extended.id, record.id))
 })
