@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"bytes"
 	"encoding/base64"
 	"encoding/json"
 	"errors"
@@ -35,7 +36,15 @@ func (d *Daemon) writeControl() error {
 		return err
 	}
 	name := filepath.Join(d.dir, home.FileControl)
-	d.onClose(func() error { return removeIfExists(name) })
+	d.onClose(func() error {
+		if d.keepsControl {
+			return nil
+		}
+		return removeIfExists(name)
+	})
+	if held, _ := os.ReadFile(name); bytes.Equal(held, b) { // It has outlasted a reopening.
+		return nil
+	}
 	if err := removeIfExists(name); err != nil { // A killed node may have left it.
 		return err
 	}

@@ -151,6 +151,7 @@ type Daemon struct {
 
 	deferredWrites []func() error // what a full disk kept the start from writing
 	reopen         chan func(dir string) error
+	keepsControl   bool // control.json and its secret outlast this reopening, so commands wait as the page does
 	closing        chan struct{}
 	stopping       sync.Once      // closes closing
 	closers        []func() error // in the order of opening

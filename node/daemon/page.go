@@ -23,9 +23,10 @@ func (d *Daemon) listenHTTP() (err error) {
 		d.front = newFront(l, d.opts.Log)
 		d.onClose(d.closePage)
 	}
-	d.control.Secret, err = newSecret(d.opts.Rand)
-	if err != nil {
-		return err
+	if !d.keepsControl {
+		if d.control.Secret, err = newSecret(d.opts.Rand); err != nil {
+			return err
+		}
 	}
 	d.page = api.New(d.apiConfig())
 	return nil

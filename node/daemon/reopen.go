@@ -5,6 +5,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"time"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
@@ -56,17 +57,22 @@ func (d *Daemon) restart(change func(dir string) error) (next *Daemon, err error
 	return d.successor()
 }
 
+// reopenLockWait is how long a successor waits for a command that found the directory free in the moment between.
+const reopenLockWait = time.Minute
+
 func (d *Daemon) successor() (*Daemon, error) {
 	next := unopened(d.dir, d.opts)
 	next.front, next.previousAuth, next.reopen = d.front, d.signIn.Auth, d.reopen
 	next.keepsFront = true // The front must also survive a failure to open.
+	next.control, next.keepsControl = d.control, d.keepsControl
+	next.opts.AwaitLock = max(next.opts.AwaitLock, reopenLockWait)
 	if _, err := next.openAll(); err != nil {
 		if next.signIn != nil && next.signIn.Auth != nil {
 			d.signIn.Auth = next.signIn.Auth // The sessions have already moved there.
 		}
 		return nil, err
 	}
-	next.keepsFront = false
+	next.keepsFront, next.keepsControl = false, false
 	return next, nil
 }
 

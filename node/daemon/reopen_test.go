@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/node/daemon"
 )
@@ -45,6 +46,9 @@ func TestReopen(t *testing.T) {
 	rename := func(name string, then error) func(string) error {
 		return func(dir string) error {
 			closed <- struct{}{}
+			if unlock, err := daemon.Lock(dir); err == nil { // as a command does that starts just now
+				time.AfterFunc(20*time.Millisecond, func() { _ = unlock() })
+			}
 			c, err := daemon.ReadConfig(dir)
 			if err == nil {
 				c.Commune.Name = name

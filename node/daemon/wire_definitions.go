@@ -75,7 +75,12 @@ func (d *Daemon) reopenWhenIdle(ctx context.Context) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
-	return d.Reopen(ctx, func(string) error { return nil })
+	d.keepsControl = true // Nobody has asked for this reopening, so it must not make a command fail.
+	err := d.Reopen(ctx, func(string) error { return nil })
+	if err != nil {
+		d.keepsControl = false
+	}
+	return err
 }
 
 // definitionsPart comes after rolloutPart in a list, because registers may go out in waves.

@@ -202,8 +202,13 @@ func TestARegisterSurvivesARestore(t *testing.T) {
 	t.Parallel()
 	c := newCluster(t, 1, t.TempDir)
 	province, office := c.members[0], c.offices[0]
+	before, err := daemon.ReadControl(office.dir)
+	nodetest.Must(t, err)
 	province.define(t, housesAtRisk(), definitions.Sending{})
 	office.offers(t, "tinh_so_nguoi")
+	if after, err := daemon.ReadControl(office.dir); err != nil || after == nil || *after != *before {
+		t.Errorf("a command that began before the reopening is locked out: %v", err)
+	}
 	office.house(t, values{"tinh_chu_ho": "Giàng A Mẫu", "tinh_so_nguoi": 5})
 	province.addsUpTo(t, 5)
 	for _, p := range []*place{office, province} {
