@@ -31,10 +31,28 @@ var ErrTooLong = node.Errorf(node.TooLarge, "Văn bản này dài quá. Hãy l�
 // maxWeight limits one filled copy of a template, roughly in bytes of memory.
 const maxWeight, elementWeight = 96 << 20, 128
 
+// weight estimates the memory of an element without its children, once it is written.
+func (e *element) weight() int {
+	weight := elementWeight + len(e.name) + len(e.text)
+	for _, attr := range e.attrs {
+		weight += len(attr.name) + len(attr.value)
+	}
+	return weight
+}
+
+// charge adds the weight of an element and all in it, and reports whether the copy is still within its limit.
+func (f *filler) charge(e *element) bool {
+	if e != nil && f.weight <= maxWeight {
+		e.each(func(inner *element) { f.weight += inner.weight() })
+	}
+	return f.weight <= maxWeight
+}
+
 // filler makes filled copies of a template's elements.
 type filler struct {
 	weight    int             // of the present copy
-	drawings  int             // how many drawings have been given an id
+	drawings  int             // the last id that a drawing was given
+	taken     map[int]bool    // the ids of the template's own drawings
 	bookmarks map[string]bool // the beginnings and ends that have been written
 }
 
@@ -43,14 +61,15 @@ var paragraphBreak = &element{name: "w:r", children: []*element{{name: "w:br"}}}
 
 // fill returns what an element becomes: usually one copy, but none or several for a row or a paragraph.
 func (f *filler) fill(e *element, values Values) []*element {
-	if f.weight += elementWeight + len(e.text); f.weight > maxWeight {
+	if f.weight > maxWeight {
 		return nil
 	}
+	f.weight += e.weight()
 	if e.placeholder != "" {
 		return f.runsFor(e, values.Value(e.placeholder))
 	}
 	if e.name == "w:tr" || e.name == "w:p" {
-		own := placeholdersOf(e)
+		own := f.placeholdersOf(e)
 		for _, placeholder := range own {
 			if items, isList := values.Items(placeholder); isList {
 				return f.repeat(e, items)
@@ -76,36 +95,54 @@ func (f *filler) repeat(e *element, items []Values) (copies []*element) {
 }
 
 // placeholdersOf returns the placeholders of a row or a paragraph, without those of tables and text boxes in it.
-func placeholdersOf(e *element) (found []string) {
+func (f *filler) placeholdersOf(e *element) (found []string) {
 	for _, child := range e.children {
+		f.weight += elementWeight / 8 // Looking takes time, even if the paragraph is then left out.
 		if child.placeholder != "" {
 			found = append(found, child.placeholder)
 		} else if child.name != "w:tbl" && child.name != "w:r" {
-			found = append(found, placeholdersOf(child)...)
+			found = append(found, f.placeholdersOf(child)...)
 		}
 	}
 	return found
+}
+
+// lastBlock returns the name of the last paragraph, table or row in an element, also within content controls.
+func lastBlock(e *element) string {
+	for _, child := range slices.Backward(e.children) {
+		switch child.name {
+		case "w:p", "w:tbl", "w:tr":
+			return child.name
+		case "w:sdt", "w:sdtContent", "w:customXml":
+			if name := lastBlock(child); name != "" {
+				return name
+			}
+		}
+	}
+	return ""
 }
 
 // keepValid mends what repeating and leaving out would break, since Word refuses to open such a file.
 func (f *filler) keepValid(e *element) []*element {
 	switch e.name {
 	case "w:p":
-		return splitParagraph(e)
+		return f.splitParagraph(e)
 	case "w:tbl":
-		if e.child("w:tr") == nil && e.child("w:sdt") == nil {
+		if lastBlock(e) == "" {
 			return nil
 		}
 	case "w:tc", "w:txbxContent", "w:hdr", "w:ftr":
-		if last := len(e.children) - 1; last < 0 || e.child("w:p") == nil || e.children[last].name == "w:tbl" {
+		if lastBlock(e) != "w:p" {
 			e.add(newElement("w:p"))
 		}
 	case "wp:docPr":
-		f.drawings++
+		for f.drawings++; f.taken[f.drawings]; {
+			f.drawings++
+		}
 		e.set("id", strconv.Itoa(f.drawings))
 	case "w:sdtPr":
-		e.remove("w:id")
-	case "w:bookmarkStart", "w:bookmarkEnd":
+		e.remove("w:id", "w:text") // A control for plain text may hold only one paragraph.
+	case "w:bookmarkStart", "w:bookmarkEnd", "w:permStart", "w:permEnd":
 		key := e.name + e.get("w:id")
 		if f.bookmarks[key] {
 			return nil
@@ -115,16 +152,25 @@ func (f *filler) keepValid(e *element) []*element {
 	return []*element{e}
 }
 
+// afterShading are the properties of a run that follow its background.
+var afterShading = strings.Fields(`w:fitText w:vertAlign w:rtl w:cs w:em w:lang w:eastAsianLayout w:specVanish w:oMath
+	w14:glow w14:shadow w14:reflection w14:textOutline w14:textFill w14:ligatures`)
+
 // runsFor returns the runs that show a value in a placeholder's formatting.
 func (f *filler) runsFor(placeholder *element, value Value) (runs []*element) {
-	if value.Highlight {
+	if value.Highlight && f.charge(placeholder) {
 		format := newElement("w:rPr")
 		if own := placeholder.child("w:rPr"); own != nil {
 			format = own.clone()
 		}
-		placeholder = newElement("w:r").add(format.add(newElement("w:shd", "w:val", "clear", "w:fill", "E3EDF9")))
+		format.remove("w:shd")
+		insertBefore(format, newElement("w:shd", "w:val", "clear", "w:fill", "E3EDF9"), afterShading...)
+		placeholder = newElement("w:r").add(format)
 	}
 	for line := range strings.SplitSeq(printable(value.Text), "\n") {
+		if !f.charge(placeholder) {
+			return nil
+		}
 		run := emptyRun(placeholder)
 		for i, text := range strings.Split(line, "\t") {
 			if i > 0 {
@@ -153,7 +199,7 @@ func printable(text string) string {
 
 // splitParagraph makes a paragraph of each line, because Word stretches a justified line that ends in a line break.
 // Within a link or a content control, the line breaks stay.
-func splitParagraph(paragraph *element) []*element {
+func (f *filler) splitParagraph(paragraph *element) []*element {
 	format, content := paragraph.child("w:pPr"), paragraph.children
 	all := []*element{paragraph}
 	paragraph.children = nil
@@ -164,6 +210,9 @@ func splitParagraph(paragraph *element) []*element {
 			continue
 		}
 		next := paragraph.shell()
+		if !f.charge(next) || !f.charge(format) {
+			return nil
+		}
 		if format != nil {
 			next.add(format.clone())
 			next.child("w:pPr").remove("w:pageBreakBefore")

@@ -216,6 +216,52 @@ func TestWhatCannotBeRepeatedIsRefused(t *testing.T) {
 	}
 }
 
+func TestRepeatedFootnotesAndHeavyFormattingAreRefused(t *testing.T) {
+	heavy := `<w:rFonts w:ascii="` + strings.Repeat("a", 1<<20) + `"/>`
+	values := data{"L": make([]data, 200), "A": strings.Repeat("\n", 200)}
+	for i, c := range []struct {
+		body string
+		want error
+	}{
+		{`<w:p><w:r><w:footnoteReference w:id="2"/></w:r>` + run("{{L.x}}") + `</w:p>`, ErrFootnotes},
+		{`<w:p><w:pPr>` + heavy + `</w:pPr>` + run("{{L.x}}") + `</w:p>`, ErrTooLong},
+		{`<w:p><w:pPr>` + heavy + `</w:pPr>` + run("{{A}}") + `</w:p>`, ErrTooLong},
+		{`<w:p><w:r><w:rPr>` + heavy + `</w:rPr><w:t>{{A}}</w:t></w:r></w:p>`, ErrTooLong},
+	} {
+		if _, err := open(t, docxtest.Parts(c.body)).Fill(values); !errors.Is(err, c.want) {
+			t.Errorf("case %d: got %v, want %v", i, err, c.want)
+		}
+	}
+}
+
+// LibreOffice tolerates each of these faults, so they are looked for in the XML.
+func TestAFilledFileKeepsTheRulesThatWordInsistsOn(t *testing.T) {
+	control := func(content string) string {
+		return `<w:sdt><w:sdtPr><w:text/></w:sdtPr><w:sdtContent>` + content + `</w:sdtContent></w:sdt>`
+	}
+	drawing := `<w:p><w:r><w:drawing><wp:inline><wp:docPr id="1"/></wp:inline></w:drawing></w:r></w:p>`
+	parts := docxtest.Parts(drawing + control(paragraph("{{A}}")) + table(control(row(paragraph("{{L.x}}")))) +
+		table(row(paragraph("a")+table(row(paragraph("b")))+paragraph("{{omit}}")+`<w:bookmarkEnd w:id="1"/>`)))
+	parts["word/header1.xml"] = `<w:hdr ` + docxtest.Namespaces + `>` + drawing + `</w:hdr>`
+	parts["word/ids.xml"] = `<commentsIds><commentId/></commentsIds>`
+	parts[relationshipsOf(docxtest.Body)] = docxtest.Relationships(
+		docxtest.Relationship("r1", "header", "header1.xml", ""),
+		docxtest.Relationship("r2", "commentsIds", "ids.xml", ""))
+	filled := fill(t, open(t, parts), data{"A": "1\n2", "L": []data{}})
+	body := filled[docxtest.Body]
+	for fault, found := range map[string]bool{
+		"a drawing with the id of the header's":    strings.Contains(body, `docPr id="1"`),
+		"two paragraphs in a plain text control":   strings.Contains(body, "<w:text>"),
+		"a table without rows":                     strings.Count(body, "<w:tbl>") != 2,
+		"a cell that doesn't end with a paragraph": strings.Count(body, "</w:p></w:tc>") != 2,
+		"the id of a comment that is gone":         strings.Contains(filled["word/ids.xml"], "<commentId>"),
+	} {
+		if found {
+			t.Errorf("%s, in %s", fault, body)
+		}
+	}
+}
+
 // FuzzFill holds that whatever Open accepts is filled into well-formed XML.
 func FuzzFill(f *testing.F) {
 	f.Add(paragraph("{{", "A}}")+table(row(paragraph("{{L.x}}{{omit}}"))), "a\nb")

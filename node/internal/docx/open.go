@@ -16,6 +16,7 @@ const (
 	MaxBytes    = 512 << 10 // as a file
 	maxUnpacked = 4 << 20
 	maxParts    = 200
+	maxTags     = 300_000 // in all parts that are parsed; Word's own files reach maxUnpacked first
 )
 
 // The reasons why a file is no template.
@@ -58,6 +59,7 @@ type Template struct {
 	main      string              // the name of the part with the body
 	margins   map[string]string   // the headers and footers with placeholders, by the ids of their relationships
 	numbering string              // the name of the part that defines numbered lists, if there is one
+	tags      int                 // how many have been parsed
 }
 
 // Open reads a template. Its errors say in a sentence what is wrong with the file.
@@ -82,7 +84,7 @@ func Open(content []byte) (*Template, error) {
 			t.numbering = name
 		case kind == "settings":
 			tree.remove("w:trackRevisions", "w:attachedTemplate")
-		case kind == "comments":
+		case slices.Contains(commentKinds, kind):
 			tree.children = nil
 		case (kind == "header" || kind == "footer") && t.prepare(tree):
 			t.margins[rel.get("Id")] = name
@@ -167,17 +169,22 @@ func (t *Template) findBody() error {
 	if err != nil {
 		return err
 	}
+	bodies := 0
 	for _, entry := range types.children {
 		switch kind := entry.get("ContentType"); {
 		case strings.Contains(kind, "macroEnabled") || strings.Contains(kind, "vbaProject"):
 			return ErrMacros
 		case kind == documentType || kind == templateType:
+			bodies++
 			entry.set("ContentType", documentType)
 			t.main = strings.TrimPrefix(entry.get("PartName"), "/")
 		}
 	}
 	if t.main == "" {
 		return ErrNotWord
+	}
+	if bodies > 1 {
+		return ErrDamaged // Word might open another one than the one that is checked.
 	}
 	root, err := t.tree(t.main)
 	if err == nil && root.child("w:body") == nil {
@@ -188,6 +195,9 @@ func (t *Template) findBody() error {
 
 func (t *Template) tree(name string) (root *element, err error) {
 	if t.trees[name] == nil {
+		if t.tags += bytes.Count(t.parts[name], []byte("<")); t.tags > maxTags {
+			return nil, ErrTooLarge
+		}
 		t.trees[name], err = parse(t.parts[name])
 	}
 	return t.trees[name], err

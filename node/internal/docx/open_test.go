@@ -63,11 +63,19 @@ func TestOpenSaysWhyAFileIsNoTemplate(t *testing.T) {
 		".docm": {zipped(with(map[string]string{
 			contentTypes: strings.Replace(types, documentType, macrosType, 1),
 		})), ErrMacros},
-		"renamed macros":  {zipped(referringTo("vbaProject", "a.bin", "")), ErrMacros},
-		"embedded object": {zipped(referringTo("oleObject", "a.bin", "")), ErrEmbedded},
-		"embedded HTML":   {zipped(referringTo("aFChunk", "a.html", "")), ErrEmbedded},
-		"linked picture":  {zipped(referringTo("image", "https://example.invalid/a.png", external)), ErrExternal},
-		"link to a file":  {zipped(referringTo("hyperlink", "file:///a.txt", external)), ErrExternal},
+		"a second body": {zipped(with(map[string]string{
+			contentTypes: strings.Replace(types, "<Override",
+				`<Override PartName="/b.xml" ContentType="`+documentType+`"/><Override`, 1),
+		})), ErrDamaged},
+		"relationships in capitals": {
+			zipped(with(map[string]string{"word/_rels/DOCUMENT.xml.rels": docxtest.Relationships()})), ErrDamaged,
+		},
+		"countless elements": {zipped(docxtest.Parts(strings.Repeat("<a/>", maxTags))), ErrTooLarge},
+		"renamed macros":     {zipped(referringTo("vbaProject", "a.bin", "")), ErrMacros},
+		"embedded object":    {zipped(referringTo("oleObject", "a.bin", "")), ErrEmbedded},
+		"embedded HTML":      {zipped(referringTo("aFChunk", "a.html", "")), ErrEmbedded},
+		"linked picture":     {zipped(referringTo("image", "https://example.invalid/a.png", external)), ErrExternal},
+		"link to a file":     {zipped(referringTo("hyperlink", "file:///a.txt", external)), ErrExternal},
 	} {
 		if _, err := Open(c.file); !errors.Is(err, c.want) {
 			t.Errorf("%s: got %v, want %v", name, err, c.want)

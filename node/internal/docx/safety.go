@@ -29,6 +29,12 @@ var noteLinks = node.Text{
 // embeddedKinds are the relationships by which a document holds something that another program opens.
 var embeddedKinds = []string{"oleobject", "package", "control", "afchunk", "subdocument", "frame", "webextension"}
 
+// textKinds are the relationships to the other parts that are checked and may be changed.
+var textKinds = []string{"header", "footer", "footnotes", "endnotes", "settings", "numbering"}
+
+// commentKinds are the relationships to the comments, and to the parts that refer to them or name their authors.
+var commentKinds = []string{"comments", "commentsExtended", "commentsIds", "commentsExtensible", "people"}
+
 // harmlessFields are the field codes that read nothing outside the document.
 var harmlessFields = strings.Fields(`= AUTHOR CREATEDATE DATE EQ FILENAME FORMCHECKBOX FORMDROPDOWN FORMTEXT
 	MERGEFIELD NOTEREF NUMPAGES PAGE PAGEREF PRINTDATE REF SAVEDATE SECTION SECTIONPAGES SEQ SHAPE STYLEREF SYMBOL TIME
@@ -43,6 +49,9 @@ var (
 // checkSafety parses the parts that may hold text or references, and checks them.
 func (t *Template) checkSafety() error {
 	for _, name := range slices.Sorted(maps.Keys(t.parts)) {
+		if own := relationshipsOf(t.main); name != own && strings.EqualFold(name, own) {
+			return ErrDamaged // Word would read it, and with it headers that aren't checked below.
+		}
 		if strings.EqualFold(path.Ext(name), ".rels") {
 			if err := t.checkRelationships(name); err != nil {
 				return err
@@ -51,8 +60,8 @@ func (t *Template) checkSafety() error {
 	}
 	names := []string{t.main}
 	for _, rel := range t.relationships(t.main) {
-		switch path.Base(rel.get("Type")) {
-		case "header", "footer", "footnotes", "endnotes", "comments", "settings", "numbering":
+		kind := path.Base(rel.get("Type"))
+		if slices.Contains(textKinds, strings.ToLower(kind)) || slices.Contains(commentKinds, kind) {
 			names = append(names, resolve(t.main, rel.get("Target")))
 		}
 	}

@@ -15,10 +15,13 @@ import (
 // maxWritten limits the unpacked text of a whole file.
 const maxWritten = 128 << 20
 
-// ErrFootnotes refuses to repeat a template with footnotes, since each may be referred to only once.
+// maxWork limits the sum of all copies' weights, and with it the time that a file takes.
+const maxWork = 1 << 30
+
+// ErrFootnotes refuses to repeat the mark of a footnote, since each may be referred to only once.
 var ErrFootnotes = invalid(
-	"Mẫu có chú thích cuối trang nên chỉ dùng được cho từng hồ sơ. Hãy đưa chú thích vào phần nội dung của mẫu.",
-	"a template with footnotes works for one record at a time; move the notes into its text")
+	"Chú thích cuối trang của mẫu không lặp lại được cho nhiều hồ sơ hay nhiều dòng. Hãy đưa nó vào phần nội dung.",
+	"the template's footnotes can't be repeated for several records or rows; move them into its text")
 
 // writer assembles one filled file. Only one copy of the body is in memory at a time.
 type writer struct {
@@ -28,16 +31,26 @@ type writer struct {
 	changed  map[string]*element // this file's own versions of the template's trees
 	added    map[string][]byte   // the filled headers and footers
 	marginID map[string]string   // their relationships' ids, by the template's id and their content
+	notes    map[string]bool     // the footnotes and endnotes that have been referred to
 	lists    int                 // the highest id of a numbered list
 	written  int
+	work     int
 }
 
 // Fill returns a Word file with one copy of the template for each set of values. Each copy begins on a new page.
 func (t *Template) Fill(copies ...Values) ([]byte, error) {
 	var file bytes.Buffer
 	w := &writer{
-		Template: t, filler: filler{bookmarks: map[string]bool{}}, archive: zip.NewWriter(&file),
+		Template: t, archive: zip.NewWriter(&file), notes: map[string]bool{},
+		filler:  filler{bookmarks: map[string]bool{}, taken: map[int]bool{}},
 		changed: map[string]*element{}, added: map[string][]byte{}, marginID: map[string]string{},
+	}
+	for _, tree := range t.trees { // Some parts are copied with their ids, which no drawing may get again.
+		tree.each(func(e *element) {
+			if id, err := strconv.Atoi(e.get("id")); err == nil && e.name == "wp:docPr" {
+				w.taken[id] = true
+			}
+		})
 	}
 	if err := w.writeBody(copies); err != nil {
 		return nil, err
@@ -100,15 +113,18 @@ func (w *writer) fillBody(body *element, values Values, i, n int) (*element, err
 		filled.add(newElement("w:sectPr"))
 	}
 	var sections []*element
-	hasNotes, lists := false, map[string]string{}
+	repeatsNote, lists := false, map[string]string{}
 	filled.each(func(e *element) {
 		switch e.name {
 		case "w:sectPr":
 			sections = append(sections, e)
 		case "w:headerReference", "w:footerReference":
-			e.set("r:id", w.fillMargin(e.get("r:id"), values))
+			if id := e.get("r:id"); id != "" {
+				e.set("r:id", w.fillMargin(id, values))
+			}
 		case "w:footnoteReference", "w:endnoteReference":
-			hasNotes = true
+			repeatsNote = repeatsNote || w.notes[e.name+e.get("w:id")]
+			w.notes[e.name+e.get("w:id")] = true
 		case "w:numId":
 			if old := e.get("w:val"); i > 0 {
 				if lists[old] == "" {
@@ -118,10 +134,10 @@ func (w *writer) fillBody(body *element, values Values, i, n int) (*element, err
 			}
 		}
 	})
-	switch {
-	case w.weight > maxWeight:
+	switch w.work += w.weight; {
+	case w.weight > maxWeight || w.work > maxWork:
 		return nil, ErrTooLong
-	case hasNotes && n > 1:
+	case repeatsNote:
 		return nil, ErrFootnotes
 	case n > 1:
 		beginOnPageOne(sections[0])
@@ -231,10 +247,11 @@ func copyEntry(list *element, attribute, value string, changes ...string) {
 
 // restartList returns the id of a new list that looks like an existing one, and counts from the beginning.
 func (w *writer) restartList(id string) string {
-	if w.numbering == "" {
+	if w.numbering == "" || w.weight > maxWeight {
 		return id
 	}
 	lists := w.own(w.numbering)
+	w.weight += 8 * len(lists.children) // for searching them
 	old := find(lists, "w:numId", id)
 	if old == nil {
 		return id
@@ -258,7 +275,8 @@ func (w *writer) restartList(id string) string {
 			}
 		}
 	}
-	list.each(func(*element) { w.written += elementWeight })
+	list.each(func(e *element) { w.written += e.weight() })
+	w.charge(list)
 	insertBefore(lists, list, "w:numIdMacAtCleanup")
 	return list.get("w:numId")
 }
