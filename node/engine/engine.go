@@ -111,7 +111,7 @@ type Engine struct {
 	changed     chan struct{}
 	watches     scopeWatches
 	position    uint64
-	revisions   map[string]uint64 // how often records of a collection changed
+	revisions   map[string]revision // by collection
 
 	views   []views.View // all that follow the records; these two answer as well
 	search  *search.Index
@@ -121,7 +121,7 @@ type Engine struct {
 
 // Open makes an engine of a store, and begins to compute the KPIs behind it.
 func Open(cfg Config) (*Engine, error) {
-	e := &Engine{cfg: cfg, changed: make(chan struct{}), revisions: map[string]uint64{}}
+	e := &Engine{cfg: cfg, changed: make(chan struct{}), revisions: map[string]revision{}}
 	e.deletedKeys, e.deferredNotes = map[string]*deletedKeys{}, map[string][]byte{}
 	e.connect()
 	e.rebuild.ctx, e.rebuild.cancel = context.WithCancel(context.Background())
@@ -212,14 +212,6 @@ func (e *Engine) Position() uint64 {
 	e.state.Lock()
 	defer e.state.Unlock()
 	return e.position
-}
-
-// Revision counts the changes of a collection's records since the engine was
-// opened.
-func (e *Engine) Revision(collection string) uint64 {
-	e.state.Lock()
-	defer e.state.Unlock()
-	return e.revisions[collection]
 }
 
 // unlessReadOnly is an error, but for that the store can't be written now.

@@ -119,7 +119,7 @@ func (e *Engine) publish(b *batch) {
 	}
 	e.state.Lock()
 	for _, t := range b.order {
-		e.revisions[t.record.Collection]++
+		e.revisions[t.record.Collection] = e.revisions[t.record.Collection].next(t.record.Ref.ID())
 	}
 	e.state.Unlock()
 	if b.saving { // It may go with a change that has no announcement of its own, such as a new certificate.
