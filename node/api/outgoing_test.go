@@ -52,3 +52,21 @@ func TestReplyToARestrictedLetterIsRestricted(t *testing.T) {
 	chairman.edit(reply, fieldValues{"HanChe": false}).is(422)
 	o.signIn("clerk").ask("GET", reply.path(), nil).is(404)
 }
+
+func TestDocumentMadeFromADossierStaysWithinItsFieldOfWork(t *testing.T) {
+	lan := newOffice(t).signIn("lan")
+	hoa := lan.specialist(fieldValues{"fields": []string{"Chứng thực"}, "fields_only": true})
+	from := func(procedure string) entered {
+		dossier := lan.put("dossiers", fieldValues{"MaTTHC": procedure, "ChuHoSo": "Người Thử"})
+		return lan.put("outgoing", fieldValues{"Loai": "CV", "TrichYeu": "Thử", "TuHoSo": dossier.ID})
+	}
+	hoa.ask("GET", from(birthRegistration).path(), nil).is(404)
+	hoa.ask("GET", from(certifiedCopy).path(), nil).is(200)
+	hoa.ask("GET", lan.put("outgoing", fieldValues{"Loai": "TB", "TrichYeu": "Thử"}).path(), nil).is(200)
+	for who, want := range map[*tab]float64{hoa: 2, lan: 3} {
+		found := who.ask("POST", "/api/v0/collections/outgoing/search", fieldValues{}).is(200)
+		if found.json["total"] != want {
+			t.Errorf("the list has %v documents, want %v", found.json["total"], want)
+		}
+	}
+}

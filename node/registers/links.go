@@ -153,6 +153,15 @@ func secrecy(c, from *schema.Collection, origin map[string]any) map[string]any {
 	return values
 }
 
+// fieldOfWork returns the values that keep a record within its origin's field of work.
+func fieldOfWork(c, from *schema.Collection, origin map[string]any) map[string]any {
+	w := c.Working()
+	if w.Procedure == "" || from.Working().Field == "" {
+		return nil
+	}
+	return map[string]any{w.Field: origin[from.Working().Field], w.Procedure: origin[from.ProcedureField()]}
+}
+
 // hideBelow returns the changes that make everything secret that came from a secret record.
 func (o *Office) hideBelow(ctx context.Context, c *schema.Collection, id crdt.RecordID, values map[string]any, seen map[crdt.RecordID]bool) (all []engine.Change, err error) {
 	seen[id] = true

@@ -133,6 +133,7 @@ func (s *saving) inherit(ctx context.Context) (err error) {
 	}
 	maps.Copy(values, s.said)
 	maps.Copy(values, secrecy(s.c, s.collection(s.from.View), s.from.View.Values))
+	maps.Copy(values, fieldOfWork(s.c, s.collection(s.from.View), s.from.View.Values))
 	if s.said = values; link.Field.Link.Counts == "" {
 		return nil
 	}

@@ -29,20 +29,28 @@ type Limit struct{ tags []Tag }
 
 // NewLimit returns the limit to some fields of work, and to the procedures that belong to them.
 func NewLimit(fields, procedures []string) *Limit {
-	return &Limit{slices.Concat(tagField.of(fields), tagProcedure.of(procedures))}
+	return &Limit{slices.Concat(tagField.of(fields), tagProcedure.of(procedures), []Tag{tagAllFields})}
 }
 
 // fieldTags returns the tags that say which field of work a record belongs to.
 func (c *Collection) fieldTags(values map[string]any) []Tag {
-	field := c.Working().Field
-	if field == "" {
+	w := c.Working()
+	if w.Field == "" {
 		return nil
 	}
-	tags := tagField.of(values[field])
-	if c.Clock != nil {
-		tags = append(tags, tagProcedure.of(values[c.Clock.Procedure])...)
+	tags := slices.Concat(tagField.of(values[w.Field]), tagProcedure.of(values[c.ProcedureField()]))
+	if len(tags) == 0 && w.Procedure != "" {
+		return []Tag{tagAllFields}
 	}
 	return tags
+}
+
+// ProcedureField names the field with a record's procedure, if there is one.
+func (c *Collection) ProcedureField() string {
+	if c.Clock != nil {
+		return c.Clock.Procedure
+	}
+	return c.Working().Procedure
 }
 
 // Within returns the tags of which a record needs one for the viewer to see it. It returns false if she has no limit in

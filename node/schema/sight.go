@@ -34,6 +34,7 @@ const (
 	tagHamlet     Tag = "t"
 	tagField      Tag = "f"
 	tagProcedure  Tag = "p"
+	tagAllFields  Tag = "o" // the record is open to all fields of work
 )
 
 // of returns the tags of this kind for a name or a list of names.

@@ -37,6 +37,8 @@ func (v *verifier) work(key string, c *Collection, fields map[string]*Field) {
 		v.optional(fields, name, key+"."+part, Code)
 	}
 	v.optional(fields, w.Field, key+".field", Code)
+	v.optional(fields, w.Procedure, key+".procedure", Code)
+	v.want(w.Procedure == "" || w.Field != "", key+".procedure", "a procedure needs the key field beside it")
 	v.optional(fields, w.With, key+".with", List)
 	v.optional(fields, w.First, key+".first", Datetime)
 	v.optional(fields, w.Urgent, key+".urgent", Bool)

@@ -20,6 +20,9 @@ type WorkFields struct {
 
 	// Field is a code that says which field of work a record belongs to. Its procedure says so too, if it has one.
 	Field string `yaml:"field" json:",omitempty"`
+	// Procedure is set in a register whose records belong to a field of work only if they were made from a dossier. It
+	// and Field then get the dossier's codes, and a record without them is open to all fields.
+	Procedure string `yaml:"procedure" json:",omitempty"`
 
 	// Urgent is a bool: such a record has a short term and stands first. It is left out of JSON,
 	// from which the index of tags takes its digest.

@@ -74,7 +74,7 @@ collections:
     sort: {field: SoanLuc, desc: true}
     asks: [Loai, TrichYeu, NguoiKy, KinhGui, NoiNhan, NoiDung]
     starts: draft
-    work: {department: BoPhan, by: NguoiSoan, approval: [submitted]}
+    work: {department: BoPhan, by: NguoiSoan, approval: [submitted], field: MaLinhVuc, procedure: MaTTHC}
     secret: {flag: HanChe, about: VeCanBo, roles: [lanh-dao, tinh-giam-sat]}
     numbering:
       {number: SoDi, date: NgayBanHanh, asked: XinSoLuc, series: DaySo, kind: Loai, symbol: KyHieu, waits: numbering, then: issued}
@@ -163,6 +163,9 @@ collections:
       - {id: 34, name: TuHoSo, label: {vi: Từ hồ sơ, en: From the dossier}, type: text, max: 64, filter: true,
          link: {to: dossiers, label: {vi: Soạn văn bản, en: Draft a document}, asks: [Loai, TrichYeu],
            copies: {TrichYeu: TenTTHC, KinhGui: ChuHoSo}}}
+      # The field of work of its dossier. An officer who is limited to other fields doesn't see the document.
+      - {id: 40, name: MaLinhVuc, label: {vi: Lĩnh vực, en: Domain}, type: code, list: LinhVuc, kept_by: links}
+      - {id: 41, name: MaTTHC, label: {vi: Mã thủ tục, en: Procedure code}, type: code, list: ThuTuc, kept_by: links}
       - {id: 50, name: XinSoLuc, label: {vi: Xin cấp số lúc, en: Number asked for at}, type: datetime, filter: true, sortable: true, kept_by: numbering}
       - {id: 51, name: DaySo, label: {vi: Dãy số, en: Series}, type: text, max: 80, kept_by: numbering}
       - {id: 60, name: TepDinhKem, label: {vi: Tệp, en: Files}, type: files, kind: set, kept_by: files}
@@ -215,6 +218,7 @@ collections:
       - {id: 1, name: DaySo, label: {vi: Dãy số và năm, en: Series and year}, type: text, max: 80, sortable: true}
       - {id: 2, name: DaCap, label: {vi: Số cuối đã cấp, en: Last number given}, type: integer, policy: max}
       - {id: 3, name: XacNhan, label: {vi: Số cuối đã xác nhận, en: Last number confirmed}, type: integer, policy: max}
+      - {id: 4, name: LanXacNhan, label: {vi: Lần giao và lần ghi đã xác nhận, en: Confirmed appointment and incarnation}, type: text}
     sections:
       - label: {vi: Số đã cấp, en: Numbers given}
-        fields: [DaySo, DaCap, XacNhan]
+        fields: [DaySo, DaCap, XacNhan, LanXacNhan]
