@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
-	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -59,6 +58,9 @@ func printedKey(year, number string) string {
 	return year + " " + strings.TrimLeft(strings.ToUpper(strings.Join(strings.Fields(number), "")), "0")
 }
 
+// placeKey is the same for two numbers of one series and year, whatever their symbols.
+func placeKey(run string, number int64) string { return fmt.Sprintf("%s/%d", run, number) }
+
 // claims returns what no two documents of a register may share: the printed number, and the place in a series.
 func (d document) claims() []string {
 	if d.number == "" {
@@ -66,67 +68,8 @@ func (d document) claims() []string {
 	}
 	claims := []string{printedKey(d.year, d.number)}
 	digits, _, _ := strings.Cut(d.number, "/")
-	if place, err := strconv.Atoi(digits); err == nil && d.run != "" {
-		claims = append(claims, fmt.Sprintf("%s/%d", d.run, place))
+	if place, err := strconv.ParseInt(digits, 10, 64); err == nil && d.run != "" {
+		claims = append(claims, placeKey(d.run, place))
 	}
 	return claims
-}
-
-// registerScan is the documents of a register that have a number or wait for one, including the deleted ones.
-type registerScan struct {
-	revision uint64
-	numbered []document // by year and number
-	waiting  []document // the longest wait first
-}
-
-// scan reads a register, unless it hasn't changed since the last time. The caller holds s.mu.
-func (s *Service) scan(c *schema.Collection) (registerScan, error) {
-	found := registerScan{revision: s.cfg.Engine.Revision(c.ID)}
-	if last, ok := s.scanned[c.ID]; ok && last.revision == found.revision {
-		return last, nil
-	}
-	err := s.cfg.Engine.EachHeld(c, s.cfg.Scope, func(held engine.Held) {
-		d := documentOf(c, held)
-		if d.askedMS != 0 {
-			found.waiting = append(found.waiting, d)
-		}
-		if d.number != "" {
-			found.numbered = append(found.numbered, d)
-		}
-	})
-	if err != nil {
-		return found, fmt.Errorf("read the numbers of %s: %w", c.ID, err)
-	}
-	order.Stable(found.waiting, func(a, b document) int { return cmp.Compare(a.askedMS, b.askedMS) })
-	order.Stable(found.numbered, func(a, b document) int {
-		return cmp.Or(cmp.Compare(a.year, b.year), cmp.Compare(a.number, b.number))
-	})
-	s.scanned[c.ID] = found
-	return found, nil
-}
-
-// claimed returns the documents by what they claim.
-func (r registerScan) claimed() map[string][]document {
-	all := map[string][]document{}
-	for _, d := range r.numbered {
-		for _, claim := range d.claims() {
-			all[claim] = append(all[claim], d)
-		}
-	}
-	return all
-}
-
-// duplicates returns the groups of documents that share a number, unless all of a group are deleted.
-func (r registerScan) duplicates() (groups [][]document) {
-	claimed, reported := r.claimed(), map[string]bool{}
-	for _, d := range r.numbered {
-		for _, claim := range d.claims() {
-			if group := claimed[claim]; len(group) > 1 && !d.deleted {
-				if members := fmt.Sprint(group); !reported[members] {
-					groups, reported[members] = append(groups, group), true
-				}
-			}
-		}
-	}
-	return groups
 }

@@ -34,7 +34,7 @@ func (s *Service) Give(ctx context.Context) error {
 
 func (s *Service) giveIn(ctx context.Context, all []series, sr series, today string) error {
 	c := sr.register
-	found, err := s.scan(c)
+	found, err := s.indexOf(c)
 	if err != nil || len(found.waiting) == 0 {
 		return err
 	}
@@ -42,8 +42,7 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 	if err != nil {
 		return err
 	}
-	claimed := found.claimed()
-	for _, d := range found.waiting {
+	for _, d := range found.queue() {
 		if seriesOf(all, c, d.kind) != sr.id {
 			continue
 		}
@@ -55,7 +54,8 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 		year := yearFor(sr, d, counts, today)
 		run := sr.run(year)
 		next := counts[run].last() + 1
-		for claimed[printedKey(year, format(next, d.symbol))] != nil { // An officer has typed that number.
+		// A number may have been typed, or given before the last number was corrected.
+		for found.isTaken(printedKey(year, format(next, d.symbol)), placeKey(run, next)) {
 			next++
 		}
 		if d.number == "" {
@@ -63,22 +63,24 @@ func (s *Service) giveIn(ctx context.Context, all []series, sr series, today str
 			if c.Numbering.Waits != "" {
 				values[c.Numbering.Date] = today
 			}
-			changes = append(changes, countChange(run, fieldGiven, next), sr.change(map[string]any{fieldDay: today}))
+			changes = append(changes, countChange(run, map[string]any{fieldGiven: next}),
+				sr.change(map[string]any{fieldDay: today}))
 		}
 		// A document that can't be saved mustn't hold up those behind it.
 		failed := s.save(ctx, program, changes...)
 		if err = errors.Join(err, failed); failed == nil && d.number == "" {
-			counts[run] = count{given: next}
+			counts[run] = count{given: next, confirmation: counts[run].confirmation}
 		}
 	}
 	return err
 }
 
 // yearFor returns the year in which a document is numbered. An incoming one that arrived in December, and reaches the
-// holder in January, still belongs to the old year's register.
+// holder in January, still belongs to the old year's register. But a holder that was appointed or restored since then
+// may lack that year's last numbers, so it uses the new year.
 func yearFor(sr series, d document, counts map[string]count, today string) string {
-	_, counted := counts[sr.run(d.year)]
-	if sr.register.Numbering.Waits == "" && counted && d.year < yearOf(today) {
+	knowsLast := counts[sr.run(d.year)].confirmation == sr.confirmed
+	if sr.register.Numbering.Waits == "" && knowsLast && d.year < yearOf(today) {
 		return d.year
 	}
 	return yearOf(today)
@@ -95,7 +97,7 @@ func (s *Service) Renumber(ctx context.Context, officer string, v *engine.View, 
 	if !ok || c.Numbering == nil {
 		return node.Errorf(node.NotFound, "Sổ này không có số liên tục.", "this register has no consecutive numbers")
 	}
-	found, err := s.scan(c)
+	found, err := s.indexOf(c)
 	if err != nil {
 		return err
 	}
@@ -122,7 +124,7 @@ func (s *Service) Renumber(ctx context.Context, officer string, v *engine.View, 
 
 // renumbering returns the values that Renumber saves.
 func (s *Service) renumbering(
-	c *schema.Collection, v *engine.View, d document, found registerScan, typed string,
+	c *schema.Collection, v *engine.View, d document, found *index, typed string,
 ) (map[string]any, error) {
 	n := c.Numbering
 	field, _ := c.Field(n.Number)
@@ -134,7 +136,7 @@ func (s *Service) renumbering(
 	case fault != nil || typed != "" && !beginsWithNumber.MatchString(typed):
 		return nil, node.Errorf(node.Invalid, "Hãy ghi số trước, ví dụ 125a hoặc 125a/QĐ-UBND.",
 			"begin with the number, such as 125a or 125a/QĐ-UBND")
-	case typed != "" && slices.ContainsFunc(found.claimed()[printedKey(d.year, typed)], isOther):
+	case typed != "" && slices.ContainsFunc(found.claims[printedKey(d.year, typed)], isOther):
 		return nil, node.Errorf(node.Conflict, "Một văn bản khác của năm đó đã mang số này.",
 			"another document of that year has this number")
 	case typed != "" && printedKey(d.year, typed) == printedKey(d.year, d.number):

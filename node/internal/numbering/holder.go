@@ -83,6 +83,9 @@ type NumberConfirmation struct {
 	Today string `json:"today,omitempty" doc:"Today's date as she knows it, as 2026-12-31. Needed with asks_day."`
 	// PreviousStopped takes a series over from a holder that can't say that it has stopped.
 	PreviousStopped bool `json:"previous_stopped,omitempty" doc:"The previous holder is broken or switched off."`
+	// Corrects goes back after a last number that was too high. The documents above it keep their numbers, which the
+	// series skips when it gets there.
+	Corrects bool `json:"corrects,omitempty" doc:"The last number that was confirmed before was too high."`
 }
 
 // Confirm lets this machine give a series' numbers, beginning after the last one. If the office has no other machine,
@@ -103,7 +106,11 @@ func (s *Service) Confirm(ctx context.Context, officer, id string, said NumberCo
 	if err := s.checkConfirmation(sr, today, said); err != nil {
 		return err
 	}
-	return s.save(ctx, officer, countChange(sr.run(yearOf(today)), fieldConfirmed, said.Last), sr.change(map[string]any{
+	counted := map[string]any{fieldConfirmed: said.Last, fieldConfirmation: s.confirmation(sr.holder)}
+	if said.Corrects {
+		counted[fieldGiven] = said.Last
+	}
+	return s.save(ctx, officer, countChange(sr.run(yearOf(today)), counted), sr.change(map[string]any{
 		fieldConfirmed: s.confirmation(sr.holder), fieldDay: today, fieldReleased: orNil(string(sr.previous)),
 	}))
 }
@@ -114,11 +121,7 @@ func (s *Service) heldByDefault(sr series) bool {
 }
 
 func (s *Service) checkConfirmation(sr series, today string, said NumberConfirmation) error {
-	counts, err := s.counts()
-	given := counts[sr.run(yearOf(today))].given
 	switch {
-	case err != nil:
-		return err
 	case sr.external || sr.holder.device() != s.cfg.Device:
 		return node.Errorf(node.Conflict,
 			"Máy này không giữ dãy số này. Người quản trị chọn máy giữ trong Cài đặt, Cấp số văn bản.",
@@ -132,11 +135,28 @@ func (s *Service) checkConfirmation(sr series, today string, said NumberConfirma
 			"Ngày bạn ghi không khớp với đồng hồ của máy (%s). Nếu đồng hồ sai, hãy chỉnh lại trước khi cấp số.",
 			"that isn't the date of this machine's clock (%s); if the clock is wrong, set it right first",
 			today[8:]+"/"+today[5:7]+"/"+today[:4])
-	case said.Last < given:
-		return node.Errorf(node.Invalid, "Số %d đã được cấp, nên số cuối không thể nhỏ hơn.",
-			"number %d was given already, so the last number can't be lower", given)
 	}
-	return nil
+	return s.checkLast(sr, sr.run(yearOf(today)), said)
+}
+
+// checkLast refuses a last number below one that was given, unless it corrects a confirmation that was too high.
+func (s *Service) checkLast(sr series, run string, said NumberConfirmation) error {
+	counts, err := s.counts()
+	if err != nil || said.Last >= counts[run].given {
+		return err
+	}
+	found, err := s.indexOf(sr.register)
+	if err != nil {
+		return err
+	}
+	given := counts[run].given
+	if said.Corrects {
+		if given = said.Last + 1; given <= counts[run].confirmed && !found.isTaken(placeKey(run, given)) {
+			return nil
+		}
+	}
+	return node.Errorf(node.Invalid, "Số %d đã được cấp, nên số cuối không thể nhỏ hơn.",
+		"number %d was given already, so the last number can't be lower", given)
 }
 
 // SetKinds says which kinds of document a series numbers. If id is a register's, it adds a series for them, which gets

@@ -52,12 +52,12 @@ type NumberingMachine struct {
 type Service struct {
 	cfg Config
 
-	mu      sync.Mutex              // held from reading a count until it is saved; guards scanned
-	scanned map[string]registerScan // by collection
+	mu      sync.Mutex        // held from reading a count until it is saved; guards indexes
+	indexes map[string]*index // by collection
 }
 
 // New returns a Service.
-func New(cfg Config) *Service { return &Service{cfg: cfg, scanned: map[string]registerScan{}} }
+func New(cfg Config) *Service { return &Service{cfg: cfg, indexes: map[string]*index{}} }
 
 // Part returns what the feature adds to an office's machine.
 func (s *Service) Part() part.Part {

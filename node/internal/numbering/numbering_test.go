@@ -1,9 +1,11 @@
 package numbering
 
 import (
+	"slices"
 	"testing"
 	"time"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 )
@@ -135,4 +137,51 @@ func TestExternalSeriesGivesNothing(t *testing.T) {
 	pc.appoint(outgoing, pc)
 	equal(t, "state", pc.series(outgoing).State, Appointed)
 	pc.confirm(outgoing, 0)
+}
+
+func TestLastNumberThatWasTooHighIsCorrectedAndItsDocumentsAreSkipped(t *testing.T) {
+	pc := newOffice(t).add("PC")
+	pc.confirm(outgoing, 4)
+	tooHigh := pc.issue("QĐ")
+	refused(t, "without saying so", pc.tryConfirm(outgoing, NumberConfirmation{Last: 2}), node.Invalid)
+	refused(t, "going back to a given number", pc.tryConfirm(outgoing, NumberConfirmation{Last: 4, Corrects: true}),
+		node.Invalid)
+	check(t, pc.tryConfirm(outgoing, NumberConfirmation{Last: 2, Corrects: true}))
+	numbers := []any{pc.number(pc.issue("TB")), pc.number(pc.issue("TB")), pc.number(pc.issue("TB"))}
+	equal(t, "numbers", numbers, "[03/TB-UBND 04/TB-UBND 06/TB-UBND]")
+	equal(t, "the number that was too high", pc.number(tooHigh), "05/QĐ-UBND")
+	equal(t, "duplicates", len(pc.status().Duplicates), 0)
+}
+
+func TestHolderThatWasRestoredInJanuaryGivesNoNumberOfTheOldYear(t *testing.T) {
+	o := newOffice(t)
+	pc := o.add("PC")
+	pc.confirm(incoming, 40)
+	restore := pc.backup()
+	equal(t, "the number that the backup lacks", pc.arrival(pc.receive()), "41")
+	december := o.Now().Add(38 * day).UnixMilli()
+	o.Advance(40 * day)
+	restored := restore()
+	check(t, restored.tryConfirm(incoming, NumberConfirmation{Last: 2, Today: "2027-01-02"}))
+	equal(t, "a late document", restored.arrival(restored.ask(incoming, map[string]any{"NgayDen": december})), "03")
+}
+
+func TestIndexReadsOnlyWhatHasChangedUnlessThatIsTooMuch(t *testing.T) {
+	pc := newOffice(t).add("PC")
+	typed := map[string]any{"TrichYeu": "Thử", "SoDen": "7"}
+	pc.node.Create(incoming, typed)
+	pc.status()
+	first := pc.indexes[incoming]
+	second := pc.node.Create(incoming, typed)
+	equal(t, "duplicates", len(pc.status().Duplicates), 1)
+	pc.node.Edit(incoming, second, map[string]any{"SoDen": "8"})
+	equal(t, "duplicates after an edit", len(pc.status().Duplicates), 0)
+	equal(t, "the index was kept", pc.indexes[incoming] == first, true)
+
+	pc.node.Create(incoming, typed)
+	many := slices.Repeat([]engine.Change{{Collection: incoming, Values: map[string]any{"TrichYeu": "Thử"}}}, 520)
+	for some := range slices.Chunk(many, crdt.MaxRecords) {
+		check(t, pc.save(t.Context(), "lan", some...))
+	}
+	equal(t, "duplicates after many changes", len(pc.status().Duplicates), 1)
 }

@@ -13,7 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 )
 
-var seeds = flag.Uint64("seeds", 2, "how many random histories to play")
+var seeds = flag.Uint64("seeds", 16, "how many random histories TestHistories plays")
 
 // history is a random sequence of documents, contacts, restores and hand-overs in one series.
 type history struct {
@@ -29,10 +29,15 @@ type history struct {
 	printed   map[string][]crdt.RecordID // by number: every document that ever showed it, on any machine
 }
 
-// TestNoNumberIsGivenTwiceUnreported plays random histories. With careful people no number is given twice at all. With
-// careless ones, every machine reports each repeat once it has heard of it, and renumbering ends the reports.
-func TestNoNumberIsGivenTwiceUnreported(t *testing.T) {
-	for seed := range *seeds {
+func TestNoNumberIsGivenTwiceUnreported(t *testing.T) { play(t, 0, 2) }
+
+// TestHistories belongs to "make campaigns".
+func TestHistories(t *testing.T) { play(t, 2, 2+*seeds) }
+
+// play plays the random histories of some seeds. With careful people no number is given twice at all. With careless
+// ones, every machine reports each repeat once it has heard of it, and renumbering ends the reports.
+func play(t *testing.T, from, to uint64) {
+	for seed := from; seed < to; seed++ {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			h := &history{
 				office: newOffice(t), random: rand.New(rand.NewPCG(seed, 0)), careful: seed%4 == 0,

@@ -69,13 +69,13 @@ func (s *Service) Status() (NumberingStatus, error) {
 		return status, err
 	}
 	for _, sr := range all {
-		found, err := s.scan(sr.register)
+		found, err := s.indexOf(sr.register)
 		if err != nil {
 			return status, err
 		}
 		described := s.describe(sr, status.Today)
 		described.Last = counts[sr.run(yearOf(status.Today))].last()
-		for _, d := range found.waiting {
+		for _, d := range found.queue() {
 			if seriesOf(all, sr.register, d.kind) == sr.id {
 				described.Waiting = append(described.Waiting, d.id.String())
 			}
@@ -99,7 +99,7 @@ func (s *Service) describe(sr series, today string) NumberSeries {
 	}
 }
 
-func describeDuplicates(c *schema.Collection, found registerScan) (all []DuplicateNumber) {
+func describeDuplicates(c *schema.Collection, found *index) (all []DuplicateNumber) {
 	for _, group := range found.duplicates() {
 		duplicate := DuplicateNumber{Register: c.ID, Year: group[0].year}
 		for _, d := range group {

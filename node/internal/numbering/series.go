@@ -23,9 +23,10 @@ const (
 	fieldDay         = "Ngay"
 	fieldExternal    = "NoiKhacCap"
 
-	countsCollection = "number_counts"
-	fieldRun         = "DaySo"
-	fieldGiven       = "DaCap"
+	countsCollection  = "number_counts"
+	fieldRun          = "DaySo"
+	fieldGiven        = "DaCap"
+	fieldConfirmation = "LanXacNhan"
 )
 
 // appointment is one naming of a holder, as "DEVICE/RANDOM". Naming the same machine again makes a new one.
@@ -185,8 +186,9 @@ func (s *Service) confirmation(a appointment) string {
 
 // count is how far a series has got in one year.
 type count struct {
-	given     int64 // by any holder; it never falls
-	confirmed int64 // by a person, who may correct it
+	given        int64  // by any holder; it falls only when a person corrects the last number
+	confirmed    int64  // by a person
+	confirmation string // the series' last one in that year, as "APPOINTMENT/INCARNATION"
 }
 
 func (c count) last() int64 { return max(c.given, c.confirmed) }
@@ -197,11 +199,12 @@ func (s *Service) counts() (map[string]count, error) {
 	err := s.eachKept(countsCollection, func(values map[string]any) {
 		given, _ := values[fieldGiven].(int64)
 		confirmed, _ := values[fieldConfirmed].(int64)
-		all[text(values, fieldRun)] = count{given, confirmed}
+		all[text(values, fieldRun)] = count{given, confirmed, text(values, fieldConfirmation)}
 	})
 	return all, err
 }
 
-func countChange(run, field string, number int64) engine.Change {
-	return engine.Change{Collection: countsCollection, Key: run, Values: map[string]any{fieldRun: run, field: number}}
+func countChange(run string, values map[string]any) engine.Change {
+	values[fieldRun] = run
+	return engine.Change{Collection: countsCollection, Key: run, Values: values}
 }
