@@ -26,8 +26,6 @@ const fieldsOfWork = "LinhVuc"
 var separateRights = map[string][]schema.Right{
 	"export-list":     {schema.Export},
 	"export-table":    {schema.Export},
-	"word-record":     {schema.Export},
-	"word-list":       {schema.Export},
 	"deleted":         {schema.SeeDeleted},
 	"delete":          {schema.Delete},
 	"person-holdings": {schema.SeeDeleted},

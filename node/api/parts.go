@@ -6,6 +6,7 @@ import (
 	"github.com/danielgtaylor/huma/v2"
 
 	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // registerParts registers the routes that features declare themselves, behind the same checks as all others.
@@ -23,8 +24,10 @@ func (s *server) registerParts(api huma.API) {
 				confirm := func(ctx context.Context, password string) error {
 					return s.Auth.Confirm(ctx, session, password)
 				}
-				caller := route.Caller{Officer: session.Officer, Records: s.sight, Confirm: confirm, Query: s.listQuery}
-				out, err := handle(ctx, caller)
+				out, err := handle(ctx, route.Caller{
+					Officer: session.Officer, Records: s.sight, Confirm: confirm, Query: s.listQuery,
+					Need: func(ctx context.Context, right schema.Right) error { return need(ctx, right, nil) },
+				})
 				return &out, err
 			})
 			if err != nil {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/templates"
+	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
 )
 
@@ -13,8 +14,9 @@ func (d *Daemon) templatesPart() part.Part {
 		Engine: d.engine, Pack: d.Pack, Scope: d.self.Config.Scopes[0], Office: d.letterhead, Audit: d.acts().Note,
 		Now: d.opts.Now,
 	}
-	if d.self.Config.Province != nil {
-		s.Province = &templates.Province{Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn}
+	if province := d.self.Config.Province; province != nil {
+		_, communes, _ := places.Members(province.Code)
+		s.Province = &templates.Province{Communes: communes, Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn}
 	}
 	return s.Part()
 }

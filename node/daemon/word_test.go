@@ -32,5 +32,9 @@ func TestWordFilesObeyRightsAndAreLoggedAsExports(t *testing.T) {
 	clerk.gets(403, "POST", "word/templates", object{"content": ""})
 	enginetest.Equal(t, "the clerk's rows", pluck(clerk.ask("POST", petitions+"/word", all), "records"), "1")
 	chairman.gets(200, "POST", restricted+"/word", none)
-	enginetest.Equal(t, "the exports", chairman.readsLog("access?only=exports"), []string{"lan export", "thang export"})
+	const outgoing = "collections/outgoing/records"
+	draft := withoutExport.ask("POST", outgoing, object{"values": object{"Loai": "TB", "TrichYeu": "a"}})
+	withoutExport.gets(200, "POST", outgoing+"/"+draft["id"].(string)+"/word", none)
+	enginetest.Equal(t, "the exports", chairman.readsLog("access?only=exports"),
+		[]string{"hung export", "lan export", "thang export"})
 }

@@ -35,6 +35,8 @@ type Caller struct {
 	Records Records
 	// Confirm checks her password again, before something that can't be undone.
 	Confirm func(ctx context.Context, password string) error
+	// Need refuses her if an administrator has withheld one of the separate rights from her.
+	Need func(context.Context, schema.Right) error
 	// Query checks a list's filters, and returns its query for Records.Search.
 	Query func(ctx context.Context, collection string, search SearchBody) (engine.Query, error)
 }

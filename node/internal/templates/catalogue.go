@@ -28,6 +28,7 @@ type entry struct {
 	value func(*page, item) any
 	// fromRecord marks the values that a preview highlights.
 	fromRecord bool
+	field      *schema.Field // nil unless it shows one
 }
 
 // item is one item of a list: a record, or a name with a value.
@@ -137,9 +138,8 @@ func isShown(f *schema.Field) bool { return f.KeptBy == "" && f.Link == nil && f
 func (c *catalogue) addFields(g *group, of *schema.Collection, values func(*page, item) map[string]any) {
 	for _, f := range of.Fields {
 		if isShown(f) {
-			g.add(f.Name, f.Label, func(p *page, i item) any {
-				return fieldValue(c.pack, of, f, values(p, i))
-			}).fromRecord = true
+			e := g.add(f.Name, f.Label, func(p *page, i item) any { return fieldValue(c.pack, of, f, values(p, i)) })
+			e.fromRecord, e.field = true, f
 		}
 	}
 }
@@ -154,7 +154,7 @@ func (c *catalogue) addOrigins() {
 		}
 		if origin, ok := c.pack.Collection(f.Link.To); ok {
 			c.addFields(c.group(f.Name, f.Label, nil), origin, func(p *page, _ item) map[string]any {
-				return p.origin(f, p.subject).Values
+				return p.asSigned(p.origin(f, p.subject), p.signedMS).Values
 			})
 		}
 	}

@@ -90,16 +90,20 @@ func (s *Service) pick(t target, id string) (WordTemplate, error) {
 	return WordTemplate{}, errNoTemplate
 }
 
-// choose opens a template, and sets a job up for it.
+// choose opens a template, and sets a job up for it. If none was asked for, and the one that replaces the stock
+// template can't be used here, it takes the stock one. After all, an office can't remove a province's template.
 func (s *Service) choose(j *job, t target, id string) (c chosen, err error) {
 	if c.WordTemplate, err = s.pick(t, id); err != nil {
 		return c, err
 	}
 	content, err := s.content(j.ctx, c.WordTemplate, t.drafted)
-	if err != nil {
-		return c, err
+	if err == nil {
+		c.file, err = docx.Open(content)
 	}
-	if c.file, err = docx.Open(content); err != nil {
+	if _, isStock := stock.Find(c.Replaces); err != nil && id == "" && isStock {
+		return s.choose(j, t, c.Replaces)
+	}
+	if err != nil {
 		return c, err
 	}
 	return c, s.use(j, c)

@@ -47,7 +47,10 @@ func serve(t *testing.T, world *enginetest.World, n *enginetest.Node, scope crdt
 			return nil
 		},
 	}
-	o.caller = route.Caller{Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: n, Query: queryOf}
+	o.caller = route.Caller{
+		Officer: auth.Officer{Name: "Lý Văn Sơn"}, Records: n, Query: queryOf,
+		Need: func(context.Context, schema.Right) error { return nil },
+	}
 	return o
 }
 

@@ -56,6 +56,8 @@ type WordFile struct {
 	Partial  bool     `json:"partial" doc:"It is a preview of only the first records."`
 	Skipped  int      `json:"skipped" doc:"Records that are left out, because this machine can't read them."`
 	Unknown  []string `json:"unknown" nullable:"false" doc:"Placeholders that stay as they were typed."`
+
+	Changed []WordText `json:"changed,omitempty" nullable:"false" doc:"Left out: it changed after the signing."`
 }
 
 // fileOrder is a request with what its route adds.
@@ -76,7 +78,7 @@ func (s *Service) newJob(ctx context.Context, caller route.Caller) (*job, error)
 	office, err := s.Office()
 	return &job{
 		ctx: ctx, caller: caller, office: office, now: s.Now().In(s.Pack().Zone()), shownRows: MaxRows,
-		origins: map[string]*engine.View{},
+		origins: map[string]*engine.View{}, changed: map[*schema.Field]bool{},
 	}, err
 }
 
@@ -121,16 +123,29 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 	if err != nil {
 		return WordFile{}, err
 	}
-	subject := record
+	if !o.preview && !s.isOwnWork(j.caller, register, chosen) {
+		if err := j.caller.Need(j.ctx, schema.Export); err != nil {
+			return WordFile{}, err
+		}
+	}
+	subject, signedMS := record, j.signedAt(register, record)
 	if j.catalogue.register != register {
-		subject = origin
+		subject = j.asSigned(origin, signedMS)
 	}
 	j.rows = []*engine.View{subject}
 	file := chosen.describe(j)
 	code, _ := record.Values[register.CodeField].(string)
 	file.Name, file.Records = fileName(chosen.Name.VI, code), 1
-	file.Content, err = chosen.file.Fill(j.newPage(subject, outgoing))
+	file.Content, err = chosen.file.Fill(j.newPage(subject, outgoing, signedMS))
+	file.Changed = j.changedLabels(chosen.file.Placeholders)
 	return file, err
+}
+
+// isOwnWork reports whether one record's file is part of writing that record, and so needs no right to export: an
+// outgoing document, or a dossier's declaration.
+func (s *Service) isOwnWork(caller route.Caller, register *schema.Collection, c chosen) bool {
+	return slices.Contains(s.Pack().Rights(caller.Officer.Roles), schema.Write) &&
+		(register.ID == outgoingRegister || c.ID == stock.Declaration || c.Replaces == stock.Declaration)
 }
 
 // read returns the record of an order, with the unsaved values in place of its own.
@@ -147,6 +162,9 @@ func (j *job) read(register *schema.Collection, o fileOrder) (*engine.View, erro
 		}
 		if record = *saved; record.Locked {
 			return nil, errLocked
+		}
+		if register.IsFrozen(record.Values) {
+			return &record, nil // No unsaved value could ever become part of it.
 		}
 	}
 	values := map[string]any{}
@@ -199,6 +217,11 @@ func stockFor(outgoing *engine.View, answered *schema.Collection, origin *engine
 }
 
 func (s *Service) makeList(j *job, register *schema.Collection, o fileOrder) (WordFile, error) {
+	if !o.preview {
+		if err := j.caller.Need(j.ctx, schema.Export); err != nil {
+			return WordFile{}, err
+		}
+	}
 	query, err := j.caller.Query(j.ctx, register.ID, *o.Search)
 	if err != nil {
 		return WordFile{}, err
@@ -221,17 +244,18 @@ func (s *Service) makeList(j *job, register *schema.Collection, o fileOrder) (Wo
 	file.Partial = file.Records > min(len(j.rows), j.shownRows)
 	var pages []docx.Values
 	if j.coversList {
-		pages = append(pages, j.newPage(&engine.View{}, nil))
+		pages = append(pages, j.newPage(&engine.View{}, nil, 0))
 	} else {
 		for _, row := range j.rows {
 			var outgoing *engine.View
 			if register.ID == outgoingRegister {
 				outgoing = row
 			}
-			pages = append(pages, j.newPage(row, outgoing))
+			pages = append(pages, j.newPage(row, outgoing, j.signedAt(register, row)))
 		}
 	}
 	file.Content, err = chosen.file.Fill(pages...)
+	file.Changed = j.changedLabels(chosen.file.Placeholders)
 	return file, err
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
@@ -13,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/internal/templates/stock"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 func TestPlaceholdersAreFoundByNameOrLabelAndUnknownOnesStay(t *testing.T) {
@@ -127,4 +129,48 @@ func TestEveryListedPlaceholderIsKnown(t *testing.T) {
 	if strings.Contains(text, "{{") || !strings.Contains(text, "[Tên cuộc họp]") {
 		t.Errorf("the trial is:\n%s", text)
 	}
+}
+
+func TestASignedDocumentLeavesOutWhatWasWrittenInItsOriginAfterwards(t *testing.T) {
+	world := enginetest.New(t)
+	o := serve(t, world, world.Box("01279"), "c/01279")
+	petition, meeting := o.petition(), o.meeting()
+	world.Advance(time.Minute)
+	document := func(kind, status, link string, origin crdt.RecordID) fileOrder {
+		id := o.Create("outgoing", draft(kind, "Thử", values{"TrangThai": status, link: origin.String()}))
+		return ofRecord("outgoing", id, "")
+	}
+	signed, unsigned := document("CV", "signed", "TuPhanAnh", petition), document("CV", "draft", "TuPhanAnh", petition)
+	notice := document("TB", "signed", "TuCuocHop", meeting)
+	world.Advance(time.Minute)
+	o.Edit("petitions", petition, values{"TraLoi": "Not in the letter"})
+	enginetest.Equal(t, "changed, of what the letter doesn't quote", o.file(signed).Changed, "[]")
+
+	o.Edit("petitions", petition, values{"DiaDiem": "Later"})
+	o.Create("conclusions", values{"CuocHop": meeting.String(), "ThuTu": int64(3), "NoiDung": "Later"})
+	signed.Values = values{"TrichYeu": "Later"}
+	contains(t, o.text(unsigned), "Later")
+	text := o.text(signed) + o.text(notice)
+	if contains(t, text, "học sinh không đi học", "Rà soát hộ"); strings.Contains(strings.ToLower(text), "later") {
+		t.Errorf("a later text stands above a signature in:\n%s", text)
+	}
+	enginetest.Equal(t, "changed", []int{len(o.file(signed).Changed), len(o.file(notice).Changed)}, "[1 1]")
+}
+
+func TestOnlyWritingAnOutgoingDocumentOrADeclarationNeedsNoRightToExport(t *testing.T) {
+	o := newOffice(t)
+	o.caller.Need = func(context.Context, schema.Right) error { return node.Errorf(node.Forbidden, "", "withheld") }
+	dossier, document := o.dossier(), ofRecord("outgoing", o.Create("outgoing", draft("CV", "Thử", nil)), "")
+	refused := func(name string, order fileOrder) {
+		_, err := o.make(t.Context(), o.caller, order)
+		enginetest.Refused(t, name, err, node.Forbidden)
+	}
+	refused("a document, without the right to write", document)
+	o.caller.Officer.Roles = []string{"chuyen-mon"}
+	refused("a letter from a dossier", ofRecord("dossiers", dossier, stock.Letter))
+	refused("a petition", ofRecord("petitions", o.petition(), ""))
+	refused("a list of declarations", ofList("dossiers", stock.Declaration, route.SearchBody{}))
+	o.file(document)
+	o.file(ofRecord("dossiers", dossier, ""))
+	enginetest.Equal(t, "audited", len(o.audited), 2)
 }

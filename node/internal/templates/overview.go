@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/docx"
 	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/places"
 )
 
 // This file answers the page of templates. Nothing here reads a citizen's record.
@@ -39,7 +40,10 @@ func (s *Service) Uploaded(ctx context.Context) ([]WordUploaded, error) {
 	all, err := s.uploaded()
 	var holders map[string][]WordHolder
 	if err == nil && s.Province != nil && len(all) > 0 {
-		holders, err = s.holders(all...)
+		var joined []places.Commune
+		if joined, err = s.Province.Joined(); err == nil {
+			holders, err = s.holders(joined, all...)
+		}
 	}
 	if err != nil {
 		return nil, err
@@ -105,7 +109,7 @@ func (s *Service) Try(ctx context.Context, caller route.Caller, registerID strin
 		return WordTried{}, err
 	}
 	j.query, j.rows = &engine.Query{}, []*engine.View{{}, {}}
-	content, err := c.file.Fill(sample{j.newPage(&engine.View{}, nil)})
+	content, err := c.file.Fill(sample{j.newPage(&engine.View{}, nil, 0)})
 	return WordTried{content, findingsOf(c.file, j.catalogue)}, err
 }
 
@@ -120,8 +124,14 @@ func (s *Service) Download(ctx context.Context, registerID, id string) (WordFile
 		return WordFile{}, err
 	}
 	content, err := s.content(ctx, t, false)
+	if err == nil {
+		_, err = docx.Open(content) // Another machine has stored it, perhaps without any check.
+	}
+	if err != nil {
+		return WordFile{}, err
+	}
 	name := fileName("mẫu", t.Name.VI, register.Label.VI)
-	return WordFile{Name: name, Content: content, Template: t.ID, Unknown: []string{}}, err
+	return WordFile{Name: name, Content: content, Template: t.ID, Unknown: []string{}}, nil
 }
 
 // WordPlaceholder is one of a register's placeholders.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -33,6 +34,7 @@ type job struct {
 	shownRows int // how many of them a table shows
 
 	origins map[string]*engine.View // by id
+	changed map[*schema.Field]bool  // the fields of which asSigned has left a value out
 	err     error                   // the first error in reading further records; the file is then dropped
 }
 
@@ -40,13 +42,16 @@ type job struct {
 type page struct {
 	*job
 	subject *engine.View
-	formal  map[string]any  // the values of an outgoing document, or what is known in their place
-	current map[*group]item // the item of each list that is being repeated
+	formal  map[string]any    // the values of an outgoing document, or what is known in their place
+	current map[*group]item   // the item of each list that is being repeated
+	lists   map[*group][]item // the lists that have been read
+
+	signedMS int64 // when the outgoing document was signed; 0 for all else
 }
 
 // newPage returns the values for a record. outgoing is nil unless the file is made from the outgoing register.
-func (j *job) newPage(subject, outgoing *engine.View) *page {
-	p := &page{job: j, subject: subject}
+func (j *job) newPage(subject, outgoing *engine.View, signedMS int64) *page {
+	p := &page{job: j, subject: subject, signedMS: signedMS, lists: map[*group][]item{}}
 	if outgoing != nil {
 		p.formal = outgoing.Values
 	} else {
@@ -76,7 +81,11 @@ func (p *page) Items(placeholder string) (pages []docx.Values, isList bool) {
 	if e == nil || e.group.items == nil || p.current[e.group].number > 0 {
 		return nil, false
 	}
-	items := e.group.items(p)
+	items, read := p.lists[e.group]
+	if !read {
+		items = e.group.items(p)
+		p.lists[e.group] = items
+	}
 	if len(items) == 0 && e.group.prefix != rowsPrefix {
 		items = []item{{}}
 	}
@@ -118,6 +127,12 @@ func (p *page) derived(query engine.Query, link *schema.Field) []*engine.View {
 	query.Filters = []engine.Filter{{Field: link.Name, Op: engine.Equal, Value: p.subject.ID.String()}}
 	found, err := p.search(query, MaxRows)
 	p.err = cmp.Or(p.err, err)
+	for i, row := range found.rows {
+		found.rows[i] = p.asSigned(row, p.signedMS)
+	}
+	if p.signedMS != 0 {
+		return slices.DeleteFunc(found.rows, func(row *engine.View) bool { return row.CreatedMS > p.signedMS })
+	}
 	return found.rows
 }
 

@@ -15,8 +15,9 @@ import (
 
 // Province is what a province needs to send templates.
 type Province struct {
-	Joined func() ([]places.Commune, error)
-	SaveIn downlink.SaveIn
+	Communes []places.Commune // all that it has
+	Joined   func() ([]places.Commune, error)
+	SaveIn   downlink.SaveIn
 }
 
 // The states of a commune's copy, beside downlink's Queued and Arrived.
@@ -32,12 +33,8 @@ type WordHolder struct {
 	State string `json:"state" enum:"none,older,queued,arrived"`
 }
 
-// holders returns, for each of the province's templates, the state of every commune that has joined.
-func (s *Service) holders(templates ...WordTemplate) (map[string][]WordHolder, error) {
-	joined, err := s.Province.Joined()
-	if err != nil {
-		return nil, err
-	}
+// holders returns, for each of the province's templates, the state of each of some communes.
+func (s *Service) holders(communes []places.Commune, templates ...WordTemplate) (map[string][]WordHolder, error) {
 	shelf, copies := provinceShelf, map[crdt.RecordID]engine.Placed{}
 	standing, err := shelf.Where(s.Engine, func(r engine.Placed) bool { return !shelf.Removed.Get(r.Values) })
 	for _, record := range standing {
@@ -45,7 +42,7 @@ func (s *Service) holders(templates ...WordTemplate) (map[string][]WordHolder, e
 	}
 	byTemplate := map[string][]WordHolder{}
 	for _, t := range templates {
-		for _, commune := range joined {
+		for _, commune := range communes {
 			holder := WordHolder{commune.Code, overview.OfficeName(s.Pack(), commune.Code), stateOlder}
 			switch record, sent := copies[shelf.IDOf(downlink.ScopeOf(commune.Code), t.ID)]; {
 			case !sent:
@@ -64,7 +61,8 @@ type WordSent struct {
 	Communes int `json:"communes" doc:"Those that had it already aren't counted."`
 }
 
-// Send sends a template to some communes, or to all that have joined. Repeating it finishes an interrupted attempt.
+// Send sends a template to some communes, or to all. A copy for a commune that hasn't joined waits until it does.
+// Repeating it finishes an interrupted attempt.
 func (s *Service) Send(ctx context.Context, caller route.Caller, id string, to []string) (sent WordSent, err error) {
 	if s.Province == nil {
 		return sent, node.Errorf(node.NotFound, "Việc này làm ở máy chủ của tỉnh.", "only a province sends templates")
@@ -94,14 +92,11 @@ func (s *Service) Send(ctx context.Context, caller route.Caller, id string, to [
 
 // lacking returns those of some communes that haven't been sent a template's present version.
 func (s *Service) lacking(t WordTemplate, codes []string) ([]WordHolder, error) {
-	byTemplate, err := s.holders(t)
+	byTemplate, err := s.holders(s.Province.Communes, t)
 	holders := byTemplate[t.ID]
-	if err == nil && len(holders) == 0 {
-		err = invalid("Chưa có xã nào kết nối với tỉnh.", "no commune has joined the province yet")
-	}
 	for _, code := range codes {
 		if err == nil && !slices.ContainsFunc(holders, func(h WordHolder) bool { return h.Code == code }) {
-			err = invalid("Không có xã nào mang mã %q đã kết nối với tỉnh.", "no commune %q has joined", code)
+			err = invalid("Tỉnh không có xã nào mang mã %q.", "the province has no commune %q", code)
 		}
 	}
 	return slices.DeleteFunc(holders, func(h WordHolder) bool {

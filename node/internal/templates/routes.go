@@ -69,13 +69,13 @@ type (
 
 // WordRecipients are the communes that a template is sent to.
 type WordRecipients struct {
-	Communes []string `json:"communes,omitempty" maxItems:"4000" nullable:"false" doc:"Codes; absent: all that joined."`
+	Communes []string `json:"communes,omitempty" maxItems:"4000" nullable:"false" doc:"Absent: all, joined or not."`
 }
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route { return append(fileRoutes(s), templateRoutes(s)...) }
 
-// fileRoutes make files. Package api holds those that aren't previews to the right to export, by their ids.
+// fileRoutes make files. Package api logs those that aren't previews as exports, by their ids.
 func fileRoutes(s *Service) []route.Route {
 	post := func(path, id, summary string) route.Operation {
 		return route.Operation{

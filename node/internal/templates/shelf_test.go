@@ -81,9 +81,10 @@ func TestABadUploadStoresNothing(t *testing.T) {
 
 func newProvince(t *testing.T, world *enginetest.World) *office {
 	province := serve(t, world, world.Province("01279", "01290"), enginetest.ProvinceScope)
-	province.Province = &Province{SaveIn: province.SaveIn, Joined: func() ([]places.Commune, error) {
-		return []places.Commune{{Code: "01279"}, {Code: "01290"}}, nil
-	}}
+	communes := []places.Commune{{Code: "01279"}, {Code: "01290"}}
+	province.Province = &Province{
+		Communes: communes, SaveIn: province.SaveIn, Joined: func() ([]places.Commune, error) { return communes, nil },
+	}
 	return province
 }
 
@@ -141,4 +142,35 @@ func TestATemplateThatOnlyClaimsToBeTheProvincesIsIgnored(t *testing.T) {
 	world.Push(impostor, box.Node)
 	enginetest.Equal(t, "records that arrived", len(box.All("province_templates")), 1)
 	enginetest.Equal(t, "templates", len(enginetest.Must(box.uploaded())), 0)
+}
+
+func TestACommuneThatJoinsLaterGetsWhatWasSentToAll(t *testing.T) {
+	world := enginetest.New(t)
+	province := newProvince(t, world)
+	province.Province.Joined = func() ([]places.Commune, error) { return nil, nil }
+	id := province.upload("tasks", "Tỉnh {{NoiDung}}")
+	enginetest.Must(province.Send(t.Context(), province.caller, id, nil))
+	late := serve(t, world, world.Box("01290"), "c/01290")
+	world.Sync(province.Node, late.Node)
+	task := ofValues("tasks", values{"NoiDung": "x"})
+	task.Template = id
+	enginetest.Equal(t, "its letter", late.text(task), "Tỉnh x")
+}
+
+func TestAProvincesTemplateThatIsUnsafeHereIsNamedAndGivesWayToTheStockOne(t *testing.T) {
+	world := enginetest.New(t)
+	province, box := newProvince(t, world), serve(t, world, world.Box("01279"), "c/01279")
+	content := docxtest.Zip(t, docxtest.Parts(`<w:p><w:fldSimple w:instr="INCLUDETEXT a"/></w:p>`))
+	unsafe := WordTemplate{
+		ID: "a", Name: WordText{VI: "a"}, Register: "tasks", Replaces: stock.Letter, shelf: provinceShelf,
+		digest: downlink.Digest(content),
+	}
+	out := provinceShelf.Outbox("x")
+	out.Add("c/01279", append(provinceShelf.files.Pieces(content), unsafe.change())...)
+	enginetest.Check(t, out.Send(t.Context(), province.SaveIn))
+	world.Sync(province.Node, box.Node)
+	enginetest.Equal(t, "the template", box.file(ofValues("tasks", values{"NoiDung": "x"})).Template, stock.Letter)
+	enginetest.Equal(t, "it is named", enginetest.Must(box.Uploaded(t.Context()))[0].Problem != nil, true)
+	_, err := box.Download(t.Context(), "tasks", "a")
+	enginetest.Refused(t, "downloading it", err, node.Invalid)
 }
