@@ -6557,6 +6557,8 @@ export interface components {
             until_ms: number;
         };
         NumberConfirmation: {
+            /** @description The last number that was confirmed before was too high. */
+            corrects?: boolean;
             /**
              * Format: int64
              * @description The last number that was used this year, or 0.
@@ -9733,6 +9735,8 @@ export interface components {
             works: boolean;
         };
         WordFile: {
+            /** @description Left out: it changed after the signing. */
+            changed?: components["schemas"]["WordText"][];
             content: string;
             /** @description A name for the file. It has no personal data. */
             name: string;
@@ -9777,7 +9781,7 @@ export interface components {
             repeats: boolean;
         };
         WordRecipients: {
-            /** @description Codes; absent: all that joined. */
+            /** @description Absent: all, joined or not. */
             communes?: string[];
         };
         WordRequest: {

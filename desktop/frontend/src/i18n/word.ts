@@ -2,6 +2,7 @@
 export const wordVi = {
   preview: 'Bản xem trước',
   approximate: 'Bản xem trước chỉ gần đúng. Chữ nền xanh lấy từ hồ sơ, trong tệp không có nền.',
+  changed: 'Sau khi ký, hồ sơ gốc đã thay đổi ở: {{names}}. Phần đó được để trống; hãy đối chiếu với bản đã ký.',
   notDrawn: 'Không vẽ được bản xem trước. Bạn vẫn tải tệp về để mở bằng Word được.',
   notMade: 'Chưa lập được tệp Word',
   unknown: 'Máy không hiểu các chỗ điền này, nên giữ nguyên',
@@ -74,7 +75,7 @@ export const wordVi = {
     optional: 'bỏ cả đoạn nếu chưa có',
   },
   send: 'Gửi',
-  sendHint: 'Mẫu tới từng xã ở lần kết nối sau. Xã kết nối với tỉnh sau hôm nay chỉ có mẫu khi bạn gửi lại.',
+  sendHint: 'Mẫu tới từng xã ở lần kết nối sau. Nếu gửi cho cả tỉnh, xã kết nối về sau cũng nhận được.',
   sent: 'Đã gửi cho {{n}} xã.',
   sentAlready: 'Bản này đã được gửi cho các xã đó.',
   holders: 'Các xã',
@@ -93,6 +94,7 @@ export const wordVi = {
 export const wordEn: typeof wordVi = {
   preview: 'Preview',
   approximate: 'The preview is approximate. Text on blue comes from the record, and has no background in the file.',
+  changed: 'The quoted record has changed since the signing: {{names}}. That is left blank; see the signed paper.',
   notDrawn: 'The preview could not be drawn. You can still download the file and open it in Word.',
   notMade: 'The Word file was not made',
   unknown: 'These placeholders are unknown, and stay as they are',
@@ -167,7 +169,7 @@ export const wordEn: typeof wordVi = {
     optional: 'leaves out the paragraph if it is missing',
   },
   send: 'Send',
-  sendHint: 'It reaches each commune at its next contact. A commune that joins later gets it when you send it again.',
+  sendHint: 'It reaches each commune at its next contact. If you send it to all, those that join later get it too.',
   sent: 'It was sent to {{n}} communes.',
   sentAlready: 'This version has been sent to those communes already.',
   holders: 'Communes',

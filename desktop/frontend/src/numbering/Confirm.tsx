@@ -35,16 +35,23 @@ function ConfirmDialog({ series, close }: { series: Series; close: () => void })
   const [typed, setTyped] = useState('')
   const [day, setDay] = useState('')
   const [stopped, setStopped] = useState(false)
+  const [corrects, setCorrects] = useState(false)
   const [tried, setTried] = useState(false)
   const confirm = useWrite(['records'], (said: Schemas['NumberConfirmation']) => api.confirmNumber(series.id, said), {
     onSuccess: close,
   })
   const last = /^\d{1,6}$/.test(typed.trim()) ? Number(typed) : null
+  const goesBack = last !== null && last < series.last
   const date = now === null ? null : readDay(day, now)
   const submit = () => {
     setTried(true)
     if (last === null || (series.asks_day && date === null)) return
-    confirm.mutate({ last, previous_stopped: stopped, ...(date === null ? {} : { today: date }) })
+    confirm.mutate({
+      last,
+      previous_stopped: stopped,
+      ...(goesBack && corrects ? { corrects } : {}),
+      ...(date === null ? {} : { today: date }),
+    })
   }
   return (
     <FormDialog
@@ -67,6 +74,14 @@ function ConfirmDialog({ series, close }: { series: Series; close: () => void })
         onChange={(event) => setTyped(event.currentTarget.value)}
         error={tried && last === null ? t('numbering.lastWrong') : undefined}
       />
+      {goesBack && tried && (
+        <Checkbox
+          label={t('numbering.corrects')}
+          description={t('numbering.correctsHint')}
+          checked={corrects}
+          onChange={(event) => setCorrects(event.currentTarget.checked)}
+        />
+      )}
       {series.asks_day && (
         <DateField
           label={t('numbering.today')}

@@ -1,6 +1,6 @@
 // The two columns of a document's page: its form or facts, and beside them the page that Word would print.
 import type { ReactNode } from 'react'
-import { useWithheld } from '../api/queries'
+import { useRights, useWithheld } from '../api/queries'
 import type { Rec, Values } from '../api/types'
 import { useWords } from '../i18n'
 import { Note } from '../ui/Note'
@@ -34,8 +34,10 @@ export function Beside({ record, values, hidden = false, children }: Props) {
 
 export function useOpenInWord() {
   const save = useSaveWord()
+  const { may } = useRights()
+  const withheld = useWithheld(outgoing, 'export')
   return {
-    allowed: !useWithheld(outgoing, 'export'),
+    allowed: may('write') || !withheld,
     open: async ({ id }: Rec) => {
       await save.mutateAsync({ collection: outgoing, record: id })
     },

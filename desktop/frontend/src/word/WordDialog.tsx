@@ -1,7 +1,7 @@
 // Makes a Word file from a record or a list: choose a template, look at it, download it.
 import { Button, NativeSelect } from '@mantine/core'
 import { useState } from 'react'
-import { useWithheld } from '../api/queries'
+import { useRights, useWithheld } from '../api/queries'
 import type { Collection, Rec } from '../api/types'
 import type { WordFile, WordSource } from '../api/word'
 import { Link, paths } from '../app/router'
@@ -20,7 +20,11 @@ type Props = { source: WordSource; takesFiles?: boolean; onClose: () => void }
 export function WordDialog({ source, takesFiles = false, onClose }: Props) {
   const { t, label } = useWords()
   const [chosen, setChosen] = useState<string>()
-  const offered = useOffered(source.collection).data ?? []
+  // Without the right to export, an officer gets here only for a dossier's declaration.
+  const withheld = useWithheld(null, 'export')
+  const offered = (useOffered(source.collection).data ?? []).filter(
+    ({ id, replaces }) => !withheld || [id, replaces].includes('declaration'),
+  )
   const preview = useWordPreview({ ...source, template: chosen })
   const save = useSaveWord(takesFiles ? t('word.dropBack') : undefined)
   const template = chosen ?? preview.data?.template ?? ''
@@ -76,8 +80,9 @@ function Extent({ file }: { file: WordFile }) {
 /** The dialog for a record. `open` is null if the officer may not have its Word file. */
 export function useRecordWord(collection: Collection, record: Rec) {
   const [opened, setOpened] = useState(false)
-  const allowed =
-    !useWithheld(null, 'export') && hasWordFiles(collection) && record.deleted === undefined && record.locked !== true
+  const declares = useRights().may('write') && collection.id === 'dossiers'
+  const mayHave = !useWithheld(null, 'export') || declares
+  const allowed = mayHave && hasWordFiles(collection) && record.deleted === undefined && record.locked !== true
   const source = { collection: collection.id, record: record.id }
   return {
     open: allowed ? () => setOpened(true) : null,

@@ -30,7 +30,7 @@ export function WordPreview(source: WordSource) {
 }
 
 export function PreviewOf({ query }: { query: ReturnType<typeof useWordPreview> }) {
-  const { t } = useWords()
+  const { t, label } = useWords()
   const file = query.data
   if (query.isError) return <ProblemNote error={query.error} title={t('word.notMade')} />
   if (file === undefined) return <Reading />
@@ -40,6 +40,9 @@ export function PreviewOf({ query }: { query: ReturnType<typeof useWordPreview> 
         <Note tone="wait" title={t('word.unknown')}>
           <Braced names={file.unknown} />
         </Note>
+      )}
+      {file.changed !== undefined && (
+        <Note tone="wait">{t('word.changed', { names: file.changed.map((name) => label(name)).join(', ') })}</Note>
       )}
       <WordSheets content={file.content} />
       <small>{t('word.approximate')}</small>

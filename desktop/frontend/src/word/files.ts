@@ -18,7 +18,7 @@ export async function base64Of(file: Blob): Promise<string> {
 export const saveWordFile = ({ content, name }: WordFile) =>
   saveFile(new Blob([bytesOf(content)], { type: mediaType }), name)
 
-/** Makes a Word file, and gives it to the browser's downloads. It needs the right to export. `hint` follows the notice. */
+/** Makes a Word file, and gives it to the browser's downloads. `hint` follows the notice. */
 export function useSaveWord(hint?: string) {
   const { t } = useWords()
   const api = useApi()
