@@ -1,7 +1,9 @@
 package daemon_test
 
 import (
+	"fmt"
 	"path/filepath"
+	"slices"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/enginetest"
@@ -35,6 +37,12 @@ func TestWordFilesObeyRightsAndAreLoggedAsExports(t *testing.T) {
 	const outgoing = "collections/outgoing/records"
 	draft := withoutExport.ask("POST", outgoing, object{"values": object{"Loai": "TB", "TrichYeu": "a"}})
 	withoutExport.gets(200, "POST", outgoing+"/"+draft["id"].(string)+"/word", none)
-	enginetest.Equal(t, "the exports", chairman.readsLog("access?only=exports"),
-		[]string{"hung export", "lan export", "thang export"})
+	// A file reaches the browser before its request has ended and is logged.
+	eventually(t, "the exports", func() error {
+		logged := slices.Sorted(slices.Values(chairman.readsLog("access?only=exports")))
+		if !slices.Equal(logged, []string{"hung export", "lan export", "thang export"}) {
+			return fmt.Errorf("the log has %q", logged)
+		}
+		return nil
+	})
 }
