@@ -59,6 +59,7 @@ func newCatalogue(pack *schema.Pack, register *schema.Collection) *catalogue {
 	c.addFormalParts()
 	c.addOrigins()
 	c.addDerived()
+	c.addProceedings()
 	if register.Answers != nil {
 		answers := c.group("LoiKhai", text("Từng lời khai", "Each of the applicant's answers"), c.answers)
 		answers.add("CauHoi", text("Câu hỏi", "Question"), func(_ *page, i item) any { return i.name })

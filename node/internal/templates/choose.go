@@ -19,6 +19,8 @@ type target struct {
 	origin   *schema.Collection // the register of the record that an outgoing document answers; may be nil
 	drafted  bool               // it is one outgoing document
 	wanted   string             // the stock template that fits best; empty: the first that is offered
+	// preferred is the template that an outgoing document names. If it has been removed, the wanted one serves.
+	preferred string
 }
 
 // chosen is an opened template.
@@ -75,6 +77,9 @@ func (s *Service) pick(t target, id string) (WordTemplate, error) {
 			return WordTemplate{}, err
 		}
 		all = append(first, all...)
+	}
+	if id == "" && slices.ContainsFunc(all, func(one WordTemplate) bool { return one.ID == t.preferred }) {
+		id = t.preferred
 	}
 	if id == "" {
 		if id = t.wanted; id == "" {
@@ -143,7 +148,7 @@ func (s *Service) content(ctx context.Context, t WordTemplate, drafted bool) ([]
 	drafted = drafted || register.ID == outgoingRegister && t.ID != stock.Report
 	return stock.Build(t.ID, stock.Register{
 		ID: register.ID, Drafted: drafted,
-		Details: stockFields(register, detailsOf(register)), Columns: stockFields(register, register.Columns),
+		Details: stockFields(register, detailsOf(register)), Columns: fitted(stockFields(register, register.Columns)),
 	})
 }
 
@@ -172,7 +177,7 @@ func stockFields(register *schema.Collection, names []string) (fields []stock.Fi
 		field := stock.Field{Name: name, Label: f.LabelWithUnit().VI, Width: 17, Number: f.Type.IsNumber()}
 		switch {
 		case f.Type == schema.Date || f.Type == schema.Datetime:
-			field.Width, field.Format = 17, "|ngày"
+			field.Format = dayFormat
 		case f.Type == schema.Multiline || f.Max >= 300:
 			field.Width = 28
 		case field.Number:
@@ -181,4 +186,33 @@ func stockFields(register *schema.Collection, names []string) (fields []stock.Fi
 		fields = append(fields, field)
 	}
 	return fields
+}
+
+// The widths of a report's table, in millimetres.
+const (
+	columnsWidth = 154 // the page's text without the column of serial numbers
+	dayWidth     = 23  // a date on one line
+
+	dayFormat = "|ngày"
+)
+
+// fitted gives each date the width that it needs, and shares out the rest, unless the dates would leave too little.
+func fitted(columns []stock.Field) []stock.Field {
+	room, shares := columnsWidth, 0
+	for _, column := range columns {
+		if column.Format == dayFormat {
+			room -= dayWidth
+		} else {
+			shares += column.Width
+		}
+	}
+	if room < shares/2 {
+		return columns
+	}
+	for i, column := range columns {
+		if columns[i].Width = dayWidth; column.Format != dayFormat {
+			columns[i].Width = column.Width * room / shares
+		}
+	}
+	return columns
 }

@@ -32,6 +32,7 @@ const (
 	fieldUnit       = "BoPhan"
 	fieldText       = "NoiDung"
 	fieldGrounds    = "CanCu"
+	fieldTemplate   = "Mau"
 
 	kindLetter = "CV"
 )

@@ -118,6 +118,7 @@ func (s *Service) makeOne(j *job, register *schema.Collection, o fileOrder) (Wor
 		outgoing = record
 		target.origin, origin = s.originOf(j, register, record)
 		target.drafted, target.wanted = true, stockFor(outgoing, target.origin, origin)
+		target.preferred, _ = outgoing.Values[fieldTemplate].(string)
 	}
 	chosen, err := s.choose(j, target, o.Template)
 	if err != nil {

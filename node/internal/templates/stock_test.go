@@ -124,3 +124,34 @@ func TestAReportHasTheFiguresAndRowsOfItsFilteredList(t *testing.T) {
 		t.Error("the report has a row that its filter excludes")
 	}
 }
+
+func TestMinutesDoNotRepeatTheConclusionsThatWereTakenFromThem(t *testing.T) {
+	o := newOffice(t)
+	meeting := o.meeting()
+	minutes := "Đã nghe báo cáo.\nKết luận:\n1. Dọn đường vào thôn Nà Mẫu.\n- Rà soát hộ thiếu nước.\n"
+	o.Edit("meetings", meeting, values{"BienBan": minutes})
+	contains(t, o.text(ofRecord("meetings", meeting, "")),
+		"Đã nghe báo cáo.\nKết luận:\n1. Dọn đường vào thôn Nà Mẫu.\n2. Rà soát hộ thiếu nước.\nCuộc họp kết thúc")
+	o.Edit("meetings", meeting, values{"BienBan": minutes + "3. Việc chưa ghi."})
+	contains(t, o.text(ofRecord("meetings", meeting, "")), "Kết luận:\n3. Việc chưa ghi.\n")
+}
+
+func TestAnOutgoingDocumentKeepsItsChosenTemplateWhileThatExists(t *testing.T) {
+	o := newOffice(t)
+	for named, want := range map[string]string{stock.Notice: stock.Notice, "removed": stock.Letter} {
+		if got := o.file(ofValues("outgoing", values{"Loai": "CV", "Mau": named})).Template; got != want {
+			t.Errorf("with %s named, got %s, want %s", named, got, want)
+		}
+	}
+}
+
+func TestADateInAReportsTableFitsOnOneLine(t *testing.T) {
+	columns := fitted([]stock.Field{{Width: 28}, {Width: 17, Format: dayFormat}, {Width: 28}, {Width: 17}})
+	total := 0
+	for _, column := range columns {
+		total += column.Width
+	}
+	if columns[1].Width != dayWidth || total > columnsWidth {
+		t.Errorf("got %v", columns)
+	}
+}

@@ -147,6 +147,8 @@ collections:
          hint: {vi: Chỉ lãnh đạo và người soạn mới xem được, en: Only leaders and the drafter see it}}
       - {id: 25, name: VeCanBo, label: {vi: Về cán bộ, en: About the officer}, type: code, list: CanBo, policy: review,
          hint: {vi: "Cán bộ bị phản ánh; người này không được xem, dù giữ chức vụ nào", en: "This officer never sees it, whatever their role"}}
+      # The id of the Word template that the drafter has chosen. Without one, the template follows from the kind.
+      - {id: 26, name: Mau, label: {vi: Mẫu, en: Template}, type: text, max: 128, policy: review}
       # What the document answers or was made from. At most one of these is set.
       - {id: 30, name: TuVanBan, label: {vi: Từ văn bản đến, en: From the document}, type: text, max: 64, filter: true,
          link: {to: documents, label: {vi: Soạn văn bản trả lời, en: Draft a reply}, asks: [Loai, TrichYeu],
@@ -172,7 +174,7 @@ collections:
       - {id: 63, name: CacBuoc, label: {vi: Các bước, en: Steps}, type: list, max: 8000, kept_by: steps}
     sections:
       - label: {vi: Văn bản, en: Document}
-        fields: [SoDi, NgayBanHanh, Loai, KyHieu, TrichYeu, KinhGui, NoiNhan, CanCu, NoiDung]
+        fields: [SoDi, NgayBanHanh, Loai, KyHieu, TrichYeu, KinhGui, NoiNhan, CanCu, NoiDung, Mau]
       - label: {vi: Ký, en: Signature}
         fields: [NguoiKy, ChucVu, QuyenHan, ThayCho, TrangThai, LyDo]
       - label: {vi: Soạn và gửi, en: Drafting and dispatch}

@@ -1,0 +1,47 @@
+package templates
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+var (
+	bullet             = regexp.MustCompile(`^(\d{1,2}[.)]|[-–•+])\s+`)
+	conclusionsHeading = regexp.MustCompile(`^([ivx\d]+[.)] )?ket luan:?$`)
+)
+
+// addProceedings adds a meeting's minutes without its recorded conclusions, which a template lists by themselves.
+func (c *catalogue) addProceedings() {
+	i := slices.IndexFunc(c.groups, func(g *group) bool { return g.prefix == "KetLuanHop" })
+	if c.register.ID != "meetings" || i < 0 {
+		return
+	}
+	conclusions, label := c.groups[i], text("Biên bản, trừ các kết luận đã ghi", "Minutes without the conclusions")
+	c.group("", c.register.Label, nil).add("DienBien", label, func(p *page, _ item) any {
+		var recorded []string
+		for _, conclusion := range conclusions.items(p) {
+			if line, ok := conclusion.values["NoiDung"].(string); ok {
+				recorded = append(recorded, line)
+			}
+		}
+		minutes, _ := p.subject.Values["BienBan"].(string)
+		return withoutConclusions(minutes, recorded)
+	}).fromRecord = true
+}
+
+// withoutConclusions also drops their heading, unless a conclusion that isn't recorded still stands under it.
+func withoutConclusions(minutes string, recorded []string) string {
+	var lines []string
+	for line := range strings.Lines(minutes) {
+		if line = strings.TrimSpace(line); line != "" && !slices.Contains(recorded, bullet.ReplaceAllString(line, "")) {
+			lines = append(lines, line)
+		}
+	}
+	if last := len(lines) - 1; last >= 0 && conclusionsHeading.MatchString(schema.Fold(lines[last])) {
+		lines = lines[:last]
+	}
+	return strings.Join(lines, "\n")
+}
