@@ -6,6 +6,7 @@ import { useOfficeAsks, useWaitingAsks } from '../asks/queries'
 import { sentRecords, useAtCentre } from '../centre/level'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
+import { documentRegisters } from '../outgoing/proposals'
 import { useLeaderRows } from '../kpi/queries'
 import { needsHand } from '../offices/search'
 import { useOffices } from '../offices/useOffices'
@@ -265,19 +266,34 @@ function useRows(route: Route): Row[] {
     .map((row) => ({ ...row, later: road?.later.includes(row.id) === true && row.count === undefined }))
 }
 
+/** A specialist certifies nothing, so one entry for both registers of documents takes that place in her menu. */
+function withDocuments(menu: Row[], rows: Row[], label: string): Row[] {
+  const registers = rows.filter(({ collection }) => documentRegisters.includes(collection ?? ''))
+  const [first] = registers
+  if (first === undefined) return menu
+  const entry = { id: 'documents', to: first.to, label, shown: true, current: registers.some((row) => row.current) }
+  return menu.filter(({ id }) => id !== 'c/copies').flatMap((row) => (row.id === 'c/petitions' ? [row, entry] : [row]))
+}
+
 export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: Entry[]; inSettings: boolean } {
   const { t } = useWords()
   const all = useRows(route)
   const rows = all.filter((row) => row.later !== true)
   const collections = useSchema().data?.collections ?? []
   const pinned = rows.filter((row) => row.pinned === true)
-  const wanted = menus[useSeat()].flatMap((id) => rows.filter((row) => row.id === id))
+  const seat = useSeat()
+  const { roles } = useRights()
+  const usual = menus[seat].flatMap((id) => rows.filter((row) => row.id === id))
+  const isSpecialist = seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua')
+  const wanted = isSpecialist ? withDocuments(usual, rows, t('outgoing.documents')) : usual
   const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))
   const room = wanted.some(({ id }) => id === 'roadmap') ? entries : entries - 1 // a province's administrator has one more
   const menu = [...[...wanted, ...spare].slice(0, room - pinned.length), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))
   const count = others.find(({ id }) => id === 'inbox')?.count
-  const current = route.page === 'other' || others.some((row) => row.current && row.id !== 'settings')
+  const current =
+    !menu.some((row) => row.id === 'documents' && row.current) &&
+    (route.page === 'other' || others.some((row) => row.current && row.id !== 'settings'))
   const inSettings =
     route.page === 'settings' ||
     ('collection' in route && collections.some((c) => c.id === route.collection && c.place === 'settings'))

@@ -11,6 +11,7 @@ import { CommunesBehind } from '../definitions/CommunesBehind'
 import { useWords } from '../i18n'
 import { HamletsNote } from '../mergers/HamletsNote'
 import { StalledSeries } from '../numbering/Notes'
+import { DirectionSwitch } from '../outgoing/DirectionSwitch'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField, linksTo } from '../schema/fields'
 import { firstState, isNarrowed, pageSize, tabOf, toSearch, type ListState } from '../schema/search'
@@ -89,6 +90,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
       lead={state.deleted ? t('deleted.order') : <Attention counts={counts} />}
       actions={
         <>
+          <DirectionSwitch {...pack} />
           {state.deleted ? <ExportDeleted {...pack} /> : <ListMenu {...pack} state={state} />}
           {mayCreate && (
             <Button onClick={create} aria-keyshortcuts="n">

@@ -10,8 +10,18 @@ import type { CollectionProps } from '../record/RecordPage'
 import { findField, listOf, splitLines } from '../schema/fields'
 import { Icon } from '../ui/icons'
 import { Card } from '../ui/Page'
+import { useOffered } from '../word/queries'
 import css from './outgoing.module.css'
-import { recipientsOf, signerFields, signerIn, signerKey, signersOf, type Signer } from './proposals'
+import {
+  needsSignsFor,
+  originIn,
+  recipientsOf,
+  signerFields,
+  signerIn,
+  signerKey,
+  signersOf,
+  type Signer,
+} from './proposals'
 import type { DraftState } from './useDraft'
 
 type Props = CollectionProps & { form: DraftState; recent: Rec[]; office: Values | undefined }
@@ -27,6 +37,7 @@ export function DraftFields(props: Props) {
     <>
       <Card className={css.fields}>
         <Input {...props} name="Loai" />
+        <TemplateInput {...props} />
         <Input {...props} name="TrichYeu" />
         <SignerInput {...props} />
         <NamesInput {...props} name="KinhGui" />
@@ -86,6 +97,29 @@ function NamesInput({ collection, form, recent, name }: Props & { name: string }
   )
 }
 
+const byKind = 'by kind'
+
+/** It is there once the office or its province has a template for documents, or for what this one answers. */
+function TemplateInput({ collection, form }: Props) {
+  const { t, label } = useWords()
+  const ofDocuments = useOffered(collection.id).data ?? []
+  const ofOrigin = useOffered(originIn(collection, form.draft)?.register ?? collection.id).data ?? []
+  const own = [...ofDocuments, ...ofOrigin].filter(({ owner }) => owner !== 'stock')
+  const names = new Map(own.map(({ id, name }) => [id, label(name)]))
+  if (names.size === 0) return null
+  const chosen = form.draft.Mau ?? ''
+  return (
+    <Select
+      id={inputId('Mau')}
+      label={t('word.template')}
+      allowDeselect={false}
+      data={[[byKind, t('outgoing.byKind')] as const, ...names].map(([value, name]) => ({ value, label: name }))}
+      value={names.has(chosen) ? chosen : byKind}
+      onChange={(id) => form.type({ Mau: id === null || id === byKind ? '' : id })}
+    />
+  )
+}
+
 const someoneElse = 'other'
 
 /** One choice sets the name, the title and the authority. They are typed only for somebody who hasn't signed before. */
@@ -104,7 +138,7 @@ function SignerInput(props: Props) {
     setTyping(signer === undefined)
     if (signer !== undefined) form.type(signer)
   }
-  if (typing || chosen === undefined) {
+  if (typing || chosen === undefined || needsSignsFor(form.draft)) {
     const type: DraftState['type'] = (changes) => {
       setTyping(true) // or the fields would vanish once they match a known signer
       form.type(changes)

@@ -1,7 +1,7 @@
 // The drafting form beside its live preview. Each button saves what is typed before it does its own work.
-import { Button } from '@mantine/core'
+import { Button, Group } from '@mantine/core'
 import { useMutation } from '@tanstack/react-query'
-import type { ReactNode } from 'react'
+import { useState, type ReactNode } from 'react'
 import { useAcceptRecord, useApi } from '../api/queries'
 import type { Rec, Values } from '../api/types'
 import { useNotice } from '../app/notices'
@@ -9,10 +9,12 @@ import { navigate, paths } from '../app/router'
 import { useWords } from '../i18n'
 import { singleClick } from '../record/NextSteps'
 import { Form } from '../ui/Form'
+import { Note } from '../ui/Note'
+import { Reading } from '../ui/Reading'
 import { DraftFields } from './DraftFields'
 import { Beside, useOpenInWord } from './Beside'
 import { Stages } from './Stages'
-import { useDraft, type DraftSource } from './useDraft'
+import { useDraft, type DraftSource, type DraftState } from './useDraft'
 
 type Props = DraftSource & { office: Values | undefined; above?: ReactNode; below?: ReactNode }
 
@@ -52,15 +54,17 @@ export function DraftForm({ above, below, ...props }: Props) {
       {text}
     </Button>
   )
+  if (!form.ready) return <Reading />
   return (
     <Beside record={record} values={form.values}>
       {above}
+      <Resumed form={form} />
       <Form
         onSubmit={() => act.mutate('stay')}
         busy={act.isPending}
         error={act.error ?? form.saving.error}
         errorTitle={t(act.error === null ? 'problem.notSaved' : 'problem.title')}
-        dirty={form.dirty}
+        dirty={form.dirty && !form.kept}
         enterSubmits={false}
         submitLabel={null}
       >
@@ -74,5 +78,24 @@ export function DraftForm({ above, below, ...props }: Props) {
       </Form>
       {below}
     </Beside>
+  )
+}
+
+/** Says that the form has opened with typing from an earlier visit, until that is saved or discarded. */
+function Resumed({ form }: { form: DraftState }) {
+  const { t } = useWords()
+  const [resumed, setResumed] = useState(form.dirty)
+  if (resumed && !form.dirty) setResumed(false)
+  return (
+    resumed && (
+      <Note tone="plain">
+        <Group gap="xs">
+          {t('outgoing.resumed')}
+          <Button variant="default" size="compact-sm" onClick={form.discard}>
+            {t('outgoing.discard')}
+          </Button>
+        </Group>
+      </Note>
+    )
   )
 }

@@ -1,4 +1,5 @@
 // A new outgoing document: blank, or filled from the record that the address names as ?from=LINK_FIELD/ID.
+// With &kind=GM, a meeting gives its invitation instead of the notice of its conclusions.
 import { useState } from 'react'
 import { useLinks, useRecord } from '../api/queries'
 import type { Rec, Values } from '../api/types'
@@ -13,7 +14,7 @@ import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { DraftForm } from './DraftForm'
 import { usePrecedents } from './OutgoingPage'
-import { letter, openingFor, signersOf, symbolFor, textOf } from './proposals'
+import { invitation, invitationTo, letter, openingFor, signersOf, symbolFor, textOf } from './proposals'
 
 export function NewDocumentPage(pack: CollectionProps) {
   const { collection } = pack
@@ -55,7 +56,9 @@ function FromOrigin({ link, register, id, ...pack }: CollectionProps & Origin & 
   if (origin.data === undefined || links.data === undefined)
     return error === null ? <Reading /> : <ProblemNote error={error} />
   const proposed = links.data.groups.find((group) => group.collection === pack.collection.id && group.field === link)
-  return <Proposed {...pack} given={{ ...(proposed?.proposed as Values), ...openingFor(origin.data), [link]: id }} />
+  const invites = register === 'meetings' && new URLSearchParams(location.search).get('kind') === invitation
+  const opening = invites ? invitationTo(origin.data, pack.schema.code_lists.CanBo) : openingFor(origin.data)
+  return <Proposed {...pack} given={{ ...(proposed?.proposed as Values), ...opening, [link]: id }} />
 }
 
 function Proposed({ given, ...pack }: CollectionProps & { given: Values }) {

@@ -1,7 +1,16 @@
 import { expect, it } from 'vitest'
-import type { Rec, Values } from '../api/types'
+import type { CodeList, Rec, Values } from '../api/types'
 import { boat } from '../testing/pack'
-import { openingFor, recipientsOf, signersOf, symbolFor } from './proposals'
+import {
+  answerIn,
+  invitationTo,
+  needsSignsFor,
+  openingFor,
+  recipientsOf,
+  signersOf,
+  signsFor,
+  symbolFor,
+} from './proposals'
 
 const document = (values: Values, more: Partial<Rec> = {}): Rec => ({ ...boat(), values, ...more })
 
@@ -32,4 +41,31 @@ it("makes a subject of a petition's first sentence, and a notice of a meeting", 
   expect(openingFor(petition).TrichYeu).toBe('Trả lời phản ánh về việc cống tràn')
   const meeting = document({}, { collection: 'meetings', title: 'Giao ban' })
   expect(openingFor(meeting)).toEqual({ Loai: 'TB', TrichYeu: 'Kết luận tại giao ban' })
+})
+
+it('says whom a signer signs for, or asks', () => {
+  const authorities = ['TM.', 'KT.', 'Q.', '']
+  const proposed = authorities.map((QuyenHan) => signsFor({ QuyenHan, KyHieu: 'UBND-KT' }))
+  expect(proposed).toEqual(['Ủy ban nhân dân', 'Chủ tịch', '', ''])
+  expect(signsFor({ QuyenHan: 'TM.', KyHieu: 'NQ-HĐND' })).toBe('')
+  expect(authorities.map((QuyenHan) => needsSignsFor({ QuyenHan }))).toEqual([true, true, false, false])
+})
+
+it("invites a meeting's attendees by name", () => {
+  const officers = { items: [{ code: 'thu', label: { vi: 'Vi Văn Thử', en: '' } }] } as CodeList
+  const meeting = document({ PhoiHop: ['thu', 'Trưởng thôn'] }, { title: 'Giao ban' })
+  const KinhGui = ['Vi Văn Thử', 'Trưởng thôn']
+  expect(invitationTo(meeting, officers)).toEqual({ Loai: 'GM', TrichYeu: 'Giao ban', KinhGui })
+})
+
+it("takes a petition's answer only from a signed reply to its sender that is no more restricted", () => {
+  const reply = { TrangThai: 'issued', KinhGui: ['Bà Vi Thị Thử'], NoiDung: 'Đã sửa.' }
+  const others = [
+    document({ ...reply, TrangThai: 'draft' }),
+    document({ ...reply, KinhGui: ['Sở Xây dựng'] }),
+    document(reply, { secret: true }),
+  ]
+  const petition = document({ NguoiGui: 'Vi Thị Thử' })
+  expect(answerIn(others, petition)).toBe('')
+  expect(answerIn([...others, document(reply)], petition)).toBe('Đã sửa.')
 })

@@ -1,9 +1,12 @@
 // What a new outgoing document is given without asking, learned from the office's settings and its recent documents.
-import type { Rec, Values } from '../api/types'
+import type { CodeList, Collection, Rec, Values } from '../api/types'
 import { folded } from '../format/fold'
 import { splitLines } from '../schema/fields'
 
 export const outgoing = 'outgoing'
+
+/** The incoming and the outgoing register, which share an entry of the menu. */
+export const documentRegisters = ['documents', outgoing]
 
 /** The kind of an official letter, whose symbol names the drafting unit instead of the kind. */
 export const letter = 'CV'
@@ -35,6 +38,22 @@ export const signerIn = (values: Values | undefined) =>
   Object.fromEntries(signerFields.map((name) => [name, textOf(values, name)])) as Signer
 
 export const signerKey = (signer: Signer) => signerFields.map((name) => signer[name]).join('|')
+
+/** Whom a signer usually signs for with her authority. It is known only for a People's Committee. */
+export function signsFor({ QuyenHan = '', KyHieu = '' }: Record<string, string>): string {
+  if (['', 'Q.'].includes(QuyenHan) || !KyHieu.includes('UBND')) return ''
+  return QuyenHan === 'TM.' ? 'Ủy ban nhân dân' : 'Chủ tịch'
+}
+
+/** Without it, the signed page would read "TM. ……". */
+export const needsSignsFor = ({ QuyenHan = '', ThayCho = '' }: Record<string, string>) =>
+  !['', 'Q.'].includes(QuyenHan) && ThayCho.trim() === ''
+
+/** The record that a document answers or was made from. */
+export const originIn = (collection: Collection, values: Values): { register: string; id: string } | undefined =>
+  collection.fields
+    .flatMap(({ name, link }) => (link === undefined ? [] : [{ register: link.to, id: textOf(values, name) }]))
+    .find(({ id }) => id !== '')
 
 /** Each way in which somebody has signed lately, the latest first, and then the signer of the settings. */
 export function signersOf(recent: Rec[], office: Values | undefined): Signer[] {
@@ -80,4 +99,25 @@ export function openingFor({ collection, values, title }: Rec): Values {
     default:
       return {}
   }
+}
+
+/** The kind of an invitation. */
+export const invitation = 'GM'
+
+/** An invitation goes to those who are to attend a meeting. */
+export function invitationTo({ values, title }: Rec, officers: CodeList | undefined): Values {
+  const nameOf = (id: string) => officers?.items.find(({ code }) => code === id)?.label.vi ?? id
+  const attendees = Array.isArray(values.PhoiHop) ? values.PhoiHop : []
+  return { Loai: invitation, TrichYeu: title, KinhGui: attendees.map(nameOf) }
+}
+
+/** The text of the latest signed reply to a petition's or a letter's sender. `documents` were made from it. */
+export function answerIn(documents: Rec[], origin: Rec): string {
+  const sender = folded(textOf(origin.values, 'NguoiGui'))
+  const isReply = ({ values, secret }: Rec) =>
+    ['signed', 'numbering', 'issued'].includes(textOf(values, 'TrangThai')) &&
+    (secret !== true || origin.secret === true) &&
+    Array.isArray(values.KinhGui) &&
+    values.KinhGui.some((name) => folded(name).includes(sender))
+  return sender === '' ? '' : textOf(documents.find(isReply)?.values, 'NoiDung')
 }

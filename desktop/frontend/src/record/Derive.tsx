@@ -12,7 +12,7 @@ import { FieldInput } from '../fields/FieldInput'
 import { parseDateTime } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
-import { outgoing } from '../outgoing/proposals'
+import { invitation, outgoing } from '../outgoing/proposals'
 import { completeDraft, readChanges, typeIn, type Draft } from '../schema/draft'
 import { findField, listOf, splitLines, type linksTo } from '../schema/fields'
 import { Dialog } from '../ui/Dialog'
@@ -31,7 +31,7 @@ type Props = {
 }
 
 export function DeriveButton(props: Props) {
-  const { label } = useWords()
+  const { t, label } = useWords()
   const { collection, name, link } = props.target
   const [opened, setOpened] = useState(false)
   // Kept here, so that closing the form loses no typing.
@@ -40,10 +40,16 @@ export function DeriveButton(props: Props) {
   const group = links.data?.groups.find((known) => known.collection === collection.id && known.field === name)
   const close = () => setOpened(false)
   if (useReadOnly(collection)) return null
-  const draft = () => navigate(`${paths.new(collection.id)}?from=${name}/${props.origin}`)
+  const drafting = `${paths.new(collection.id)}?from=${name}/${props.origin}`
+  const draft = () => navigate(drafting)
   const lines = props.lines?.length ? { [collection.title]: props.lines.join('\n') } : {}
   return (
     <>
+      {collection.id === outgoing && link.to === 'meetings' && (
+        <Button variant="default" size="compact-sm" onClick={() => navigate(`${drafting}&kind=${invitation}`)}>
+          {t('outgoing.invite')}
+        </Button>
+      )}
       <Button variant="default" size="compact-sm" onClick={collection.id === outgoing ? draft : () => setOpened(true)}>
         {label(link.label)}
       </Button>

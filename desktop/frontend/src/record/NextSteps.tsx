@@ -10,6 +10,7 @@ import { StepCaution, useCaution } from '../dossier/StepCaution'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
+import { answerField, useWrittenAnswer } from '../outgoing/useWrittenAnswer'
 import { printHtml } from '../reception/print'
 import { fields as known, receives } from '../reception/state'
 import { completeDraft, typeIn, type Draft } from '../schema/draft'
@@ -142,7 +143,9 @@ function StepDialog({ schema, collection, record, move, task, error, saving, go,
     // An officer is chosen from the list, because a mistyped name would give the work to nobody.
     .map((field): Field => (field.name === collection.assigned && field.list ? { ...field, type: 'code' } : field))
   const [proposed] = useState<Draft>(() => typeIn(collection, move.values))
-  const [draft, setDraft] = useState(proposed)
+  const [entered, setDraft] = useState(proposed)
+  const written = useWrittenAnswer(schema, record, move.asks.includes(answerField))
+  const draft = written === '' ? entered : { [answerField]: written, ...entered }
   const caution = useCaution(collection, record, move)
   const [wrong, setWrong] = useState<Record<string, string>>({})
   const type = (name: string, text: string) => setDraft((last) => ({ ...last, [name]: text }))

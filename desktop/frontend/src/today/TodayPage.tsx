@@ -13,6 +13,7 @@ import { showCount } from '../format/number'
 import { useWords } from '../i18n'
 import { useListMemory } from '../list/memory'
 import { Switch } from '../list/ViewBar'
+import { WaitingDocuments } from '../outgoing/Waiting'
 import { receives } from '../reception/state'
 import { PortalButtons } from '../portal/PortalButtons'
 import { BackupWarning } from '../settings/BackupWarning'
@@ -99,6 +100,7 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
           <>
             <Heaps heaps={heaps} shown={heap} />
             {heap === null && <ReminderLine />}
+            {heap === null && <WaitingDocuments schema={schema} />}
             {heap === null && <ProvinceRegisters schema={schema} />}
             {heap === null && <BackupWarning />}
             {heap === null && <FirstSteps schema={schema} />}

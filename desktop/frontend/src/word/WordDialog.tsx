@@ -8,6 +8,7 @@ import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
 import { Dialog } from '../ui/Dialog'
 import { Form } from '../ui/Form'
+import { Note } from '../ui/Note'
 import { useSaveWord } from './files'
 import { hasWordFiles, useOffered } from './queries'
 import css from './word.module.css'
@@ -62,6 +63,7 @@ export function WordDialog({ source, takesFiles = false, onClose }: Props) {
           onChange={(event) => setChosen(event.currentTarget.value)}
         />
       </Form>
+      {source.record !== undefined && !takesFiles && <Note tone="plain">{t('word.takesNoFiles')}</Note>}
       <PreviewOf query={preview} />
     </Dialog>
   )
