@@ -80,3 +80,10 @@ it('leaves out the pages that a later phase brings', async () => {
   expect(reachable).toContain('/roadmap')
   expect(reachable).not.toMatch(/petitions|tasks|kpi/)
 })
+
+it("has the documents in a specialist's menu, in place of certification", async () => {
+  const all = { ...schema, collections: [...collections, { ...boats, id: 'documents' }] }
+  const api = fakeApi({ schema: () => Promise.resolve(all), ...as(['chuyen-mon'], 'read', 'write', 'figures') })
+  await draw(<Menu />, { api })
+  expect((await screen.findByText('Hôm nay, A, C, Văn bản, Báo cáo, Sổ khác')).title).toContain('/c/copies')
+})

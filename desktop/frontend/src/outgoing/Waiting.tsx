@@ -6,7 +6,7 @@ import { useSession } from '../app/session'
 import { useWords } from '../i18n'
 import css from '../today/today.module.css'
 import { Chip } from '../ui/Chip'
-import { outgoing } from './proposals'
+import { outgoing, textOf } from './proposals'
 
 const limit = 5
 
@@ -31,8 +31,8 @@ function Waiting() {
   return (
     <section className={css.provinceRegisters} aria-label={t('numbering.outgoing')}>
       {t('numbering.outgoing')}:
-      {documents.map(({ id, title, values, steps }) => {
-        const state = values.TrangThai === 'signed' ? 'signed' : steps?.at(-1)?.move === 'return' ? 'returned' : 'draft'
+      {documents.map(({ id, title, values }) => {
+        const state = values.TrangThai === 'signed' ? 'signed' : textOf(values, 'LyDo') !== '' ? 'returned' : 'draft'
         return (
           <span key={id}>
             <Link to={paths.record(outgoing, id)}>{title.length > 60 ? `${title.slice(0, 59)}…` : title}</Link>{' '}
