@@ -224,6 +224,29 @@ func TestARegisterSurvivesARestore(t *testing.T) {
 	province.addsUpTo(t, 8)
 }
 
+// TestACitizensPageOpensFromARegister uses a register without deadlines, unlike all built-in ones that name a person.
+func TestACitizensPageOpensFromARegister(t *testing.T) {
+	t.Parallel()
+	c := newCluster(t, 1, t.TempDir)
+	d, office := housesAtRisk(), c.offices[0]
+	d.Fields = append(d.Fields, definitions.Field{ID: 3, Label: "Tình hình", Type: definitions.Status,
+		Choices: []definitions.Choice{{ID: 1, Label: "Mới"}, {ID: 2, Label: "Xong", Closes: true}}})
+	c.members[0].define(t, d, definitions.Sending{})
+	office.offers(t, "tinh_tinh_hinh")
+	owner := values{"tinh_chu_ho": "Giàng A Mẫu"}
+	house, err := office.page.create(atRisk, owner)
+	nodetest.Must(t, err)
+
+	var person struct{ Tasks []struct{ ID string } }
+	var similar struct{ Records []struct{ Values values } }
+	nodetest.Must(t, office.page.ask("GET", "collections/"+atRisk+"/records/"+house.ID+"/person", nil, &person))
+	nodetest.Must(t, office.page.ask("POST", "collections/"+atRisk+"/similar", values{"values": owner}, &similar))
+	nodetest.Must(t, office.page.ask("GET", "find?q=giang", nil, nil))
+	if len(person.Tasks) != 1 || len(similar.Records) != 1 || similar.Records[0].Values["tinh_tinh_hinh"] != "tinh_moi" {
+		t.Errorf("his page has %+v, and a second entry is warned of %+v; want his house, as new", person, similar)
+	}
+}
+
 // TestMembersTakeTurnsToReopenForARegister sends a register in waves from a province of three members.
 func TestMembersTakeTurnsToReopenForARegister(t *testing.T) {
 	t.Parallel()
