@@ -20,7 +20,7 @@ func (c *catalogue) addProceedings() {
 		return
 	}
 	conclusions, label := c.groups[i], text("Biên bản, trừ các kết luận đã ghi", "Minutes without the conclusions")
-	c.group("", c.register.Label, nil).add("DienBien", label, func(p *page, _ item) any {
+	e := c.group("", c.register.Label, nil).add("DienBien", label, func(p *page, _ item) any {
 		var recorded []string
 		for _, conclusion := range conclusions.items(p) {
 			if line, ok := conclusion.values["NoiDung"].(string); ok {
@@ -29,7 +29,9 @@ func (c *catalogue) addProceedings() {
 		}
 		minutes, _ := p.subject.Values["BienBan"].(string)
 		return withoutConclusions(minutes, recorded)
-	}).fromRecord = true
+	})
+	e.fromRecord = true
+	e.field, _ = c.register.Field("BienBan")
 }
 
 // withoutConclusions also drops their heading, unless a conclusion that isn't recorded still stands under it.
