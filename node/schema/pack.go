@@ -385,8 +385,9 @@ type Field struct {
 	Max int `yaml:"max"`
 	// Unit is what an integer or a decimal counts, such as "ha". It changes no index row, so views' digests omit it.
 	Unit string `yaml:"unit" json:"-"`
-	// Also lists further headings by which an import recognises the field.
-	Also []string `yaml:"also" json:"-"`
+	// Also lists further headings by which an import recognises the field. It is a pointer, so that fields stay
+	// comparable, as they were released.
+	Also *[]string `yaml:"also" json:"-"`
 
 	Required bool `yaml:"required"`
 	Filter   bool `yaml:"filter"`
@@ -539,4 +540,12 @@ func (l *CodeList) Item(code string) (Item, bool) {
 		}
 	}
 	return Item{}, false
+}
+
+// OtherHeadings returns the list that Also points to, if any.
+func (f *Field) OtherHeadings() []string {
+	if f.Also == nil {
+		return nil
+	}
+	return *f.Also
 }

@@ -108,7 +108,7 @@ type Hub struct {
 	meta      *metadb.BoltMetaDB // of wal
 	fsm       *fsm
 	filler    *filler
-	batcher   batcher
+	batcher   *batcher
 	transport transport
 	epoch     uint64
 	group     *group // nil: alone
@@ -159,7 +159,7 @@ func Open(c Config) (_ *Hub, err error) {
 		c.Log = slog.Default()
 	}
 	c.Epoch = max(c.Epoch, 1)
-	h := &Hub{name: raft.ServerID(c.Member)}
+	h := &Hub{name: raft.ServerID(c.Member), batcher: &batcher{}}
 	defer func() {
 		if err != nil {
 			err = errors.Join(fmt.Errorf("hub: open %s: %w", c.Dir, err), h.Close())
