@@ -115,7 +115,9 @@ func beginning(text string) string {
 
 func isDigit(r rune) bool { return '0' <= r && r <= '9' }
 
-func isMark(r rune) bool { return r >= '\u0300' && (r < 'Ạ' || r > 'ỹ') && unicode.Is(unicode.Mn, r) }
+func isMark(r rune) bool {
+	return r >= '\u0300' && (r < 'Ạ' || r > 'ỹ') && unicode.Is(unicode.Mn, r)
+}
 
 // weighCharacter returns the weights of one character with its marks. An invisible character has none.
 func weighCharacter(character string) *levels {
