@@ -47,7 +47,7 @@ func OpenPast(ctx context.Context, dir, passphrase string, opts Options) (*Past,
 }
 
 // Close closes the province.
-func (p *Past) Close() error { return errors.Join(p.d.health.Flush(), p.d.Close()) }
+func (p *Past) Close() error { return p.d.Close() }
 
 // Join invites an office and lets it in with its machines, the one that asks first.
 func (p *Past) Join(by string, o Office, machines [][]byte) error {

@@ -54,6 +54,7 @@ func (d *Daemon) openHealth() (err error) {
 	if err != nil {
 		return err
 	}
+	d.onClose(d.health.Flush)
 	d.heartbeats = heartbeat.New(heartbeat.Config{
 		Device: d.self.Claims.Device, Version: d.opts.Program, Dir: d.dir, Engine: d.engine, Store: d.store,
 		Keeper: d.health, LastBackup: d.backups().LastTime, Peers: d.peerStates, Announce: func() { d.replica.Speak() },

@@ -21,10 +21,15 @@ type valley struct {
 	now  time.Time
 	keys map[crdt.Device]ed25519.PrivateKey
 	role map[crdt.Device]identity.Role
+
+	stores map[crdt.Device]*store.Store
 }
 
 func newValley(t *testing.T) *valley {
-	return &valley{t, time.Date(2026, 11, 2, 8, 0, 0, 0, time.UTC), map[crdt.Device]ed25519.PrivateKey{}, map[crdt.Device]identity.Role{}}
+	return &valley{
+		t, time.Date(2026, 11, 2, 8, 0, 0, 0, time.UTC), map[crdt.Device]ed25519.PrivateKey{},
+		map[crdt.Device]identity.Role{}, map[crdt.Device]*store.Store{},
+	}
 }
 
 func (v *valley) open(n byte, role identity.Role) (*health.Keeper, crdt.Device) {
@@ -41,8 +46,16 @@ func (v *valley) open(n byte, role identity.Role) (*health.Keeper, crdt.Device) 
 			v.t.Error(err)
 		}
 	})
+	v.stores[d] = s
+	return v.reopen(d), d
+}
+
+// reopen reads a machine's store, as its next start does.
+func (v *valley) reopen(d crdt.Device) *health.Keeper {
+	v.t.Helper()
 	k, err := health.Open(health.Config{
-		Own: d, Store: s, Sign: func(m []byte) []byte { return ed25519.Sign(v.keys[d], m) }, Now: func() time.Time { return v.now }, Log: slog.New(slog.DiscardHandler),
+		Own: d, Store: v.stores[d], Sign: func(m []byte) []byte { return ed25519.Sign(v.keys[d], m) },
+		Now: func() time.Time { return v.now }, Log: slog.New(slog.DiscardHandler),
 		Claims: func(d crdt.Device) (identity.Claims, bool) {
 			key, ok := v.keys[d]
 			if !ok {
@@ -54,7 +67,7 @@ func (v *valley) open(n byte, role identity.Role) (*health.Keeper, crdt.Device) 
 	if err != nil {
 		v.t.Fatal(err)
 	}
-	return k, d
+	return k
 }
 
 // beats has a machine look at itself so many times, an hour apart, while it saves.
@@ -196,5 +209,21 @@ func TestAStickIsAContactButTellsNothingOfTheClock(t *testing.T) {
 	}
 	if m := hub.Machines()[boxID]; len(m.Troubles) > 0 || m.TouchMS != v.now.UnixMilli() {
 		t.Errorf("after five hours on a motorbike: troubles %v, in touch at %d", m.Troubles, m.TouchMS)
+	}
+}
+
+func TestALaterContactInTheSameHourIsKept(t *testing.T) {
+	v := newValley(t)
+	_, box := v.open(1, identity.RoleBox)
+	province, provinceID := v.open(8, identity.RoleHub)
+	for range 2 {
+		v.now = v.now.Add(7 * time.Minute)
+		province.Touch(box)
+		if err := province.Flush(); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got := v.reopen(provinceID).LastContacts()[box]; got != v.now.UnixMilli() {
+		t.Errorf("after reopening, the last contact is %v, want %v", time.UnixMilli(got).UTC(), v.now)
 	}
 }

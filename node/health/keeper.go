@@ -42,6 +42,7 @@ type Keeper struct {
 	started  bool                                   // this start is counted in self
 	machines map[crdt.Device]*fleet.Machine         // others, and on a hub this one too
 	dirty    map[crdt.Device]bool                   // whose Machine isn't as it is stored
+	touched  map[crdt.Device]bool                   // whose time of contact waits for the next Flush
 	digests  map[crdt.Device]string                 // of what members share of each, until that changes
 	known    map[crdt.Device]map[crdt.Device]uint64 // by peer, the newest beats that it has of machines
 	hubs     int                                    // sessions with one
@@ -76,6 +77,7 @@ func Open(cfg Config) (*Keeper, error) {
 	k := &Keeper{
 		cfg: cfg, hub: own.Role == identity.RoleHub, began: cfg.Now(), machines: map[crdt.Device]*fleet.Machine{}, dirty: map[crdt.Device]bool{},
 		known: map[crdt.Device]map[crdt.Device]uint64{}, said: make(chan struct{}), digests: map[crdt.Device]string{},
+		touched: map[crdt.Device]bool{},
 	}
 	err := cfg.Store.View(func(tx *store.Tx) error {
 		b, err := tx.Local(kindOwn, nameSelf)
@@ -284,16 +286,19 @@ func (k *Keeper) Touch(devices ...crdt.Device) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	for _, d := range devices {
+		k.touched[d] = true
 		if k.machine(d).Touch(k.cfg.Now()) {
 			k.changed(d)
 		}
 	}
 }
 
-// Flush writes what has changed.
+// Flush writes what has changed, with the times of contact. Those change too often to go with every other write.
 func (k *Keeper) Flush() error {
 	k.mu.Lock()
 	defer k.mu.Unlock()
+	maps.Copy(k.dirty, k.touched)
+	clear(k.touched)
 	if len(k.dirty) == 0 {
 		return nil
 	}
