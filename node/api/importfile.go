@@ -14,6 +14,7 @@ import (
 	"github.com/danielgtaylor/huma/v2/adapters/humago"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/exports"
 	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/infer"
@@ -210,7 +211,12 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 		return s.checkFee(ctx, job.Collection, stored, after)
 	}
 	sink := imports.EngineSink{Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow}
-	sink.Cautious, sink.Overwrite, sink.Complete = in.Cautious, in.Overwrite, s.desk().AddDeadlines
+	sink.Cautious, sink.Overwrite = in.Cautious, in.Overwrite
+	author, desk := s.Auth.Officer(sessionOf(ctx)).ID, s.desk()
+	sink.Complete = func(collection string, rows []engine.Row) error {
+		job.NameAuthor(author, rows)
+		return desk.AddDeadlines(collection, rows)
+	}
 	return s.streamed(ctx, func(ctx context.Context, tell func(any) error) (any, error) {
 		pieces := exports.Pieces(tell)
 		file, err := imports.NewReportFile(pieces, sheet.XLSX, inEnglish)

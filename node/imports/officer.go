@@ -1,7 +1,10 @@
 package imports
 
 import (
+	"maps"
+
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -26,6 +29,20 @@ func (j Job) Allow(officer *schema.Viewer) func(stored, after map[string]any) er
 			return refuse("số của văn bản đã có thì không sửa bằng tệp được", "a file can't change a document's number")
 		}
 		return c.RefuseFrozen(stored, after, nil)
+	}
+}
+
+// NameAuthor makes an officer the author of the records that some rows add to a restricted register, unless a row names
+// another. Otherwise she couldn't see what she has imported. It serves in EngineSink.Complete.
+func (j Job) NameAuthor(officer string, rows []engine.Row) {
+	c, author := j.Collection, j.Collection.Working().By
+	if c.Secret == nil || !c.Secret.Always || author == "" || officer == "" {
+		return
+	}
+	for i := range rows {
+		defaults := map[string]any{author: officer}
+		maps.Copy(defaults, rows[i].Defaults)
+		rows[i].Defaults = defaults
 	}
 }
 
