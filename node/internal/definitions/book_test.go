@@ -11,9 +11,11 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/imports"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/roadmap"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 func house(owner string, people int64, moved bool) map[string]any {
@@ -91,8 +93,10 @@ func TestRecordsWaitForTheirDefinitionAndAreThenCounted(t *testing.T) {
 	equal(t, "waiting afterwards", value(laptop.loader.Pending()).Waiting, []Unknown{})
 	laptop.verify()
 	equal(t, "found", laptop.found(engine.Query{Text: "giang"}), 1)
-	for id, want := range map[string]float64{"tinh_1": 2, "tinh_1_1": 2, "tinh_1_2": 0, "tinh_2": 5, "tinh_3": 50} {
-		equal(t, id, laptop.figure(houses+"."+id), want)
+	for label, want := range map[string]float64{
+		"Số hộ": 2, "Số hộ: Rất cao": 2, "Số hộ: Cao": 0, "Người chưa di dời": 5, "Đã di dời": 50,
+	} {
+		equal(t, label, laptop.figure(houses, label), want)
 	}
 }
 
@@ -207,4 +211,48 @@ func TestADraftOrAFileDoesNotTakeOverTheNumberOfAFieldThatWasSent(t *testing.T) 
 		equal(t, "what is counted", []any{count.Field, count.Where[0].Choices}, []any{9, []int{4}})
 		enginetest.Refused(t, "sending it without what was sent", p.trySend(d), node.Invalid)
 	}
+}
+
+func TestWhoeverSeesFiguresLearnsWhichCommunesAreBehind(t *testing.T) {
+	t.Parallel()
+	p := newProvince(t)
+	a, b := p.box(codes[0]), p.box(codes[1]) // The third commune hasn't joined.
+	behind := func() (Laggards, error) { return p.behind(t.Context(), route.Caller{}, &byID{houses}) }
+	p.saveDraft(landslides())
+	_, err := behind()
+	enginetest.Refused(t, "a draft", err, node.NotFound)
+
+	p.publishTo(p.draft(houses))
+	p.contact(a)
+	equal(t, "without the register", value(behind()).Communes, []Laggard{{Code: codes[1]}})
+	p.publishTo(grown(p.draft(houses), "Trâu"))
+	p.contact(b)
+	equal(t, "with an old version", value(behind()).Communes, []Laggard{{Code: codes[0], Using: 1}})
+	for _, r := range Routes(nil) {
+		equal(t, r.Path+" needs only the right to figures", r.Right == schema.Figures, r.ID == "communes-behind")
+	}
+}
+
+func TestAClerkSeesWhatSheImportsIntoARestrictedRegister(t *testing.T) {
+	t.Parallel()
+	p, d := newProvince(t), landslides()
+	d.Restricted = true
+	p.publishTo(d)
+	box := p.box(codes[0])
+	p.contact(box)
+	c, _ := box.loader.Pack.Collection(houses)
+	importAs := func(officer string, people int64) {
+		sink := imports.EngineSink{Engine: box.Engine, Officer: officer, Collection: houses}
+		sink.Complete = func(_ string, rows []engine.Row) error {
+			imports.Job{Collection: c}.NameAuthor(officer, rows)
+			return nil
+		}
+		value(sink.Upsert(t.Context(), []imports.Row{{Key: "1", Values: house("Giàng A Mẫu", people, false)}}))
+	}
+	importAs("lan", 5)
+	importAs("hoa", 6) // Changing a record doesn't make somebody its author.
+	stored := box.All(houses)[0].Values
+	sees := func(name string) bool { return (&schema.Viewer{Names: []string{name}}).Sees(c, stored) }
+	equal(t, "the people, and who sees them", []any{stored["tinh_so_nguoi"], sees("lan"), sees("hoa")},
+		[]any{6, true, false})
 }

@@ -107,7 +107,14 @@ func TestAnOverlayReadsBackAsItsDefinition(t *testing.T) {
 	}
 	everyType.Counts = append(everyType.Counts, Count{ID: 9, Label: "Tiền", Kind: CountSum, Field: 32, By: 6,
 		Where: []Condition{{21, IsOneOf, []int{3, 1}}, {Field: 33, Is: IsFilled}, {Field: 31, Is: IsEmpty}}})
-	for _, d := range []Definition{completed(landslides()), completed(everyType)} {
+	noDeadline := tracked(landslides())
+	noDeadline.Fields = noDeadline.Fields[:9]
+	noDeadline.Fields[8].Choices = append(noDeadline.Fields[8].Choices,
+		Choice{ID: 4, Label: "Hủy", Closes: true, Retired: true}, Choice{ID: 5, Label: "Tạm dừng"})
+	retiredStatus := noDeadline.clone()
+	retiredStatus.Fields[8].Retired = true
+	for _, d := range []Definition{landslides(), everyType, noDeadline, retiredStatus} {
+		d = completed(d)
 		equal(t, "problems", check(d, Definition{}, value(smallPacks())), []Problem{})
 		value(smallPacks(Files(string(Overlay(d)))))
 		read, leftOut, err := ReadOverlay(Overlay(d), value(smallPacks()))
@@ -217,4 +224,36 @@ func TestPersonalAndRestrictedDataAreMarkedInThePack(t *testing.T) {
 	}
 	equal(t, "its author, a leader and a colleague see a record",
 		[]bool{sees("lan", "mot-cua"), sees("hoa", "lanh-dao"), sees("hoa", "mot-cua")}, []bool{true, true, false})
+}
+
+func TestAFigureIDNeverComesToMeanAnotherCount(t *testing.T) {
+	// ids returns the ids of the figures of a register's only count, which always has the same number.
+	ids := func(count Count) (all []string) {
+		d := tracked(landslides())
+		count.ID = 1
+		d.Counts = []Count{count}
+		for _, f := range completed(d).figures() {
+			all = append(all, f.id)
+		}
+		return all
+	}
+	moved, urgent := Condition{Field: 6, Is: IsYes}, Condition{5, IsOneOf, []int{1}}
+	seen := map[string]bool{}
+	for _, id := range slices.Concat(
+		ids(Count{Kind: CountRecords, By: 5}),
+		ids(Count{Kind: CountRecords, By: 21})[1:], // The total is the same, and the parts are not.
+		ids(Count{Kind: CountSum, Field: 4}),
+		ids(Count{Kind: CountRecords, Where: []Condition{moved}}),
+		ids(Count{Kind: CountShare, Where: []Condition{moved}}),
+		ids(Count{Kind: CountRecords, Where: []Condition{urgent}}),
+		ids(Count{Kind: CountRecords, Where: []Condition{{5, IsOneOf, []int{2}}}}),
+	) {
+		equal(t, id+" is given again", seen[id], false)
+		seen[id] = true
+	}
+	before := Count{Kind: CountRecords, Where: []Condition{moved, {5, IsOneOf, []int{1, 2}}}}
+	after := Count{Kind: CountRecords, Where: []Condition{{5, IsOneOf, []int{2, 1}}, moved}}
+	after.Label, after.Target, after.By = "Tên khác", new(int64(9)), 21
+	equal(t, "after changes that count the same records", ids(after)[:1], ids(before))
+	equal(t, "an id, on which stored ties depend", ids(Count{Kind: CountRecords})[0], "tinh_1_ns3nd")
 }

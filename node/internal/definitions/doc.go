@@ -13,6 +13,7 @@
 //
 // Records depend only on the names, and never on the page's numbers (names.go). A province that was restored from a
 // backup may give a number a second time, and must not thereby show one field's values in another.
+// Likewise a figure's id follows from what it counts ([Definition.FigureID]).
 //
 // [Overlay] writes a definition as the YAML of an ordinary pack overlay, so the rest of the program needs no special
 // code for these registers. [ReadOverlay] goes the other way.

@@ -30,11 +30,12 @@ const (
 // figures returns the figures of all counts, each after those that it is computed from.
 func (d Definition) figures() (all []figure) {
 	for _, count := range d.Counts {
-		id := fmt.Sprint(schema.ProvincePrefix, count.ID)
+		id := d.FigureID(count)
 		all = append(all, d.figuresOf(figure{id: id, label: count.Label, count: count, role: headline}, nil)...)
 		by, _ := d.field(count.By)
 		for _, value := range by.values() {
-			f := figure{id: id + "_" + value.suffix, label: count.Label + ": " + value.label, count: count, role: split}
+			f := figure{label: count.Label + ": " + value.label, count: count, role: split}
+			f.id = id + "_" + fingerprint(d.clause(value.condition))
 			all = append(all, d.figuresOf(f, []Condition{value.condition})...)
 		}
 	}
@@ -43,19 +44,19 @@ func (d Definition) figures() (all []figure) {
 
 // splitValue is one value of a field by which a count is split.
 type splitValue struct {
-	suffix, label string
-	condition     Condition
+	label     string
+	condition Condition
 }
 
 func (f Field) values() (values []splitValue) {
 	if f.Type == Bool {
 		return []splitValue{
-			{IsYes, f.Label + ", có", Condition{Field: f.ID, Is: IsYes}},
-			{IsNo, f.Label + ", không", Condition{Field: f.ID, Is: IsNo}},
+			{f.Label + ", có", Condition{Field: f.ID, Is: IsYes}},
+			{f.Label + ", không", Condition{Field: f.ID, Is: IsNo}},
 		}
 	}
 	for _, c := range f.Choices {
-		values = append(values, splitValue{strconv.Itoa(c.ID), c.Label, Condition{f.ID, IsOneOf, []int{c.ID}}})
+		values = append(values, splitValue{c.Label, Condition{f.ID, IsOneOf, []int{c.ID}}})
 	}
 	return values
 }
@@ -65,7 +66,7 @@ func (d Definition) figuresOf(f figure, among []Condition) []figure {
 	where := d.formula(slices.Concat(f.count.Where, among))
 	if f.count.Kind == CountShare {
 		part := figure{id: f.id + "_part", label: f.label + " (số mục đạt)", where: where, role: operand}
-		whole := figure{id: f.id + "_whole", label: f.label + " (tổng số mục)", where: d.formula(among), role: operand}
+		whole := figure{id: f.id + "_all", label: f.label + " (tổng số mục)", where: d.formula(among), role: operand}
 		f.value, f.rows, f.unit = fmt.Sprintf("share(%s, %s)", part.id, whole.id), part.id, "percent"
 		return []figure{part, whole, f}
 	}

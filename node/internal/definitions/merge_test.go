@@ -167,6 +167,6 @@ func (h *history) settle(t *testing.T) {
 		}
 		m.verify()
 		equal(t, "listed", m.found(engine.Query{}), len(records))
-		equal(t, "counted", m.figure(houses+".tinh_1"), len(records))
+		equal(t, "counted", m.figure(houses, "Số hộ"), len(records))
 	}
 }

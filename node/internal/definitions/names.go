@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"hash/crc32"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/vungxa/vungxa/node/schema"
@@ -38,6 +39,35 @@ const firstField = schema.FirstProvinceField + 100
 // the formula never changes. The pack's own check refuses the rare register in which two fields get the same id.
 func (f Field) storedID() uint32 {
 	return firstField + crc32.ChecksumIEEE(fmt.Appendf(nil, "%s %s %s", f.Name, f.Type, f.Unit))>>2
+}
+
+// FigureID returns the id of a count's figure within a completed definition. Report cells and targets are tied to it,
+// and the page may give a count's number again. So the id also follows from what is counted, though not from the label,
+// the target or the order of the conditions. The formula never changes.
+func (d Definition) FigureID(count Count) string {
+	var tests []string
+	for _, q := range count.Where {
+		f, _ := d.field(q.Field)
+		var codes []string
+		for _, choice := range f.Choices {
+			if q.Is == IsOneOf && slices.Contains(q.Choices, choice.ID) {
+				codes = append(codes, choice.Code)
+			}
+		}
+		slices.Sort(codes)
+		tests = append(tests, fmt.Sprintf("%s %s %v", f.Name, q.Is, codes))
+	}
+	slices.Sort(tests)
+	summed, _ := d.field(count.Field)
+	meaning := fmt.Sprintf("%s %s %v", count.Kind, summed.Name, tests)
+	return fmt.Sprint(schema.ProvincePrefix, count.ID, "_", fingerprint(meaning))
+}
+
+// fingerprint returns up to five letters and digits that stand for a text. More would make the longest id of a figure
+// exceed the 64 characters that the API takes.
+func fingerprint(text string) string {
+	const base = 36
+	return strconv.FormatUint(uint64(crc32.ChecksumIEEE([]byte(text))%(base*base*base*base*base)), base)
 }
 
 // numberedLike returns a copy whose numbers mean what they do in a version that was sent. A field or a choice gets the

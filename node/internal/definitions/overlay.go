@@ -160,7 +160,18 @@ func (w *yamlWriter) codeLists(d Definition) {
 		if also := mapping(spellings...); also != "{}" {
 			w.line("    also: %s", also)
 		}
+		closing := slices.DeleteFunc(slices.Clone(f.Choices), func(c Choice) bool { return !c.Closes })
+		if len(closing) > 0 {
+			w.line("  %s:\n    label: {vi: Đã xong, en: Finished}\n    items:", closingListOf(d.listOf(f)))
+			w.items("      ", closing)
+		}
 	}
+}
+
+// closingListOf names the code list that has those statuses of another list that finish a record. Only [ReadOverlay]
+// reads it. A pack says the same in kpi.closed, but only for a register that has a deadline.
+func closingListOf(statuses string) string {
+	return schema.ProvincePrefix + "x" + strings.TrimPrefix(statuses, schema.ProvincePrefix)
 }
 
 func (w *yamlWriter) items(indent string, choices []Choice) {

@@ -31,8 +31,8 @@ type overlayReader struct {
 }
 
 // ReadOverlay reads the YAML of an overlay that has one register or one extension. It gives back what [Overlay] has
-// written, with the fields and choices numbered in their order. Only a register with a deadline says which statuses
-// close a record. Of a handwritten file it takes what a definition can express, and lists the rest in leftOut.
+// written, with the fields and choices numbered in their order. Of a handwritten file it takes what a definition can
+// express, and lists the rest in leftOut.
 func ReadOverlay(content []byte, builtIn *schema.Pack) (d Definition, leftOut []node.Text, err error) {
 	r := &overlayReader{builtIn: builtIn}
 	if _, err := yamlfile.Read("YAML", content, &r.file); err != nil {
@@ -100,8 +100,15 @@ func (r *overlayReader) fields(c *schema.Collection) {
 			Unit: f.Unit, Also: f.OtherHeadings(), Required: f.Required, Retired: f.Retired,
 			Personal: slices.Contains(c.Privacy.Personal, f.Name),
 		}
+		closed := cmp.Or(c.KPI, &schema.KPIFields{}).Closed
+		if closing := r.file.CodeLists[closingListOf(f.List)]; closing != nil {
+			field.Type, closed = Status, nil // The pack doesn't name a retired status field as its status.
+			for _, item := range closing.Items {
+				closed = append(closed, item.Code)
+			}
+		}
 		if list := cmp.Or(r.file.CodeLists[f.List], r.builtIn.CodeLists[f.List]); list != nil && field.Type.hasChoices() {
-			field.Choices = choicesOf(list.Items, cmp.Or(c.KPI, &schema.KPIFields{}).Closed)
+			field.Choices = choicesOf(list.Items, closed)
 			for i, choice := range field.Choices {
 				field.Choices[i].Also = list.Also[choice.Code]
 			}
@@ -159,7 +166,8 @@ func (r *overlayReader) counts() {
 			continue
 		}
 		count, ok := r.count(f, taken)
-		if id, err := strconv.Atoi(strings.TrimPrefix(f.ID, schema.ProvincePrefix)); err == nil {
+		number, _, _ := strings.Cut(strings.TrimPrefix(f.ID, schema.ProvincePrefix), "_")
+		if id, err := strconv.Atoi(number); err == nil {
 			count.ID, count.By = id, r.splitOf(f.ID)
 		} else {
 			count.ID = maxNumber - i

@@ -23,7 +23,10 @@ func Routes(b *Book) []route.Route {
 		return route.Operation{Method: method, Path: "/definitions" + path, Right: schema.Manage, ID: id, Summary: summary}
 	}
 	const get, post = http.MethodGet, http.MethodPost
+	behind := op(get, "/{id}/behind", "communes-behind", "The communes that don't use a register's latest version.")
+	behind.Right = schema.Figures
 	return []route.Route{
+		route.New(behind, b.behind),
 		route.New(op(get, "", "definitions", "The province's registers, and the built-in ones that it can add to."), b.list),
 		route.New(op(get, "/{id}", "definition", "A register's draft and latest version, and who has which."), b.get),
 		route.New(op(post, "/check", "check-definition", "The problems of a definition, or else its form."), b.checkRoute),
@@ -65,6 +68,19 @@ type Detail struct {
 	Version  int                           `json:"version" doc:"Its number; 0: the register was never sent."`
 	Changed  bool                          `json:"changed" doc:"The draft differs from that version."`
 	Communes jsontype.List[Delivery]       `json:"communes" doc:"All communes of the province."`
+}
+
+// Laggards are the communes that have joined, and don't use a register's latest version. Whoever sees the register's
+// figures may know them, so they tell nothing of drafts or machines.
+type Laggards struct {
+	Communes jsontype.List[Laggard] `json:"communes"`
+}
+
+// Laggard is one such commune.
+type Laggard struct {
+	Code  string `json:"code"`
+	Name  string `json:"name"`
+	Using int    `json:"using" doc:"The newest version that one of its machines uses; 0: none."`
 }
 
 // Checked is the result of a check.
@@ -170,6 +186,19 @@ func (b *Book) Detail(id string) (Detail, error) {
 
 func (b *Book) get(_ context.Context, _ route.Caller, in *byID) (Detail, error) {
 	return b.Detail(in.ID)
+}
+
+func (b *Book) behind(_ context.Context, _ route.Caller, in *byID) (laggards Laggards, err error) {
+	detail, err := b.Detail(in.ID)
+	if err == nil && detail.Version == 0 {
+		err = errNoRegister
+	}
+	for _, row := range detail.Communes {
+		if row.Joined && row.Using < detail.Version {
+			laggards.Communes = append(laggards.Communes, Laggard{row.Code, row.Name, row.Using})
+		}
+	}
+	return laggards, err
 }
 
 func (b *Book) checkRoute(_ context.Context, _ route.Caller, in *struct{ Body Definition }) (Checked, error) {

@@ -2,10 +2,12 @@ package definitions
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/store"
 	"github.com/vungxa/vungxa/node/views/figures"
 )
@@ -26,9 +28,13 @@ func (m *machine) verify() {
 	must(m.t, m.Verify(m.t.Context(), func(f engine.Finding) { m.t.Errorf("verify: %+v", f) }))
 }
 
-func (m *machine) figure(id string) float64 {
+// figure returns this month's value of the figure that has a label in a register.
+func (m *machine) figure(register, label string) float64 {
+	f, _ := find(m.loader.Pack.Figures, func(f *schema.Figure) bool {
+		return strings.HasPrefix(f.ID, register+".") && f.Name.VI == label
+	})
 	query := figures.Query{Range: value(m.Figures().Clock()).Today().Month()}
-	return value(m.Figures().Values(m.t.Context(), query, id))[0].N
+	return value(m.Figures().Values(m.t.Context(), query, f.ID))[0].N
 }
 
 func (m *machine) found(q engine.Query) int {
@@ -66,7 +72,7 @@ func changeOneRegister(t *testing.T, n int) {
 	must(t, p.trySend(cattle))
 	p.contact(box)
 	equal(t, "records counted for a new register", value(box.Figures().State(nil)).Done, 0)
-	equal(t, "the other register's sum", box.figure(houses+".tinh_2"), 2*n)
+	equal(t, "the other register's sum", box.figure(houses, "Người chưa di dời"), 2*n)
 	equal(t, "its search", box.found(engine.Query{Text: "giang"}), n)
 	box.Create("tinh_trau_bo", map[string]any{"tinh_ho": "Nà Mẫu"})
 
@@ -83,7 +89,7 @@ func changeOneRegister(t *testing.T, n int) {
 	box.verify()
 	equal(t, "found", []int{box.found(engine.Query{Text: "giang"}), box.found(engine.Query{Text: "khuoi"})},
 		[]int{n - 21, 20})
-	equal(t, "the figures", []float64{box.figure(houses + ".tinh_2"), box.figure("tinh_trau_bo.tinh_1")},
+	equal(t, "the figures", []float64{box.figure(houses, "Người chưa di dời"), box.figure("tinh_trau_bo", "Số hộ")},
 		[]int{2 * (n - 1), 1})
 	equal(t, "the index's generation", box.indexGeneration(), generation)
 
@@ -93,6 +99,7 @@ func changeOneRegister(t *testing.T, n int) {
 	p.world.Sync(p.Node, box.Node)
 	p.adopt()
 	p.verify()
-	equal(t, "at the province", []any{p.found(engine.Query{Text: "khuoi"}), p.figure("tinh_trau_bo.tinh_1")}, []int{20, 1})
+	equal(t, "at the province", []any{p.found(engine.Query{Text: "khuoi"}), p.figure("tinh_trau_bo", "Số hộ")},
+		[]int{20, 1})
 	equal(t, "its index's generation", p.indexGeneration(), generation)
 }

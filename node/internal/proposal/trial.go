@@ -2,7 +2,6 @@ package proposal
 
 import (
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -86,7 +85,7 @@ func Try(ctx context.Context, d definitions.Definition, pack *schema.Pack, list 
 	}
 	trial.Rows = len(taken.rows)
 	for _, count := range d.Counts {
-		trial.Counts = append(trial.Counts, resultOf(pack, d.ID, count, taken.rows, list.Now))
+		trial.Counts = append(trial.Counts, resultOf(pack, d, count, taken.rows, list.Now))
 	}
 	return trial, nil
 }
@@ -112,21 +111,21 @@ func (t *Trial) refuse(field int, e imports.RowError) {
 	t.Refusals = append(t.Refusals, Refusal{Field: field, Rows: 1, First: e.Row, Reason: e.Reason})
 }
 
-func resultOf(pack *schema.Pack, register string, count definitions.Count, rows records, now time.Time) Result {
-	result, clock := Result{Count: count.ID}, tally.Clock{NowMS: now.UnixMilli(), OffsetMinutes: pack.OffsetMinutes}
+func resultOf(pack *schema.Pack, d definitions.Definition, c definitions.Count, rows records, now time.Time) Result {
+	result, clock := Result{Count: c.ID}, tally.Clock{NowMS: now.UnixMilli(), OffsetMinutes: pack.OffsetMinutes}
 	valueOf := func(f *schema.Figure) *float64 {
 		if v := compute(f, rows, clock); v.State == formula.Known {
 			return &v.N
 		}
 		return nil
 	}
-	id := fmt.Sprint(register, ".", schema.ProvincePrefix, count.ID)
+	id := d.ID + "." + d.FigureID(c)
 	for _, set := range pack.FigureSets {
 		for _, shown := range set.All() {
 			if f, _ := pack.Figure(shown); shown == id {
 				result.Value = valueOf(f)
 			} else if strings.HasPrefix(shown, id+"_") {
-				result.Parts = append(result.Parts, Slice{strings.TrimPrefix(f.Name.VI, count.Label+": "), valueOf(f)})
+				result.Parts = append(result.Parts, Slice{strings.TrimPrefix(f.Name.VI, c.Label+": "), valueOf(f)})
 			}
 		}
 	}

@@ -9,6 +9,7 @@ export type RegisterMachine = Schemas['RegisterMachine']
 export const definitionCalls = (client: Http, run: Run) => ({
   definitions: () => run(client.GET('/api/v0/definitions')),
   definition: (id: string) => run(client.GET('/api/v0/definitions/{id}', at({ id }))),
+  communesBehind: (id: string) => run(client.GET('/api/v0/definitions/{id}/behind', at({ id }))),
   sendDefinition: (id: string, body: Schemas['RegisterSending']) =>
     run(client.POST('/api/v0/definitions/{id}/send', { ...at({ id }), body })),
   retireDefinition: (id: string, retired: boolean) =>

@@ -844,6 +844,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/definitions/{id}/behind": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The communes that don't use a register's latest version.
+         * @description Needs the right figures.
+         */
+        get: operations["communes-behind"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/definitions/{id}/draft": {
         parameters: {
             query?: never;
@@ -8140,6 +8160,18 @@ export interface components {
             /** @description Of the draft with the same id, if there is one. */
             revision: string;
         };
+        RegisterLaggard: {
+            code: string;
+            name: string;
+            /**
+             * Format: int64
+             * @description The newest version that one of its machines uses; 0: none.
+             */
+            using: number;
+        };
+        RegisterLaggards: {
+            communes: components["schemas"]["RegisterLaggard"][];
+        };
         RegisterList: {
             /** @description The labels of its own choices. */
             choices: string[];
@@ -11458,6 +11490,37 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["RegisterDetail"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "communes-behind": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["RegisterLaggards"];
                 };
             };
             /** @description A problem */

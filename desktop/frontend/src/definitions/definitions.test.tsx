@@ -73,18 +73,21 @@ test('an office sees that records wait, and which version it goes on with', asyn
   expect(screen.getByText(/bản 3 của sổ “Trâu bò”.*cập nhật.*với bản 2/)).toBeTruthy()
 })
 
-test("a register's figures name the communes that lack its latest version", async () => {
+test("a register's figures name the communes that lack its latest version, also to a viewer", async () => {
   expect(registerOfFigure('dossiers.received')).toBeUndefined()
-  const communes = [...detail.communes, commune('Quảng Lâm', { using: 0, state: 'waiting' })]
+  const communes = [commune('Cô Ba', { using: 1 }), commune('Lý Bôn', { using: 1 }), commune('Quảng Lâm', { using: 0 })]
+  const session = await fakeApi().session()
   const api = fakeApi({
     node: () => Promise.resolve({ ...nodeState, role: 'province' }),
-    definition: vi.fn(() => Promise.resolve({ ...detail, communes })),
+    session: () => Promise.resolve({ ...session, rights: ['figures'] }),
+    communesBehind: vi.fn(() => Promise.resolve({ communes })),
   })
   await draw(<CommunesBehind register={registerOfFigure('tinh_sat_lo.tinh_1')} />, { api })
   expect(
     await screen.findByText(/^Chưa báo đã nhận[^:]*: Quảng Lâm\. Còn dùng bản cũ[^:]*: Cô Ba, Lý Bôn\.$/),
   ).toBeTruthy()
-  expect(api.definition).toHaveBeenCalledWith('tinh_sat_lo')
+  expect(api.communesBehind).toHaveBeenCalledWith('tinh_sat_lo')
+  expect(screen.queryByRole('link')).toBeNull()
 })
 
 const wave = { size: 1, hard: 0, enough: 1, well: 0 }

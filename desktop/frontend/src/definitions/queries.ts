@@ -14,6 +14,11 @@ export function useDefinition(id: string) {
   return useQuery({ queryKey: [...definitionsKey, id], queryFn: () => api.definition(id) })
 }
 
+export function useCommunesBehind(id: string) {
+  const api = useApi()
+  return useQuery({ queryKey: [...definitionsKey, id, 'behind'], queryFn: () => api.communesBehind(id) })
+}
+
 export function usePendingRegisters() {
   const api = useApi()
   return useQuery({ queryKey: ['office', 'pending-registers'], queryFn: api.pendingRegisters })

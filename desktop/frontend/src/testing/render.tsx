@@ -63,6 +63,7 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     mergers: vi.fn(refuse),
     definitions: vi.fn(refuse),
     definition: vi.fn(refuse),
+    communesBehind: vi.fn(refuse),
     sendDefinition: vi.fn(refuse),
     retireDefinition: vi.fn(refuse),
     discardDefinition: vi.fn(refuse),
