@@ -138,8 +138,10 @@ var spoilt = []struct {
 }{
 	{"a value struck out, and the CRC mended", true, func(t *testing.T, dir string, m *model) {
 		const deleted = 1 // bit 0 of the byte three before the value: Badger's mark of what is deleted
-		for _, want := range m.items {
-			if editTables(t, filepath.Join(dir, firstGen), []byte(want), func(at int) []int { return []int{8*(at-3) + deleted - 1} }) {
+		bits := func(at int) []int { return []int{8*(at-3) + deleted - 1} }
+		// A fixed order keeps the edit away from a table's last block, which is checked even without the rule.
+		for _, name := range slices.Sorted(maps.Keys(m.items)) {
+			if editTables(t, filepath.Join(dir, firstGen), []byte(m.items[name]), bits) {
 				return
 			}
 		}
