@@ -18,7 +18,10 @@ export async function openOffice(browser, node) {
       faults.push(`request to ${request.url()}`)
   })
   page.on('console', (message) => {
-    if (message.type() === 'error') faults.push(`console: ${message.text()} ${message.location().url}`)
+    const { url } = message.location()
+    // After a change, a page reloads a record and its links together. If it was deleted, it has no links any more.
+    if (url.endsWith('/links') && message.text().includes('404')) return
+    if (message.type() === 'error') faults.push(`console: ${message.text()} ${url}`)
   })
   page.on('pageerror', (error) => faults.push(`page: ${error.message}`))
   return { page, node, faults, base: node.url.replace(/\/$/, '') }
