@@ -44,6 +44,7 @@ func TestSizesFollowRoleMemoryAndStore(t *testing.T) {
 
 func TestAServersStoreGrowsLargeAndSurvivesAKill(t *testing.T) {
 	work := filepath.Join(t.TempDir(), "work")
+	deepStore(t, work) // The writes below may fill the store before any compaction has moved a table below level 0.
 	server := testOptions()
 	server.ServerMemory, server.Ballast, server.held = 4<<30, -1, true
 	server.Room = func(string) (Room, error) { return Room{Free: 50 << 30, Total: 100 << 30}, nil }
