@@ -26,7 +26,7 @@ const (
 	stateOlder = "older" // the template has changed since
 )
 
-// WordHolder says whether a commune has one of the province's templates.
+// WordHolder reports whether a commune has one of the province's templates.
 type WordHolder struct {
 	Code  string `json:"code"`
 	Name  string `json:"name"`

@@ -21,7 +21,7 @@ import (
 // itemPatch is the index's item for a patch that is under way.
 const itemPatch = "patch"
 
-// patch is the work that is left. The zero patch marks an index that has to be built anew instead: while a build is
+// patch is the work that is left. The zero patch marks an index that has to be rebuilt instead: while a build is
 // under way, nobody keeps the counts and rows of the parts that it lacks in order.
 type patch struct {
 	_           struct{} `cbor:",toarray"`
