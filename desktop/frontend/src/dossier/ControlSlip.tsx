@@ -1,12 +1,11 @@
 // The control slip that travels with a dossier's papers: a row for each time that it changes hands, signed in ink.
 // The columns follow one province's software of 2025. The official annex wasn't found, so it claims no form number.
-import { useEffect, useEffectEvent } from 'react'
 import type { Rec } from '../api/types'
 import { valueText } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { pick, useWords, type Language, type Translate } from '../i18n'
 import { findField } from '../schema/fields'
-import { OnPaper, Sheet } from '../ui/Paper'
+import { OnPaper, Sheet, usePrintOnce } from '../ui/Paper'
 import { fields, isDropped, momentOf, moves, punctuality, textOf } from './dossier'
 import css from './dossier.module.css'
 import type { DossierProps } from './DossierPage'
@@ -22,13 +21,7 @@ const rowsAtLeast = 6
 /** Prints as soon as it is drawn. */
 export function ControlSlip({ schema, collection, record, onPrinted }: DossierProps & { onPrinted: () => void }) {
   const { t, language } = useWords()
-  const printed = useEffectEvent(onPrinted)
-  useEffect(() => {
-    const done = () => printed()
-    window.addEventListener('afterprint', done)
-    window.print()
-    return () => window.removeEventListener('afterprint', done)
-  }, [])
+  usePrintOnce(onPrinted)
   const shown = (name: string) => {
     const field = findField(collection, name)
     return field && valueText(schema, field, record.values[name], language, t)

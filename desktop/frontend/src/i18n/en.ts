@@ -18,6 +18,7 @@ import { updateEn } from './update'
 import { figuresEn } from './figures'
 import { wordEn } from './word'
 import { filesEn } from './files'
+import { hamletsEn } from './hamlets'
 import { pickerEn } from './picker'
 import { asksEn } from './asks'
 import { roadmapEn } from './roadmap'
@@ -425,6 +426,7 @@ export const en: typeof vi = {
   files: filesEn,
   word: wordEn,
   reports: reportsEn,
+  hamlets: hamletsEn,
   picker: pickerEn,
   programs: programsEn,
   asks: asksEn,

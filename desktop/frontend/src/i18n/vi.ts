@@ -18,6 +18,7 @@ import { updateVi } from './update'
 import { figuresVi } from './figures'
 import { wordVi } from './word'
 import { filesVi } from './files'
+import { hamletsVi } from './hamlets'
 import { pickerVi } from './picker'
 import { asksVi } from './asks'
 import { roadmapVi } from './roadmap'
@@ -414,6 +415,7 @@ export const vi = {
   files: filesVi,
   word: wordVi,
   reports: reportsVi,
+  hamlets: hamletsVi,
   picker: pickerVi,
   programs: programsVi,
   asks: asksVi,

@@ -1,5 +1,5 @@
 // Sheets with ruled tables, the same on the screen and on A4.
-import { useContext, useEffect, type ReactNode } from 'react'
+import { useContext, useEffect, useEffectEvent, type ReactNode } from 'react'
 import { createPortal } from 'react-dom'
 import { useNode } from '../api/queries'
 import { LockedContext } from './locked'
@@ -17,8 +17,8 @@ export function Sheet({ title, below, children }: { title: string; below: string
   )
 }
 
-/** While this is drawn, printing gives its children instead of the page. */
-export function OnPaper({ children }: { children: ReactNode }) {
+/** While this is drawn, printing gives its children instead of the page, on landscape paper unless `upright`. */
+export function OnPaper({ children, upright = false }: { children: ReactNode; upright?: boolean }) {
   const locked = useContext(LockedContext)
   useEffect(() => {
     document.body.dataset.printing = 'paper'
@@ -27,9 +27,20 @@ export function OnPaper({ children }: { children: ReactNode }) {
     }
   }, [])
   return createPortal(
-    <div className={css.printed} data-paper={locked ? 'locked' : 'unlocked'}>
+    <div className={css.printed} data-paper={locked ? 'locked' : 'unlocked'} data-upright={upright || undefined}>
       {children}
     </div>,
     document.body,
   )
+}
+
+/** Opens the browser's print dialog as soon as the component is drawn, and calls `onPrinted` when it has closed. */
+export function usePrintOnce(onPrinted: () => void) {
+  const printed = useEffectEvent(onPrinted)
+  useEffect(() => {
+    const done = () => printed()
+    window.addEventListener('afterprint', done)
+    window.print()
+    return () => window.removeEventListener('afterprint', done)
+  }, [])
 }

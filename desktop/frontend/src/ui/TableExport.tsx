@@ -1,12 +1,12 @@
 // Prints and exports a table's rows. The node writes the file, and keeps text from running as a spreadsheet formula.
-import { useEffect, useState } from 'react'
+import { useState } from 'react'
 import { useApi } from '../api/queries'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { cellContent, toExport, type Column } from './columns'
 import { ExportMenu, type Offer } from './ExportMenu'
-import { OnPaper, Sheet } from './Paper'
+import { OnPaper, Sheet, usePrintOnce } from './Paper'
 
 type Props<Row> = {
   /** It goes into the audit log, so it must not name a citizen. */
@@ -21,24 +21,18 @@ export function TableExport<Row>({ title, columns, rows }: Props<Row>) {
   const [printing, setPrinting] = useState(false)
   const make: Offer['make'] = (format, watch) =>
     api.exportTable({ ...toExport(rows, columns), title: title.slice(0, 100), format }, watch)
-  useEffect(() => {
-    if (!printing) return
-    const done = () => setPrinting(false)
-    window.addEventListener('afterprint', done)
-    window.print()
-    return () => window.removeEventListener('afterprint', done)
-  }, [printing])
   return (
     <>
       <ExportMenu title={title} offers={[{ name: t('sheets.thisList'), make }]} onPrint={() => setPrinting(true)} />
-      {printing && <PrintedTable title={title} columns={columns} rows={rows} />}
+      {printing && <PrintedTable title={title} columns={columns} rows={rows} onPrinted={() => setPrinting(false)} />}
     </>
   )
 }
 
-function PrintedTable<Row>({ title, columns, rows }: Props<Row>) {
+function PrintedTable<Row>({ title, columns, rows, onPrinted }: Props<Row> & { onPrinted: () => void }) {
   const { t } = useWords()
   const now = useNow()
+  usePrintOnce(onPrinted)
   const printed = columns.filter(({ kind, only }) => kind !== 'actions' && only !== 'export')
   return (
     <OnPaper>
