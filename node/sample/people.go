@@ -1,6 +1,9 @@
 package sample
 
-import "fmt"
+import (
+	"fmt"
+	"slices"
+)
 
 var (
 	families = []string{"Nguyễn", "Nguyễn", "Nguyễn", "Trần", "Trần", "Lê", "Lê", "Phạm", "Hoàng", "Phan", "Vũ", "Võ", "Đặng", "Bùi", "Đỗ", "Hồ", "Ngô", "Dương", "Lý", "Nông", "Hoàng", "Triệu", "Vi", "Lò"}
@@ -8,6 +11,22 @@ var (
 	givens   = [2][]string{{"An", "Bình", "Cường", "Dũng", "Đạt", "Giang", "Hải", "Hòa", "Hùng", "Khánh", "Lâm", "Long", "Nam", "Phúc", "Quân", "Sơn", "Thắng", "Tuấn", "Việt"}, {"An", "Ánh", "Bích", "Chi", "Dung", "Hà", "Hạnh", "Hoa", "Hương", "Lan", "Linh", "Mai", "Nga", "Oanh", "Phương", "Thảo", "Thủy", "Trang", "Yến"}}
 	hamlets  = []string{"Đông", "Đoài", "Thượng", "Hạ", "Trung", "Bản Mới", "Nà Mẫu", "Khe Mẫu", "Đồng Mẫu", "Suối Mẫu"}
 )
+
+// NameParts returns the parts of generated names. Middle and given names are those of men, then those of women.
+func NameParts() (family []string, middle, given [2][]string) {
+	for sex := range 2 {
+		middle[sex], given[sex] = slices.Clone(middles[sex]), slices.Clone(givens[sex])
+	}
+	return slices.Clone(families), middle, given
+}
+
+// Hamlets returns the names of the sample office's hamlets.
+func Hamlets() (names []string) {
+	for _, name := range hamlets {
+		names = append(names, "Thôn "+name)
+	}
+	return names
+}
 
 // person puts a name together from common parts.
 func (m *maker) person() string {
