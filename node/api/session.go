@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/internal/access"
+	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -105,7 +106,7 @@ var errNoRight = node.Errorf(node.Forbidden, "Vai trò của bạn không có qu
 // may says whether rights are enough for what needs one, of a collection if c isn't nil.
 // In the settings, who manages the office sees everything, and alone writes.
 func may(rights []schema.Right, right schema.Right, c *schema.Collection) bool {
-	if c != nil && c.ID == access.Digests {
+	if c != nil && (c.ID == access.Digests || c.ID == duplicates.Collection) {
 		return false
 	}
 	manages := slices.Contains(rights, schema.Manage)

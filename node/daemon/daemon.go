@@ -37,6 +37,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
 	"github.com/vungxa/vungxa/node/internal/definitions"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/heartbeat"
@@ -174,6 +175,7 @@ type services struct {
 	// In an office.
 	errands       *errands.Office
 	officeUpdates *updater.Office
+	merges        *duplicates.Index // see duplicates
 
 	// At a province or the centre.
 	desk       *authority.Desk

@@ -1,0 +1,14 @@
+package daemon
+
+import (
+	"github.com/vungxa/vungxa/node/internal/duplicates"
+	"github.com/vungxa/vungxa/sync/identity"
+)
+
+// duplicates returns the index of the records that are one person. On a server it is nil, which knows of no merges.
+func (d *Daemon) duplicates() *duplicates.Index {
+	if d.merges == nil && d.self.Claims.Role != identity.RoleHub {
+		d.merges = duplicates.New(d.engine, d.Pack)
+	}
+	return d.merges
+}
