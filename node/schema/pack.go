@@ -166,6 +166,9 @@ type Collection struct {
 
 	Retired bool `yaml:"retired" json:"-"` // it takes no new records; those that it has can be read and corrected
 
+	// Confidential keeps the records to protected machines of their office, and to officers with SeeResidents.
+	Confidential bool `yaml:"confidential" json:"-"`
+
 	Privacy Privacy `yaml:"privacy" json:"-"` // left out of the digests of views, which it doesn't change
 
 	Numbering *Numbering `yaml:"numbering" json:"-"` // nil: the records get no consecutive numbers

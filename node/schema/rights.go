@@ -11,6 +11,10 @@ const (
 	ChangeFee  Right = "fee"     // charge another fee than the computed one, waive it, or change it afterwards
 )
 
+// SeeResidents is the right to the confidential collections, which list a commune's households. Unlike the rights
+// above, nobody has it until an administrator gives it.
+const SeeResidents Right = "residents"
+
 // SeparateRights are the rights that can be withheld.
 var SeparateRights = []Right{Export, Delete, SeeDeleted, ChangeFee}
 
