@@ -87,6 +87,14 @@ code_lists:
       - {code: "2.000635", label: {vi: Cấp bản sao trích lục hộ tịch, en: Civil-status extract}, source: nguồn thứ cấp, confidence: S}
       - {code: "2.000815", label: {vi: Chứng thực bản sao từ bản chính, en: Certified copy}, source: nguồn thứ cấp, confidence: S}
 
+  # What a citizen was told, through the head of her hamlet or directly.
+  LoiNhan:
+    label: {vi: Lời nhắn, en: Messages}
+    source: Do Vùng Xa đặt ra cho tờ báo trưởng thôn; không phải danh mục chính thức
+    items:
+      - {code: ket-qua, label: {vi: Mời đến nhận kết quả, en: Come for the result}}
+      - {code: moi-den, label: {vi: Mời đến làm tiếp hồ sơ, en: Come to continue the dossier}}
+
   LinhVuc:
     label: {vi: Lĩnh vực, en: Domain}
     confidence: "?"
@@ -263,7 +271,8 @@ collections:
         LyDoGiaHan]
       disclosed: [MaHoSo, MaTrenCong, TenTTHC, Thon, NgayTiepNhan, NgayHenTra, NgayKetThucXuLy, NgayTra, TrangThaiHoSo,
         MaKetQua, LyDo, GiayToDaNhan, GiayToConThieu, Phi, LyDoMienPhi, NgayThuPhi, SoBienLai, TinhTrangHonNhan,
-        MucDich, SoSoDo, SoToBanDo, SoThua, DiaChiNhaDat, DienTich, DatDangDung, DatSeDung, LoaiHo]
+        MucDich, SoSoDo, SoToBanDo, SoThua, DiaChiNhaDat, DienTich, DatDangDung, DatSeDung, LoaiHo, KhongBaoQuaThon, DaBao,
+        DaBaoLuc]
       people:
         - {name: TenTre, number: SoDinhDanhTre, born: NgaySinhTre}
         - {name: TenMe, number: SoDinhDanhMe}
@@ -357,6 +366,11 @@ collections:
       - {id: 84, name: XinGiaHanLuc, label: {vi: Chờ duyệt gia hạn, en: Awaiting approval of an extension}, type: datetime, sortable: true, kept_by: requests}
       - {id: 85, name: HanDeNghi, label: {vi: Ngày hẹn đề nghị, en: Proposed due date}, type: datetime, kept_by: requests}
       - {id: 86, name: LyDoGiaHan, label: {vi: Lý do xin gia hạn, en: Reason for the extension}, type: multiline, max: 2000, kept_by: requests}
+      # The sheet for the hamlet's head. If one machine notes a refusal while another clears it, the refusal stands.
+      - {id: 90, name: KhongBaoQuaThon, type: bool, policy: max,
+         label: {vi: Không muốn báo qua trưởng thôn, en: Not to be told through the hamlet's head}}
+      - {id: 91, name: DaBao, label: {vi: Lời đã nhắn, en: Message given}, type: code, list: LoiNhan}
+      - {id: 92, name: DaBaoLuc, label: {vi: Nhắn lúc, en: Message given at}, type: datetime}
       # A person who knows only the year of her birth has it here, and NgaySinh stays empty.
       - {id: 100, name: NamSinh, label: {vi: Năm sinh, en: Year of birth}, type: integer, policy: review,
          hint: {vi: Khi chỉ biết năm, en: If only the year is known}}
@@ -527,7 +541,8 @@ collections:
       - label: {vi: Hồ sơ, en: Dossier}
         fields: [MaTTHC, TenTTHC, NoiDungKhai, MaLinhVuc, KenhThucHien, TrangThaiHoSo, LyDo, BoPhan, GiaoCho, YKien, MaHoSo, MaTrenCong]
       - label: {vi: Người nộp, en: Applicant}
-        fields: [ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, NamSinh, SoDienThoai, Email, DiaChi, Thon]
+        fields: [ChuHoSo, LoaiDoiTuong, MaDoiTuong, NgaySinh, NamSinh, SoDienThoai, Email, DiaChi, Thon,
+          KhongBaoQuaThon, DaBao, DaBaoLuc]
       - label: {vi: Thời hạn, en: Dates}
         fields: [MaDonViTiepNhan, NoiTiepNhan, NgayNop, NgayTiepNhan, NgayDenCoQuanGiaiQuyet, ThoiHan, NgayHenTra, CachTinhHan, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, NguoiTra, NguoiNhan]
       - label: {vi: Giấy tờ và kết quả, en: Papers and result}

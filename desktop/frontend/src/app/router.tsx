@@ -21,8 +21,9 @@ export const paths = {
   heap: (heap: Heap) => `/today/${heap}`,
   /** Whom one of their records names. */
   person: (collection: string, id: string) => `/people/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
-  /** Copying to the official system: the next dossier that waits, or one. */
   cash: '/cash',
+  hamletNotices: '/hamlet-notices',
+  /** Copying to the official system: the next dossier that waits, or one. */
   portal: '/portal',
   portalOf: (collection: string, id: string) => `/portal/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
   portalList: '/portal/list',

@@ -30,6 +30,7 @@ import { PersonPage } from '../people/PersonPage'
 import { CopyPage } from '../portal/CopyPage'
 import { OfficialListPage } from '../portal/OfficialListPage'
 import { CommunesPage } from '../province/CommunesPage'
+import { NoticesPage } from '../hamlets/NoticesPage'
 import { CashPage } from '../reception/CashPage'
 import { NewPage, RecordPage } from '../record/RecordPage'
 import { ReportsPage } from '../reports/ReportsPage'
@@ -69,6 +70,7 @@ const routes = [
   ),
 
   route('cash', '/cash', () => withSchema((schema) => <CashPage schema={schema} />)),
+  route('hamletNotices', '/hamlet-notices', () => withSchema((schema) => <NoticesPage schema={schema} />)),
   route('portal', '/portal', () => withSchema((schema) => <CopyPage schema={schema} first={undefined} />)),
   route('portalList', '/portal/list', () => withSchema((schema) => <OfficialListPage schema={schema} />)),
   route('portal', '/portal/:register/:id', ({ register, id }) =>

@@ -8,6 +8,7 @@ import { valueText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
 import { DossierAnswers } from '../reception/DossierAnswers'
 import { DossierFee } from '../reception/DossierFee'
+import { declinedField } from '../reception/state'
 import { ErasedNote } from '../privacy/ErasedNote'
 import { ConflictPanel } from '../record/ConflictPanel'
 import { FilesPanel } from '../record/FilesPanel'
@@ -160,7 +161,17 @@ function AddedFields({ schema, collection, record, readOnly }: DossierProps & { 
   )
 }
 
-const ofCitizen = ['ChuHoSo', 'MaDoiTuong', 'NgaySinh', 'NamSinh', fields.phone, 'Email', 'DiaChi', 'Thon']
+const ofCitizen = [
+  'ChuHoSo',
+  'MaDoiTuong',
+  'NgaySinh',
+  'NamSinh',
+  fields.phone,
+  'Email',
+  'DiaChi',
+  'Thon',
+  declinedField,
+]
 const ofDossier = [fields.number, fields.what, fields.status, fields.holder, fields.handedOver, fields.collector]
 
 /** The citizen and the few facts that an officer looks for. The others are folded, unless they are amiss. */

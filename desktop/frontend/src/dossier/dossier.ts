@@ -20,6 +20,8 @@ export const fields = {
   handedOverBy: 'NguoiTra',
   collector: 'NguoiNhan',
   feePaid: 'NgayThuPhi',
+  told: 'DaBao',
+  toldAt: 'DaBaoLuc',
 } as const
 
 export const moves = {
@@ -31,7 +33,7 @@ export const moves = {
 } as const
 
 /** Codes of the national list of statuses. */
-export const statuses = { awaitsPapers: '5', finished: '9', handedOver: '10' } as const
+export const statuses = { awaitsPapers: '5', awaitsPayment: '6', finished: '9', handedOver: '10' } as const
 
 export function textOf({ values }: Rec, field: string): string {
   const value = values[field]

@@ -44,6 +44,7 @@ function mainSentence(context: Context, { step, wrote }: Saved, status: string |
   if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
   if (status !== null) return t('dossier.story.status', { what: status })
   if (to(fields.feePaid)?.value) return payment(context, wrote)
+  if (to(fields.toldAt)) return t(to(fields.toldAt)?.value ? 'hamlets.notices.told' : 'hamlets.notices.untold')
   for (const what of ['printed', 'attached', 'detached'] as const) {
     const name = String(did(what)?.value ?? '')
     if (did(what)) return t(`dossier.story.${what}`, { what: what === 'printed' ? lowerFirst(name) : name })

@@ -1,6 +1,6 @@
 // A reception at the counter: what for, who, which papers, until when. Everything that the
 // office knows stands there already; Ctrl+Enter saves it and prints the slip.
-import { Button } from '@mantine/core'
+import { Button, Checkbox } from '@mantine/core'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
@@ -12,6 +12,7 @@ import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { holdersOf, otherThan, SharedNumber } from '../people/SharedNumber'
+import { findField } from '../schema/fields'
 import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { Card, Page } from '../ui/Page'
@@ -33,6 +34,7 @@ import { knownPerson } from './person'
 import { ProcedureFinder } from './ProcedureFinder'
 import css from './reception.module.css'
 import {
+  declinedField,
   emptyDraft,
   isTyped,
   knownIn,
@@ -265,6 +267,13 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
             />
           )}
           <Card title={t('reception.slip')} aside={t('reception.slipHint')}>
+            {findField(collection, declinedField) !== undefined && (
+              <Checkbox
+                label={t('hamlets.notices.declined')}
+                checked={draft.declined}
+                onChange={() => set({ declined: !draft.declined })}
+              />
+            )}
             <div className={css.buttons}>
               {/* The second half of a double click must not answer the warning that the first half raised. */}
               <Button

@@ -25,6 +25,8 @@ export type Draft = {
   person: PersonDraft
   /** The code of the hamlet that was chosen. */
   hamlet: string
+  /** She doesn't want to be on the sheet for her hamlet's head. */
+  declined: boolean
   /** Which case of the procedure, and which of its papers were ticked. */
   variant: number
   here: string[]
@@ -51,6 +53,7 @@ export const emptyDraft: Draft = {
   what: '',
   person: nobody,
   hamlet: '',
+  declined: false,
   variant: 0,
   here: [],
   waived: false,
@@ -141,6 +144,8 @@ export const fields = {
   said: 'NoiDungKhai',
 } as const
 
+export const declinedField = 'KhongBaoQuaThon'
+
 /** Whether the pack has what the page of a reception fills in. */
 export function receives(collection: Collection): boolean {
   return collection.person !== null && Object.values(fields).every((name) => findField(collection, name) !== undefined)
@@ -185,7 +190,7 @@ export function toValues(
   })
 }
 
-function applicantValues(collection: Collection, { person, hamlet }: Draft, nowMs: number): Values {
+function applicantValues(collection: Collection, { person, hamlet, declined }: Draft, nowMs: number): Values {
   const named = collection.person
   if (named === null) return {}
   const born = findField(collection, named.born)
@@ -196,6 +201,7 @@ function applicantValues(collection: Collection, { person, hamlet }: Draft, nowM
     [named.phone]: saysNone(person.phone) ? null : person.phone.trim(),
     [named.address]: person.address.trim(),
     [collection.hamlet ?? '']: hamlet,
+    [declinedField]: declined || null,
     ...(born === undefined ? {} : readAnswer(born, person.born, nowMs)),
   }
 }

@@ -89,6 +89,11 @@ export function TodayPage({ schema, heap }: { schema: Schema; heap: Heap | null 
             {t('reception.title')}
           </Button>
         )}
+        {receiving?.hamlet !== undefined && mayReceive && (
+          <Button size="sm" variant="default" onClick={() => navigate(paths.hamletNotices)}>
+            {t('hamlets.notices.title')}
+          </Button>
+        )}
         {node?.read_only === false && schema.collections.some(({ fee }) => fee !== undefined) && (
           <Button size="sm" variant="default" onClick={() => navigate(paths.cash)}>
             {t('cash.title')}

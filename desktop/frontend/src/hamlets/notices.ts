@@ -1,0 +1,86 @@
+// Whom the office wants to see, and what the head of her hamlet is told: her name, her year of birth, and whether a
+// result is ready. Nothing here may name a procedure or a paper.
+import type { Rec, Values } from '../api/types'
+import { fields, momentOf, statuses, textOf } from '../dossier/dossier'
+import { showDate } from '../format/time'
+import { declinedField } from '../reception/state'
+import { isConflicted } from '../schema/fields'
+
+/** Codes of the list LoiNhan: her result is ready, or the office needs something from her. */
+export type Message = 'ket-qua' | 'moi-den'
+
+export const messageByStatus: Record<string, Message> = {
+  [statuses.finished]: 'ket-qua',
+  [statuses.awaitsPapers]: 'moi-den',
+  [statuses.awaitsPayment]: 'moi-den',
+}
+
+/** One message for one person. It may stand for several of her dossiers. */
+export type Notice = {
+  hamlet: string
+  name: string
+  born: string
+  message: Message
+  /** Only a notice that is `waiting` or `told` may go on a sheet. */
+  state: 'waiting' | 'told' | 'declined' | 'conflict'
+  toldMs: number | null
+  dossiers: [Rec, ...Rec[]]
+}
+
+/** When she was told what applies now. Having been told of an earlier step doesn't count. */
+export function toldAt(dossier: Rec): number | null {
+  const status = textOf(dossier, fields.status)
+  const told = momentOf(dossier, fields.toldAt)
+  if (told === null || textOf(dossier, fields.told) !== messageByStatus[status]) return null
+  const since = momentOf(dossier, status === statuses.finished ? fields.finished : fields.papersAsked)
+  return since === null || told >= since ? told : null
+}
+
+function stateOf(dossier: Rec): Notice['state'] {
+  if (dossier.values[declinedField] === true) return 'declined'
+  if ([fields.status, 'ChuHoSo'].some((field) => isConflicted(dossier, field))) return 'conflict'
+  return toldAt(dossier) === null ? 'waiting' : 'told'
+}
+
+/** Dossiers are put together only by identity number, because many in a hamlet share a name and a year. */
+export function noticesOf(dossiers: readonly Rec[]): Notice[] {
+  const notices = new Map<string, Notice>()
+  for (const dossier of dossiers) {
+    const message = messageByStatus[textOf(dossier, fields.status)]
+    const name = textOf(dossier, 'ChuHoSo')
+    if (message === undefined || name === '') continue // an erased dossier has no name
+    const [hamlet, state] = [textOf(dossier, 'Thon'), stateOf(dossier)]
+    const key = JSON.stringify([textOf(dossier, 'MaDoiTuong') || dossier.id, name, hamlet, message, state])
+    const born = textOf(dossier, 'NgaySinh').slice(0, 4) || String(dossier.values['NamSinh'] ?? '')
+    const known = notices.get(key)
+    if (known !== undefined) known.dossiers.push(dossier)
+    else notices.set(key, { hamlet, name, born, message, state, toldMs: toldAt(dossier), dossiers: [dossier] })
+  }
+  return [...notices.values()].sort((a, b) => a.message.localeCompare(b.message) || a.name.localeCompare(b.name, 'vi'))
+}
+
+export const toldValues = ({ message }: Notice, nowMs: number): Values => ({
+  [fields.told]: message,
+  [fields.toldAt]: new Date(nowMs).toISOString(),
+})
+
+export const sentences: Record<Message, string> = {
+  'ket-qua': 'Đã có kết quả, mời đến nhận',
+  'moi-den': 'Mời đến để làm tiếp hồ sơ',
+}
+
+/** `day` is written as 2026-11-23. */
+export function invitation(day: string, phone: string): string {
+  const call = phone === '' ? '' : ` Hỏi thêm xin gọi ${phone}.`
+  return `Xin đến Bộ phận Một cửa của xã trong giờ làm việc, chậm nhất ngày ${showDate(day)}.${call}`
+}
+
+/** The text to paste into a message for the head of one hamlet. */
+export function messageText(office: string, hamlet: string, notices: readonly Notice[], closing: string): string {
+  const lines = Object.entries(sentences).flatMap(([message, sentence]) => {
+    const people = notices.filter((notice) => notice.message === message)
+    const names = people.map(({ name, born }) => (born === '' ? name : `${name} (${born})`))
+    return names.length === 0 ? [] : [`${sentence}: ${names.join(', ')}.`]
+  })
+  return [`${office} nhờ báo giúp bà con ${hamlet}.`, ...lines, closing].join('\n')
+}
