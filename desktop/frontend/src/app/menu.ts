@@ -4,6 +4,7 @@ import { useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api
 import type { Collection } from '../api/types'
 import { useOfficeAsks, useWaitingAsks } from '../asks/queries'
 import { sentRecords, useAtCentre } from '../centre/level'
+import { useSeesResidents } from '../households/rights'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
 import { documentRegisters } from '../outgoing/proposals'
@@ -34,8 +35,8 @@ const entries = 6
 
 /** The rows that each seat wants in its menu, as far as there is room. Further registers fill what is left. */
 const menus: Record<Seat, string[]> = {
-  officer: ['today', 'c/dossiers', 'c/copies', 'c/petitions', 'reports', 'overview'],
-  leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today'],
+  officer: ['today', 'c/dossiers', 'households', 'c/copies', 'c/petitions', 'reports', 'overview'],
+  leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today', 'households'],
   province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'provinces', 'sent'],
 }
 
@@ -94,6 +95,7 @@ function useRows(route: Route): Row[] {
   const leads = useRights().roles.includes('lanh-dao')
   const seesOnlyFigures = useSeesOnlyFigures()
   const readsAccessLog = useReadsAccessLog()
+  const seesResidents = useSeesResidents()
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
@@ -146,6 +148,14 @@ function useRows(route: Route): Row[] {
       label: t('remind.title'),
       hint: t('remind.hint'),
       current: at('reminders'),
+    },
+    {
+      id: 'households',
+      shown: seesResidents,
+      to: paths.households,
+      label: t('benefits.menu'),
+      hint: t('benefits.menuHint'),
+      current: at('households'),
     },
     ...registers.map((c) => ({ ...register(c), shown: !otherBooks.includes(c.id) })),
     {

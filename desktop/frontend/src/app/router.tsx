@@ -34,6 +34,8 @@ export const paths = {
   approvals: '/approvals',
   directives: '/directives',
   figure: (id: string) => `/figures/${encodeURIComponent(id)}`,
+  households: '/households',
+  householdsImport: '/households/import',
   access: '/access',
   inbox: '/inbox',
   papers: '/papers',

@@ -13,6 +13,7 @@ import { RegistersPage } from '../definitions/RegistersPage'
 import { DirectivePage } from '../directives/DirectivePage'
 import { DirectivesPage } from '../directives/DirectivesPage'
 import { EditorPage } from '../editor/EditorPage'
+import { HouseholdsPage } from '../households/HouseholdsPage'
 import { useWords } from '../i18n'
 import { InboxPage } from '../inbox/InboxPage'
 import { ApprovalsPage } from '../kpi/Approvals'
@@ -68,6 +69,8 @@ const routes = [
   route('person', '/people/:collection/:id', ({ collection, id }) =>
     withSchema((schema) => <PersonPage key={id} schema={schema} collection={collection} id={id} />),
   ),
+
+  route('households', '/households', () => <HouseholdsPage />),
 
   route('cash', '/cash', () => withSchema((schema) => <CashPage schema={schema} />)),
   route('hamletNotices', '/hamlet-notices', () => withSchema((schema) => <NoticesPage schema={schema} />)),

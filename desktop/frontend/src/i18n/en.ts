@@ -28,6 +28,7 @@ import { receptionEn } from './reception'
 import { membersEn } from './members'
 import { menuEn } from './menu'
 import { officeEn } from './office'
+import { benefitsEn } from './benefits'
 import { centreEn } from './centre'
 import { programsEn } from './programs'
 import { provinceEn } from './province'
@@ -399,6 +400,7 @@ export const en: typeof vi = {
   ...addMachineEn,
   ...officeEn,
   ...provinceEn,
+  benefits: benefitsEn,
   centre: centreEn,
   ...cuttingEn,
   ...replaceEn,

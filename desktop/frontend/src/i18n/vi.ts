@@ -33,6 +33,7 @@ import { watchVi } from './watch'
 import { papersVi } from './papers'
 import { answersVi, cashVi, feeVi } from './counter'
 import { portalVi } from './portal'
+import { benefitsVi } from './benefits'
 import { centreVi } from './centre'
 import { programsVi } from './programs'
 import { provinceVi } from './province'
@@ -388,6 +389,7 @@ export const vi = {
   ...addMachineVi,
   ...officeVi,
   ...provinceVi,
+  benefits: benefitsVi,
   centre: centreVi,
   ...cuttingVi,
   ...replaceVi,
