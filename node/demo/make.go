@@ -98,6 +98,9 @@ func fill(ctx context.Context, dir string, scope crdt.Scope, seed uint64, now ti
 			return err
 		}
 	}
+	if err := addHouseholds(ctx, office, scope, seed, now); err != nil {
+		return fmt.Errorf("add the households: %w", err)
+	}
 	return holdSeries(ctx, office, dir, scope, now, rand)
 }
 

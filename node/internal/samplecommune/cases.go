@@ -5,6 +5,8 @@ import (
 	"time"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/vungxa/vungxa/node/internal/households"
 )
 
 // Cases say how many cases of each kind are planted. [Truth] describes the kinds.
@@ -107,12 +109,12 @@ func (g *generator) plantPensions(c *Cases) {
 	}
 	for range c.NoLongerPoor {
 		h := g.household(func(h *Household) bool { return h.Classes[1] == "" })
-		h.Classes[0] = Poor
+		h.Classes[0] = households.Poor
 		t.NoLongerPoor = append(t.NoLongerPoor, g.elder(h, g.dayAtAge(72)))
 	}
 	for i := range c.Served {
 		p := g.elder(g.household(anyHousehold), turning(75))
-		g.pay(p, []PaymentKind{Pension, Allowance}[i%2])
+		g.pay(p, []households.PaymentKind{households.Pension, households.SocialAllowance}[i%2])
 		t.Served = append(t.Served, p)
 	}
 }
@@ -120,7 +122,7 @@ func (g *generator) plantPensions(c *Cases) {
 func (g *generator) plantDepartures(c *Cases) {
 	t := &g.Truth
 	paid := func() *Payment {
-		return g.pay(g.elder(g.household(anyHousehold), g.dayAtAge(78+g.IntN(12))), SocialPension)
+		return g.pay(g.elder(g.household(anyHousehold), g.dayAtAge(78+g.IntN(12))), households.SocialPension)
 	}
 	lately := func() time.Time { return g.Today.AddDate(0, 0, -3-g.IntN(20)) }
 	for range c.DeadPaid {

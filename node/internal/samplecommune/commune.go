@@ -16,6 +16,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/sample"
 )
 
@@ -45,19 +46,10 @@ type Household struct {
 	Key     string // that its record is saved under
 	Code    string // its number in the office's lists
 	Hamlet  string
-	Members []*Person // the head first
-	Classes [2]Class  // in the commune's Rounds
+	Members []*Person           // the head first
+	Classes [2]households.Class // in the commune's Rounds; empty if it is neither poor nor near-poor
 	names   *namePool
 }
-
-// Class is a household's poverty class. It is empty for a household that is neither poor nor near-poor.
-type Class string
-
-// The poverty classes.
-const (
-	Poor     Class = "poor"
-	NearPoor Class = "near-poor"
-)
 
 // Person is one record of a resident. A planted duplicate is a second Person.
 type Person struct {
@@ -77,24 +69,14 @@ type Person struct {
 type Payment struct {
 	Key    string
 	Person *Person
-	Kind   PaymentKind
+	Kind   households.PaymentKind
 	From   time.Time // the first of a month
 	Until  time.Time // the first of the last month that is paid; zero while it goes on
 }
 
-// PaymentKind is a pension or an allowance.
-type PaymentKind string
-
-// The kinds of payment.
-const (
-	SocialPension PaymentKind = "social-pension"
-	Pension       PaymentKind = "pension"
-	Allowance     PaymentKind = "allowance"
-)
-
 // The relations to a household's head.
 const (
-	head       = "Chủ hộ"
+	head       = households.RelationHead
 	wife       = "Vợ"
 	child      = "Con"
 	grandchild = "Cháu"
@@ -174,7 +156,8 @@ func (g *generator) addHousehold(hamlet int) {
 	if g.chance(0.15) {
 		h.names = namePools[g.IntN(len(namePools))]
 	}
-	classes := []Class{Poor, Poor, Poor, NearPoor, NearPoor, "", "", "", "", ""}
+	const poor, nearPoor = households.Poor, households.NearPoor
+	classes := []households.Class{poor, poor, poor, nearPoor, nearPoor, "", "", "", "", ""}
 	h.Classes[0] = classes[g.IntN(len(classes))]
 	if h.Classes[1] = h.Classes[0]; g.chance(0.2) {
 		h.Classes[1] = classes[g.IntN(len(classes))]
@@ -259,19 +242,19 @@ func (g *generator) payTheEntitled() {
 			old := p.reaches(75).Before(horizon) || h.Classes[1] != "" && p.reaches(70).Before(horizon)
 			switch {
 			case p.reaches(62).Before(g.Today) && g.chance(0.08):
-				g.pay(p, Pension)
+				g.pay(p, households.Pension)
 			case old && p.reaches(70).After(g.month(-1)), old && h.Classes[1] == "" && p.reaches(75).After(g.month(-1)):
-				g.pay(p, Pension) // she is too young to have the social pension already
+				g.pay(p, households.Pension) // she is too young to have the social pension already
 			case old:
-				g.pay(p, SocialPension)
+				g.pay(p, households.SocialPension)
 			case g.chance(0.012):
-				g.pay(p, Allowance)
+				g.pay(p, households.SocialAllowance)
 			}
 		}
 	}
 }
 
-func (g *generator) pay(p *Person, kind PaymentKind) *Payment {
+func (g *generator) pay(p *Person, kind households.PaymentKind) *Payment {
 	payment := &Payment{Key: fmt.Sprint("sample/payment/", len(g.Payments)), Person: p, Kind: kind}
 	payment.From = g.month(-3 - g.IntN(14))
 	g.Payments = append(g.Payments, payment)

@@ -24,11 +24,14 @@ func newNamePool(families, menMiddles, men, womenMiddles, women string) *namePoo
 
 // namePools are those of the Tày and Nùng, the Mông, the Dao, the Thái and the Kinh. Most of a hamlet draws from one.
 var namePools = []*namePool{
-	newNamePool("Nông Nông Nông Hoàng Hoàng Lý Ma Lục", "Văn", "Pảo Khìn Sáng Đại Thàng Lợi Quyết Bằng Tuyên Hiếu Dùng Cắm",
+	newNamePool("Nông Nông Nông Hoàng Hoàng Lý Ma Lục", "Văn",
+		"Pảo Khìn Sáng Đại Thàng Lợi Quyết Bằng Tuyên Hiếu Dùng Cắm",
 		"Thị", "Nhì Slao Đẹp Biên Nụ Mến Xuyến Liễu Ngần Thơm Piao Duyên"),
-	newNamePool("Giàng Giàng Vàng Vàng Sùng Sùng Thào Mùa", "A A A Seo", "Sử Páo Chứ Dế Lềnh Tủa Sình Vừ Dơ Chá Lử Súa",
+	newNamePool("Giàng Giàng Vàng Vàng Sùng Sùng Thào Mùa", "A A A Seo",
+		"Sử Páo Chứ Dế Lềnh Tủa Sình Vừ Dơ Chá Lử Súa",
 		"Thị", "Mỷ Chở Dợ Sua Máy Pà Dính Sú Mai Chi Xua Dua"),
-	newNamePool("Triệu Triệu Triệu Bàn Đặng Phùng", "Tòn Chòi Văn", "Phin Sinh Kiêm Lụa Quẩy Nhàn Vảng Phú Sếnh Pu",
+	newNamePool("Triệu Triệu Triệu Bàn Đặng Phùng", "Tòn Chòi Văn",
+		"Phin Sinh Kiêm Lụa Quẩy Nhàn Vảng Phú Sếnh Pu",
 		"Mùi Mùi Thị", "Khé Pham Nảy Pết Coi Liều Phấy Chản Sao Diết"),
 	newNamePool("Lò Lò Lò Lường Quàng Tòng Cà", "Văn", "Inh Pánh Muôn Ón Sươi Hặc Xôm Piêng Thanh Chựa Phớ",
 		"Thị", "Ón Pỏm Xuân Hặc Ương Muôn Phái Sinh Inh Lả Đôi"),

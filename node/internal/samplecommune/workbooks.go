@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"github.com/xuri/excelize/v2"
+
+	"github.com/vungxa/vungxa/node/internal/households"
 )
 
 // Layout is one of the ways in which offices list their households.
@@ -185,9 +187,10 @@ func (c *Commune) WritePoverty(to io.Writer, round int) error {
 	w.add("STT", "Họ và tên chủ hộ", "Năm sinh", "Giới tính", "Số CCCD", "Thôn", "Kết quả rà soát")
 	w.add(nil, nil, nil, nil, nil, nil, "Hộ nghèo", "Hộ cận nghèo")
 	w.merge("A5:A6 B5:B6 C5:C6 D5:D6 E5:E6 F5:F6 G5:H5")
+	marks := map[households.Class][]any{households.Poor: {"x"}, households.NearPoor: {nil, "x"}}
 	serial := 0
 	for _, h := range c.Households {
-		ticks := map[Class][]any{Poor: {"x"}, NearPoor: {nil, "x"}}[h.Classes[round]]
+		ticks := marks[h.Classes[round]]
 		if p := h.Members[0]; ticks != nil {
 			serial++
 			w.add(append([]any{serial, p.Name, p.birthCell(), p.sexCell(), p.Number, h.Hamlet}, ticks...)...)
@@ -199,8 +202,9 @@ func (c *Commune) WritePoverty(to io.Writer, round int) error {
 
 // WritePayments writes this month's payment list.
 func (c *Commune) WritePayments(to io.Writer) error {
-	kinds := map[PaymentKind]string{
-		SocialPension: "Trợ cấp hưu trí xã hội", Pension: "Lương hưu", Allowance: "Người khuyết tật nặng",
+	kinds := map[households.PaymentKind]string{
+		households.SocialPension: "Trợ cấp hưu trí xã hội", households.Pension: "Lương hưu",
+		households.SocialAllowance: "Người khuyết tật nặng",
 	}
 	w := &workbook{}
 	w.begin("Chi trả", "DANH SÁCH CHI TRẢ LƯƠNG HƯU, TRỢ CẤP THÁNG "+c.Today.Format("1/2006"))
