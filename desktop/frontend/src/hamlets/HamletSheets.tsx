@@ -21,7 +21,7 @@ export type SheetRow = {
 }
 
 /** What the empty last column is for: the answers that the hamlet's head collects, or signatures. */
-type Purpose = 'answer' | 'signature'
+export type Purpose = 'answer' | 'signature'
 
 type Props = {
   schema: Schema

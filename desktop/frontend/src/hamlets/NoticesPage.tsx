@@ -13,6 +13,7 @@ import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { copyText } from '../portal/clipboard'
 import { declinedField } from '../reception/state'
+import { useCalendar } from '../settings/queries'
 import { gather } from '../sheets/gather'
 import { DateField } from '../ui/DateField'
 import { FormDialog } from '../ui/Form'
@@ -23,7 +24,16 @@ import { Table, type Column } from '../ui/Table'
 import { byHamlet, type Hamlet } from './byHamlet'
 import css from './hamlets.module.css'
 import { PrintedSheets } from './HamletSheets'
-import { invitation, messageByStatus, messageText, noticesOf, sentences, toldValues, type Notice } from './notices'
+import {
+  firstOpenDay,
+  invitation,
+  messageByStatus,
+  messageText,
+  noticesOf,
+  sentences,
+  toldValues,
+  type Notice,
+} from './notices'
 
 /** What is being sent: a message with its text, or else paper. It doesn't follow later changes of the list. */
 type Sending = { notices: Notice[]; text?: string }
@@ -37,7 +47,9 @@ export function NoticesPage({ schema }: { schema: Schema }) {
   const [typed, setTyped] = useState<string | null>(null)
   const [again, setAgain] = useState(false)
   const [sending, setSending] = useState<Sending | null>(null)
-  const typedDay = typed ?? (now === null ? '' : showDay(now + 7 * dayMs))
+  const inAWeek = now === null ? null : now + 7 * dayMs
+  const calendar = useCalendar(inAWeek === null ? 0 : Number(officeDay(inAWeek).slice(0, 4))).data
+  const typedDay = typed ?? (inAWeek === null ? '' : showDay(calendar ? firstOpenDay(inAWeek, calendar) : inAWeek))
   const day = now === null ? null : readDay(typedDay, now)
   const valid = day !== null && now !== null && day >= officeDay(now)
   const closing = valid ? invitation(day, typeof phone === 'string' ? phone : '') : ''
@@ -228,6 +240,7 @@ function Send({
     <FormDialog
       title={t(text === undefined ? 'hamlets.notices.printed' : 'hamlets.notices.message')}
       onClose={close}
+      size="lg"
       cancelLabel={t('app.close')}
       submitLabel={mark === null ? null : t('hamlets.notices.tellAll', { count: notices.length })}
       {...(mark === null ? {} : { mutation: mark })}

@@ -2,11 +2,12 @@ import { fireEvent, screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Api } from '../api/client'
-import type { Rec, Values } from '../api/types'
+import type { Calendar, Rec, Values } from '../api/types'
+import { officeDay } from '../format/time'
 import { withHamlets } from '../testing/hamlets'
 import { boat, nodeState } from '../testing/pack'
 import { draw, fakeApi } from '../testing/render'
-import { noticesOf, toldAt } from './notices'
+import { firstOpenDay, noticesOf, toldAt } from './notices'
 import { NoticesPage } from './NoticesPage'
 
 const dossier = (id: string, values: Values = {}): Rec => ({
@@ -46,6 +47,13 @@ it('lists a person once, but never joins namesakes without a number, or a dossie
     dossier('collected', { TrangThaiHoSo: '10' }),
   ])
   expect(notices.map(({ dossiers }) => dossiers.map(({ id }) => id).join())).toEqual(['a,b', 'c', 'd', 'e'])
+})
+
+it('proposes no day on which the office is closed', () => {
+  const holiday = { day: '2027-01-04', work: false } as Calendar['days'][number]
+  const weeks = [{ since: '', hours: [{ weekdays: [1, 2, 3, 4, 5], spans: [] }] }]
+  const saturday = Date.parse('2027-01-01T18:00:00Z')
+  expect(officeDay(firstOpenDay(saturday, { year: 2027, known: true, days: [holiday], weeks }))).toBe('2027-01-05')
 })
 
 async function open() {

@@ -1,8 +1,8 @@
 // Whom the office wants to see, and what the head of her hamlet is told: her name, her year of birth, and whether a
 // result is ready. Nothing here may name a procedure or a paper.
-import type { Rec, Values } from '../api/types'
+import type { Calendar, Rec, Values } from '../api/types'
 import { fields, momentOf, statuses, textOf } from '../dossier/dossier'
-import { showDate } from '../format/time'
+import { dayMs, officeDay, showDate } from '../format/time'
 import { declinedField } from '../reception/state'
 import { isConflicted } from '../schema/fields'
 
@@ -36,6 +36,10 @@ export function toldAt(dossier: Rec): number | null {
   return since === null || told >= since ? told : null
 }
 
+export function yearOfBirth(record: Rec): string {
+  return textOf(record, 'NgaySinh').slice(0, 4) || String(record.values['NamSinh'] ?? '')
+}
+
 function stateOf(dossier: Rec): Notice['state'] {
   if (dossier.values[declinedField] === true) return 'declined'
   if ([fields.status, 'ChuHoSo'].some((field) => isConflicted(dossier, field))) return 'conflict'
@@ -51,7 +55,7 @@ export function noticesOf(dossiers: readonly Rec[]): Notice[] {
     if (message === undefined || name === '') continue // an erased dossier has no name
     const [hamlet, state] = [textOf(dossier, 'Thon'), stateOf(dossier)]
     const key = JSON.stringify([textOf(dossier, 'MaDoiTuong') || dossier.id, name, hamlet, message, state])
-    const born = textOf(dossier, 'NgaySinh').slice(0, 4) || String(dossier.values['NamSinh'] ?? '')
+    const born = yearOfBirth(dossier)
     const known = notices.get(key)
     if (known !== undefined) known.dossiers.push(dossier)
     else notices.set(key, { hamlet, name, born, message, state, toldMs: toldAt(dossier), dossiers: [dossier] })
@@ -67,6 +71,17 @@ export const toldValues = ({ message }: Notice, nowMs: number): Values => ({
 export const sentences: Record<Message, string> = {
   'ket-qua': 'Đã có kết quả, mời đến nhận',
   'moi-den': 'Mời đến để làm tiếp hồ sơ',
+}
+
+/** A moment of the first day, from `fromMs` on, on which the office is open. */
+export function firstOpenDay(fromMs: number, { days, weeks }: Calendar): number {
+  const isOpen = (ms: number) => {
+    const day = officeDay(ms)
+    const weekday = new Date(day).getUTCDay() || 7
+    const week = weeks.findLast(({ since }) => since <= day)
+    return days.find((one) => one.day === day)?.work ?? week?.hours.some(({ weekdays }) => weekdays.includes(weekday))
+  }
+  return Array.from({ length: 21 }, (_, n) => fromMs + n * dayMs).find(isOpen) ?? fromMs
 }
 
 /** `day` is written as 2026-11-23. */

@@ -4,6 +4,7 @@ import { useState } from 'react'
 import { useApi, useReadOnly, useWithheld } from '../api/queries'
 import { navigate, paths } from '../app/router'
 import { TrackingBookDialog } from '../dossier/TrackingBook'
+import { useListSheets } from '../hamlets/useListSheets'
 import { useWords } from '../i18n'
 import { receives } from '../reception/state'
 import type { CollectionProps } from '../record/RecordPage'
@@ -18,6 +19,7 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
   const api = useApi()
   const mayImport = !useReadOnly(collection) && collection.single !== true && collection.retired !== true
   const { print, printing } = usePrintRegister({ schema, collection }, state)
+  const byHamlet = useListSheets({ schema, collection }, state)
   const book = receives(collection) ? collection.printed?.title : undefined
   const [choosingPeriod, setChoosingPeriod] = useState(false)
   const offersWord = !useWithheld(null, 'export') && hasWordFiles(collection)
@@ -38,6 +40,7 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
   return (
     <>
       {printing}
+      {byHamlet.printing}
       {choosingPeriod && (
         <TrackingBookDialog schema={schema} collection={collection} close={() => setChoosingPeriod(false)} />
       )}
@@ -53,6 +56,12 @@ export function ListMenu({ schema, collection, state }: CollectionProps & { stat
         scope={isNarrowed(state) ? t('sheets.onlyFound') : ofTab}
         onPrint={print}
       >
+        {byHamlet.items && (
+          <>
+            <Menu.Divider />
+            {byHamlet.items}
+          </>
+        )}
         {offersWord && (
           <>
             <Menu.Divider />

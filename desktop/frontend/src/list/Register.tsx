@@ -17,7 +17,7 @@ import { OnPaper, Sheet } from '../ui/Paper'
 import { ProblemNote } from '../ui/ProblemNote'
 
 /** An old PC's browser lays out no more in reasonable time. */
-const mostRows = 3000
+export const mostRows = 3000
 
 export function Register({
   schema,
@@ -94,7 +94,7 @@ export function Register({
 }
 
 /** All pages of a search as one; null if they are too many. */
-async function readAll(api: Api, collection: string, search: Search): Promise<Page | null> {
+export async function readAll(api: Api, collection: string, search: Search): Promise<Page | null> {
   const page = await api.search(collection, search)
   if (page.total > mostRows) return null
   if (page.next === null) return page
