@@ -166,7 +166,7 @@ func (t *trail) kind(status int, header http.Header) access.Kind {
 		return ""
 	case t.record != "":
 		return access.Open
-	case t.listed || t.right == schema.Read && !slices.Contains(impersonalOperations, t.operation):
+	case t.listed, t.right == schema.SeeResidents, t.right == schema.Read && !slices.Contains(impersonalOperations, t.operation):
 		return access.Search
 	}
 	return ""

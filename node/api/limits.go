@@ -39,6 +39,10 @@ var withheldErrors = map[schema.Right]error{
 	schema.Delete:     withheldError("xóa hoặc khôi phục hồ sơ", "delete or restore records"),
 	schema.SeeDeleted: withheldError("xem hồ sơ đã xóa", "see deleted records"),
 	schema.ChangeFee:  withheldError("sửa hoặc miễn phí, lệ phí", "change or waive a fee"),
+
+	schema.SeeResidents: node.Errorf(node.Forbidden,
+		"Bạn chưa có quyền xem hộ dân. Người quản trị cấp quyền này trong Cài đặt, Cán bộ.",
+		"you have no right to see households; the administrator gives it in Settings, Officers"),
 }
 
 func withheldError(vi, en string) error {
@@ -65,6 +69,9 @@ func (s *server) withLimits(ctx huma.Context, c *schema.Collection) (huma.Contex
 	limits, err := s.findLimits(ctx.Context())
 	if err != nil {
 		return nil, err
+	}
+	if !slices.Contains(s.rightsOf(ctx.Context()), schema.SeeResidents) {
+		limits.withheld = append(slices.Clone(limits.withheld), schema.SeeResidents)
 	}
 	ctx = huma.WithValue(ctx, limitsKey{}, limits)
 	for _, right := range separateRights[ctx.Operation().OperationID] {
@@ -120,11 +127,18 @@ func need(ctx context.Context, right schema.Right, c *schema.Collection) error {
 	return withheldErrors[right]
 }
 
+// isKeptOut reports whether a collection is confidential, and the caller lacks the right to it.
+func isKeptOut(ctx context.Context, c *schema.Collection) bool {
+	return c.Confidential && slices.Contains(limitsOf(ctx).withheld, schema.SeeResidents)
+}
+
 // OfficerLimits is what an administrator withholds from an officer. What a request leaves out stays as it is. A new
 // officer then has all four rights, except on a protected machine, where she lacks those that her roles withhold.
 type OfficerLimits struct {
 	Withheld   []schema.Right `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false"`
 	FieldsOnly *bool          `json:"fields_only,omitempty" doc:"She sees only her fields' dossiers, and her own."`
+
+	SeesResidents *bool `json:"sees_residents,omitempty" doc:"She sees households. A new officer doesn't, unless it is said."`
 }
 
 // over returns an officer's limits after a request that may leave some of them out.
@@ -135,6 +149,9 @@ func (l OfficerLimits) over(before officers.Limits) officers.Limits {
 	if l.FieldsOnly != nil {
 		before.FieldsOnly = *l.FieldsOnly
 	}
+	if l.SeesResidents != nil {
+		before.SeesResidents = *l.SeesResidents
+	}
 	return before
 }
 
@@ -142,6 +159,9 @@ func (l OfficerLimits) over(before officers.Limits) officers.Limits {
 func limitsText(l OfficerLimits) (text string) {
 	for _, right := range l.Withheld {
 		text += " −" + string(right)
+	}
+	if l.SeesResidents != nil && *l.SeesResidents {
+		text += " +" + string(schema.SeeResidents)
 	}
 	if l.FieldsOnly != nil && *l.FieldsOnly {
 		text += " (theo lĩnh vực)"

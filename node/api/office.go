@@ -207,7 +207,7 @@ func (s *server) listOfficers(context.Context, *struct{}) (*officerListOutput, e
 
 func (s *server) officerOf(o officers.Officer) officeOfficer {
 	out := officeOfficer{ID: o.ID, Name: o.Name, Roles: o.Roles, Fields: o.Fields, StandIn: o.StandIn, Left: orNull(o.Left)}
-	out.OfficerLimits = OfficerLimits{o.Withheld, &o.FieldsOnly}
+	out.OfficerLimits = OfficerLimits{o.Withheld, &o.FieldsOnly, &o.SeesResidents}
 	for _, here := range s.Auth.Officers() {
 		if here.ID == o.ID {
 			out.PasswordSet = here.PasswordSet

@@ -72,7 +72,20 @@ func (s *server) rightsOf(ctx context.Context) []schema.Right {
 	if p := programOf(ctx); p != nil {
 		return p.Rights
 	}
-	return s.Pack().Rights(s.Auth.Officer(sessionOf(ctx)).Roles)
+	return s.officerRights(s.Auth.Officer(sessionOf(ctx)))
+}
+
+// officerRights returns the rights of an officer's roles, and the right to see residents if she was given it.
+func (s *server) officerRights(o auth.Officer) []schema.Right {
+	rights := s.Pack().Rights(o.Roles)
+	if s.Office == nil || s.Office.Province || !slices.Contains(rights, schema.Read) {
+		return rights
+	}
+	officer, _ := s.Office.Find(o.ID) // If the officers can't be read, withLimits refuses the request.
+	if officer.SeesResidents {
+		rights = append(rights, schema.SeeResidents)
+	}
+	return rights
 }
 
 // require lets an operation run for officers with a right.
@@ -80,14 +93,17 @@ func (s *server) require(right schema.Right) func(huma.Context, func(huma.Contex
 	return func(ctx huma.Context, next func(huma.Context)) {
 		c, _ := s.Pack().Collection(ctx.Param("c"))
 		trailOf(ctx.Context()).admitted(sessionOf(ctx.Context()).Officer, right)
-		if right != anyone && !may(s.rightsOf(ctx.Context()), right, c) {
-			trailOf(ctx.Context()).refused(string(right))
-			r, w := humago.Unwrap(ctx)
-			if programOf(ctx.Context()) != nil {
-				writeProblem(w, r, errNotForToken)
-			} else {
-				writeProblem(w, r, errNoRight)
+		if rights := s.rightsOf(ctx.Context()); right != anyone && !may(rights, right, c) {
+			missing, refusal := right, error(errNoRight)
+			switch {
+			case programOf(ctx.Context()) != nil:
+				refusal = errNotForToken
+			case right == schema.SeeResidents || c != nil && c.Confidential && slices.Contains(rights, right):
+				missing, refusal = schema.SeeResidents, withheldErrors[schema.SeeResidents]
 			}
+			trailOf(ctx.Context()).refused(string(missing))
+			r, w := humago.Unwrap(ctx)
+			writeProblem(w, r, refusal)
 			return
 		}
 		limited, err := s.withLimits(ctx, c)
@@ -109,6 +125,9 @@ func may(rights []schema.Right, right schema.Right, c *schema.Collection) bool {
 	if c != nil && (c.ID == access.Digests || c.ID == duplicates.Collection) {
 		return false
 	}
+	if c != nil && c.Confidential && !slices.Contains(rights, schema.SeeResidents) {
+		return false
+	}
 	manages := slices.Contains(rights, schema.Manage)
 	if c != nil && c.Place == schema.PlaceSettings && (manages || right == schema.Write) {
 		return manages
@@ -127,7 +146,7 @@ type SessionAnswer struct {
 	PasswordSet bool               `json:"password_set"`
 	ByCode      bool               `json:"by_code" doc:"A code has just signed them in: a password can be set without the old one."`
 	Roles       list[string]       `json:"roles"`
-	Rights      list[schema.Right] `json:"rights" enum:"read,write,figures,manage" doc:"What needs another one is refused, and needn't be shown."`
+	Rights      list[schema.Right] `json:"rights" enum:"read,write,figures,manage,residents" doc:"What needs another one is refused, and needn't be shown."`
 	Withheld    []schema.Right     `json:"withheld,omitempty" enum:"export,delete,deleted,fee" nullable:"false" doc:"Refused too."`
 
 	NextStep     string `json:"next_step,omitempty" enum:"second_factor,password,enrol" doc:"To be done before any work."`
@@ -141,7 +160,7 @@ func (s *server) as(session *auth.Session) SessionAnswer {
 	policy, _ := s.Auth.Policy()
 	answer := SessionAnswer{
 		Officer: officerBody{o.ID, o.Name}, PasswordSet: o.PasswordSet, ByCode: s.Auth.ByCode(session),
-		Roles: o.Roles, Rights: s.Pack().Rights(o.Roles),
+		Roles: o.Roles, Rights: s.officerRights(o),
 		NextStep: string(s.Auth.NextStep(session)), IdleSeconds: int(policy.Idle.Seconds()),
 	}
 	if s.Office != nil {

@@ -28,6 +28,7 @@ func (s *server) viewer(ctx context.Context) *schema.Viewer {
 	}
 	viewer := registers.ViewerOf(me, s.Auth.Officers())
 	viewer.Limit = limitsOf(ctx).fields
+	viewer.SeesResidents = slices.Contains(s.officerRights(me), schema.SeeResidents)
 	return viewer
 }
 
@@ -43,7 +44,11 @@ var errNoRecord = node.Errorf(node.NotFound, "Không có hồ sơ này trên má
 
 func (g guarded) sees(ctx context.Context, collection string, values map[string]any) bool {
 	c, ok := g.s.Pack().Collection(collection)
-	return !ok || !beyondToken(ctx, c) && (!c.IsSecret(values) && !isLimited(ctx, c) || g.s.viewer(ctx).Sees(c, values))
+	if !ok {
+		return true
+	}
+	open := !c.IsSecret(values) && !isLimited(ctx, c) && !isKeptOut(ctx, c)
+	return !beyondToken(ctx, c) && (open || g.s.viewer(ctx).Sees(c, values))
 }
 
 // isLimited reports whether the officer sees only those records of a collection that are in her fields of work.
@@ -55,7 +60,10 @@ func isLimited(ctx context.Context, c *schema.Collection) bool {
 func (g guarded) admit(ctx context.Context, v *engine.View) error {
 	if !g.sees(ctx, v.Collection, v.Values) {
 		reason := access.ReasonRestricted
-		if c, _ := g.s.Pack().Collection(v.Collection); isLimited(ctx, c) && !c.IsSecret(v.Values) {
+		switch c, _ := g.s.Pack().Collection(v.Collection); {
+		case isKeptOut(ctx, c):
+			reason = string(schema.SeeResidents)
+		case isLimited(ctx, c) && !c.IsSecret(v.Values):
 			reason = access.ReasonField
 		}
 		trailOf(ctx).hid(v.ID, reason)
@@ -69,7 +77,7 @@ func (g guarded) admit(ctx context.Context, v *engine.View) error {
 // that can't be read is taken for secret.
 func (g guarded) check(ctx context.Context, collection string, id crdt.RecordID) error {
 	c, ok := g.s.Pack().Collection(collection)
-	if !ok || c.Secret == nil && !isLimited(ctx, c) {
+	if !ok || c.Secret == nil && !isLimited(ctx, c) && !isKeptOut(ctx, c) {
 		return nil
 	}
 	v, err := g.Engine.Get(ctx, collection, id)
@@ -148,6 +156,9 @@ func (g guarded) DeletedRecord(ctx context.Context, collection string, id crdt.R
 
 func (g guarded) Save(ctx context.Context, save engine.Save) ([]crdt.RecordID, error) {
 	for _, change := range save.Changes {
+		if c, ok := g.s.Pack().Collection(change.Collection); ok && isKeptOut(ctx, c) {
+			return nil, need(ctx, schema.SeeResidents, c)
+		}
 		if change.Record == nil {
 			continue
 		}
@@ -173,6 +184,9 @@ func (g guarded) inbox(ctx context.Context, items []inboxItem) []inboxItem {
 		}
 		id, err := crdt.ParseRecordID(item.Record)
 		c, known := g.s.Pack().Collection(item.Collection)
+		if known && isKeptOut(ctx, c) || g.s.Pack().IsSafeCopy(item.Collection) {
+			return true
+		}
 		if err != nil || !known {
 			return false
 		}

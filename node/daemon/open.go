@@ -119,6 +119,8 @@ func (d *Daemon) openEngine() (err error) {
 		Elsewhere: func(kept []byte) ([]byte, bool, error) { return home.Elsewhere(d.dir, kept) },
 		Forget:    d.forget, Saved: func(ctx context.Context, entry crdt.Pos) { d.cluster.AwaitOwnCommit(ctx, entry) },
 		Series: func() (engine.Series, error) { return d.numbers.Series() },
+
+		RefusesConfidential: !d.self.Config.Protected && !d.self.Config.Demo,
 	})
 	code := node.CodeOf(err)
 	if err != nil && (code == node.Damaged || code == node.ReadOnly || code == node.Unavailable) {

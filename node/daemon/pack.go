@@ -1,6 +1,7 @@
 package daemon
 
 import (
+	"io/fs"
 	"sync"
 	"time"
 
@@ -14,8 +15,8 @@ import (
 )
 
 func (d *Daemon) loadPack() (err error) {
-	if d.self != nil && d.self.Config.Commune != nil {
-		d.pack, err = packs.Of(d.self.Config.Commune.Code, d.opts.Packs...)
+	if d.self != nil {
+		d.pack, err = d.packWith()
 	} else {
 		d.pack, err = PackIn(d.dir, d.opts)
 	}
@@ -25,10 +26,23 @@ func (d *Daemon) loadPack() (err error) {
 // PackIn returns the pack of the node in a directory. If node.json can't be read it is the
 // commune's, so that a damaged node can still be dumped.
 func PackIn(dir string, opts Options) (*schema.Pack, error) {
-	if c, err := home.ReadConfig(dir); err == nil && c.Commune != nil {
-		return packs.Of(c.Commune.Code, opts.Packs...)
+	c, err := home.ReadConfig(dir)
+	switch {
+	case err != nil:
+		return packs.Commune(opts.Packs...)
+	case c.Commune == nil:
+		return provincePack(opts.Packs)
 	}
-	return packs.Commune(opts.Packs...)
+	return packs.Of(c.Commune.Code, opts.Packs...)
+}
+
+// provincePack returns the pack of a server, which shows no confidential collection because it knows none.
+func provincePack(overlays []fs.FS) (*schema.Pack, error) {
+	pack, err := packs.Commune(overlays...)
+	if err != nil {
+		return nil, err
+	}
+	return pack.ForProvince(), nil
 }
 
 // packCache holds the pack with the code items that the province and the office have added.

@@ -28,10 +28,13 @@ func (d *Daemon) registerOverlays(context.Context, struct{}) ([]string, error) {
 // packWith returns the pack of this kind of office, with the overlays of the command line and some more.
 func (d *Daemon) packWith(overlays ...fs.FS) (*schema.Pack, error) {
 	overlays = slices.Concat(d.opts.Packs, overlays)
-	if d.self != nil && d.self.Config.Commune != nil {
-		return packs.Of(d.self.Config.Commune.Code, overlays...)
+	switch {
+	case d.self == nil:
+		return packs.Commune(overlays...)
+	case d.self.Config.Commune == nil || d.self.Claims.Role == identity.RoleHub:
+		return provincePack(overlays)
 	}
-	return packs.Commune(overlays...)
+	return packs.Of(d.self.Config.Commune.Code, overlays...)
 }
 
 // addRegisters adds the province's registers to the pack. They are in the store, so this follows its opening.

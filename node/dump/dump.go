@@ -66,6 +66,8 @@ type Op struct {
 	Value      any      `json:"value"`
 	Erased     bool     `json:"erased,omitempty"`
 	Over       []string `json:"over,omitempty"` // LOG/SEQ of what it replaced
+	// Withheld marks an operation whose value is left out, because a province holds it only as an office's safe copy.
+	Withheld bool `json:"withheld,omitempty"`
 }
 
 // Records calls tell with the records of a collection, or of all of the pack's where
@@ -231,6 +233,9 @@ func op(pack *schema.Pack, o *crdt.Op) Op {
 	}
 	if o.Kind == crdt.Set {
 		out.Kind, out.Element, out.Value = "set", value(o.Elem, nil), value(o.Value, nil)
+	}
+	if pack.IsSafeCopy(o.Collection) {
+		out.Element, out.Value, out.Withheld = nil, nil, true
 	}
 	for _, p := range o.Over {
 		out.Over = append(out.Over, place(p))

@@ -104,6 +104,9 @@ func (e *Engine) mayWriteAll(s Save, side string) error {
 			return err
 		}
 		c, ok := e.cfg.Pack.Collection(change.Collection)
+		if ok && c.Confidential && e.cfg.RefusesConfidential {
+			return ErrUnprotected
+		}
 		if !ok || side == schema.FromOffice && e.cfg.Role == identity.RoleHub {
 			continue // a province's server keeps its own officers as an office does
 		}
@@ -113,6 +116,11 @@ func (e *Engine) mayWriteAll(s Save, side string) error {
 	}
 	return nil
 }
+
+// ErrUnprotected refuses a save to a confidential collection on a machine that isn't protected.
+var ErrUnprotected = node.Errorf(node.Forbidden,
+	"Dữ liệu hộ dân chỉ ghi được trên máy đã bảo vệ. Hãy nhờ người quản trị mở Cài đặt và chọn Bật bảo vệ.",
+	"households can be saved only on a protected machine; ask the administrator to protect this one in the settings")
 
 // Placed is a record with the scope that it belongs to.
 type Placed struct {

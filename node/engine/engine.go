@@ -62,6 +62,8 @@ type Config struct {
 	// it kept nothing), and what to keep: a copy of a store begins logs of its own. nil: it
 	// was never copied.
 	Elsewhere func(kept []byte) (now []byte, moved bool, err error)
+	// RefusesConfidential refuses every save to a confidential collection, as a machine that isn't protected must.
+	RefusesConfidential bool
 	// Erasures are orders to erase that the store may have forgotten, since it was
 	// restored; they are carried out before anything is shown.
 	Erasures []Erasure

@@ -8,16 +8,19 @@ import (
 )
 
 // The fields of a record that limit an officer. An older program neither shows nor writes them, so they survive its
-// edits. A record without them has no limits.
+// edits. A record without them has no limits, except that it doesn't see residents.
 const (
 	fieldWithheld   = "KhongDuoc"
 	fieldFieldsOnly = "ChiLinhVuc"
+	fieldResidents  = "XemHoDan"
 )
 
 // Limits are what an officer may not do although her roles would allow it.
 type Limits struct {
 	Withheld   []schema.Right // some of schema.SeparateRights
 	FieldsOnly bool           // she sees only the dossiers of her fields of work, and those that are given to her
+
+	SeesResidents bool // an administrator has given her schema.SeeResidents, which no role includes
 }
 
 func limitsOf(values map[string]any) (l Limits) {
@@ -28,12 +31,13 @@ func limitsOf(values map[string]any) (l Limits) {
 		}
 	}
 	l.FieldsOnly, _ = values[fieldFieldsOnly].(bool)
+	l.SeesResidents, _ = values[fieldResidents].(bool)
 	return l
 }
 
 // addLimits adds an officer's limits to the values of her record, and reports what is wrong with them.
 func (f Officer) addLimits(values map[string]any, fault func(place, vi, en string)) {
-	values[fieldWithheld], values[fieldFieldsOnly] = nil, nil
+	values[fieldWithheld], values[fieldFieldsOnly], values[fieldResidents] = nil, nil, nil
 	var withheld []string
 	for _, right := range schema.SeparateRights {
 		if slices.Contains(f.Withheld, right) {
@@ -44,6 +48,9 @@ func (f Officer) addLimits(values map[string]any, fault func(place, vi, en strin
 	if f.FieldsOnly {
 		values[fieldFieldsOnly] = true
 	}
+	if f.SeesResidents {
+		values[fieldResidents] = true
+	}
 	if f.FieldsOnly && len(f.Fields) == 0 {
 		fault("fields", "hãy chọn ít nhất một lĩnh vực, hoặc bỏ giới hạn", "choose a field of work, or lift the limit")
 	}
@@ -53,7 +60,7 @@ func (f Officer) addLimits(values map[string]any, fault func(place, vi, en strin
 func (f Officer) ExceedsLimitsOf(before Officer) bool {
 	regained := func(right schema.Right) bool { return !slices.Contains(f.Withheld, right) }
 	isNew := func(field string) bool { return !slices.Contains(before.Fields, field) }
-	return slices.ContainsFunc(before.Withheld, regained) ||
+	return slices.ContainsFunc(before.Withheld, regained) || f.SeesResidents && !before.SeesResidents ||
 		before.FieldsOnly && (!f.FieldsOnly || slices.ContainsFunc(f.Fields, isNew))
 }
 

@@ -71,6 +71,8 @@ type Office struct {
 	Now      func() time.Time
 	Province bool           // this is a server of a province or of the centre
 	Named    []auth.Officer // by node.json: handle and name
+	// NamedLimits are those of the officers in Named, until they have a record.
+	NamedLimits Limits
 	// Pair is this machine and another one of the office, for a code to sign in there.
 	Pair func(device string) (auth.Pair, error)
 	// OwnRecords calls f with the records of a province's own officers, and not with those of its communes. A province
@@ -123,7 +125,7 @@ func (o *Office) List() ([]Officer, error) {
 	}
 	for _, n := range o.Named {
 		if find(all, n.ID) < 0 {
-			all = append(all, Officer{ID: n.ID, Name: n.Name, Roles: o.everyRole()})
+			all = append(all, Officer{ID: n.ID, Name: n.Name, Roles: o.everyRole(), Limits: o.NamedLimits})
 		}
 	}
 	return all, nil

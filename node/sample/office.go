@@ -85,6 +85,9 @@ func (o *office) units() {
 		if fields := fieldsOfWork[s.id]; fields != nil {
 			v["LinhVuc"] = fields
 		}
+		if s.id == Chairman || s.id == society.head || slices.Contains(society.members, s.id) {
+			v["XemHoDan"] = true
+		}
 		o.add("officers", v, 0)
 	}
 	for _, d := range []department{chancery, economy, society, counter} {

@@ -163,6 +163,7 @@ func (v *verifier) workedOut(key string, f *Figure, of string) {
 }
 
 func (v *verifier) counting(key string, f *Figure, c *Collection) {
+	v.want(!c.Confidential, key, "%s is confidential, so a province couldn't count it; count another collection", c.ID)
 	if v.pack.Counted[c.ID] == nil {
 		v.pack.Counted[c.ID] = newCounted(c)
 	}

@@ -28,6 +28,8 @@ type Pack struct {
 	Counted    map[string]*Counted // the collections that figures count, by id
 
 	Successors Successors // of renamed and merged communes and hamlets
+
+	SafeCopies []*Collection // at a province, the confidential collections, which Collections then lacks
 }
 
 // Right is what a role may do. One is enough for each route of the API.

@@ -65,6 +65,8 @@ type Viewer struct {
 	Names []string // the sign-in name, and the full name unless a colleague shares it
 	Roles []string
 	Limit *Limit // nil: she sees all fields of work
+
+	SeesResidents bool // she has the right to the confidential collections
 }
 
 // Held returns the tags of what is given to the viewer.
@@ -86,6 +88,9 @@ func (v *Viewer) Cleared(s *Secret) bool { return share(v.Roles, s.Roles) }
 
 // Sees reports whether the viewer may see a record.
 func (v *Viewer) Sees(c *Collection, values map[string]any) bool {
+	if !v.MayOpen(c) {
+		return false
+	}
 	if v == nil || !c.IsSecret(values) {
 		return v.InFields(c, values)
 	}

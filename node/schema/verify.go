@@ -146,6 +146,7 @@ func (v *verifier) collection(key string, c *Collection, seen map[string]bool) {
 	v.want(c.Place == "" || c.Place == PlaceSettings, key+".place", "want %s or nothing, not %q", PlaceSettings, c.Place)
 	v.from(key, c)
 	v.centre(key, c, fields)
+	v.confidential(key, c)
 	v.privacy(key+".privacy", c, fields)
 	v.numbering(key+".numbering", c, fields)
 	v.frozen(key+".frozen", c, fields)

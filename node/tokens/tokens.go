@@ -59,8 +59,10 @@ func (t *Token) Covers(c *schema.Collection) bool {
 	return Offered(c) && slices.Contains(t.Collections, c.ID)
 }
 
-// Offered says whether tokens can be for a collection: it is a register, which officers write.
-func Offered(c *schema.Collection) bool { return c.Place != schema.PlaceSettings && c.KeptBy == "" }
+// Offered reports whether tokens can be for a collection: it is a register that officers write, and isn't confidential.
+func Offered(c *schema.Collection) bool {
+	return c.Place != schema.PlaceSettings && c.KeptBy == "" && !c.Confidential
+}
 
 // Book keeps the tokens of a machine, each under the hash of its secret.
 type Book struct {

@@ -19,17 +19,18 @@ var kindWords = map[access.Kind]node.Text{
 }
 
 var reasonWords = map[string]node.Text{
-	access.ReasonRestricted:   {VI: "mở hồ sơ hạn chế", EN: "opening a restricted record"},
-	access.ReasonField:        {VI: "mở hồ sơ ngoài lĩnh vực", EN: "opening a record of another field"},
-	access.ReasonEnded:        {VI: "dùng phiên hoặc mã đã hết hiệu lực", EN: "using a session or token that has ended"},
-	string(schema.Read):       {VI: "xem hồ sơ", EN: "reading records"},
-	string(schema.Write):      {VI: "sửa hồ sơ", EN: "changing records"},
-	string(schema.Figures):    {VI: "xem số liệu", EN: "reading figures"},
-	string(schema.Export):     {VI: "xuất dữ liệu", EN: "exporting data"},
-	string(schema.Delete):     {VI: "xóa hoặc khôi phục hồ sơ", EN: "deleting or restoring a record"},
-	string(schema.SeeDeleted): {VI: "xem hồ sơ đã xóa", EN: "seeing deleted records"},
-	string(schema.ChangeFee):  {VI: "sửa phí", EN: "changing a fee"},
-	string(schema.Manage):     {VI: "làm việc quản trị", EN: "administering"},
+	access.ReasonRestricted:     {VI: "mở hồ sơ hạn chế", EN: "opening a restricted record"},
+	access.ReasonField:          {VI: "mở hồ sơ ngoài lĩnh vực", EN: "opening a record of another field"},
+	access.ReasonEnded:          {VI: "dùng phiên hoặc mã đã hết hiệu lực", EN: "using a session or token that has ended"},
+	string(schema.Read):         {VI: "xem hồ sơ", EN: "reading records"},
+	string(schema.Write):        {VI: "sửa hồ sơ", EN: "changing records"},
+	string(schema.Figures):      {VI: "xem số liệu", EN: "reading figures"},
+	string(schema.Export):       {VI: "xuất dữ liệu", EN: "exporting data"},
+	string(schema.Delete):       {VI: "xóa hoặc khôi phục hồ sơ", EN: "deleting or restoring a record"},
+	string(schema.SeeDeleted):   {VI: "xem hồ sơ đã xóa", EN: "seeing deleted records"},
+	string(schema.ChangeFee):    {VI: "sửa phí", EN: "changing a fee"},
+	string(schema.SeeResidents): {VI: "xem hộ dân", EN: "seeing households"},
+	string(schema.Manage):       {VI: "làm việc quản trị", EN: "administering"},
 }
 
 var (

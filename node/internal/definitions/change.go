@@ -82,7 +82,7 @@ func builtIns(pack *schema.Pack) (all []BuiltIn) {
 // extendable reports whether officers fill in a register with the ordinary form. The books of certification have
 // forms of their own.
 func extendable(c *schema.Collection) bool {
-	return c.Place == "" && c.KeptBy == "" && c.Copies == nil && c.WrittenBy(schema.FromOffice)
+	return c.Place == "" && c.KeptBy == "" && c.Copies == nil && !c.Confidential && c.WrittenBy(schema.FromOffice)
 }
 
 // extendableLists leaves out the lists whose codes mean something to the program or to the national portal: statuses,

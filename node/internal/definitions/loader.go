@@ -184,7 +184,7 @@ func (l *Loader) unknown(tx *store.Tx) (all []Unknown, err error) {
 		}
 		name, _, _ := bytes.Cut(places[0], []byte{0})
 		id := string(name)
-		if _, known := l.Pack.Collection(id); !known {
+		if _, known := l.Pack.Collection(id); !known && !l.Pack.IsSafeCopy(id) {
 			found := Unknown{ID: id, Province: strings.HasPrefix(id, schema.ProvincePrefix)}
 			prefix := store.Row(id)
 			err := tx.Places(prefix, func(place []byte) (bool, error) {

@@ -37,6 +37,7 @@ func (s *Service) newOffice() *officers.Office {
 		Engine: s.cfg.Engine, Pack: s.cfg.Pack, Auth: s.Auth, Now: s.cfg.Now,
 		Province: s.cfg.Self.Claims.Role == identity.RoleHub, Pair: s.pairTo,
 	}
+	office.NamedLimits.SeesResidents = s.cfg.Self.Config.Demo && !office.Province
 	if s.hasOwnScope() {
 		office.OwnRecords = func(f func(crdt.RecordID, int64, map[string]any) error) error {
 			return s.eachOwnRecord(officers.Collection, f)

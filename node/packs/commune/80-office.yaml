@@ -87,9 +87,10 @@ collections:
       - {id: 20, name: VaiTroTinh, label: {vi: Vai trò ở tỉnh, en: Roles at the province}, type: list, kind: set, kept_by: officers}
       - {id: 30, name: KhongDuoc, label: {vi: Các quyền không có, en: Rights withheld}, type: list, kind: set}
       - {id: 31, name: ChiLinhVuc, label: {vi: Chỉ xem lĩnh vực của mình, en: Sees only her fields}, type: bool}
+      - {id: 32, name: XemHoDan, label: {vi: Được xem hộ dân, en: Sees households}, type: bool}
     sections:
       - label: {vi: Cán bộ, en: Officer}
-        fields: [TenDangNhap, HoTen, VaiTro, KhongDuoc, ChiLinhVuc, LinhVuc, NguoiThay, NgayThoi, CapMa]
+        fields: [TenDangNhap, HoTen, VaiTro, KhongDuoc, XemHoDan, ChiLinhVuc, LinhVuc, NguoiThay, NgayThoi, CapMa]
 
   - id: office_hours
     label: {vi: Giờ làm việc, en: Office hours}

@@ -159,7 +159,8 @@ func loadRegisters(pack *schema.Pack) ([]*register, []share, error) {
 	}
 	all := file.registersOf(pack)
 	for _, c := range pack.Collections {
-		if c.Erasable() && !slices.ContainsFunc(all, func(r *register) bool { return r.ID == c.ID }) {
+		listed := slices.ContainsFunc(all, func(r *register) bool { return r.ID == c.ID })
+		if c.Erasable() && !c.Confidential && !listed {
 			all = append(all, &register{ID: c.ID, Titles: []string{c.Label.VI}, collection: c})
 		}
 	}

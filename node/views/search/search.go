@@ -81,6 +81,9 @@ func (x *Index) Find(tx *store.Tx, q Query, nowMS int64) (found Found, err error
 	if !ok {
 		return found, node.Errorf(node.NotFound, "Không có loại hồ sơ %q.", "there is no collection %q", q.Collection)
 	}
+	if !q.Viewer.MayOpen(c) {
+		return found, nil
+	}
 	sortBy, err := sortField(c, &q)
 	if err != nil {
 		return found, err

@@ -6821,6 +6821,8 @@ export interface components {
             /** @description At this machine. */
             password_set: boolean;
             roles: string[];
+            /** @description She sees households. A new officer doesn't, unless it is said. */
+            sees_residents?: boolean;
             /** @description Handle of who stands in for them; empty: nobody. */
             stand_in: string;
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
@@ -6896,6 +6898,8 @@ export interface components {
             left?: string;
             name: string;
             roles: string[];
+            /** @description She sees households. A new officer doesn't, unless it is said. */
+            sees_residents?: boolean;
             stand_in?: string;
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
@@ -6905,6 +6909,8 @@ export interface components {
             fields_only?: boolean;
             name: string;
             roles: string[];
+            /** @description She sees households. A new officer doesn't, unless it is said. */
+            sees_residents?: boolean;
             stand_in?: string;
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
@@ -8962,7 +8968,7 @@ export interface components {
              */
             printed_codes?: number;
             /** @description What needs another one is refused, and needn't be shown. */
-            rights: ("read" | "write" | "figures" | "manage")[];
+            rights: ("read" | "write" | "figures" | "manage" | "residents")[];
             roles: string[];
             /** @description Refused too. */
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
@@ -9080,7 +9086,7 @@ export interface components {
              */
             printed_codes?: number;
             /** @description What needs another one is refused, and needn't be shown. */
-            rights: ("read" | "write" | "figures" | "manage")[];
+            rights: ("read" | "write" | "figures" | "manage" | "residents")[];
             roles: string[];
             /** @description For the header X-Vungxa-Session; keep it in this tab only. */
             secret: string;

@@ -95,7 +95,6 @@ function useRows(route: Route): Row[] {
   const leads = useRights().roles.includes('lanh-dao')
   const seesOnlyFigures = useSeesOnlyFigures()
   const readsAccessLog = useReadsAccessLog()
-  const seesResidents = useSeesResidents()
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
@@ -151,7 +150,8 @@ function useRows(route: Route): Row[] {
     },
     {
       id: 'households',
-      shown: seesResidents,
+      // Without the right, it is among the other registers, where its page says how to get that.
+      shown: seat !== 'province' && may('read'),
       to: paths.households,
       label: t('benefits.menu'),
       hint: t('benefits.menuHint'),
@@ -293,7 +293,9 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const pinned = rows.filter((row) => row.pinned === true)
   const seat = useSeat()
   const { roles } = useRights()
-  const usual = menus[seat].flatMap((id) => rows.filter((row) => row.id === id))
+  const seesResidents = useSeesResidents()
+  const ids = menus[seat].filter((id) => id !== 'households' || seesResidents)
+  const usual = ids.flatMap((id) => rows.filter((row) => row.id === id))
   const isSpecialist = seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua')
   const wanted = isSpecialist ? withDocuments(usual, rows, t('outgoing.documents')) : usual
   const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))

@@ -1,8 +1,7 @@
 import { useNode, useRights } from '../api/queries'
-import type { Right } from '../api/types'
 
 /** Whether this officer may see the office's households. Nobody at a province does. */
 export function useSeesResidents(): boolean {
   const { may } = useRights()
-  return useNode().data?.role !== 'province' && may('residents' as Right)
+  return useNode().data?.role !== 'province' && may('residents')
 }

@@ -8,7 +8,7 @@ import { provinceRights, separateRights, withheldAtFirst } from './rights'
 import css from './settings.module.css'
 
 /** Only what the administrator has touched. The rest stays as it is, or follows the roles of a new officer. */
-export type Limits = Pick<OfficerFields, 'withheld' | 'fields_only'>
+export type Limits = Pick<OfficerFields, 'withheld' | 'fields_only' | 'sees_residents'>
 
 type RightsProps<Right> = { rights: Right[]; withheld: Right[]; onChange: (withheld: Right[]) => void }
 
@@ -56,6 +56,12 @@ export function OfficerLimits({ schema, officer, roles, fields, setFields, limit
       />
       {!atProvince && (
         <>
+          <Checkbox
+            label={t('limits.residents')}
+            description={t('limits.residentsHint')}
+            checked={limits.sees_residents ?? officer?.sees_residents ?? false}
+            onChange={(event) => setLimits({ ...limits, sees_residents: event.currentTarget.checked })}
+          />
           <MultiSelect
             label={t('officers.fields')}
             data={[...known.map(({ code, name }) => ({ value: code, label: name })), ...unlisted]}

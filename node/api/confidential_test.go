@@ -1,0 +1,52 @@
+package api
+
+import (
+	"encoding/json"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+)
+
+const residentName = "Sùng Thị Dấuvết"
+
+func (a *answer) namesResident() bool {
+	return strings.Contains(string(enginetest.Must(json.Marshal(a.json))), residentName)
+}
+
+func TestResidentsAreSeenOnlyWithTheRightThatAnAdministratorGives(t *testing.T) {
+	lan := newOffice(t).signIn("lan") // She has every role.
+	b := lan.specialist(fieldValues{"sees_residents": true})
+	resident := b.put("residents", fieldValues{"HoTen": residentName})
+	doors := []struct {
+		method, path string
+		body         any
+	}{
+		{"POST", "/api/v0/collections/residents/search", fieldValues{}},
+		{"GET", resident.path(), nil},
+		{"GET", resident.path() + "/history", nil},
+		{"POST", "/api/v0/find", fieldValues{"q": "dauvet"}},
+	}
+	for _, door := range doors {
+		enginetest.Equal(t, door.path+" with the right", b.ask(door.method, door.path, door.body).namesResident(), true)
+		enginetest.Equal(t, door.path+" without it", lan.ask(door.method, door.path, door.body).namesResident(), false)
+	}
+	for path, body := range map[string]any{
+		"/export":  fieldValues{"search": fieldValues{}, "format": "csv"},
+		"/records": fieldValues{"values": fieldValues{"HoTen": "Vàng Thị Mỷ"}},
+	} {
+		refusal := lan.ask("POST", "/api/v0/collections/residents"+path, body).is(403)
+		enginetest.Equal(t, path+" says what to do", strings.Contains(fmt.Sprint(refusal.json), "Cài đặt, Cán bộ"), true)
+	}
+	enginetest.Equal(t, "the change feed", b.ask("GET", "/api/v0/changes", nil).is(200).namesResident(), false)
+	token := fieldValues{"name": "kho", "rights": []string{"read"}, "collections": []string{"residents"}}
+	lan.ask("POST", "/api/v0/office/tokens", token).is(422)
+
+	lan.ask("PUT", hoasRoute, hoa("mot-cua")).is(200) // A caller from before the right existed leaves it alone.
+	b.ask("GET", resident.path(), nil).is(200)
+	change := hoa("mot-cua")
+	change["sees_residents"] = false
+	lan.ask("PUT", hoasRoute, change).is(200)
+	b.ask("GET", resident.path(), nil).is(403)
+}
