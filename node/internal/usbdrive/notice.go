@@ -43,6 +43,7 @@ func (s *Service) takeNotice(drive *bundle.Stick) error {
 }
 
 // leaveNotices answers the files that revoked machines have written, and says so in the result that describes them.
+// drive is nil if nothing may be written to it.
 func (s *Service) leaveNotices(drive *bundle.Stick, files []bundle.File, result *api.StickSwapped) {
 	answered, revoked := map[crdt.Device]bool{}, map[crdt.Device]node.Text{}
 	for _, f := range files {
@@ -55,9 +56,13 @@ func (s *Service) leaveNotices(drive *bundle.Stick, files []bundle.File, result 
 		if err != nil {
 			continue
 		}
-		revoked[f.By] = noticeLeft
-		if drive.Write(noticeFile(f.By), notice) != nil { // A write-protected drive still delivers the other files.
+		switch {
+		case drive == nil:
+			revoked[f.By] = noticeNotWanted
+		case drive.Write(noticeFile(f.By), notice) != nil: // A write-protected drive still delivers the other files.
 			revoked[f.By] = noticeNotLeft
+		default:
+			revoked[f.By] = noticeLeft
 		}
 		result.Written = slices.DeleteFunc(result.Written, func(w api.StickWritten) bool {
 			_, failed := w.Problem.Get()
@@ -78,6 +83,12 @@ var (
 			"ở đó, để máy biết và ngừng nhận việc. Lấy việc chưa gửi ra bằng vungxa rescue.",
 		EN: "The machine that wrote this is revoked, so its unsent work isn't accepted. Take this drive back and " +
 			"receive it there, so that the machine stops taking work. vungxa rescue takes the unsent work out.",
+	}
+	noticeNotWanted = node.Text{
+		VI: "Máy ghi tệp này đã bị cắt; việc chưa gửi của nó không được nhận. Để báo cho máy đó, hãy nhận lại mà " +
+			"không dùng --no-answer, rồi mang USB về máy đó.",
+		EN: "The machine that wrote this is revoked, so its unsent work isn't accepted. To tell it, receive the " +
+			"drive again without --no-answer, and take it back to that machine.",
 	}
 	noticeNotLeft = node.Text{
 		VI: "Máy ghi tệp này đã bị cắt; việc chưa gửi của nó không được nhận. Chưa ghi được thông báo cho máy đó " +

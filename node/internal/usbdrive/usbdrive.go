@@ -234,7 +234,7 @@ func (s *Service) Import(ctx context.Context, r Request) (result api.StickSwappe
 			Path: r.Path, Entries: imported.Entries, Receipts: imported.Receipts,
 			Files: s.describeFiles(imported.Files),
 		}
-		s.leaveNotices(drive, imported.Files, &result)
+		s.leaveNotices(nil, imported.Files, &result)
 		return nil
 	})
 	return result, err

@@ -1,6 +1,7 @@
 package usbdrive
 
 import (
+	"crypto/ed25519"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -148,4 +149,29 @@ func TestExplainKeepsTheCauseButHidesItFromTheUser(t *testing.T) {
 			t.Errorf("%v became %v", err, got)
 		}
 	}
+}
+
+// revokesAll has a notice for every peer, and none for this machine.
+type revokesAll struct{ Notices }
+
+func (revokesAll) For(ed25519.PublicKey) ([]byte, error) { return []byte("notice"), nil }
+
+func TestNoticeOfRevocationIsWrittenOnlyWithAnAnswer(t *testing.T) {
+	s, _, devices := newBox(t)
+	s.cfg.Notices = revokesAll{}
+	drive, err := Open(t.TempDir(), t.TempDir())
+	nodetest.Must(t, err)
+	for _, c := range []struct {
+		drive   *bundle.Stick
+		says    node.Text
+		written bool
+	}{{nil, noticeNotWanted, false}, {drive, noticeLeft, true}} {
+		result := api.StickSwapped{Files: make([]api.StickFile, 1)}
+		s.leaveNotices(c.drive, []bundle.File{{By: devices["Lost"]}}, &result)
+		_, err := drive.Read(noticeFile(devices["Lost"]))
+		if got := result.Files[0].Says; got != api.NewLabel(c.says) || (err == nil) != c.written {
+			t.Errorf("got %q and the error %v; want %q and a notice: %v", got.EN, err, c.says.EN, c.written)
+		}
+	}
+	nodetest.Must(t, drive.Close())
 }
