@@ -48,6 +48,8 @@ type Desk struct {
 	IsCut    func(crdt.Device) bool  // says who was cut off; a key is asked for as identity.ObeyCuts does; nil: nobody was
 	Now      func() time.Time
 	Rand     io.Reader
+	// Renamed, unless nil, returns today's name of a commune, given its code and its name in the national list.
+	Renamed func(code, listed string) string
 
 	mu    sync.Mutex         // guards what follows, and is held while invitations change
 	key   ed25519.PrivateKey // nil: sealed
@@ -231,7 +233,15 @@ func (d *Desk) InvitedBy(id [4]byte) (commune string, err error) {
 	if err != nil {
 		return "", err
 	}
-	return nameOf(i.Commune), nil
+	return d.presentName(i.Commune), nil
+}
+
+// presentName returns what a commune is called today. Certificates keep the name in the national list.
+func (d *Desk) presentName(code string) string {
+	if d.Renamed == nil {
+		return nameOf(code)
+	}
+	return d.Renamed(code, nameOf(code))
 }
 
 // Answer answers an office's request; waits: only that it waits for the province's key. A

@@ -36,7 +36,7 @@ func (d *Desk) Letters(address string, invitations []*Invitation) ([]byte, error
 			return nil, err
 		}
 		until := time.UnixMilli(i.UntilMS).In(vietnam).Format("02/01/2006")
-		letter := printed{Commune: nameOf(i.Commune), Address: address, Code: i.Code, Until: until, QR: qr}
+		letter := printed{Commune: d.presentName(i.Commune), Address: address, Code: i.Code, Until: until, QR: qr}
 		if !strings.HasPrefix(i.By, "console:") { // an account on the server means nothing to the commune
 			letter.By = i.By
 		}

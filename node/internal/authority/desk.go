@@ -98,7 +98,7 @@ func NewDesk(cfg DeskConfig) (*Desk, error) {
 	d.Desk = &province.Desk{
 		Province: own, Communes: communes, Root: cfg.Self.Authority, Hub: [][]byte{cfg.Self.Certificate},
 		Items: invitationItems{cfg.Store, cfg.Cluster}, Believe: cfg.Cluster.Trust, IsCut: cfg.Checkpoints.IsRevoked,
-		Peers: d.peers, Now: cfg.Now, Rand: cfg.Rand,
+		Peers: d.peers, Now: cfg.Now, Rand: cfg.Rand, Renamed: d.communeName,
 	}
 	return d, nil
 }

@@ -12,14 +12,18 @@ import (
 // List returns every commune of the national list, under the name that its office has today.
 func (d *Desk) List() ([]province.Standing, error) {
 	all, err := d.Desk.List()
-	if d.cfg.Pack == nil {
-		return all, err
-	}
-	changed := d.cfg.Pack().Successors.Communes
 	for i, commune := range all {
-		all[i].Name = changed.PartName(commune.Code, commune.Name)
+		all[i].Name = d.communeName(commune.Code, commune.Name)
 	}
 	return all, err
+}
+
+// communeName returns the name that a commune's office has today.
+func (d *Desk) communeName(code, listed string) string {
+	if d.cfg.Pack == nil {
+		return listed
+	}
+	return d.cfg.Pack().Successors.Communes.PartName(code, listed)
 }
 
 // CodesOf returns the codes of the communes whose present names are among some texts, by text.

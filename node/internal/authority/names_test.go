@@ -2,6 +2,7 @@ package authority
 
 import (
 	"maps"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
@@ -27,6 +28,11 @@ func TestRenamedCommuneIsShownAndFoundByItsNewName(t *testing.T) {
 	codes, err := s.Desk.CodesOf([]string{"Xã Núi Mới", "nui moi", "nui", ""})
 	if err != nil || !maps.Equal(codes, map[string]string{"Xã Núi Mới": code, "nui moi": code}) {
 		t.Errorf("the codes: %v, %v", codes, err)
+	}
+	_, err = s.Desk.Invite("admin", api.InviteOrder{Communes: []string{code}})
+	must(t, err)
+	if letter, err := s.Desk.Letters(nil); err != nil || !strings.Contains(letter, "Xã Núi Mới") {
+		t.Errorf("the letter of invitation lacks the new name (%v)", err)
 	}
 	revoked, err := s.Revoke(t.Context(), "admin", api.RevokeOrder{Machine: "Máy xách tay, Xã Núi Mới", Reason: "mất"})
 	if err != nil || revoked.Office != "Xã Núi Mới" {
