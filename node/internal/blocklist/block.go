@@ -108,7 +108,7 @@ func (l *List) Block(ctx context.Context, by auth.Officer, device, reason string
 	if err != nil {
 		return done, err
 	}
-	event := acts.Act{By: by.Name, Kind: acts.Block, About: machine.Name, Why: reason, Device: device}
+	event := acts.Act{By: by.Name, Kind: acts.Block, About: machine.Name, Why: reason, Device: block.Device.String()}
 	if err := l.cfg.Audit(ctx, event); err != nil {
 		return done, err
 	}

@@ -2,6 +2,7 @@ package blocklist
 
 import (
 	"crypto/ed25519"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/crdt"
@@ -139,5 +140,16 @@ func TestBlockRefusesWhatCannotBeBlocked(t *testing.T) {
 	main.cfg.Province = func() string { return "Tỉnh Cao Bằng" }
 	if err := main.block(other); node.CodeOf(err) != node.Conflict || len(*main.blocks.Load()) != 1 {
 		t.Errorf("in a province: %v", err)
+	}
+}
+
+// The province finds who blocked a machine, and why, by the device in the audit event.
+func TestAuditEventHasTheDeviceInItsUsualSpelling(t *testing.T) {
+	_, main, _, lost := newOffice(t)
+	_, err := main.Block(t.Context(), admin, strings.ToUpper(lost.id.String()), "mất")
+	must(t, err)
+	events, err := (&acts.Log{Engine: main.cfg.Engine}).List()
+	if err != nil || len(events) != 1 || events[0].Device != lost.id.String() {
+		t.Errorf("got %+v, %v", events, err)
 	}
 }
