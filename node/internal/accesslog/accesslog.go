@@ -17,6 +17,7 @@ package accesslog
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"maps"
 	"sync"
@@ -164,8 +165,12 @@ func (l *Log) Flush() error {
 }
 
 // each calls visit with the events, the newest first, until it returns false. Unless contains is empty, it may skip the
-// lines that don't contain that text.
+// lines in which no field has that value.
 func (l *Log) each(contains string, visit func(access.Event) bool) error {
+	if contains != "" {
+		stored, _ := json.Marshal(contains) // A text always encodes. Stored lines escape characters such as \ and &.
+		contains = string(stored)
+	}
 	l.writing.Lock()
 	defer l.writing.Unlock()
 	l.mu.Lock()

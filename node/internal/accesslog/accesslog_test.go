@@ -304,3 +304,14 @@ func TestDaysAreVietnamsAndOnlyLeadersAndAdministratorsReadTheLog(t *testing.T) 
 		enginetest.Equal(t, "whether "+role+" reads the log", err == nil, allowed)
 	}
 }
+
+func TestFilterFindsAnOfficerWhoseNameIsEscapedInJSON(t *testing.T) {
+	m := newLaptop(t)
+	for _, officer := range []string{`console:UBND\lan`, "program:Thu & chi", "lan"} {
+		m.Note(access.Event{Kind: access.Export, Officer: officer})
+		nodetest.Must(t, m.Flush())
+		if got := m.lines(listRequest{Officer: officer}); len(got) != 1 {
+			t.Errorf("%s has %d lines, want 1", officer, len(got))
+		}
+	}
+}

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/access"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/jsontype"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/route"
@@ -125,7 +126,7 @@ func (l *Log) ownLines(_ context.Context, f filter) (lines []AccessLine, err err
 func (l *Log) digestLines(ctx context.Context, f filter) (lines []AccessLine, err error) {
 	var scope crdt.Scope
 	if f.Commune != "" {
-		scope = crdt.Scope("c/" + f.Commune)
+		scope = downlink.ScopeOf(f.Commune)
 	}
 	pack := l.cfg.Pack()
 	err = l.eachDigest(ctx, scope, f.fromMS, f.toMS, func(digest *engine.View) bool {
@@ -156,8 +157,8 @@ func (l *Log) machineName(device crdt.Device) string {
 
 // AccessCheck says whether the access log is as it was written.
 type AccessCheck struct {
-	Lines    int                        `json:"lines" doc:"How many were checked."`
-	Findings jsontype.List[AccessWords] `json:"findings" doc:"Empty: nothing was changed or removed."`
+	Lines    int                      `json:"lines" doc:"How many were checked."`
+	Findings jsontype.List[node.Text] `json:"findings" doc:"Empty: nothing was changed or removed."`
 }
 
 func (l *Log) verify(ctx context.Context, caller route.Caller, _ *struct{}) (answer AccessCheck, err error) {
@@ -168,11 +169,7 @@ func (l *Log) verify(ctx context.Context, caller route.Caller, _ *struct{}) (ans
 		return answer, err
 	}
 	result, err := l.Check(ctx)
-	answer.Lines = result.Lines
-	for _, finding := range result.Findings {
-		answer.Findings = append(answer.Findings, AccessWords(finding))
-	}
-	return answer, err
+	return AccessCheck{Lines: result.Lines, Findings: result.Findings}, err
 }
 
 type readersRequest struct {

@@ -58,26 +58,20 @@ var operationWords = map[string]node.Text{
 // AccessLine is an event as the page and the command line show it.
 type AccessLine struct {
 	access.Event
-	What    AccessWords `json:"what"`
-	About   AccessWords `json:"about" doc:"The register, or what else it is about; may be empty."`
-	Machine string      `json:"machine,omitempty" doc:"Of an event from a digest: its machine and office."`
-}
-
-// AccessWords is a text in both languages.
-type AccessWords struct {
-	VI string `json:"vi"`
-	EN string `json:"en"`
+	What    node.Text `json:"what"`
+	About   node.Text `json:"about" doc:"The register, or what else it is about; may be empty."`
+	Machine string    `json:"machine,omitempty" doc:"Of an event from a digest: its machine and office."`
 }
 
 func describe(pack *schema.Pack, event access.Event) AccessLine {
-	out := AccessLine{Event: event, What: AccessWords(kindWords[event.Kind])}
+	out := AccessLine{Event: event, What: kindWords[event.Kind]}
 	if reason, known := reasonWords[event.Reason]; known {
-		out.What = AccessWords{out.What.VI + ": " + reason.VI, out.What.EN + ": " + reason.EN}
+		out.What = node.Text{VI: out.What.VI + ": " + reason.VI, EN: out.What.EN + ": " + reason.EN}
 	}
 	if c, known := pack.Collection(event.Collection); known {
-		out.About = AccessWords(c.Label)
+		out.About = c.Label
 	} else {
-		out.About = AccessWords(operationWords[event.Operation])
+		out.About = operationWords[event.Operation]
 	}
 	return out
 }

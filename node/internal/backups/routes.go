@@ -65,18 +65,12 @@ type DailyBackups struct {
 
 // BackupDestination is a disk or a USB drive that gets a backup every day.
 type BackupDestination struct {
-	ID        string         `json:"id"`
-	Path      string         `json:"path" doc:"Where it is, or where it was last seen."`
-	Connected bool           `json:"connected"`
-	Running   bool           `json:"running" doc:"A backup is being written or read back."`
-	GoodMS    int64          `json:"good_ms,omitempty" doc:"The newest complete backup that was read back."`
-	Problem   *BackupProblem `json:"problem,omitempty" doc:"Why the latest attempt failed."`
-}
-
-// BackupProblem is a sentence in both languages.
-type BackupProblem struct {
-	VI string `json:"vi"`
-	EN string `json:"en"`
+	ID        string     `json:"id"`
+	Path      string     `json:"path" doc:"Where it is, or where it was last seen."`
+	Connected bool       `json:"connected"`
+	Running   bool       `json:"running" doc:"A backup is being written or read back."`
+	GoodMS    int64      `json:"good_ms,omitempty" doc:"The newest complete backup that was read back."`
+	Problem   *node.Text `json:"problem,omitempty" doc:"Why the latest attempt failed."`
 }
 
 // BackupDrive is a connected drive.
@@ -101,7 +95,7 @@ func (s *Scheduler) Status() (DailyBackups, error) {
 		s.mu.Lock()
 		one.Running = s.running == d.ID
 		if failure := s.attempts[d.ID].err; failure != nil {
-			one.Problem = new(BackupProblem(node.Reason(failure)))
+			one.Problem = new(node.Reason(failure))
 		}
 		s.mu.Unlock()
 		answer.Destinations = append(answer.Destinations, one)

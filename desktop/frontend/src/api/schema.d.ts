@@ -4278,7 +4278,7 @@ export interface components {
         };
         AccessCheck: {
             /** @description Empty: nothing was changed or removed. */
-            findings: components["schemas"]["AccessWords"][];
+            findings: components["schemas"]["Text"][];
             /**
              * Format: int64
              * @description How many were checked.
@@ -4287,7 +4287,7 @@ export interface components {
         };
         AccessLine: {
             /** @description The register, or what else it is about; may be empty. */
-            about: components["schemas"]["AccessWords"];
+            about: components["schemas"]["Text"];
             /**
              * Format: int64
              * @description By the clock of the machine where it happened.
@@ -4314,17 +4314,13 @@ export interface components {
             repeats?: number;
             /** @description Only a few officers may see the record. */
             restricted?: boolean;
-            what: components["schemas"]["AccessWords"];
+            what: components["schemas"]["Text"];
         };
         AccessLines: {
             /** @description The newest first. */
             lines: components["schemas"]["AccessLine"][];
             /** @description There are older ones: narrow the request. */
             more: boolean;
-        };
-        AccessWords: {
-            en: string;
-            vi: string;
         };
         Acknowledged: Record<string, never>;
         Act: {
@@ -4503,7 +4499,7 @@ export interface components {
             /** @description Where it is, or where it was last seen. */
             path: string;
             /** @description Why the latest attempt failed. */
-            problem?: components["schemas"]["BackupProblem"];
+            problem?: components["schemas"]["Text"];
             /** @description A backup is being written or read back. */
             running: boolean;
         };
@@ -4543,10 +4539,6 @@ export interface components {
             new_key?: boolean;
             /** @description A directory, best on a stick or another disk. It is made, but not what it lies in. */
             to: string;
-        };
-        BackupProblem: {
-            en: string;
-            vi: string;
         };
         Backups: {
             /** @description The newest; null: none is known. */
