@@ -6,6 +6,7 @@ import (
 	"errors"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/internal/ports"
 )
@@ -29,7 +30,7 @@ const (
 func PortTaken(address, where string, err error) error { return ports.Taken(address, where, err) }
 
 // ScopeOf returns the scope of a commune's records.
-func ScopeOf(commune string) crdt.Scope { return founding.ScopeOf(commune) }
+func ScopeOf(commune string) crdt.Scope { return downlink.ScopeOf(commune) }
 
 // Found founds an office in a directory that is empty or doesn't exist yet. An error leaves the directory empty.
 func Found(ctx context.Context, dir string, f Founding, opts Options) (Founded, error) {

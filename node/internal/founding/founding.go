@@ -20,7 +20,6 @@ import (
 
 	"golang.org/x/text/unicode/norm"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/home"
@@ -70,9 +69,6 @@ func CheckMachineName(name string) error {
 		"the machine's name is empty, longer than %d bytes (a letter with accents takes 2 or 3) "+
 			"or has odd characters; choose a shorter one", identity.MaxName)
 }
-
-// ScopeOf returns the scope of a commune's records.
-func ScopeOf(commune string) crdt.Scope { return crdt.Scope("c/" + commune) }
 
 // AddCertificates writes certificates beside node.json, so that a node knows its peers even without its store. It skips
 // those that are there already.

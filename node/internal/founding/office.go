@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
@@ -102,7 +103,7 @@ func newOffice(commune home.Commune, machine string, rand io.Reader) (office Off
 		return office, n, err
 	}
 	n.config = &home.Config{
-		Scopes: []crdt.Scope{ScopeOf(commune.Code)}, Commune: &commune, Authority: office.Authority(),
+		Scopes: []crdt.Scope{downlink.ScopeOf(commune.Code)}, Commune: &commune, Authority: office.Authority(),
 		Sync: ports.LocalOnly,
 	}
 	if n.keys, err = identity.NewKeys(rand); err != nil {
@@ -134,7 +135,7 @@ func (o OfficeKey) Certify(k home.Keys, name string, role identity.Role, rand io
 
 // Issue issues a certificate for claims that hold a machine's public keys, name and role.
 func (o OfficeKey) Issue(claims identity.Claims, rand io.Reader) ([]byte, error) {
-	claims.Issuer, claims.Scopes = o.Commune.Name, []crdt.Scope{ScopeOf(o.Commune.Code)}
+	claims.Issuer, claims.Scopes = o.Commune.Name, []crdt.Scope{downlink.ScopeOf(o.Commune.Code)}
 	if err := drawID(claims.ID[:], rand); err != nil {
 		return nil, err
 	}
@@ -145,7 +146,7 @@ func (o OfficeKey) Issue(claims identity.Claims, rand io.Reader) ([]byte, error)
 func (o OfficeKey) SelfSign(rand io.Reader) ([]byte, error) {
 	authority := identity.Authority{
 		Issuer: o.Commune.Name, Name: o.Commune.Name, Key: identity.Public(o.Key),
-		Scopes: []crdt.Scope{ScopeOf(o.Commune.Code)}, Role: identity.AuthorityOffice,
+		Scopes: []crdt.Scope{downlink.ScopeOf(o.Commune.Code)}, Role: identity.AuthorityOffice,
 	}
 	if err := drawID(authority.ID[:], rand); err != nil {
 		return nil, err

@@ -12,6 +12,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/province"
@@ -63,7 +64,7 @@ func Province(ctx context.Context, cfg Config, r ProvinceRequest) (officer strin
 		HTTP: r.HTTP, Sync: sync, Thin: sync, Join: join, MDNSOff: true, Officers: []home.Officer{admin},
 	}
 	for _, commune := range communes {
-		config.Scopes = append(config.Scopes, ScopeOf(commune.Code))
+		config.Scopes = append(config.Scopes, downlink.ScopeOf(commune.Code))
 	}
 	key, n, err := newProvince(config, machine, cfg.Rand)
 	if err != nil {

@@ -28,8 +28,8 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// KindWatch is the kind of the shared items with the administrators' notes, the alarms and the roadmap's file.
-const KindWatch = "watch"
+// kindWatch is the kind of the shared items with the administrators' notes, the alarms and the roadmap's file.
+const kindWatch = "watch"
 
 // kindExpected is the kind of the shared items that say when each commune is expected.
 const kindExpected = "expected"
@@ -84,7 +84,7 @@ func (s *Service) Part() part.Part {
 		API:   func(cfg *api.Config) { cfg.Offices, cfg.Watch, cfg.Alarms = s, s.Watch, s.Alarms },
 		Loops: []loop.Loop{s.Loop(), s.MajorityLoop(self.Name, s.cfg.MajorityLost)},
 		Items: []part.Item{
-			{Kind: KindWatch, Apply: func(_ hub.Item, store func() error) error {
+			{Kind: kindWatch, Apply: func(_ hub.Item, store func() error) error {
 				defer s.notesChanged.Store(true)
 				return store()
 			}},

@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node/home"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/founding"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/ports"
@@ -277,7 +278,7 @@ func (n *Newcomer) configFrom(office *join.Office, a *join.MachineAnswer, invite
 	if !n.keys.Fit(&own) || len(own.Scopes) == 0 || len(a.Others) == 0 {
 		return nil, errors.New("the office's answer is for another machine, or lacks something")
 	}
-	if own.Scopes[0] != founding.ScopeOf(office.Commune) {
+	if own.Scopes[0] != downlink.ScopeOf(office.Commune) {
 		return nil, errors.New("the office's answer is for another commune")
 	}
 	inviter, err := directory.Add(a.Others[0])
