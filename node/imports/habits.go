@@ -213,11 +213,11 @@ func (v *converter) understand(c *cell, from sheet.Cell, row sheet.Row) (sheet.C
 	case c.dates != nil && from.Kind == sheet.Date && from.Shown != "":
 		return from, &monthOnly
 	case isMoney(f):
-		return c.amount(from)
+		return c.amount(withPlainWidth(from))
 	case f.Type == schema.Decimal:
-		return c.measure(from)
+		return c.measure(withPlainWidth(from))
 	case f.Type == schema.Integer:
-		return c.count(from)
+		return c.count(withPlainWidth(from))
 	case v.Mapping != nil || c.dates != nil:
 	case slices.Contains(v.numbers, f) && f.Generated == schema.GeneratedYearly:
 		return v.yearlyNumber(from)

@@ -115,13 +115,22 @@ func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
 				row.Cells[i] = above.At(i)
 			}
 			if cell := row.At(i); len(list.Columns[i].Headings) > 0 || cell.Text != "" {
-				list.Columns[i].Cells = append(list.Columns[i].Cells, cell)
+				list.Columns[i].Cells = append(list.Columns[i].Cells, asImported(cell))
 			}
 		}
 		above = row
 		return nil
 	})
 	return err
+}
+
+// asImported returns a cell with its wide digits made plain. A number that Excel has cut short with an exponent counts
+// as an error value: it is refused in any field, so it says nothing about its column.
+func asImported(c sheet.Cell) sheet.Cell {
+	if c.Kind == sheet.Text && withExponent.MatchString(c.Text) {
+		c.Kind = sheet.Failed
+	}
+	return withPlainWidth(c)
 }
 
 // title returns the line above the header that names the list.

@@ -135,6 +135,11 @@ func plainWidth(r rune) rune {
 	return r
 }
 
+func withPlainWidth(c sheet.Cell) sheet.Cell {
+	c.Text = strings.Map(plainWidth, c.Text)
+	return c
+}
+
 func isRecordID(text string) bool {
 	_, err := crdt.ParseRecordID(text)
 	return err == nil

@@ -163,3 +163,20 @@ func TestAFileWithoutAUsableListIsRefused(t *testing.T) {
 		enginetest.Refused(t, name, err, node.Invalid)
 	}
 }
+
+func TestOddlyWrittenNumbersKeepTheirColumnsType(t *testing.T) {
+	t.Parallel()
+	const list = "STT;Họ và tên;Số người;Diện tích;Hỗ trợ (triệu đồng)\n1;Lò Văn A;%s\n" +
+		"2;Lò Văn B;3;2,5;1\n3;Lò Văn C;4;3,5;1\n4;Lò Văn D;6;4,5;1\n"
+	for numbers, want := range map[string]string{
+		"5;1,5;2":             "[4 18 12 5000000]",
+		"５;１，５;２":             "[4 18 12 5000000]",
+		"5E+00;1,5E+00;2E+00": "[3 13 10.5 3000000]", // That row is refused.
+	} {
+		content := fmt.Appendf(nil, list, numbers)
+		d := proposalOf(t, content).Definition
+		enginetest.Equal(t, "the fields with "+numbers, strings.ReplaceAll(describe(d.Fields), "*", ""),
+			"Họ và tên=name!, Số người=integer, Diện tích=decimal, Hỗ trợ=money")
+		enginetest.Equal(t, "the counts with "+numbers, results(try(t, d, content)), want)
+	}
+}
