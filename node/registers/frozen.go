@@ -2,7 +2,6 @@ package registers
 
 import (
 	"context"
-	"regexp"
 	"slices"
 	"time"
 
@@ -125,8 +124,6 @@ func (s *saving) askForNumber(context.Context) error {
 	return err
 }
 
-var beginsWithNumber = regexp.MustCompile(`^0*[1-9]`)
-
 // checkTypedNumber keeps a number that a series has given, and refuses a typed one that is taken in its year.
 func (s *saving) checkTypedNumber(ctx context.Context) error {
 	n := s.c.Numbering
@@ -139,7 +136,7 @@ func (s *saving) checkTypedNumber(ctx context.Context) error {
 		return refuse(n.Number, "số đã cấp thì không sửa được; hãy để như cũ", "a given number can't be changed")
 	case typed == "":
 		return nil
-	case !beginsWithNumber.MatchString(typed):
+	case !schema.BeginsWithNumber(typed):
 		return refuse(n.Number, "hãy ghi số trước, ví dụ 125", "begin with the number, such as 125")
 	}
 	same, err := s.Whole.Search(ctx, engine.Query{

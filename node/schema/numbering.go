@@ -3,6 +3,7 @@ package schema
 import (
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/vungxa/vungxa/node"
 )
@@ -75,6 +76,12 @@ func (c *Collection) ConsecutiveNumber(values map[string]any) string {
 	}
 	number, _ := values[c.Numbering.Number].(string)
 	return number
+}
+
+// BeginsWithNumber reports whether a typed document number begins with a number above zero, as "05a/QĐ-UBND" does.
+func BeginsWithNumber(typed string) bool {
+	rest := strings.TrimLeft(typed, "0")
+	return rest != "" && '1' <= rest[0] && rest[0] <= '9'
 }
 
 func (v *verifier) numbering(key string, c *Collection, fields map[string]*Field) {

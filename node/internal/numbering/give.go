@@ -3,7 +3,6 @@ package numbering
 import (
 	"context"
 	"errors"
-	"regexp"
 	"slices"
 
 	"github.com/vungxa/vungxa/node"
@@ -86,8 +85,6 @@ func yearFor(sr series, d document, counts map[string]count, today string) strin
 	return yearOf(today)
 }
 
-var beginsWithNumber = regexp.MustCompile(`^0*[1-9]`)
-
 // Renumber gives a document the typed number, or with "" lets it wait for the next one of its series. That is for a
 // document without a number, one that shares its number, and one whose number was typed. The old number stays used.
 func (s *Service) Renumber(ctx context.Context, officer string, v *engine.View, seen, typed string) error {
@@ -133,7 +130,7 @@ func (s *Service) renumbering(
 	values := map[string]any{n.Number: number, n.Series: nil, n.Asked: nil}
 	isOther := func(other document) bool { return other.id != d.id }
 	switch {
-	case fault != nil || typed != "" && !beginsWithNumber.MatchString(typed):
+	case fault != nil || typed != "" && !schema.BeginsWithNumber(typed):
 		return nil, node.Errorf(node.Invalid, "Hãy ghi số trước, ví dụ 125a hoặc 125a/QĐ-UBND.",
 			"begin with the number, such as 125a or 125a/QĐ-UBND")
 	case typed != "" && slices.ContainsFunc(found.claims[printedKey(d.year, typed)], isOther):
