@@ -62,7 +62,7 @@ func (s *FirstSync) readExpected() error {
 	}
 	entries, err := strconv.ParseUint(strings.TrimSpace(string(b)), 10, 64)
 	if err != nil { // The number only drives a progress bar, so the node starts without it.
-		s.Log.Warn("it can't be read how many records are to come", "error", err)
+		s.Log.Warn("the number of records to come can't be read", "error", err)
 		return nil
 	}
 	s.expected.Store(entries)

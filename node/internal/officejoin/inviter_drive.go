@@ -3,7 +3,6 @@ package officejoin
 import (
 	"context"
 	"errors"
-	"os"
 	"regexp"
 	"strings"
 
@@ -38,7 +37,7 @@ func (v *Inviter) InviteByStick(ctx context.Context, officer string, r api.Stick
 	}
 	failure := errNoRequest
 	for _, drive := range drives {
-		names, err := requestsOn(drive.Path)
+		names, err := usbdrive.Files(drive.Path, requestPattern)
 		if err != nil {
 			return api.Invitation{}, usbdrive.Explain(err)
 		}
@@ -60,16 +59,6 @@ func (v *Inviter) InviteByStick(ctx context.Context, officer string, r api.Stick
 		}
 	}
 	return api.Invitation{}, failure
-}
-
-func requestsOn(path string) (names []string, err error) {
-	entries, err := os.ReadDir(path)
-	for _, e := range entries {
-		if requestPattern.MatchString(strings.ToUpper(e.Name())) && e.Type().IsRegular() {
-			names = append(names, e.Name())
-		}
-	}
-	return names, err
 }
 
 // answerRequest admits one machine. It writes the records before the answer, so a drive with an answer is complete.

@@ -58,7 +58,7 @@ type Newcomer struct {
 func NewNewcomer(cfg NewcomerConfig) (*Newcomer, error) {
 	n := &Newcomer{Dir: cfg.Dir, HTTP: cfg.HTTP, cfg: cfg}
 	if err := n.loadSent(); err != nil {
-		cfg.Log.Warn("the keys that went by stick can't be read; the machine makes others", "error", err)
+		cfg.Log.Warn("the keys of an earlier request can't be read, so the machine makes new ones", "error", err)
 	}
 	var err error
 	if n.sent == nil {
@@ -101,7 +101,7 @@ func (n *Newcomer) Join(
 		if answer, err = a.run(ctx); err == nil || n.confirmed == nil || !isBrokenConnection(err) {
 			return answer, explain(err)
 		}
-		n.cfg.Log.Info("the line to the office's machine broke; it is called again", "error", err)
+		n.cfg.Log.Info("the connection to the office's machine broke; retrying", "error", err)
 		if loop.Sleep(ctx, attemptPause); ctx.Err() != nil {
 			return nil, ctx.Err()
 		}

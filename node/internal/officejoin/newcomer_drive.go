@@ -86,7 +86,10 @@ func (n *Newcomer) takeAnswer(drive *bundle.Stick) (joined bool, err error) {
 	if err := n.enrol(&answer.Office, &answer, ""); err != nil {
 		return false, err
 	}
-	return true, drive.Remove(name)
+	if err := drive.Remove(name); err != nil { // The machine has joined, and the answer is of no use to any other.
+		n.cfg.Log.Warn("the office's answer can't be removed from the USB drive", "error", err)
+	}
+	return true, nil
 }
 
 // saveSent chooses the code and file name of a request, and writes them and the keys to the data directory. The
@@ -134,7 +137,7 @@ func (n *Newcomer) saveKeys(sent sentRequest) (err error) {
 	return nil
 }
 
-// loadSent reads what saveSent has written, if anything.
+// loadSent reads what saveKeys has written, if anything.
 func (n *Newcomer) loadSent() error {
 	b, err := os.ReadFile(filepath.Join(n.Dir, fileSent))
 	if errors.Is(err, fs.ErrNotExist) {

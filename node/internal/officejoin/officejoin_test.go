@@ -297,6 +297,29 @@ func TestMachineJoinsByDriveAcrossARestart(t *testing.T) {
 	}
 }
 
+// readerFunc is a function as an io.Reader.
+type readerFunc func([]byte) (int, error)
+
+func (f readerFunc) Read(b []byte) (int, error) { return f(b) }
+
+func TestMachineJoinsThoughItsAnswerCantBeRemovedFromTheDrive(t *testing.T) {
+	v, _ := newInviter(t)
+	n, request := requestOnDrive(t)
+	must(v.InviteByStick(t.Context(), officer, request))
+	// Permissions don't stop root. So a full directory takes the answer's place while the machine makes its store's key.
+	file := filepath.Join(request.Path, answerFile(n.sent.File))
+	n.cfg.Rand = readerFunc(func(b []byte) (int, error) {
+		if err := errors.Join(os.RemoveAll(file), os.MkdirAll(filepath.Join(file, "kept"), 0o700)); err != nil {
+			return 0, err
+		}
+		return rand.Read(b)
+	})
+	if _, joined, err := n.ByStick(t.Context(), request.Path, ""); err != nil || !joined || !home.IsNode(n.Dir) {
+		t.Errorf("joined: %v, %v", joined, err)
+	}
+	must(os.Stat(file))
+}
+
 func TestDriveGetsNoAnswerWithoutTheRecords(t *testing.T) {
 	v, _ := newInviter(t)
 	v.cfg.Export = func(context.Context, usbdrive.Request) (out api.StickSwapped, _ error) {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"io/fs"
-	"os"
 	"regexp"
 	"strings"
 
@@ -84,16 +83,8 @@ func (j *Joiner) swapFiles(path string, code join.Code) (answer []byte, err erro
 // The rest of this file is the province's half of the exchange of files.
 
 // RequestsOn returns the names of the requests on a drive.
-func RequestsOn(path string) (names []string) {
-	entries, err := os.ReadDir(path)
-	if err != nil {
-		return nil // The error is reported when the drive is opened.
-	}
-	for _, e := range entries {
-		if requestPattern.MatchString(strings.ToUpper(e.Name())) && e.Type().IsRegular() {
-			names = append(names, e.Name())
-		}
-	}
+func RequestsOn(path string) []string {
+	names, _ := usbdrive.Files(path, requestPattern) // The error is reported when the drive is opened.
 	return names
 }
 

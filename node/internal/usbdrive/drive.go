@@ -1,7 +1,9 @@
 package usbdrive
 
 import (
+	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/vungxa/vungxa/node"
@@ -49,6 +51,18 @@ func Inside(dir, path string) bool {
 	}
 	relative, err := filepath.Rel(dir, path)
 	return err == nil && relative != ".." && !strings.HasPrefix(relative, ".."+string(filepath.Separator))
+}
+
+// Files returns the names of the regular files in a drive's root that match a pattern when written in capitals. Some
+// file systems change the case of names.
+func Files(path string, pattern *regexp.Regexp) (names []string, err error) {
+	entries, err := os.ReadDir(path)
+	for _, e := range entries {
+		if pattern.MatchString(strings.ToUpper(e.Name())) && e.Type().IsRegular() {
+			names = append(names, e.Name())
+		}
+	}
+	return names, err
 }
 
 // describe returns the drive at a mount point, if this user can open it.
