@@ -137,3 +137,14 @@ it('leaves out what the program notes for itself, but not a field that this mach
   await open(whole([saved('s1', [wrote('tinh_ghi_luc', '2026-11-23T09:30:00Z'), unknown])]))
   expect(screen.getByText('Ô không có trong mẫu ở máy này').closest('li')?.dataset.wrote).toBe('tinh_moi')
 })
+
+it("doesn't show the id of a document's template", async () => {
+  const fields = boats.fields.slice(0, 1).map((field) => ({ ...field, name: 'Mau' }))
+  const history = () => Promise.resolve(whole([saved('s1', [wrote('Mau', '9f86d081')])]))
+  await draw(<HistoryPanel schema={schema} collection={{ ...boats, id: 'outgoing', fields }} record={boat()} />, {
+    api: fakeApi({ history }),
+  })
+  await userEvent.keyboard('h')
+  await screen.findByText(/Mẫu riêng/)
+  expect(screen.queryByText(/9f86d081/)).toBeNull()
+})

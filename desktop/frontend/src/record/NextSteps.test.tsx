@@ -27,3 +27,15 @@ it('says of a step only what an officer has changed, so that the node works out 
     5000,
   )
 })
+
+it("doesn't say that a document is issued when it has only asked for its number", async () => {
+  const label = { vi: 'Cấp số, ban hành', en: 'Number and issue' }
+  const move: Move = { id: 'issue', label, asks: [], offers: [], values: {}, slip: '' }
+  const record = boat({}, { collection: 'outgoing', moves: [move] })
+  await draw(<NextSteps schema={schema} collection={boats} record={record} />, {
+    api: fakeApi({ move: () => Promise.resolve(record) }),
+  })
+  await userEvent.click(screen.getByRole('button', { name: label.vi }))
+  await screen.findByText('Đã xin cấp số.')
+  expect(screen.queryByText(`${label.vi}.`)).toBeNull()
+})

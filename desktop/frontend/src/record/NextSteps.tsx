@@ -10,6 +10,7 @@ import { StepCaution, useCaution } from '../dossier/StepCaution'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
+import { outgoing } from '../outgoing/proposals'
 import { answerField, useWrittenAnswer } from '../outgoing/useWrittenAnswer'
 import { printHtml } from '../reception/print'
 import { fields as known, receives } from '../reception/state'
@@ -119,7 +120,10 @@ function useStep(record: Stepping, done: () => void) {
     onSuccess: ({ saved, move, slip }) => {
       accept(saved)
       done()
-      notice(`${label(move.label)}.`, move.slip !== '' && slip === null ? t('reception.notPrinted') : t('record.saved'))
+      // The number comes later, from the machine that holds the series.
+      const waits = record.collection === outgoing && move.id === 'issue'
+      const what = waits ? t('outgoing.numberAsked') : `${label(move.label)}.`
+      notice(what, move.slip !== '' && slip === null ? t('reception.notPrinted') : t('record.saved'))
       if (slip !== null) printHtml(slip.html)
     },
   })

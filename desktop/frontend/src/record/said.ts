@@ -2,6 +2,7 @@
 import type { Collection, Said, Schema, TakenStep } from '../api/types'
 import { valueText } from '../fields/FieldValue'
 import { pick, type Language, type Translate } from '../i18n'
+import { outgoing } from '../outgoing/proposals'
 import { findField } from '../schema/fields'
 
 /** Null for a value that is missing, and of a field that the pack doesn't know. */
@@ -13,6 +14,9 @@ export function saidText(
   t: Translate,
 ): string | null {
   if (said.what === 'erased' || said.what === 'unread') return t(`history.${said.what}`)
+  // A document keeps only the id of its template, which means nothing to a reader.
+  if (collection.id === outgoing && said.field === 'Mau')
+    return t(typeof said.value === 'string' ? 'outgoing.ownTemplate' : 'outgoing.byKind')
   const field = said.field === undefined ? undefined : findField(collection, said.field)
   return field === undefined ? null : valueText(schema, field, said.value, language, t)
 }
