@@ -17,7 +17,7 @@ const (
 	BackupOldAfter = 4 * 24 * time.Hour
 )
 
-// ProvinceOffices is how a province's offices are.
+// ProvinceOffices is the status of all of a province's offices.
 type ProvinceOffices struct {
 	NowMS    int64                  `json:"now_ms"`
 	Offices  jsontype.List[Office]  `json:"offices"`
@@ -40,7 +40,7 @@ type ProvinceNeed struct {
 	Communes jsontype.List[string] `json:"communes"`
 }
 
-// Office is how an office is.
+// Office is the status of one office.
 type Office struct {
 	Code      string                    `json:"code"`
 	Name      string                    `json:"name"`
@@ -76,12 +76,12 @@ type Expected struct {
 	Usual bool `json:"usual,omitempty" doc:"When asked for: forget days, hours and silence, and go by what the office does."`
 }
 
-// Contract is what it means for an office's state.
+// Contract returns the expectation in the form from which an office's state is computed.
 func (e Expected) Contract() fleet.Contract {
 	return fleet.Contract{Days: uint8(e.Days), From: e.From, To: e.To, SilentHours: e.SilentHours}
 }
 
-// OfficeNeed is something of an office that needs a hand.
+// OfficeNeed is a problem of an office that needs attention.
 type OfficeNeed struct {
 	Kind    string `json:"kind" enum:"lost,replace,version,silent,missing,disk,refused,clock,power,backup" doc:"lost: reported lost and not cut off; replace: its main machine is revoked and has no successor; version: silent since an update, like others; missing: the box is silent and other machines aren't."`
 	Device  string `json:"device" doc:"Of the machine; empty: the whole office."`
@@ -102,7 +102,7 @@ type OfficeHistory struct {
 	Machines jsontype.List[OfficeMachine] `json:"machines"`
 }
 
-// Propose says what follows from what the office did.
+// Propose sets the expectation that the office's past contacts suggest.
 func (h *OfficeHistory) Propose(e *Expected) { h.Proposed = jsontype.Optional[Expected]{Value: e} }
 
 // OfficeMachine is one machine of an office.
@@ -128,14 +128,14 @@ type OfficeMachine struct {
 	Points    jsontype.List[OfficePoint]   `json:"points"`
 }
 
-// OfficeStretch is a while in which the same is known of a machine.
+// OfficeStretch is a period in which a machine was on, off, or not heard of.
 type OfficeStretch struct {
 	Kind    string `json:"kind" enum:"on,on-late,off,nothing" doc:"on-late: it ran, and that became known later; nothing: nobody knows."`
 	FromMS  int64  `json:"from_ms"`
 	UntilMS int64  `json:"until_ms"`
 }
 
-// OfficePoint is what a machine said at a time.
+// OfficePoint is what a machine reported in one heartbeat.
 type OfficePoint struct {
 	AtMS   int64 `json:"at_ms"`
 	Unsent int   `json:"unsent"`

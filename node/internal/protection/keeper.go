@@ -62,7 +62,7 @@ type Keeper struct {
 // NewKeeper returns a Keeper.
 func NewKeeper(cfg KeeperConfig) *Keeper { return &Keeper{cfg: cfg, wake: loop.NewSignal()} }
 
-// change opens the key file anew, because a command may have changed it since the node started.
+// change opens the key file again, because a command may have changed it since the node started.
 func (k *Keeper) change(apply func(*keyring.Ring) error) error {
 	k.mu.Lock()
 	defer k.mu.Unlock()

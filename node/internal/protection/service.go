@@ -203,7 +203,7 @@ func (s *Service) confirm(ctx context.Context, caller route.Caller, c Protection
 	if err != nil {
 		return sheet, err
 	}
-	if err := s.cfg.Auth().Confirm(ctx, &auth.Session{Officer: caller.Officer}, c.Password); err != nil {
+	if err := caller.Confirm(ctx, c.Password); err != nil {
 		return sheet, err
 	}
 	return sheet, s.cfg.Audit.Note(ctx, acts.Act{Kind: acts.Keys, By: caller.Officer.Name, About: what})

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
+	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -27,9 +28,7 @@ func SheetSecret(s api.RecoverySheet) (keyring.Secret, error) {
 }
 
 // SheetLabel returns the label of the slot of a sheet that is printed now.
-func SheetLabel(now time.Time) string { return now.In(officeZone).Format(time.DateOnly) }
-
-var officeZone = time.FixedZone("", 7*60*60)
+func SheetLabel(now time.Time) string { return now.In(due.Vietnam).Format(time.DateOnly) }
 
 // sheetDay returns the day on which the machine's sheet was printed, or "" if it has none.
 func sheetDay(slots keyring.Protection) string {

@@ -13,7 +13,6 @@ import (
 	"io"
 	"maps"
 	"path"
-	"strings"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/attach"
@@ -191,7 +190,7 @@ func (w *writer) addAttachments(ctx context.Context, c *schema.Collection, liste
 		case err != nil:
 			return err
 		}
-		name := strings.NewReplacer("/", "_", `\`, "_").Replace(upload.SafeName(file.Name))
+		name := upload.SafeName(file.Name)
 		if err := w.addFile(content, path.Join(folder, fmt.Sprintf("%d-%s", i+1, name))); err != nil {
 			return err
 		}

@@ -11,10 +11,11 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/protection"
 	"github.com/vungxa/vungxa/node/internal/route"
-	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/sync/identity"
 )
@@ -126,7 +127,7 @@ func (v *Vault) describeOffices() []MarkingOffice {
 	for _, o := range v.managed() {
 		described := MarkingOffice{Encrypts: o.Marks.Version > 0, Machines: []MarkingMachine{}}
 		if v.isServer() {
-			described.Name = communeName(o.scope)
+			described.Name = overview.CommuneName(downlink.CommuneOf(o.scope))
 		}
 		if err := v.obstacle(o); err != nil {
 			described.Obstacle = new(node.Reason(err))
@@ -146,14 +147,6 @@ func (v *Vault) describeOffices() []MarkingOffice {
 		all = append(all, described)
 	}
 	return all
-}
-
-func communeName(scope crdt.Scope) string {
-	code := strings.TrimPrefix(string(scope), "c/")
-	if commune, ok := places.Find(code); ok {
-		return commune.Name
-	}
-	return code
 }
 
 // waiting returns the machines that haven't confirmed some of the orders that followed encrypted copies.
