@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/addresses"
 	"github.com/vungxa/vungxa/node/internal/authority"
 	"github.com/vungxa/vungxa/node/internal/backups"
+	"github.com/vungxa/vungxa/node/internal/benefits"
 	"github.com/vungxa/vungxa/node/internal/blocklist"
 	"github.com/vungxa/vungxa/node/internal/cash"
 	"github.com/vungxa/vungxa/node/internal/cluster"
@@ -84,6 +85,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.mergersPart(),
 		d.templatesPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),
+		d.benefitsPart(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
 		d.firewallPart(),
@@ -96,6 +98,7 @@ func (d *Daemon) provinceParts() []part.Part {
 	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
 		d.submissionsPart(),
 		d.definitionsPart(),
+		d.benefitCountsPart(),
 		d.mergersPart(),
 		d.templatesPart(),
 		d.uplinkPart(),
@@ -160,6 +163,7 @@ func (d *Daemon) withoutAuthority() []part.Part {
 // describedRoutes are the routes that parts declare, on any kind of node, for the OpenAPI document.
 func describedRoutes() []route.Route {
 	return slices.Concat(
+		benefits.Routes(nil),
 		cash.Routes(nil),
 		definitions.Routes(nil),
 		definitions.NodeRoutes(nil),

@@ -76,6 +76,7 @@ func triesRules(t *testing.T, admin *browser) {
 		"office_hours":   {object{"Thu": []string{"6"}, "SangTu": "08:00", "SangDen": "11:00"}, "1", "17:00 07/12/2026 | 11:00 05/12/2026"},
 		"terms":          {object{"So": "petitions", "LinhVuc": "security", "GioNhan": 1}, "1", "2 giờ làm việc\n11:00 02/12/2026 | 1 giờ làm việc\n10:00 02/12/2026"},
 		"copy_fees":      {object{"TrangDau": 3000, "TrangSau": 1500}, "0", "7.000 đồng | 10.500 đồng"},
+		"pension_rules":  {object{"MucTroCap": 600000}, "3", "540.000 đồng | 600.000 đồng"},
 		"slip_forms":     {object{"Phieu": "receipt", "NoiDung": "<p>Kính gửi {{.V.name}}</p>"}, "0", "<p>Kính gửi Nguyễn Văn Ví Dụ</p>"},
 		"code_items":     {object{"DanhSach": "DonViTiepNhan", "Ma": "a", "TenVI": "Nà Mẫu"}, "0", " | Nà Mẫu"},
 	}

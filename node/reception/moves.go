@@ -54,7 +54,19 @@ func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]a
 		status = d.Pack().CodeLists[f.List].Items[0].Code
 	}
 	extendable := m.Clock != schema.ClockExtend || values[c.KPI.Due] != nil && (c.Clock == nil || values[c.Clock.First] == nil)
+	if c.KPI != nil && m.Clock != schema.ClockStart && awaitsReceipt(c, values) {
+		if _, drops := c.KPI.Dropped[m.To]; !drops {
+			return false
+		}
+	}
 	return slices.Contains(m.From, status) && extendable && m.Applies(values)
+}
+
+// awaitsReceipt reports whether a record was prepared for a citizen who hasn't handed it in yet.
+func awaitsReceipt(c *schema.Collection, values map[string]any) bool {
+	return slices.ContainsFunc(c.Moves, func(m *schema.Move) bool {
+		return m.Clock == schema.ClockStart && slices.Contains(m.From, text(values, c.StatusField)) && m.Applies(values)
+	})
 }
 
 // may are the fields that can be said with a move.
@@ -179,7 +191,7 @@ func (d *Desk) Follow(c *schema.Collection, before, said map[string]any) (map[st
 	}
 	move := &schema.Move{To: to}
 	for _, m := range c.Moves {
-		if m.To == to && m.Requests == "" && m.Decides == "" {
+		if m.To == to && m.Requests == "" && m.Decides == "" && (m.Clock != schema.ClockStart || m.Applies(before)) {
 			move = m
 		}
 	}
@@ -226,6 +238,8 @@ func (d *Desk) take(c *schema.Collection, m *schema.Move, before, said map[strin
 		papersCame(c, before, out)
 	}
 	switch {
+	case m.Clock == schema.ClockStart:
+		return out, d.startTerm(c, before, out)
 	case m.Clock == schema.ClockPause:
 		unlessSaid(out, c.KPI.Waits, now)
 	case m.Clock == schema.ClockExtend:
@@ -241,6 +255,21 @@ func unlessSaid(out map[string]any, name string, value any) {
 	if _, said := out[name]; !said {
 		out[name] = value
 	}
+}
+
+// startTerm adds the due date that follows from the time of receipt.
+func (d *Desk) startTerm(c *schema.Collection, before, out map[string]any) error {
+	received := c.Moment(c.KPI.Received, out)
+	if received == nil {
+		return &node.Error{Code: node.Invalid, Message: node.Text{
+			VI: "Chưa tiếp nhận được: hãy ghi ngày tiếp nhận.", EN: "not received: give the time of receipt",
+		}}
+	}
+	term, err := d.Due(Ask{Procedure: text(before, c.Clock.Procedure), Received: time.UnixMilli(*received)})
+	for name, value := range term.Values(c) {
+		unlessSaid(out, name, value)
+	}
+	return err
 }
 
 // resume lets the term run on that the record keeps. The wait moves the first deadline of an

@@ -29,6 +29,7 @@ var Kinds = []Kind{
 	{Collection: "office_hours", From: "TuNgay"},
 	{Collection: "terms", Same: []string{"So", "LinhVuc"}, From: "TuNgay", Basis: "CanCu"},
 	{Collection: "copy_fees", From: "TuNgay", Basis: "CanCu"},
+	{Collection: "pension_rules", From: "TuNgay", Basis: "CanCu"},
 	{Collection: "slip_forms", Same: []string{"Phieu"}, From: "TuNgay"},
 	{Collection: "code_items", Same: []string{"DanhSach", "Ma"}, From: "TuNgay", Until: "DenNgay", Basis: "CanCu"},
 }

@@ -288,6 +288,7 @@ type Move struct {
 
 // What a move does to the due date.
 const (
+	ClockStart  = "start" // for a record that the office prepared before the citizen handed it in
 	ClockPause  = "pause"
 	ClockResume = "resume"
 	ClockExtend = "extend" // only once for a collection with a Clock

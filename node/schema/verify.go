@@ -356,7 +356,8 @@ func (v *verifier) moves(key string, c *Collection, fields map[string]*Field) {
 		for _, name := range m.Sets {
 			v.named(fields, name, at+".sets", Datetime)
 		}
-		v.want(slices.Contains([]string{"", ClockPause, ClockResume, ClockExtend}, m.Clock), at+".clock", "want %s, %s, %s or nothing, not %q", ClockPause, ClockResume, ClockExtend, m.Clock)
+		v.want(slices.Contains([]string{"", ClockStart, ClockPause, ClockResume, ClockExtend}, m.Clock), at+".clock",
+			"want %s, %s, %s, %s or nothing, not %q", ClockStart, ClockPause, ClockResume, ClockExtend, m.Clock)
 		v.handling(at, c, m, fields)
 		if m.When != nil {
 			v.condition(at+".when", m.When, fields)

@@ -154,6 +154,15 @@ collections:
     # steps that an officer is offered, the likeliest first. The national list has no status
     # for a dossier that waits for a signature, so that is a request.
     moves:
+      # A request that the office has prepared for a citizen is received only once she has signed it.
+      - id: receive-signed
+        label: {vi: "Đã ký đề nghị, tiếp nhận", en: "Signed, receive it"}
+        from: ["1"]
+        to: "2"
+        if: [{field: SoanCho, set: true}, {field: NgayTiepNhan, set: false}]
+        sets: [NgayTiepNhan]
+        clock: start
+        slip: receipt
       - id: sign
         label: {vi: Ký duyệt, en: Sign}
         from: ["1", "2", "4", "6"]
@@ -268,7 +277,7 @@ collections:
       NgayNop, NgayTiepNhan, NgayHenTra, HenTraLanDau, NgayYeuCauBoSung, NgayDuGiayTo, NgayKetThucXuLy, NgayTra, _received, _resolved, _due, _first_due, _closed, _extended]
     privacy:
       personal: [GiayToDinhKem, TaiLieuNop, GiayToDaNhan, GiayToConThieu, LyDo, NguoiNhan, CongTraLoi, YKien,
-        LyDoGiaHan]
+        LyDoGiaHan, SoanCho]
       disclosed: [MaHoSo, MaTrenCong, TenTTHC, Thon, NgayTiepNhan, NgayHenTra, NgayKetThucXuLy, NgayTra, TrangThaiHoSo,
         MaKetQua, LyDo, GiayToDaNhan, GiayToConThieu, Phi, LyDoMienPhi, NgayThuPhi, SoBienLai, TinhTrangHonNhan,
         MucDich, SoSoDo, SoToBanDo, SoThua, DiaChiNhaDat, DienTich, DatDangDung, DatSeDung, LoaiHo, KhongBaoQuaThon, DaBao,
@@ -371,6 +380,8 @@ collections:
          label: {vi: Không muốn báo qua trưởng thôn, en: Not to be told through the hamlet's head}}
       - {id: 91, name: DaBao, label: {vi: Lời đã nhắn, en: Message given}, type: code, list: LoiNhan}
       - {id: 92, name: DaBaoLuc, label: {vi: Nhắn lúc, en: Message given at}, type: datetime}
+      - {id: 87, name: SoanCho, label: {vi: Soạn sẵn cho nhân khẩu, en: Prepared for the resident}, type: text, max: 64,
+         kept_by: benefits}
       # A person who knows only the year of her birth has it here, and NgaySinh stays empty.
       - {id: 100, name: NamSinh, label: {vi: Năm sinh, en: Year of birth}, type: integer, policy: review,
          hint: {vi: Khi chỉ biết năm, en: If only the year is known}}

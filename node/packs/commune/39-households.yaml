@@ -94,8 +94,8 @@ collections:
     work: {hamlet: Thon}
     privacy:
       people: [{name: HoTen, number: SoDinhDanh, born: NgaySinh, phone: SoDienThoai}]
-      personal: [GioiTinh, DanToc, QuanHe, Ho, HoSo, GhiChu]
-      disclosed: [GioiTinh, DanToc, QuanHe, Thon, TinhTrang, TuNgay]
+      personal: [GioiTinh, DanToc, QuanHe, Ho, HoSo, GhiChu, QuyetDinh, LyDoQuyetDinh, CanCuQuyetDinh]
+      disclosed: [GioiTinh, DanToc, QuanHe, Thon, TinhTrang, TuNgay, QuyetDinh, LyDoQuyetDinh, NgayQuyetDinh]
     fields:
       - {id: 1, name: HoTen, label: {vi: Họ và tên, en: Name}, type: text, person: true, required: true,
          sortable: true, search: true, policy: review}
@@ -118,6 +118,14 @@ collections:
       - {id: 13, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500}
       - {id: 20, name: BanSao, label: {vi: Theo danh sách, en: From the list}, type: text, max: 64, kept_by: households}
       - {id: 21, name: HoSo, label: {vi: Theo hồ sơ, en: From the dossier}, type: text, max: 64, kept_by: households}
+      # What an officer has decided about her social pension.
+      - {id: 30, name: QuyetDinh, label: {vi: Cán bộ đã ghi, en: Decision}, type: code, list: QuyetDinhTroCap,
+         kept_by: benefits}
+      - {id: 31, name: LyDoQuyetDinh, label: {vi: Lý do, en: Reason}, type: text, max: 300, kept_by: benefits}
+      - {id: 32, name: NguoiQuyetDinh, label: {vi: Người ghi, en: Noted by}, type: text, kept_by: benefits}
+      - {id: 33, name: NgayQuyetDinh, label: {vi: Ngày ghi, en: Noted on}, type: date, kept_by: benefits}
+      - {id: 34, name: CanCuQuyetDinh, label: {vi: Tình hình lúc ghi, en: Circumstances then}, type: text,
+         kept_by: benefits}
     sections:
       - label: {vi: Nhân khẩu, en: Resident}
         fields: [HoTen, NgaySinh, NamSinh, GioiTinh, SoDinhDanh, QuanHe, Thon, DanToc, SoDienThoai]
@@ -175,8 +183,8 @@ collections:
     work: {hamlet: Thon}
     privacy:
       people: [{name: HoTen, number: SoDinhDanh, born: NgaySinh}]
-      personal: [GioiTinh, MaSo, NhanKhau, KhongPhai, GhiChu]
-      disclosed: [GioiTinh, Thon, MaSo, Loai, MucHuong, TuNgay, DenNgay]
+      personal: [GioiTinh, MaSo, NhanKhau, KhongPhai, GhiChu, QuyetDinh, LyDoQuyetDinh, CanCuQuyetDinh]
+      disclosed: [GioiTinh, Thon, MaSo, Loai, MucHuong, TuNgay, DenNgay, QuyetDinh, LyDoQuyetDinh, NgayQuyetDinh]
     fields:
       - {id: 1, name: HoTen, label: {vi: Họ và tên, en: Name}, type: text, person: true, required: true,
          sortable: true, search: true, policy: review}
@@ -201,6 +209,14 @@ collections:
          max: 64, filter: true, policy: review, kept_by: households}
       - {id: 22, name: KhongPhai, label: {vi: Đã xác nhận không phải, en: Confirmed as someone else than}, type: list,
          max: 64, kind: set, kept_by: households}
+      # What an officer has decided about the row.
+      - {id: 30, name: QuyetDinh, label: {vi: Cán bộ đã ghi, en: Decision}, type: code, list: QuyetDinhTroCap,
+         kept_by: benefits}
+      - {id: 31, name: LyDoQuyetDinh, label: {vi: Lý do, en: Reason}, type: text, max: 300, kept_by: benefits}
+      - {id: 32, name: NguoiQuyetDinh, label: {vi: Người ghi, en: Noted by}, type: text, kept_by: benefits}
+      - {id: 33, name: NgayQuyetDinh, label: {vi: Ngày ghi, en: Noted on}, type: date, kept_by: benefits}
+      - {id: 34, name: CanCuQuyetDinh, label: {vi: Tình hình lúc ghi, en: Circumstances then}, type: text,
+         kept_by: benefits}
     sections:
       - label: {vi: Người hưởng, en: Payee}
         fields: [HoTen, NgaySinh, NamSinh, GioiTinh, SoDinhDanh, Thon, MaSo]

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/due"
+	"github.com/vungxa/vungxa/node/internal/benefits/pension"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/registers"
@@ -22,6 +23,7 @@ var scenes = map[string]func(*visit) error{
 	"office_hours":   (*visit).calendar,
 	"terms":          (*visit).terms,
 	"copy_fees":      (*visit).copyFee,
+	"pension_rules":  (*visit).socialPension,
 	"slip_forms":     (*visit).print,
 	"code_items":     (*visit).codeItem,
 }
@@ -135,6 +137,27 @@ func (v *visit) copyFee() error {
 	v.tell(fmt.Sprintf("Một bản sao %d trang", v.Pages), fmt.Sprintf("One copy, pages: %d", v.Pages), plain(reception.Money(amount)))
 	v.tell("Căn cứ", "Basis", plain(fee.Basis))
 	return err
+}
+
+func (v *visit) socialPension() error {
+	outlook, err := pension.Read(v.desk.Engine, v.desk.Pack(), v.Received)
+	if err != nil {
+		return err
+	}
+	rule := outlook.Today()
+	number := func(n int) node.Text { return plain(fmt.Sprint(n)) }
+	day := func(iso string) node.Text { return plain(iso[8:] + "/" + iso[5:7] + "/" + iso[:4]) }
+	v.tell("Tuổi được hưởng", "Age", number(rule.Age))
+	v.tell("Tuổi, nếu thuộc hộ nghèo", "Age in a poor household", number(rule.AgeFor(pension.Poor)))
+	v.tell("Tuổi, nếu thuộc hộ cận nghèo", "Age in a near-poor household", number(rule.AgeFor(pension.NearPoor)))
+	v.tell("Mỗi tháng", "A month", plain(reception.Money(rule.Amount)))
+	if from := rule.Reaches(pension.Birth{Year: 1955}, rule.Age); from != "" {
+		v.tell("Người chỉ biết sinh năm 1955 được hưởng từ", "Born in 1955, day unknown: entitled from", day(from))
+	}
+	v.tell("Đợt rà soát hộ nghèo mới nhất", "Latest poverty review", number(rule.LatestRound(v.Received)))
+	v.tell("Báo trước đến ngày", "Looks ahead until", day(outlook[len(outlook)-1].Until))
+	v.tell("Gửi danh sách chi trả trước ngày", "The payment list is due before the day", number(rule.ListDay))
+	return nil
 }
 
 func (v *visit) print() error {

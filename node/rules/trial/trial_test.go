@@ -47,6 +47,7 @@ func TestEveryKindOfRuleHasAnExampleAndTryingSavesNothing(t *testing.T) {
 		"office_hours":   {"Thu": []string{"5"}, "SangTu": "08:00", "SangDen": "11:00"},
 		"terms":          {"GioNhan": int64(4), "GioXong": int64(16)},
 		"copy_fees":      {"TrangDau": int64(3000), "TrangSau": int64(1000)},
+		"pension_rules":  {"Tuoi": int64(72)},
 		"slip_forms":     {"Phieu": book.Pack.CodeLists["MauPhieu"].Items[0].Code, "NoiDung": "<p>Phiếu thử</p>"},
 		"code_items":     {"DanhSach": "LinhVucPhanAnh", "Ma": "cho-phien", "TenVI": "Chợ phiên"},
 	}

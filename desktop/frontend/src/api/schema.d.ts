@@ -72,6 +72,86 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/benefits": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Who is owed the social pension, and whose payment should be looked at.
+         * @description Needs the right residents.
+         */
+        get: operations["benefits"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/benefits/counts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * How many are eligible for the social pension and not yet served, by commune and hamlet.
+         * @description Needs the right figures.
+         */
+        get: operations["pension-counts"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/benefits/payments/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Say whom a row of the payment list is about, stop it, keep it, or take that back.
+         * @description Needs the right write.
+         */
+        post: operations["decide-payment"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/benefits/residents/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Prepare a resident's request for the social pension, or note why she gets none.
+         * @description Needs the right write.
+         */
+        post: operations["decide-pension"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/cash": {
         parameters: {
             query?: never;
@@ -4546,6 +4626,12 @@ export interface components {
             /** @description Where a backup can go: a folder on each stick that is plugged in. */
             places: components["schemas"]["StickPlace"][];
         };
+        BenefitDecided: {
+            /** @description The id of the dossier with her request. */
+            dossier?: string;
+            /** @description That dossier was open already, so none was made. */
+            existed?: boolean;
+        };
         BlockRequest: {
             /** @description Of the administrator who is signed in. */
             password: string;
@@ -4870,6 +4956,22 @@ export interface components {
             /** @description At a province: the code of the commune that it was merged into. */
             successor?: string;
             successor_name?: string;
+        };
+        CommunePensions: {
+            /** @description Empty in the office itself. */
+            code: string;
+            /** @description Those with anybody, the most unserved first. */
+            hamlets: components["schemas"]["HamletPensions"][];
+            /** @description Of its list of residents; may be empty. */
+            list_date: string;
+            name: string;
+            /**
+             * @description Unless it is counted, the numbers are unknown.
+             * @enum {string}
+             */
+            state: "counted" | "no_list" | "no_payments";
+            /** @description Absent if it is unknown. */
+            total?: components["schemas"]["PensionCount"];
         };
         CommunePhase: {
             code: string;
@@ -5641,6 +5743,70 @@ export interface components {
             /** @description It may well not be what was meant: don't preselect it. */
             unsure?: boolean;
         };
+        Finding: {
+            detail: components["schemas"]["Reason"];
+            /** @description Her requests for the pension, or those of a namesake. */
+            dossiers?: components["schemas"]["PensionDossier"][] | null;
+            /** @description Of a pension: the day from which she is entitled; today if she is already. */
+            from?: string;
+            /** @description The code of today's hamlet; may be empty. */
+            hamlet: string;
+            /** @enum {string} */
+            kind: "due" | "in_hand" | "granted" | "declined" | "ineligible" | "maybe_paid" | "double_request" | "gone" | "maybe_gone" | "twice" | "stopped" | "unfounded" | "kept" | "answered";
+            name: string;
+            /** @description The id of the row of the payment list. */
+            payment?: string;
+            reason: components["schemas"]["Reason"];
+            /** @description The id of the resident's record. */
+            resident?: string;
+            /** @description Of a row that may be stopped: the proposed first month without payment, as 2027-01. */
+            stop_from?: string;
+            /** @description Of her birth; may be empty. */
+            year: string;
+        };
+        Findings: {
+            /**
+             * Format: int64
+             * @description The social pension, in đồng a month.
+             */
+            amount: number;
+            /** @description Who has been entitled longest comes first. */
+            findings: components["schemas"]["Finding"][];
+            has_list: boolean;
+            /** @description Without a payment list, nobody knows who is served already. */
+            has_payments: boolean;
+            /**
+             * Format: int64
+             * @description With a member who lives here.
+             */
+            households: number;
+            /** @description The day as of which that list holds. */
+            list_date: string;
+            /** @description The month of the next payment list, as 2027-01. */
+            next_month: string;
+            /** @description Of the newest payment list; empty if none was imported. */
+            payment_date: string;
+            /** @description The day before which that list has to be sent. */
+            payments_due: string;
+            /**
+             * Format: int64
+             * @description Who live here. Records that were merged count once.
+             */
+            people: number;
+            /**
+             * Format: int64
+             * @description The year of the poverty review that counts; 0 if there is none.
+             */
+            round: number;
+            /** @description Who made the newest list of residents; empty if none was imported. */
+            source: string;
+            today: string;
+            /**
+             * Format: int64
+             * @description Of those, how many have no year of birth, and so can't be checked.
+             */
+            undated: number;
+        };
         FirewallStatus: {
             /** @description Those that the office's other machines call, as tcp/8790. */
             ports: string[];
@@ -5700,6 +5866,30 @@ export interface components {
             /** @description The fields that can still be changed. */
             except: string[];
             statuses: string[];
+        };
+        HamletPensions: {
+            /**
+             * Format: int64
+             * @description Not among them: they don't want it.
+             */
+            declined: number;
+            /**
+             * Format: int64
+             * @description Of those, how many have an open dossier.
+             */
+            in_hand: number;
+            /** @description Empty for the people whose hamlet isn't known. */
+            name: string;
+            /**
+             * Format: int64
+             * @description Eligible, and not yet served.
+             */
+            unserved: number;
+            /**
+             * Format: int64
+             * @description Not among them: a row of the payment list may be theirs.
+             */
+            unsure: number;
         };
         HealthCheck: {
             /** @description What to do. */
@@ -7238,6 +7428,19 @@ export interface components {
             /** @description The number of an entry in a book that may be the same payment. */
             repeats?: string;
         };
+        PaymentDecision: {
+            /**
+             * @description same and different answer a question, and forget takes the answers back. undo takes back stop or keep.
+             * @enum {string}
+             */
+            action: "same" | "different" | "forget" | "stop" | "keep" | "undo";
+            /** @description For stop: the first month without payment, as 2027-01. */
+            from?: string;
+            /** @description Needed for keep. */
+            reason?: string;
+            /** @description Whom the question was about. */
+            resident?: string;
+        };
         Peer: {
             connected: boolean;
             /** @description The demonstration has cut the line to it. */
@@ -7276,6 +7479,50 @@ export interface components {
             label: components["schemas"]["Label"];
             /** Format: int64 */
             since_ms: number;
+        };
+        PensionCount: {
+            /**
+             * Format: int64
+             * @description Not among them: they don't want it.
+             */
+            declined: number;
+            /**
+             * Format: int64
+             * @description Of those, how many have an open dossier.
+             */
+            in_hand: number;
+            /**
+             * Format: int64
+             * @description Eligible, and not yet served.
+             */
+            unserved: number;
+            /**
+             * Format: int64
+             * @description Not among them: a row of the payment list may be theirs.
+             */
+            unsure: number;
+        };
+        PensionCounts: {
+            /** @description The office's own, or all of the province. */
+            communes: components["schemas"]["CommunePensions"][];
+            /**
+             * Format: int64
+             * @description In an office: the findings that wait for an officer.
+             */
+            waiting: number;
+        };
+        PensionDecision: {
+            /**
+             * @description undo takes back declined or ineligible.
+             * @enum {string}
+             */
+            action: "prepare" | "declined" | "ineligible" | "undo";
+            /** @description Needed for declined and ineligible. */
+            reason?: string;
+        };
+        PensionDossier: {
+            code: string;
+            id: string;
         };
         Person: {
             address: string;
@@ -7832,6 +8079,10 @@ export interface components {
              * @description Of a list.
              */
             total?: number;
+        };
+        Reason: {
+            en: string;
+            vi: string;
         };
         Recipient: {
             code: string;
@@ -10047,6 +10298,134 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    benefits: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Findings"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "pension-counts": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PensionCounts"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "decide-payment": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PaymentDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BenefitDecided"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "decide-pension": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PensionDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BenefitDecided"];
+                };
             };
             /** @description A problem */
             default: {

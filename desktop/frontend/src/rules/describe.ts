@@ -13,6 +13,7 @@ const named = [
   'office_hours',
   'terms',
   'copy_fees',
+  'pension_rules',
   'slip_forms',
   'code_items',
 ] as const

@@ -89,6 +89,7 @@ export const groups = {
     'copy_fees',
     'attestation_fees',
     'attestation_wordings',
+    'pension_rules',
     'slip_forms',
     'templates',
     'targets',

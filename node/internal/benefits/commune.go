@@ -1,0 +1,222 @@
+package benefits
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/internal/benefits/pension"
+	"github.com/vungxa/vungxa/node/internal/downlink"
+	"github.com/vungxa/vungxa/node/internal/duplicates"
+	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/schema"
+)
+
+// decisionFields are where a record keeps what an officer has decided about it. Residents and payments both have them.
+type decisionFields struct {
+	downlink.Collection
+	Kind   downlink.Text `field:"QuyetDinh"`
+	Why    downlink.Text `field:"LyDoQuyetDinh"`
+	By     downlink.Text `field:"NguoiQuyetDinh"`
+	Day    downlink.Text `field:"NgayQuyetDinh"`
+	Ground downlink.Text `field:"CanCuQuyetDinh"`
+}
+
+var (
+	residentDecisions = downlink.Declare[decisionFields](households.Residents, "")
+	paymentDecisions  = downlink.Declare[decisionFields](households.Payments, "")
+)
+
+// decision is what an officer has decided about a resident or a row. Its zero value is none.
+type decision struct {
+	kind, why, by, day string
+	ground             string // what was true when she decided; its form depends on the kind
+}
+
+func (f decisionFields) read(values map[string]any) decision {
+	return decision{
+		kind: f.Kind.Get(values), why: f.Why.Get(values), by: f.By.Get(values), day: f.Day.Get(values),
+		ground: f.Ground.Get(values),
+	}
+}
+
+func (f decisionFields) values(d decision) []downlink.Value {
+	return []downlink.Value{
+		f.Kind.Set(d.kind), f.Why.Set(d.why), f.By.Set(d.by), f.Day.Set(d.day), f.Ground.Set(d.ground),
+	}
+}
+
+// person is a resident with all records that were merged into hers.
+type person struct {
+	households.Resident // the record that was kept, completed from the others
+
+	records  []households.ID
+	names    []string // folded
+	numbers  []string
+	decision decision // the latest in any of her records
+}
+
+func (p *person) isGone() bool { return p.Status != households.Present }
+
+// statusOrder says which status counts if merged records disagree. She has left only if no record has her here.
+var statusOrder = []households.Status{households.Died, households.Present, households.Left, households.Unlisted}
+
+// add takes in one of the person's records.
+func (p *person) add(r households.Resident, d decision, kept bool) {
+	first := len(p.records) == 0
+	p.records = append(p.records, r.ID)
+	if name := schema.Fold(r.Name); !slices.Contains(p.names, name) {
+		p.names = append(p.names, name)
+	}
+	if number := schema.Number(r.Number); number != "" && !slices.Contains(p.numbers, number) {
+		p.numbers = append(p.numbers, number)
+	}
+	if d.day > p.decision.day {
+		p.decision = d
+	}
+	if first {
+		p.Resident = r
+		return
+	}
+	other := r
+	if kept {
+		p.Resident, other = r, p.Resident
+	}
+	p.Number, p.Phone, p.Sex = cmp.Or(p.Number, other.Number), cmp.Or(p.Phone, other.Phone), cmp.Or(p.Sex, other.Sex)
+	if p.Born == "" || other.Born.IsDay() && string(p.Born) == other.Born.Year() {
+		p.Born = other.Born
+	}
+	if slices.Index(statusOrder, other.Status) < slices.Index(statusOrder, p.Status) {
+		p.Status, p.Since, p.Household, p.Hamlet = other.Status, other.Since, other.Household, other.Hamlet
+	}
+}
+
+// row is a row of the payment list, with the people whom it may be about.
+type row struct {
+	households.Payment
+	decision decision
+
+	// owners are whom it is about for certain. There are several only while one person's records wait to be merged.
+	owners []*person
+	// candidates are whom it may be about, if it has no owner.
+	candidates []*person
+}
+
+// commune is the registers in memory. It lives only while a survey is made.
+type commune struct {
+	summary Findings
+	outlook pension.Outlook
+	people  []*person
+	rows    []*row
+	classes map[households.ID]pension.Class // by household, in the round that counts
+}
+
+func readCommune(
+	from households.Reader, pack *schema.Pack, merges *duplicates.Groups, now time.Time,
+) (c *commune, err error) {
+	c = &commune{classes: map[households.ID]pension.Class{}}
+	if c.outlook, err = pension.Read(from, pack, now); err != nil {
+		return nil, err
+	}
+	rule := c.outlook.Today()
+	c.summary = Findings{
+		Today: now.Format(time.DateOnly), Amount: rule.Amount, NextMonth: addMonths(now.Format(monthLayout), 1),
+		PaymentsDue: fmt.Sprintf("%s-%02d", now.Format(monthLayout), rule.ListDay),
+	}
+	if err := c.readPeople(from, pack, merges); err != nil || len(c.people) == 0 {
+		return c, err
+	}
+	if err := c.readClasses(from, rule.LatestRound(now)); err != nil {
+		return nil, err
+	}
+	if err := c.readRows(from, pack); err != nil {
+		return nil, err
+	}
+	c.matchRows()
+	return c, c.summarise(from)
+}
+
+func (c *commune) readPeople(from households.Reader, pack *schema.Pack, merges *duplicates.Groups) error {
+	byID := map[households.ID]*person{}
+	return from.EachRecord(households.Residents, func(id households.ID, _ int64, values map[string]any) error {
+		r := households.ResidentOf(id, values)
+		if r.Name == "" { // She was erased.
+			return nil
+		}
+		r.Hamlet = pack.Successors.Hamlets.Successor(r.Hamlet)
+		kept := merges.Kept(duplicates.Resident(id)).ID
+		if byID[kept] == nil {
+			byID[kept] = &person{}
+			c.people = append(c.people, byID[kept])
+		}
+		byID[kept].add(r, residentDecisions.read(values), kept == id)
+		return nil
+	})
+}
+
+// readClasses takes the commune's newest round up to a year. Lists often have only the poor, so a household that is
+// missing from that round isn't poor, whatever an earlier round said.
+func (c *commune) readClasses(from households.Reader, latest int) error {
+	return households.EachReview(from, func(r households.Review) {
+		if r.Year > latest || r.Year < c.summary.Round {
+			return
+		}
+		if r.Year > c.summary.Round {
+			c.summary.Round = r.Year
+			clear(c.classes)
+		}
+		if c.classes[r.Household] = pension.Class(r.Class); r.Class == households.NotPoor {
+			delete(c.classes, r.Household)
+		}
+	})
+}
+
+func (c *commune) readRows(from households.Reader, pack *schema.Pack) error {
+	return from.EachRecord(households.Payments, func(id households.ID, _ int64, values map[string]any) error {
+		if p := households.PaymentOf(id, values); p.Name != "" {
+			p.Hamlet = pack.Successors.Hamlets.Successor(p.Hamlet)
+			c.rows = append(c.rows, &row{Payment: p, decision: paymentDecisions.read(values)})
+		}
+		return nil
+	})
+}
+
+func (c *commune) summarise(from households.Reader) error {
+	s := &c.summary
+	s.HasList, s.HasPayments = true, len(c.rows) > 0
+	homes := map[households.ID]bool{}
+	for _, p := range c.people {
+		if p.isGone() {
+			continue
+		}
+		s.People++
+		homes[p.Household] = true
+		if p.Born == "" {
+			s.Undated++
+		}
+	}
+	delete(homes, households.ID{})
+	s.Households = len(homes)
+	residents, err := households.NewestCopy(from, households.ResidentList)
+	if err != nil {
+		return err
+	}
+	payments, err := households.NewestCopy(from, households.PaymentList)
+	s.Source, s.ListDate, s.PaymentDate = residents.Source, residents.Date, payments.Date
+	return err
+}
+
+const monthLayout = "2006-01"
+
+// monthOf returns the month of a day, or "" for no day.
+func monthOf(day string) string { return day[:min(len(day), len(monthLayout))] }
+
+// addMonths returns "" for what is no month.
+func addMonths(month string, n int) string {
+	first, err := time.Parse(monthLayout, month)
+	if err != nil {
+		return ""
+	}
+	return first.AddDate(0, n, 0).Format(monthLayout)
+}
