@@ -2,6 +2,7 @@
 import createClient from 'openapi-fetch'
 import { askCalls } from './asks'
 import { at, fileBody, type Answer, type Run } from './calls'
+import { benefitCalls } from './benefits'
 import { centreCalls } from './centre'
 import { editorCalls } from './editor'
 import { figureCalls } from './figures'
@@ -171,6 +172,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     joinedCommunes: () => run(client.GET('/api/v0/province/joined')),
     ...askCalls(client, run),
     ...watchCalls(client, run),
+    ...benefitCalls(client, run),
     ...mergerCalls(client, run),
     ...wordCalls(client, run),
     ...diagnosisCalls(client, run),

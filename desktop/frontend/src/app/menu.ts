@@ -4,6 +4,7 @@ import { useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api
 import type { Collection } from '../api/types'
 import { useOfficeAsks, useWaitingAsks } from '../asks/queries'
 import { sentRecords, useAtCentre } from '../centre/level'
+import { usePensionCounts } from '../households/findings'
 import { useSeesResidents } from '../households/rights'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
@@ -95,6 +96,7 @@ function useRows(route: Route): Row[] {
   const leads = useRights().roles.includes('lanh-dao')
   const seesOnlyFigures = useSeesOnlyFigures()
   const readsAccessLog = useReadsAccessLog()
+  const findings = usePensionCounts(useSeesResidents() && may('figures')).data?.waiting ?? 0
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
   const counted = (count: number, more = false) => (count === 0 ? {} : { count: countText({ count, more }, language) })
@@ -156,6 +158,7 @@ function useRows(route: Route): Row[] {
       label: t('benefits.menu'),
       hint: t('benefits.menuHint'),
       current: at('households'),
+      ...counted(findings),
     },
     ...registers.map((c) => ({ ...register(c), shown: !otherBooks.includes(c.id) })),
     {

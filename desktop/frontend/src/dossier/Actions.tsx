@@ -13,7 +13,7 @@ import { useTakeBack } from '../record/TakeBack'
 import { Icon } from '../ui/icons'
 import { useRecordWord } from '../word/WordDialog'
 import { ControlSlip } from './ControlSlip'
-import { awaitsPapers, movesOf } from './dossier'
+import { awaitsPapers, isUnsigned, movesOf } from './dossier'
 import type { DossierProps } from './DossierPage'
 
 const down = <Icon name="down" size={12} />
@@ -77,7 +77,7 @@ export function PrintMenu({ readOnly, ...dossier }: DossierProps & { readOnly: b
           </Button>
         </Menu.Target>
         <Menu.Dropdown maw={360}>
-          {!readOnly && (
+          {!readOnly && !isUnsigned(record) && (
             <Menu.Item data-print={receipt} onClick={() => print.mutate({ form: receipt, anew: true })}>
               {t('dossier.printReceipt')}
             </Menu.Item>

@@ -10,6 +10,7 @@ import {
   awaitsPapers,
   fields,
   isDropped,
+  isUnsigned,
   momentOf,
   moves,
   movesOf,
@@ -66,7 +67,7 @@ function useStages({ schema, collection, record }: DossierProps): Stage[] {
     return words === undefined ? when(ms) : t(`dossier.stage.${words}`, { at: when(ms) })
   }
   const stage = (
-    id: 'received' | 'papers' | 'work' | 'sign' | 'finished' | 'handOver',
+    id: 'unsigned' | 'received' | 'papers' | 'work' | 'sign' | 'finished' | 'handOver',
     detail: string | null,
     reached: boolean,
   ) => ({
@@ -76,7 +77,7 @@ function useStages({ schema, collection, record }: DossierProps): Stage[] {
     reached,
   })
   const status = textOf(record, fields.status)
-  const begun = [stage('received', at(fields.received), true)]
+  const begun = [stage(isUnsigned(record) ? 'unsigned' : 'received', at(fields.received), true)]
   if (awaitsPapers(record)) begun.push(stage('papers', at(fields.papersAsked, 'since'), true))
   else if (at(fields.papersComplete) !== null) begun.push(stage('papers', at(fields.papersComplete, 'complete'), true))
   if (isDropped(record))

@@ -54,6 +54,9 @@ export const movesOf = (record: Rec) => (record.moves ?? []) as Move[]
 
 export const awaitsPapers = (record: Rec) => textOf(record, fields.status) === statuses.awaitsPapers
 
+/** The office has prepared it for a citizen, who hasn't signed it yet. */
+export const isUnsigned = (record: Rec) => textOf(record, 'SoanCho') !== '' && textOf(record, fields.received) === ''
+
 /** Refused, withdrawn or stopped. */
 export const isDropped = (record: Rec) => ['3', '7', '8'].includes(textOf(record, fields.status))
 

@@ -1,14 +1,23 @@
 // Nobody left out: what the office's copy of its households says that somebody should do.
 import { Button } from '@mantine/core'
-import { useRights } from '../api/queries'
+import { useState, type ReactNode } from 'react'
+import type { Findings } from '../api/benefits'
+import { useRights, useSchema } from '../api/queries'
+import type { Schema } from '../api/types'
 import { Link, paths } from '../app/router'
+import { showCount } from '../format/number'
+import { showDate, showMonth } from '../format/time'
 import { useWords } from '../i18n'
 import { useProtection } from '../protection/notices'
 import { Note } from '../ui/Note'
 import { Page } from '../ui/Page'
 import { Reading } from '../ui/Reading'
+import { countPeople, inLists, useFindings, waiting, type List } from './findings'
+import { FindingsCard } from './FindingsCard'
+import { AskTheHeads, HamletChoice } from './Hamlets'
 import css from './households.module.css'
 import { useSeesResidents } from './rights'
+import { useFindingRows } from './useFindingRows'
 
 export function HouseholdsPage() {
   const { t } = useWords()
@@ -38,25 +47,100 @@ export function HouseholdsPage() {
       </Page>
     )
   if (!seesResidents) return <Page title={title} lead={t('benefits.noRight')} />
-  return <Findings />
+  return <FindingsPage />
 }
 
-function Findings() {
+function FindingsPage() {
   const { t } = useWords()
   const writes = useRights().may('write')
+  const schema = useSchema().data
+  const findings = useFindings()
+  const hasList = findings.data?.has_list === true
   const importButton = writes && (
-    <Button variant="default" component={Link} to={paths.householdsImport}>
-      {t('benefits.import')}
+    <Button variant={hasList ? 'default' : 'filled'} component={Link} to={paths.householdsImport}>
+      {t(hasList ? 'benefits.import' : 'benefits.importFirst')}
     </Button>
   )
   return (
-    <Page title={t('benefits.title')} actions={importButton}>
-      <div className={css.columns}>
-        <div className={css.column}>{/* The cards of findings. */}</div>
-        <div className={css.column}>
-          <p className={css.quiet}>{t('benefits.proposes')}</p>
-        </div>
-      </div>
+    <Page
+      title={t('benefits.title')}
+      lead={findings.data?.has_list === true && <Source found={findings.data} />}
+      actions={findings.data !== undefined && importButton}
+      query={findings}
+      className={css.page}
+    >
+      {(found) => {
+        if (!found.has_list) return <Note tone="plain">{t('benefits.noList')}</Note>
+        return schema === undefined ? <Reading /> : <Lists schema={schema} found={found} />
+      }}
     </Page>
+  )
+}
+
+function Source({ found }: { found: Findings }) {
+  const { t, language } = useWords()
+  const { source, list_date, payment_date } = found
+  return (
+    <>
+      {source === '' ? t('benefits.typedList') : t('benefits.source', { source, date: showDate(list_date) })}{' '}
+      <Link to={paths.list('households')}>
+        {t('benefits.households', { n: showCount(found.households, language) })}
+      </Link>
+      {', '}
+      <Link to={paths.list('residents')}>{t('benefits.people', { n: showCount(found.people, language) })}</Link>
+      {found.has_payments && (
+        <>
+          {' · '}
+          <Link to={paths.list('payments')}>{t('benefits.paymentList', { date: showDate(payment_date) })}</Link>
+        </>
+      )}
+    </>
+  )
+}
+
+function Lists({ schema, found }: { schema: Schema; found: Findings }) {
+  const { t, language } = useWords()
+  const { rowOf, dialogs } = useFindingRows(schema, found)
+  const [chosen, choose] = useState<string | null>(null)
+  const todo = inLists(found.findings, ...waiting)
+  // Once a hamlet's last row is done, the whole commune is shown again.
+  const hamlet = todo.some((row) => row.hamlet === chosen) ? chosen : null
+  const findings = found.findings.filter((finding) => hamlet === null || finding.hamlet === hamlet)
+  const card = (list: List, aside?: ReactNode, first?: number) => {
+    const own = inLists(findings, list)
+    const name = list === 'due' && !found.has_payments ? 'oldEnough' : list
+    const title = t(`benefits.list.${name}`, { n: countPeople(own) })
+    return <FindingsCard title={title} aside={aside} rows={own.map(rowOf)} first={first ?? 3} />
+  }
+  const deadline = (
+    <span className={css.urgent}>
+      {t(found.today < found.payments_due ? 'benefits.listDue' : 'benefits.listWasDue', {
+        month: showMonth(found.next_month),
+        day: showDate(found.payments_due).slice(0, 5),
+      })}
+    </span>
+  )
+  return (
+    <div className={css.columns}>
+      <div className={css.column}>
+        {!found.has_payments && <Note tone="wait">{t('benefits.noPayments')}</Note>}
+        {todo.length === 0 && <Note tone="plain">{t('benefits.nothing')}</Note>}
+        {card('wrong')}
+        {card('due', t('benefits.amount', { amount: showCount(found.amount, language) }))}
+        {card('gone', deadline)}
+        {card('twice', deadline)}
+        {card('inHand')}
+        {card('maybePaid', t('benefits.maybePaidHint'), 0)}
+        {card('decided', t('benefits.decidedHint'), 0)}
+      </div>
+      <div className={css.column}>
+        <HamletChoice schema={schema} rows={todo} chosen={hamlet} choose={choose} />
+        <AskTheHeads schema={schema} found={found} findings={findings} />
+        <p className={css.quiet}>{t('benefits.proposes')}</p>
+        {found.round === 0 && <p className={css.quiet}>{t('benefits.noRound')}</p>}
+        {found.undated > 0 && <p className={css.quiet}>{t('benefits.undated', { n: found.undated })}</p>}
+      </div>
+      {dialogs}
+    </div>
   )
 }

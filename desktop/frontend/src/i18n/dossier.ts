@@ -23,6 +23,7 @@ export const dossierVi = {
     changeProcedure: 'Đổi thủ tục',
     progress: 'Tiến độ',
     stage: {
+      unsigned: 'Chờ người dân ký',
       received: 'Tiếp nhận',
       papers: 'Chờ giấy tờ',
       work: 'Đang xử lý',
@@ -139,6 +140,7 @@ export const dossierEn: typeof dossierVi = {
     changeProcedure: 'Change the procedure',
     progress: 'Progress',
     stage: {
+      unsigned: 'Waits for a signature',
       received: 'Received',
       papers: 'Waiting for papers',
       work: 'In progress',

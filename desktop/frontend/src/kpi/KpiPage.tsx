@@ -3,6 +3,7 @@ import { Button } from '@mantine/core'
 import { useNode, useRights } from '../api/queries'
 import { useAtCentre } from '../centre/level'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
+import { Unserved } from '../households/Unserved'
 import { useWords } from '../i18n'
 import { CardTable, Tiles } from './Cards'
 import { Communes, OneCommune } from './Communes'
@@ -83,6 +84,7 @@ export function KpiPage() {
           {may('read') && !atCentre && set === 'operations' && Object.keys(question).length === 0 && <Overdue />}
         </>
       )}
+      {data && (ranking || set === 'operations') && <Unserved commune={question.commune} />}
     </Sheet>
   )
 }

@@ -3,6 +3,7 @@ import { useEffect } from 'react'
 import { Link, navigate, paths } from '../app/router'
 import { DirectiveList } from '../directives/DirectivesPage'
 import { officeDay } from '../format/time'
+import { Unserved } from '../households/Unserved'
 import { useWords } from '../i18n'
 import { Approvals } from './Approvals'
 import { Tiles } from './Cards'
@@ -46,6 +47,7 @@ export function MorningPage() {
         <div className={css.stack}>
           <DirectiveList limit={3} aside={<Link to={paths.directives}>{t('directives.all')}</Link>} />
           {!province && <Approvals limit={3} />}
+          {!province && <Unserved quiet />}
         </div>
       </div>
     </Sheet>

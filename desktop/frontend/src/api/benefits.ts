@@ -1,0 +1,18 @@
+// Who is owed the social pension, and whose payment should be looked at.
+import { at, type Http, type Run, type Schemas } from './calls'
+
+export type Findings = Schemas['Findings']
+export type Finding = Schemas['Finding']
+export type PensionDecision = Schemas['PensionDecision']
+export type PaymentDecision = Schemas['PaymentDecision']
+export type CommunePensions = Schemas['CommunePensions']
+export type PensionCount = Schemas['PensionCount']
+
+export const benefitCalls = (client: Http, run: Run) => ({
+  benefits: () => run(client.GET('/api/v0/benefits')),
+  pensionCounts: () => run(client.GET('/api/v0/benefits/counts')),
+  decidePension: (id: string, body: PensionDecision) =>
+    run(client.POST('/api/v0/benefits/residents/{id}', { ...at({ id }), body })),
+  decidePayment: (id: string, body: PaymentDecision) =>
+    run(client.POST('/api/v0/benefits/payments/{id}', { ...at({ id }), body })),
+})

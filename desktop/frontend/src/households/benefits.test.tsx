@@ -1,0 +1,123 @@
+import { screen, waitFor, within } from '@testing-library/react'
+import userEvent from '@testing-library/user-event'
+import { expect, it, vi } from 'vitest'
+import type { CommunePensions, Finding, Findings } from '../api/benefits'
+import type { Api } from '../api/client'
+import type { Right } from '../api/types'
+import { nodeState } from '../testing/pack'
+import { draw, fakeApi } from '../testing/render'
+import { HouseholdsPage } from './HouseholdsPage'
+import { Unserved } from './Unserved'
+
+const words = (text: string) => ({ vi: text, en: text })
+const finding = (kind: Finding['kind'], name: string, more: Partial<Finding> = {}): Finding => ({
+  kind,
+  name,
+  resident: name,
+  year: '1941',
+  hamlet: 'Nà Mẫu',
+  reason: words('Lý do'),
+  detail: words(''),
+  ...more,
+})
+
+const found: Findings = {
+  today: '2026-12-20',
+  source: 'Công an xã',
+  list_date: '2026-12-01',
+  households: 3009,
+  people: 14066,
+  undated: 0,
+  has_list: true,
+  has_payments: true,
+  payment_date: '2026-12-01',
+  round: 2026,
+  amount: 540_000,
+  next_month: '2027-01',
+  payments_due: '2026-12-25',
+  findings: [
+    finding('due', 'Pảo', { hamlet: 'Đông' }),
+    finding('gone', 'Khìn', { payment: 'p1', stop_from: '2026-11' }),
+    finding('maybe_gone', 'Nhì', { payment: 'p2' }),
+  ],
+}
+
+function apiOf(rights: Right[], answers: Partial<Api>, isProtected = true) {
+  const officer = { id: 'o', name: 'O' }
+  return fakeApi({
+    session: () => Promise.resolve({ officer, password_set: true, by_code: false, roles: [], rights }),
+    protection: () => Promise.resolve({ protected: isProtected, demo: false }),
+    ...answers,
+  })
+}
+
+const open = (changed: Partial<Findings>, answers: Partial<Api> = {}, isProtected = true) =>
+  draw(<HouseholdsPage />, {
+    api: apiOf(
+      ['read', 'write', 'residents'],
+      { benefits: () => Promise.resolve({ ...found, ...changed }), ...answers },
+      isProtected,
+    ),
+  })
+
+it.each([
+  ['protection', {}, false, /Máy này chưa được bảo vệ/],
+  ['a list', { has_list: false }, true, /Hãy nhập tệp Excel/],
+  ['a payment list', { has_payments: false }, true, /không thể biết ai đã được hưởng/],
+])('tells an office without %s what to do', async (_, changed, isProtected, advice) => {
+  await open(changed, {}, isProtected)
+  expect(await screen.findByText(advice)).toBeDefined()
+  expect(screen.queryByText(/chưa có trợ cấp hưu trí/)).toBeNull()
+})
+
+it('stops a payment from a chosen month, and only asks about a likely match', async () => {
+  const decidePayment = vi.fn(() => Promise.resolve({}))
+  await open({}, { decidePayment })
+  await userEvent.click(await screen.findByRole('button', { name: 'Dừng chi trả: Khìn' }))
+  const dialog = within(screen.getByRole('dialog'))
+  expect(dialog.getAllByRole('option').map((month) => month.textContent)).toEqual(['11/2026', '12/2026', '01/2027'])
+  await userEvent.selectOptions(dialog.getByRole('combobox'), '2027-01')
+  await userEvent.click(dialog.getByRole('button', { name: 'Dừng chi trả' }))
+  await waitFor(() => expect(screen.queryByRole('dialog')).toBeNull())
+  expect(screen.queryByRole('button', { name: 'Dừng chi trả: Nhì' })).toBeNull()
+  await userEvent.click(screen.getByRole('button', { name: 'Người khác: Nhì' }))
+  expect(decidePayment.mock.calls).toEqual([
+    ['p1', { action: 'stop', from: '2027-01' }],
+    ['p2', { action: 'different', resident: 'Nhì' }],
+  ])
+})
+
+it('narrows the lists and the sheets to one hamlet', async () => {
+  await open({})
+  expect(await screen.findByRole('button', { name: /In cho 2 / })).toBeDefined()
+  await userEvent.click(screen.getByRole('button', { name: 'Đông 1' }))
+  expect(screen.queryByText('Khìn')).toBeNull()
+  expect(screen.getByText('Pảo')).toBeDefined()
+  expect(screen.queryByRole('button', { name: /In cho 2 / })).toBeNull()
+})
+
+it('shows a province a commune without a list as unknown, and never as zero', async () => {
+  const total = { unserved: 7, in_hand: 2, unsure: 0, declined: 1 }
+  const communes: CommunePensions[] = [
+    { code: '1', name: 'Xã A', state: 'no_list', list_date: '', hamlets: [] },
+    {
+      code: '2',
+      name: 'Xã B',
+      state: 'counted',
+      list_date: '2026-12-01',
+      total,
+      hamlets: [{ name: 'Đông', ...total }],
+    },
+  ]
+  const api = apiOf(['figures'], {
+    node: () => Promise.resolve({ ...nodeState, role: 'province' as const }),
+    pensionCounts: () => Promise.resolve({ communes, waiting: 0 }),
+  })
+  await draw(<Unserved />, { api })
+  await userEvent.click(await screen.findByRole('button', { name: /^1 xã chưa biết/ }))
+  expect(screen.getByRole('row', { name: /Xã A/ }).textContent).toBe('Xã AChưa biếtchưa có danh sách hộ')
+  await userEvent.click(screen.getByRole('button', { name: 'Xã B' }))
+  const dialog = within(screen.getByRole('dialog'))
+  expect(dialog.getByRole('row', { name: /Đông/ }).textContent).toBe('Đông7201')
+  expect(dialog.getByText('Theo danh sách hộ ngày 01/12/2026')).toBeDefined()
+})

@@ -1,0 +1,124 @@
+// Turns findings into the rows of a card, each with the buttons that its kind offers.
+import { Button } from '@mantine/core'
+import { useState, type MouseEvent, type ReactNode } from 'react'
+import type { Finding, Findings, PaymentDecision } from '../api/benefits'
+import { useRights } from '../api/queries'
+import type { Schema } from '../api/types'
+import { useNotice } from '../app/notices'
+import { Link, paths } from '../app/router'
+import { codeText } from '../fields/FieldValue'
+import { useWords } from '../i18n'
+import { Dialog } from '../ui/Dialog'
+import { ProblemNote } from '../ui/ProblemNote'
+import { WordDialog } from '../word/WordDialog'
+import { ReasonDialog, StopDialog } from './DecisionDialogs'
+import { useDecide, type Decision } from './findings'
+import type { FindingRow } from './FindingsCard'
+
+type Asked = { dialog: 'reason' | 'stop'; finding: Finding } | { dialog: 'declaration'; dossier: string }
+
+export function useFindingRows(schema: Schema, found: Findings) {
+  const { t, label, language } = useWords()
+  const writes = useRights().may('write')
+  const notice = useNotice()
+  const decide = useDecide()
+  const [asked, setAsked] = useState<Asked | null>(null)
+  const close = () => setAsked(null)
+
+  const send = (decision: Decision) =>
+    decide.mutate(decision, {
+      onSuccess: ({ dossier, existed }) => {
+        if (dossier === undefined) return notice(t('benefits.saved'))
+        notice(t(existed === true ? 'benefits.existed' : 'benefits.prepared'), t('benefits.preparedHint'))
+        setAsked({ dialog: 'declaration', dossier })
+      },
+    })
+
+  function actionsOf(finding: Finding): ReactNode[] {
+    const button = (text: string, act: () => void, variant = 'default') => (
+      <Button
+        key={text}
+        variant={variant}
+        aria-label={`${text}: ${finding.name}`}
+        // The second half of a double click could land on the row that has moved up.
+        onClick={({ detail }: MouseEvent) => detail < 2 && !decide.isPending && act()}
+      >
+        {text}
+      </Button>
+    )
+    const ask = (dialog: 'reason' | 'stop') => () => setAsked({ dialog, finding })
+    const answer = (action: PaymentDecision['action']) => () =>
+      send({ finding, payment: { action, resident: finding.resident ?? '' } })
+    switch (finding.kind) {
+      case 'due':
+        return [
+          button(t('benefits.none'), ask('reason'), 'subtle'),
+          button(t('benefits.prepare'), () => send({ finding, pension: { action: 'prepare' } })),
+        ]
+      case 'in_hand':
+        return (finding.dossiers ?? []).map(({ id }) =>
+          button(t('benefits.declaration'), () => setAsked({ dialog: 'declaration', dossier: id })),
+        )
+      case 'declined':
+      case 'ineligible':
+        return [button(t('benefits.undo'), () => send({ finding, pension: { action: 'undo' } }))]
+      case 'maybe_paid':
+      case 'maybe_gone':
+        return [button(t('benefits.different'), answer('different')), button(t('benefits.same'), answer('same'))]
+      case 'gone':
+      case 'twice':
+        return [button(t('benefits.keep'), ask('reason'), 'subtle'), button(t('benefits.stop'), ask('stop'))]
+      case 'stopped':
+      case 'unfounded':
+        return [button(t('benefits.resume'), answer('undo'))]
+      case 'kept':
+        return [button(t('benefits.undo'), answer('undo'))]
+      case 'answered':
+        return [button(t('benefits.undo'), answer('forget'))]
+      case 'granted':
+      case 'double_request':
+        return []
+    }
+  }
+
+  const rowOf = (finding: Finding): FindingRow => {
+    const { kind, resident, payment, name, year, hamlet } = finding
+    const links = (finding.dossiers ?? []).map(({ id, code }) => ({ to: paths.record('dossiers', id), text: code }))
+    if (payment !== undefined) links.push({ to: paths.record('payments', payment), text: t('benefits.row') })
+    return {
+      key: `${kind} ${resident ?? ''} ${payment ?? ''}`,
+      name,
+      href: resident === undefined ? paths.record('payments', payment ?? '') : paths.record('residents', resident),
+      about: [year, codeText(schema.code_lists['Thon'] ?? null, hamlet, language)].filter(Boolean).join(' · '),
+      reason: label(finding.reason),
+      detail: (
+        <>
+          {label(finding.detail)}
+          {links.map(({ to, text }) => (
+            <span key={to}>
+              {' · '}
+              <Link to={to}>{text}</Link>
+            </span>
+          ))}
+        </>
+      ),
+      actions: writes && actionsOf(finding),
+    }
+  }
+
+  const dialogs = (
+    <>
+      {asked?.dialog === 'reason' && <ReasonDialog finding={asked.finding} onClose={close} />}
+      {asked?.dialog === 'stop' && <StopDialog finding={asked.finding} nextMonth={found.next_month} onClose={close} />}
+      {asked?.dialog === 'declaration' && (
+        <WordDialog source={{ collection: 'dossiers', record: asked.dossier }} takesFiles onClose={close} />
+      )}
+      {decide.isError && (
+        <Dialog title={t('problem.notSaved')} onClose={decide.reset}>
+          <ProblemNote error={decide.error} />
+        </Dialog>
+      )}
+    </>
+  )
+  return { rowOf, dialogs }
+}
