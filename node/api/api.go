@@ -135,10 +135,11 @@ type Control struct {
 
 // Config configures the handler. Only Lines, Control, Done and KeepAlive may be left out.
 type Config struct {
-	Hosts   []string // host:port as in a Host header, of everything listened on
-	Proxy   string   // the name under which a proxy on this machine serves the page by HTTPS; "": none does
-	Cookies string   // keeps the cookies' names apart from those of other pages at one host; "": the port does
-	UI      fs.FS    // the built page; says that it isn't built if empty
+	Hosts   []string     // host:port as in a Host header, of everything listened on
+	Proxy   string       // the name under which a proxy on this machine serves the page by HTTPS; "": none does
+	Scopes  []crdt.Scope // in which a search looks for a slip's look-up code
+	Cookies string       // keeps the cookies' names apart from those of other pages at one host; "": the port does
+	UI      fs.FS        // the built page; says that it isn't built if empty
 	Engine  Engine
 	Files   Files
 	Pack    func() *schema.Pack // with the items that the office has imported

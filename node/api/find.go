@@ -50,7 +50,11 @@ type findItem struct {
 type findOutput struct{ Body findAnswer }
 
 func (s *server) find(ctx context.Context, in *wordsInput) (*findOutput, error) {
-	found, err := s.desk().Find(ctx, in.Q, in.limit())
+	words, err := s.resolveCode(ctx, in.Q)
+	if err != nil {
+		return nil, err
+	}
+	found, err := s.desk().Find(ctx, words, in.limit())
 	if err != nil {
 		return nil, err
 	}

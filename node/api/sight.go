@@ -110,9 +110,12 @@ func (g guarded) Get(ctx context.Context, collection string, id crdt.RecordID) (
 	return v, err
 }
 
-func (g guarded) Search(ctx context.Context, q engine.Query) (engine.Page, error) {
+func (g guarded) Search(ctx context.Context, q engine.Query) (page engine.Page, err error) {
+	if q.Text, err = g.s.resolveCode(ctx, q.Text); err != nil {
+		return page, err
+	}
 	q.Viewer = g.s.viewer(ctx)
-	page, err := g.Engine.Search(ctx, q)
+	page, err = g.Engine.Search(ctx, q)
 	trailOf(ctx).saw(g.s.Pack(), true, page.Items...)
 	return page, err
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/slips"
@@ -93,12 +94,21 @@ func (s *server) print(ctx context.Context, in *printInput) (*slipOutput, error)
 		return nil, err
 	}
 	out := &slipOutput{slipAnswer{PrintedSlip: slipOf(slip), HTML: string(html)}}
+	changes, err := s.registerCode(ctx, v, slip)
+	if err != nil {
+		return nil, err
+	}
+	save := engine.Save{Officer: officer, Class: crdt.ClassRecords, Changes: changes}
+	if len(changes) > 0 {
+		save.Keeper = slipcode.Keeper
+	}
 	if saved == nil {
 		out.Body.Outdated, err = s.desk().Outdated(v, slip)
-		return out, err
+	} else {
+		save.Changes = append(changes, engine.Change{Collection: c.ID, Record: &id, Seen: v.Version, Values: saved})
 	}
-	_, err = s.Engine.Save(ctx, engine.Save{Officer: officer, Class: crdt.ClassRecords, Changes: []engine.Change{
-		{Collection: c.ID, Record: &id, Seen: v.Version, Values: saved},
-	}})
+	if err == nil && len(save.Changes) > 0 {
+		_, err = s.Engine.Save(ctx, save)
+	}
 	return out, err
 }

@@ -44,6 +44,7 @@ func (d *Daemon) apiConfig() api.Config {
 		Hosts: hosts(d.front.listener),
 		UI:    d.opts.UI, Engine: d.engine, Files: d.attachments, Pack: d.Pack, Numbers: d.numbers, Node: d,
 		EncryptedFiles: d.vault,
+		Scopes:         d.self.Config.Scopes,
 		Control:        api.Control{Secret: d.control.Secret, Officer: d.opts.Importer, Jobs: d.jobs()},
 		Proxy:          d.self.Config.ProxyHost(),
 		Adapters:       submissions.Adapters(),

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/definitions"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/errands"
+	"github.com/vungxa/vungxa/node/internal/lookup"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
 	"github.com/vungxa/vungxa/node/internal/mergers"
@@ -77,6 +78,7 @@ func (d *Daemon) officeParts() []part.Part {
 		scanstore.Unavailable(),
 		d.provinceJoiner().Part(),
 		d.officeAddressesPart(),
+		d.officeLookupPart(),
 		d.firstSyncPart(),
 		d.blocks.Part(),
 		d.checkpoints.HandBackPart(),
@@ -95,7 +97,7 @@ func (d *Daemon) officeParts() []part.Part {
 
 // provinceParts are those of each server of a province.
 func (d *Daemon) provinceParts() []part.Part {
-	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), []part.Part{
+	return slices.Concat(d.serverParts(), d.authorityParts(), d.commonParts(), d.publicParts(), []part.Part{
 		d.submissionsPart(),
 		d.definitionsPart(),
 		d.benefitCountsPart(),
@@ -173,6 +175,7 @@ func describedRoutes() []route.Route {
 		templates.Routes(nil),
 		addresses.Routes(nil),
 		ways.Routes(nil),
+		lookup.Routes(nil),
 		loopstatus.Routes(nil),
 		diagnostics.Routes(nil),
 		accesslog.Routes(nil),

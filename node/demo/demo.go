@@ -216,8 +216,8 @@ func vacant(dir string) error {
 	return durable.WriteFile(filepath.Join(dir, fileBegun), []byte("{\"format\": 0}\n"))
 }
 
-// portsWanted are a page and a line for each node, and where offices join the province.
-var portsWanted = 2*len(Nodes) + 1
+// portsWanted are a page and a line for each node, where offices join the province, and its public side.
+var portsWanted = 2*len(Nodes) + 2
 
 // Address gives every node its ports. The pages take those from the one of
 // listen on, the lines between the nodes the next ones; port 0 takes free ones.
@@ -242,7 +242,10 @@ func Address(dir, listen string) error {
 		}
 		c.HTTP, c.Sync = net.JoinHostPort(host, ports[i]), net.JoinHostPort(host, ports[len(Nodes)+i])
 		if c.Province != nil {
-			c.Thin, c.Join = "", net.JoinHostPort(host, ports[portsWanted-1])
+			c.Thin, c.Join = "", net.JoinHostPort(host, ports[portsWanted-2])
+			if c.Public = net.JoinHostPort(host, ports[portsWanted-1]); first == 0 {
+				c.Public = net.JoinHostPort(host, "0") // No slip names it, since the next start would take another port.
+			}
 		}
 		configs[n.Name] = c
 	}

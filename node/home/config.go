@@ -37,6 +37,10 @@ type Config struct {
 	Sync     string   `json:"sync"`            // host:port for other nodes
 	// Proxy is the name under which a proxy on this machine serves the page by HTTPS.
 	Proxy string `json:"proxy,omitempty"`
+	// Public is the host:port at which a province's server answers citizens; "" leaves that off. PublicProxies are the
+	// addresses of reverse proxies in front of it that run on other machines.
+	Public        string   `json:"public,omitempty"`
+	PublicProxies []string `json:"public_proxies,omitempty"`
 	// Thin is the host:port (UDP) of the thin link, for lines that are slow and far; ""
 	// doesn't listen on it.
 	Thin string `json:"thin,omitempty"`

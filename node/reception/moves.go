@@ -128,6 +128,9 @@ func (d *Desk) Move(v *engine.View, seen, id, officer string, said map[string]an
 	after := maps.Clone(v.Values)
 	maps.Copy(after, writes)
 	s, err := d.Slip(c, after, m.Slip, officer)
+	if err == nil {
+		err = d.addLookup(c, v, &s)
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -5,6 +5,7 @@ package reception
 
 import (
 	"context"
+	"io"
 	"slices"
 	"strconv"
 	"strings"
@@ -38,6 +39,8 @@ type Desk struct {
 	Pack    func() *schema.Pack
 	Now     func() time.Time
 	Commune string // its name, for slips while the office has set none
+
+	Rand io.Reader // for the look-up codes on slips; the system's if nil
 }
 
 func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }

@@ -209,6 +209,9 @@ func (d *Desk) Print(v *engine.View, o Order) (s slips.Slip, saved map[string]an
 	if s, err = d.Slip(c, v.Values, o.Form, o.Officer); err != nil {
 		return s, nil, err
 	}
+	if err := d.addLookup(c, v, &s); err != nil {
+		return s, nil, err
+	}
 	saved = map[string]any{}
 	return s, saved, keep(c, v, saved, s)
 }
@@ -218,6 +221,9 @@ func (d *Desk) Print(v *engine.View, o Order) (s slips.Slip, saved map[string]an
 func (d *Desk) Outdated(v *engine.View, old slips.Slip) (bool, error) {
 	c, _ := d.Pack().Collection(v.Collection)
 	s, err := d.Slip(c, v.Values, old.Form, "")
+	if s.LookupCode = old.LookupCode; err == nil {
+		err = d.addLookup(c, v, &s)
+	}
 	if err != nil {
 		return false, err
 	}

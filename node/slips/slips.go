@@ -44,6 +44,7 @@ import (
 	qr "github.com/piglig/go-qr"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
 )
 
 // Form is one of the slips.
@@ -73,6 +74,11 @@ type Slip struct {
 	Lists    map[string][]string `json:"lists,omitempty"`
 	Own      string              `json:"own,omitempty"`  // the office's own form, or ""
 	File     string              `json:"file,omitempty"` // ours on which it was printed; "" before that
+
+	// LookupAddress is where a citizen can look the dossier up by LookupCode, or "". The QR code then holds that link
+	// instead of Code.
+	LookupAddress string `json:"lookup_address,omitempty"`
+	LookupCode    string `json:"lookup_code,omitempty"`
 }
 
 // maxSlip bounds what a form may make, and maxForm what an office may store as one.
@@ -94,13 +100,17 @@ func Render(s Slip) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	code, err := Picture(s.Code)
+	lookup, content := slipcode.Code(s.LookupCode), s.Code
+	if s.LookupAddress != "" {
+		content = lookup.Link(s.LookupAddress)
+	}
+	code, err := Picture(content)
 	if err != nil {
 		return nil, err
 	}
 	t, err := template.New("slip").Option("missingkey=zero").Funcs(template.FuncMap{"line": line, "whole": whole}).ParseFS(files, "forms/page.html")
 	if err == nil {
-		_, err = t.New("form").Parse(body)
+		err = addForm(t, body, s.LookupAddress != "")
 	}
 	if err != nil {
 		return nil, unreadable(err)
@@ -109,11 +119,29 @@ func Render(s Slip) ([]byte, error) {
 	err = t.ExecuteTemplate(out, "page.html", sheet{
 		Title: title.VI, Code: s.Code, QR: code, Office: s.Office, V: s.Values, L: s.Lists,
 		Day: s.Printed.Day(), Month: int(s.Printed.Month()), Year: s.Printed.Year(),
+		LookupAt: strings.TrimPrefix(s.LookupAddress, "https://"), LookupCode: lookup.String(),
 	})
 	if err != nil {
 		return nil, unreadable(err)
 	}
 	return out.Bytes(), nil
+}
+
+// addForm defines what stands below the fixed heading. The line for a look-up follows any form, and takes its room
+// from the signatures, so that a slip is no longer with it than without.
+func addForm(t *template.Template, body string, withLookup bool) error {
+	if !withLookup {
+		_, err := t.New("form").Parse(body)
+		return err
+	}
+	frame, err := files.ReadFile("forms/lookup.html")
+	if err == nil {
+		_, err = t.New("form").Parse(string(frame))
+	}
+	if err == nil {
+		_, err = t.New("body").Parse(body)
+	}
+	return err
 }
 
 // sheet is what a form can name. A value that isn't there is an empty text.
@@ -123,6 +151,8 @@ type sheet struct {
 	Office, V        map[string]string
 	L                map[string][]string
 	Day, Month, Year int
+
+	LookupAt, LookupCode string
 }
 
 func unreadable(err error) error {

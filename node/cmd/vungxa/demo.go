@@ -21,6 +21,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/demo"
+	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/shell"
 )
 
@@ -250,6 +251,14 @@ func (r demoCmd) announce(c *console, nodes []opened) error {
 	c.say("\nVùng Xa, bản dùng thử: dữ liệu do máy sinh ra, không của ai.", "\nVùng Xa, demo: the data are generated and belong to nobody.")
 	for i := len(nodes) - 1; i >= 0; i-- {
 		c.announce(nodes[i])
+	}
+	province, err := daemon.ReadConfig(filepath.Join(r.Dir, demo.Nodes[0].Name))
+	if err != nil {
+		return err
+	}
+	if ports.Number(province.Public) > 0 {
+		c.say("\n  Người dân tra cứu bằng mã ở cuối phiếu hẹn: http://%s/",
+			"\n  Citizens look a dossier up by the code at the foot of its slip: http://%s/", province.Public)
 	}
 	c.say("\n  Câu mật khẩu của khóa tỉnh, để chứng nhận xã mới: %s", "\n  Passphrase of the province's key, to certify further communes: %s", demo.Passphrase)
 	c.say("\nNhấn Ctrl-C để dừng.", "\nPress Ctrl-C to stop.")

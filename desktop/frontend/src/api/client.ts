@@ -205,6 +205,8 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     changeConnection: (body: ConnectionChange) => run(client.PATCH('/api/v0/node/connection', { body })),
     probeWay: (body: Way) => run(client.POST('/api/v0/node/connection/probe', { body })),
     serverAddresses: () => run(client.GET('/api/v0/province/addresses')),
+    publicSide: () => run(client.GET('/api/v0/province/public')),
+    setPublicAddress: (address: string) => run(client.PUT('/api/v0/province/public', { body: { address } })),
     announceAddresses: (addresses: string[]) => run(client.PUT('/api/v0/province/addresses', { body: { addresses } })),
     joining: () => run(client.GET('/api/v0/office/province')),
     join: (code: string) => run(client.POST('/api/v0/office/province', { body: { code } })),

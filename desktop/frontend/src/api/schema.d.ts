@@ -3201,6 +3201,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/province/public": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Whether the public side is on, its address, and which communes know that.
+         * @description Needs the right manage.
+         */
+        get: operations["public-side"];
+        /**
+         * Set the address at which citizens look dossiers up, and tell the communes.
+         * @description Needs the right manage.
+         */
+        put: operations["set-public-address"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/province/recovery": {
         parameters: {
             query?: never;
@@ -7643,6 +7667,13 @@ export interface components {
              */
             work_days: number;
         };
+        PortStatus: {
+            /** @description Why it isn't serving. It is tried again. */
+            error?: string;
+            /** @description Its host:port; empty if node.json doesn't turn it on. */
+            listen: string;
+            serving: boolean;
+        };
         PossibleMove: {
             /** @description Fields that have to be said with it. */
             asks: string[];
@@ -8028,6 +8059,26 @@ export interface components {
             silences: components["schemas"]["Silence"][];
             /** @description How many saves had not reached the province on each of the last 30 days, as the machines said; the last is today. */
             unsent: number[];
+        };
+        PublicAddressRequest: {
+            /** @description https://host or https://host/path. Empty: slips name none. */
+            address: string;
+        };
+        PublicLearner: {
+            code: string;
+            name: string;
+            /**
+             * @description An older program never answers.
+             * @enum {string}
+             */
+            state: "queued" | "arrived" | "answered";
+        };
+        PublicSide: {
+            /** @description What slips name; empty if they name none. */
+            address: string;
+            /** @description Empty until an address has been set. */
+            communes: components["schemas"]["PublicLearner"][];
+            port: components["schemas"]["PortStatus"];
         };
         Question: {
             label: string;
@@ -16334,6 +16385,68 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["ProtectionPolicy"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "public-side": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicSide"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "set-public-address": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PublicAddressRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicSide"];
                 };
             };
             /** @description A problem */

@@ -2,6 +2,7 @@
 import { addMachineEn } from './addmachine'
 import { aiEn } from './ai'
 import { connectionEn } from './connection'
+import { publicSideEn } from './publicSide'
 import { copiesEn } from './copies'
 import { firstStepsEn } from './firststeps'
 import { cuttingEn } from './cutting'
@@ -418,6 +419,7 @@ export const en: typeof vi = {
   limits: limitsEn,
   ...membersEn,
   ...connectionEn,
+  ...publicSideEn,
   ...officesEn,
   ...watchEn,
   ...todayEn,

@@ -36,6 +36,8 @@ export const officeVi = {
     centre: 'Trung ương',
     centreHint: 'Kết nối tỉnh với trung ương, và xem dữ liệu gửi lên.',
     addresses: 'Địa chỉ máy chủ',
+    public: 'Trang tra cứu cho người dân',
+    publicHint: 'Người dân quét mã trên phiếu hẹn để biết hồ sơ đã xong chưa. Trang đó không hiện tên hay thủ tục.',
     addressesHint:
       'Địa chỉ để kết nối tới máy chủ này. Khi chuyển máy chủ, hãy thông báo địa chỉ mới trước khi tắt địa chỉ cũ.',
     members: 'Các máy chủ của tỉnh',
@@ -288,6 +290,8 @@ export const officeEn = {
     submissions: 'Submissions',
     submissionsHint: 'The province sends the communes’ dossiers to the portal, each one once.',
     addresses: 'Server address',
+    public: 'The citizens’ page',
+    publicHint: 'Citizens scan their slip to learn whether a dossier is ready. That page shows no name or procedure.',
     addressesHint: 'Where this server is reached. To move it, announce the new address before you give up the old one.',
     members: 'The province’s members',
     membersHint:

@@ -2,6 +2,7 @@
 import { addMachineVi } from './addmachine'
 import { aiVi } from './ai'
 import { connectionVi } from './connection'
+import { publicSideVi } from './publicSide'
 import { copiesVi } from './copies'
 import { firstStepsVi } from './firststeps'
 import { cuttingVi } from './cutting'
@@ -407,6 +408,7 @@ export const vi = {
   limits: limitsVi,
   ...membersVi,
   ...connectionVi,
+  ...publicSideVi,
   ...officesVi,
   ...watchVi,
   ...todayVi,

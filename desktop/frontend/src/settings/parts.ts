@@ -17,6 +17,7 @@ import { AddressesPage, AddressesState } from '../province/AddressesPage'
 import { JoinPage } from '../province/JoinPage'
 import { LostPage } from '../province/LostPage'
 import { MembersPage } from '../province/MembersPage'
+import { PublicPage, PublicState } from '../province/PublicPage'
 import { MarkingPage, MarkingState } from '../restricted/MarkingPage'
 import { SignInRulesPage, SignInRulesState } from '../signin/RulesPage'
 import { SubmissionsPage } from '../submit/SubmissionsPage'
@@ -59,6 +60,7 @@ export const parts = {
   portal: { Page: OrderPage, State: states.PortalState, at: ['commune'] },
   suggestions: { Page: SwitchesPage, State: states.SuggestionsState, at: offices },
   addresses: { Page: AddressesPage, State: AddressesState, at: ['province', 'centre'] },
+  public: { Page: PublicPage, State: PublicState, at: ['province'] },
   members: { Page: MembersPage, State: states.MembersState, at: ['province'] },
   centre: { Page: SendPage, State: states.CentreState, at: ['province'] },
   submissions: { Page: SubmissionsPage, State: states.SubmissionsState, at: ['province'] },
@@ -101,6 +103,7 @@ export const groups = {
   connections: [
     'machines',
     'addresses',
+    'public',
     'members',
     'province',
     'centre',

@@ -28,7 +28,14 @@ type Listing =
   | 'tokens'
   | 'acts'
   | 'submissions'
-type ProvinceListing = 'provinceMembers' | 'provinceMachines' | 'alarms' | 'joining' | 'serverAddresses' | 'rules'
+type ProvinceListing =
+  | 'provinceMembers'
+  | 'provinceMachines'
+  | 'alarms'
+  | 'joining'
+  | 'serverAddresses'
+  | 'publicSide'
+  | 'rules'
 
 /** Reads one of the API's calls that take no arguments. Invalidating the key "office" reads it again. */
 export function useSetting<Call extends Listing | ProvinceListing>(call: Call, refetchInterval?: number) {

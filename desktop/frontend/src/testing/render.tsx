@@ -182,6 +182,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     probeWay: vi.fn(refuse),
     serverAddresses: vi.fn(refuse),
     announceAddresses: vi.fn(refuse),
+    publicSide: vi.fn(refuse),
+    setPublicAddress: vi.fn(refuse),
     joining: vi.fn(refuse),
     join: vi.fn(refuse),
     joinByStick: vi.fn(refuse),

@@ -1,0 +1,133 @@
+// Whether a province's public side is on, the address that slips name, and which communes know it.
+import { Anchor, TextInput } from '@mantine/core'
+import { useState } from 'react'
+import { useApi, useWrite } from '../api/queries'
+import type { components } from '../api/schema'
+import { useWords } from '../i18n'
+import { Part } from '../settings/Part'
+import { useSetting } from '../settings/queries'
+import { Chip } from '../ui/Chip'
+import { Form } from '../ui/Form'
+import { Note } from '../ui/Note'
+import { Card } from '../ui/Page'
+import { ProblemNote } from '../ui/ProblemNote'
+import { Reading } from '../ui/Reading'
+import { Table, type Column } from '../ui/Table'
+
+type Side = components['schemas']['PublicSide']
+type Learner = components['schemas']['PublicLearner']
+
+const lookMs = 5_000
+const states = ['queued', 'arrived', 'answered']
+
+export function PublicPage() {
+  const { t } = useWords()
+  const { data: side, ...status } = useSetting('publicSide', lookMs)
+  return (
+    <Part title={t('settings.public')} hint={t('settings.publicHint')}>
+      {status.isError && <ProblemNote error={status.error} />}
+      {status.isPending && <Reading />}
+      {side !== undefined && <Port side={side} />}
+      {side !== undefined && <AddressForm address={side.address} />}
+      {side !== undefined && side.communes.length > 0 && <Learners side={side} />}
+    </Part>
+  )
+}
+
+/** The page's row in the index of the settings. */
+export function PublicState() {
+  const { t } = useWords()
+  const side = useSetting('publicSide').data
+  if (side === undefined) return undefined
+  return side.port.serving ? side.address || t('publicSide.noAddress') : t('publicSide.off')
+}
+
+function Port({ side: { port, address } }: { side: Side }) {
+  const { t } = useWords()
+  if (port.serving)
+    return (
+      <Note tone="plain" title={t('publicSide.serving', { listen: port.listen })}>
+        {t('publicSide.members')}
+      </Note>
+    )
+  return (
+    <Note tone="wait" title={t(port.listen === '' ? 'publicSide.off' : 'publicSide.failed')}>
+      {port.listen === '' ? t('publicSide.turnOn') : port.error} {address !== '' && <b>{t('publicSide.promised')}</b>}
+    </Note>
+  )
+}
+
+function AddressForm({ address }: { address: string }) {
+  const { t } = useWords()
+  const api = useApi()
+  const [typed, setTyped] = useState<string>()
+  const send = useWrite([], api.setPublicAddress, { onSuccess: () => setTyped(undefined) })
+  return (
+    <Card>
+      <Form
+        mutation={send}
+        dirty={typed !== undefined}
+        submitLabel={t('addresses.announce')}
+        onSubmit={() => send.mutate(typed ?? address)}
+        actions={send.isSuccess && typed === undefined && <span role="status">{t('connection.saved')}</span>}
+      >
+        <TextInput
+          label={t('publicSide.field')}
+          description={t('publicSide.fieldHint')}
+          name="address"
+          placeholder="https://tracuu.example.org"
+          spellCheck={false}
+          value={typed ?? address}
+          onChange={(event) => setTyped(event.currentTarget.value)}
+        />
+        {address !== '' && typed !== undefined && typed !== address && (
+          <Note tone="wait">{t('publicSide.keepOld', { address })}</Note>
+        )}
+        {address !== '' && (
+          <Anchor href={address} target="_blank" rel="noreferrer">
+            {t('publicSide.open')}
+          </Anchor>
+        )}
+      </Form>
+    </Card>
+  )
+}
+
+function Learners({ side: { communes, address } }: { side: Side }) {
+  const { t } = useWords()
+  const learned = communes.filter(({ state }) => state === 'answered').length
+  const columns: Column<Learner>[] = [
+    {
+      id: 'name',
+      header: t('addresses.commune'),
+      sortable: 'asc',
+      value: ({ name }) => name,
+      detail: ({ state }) => state === 'arrived' && t('publicSide.older'),
+    },
+    {
+      id: 'state',
+      header: t('addresses.state'),
+      kind: 'badge',
+      sortable: 'asc',
+      value: ({ state }) => t(`publicSide.states.${state}`),
+      sortValue: ({ state }) => states.indexOf(state),
+      cell: ({ state }) => <Chip tone={state === 'answered' ? 'ok' : 'wait'}>{t(`publicSide.states.${state}`)}</Chip>,
+    },
+  ]
+  const title = t(address === '' ? 'publicSide.ended' : 'publicSide.learned', { learned, all: communes.length })
+  return (
+    <>
+      <Note tone={learned < communes.length ? 'wait' : 'plain'} title={title}>
+        {learned < communes.length && t('publicSide.behind')}
+      </Note>
+      <Table
+        exportable
+        label={t('publicSide.communes')}
+        columns={columns}
+        rows={communes}
+        rowKey={({ code }) => code}
+        sort={{ column: 'state', desc: false }}
+      />
+    </>
+  )
+}

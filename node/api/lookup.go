@@ -1,0 +1,35 @@
+package api
+
+import (
+	"context"
+
+	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/slips"
+)
+
+// registerCode returns the change after which a slip's look-up code leads to its dossier, if one is needed.
+func (s *server) registerCode(ctx context.Context, dossier *engine.View, slip slips.Slip) ([]engine.Change, error) {
+	if slip.LookupCode == "" || s.Node.Info().Role == "province" {
+		return nil, nil
+	}
+	return slipcode.Register(ctx, s.sight.Engine, slipcode.Code(slip.LookupCode), dossier)
+}
+
+// resolveCode replaces a slip's look-up code or link by its dossier's number, and returns any other words as they are.
+// The search that follows applies the officer's limits.
+func (s *server) resolveCode(ctx context.Context, words string) (string, error) {
+	code, notACode := slipcode.Parse(words)
+	if notACode != nil {
+		return words, nil
+	}
+	dossier, err := slipcode.Find(ctx, s.sight.Engine, s.Pack(), s.Scopes, code)
+	if dossier == nil {
+		return words, err
+	}
+	c, _ := s.Pack().Collection(dossier.Collection)
+	if number, _ := dossier.Values[c.CodeField].(string); number != "" {
+		return number, nil
+	}
+	return words, nil
+}
