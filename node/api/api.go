@@ -51,6 +51,7 @@ import (
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/access"
+	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/idempotency"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/officers"
@@ -146,6 +147,7 @@ type Config struct {
 	Auth    *auth.Auth
 	Office  *officers.Office
 	Numbers *reception.Numbers
+	Merges  *duplicates.Index // nil on a server
 	Tokens  *tokens.Book
 	Node    Node
 	Lines   Lines  // nil: this is no demonstration

@@ -30,7 +30,7 @@ func (s *server) registerReception(api huma.API) {
 }
 
 func (s *server) desk() *reception.Desk {
-	d := &reception.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now}
+	d := &reception.Desk{Engine: s.Engine, Pack: s.Pack, Now: s.Now, Merges: s.Merges}
 	if c := s.Node.Info().Commune; c != nil {
 		d.Commune = c.Name
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/cluster"
 	"github.com/vungxa/vungxa/node/internal/definitions"
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
+	"github.com/vungxa/vungxa/node/internal/duplicates/review"
 	"github.com/vungxa/vungxa/node/internal/errands"
 	"github.com/vungxa/vungxa/node/internal/lookup"
 	"github.com/vungxa/vungxa/node/internal/loop"
@@ -88,6 +89,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.templatesPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),
 		d.benefitsPart(),
+		d.duplicatesPart(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
 		d.firewallPart(),
@@ -167,6 +169,7 @@ func describedRoutes() []route.Route {
 	return slices.Concat(
 		benefits.Routes(nil),
 		cash.Routes(nil),
+		review.Routes(nil),
 		definitions.Routes(nil),
 		definitions.NodeRoutes(nil),
 		numbering.Routes(nil),

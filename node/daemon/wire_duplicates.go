@@ -1,7 +1,10 @@
 package daemon
 
 import (
+	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
+	"github.com/vungxa/vungxa/node/internal/duplicates/review"
+	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
@@ -11,4 +14,10 @@ func (d *Daemon) duplicates() *duplicates.Index {
 		d.merges = duplicates.New(d.engine, d.Pack)
 	}
 	return d.merges
+}
+
+func (d *Daemon) duplicatesPart() part.Part {
+	p := review.New(review.Config{Engine: d.engine, Pack: d.Pack, Index: d.duplicates()}).Part()
+	p.API = func(cfg *api.Config) { cfg.Merges = d.duplicates() }
+	return p
 }

@@ -51,8 +51,11 @@ func (d *Desk) Find(ctx context.Context, words string, limit int) (Found, error)
 	}
 	people := crowd{words: words}
 	d.persons(all, people.add)
-	out.People = people.first(limit)
 	var err error
+	if people.people, err = d.onceEach(ctx, people.people); err != nil {
+		return out, err
+	}
+	out.People = people.first(limit)
 	out.Procedures, err = d.Procedures(words, limit)
 	if len(out.Records) > 0 {
 		out.Procedures = slices.DeleteFunc(out.Procedures, func(a Asked) bool { return a.Guess != nil && a.Guess.Score < minBesideRecords })

@@ -29,6 +29,9 @@ const searched = engine.MaxPage
 func (d *Desk) People(ctx context.Context, words string, limit int) ([]Person, error) {
 	all := crowd{words: words}
 	err := d.eachPerson(ctx, words, all.add)
+	if err == nil {
+		all.people, err = d.onceEach(ctx, all.people)
+	}
 	return all.first(limit), err
 }
 
@@ -71,6 +74,14 @@ func (w *crowd) add(p Person) {
 // Records are those of one person, newest first: by their number and name, or by name and telephone
 // where no number is known. A number without a name gives all records that have it.
 func (d *Desk) Records(ctx context.Context, of Person) (views []*engine.View, err error) {
+	if views, err = d.ownRecords(ctx, of); err == nil {
+		_, views, err = d.withMerged(ctx, of, views)
+	}
+	return views, err
+}
+
+// ownRecords is Records without those of people who were merged with her.
+func (d *Desk) ownRecords(ctx context.Context, of Person) (views []*engine.View, err error) {
 	for _, words := range slices.Compact([]string{of.Number, of.Name}) { // an older record may lack the number
 		err := d.eachPerson(ctx, words, func(p Person) {
 			known := slices.ContainsFunc(views, func(v *engine.View) bool { return v.ID == p.Last.ID })
@@ -95,13 +106,16 @@ func (d *Desk) PersonOf(ctx context.Context, v *engine.View) (p Person, views []
 	if p.Name == "" {
 		return p, nil, node.Errorf(node.NotFound, "Hồ sơ này không ghi tên người dân.", "this record doesn't say whom it is about")
 	}
-	views, err = d.Records(ctx, p)
+	views, err = d.ownRecords(ctx, p)
 	for _, other := range views {
 		if other.ID == v.ID {
 			continue
 		}
 		c, _ := d.Pack().Collection(other.Collection)
 		p.fill(personOf(c, other))
+	}
+	if err == nil {
+		p, views, err = d.withMerged(ctx, p, views)
 	}
 	if err != nil || isDay(p.Born) {
 		return p, views, err

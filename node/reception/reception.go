@@ -14,6 +14,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/due"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/procedures"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -41,6 +42,9 @@ type Desk struct {
 	Commune string // its name, for slips while the office has set none
 
 	Rand io.Reader // for the look-up codes on slips; the system's if nil
+
+	// Merges makes one person of those whom an officer has merged. It may be nil.
+	Merges *duplicates.Index
 }
 
 func text(values map[string]any, name string) string { s, _ := values[name].(string); return s }

@@ -256,9 +256,11 @@ func (p Person) party() party {
 	if p.IsResident() {
 		return party(p.Ref.String())
 	}
-	name := strings.Join(schema.Words(p.Name), " ")
+	name := foldName(p.Name)
 	if number := cmp.Or(schema.Number(p.Number), schema.Fold(p.Number)); number != "" {
 		return party(name + "\n" + number)
 	}
 	return party(strings.Join([]string{name, p.Born, schema.Fold(p.Phone), schema.Fold(p.Address)}, "\n"))
 }
+
+func foldName(name string) string { return strings.Join(schema.Words(name), " ") }

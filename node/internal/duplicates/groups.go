@@ -18,6 +18,7 @@ type Groups struct {
 	people    map[Ref]Person
 	merged    [][]Person
 	members   map[party][]Person
+	byName    map[string][][]Person
 	inForce   graph
 }
 
@@ -73,6 +74,20 @@ func (g *Groups) MembersOf(p Person) []Person {
 	return g.members[p.party()]
 }
 
+// WithName returns the merged people of whom some record has a name, whatever its accents.
+func (g *Groups) WithName(name string) [][]Person {
+	if len(g.byName) == 0 {
+		return nil
+	}
+	return g.byName[foldName(name)]
+}
+
+// IsNamed reports whether any decision names a record.
+func (g *Groups) IsNamed(ref Ref) bool {
+	_, named := g.people[ref]
+	return named
+}
+
 // Merged returns the members of every merged person. The caller must not change the slices.
 func (g *Groups) Merged() [][]Person { return g.merged }
 
@@ -88,7 +103,7 @@ func (g *Groups) Decisions() (all []Decision) {
 
 // resolve works out the groups. Its result doesn't depend on the order of the decisions.
 func resolve(decisions []Decision, people map[Ref]Person) *Groups {
-	g := &Groups{people: people, members: map[party][]Person{}}
+	g := &Groups{people: people, members: map[party][]Person{}, byName: map[string][][]Person{}}
 	for _, d := range decisions {
 		kept, hasKept := people[d.Kept]
 		other, hasOther := people[d.Other]
@@ -102,8 +117,12 @@ func resolve(decisions []Decision, people map[Ref]Person) *Groups {
 	g.eachGroup(func(members []Person) {
 		g.putKeptFirst(members)
 		g.merged = append(g.merged, members)
-		for _, m := range members {
+		for i, m := range members {
 			g.members[m.party()] = members
+			name := foldName(m.Name)
+			if !slices.ContainsFunc(members[:i], func(p Person) bool { return foldName(p.Name) == name }) {
+				g.byName[name] = append(g.byName[name], members)
+			}
 		}
 	})
 	return g

@@ -57,6 +57,9 @@ func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
 	if err == nil {
 		hits, err = s.withDocuments(anchor.person(*anchor.c.Person), hits)
 	}
+	if err == nil {
+		hits, err = s.withMerged(hits, matchSame)
+	}
 	if slices.ContainsFunc(hits, func(h hit) bool { return !sees(h.record) }) {
 		return nil, node.Errorf(node.Forbidden,
 			"Có thể còn hồ sơ ngoài lĩnh vực của bạn. Hãy nhờ cán bộ một cửa hoặc lãnh đạo trả lời yêu cầu này.",

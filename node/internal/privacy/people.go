@@ -140,12 +140,16 @@ func (s *Service) Find(text string) (found []Candidate, err error) {
 		oneName = oneName && other.name == p.name
 		p.phone, p.born = cmp.Or(p.phone, other.phone), cmp.Or(p.born, other.born)
 	}
+	hers := matchSame
 	if !oneName {
-		p = person{number: wanted}
+		p, hers = person{number: wanted}, matchOtherName
 	}
 	hits, err := s.recordsOf(p)
 	if err == nil {
 		hits, err = s.withDocuments(p, hits)
+	}
+	if err == nil {
+		hits, err = s.withMerged(hits, hers)
 	}
 	for _, h := range hits {
 		if !slices.ContainsFunc(found, func(c Candidate) bool { return c.Ref == h.ref() }) {

@@ -22,6 +22,7 @@ import (
 	"github.com/vungxa/vungxa/node/acts"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/schema"
@@ -32,6 +33,7 @@ type Config struct {
 	Engine   *engine.Engine
 	Pack     func() *schema.Pack
 	Erasures *erasures.Service
+	Merges   *duplicates.Index // may be nil
 	// Scope is the office's. It is empty on a province's server, which only reports on lost machines.
 	Scope crdt.Scope
 	// Administrators returns the handles of those who may give orders.
