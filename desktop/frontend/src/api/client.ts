@@ -4,6 +4,7 @@ import { askCalls } from './asks'
 import { at, fileBody, type Answer, type Run } from './calls'
 import { benefitCalls } from './benefits'
 import { centreCalls } from './centre'
+import { duplicateCalls } from './duplicates'
 import { editorCalls } from './editor'
 import { figureCalls } from './figures'
 import { keyed } from './idempotency'
@@ -174,6 +175,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...watchCalls(client, run),
     ...benefitCalls(client, run),
     ...mergerCalls(client, run),
+    ...duplicateCalls(client, run),
     ...wordCalls(client, run),
     ...diagnosisCalls(client, run),
     ...firewallCalls(client, run),

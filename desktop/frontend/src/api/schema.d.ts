@@ -1131,6 +1131,110 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/duplicates": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * People who may be recorded twice, and merges on which machines disagree.
+         * @description Needs the right read.
+         */
+        get: operations["duplicates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/duplicates/comparison": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Two people side by side, with what speaks for and against merging them.
+         * @description Needs the right read.
+         */
+        get: operations["compare-duplicates"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/duplicates/decisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The decisions in force, of the office or about one person.
+         * @description Needs the right read.
+         */
+        get: operations["duplicate-decisions"];
+        put?: never;
+        /**
+         * Decide that two records are one person, or are not. No record is changed.
+         * @description Needs the right write.
+         */
+        post: operations["decide-duplicate"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/duplicates/decisions/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Take a decision back.
+         * @description Needs the right write.
+         */
+        delete: operations["undo-duplicate-decision"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/duplicates/residents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The residents' records that were merged into another, and aren't counted.
+         * @description Needs the right read.
+         */
+        get: operations["merged-residents"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/erasures": {
         parameters: {
             query?: never;
@@ -5453,10 +5557,90 @@ export interface components {
             late: boolean;
             vi: string;
         };
+        DuplicateComparison: {
+            /** @description By the record that stands for her, which may not be the one asked for. */
+            a: components["schemas"]["DuplicatePerson"];
+            b: components["schemas"]["DuplicatePerson"];
+            /** @description How machines have decided differently. */
+            dispute?: components["schemas"]["Text"];
+            facts: components["schemas"]["DuplicateFact"][];
+            /** @description The record that is kept in any case: a resident's. */
+            kept?: string;
+            /** @description They count as one person already. */
+            one: boolean;
+            reason: components["schemas"]["Text"];
+            /** @description Why they can't be merged. */
+            refusal?: components["schemas"]["Text"];
+            /** @description Absent if the program wouldn't propose them. */
+            sureness?: components["schemas"]["Text"];
+            warnings: components["schemas"]["Text"][];
+        };
+        DuplicateDecided: Record<string, never>;
+        DuplicateDecision: {
+            /** Format: int64 */
+            at_ms: number;
+            id: string;
+            kept: components["schemas"]["DuplicatePerson"];
+            officer: string;
+            other: components["schemas"]["DuplicatePerson"];
+            /** @description They are one person. Otherwise they are different people. */
+            same: boolean;
+        };
+        DuplicateDecisions: {
+            /** @description At most 200, the newest first. */
+            decisions: components["schemas"]["DuplicateDecision"][];
+            /** @description There are older ones, which each person's own list has. */
+            more: boolean;
+        };
+        DuplicateFact: {
+            a: components["schemas"]["Text"];
+            b: components["schemas"]["Text"];
+            /** @description Both are known, and they differ. */
+            differs: boolean;
+            label: components["schemas"]["Text"];
+        };
         DuplicateNumber: {
             documents: components["schemas"]["NumberedDocument"][];
             register: string;
             year: string;
+        };
+        DuplicatePair: {
+            a: components["schemas"]["DuplicatePerson"];
+            b: components["schemas"]["DuplicatePerson"];
+            /** @description Machines have decided differently. */
+            disputed: boolean;
+            reason: components["schemas"]["Text"];
+            sureness: components["schemas"]["Text"];
+        };
+        DuplicatePairs: {
+            /** @description All pairs, by the hamlet of their first person. */
+            by_hamlet: {
+                [key: string]: number;
+            };
+            /** @description At most 200: the disputed, then the likeliest. */
+            pairs: components["schemas"]["DuplicatePair"][];
+            /** Format: int64 */
+            total: number;
+        };
+        DuplicatePerson: {
+            /** @description As 1996-12-23, or the year alone; empty: unknown. */
+            born: string;
+            /** @description The code of her hamlet as it is today; empty: unknown. */
+            hamlet: string;
+            name: string;
+            /** @description That hamlet's name, or else her address. */
+            place: string;
+            /** @description COLLECTION/ID. */
+            ref: string;
+        };
+        DuplicateVerdict: {
+            /** @description Needed to merge in spite of the comparison's warnings. */
+            checked?: boolean;
+            /** @description Whose details are shown. A resident's always go before a dossier's. */
+            kept: string;
+            other: string;
+            /** @description They are one person. Otherwise they are different people. */
+            same: boolean;
         };
         EndRuleInputBody: {
             /**
@@ -6623,6 +6807,9 @@ export interface components {
             obstacle?: components["schemas"]["Text"];
             /** @description A server of the province has been granted every key. */
             province: boolean;
+        };
+        MergedResidents: {
+            ids: string[];
         };
         MergerDecision: {
             basis: string;
@@ -12378,6 +12565,198 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Due"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    duplicates: {
+        parameters: {
+            query?: {
+                /** @description Only pairs whose first person lives in this hamlet. */
+                hamlet?: string;
+                /** @description Only pairs of two residents. */
+                residents?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuplicatePairs"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "compare-duplicates": {
+        parameters: {
+            query: {
+                /** @description COLLECTION/ID. */
+                a: string;
+                b: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuplicateComparison"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "duplicate-decisions": {
+        parameters: {
+            query?: {
+                /** @description Only those about the person of this record, as COLLECTION/ID. */
+                of?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuplicateDecisions"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "decide-duplicate": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DuplicateVerdict"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuplicateDecided"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "undo-duplicate-decision": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DuplicateDecided"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "merged-residents": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["MergedResidents"];
                 };
             };
             /** @description A problem */

@@ -216,6 +216,14 @@ function useRows(route: Route): Row[] {
       current: at('reports'),
       ...counted(seat === 'province' ? 0 : owed),
     },
+    {
+      id: 'duplicates',
+      shown: hasToday && registers.some((c) => Boolean(c.person)),
+      to: paths.duplicates,
+      label: t('duplicates.title'),
+      hint: t('duplicates.hint'),
+      current: at('duplicates'),
+    },
     { ...tool('stick'), shown: may('write'), pinned: plugged },
     {
       id: 'rules',

@@ -23,6 +23,7 @@ export const paths = {
   person: (collection: string, id: string) => `/people/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,
   cash: '/cash',
   hamletNotices: '/hamlet-notices',
+  duplicates: '/duplicates',
   /** Copying to the official system: the next dossier that waits, or one. */
   portal: '/portal',
   portalOf: (collection: string, id: string) => `/portal/${encodeURIComponent(collection)}/${encodeURIComponent(id)}`,

@@ -12,6 +12,7 @@ import { RegisterPage } from '../definitions/RegisterPage'
 import { RegistersPage } from '../definitions/RegistersPage'
 import { DirectivePage } from '../directives/DirectivePage'
 import { DirectivesPage } from '../directives/DirectivesPage'
+import { DuplicatesPage } from '../duplicates/DuplicatesPage'
 import { EditorPage } from '../editor/EditorPage'
 import { HouseholdsPage } from '../households/HouseholdsPage'
 import { useWords } from '../i18n'
@@ -56,6 +57,7 @@ const routes = [
   route('morning', '/morning', () => <MorningPage />),
   route('approvals', '/approvals', () => <ApprovalsPage />),
   route('reminders', '/reminders', () => withSchema((schema) => <RemindersPage schema={schema} />)),
+  route('duplicates', '/duplicates', () => <DuplicatesPage />),
   route('inbox', '/inbox', () => withSchema((schema) => <InboxPage schema={schema} />)),
   route('other', '/other', () => <OtherPage route={{ page: 'other' }} />),
 

@@ -11,6 +11,7 @@ import { privacyEn } from './privacy'
 import { numberingEn, outgoingEn } from './outgoing'
 import { restrictedEn } from './restricted'
 import { definitionsEn } from './definitions'
+import { duplicatesEn } from './duplicates'
 import { editorEn } from './editor'
 import { mergersEn } from './mergers'
 import { protectionEn } from './protection'
@@ -408,6 +409,7 @@ export const en: typeof vi = {
   update: updateEn,
   editor: editorEn,
   mergers: mergersEn,
+  duplicates: duplicatesEn,
   definitions: definitionsEn,
   protect: protectionEn,
   access: accessEn,

@@ -11,6 +11,7 @@ import { privacyVi } from './privacy'
 import { numberingVi, outgoingVi } from './outgoing'
 import { restrictedVi } from './restricted'
 import { definitionsVi } from './definitions'
+import { duplicatesVi } from './duplicates'
 import { editorVi } from './editor'
 import { mergersVi } from './mergers'
 import { protectionVi } from './protection'
@@ -397,6 +398,7 @@ export const vi = {
   update: updateVi,
   editor: editorVi,
   mergers: mergersVi,
+  duplicates: duplicatesVi,
   definitions: definitionsVi,
   protect: protectionVi,
   access: accessVi,

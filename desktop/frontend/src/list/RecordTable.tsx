@@ -4,6 +4,7 @@ import { Button } from '@mantine/core'
 import { Fragment, useRef, type ReactNode } from 'react'
 import type { Field, Move, Rec } from '../api/types'
 import { paths } from '../app/router'
+import { useMergedRecords } from '../duplicates/queries'
 import { valueText } from '../fields/FieldValue'
 import { showSince } from '../format/time'
 import { useWords } from '../i18n'
@@ -60,6 +61,7 @@ const isDate = ({ type }: Field) => type === 'date' || type === 'datetime'
 function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Column<Rec>[] {
   const { t, label, language } = useWords()
   const now = useNow()
+  const merged = useMergedRecords(collection.id)
   const text = (record: Rec, field: Field) =>
     field.name === collection.code
       ? shownCode(collection, record)
@@ -93,7 +95,10 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
       detail: (record) => (
         <Facts
           record={record}
-          facts={facts.map((field) => brief(record, field))}
+          facts={[
+            ...facts.map((field) => brief(record, field)),
+            merged.includes(record.id) ? t('duplicates.mark') : null,
+          ]}
           code={shownCode(collection, record)}
         />
       ),

@@ -5,6 +5,9 @@ import { useNode, usePersonOf } from '../api/queries'
 import type { Schema, Task } from '../api/types'
 import { navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
+import { Decisions } from '../duplicates/Decisions'
+import { MergeWith } from '../duplicates/MergeWith'
+import { useDuplicateRights } from '../duplicates/queries'
 import { showDate } from '../format/time'
 import { useWords } from '../i18n'
 import { CitizenRequest } from '../privacy/CitizenRequest'
@@ -20,6 +23,8 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
   const person = usePersonOf(collection, id)
   const node = useNode().data
   const [asked, setAsked] = useState(false)
+  const [merging, setMerging] = useState(false)
+  const { decides } = useDuplicateRights()
   const receiving = schema.collections.find(receives)
   const receive = () => receiving !== undefined && navigate(paths.receiveFor(receiving.id, collection, id))
   useShortcuts(asked ? {} : { Escape: () => navigate(paths.home), n: receive })
@@ -51,6 +56,11 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
               {t('privacy.request')}
             </Button>
           )}
+          {decides && (
+            <Button variant="default" onClick={() => setMerging(true)}>
+              {t('duplicates.mergeWith')}
+            </Button>
+          )}
           {receiving !== undefined && node?.read_only === false && (
             <Button onClick={receive} aria-keyshortcuts="n">
               {t('reception.title')}
@@ -71,6 +81,8 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
       {data.tasks.some(done) && (
         <Tasks ofOne schema={schema} title={t('person.done')} tasks={data.tasks.filter(done)} empty={null} />
       )}
+      <Decisions of={`${collection}/${id}`} />
+      {merging && <MergeWith of={`${collection}/${id}`} onClose={() => setMerging(false)} />}
     </Page>
   )
 }

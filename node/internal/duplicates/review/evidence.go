@@ -59,19 +59,20 @@ const (
 	sameName
 )
 
-// compareNames doesn't take one other letter for a slip, because that is how twins are named: Lan and Loan.
+// compareNames doesn't take one other letter for a slip, because that is how twins are named: Lan and Loan. For
+// the same reason a slip must keep the accents, or Sửu would be one for Sử, and Hảo for Hoa.
 func compareNames(a, b facts) likeness {
 	x, y := schema.Words(a.name), schema.Words(b.name)
 	if len(x) > len(y) {
 		x, y = y, x
 	}
-	short, long := strings.Join(x, " "), strings.Join(y, " ")
+	first, second := []rune(strings.ToLower(a.name)), []rune(strings.ToLower(b.name))
 	switch {
 	case strings.EqualFold(a.name, b.name):
 		return sameName
-	case short == long:
+	case slices.Equal(x, y):
 		return accents
-	case undoubled(short) == undoubled(long), isSwapped(short, long):
+	case isSwapped(first, second), slices.Equal(slices.Compact(first), slices.Compact(second)):
 		return slip
 	case len(x) >= 2 && len(y) == len(x)+1 && slices.Equal(x, slices.Delete(y, 1, 2)):
 		return slip
@@ -79,13 +80,11 @@ func compareNames(a, b facts) likeness {
 	return otherName
 }
 
-func undoubled(text string) string { return string(slices.Compact([]rune(text))) }
-
 // isSwapped reports whether two texts differ only in the order of two neighbouring letters.
-func isSwapped(a, b string) bool {
+func isSwapped(a, b []rune) bool {
 	for i := 0; len(a) == len(b) && i+1 < len(a); i++ {
 		if a[i] != b[i] {
-			return a[i] == b[i+1] && a[i+1] == b[i] && a[i+2:] == b[i+2:]
+			return a[i] == b[i+1] && a[i+1] == b[i] && slices.Equal(a[i+2:], b[i+2:])
 		}
 	}
 	return false

@@ -28,7 +28,7 @@ func TestWhichPairsAreProposed(t *testing.T) {
 		"a number in two households":  {facts{name: name, number: "099 190 000 001", household: "2"}, "likely"},
 		"the same row twice":          {facts{name: name, born: day, household: "1"}, "likely"},
 		"another accent":              {facts{name: "Giàng A Sứ", born: day, household: "1"}, "possible"},
-		"swapped letters":             {facts{name: "Gàing A Sử", born: day, household: "1"}, "possible"},
+		"swapped letters":             {facts{name: "Giàgn A Sử", born: day, household: "1"}, "possible"},
 		"no middle name":              {facts{name: "Giàng Sử", born: day, household: "1"}, "possible"},
 		"only the year":               {facts{name: name, born: "1964", household: "1"}, "possible"},
 		"1 January for an unknown":    {facts{name: name, born: "1964-01-01", household: "1"}, "possible"},
@@ -87,7 +87,9 @@ func TestGeneratedCommune(t *testing.T) {
 		var all []facts
 		for _, p := range c.People {
 			r := p.Resident("c/" + commune)
-			all = append(all, facts{name: r.Name, number: r.Number, born: string(r.Born), sex: r.Sex, household: p.Household.Key})
+			all = append(all, facts{
+				name: r.Name, number: r.Number, born: string(r.Born), sex: r.Sex, household: p.Household.Key,
+			})
 		}
 		descriptions, of := residentsOf(all...), map[*description]*samplecommune.Person{}
 		for i, d := range descriptions {

@@ -22,9 +22,12 @@ import (
 // telephone of a hamlet's head, tells nothing about a person.
 const maxBlock = 50
 
-// finder keeps the proposed pairs up to date. At rest it holds one short string for each record.
+// finder keeps the proposed pairs up to date. It holds one short string for each record, until it is released.
 type finder struct {
-	mu        sync.Mutex // guards all fields
+	residentsOnly bool
+
+	mu        sync.Mutex // guards the fields below
+	asked     bool       // since the last call of releaseIfIdle
 	registers map[string]*projection
 	groups    *duplicates.Groups // that the candidates were found with; nil once they are out of date
 	found     []candidate
@@ -111,11 +114,11 @@ func unpack(packed string) facts {
 func (f *finder) candidates(e *engine.Engine, pack *schema.Pack, groups *duplicates.Groups) ([]candidate, error) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	if f.registers == nil {
+	if f.asked = true; f.registers == nil {
 		f.registers = map[string]*projection{}
 	}
 	for _, c := range pack.Collections {
-		if !duplicates.Covers(c) {
+		if !duplicates.Covers(c) || f.residentsOnly && c.ID != duplicates.Residents {
 			continue
 		}
 		if err := f.update(e, c); err != nil {
@@ -126,6 +129,16 @@ func (f *finder) candidates(e *engine.Engine, pack *schema.Pack, groups *duplica
 		f.groups, f.found = groups, findPairs(f.descriptions(), groups)
 	}
 	return f.found, nil
+}
+
+// releaseIfIdle frees the memory, unless somebody has asked for the pairs since the last call.
+func (f *finder) releaseIfIdle() {
+	f.mu.Lock()
+	defer f.mu.Unlock()
+	if !f.asked {
+		f.registers, f.groups, f.found = nil, nil, nil
+	}
+	f.asked = false
 }
 
 func (f *finder) update(e *engine.Engine, c *schema.Collection) error {
@@ -264,7 +277,7 @@ func joinKnown(all []*description, groups *duplicates.Groups) (decided map[peopl
 	}
 	decided = map[people]bool{}
 	leaveOut := func(x, y duplicates.Ref) {
-		if a, b := byRecord[x], byRecord[y]; a != nil && b != nil {
+		if a, b := byRecord[groups.Kept(x)], byRecord[groups.Kept(y)]; a != nil && b != nil {
 			decided[people{a.visitor.root(), b.visitor.root()}] = true
 			decided[people{a.person.root(), b.person.root()}] = true
 		}

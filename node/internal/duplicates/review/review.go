@@ -11,12 +11,12 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
-	"github.com/vungxa/vungxa/node/internal/households"
+	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/schema"
@@ -34,15 +34,23 @@ type Config struct {
 
 // Service serves an office's page of duplicates.
 type Service struct {
-	cfg    Config
-	finder finder
+	cfg Config
+	// The households' page asks only about residents, so that opening it never reads all dossiers.
+	everybody, residents finder
 }
 
 // New returns a Service, which reads nothing until it is asked.
-func New(cfg Config) *Service { return &Service{cfg: cfg} }
+func New(cfg Config) *Service { return &Service{cfg: cfg, residents: finder{residentsOnly: true}} }
 
 // Part returns what the feature adds to a node.
-func (s *Service) Part() part.Part { return part.Part{Name: "duplicates", Routes: Routes(s)} }
+func (s *Service) Part() part.Part {
+	release := loop.Loop{Name: "duplicates.release", Every: 15 * time.Minute, Run: func(context.Context) error {
+		s.everybody.releaseIfIdle()
+		s.residents.releaseIfIdle()
+		return nil
+	}}
+	return part.Part{Name: "duplicates", Routes: Routes(s), Loops: []loop.Loop{release}}
+}
 
 // Routes returns the feature's routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {
@@ -92,7 +100,8 @@ type DuplicatePairs struct {
 
 // PairsRequest narrows the pairs.
 type PairsRequest struct {
-	Hamlet string `query:"hamlet" maxLength:"200" doc:"Only pairs whose first person lives in the hamlet with this code."`
+	Hamlet    string `query:"hamlet" maxLength:"200" doc:"Only pairs whose first person lives in this hamlet."`
+	Residents bool   `query:"residents" doc:"Only pairs of two residents."`
 }
 
 // Pairs returns what waits for an officer.
@@ -102,7 +111,11 @@ func (s *Service) Pairs(ctx context.Context, caller route.Caller, in *PairsReque
 	if err != nil {
 		return out, err
 	}
-	candidates, err := s.finder.candidates(s.cfg.Engine, v.pack, v.groups)
+	finder := &s.everybody
+	if in.Residents {
+		finder = &s.residents
+	}
+	candidates, err := finder.candidates(s.cfg.Engine, v.pack, v.groups)
 	if err != nil {
 		return out, err
 	}
@@ -116,6 +129,9 @@ func (s *Service) Pairs(ctx context.Context, caller route.Caller, in *PairsReque
 		}
 	}
 	for _, q := range v.groups.Questions {
+		if in.Residents && !(q.A.IsResident() && q.B.IsResident()) {
+			continue
+		}
 		if a, b := v.record(q.A), v.record(q.B); a != nil && b != nil {
 			add(a, b, DuplicatePair{Reason: doubts[q.Doubt].reason, Sureness: doubts[q.Doubt].meanwhile, Disputed: true})
 		}
@@ -148,7 +164,7 @@ var doubts = map[duplicates.Doubt]struct{ reason, meanwhile node.Text }{
 		EN: "The merges would give one person two different identity numbers",
 	}, countedApart},
 	duplicates.DoubtKept: {
-		node.Text{VI: "Hai máy cùng gộp, nhưng mỗi máy giữ một mục", EN: "Two machines merged them, and kept different records"},
+		node.Text{VI: "Hai máy cùng gộp, nhưng mỗi máy giữ một mục", EN: "Two machines each kept another record"},
 		node.Text{VI: "đã tính là một người, cần chọn mục giữ lại", EN: "counted as one; choose the record to keep"},
 	},
 }
@@ -290,123 +306,4 @@ func (s *Service) MergedResidents(ctx context.Context, caller route.Caller, _ *s
 		}
 	}
 	return out, nil
-}
-
-// view reads records for one request, as its officer may see them.
-type view struct {
-	ctx           context.Context
-	caller        route.Caller
-	seesResidents bool
-	engine        *engine.Engine
-	pack          *schema.Pack
-	groups        *duplicates.Groups
-	err           error // the first failure to read a record, other than that it is gone
-}
-
-func (s *Service) viewOf(ctx context.Context, caller route.Caller) (*view, error) {
-	groups, err := s.cfg.Index.Groups()
-	return &view{
-		ctx: ctx, caller: caller, seesResidents: caller.Need(ctx, schema.SeeResidents) == nil,
-		engine: s.cfg.Engine, pack: s.cfg.Pack(), groups: groups,
-	}, err
-}
-
-// errOr returns the failure to read a record if there was one, and otherwise another error.
-func (v *view) errOr(other error) error {
-	if v.err != nil {
-		return v.err
-	}
-	return other
-}
-
-// record is a stored record with whom it is about.
-type record struct {
-	duplicates.Person
-	c    *schema.Collection
-	view *engine.View
-}
-
-func (r *record) text(field string) string {
-	text, _ := r.view.Values[field].(string)
-	return text
-}
-
-// record returns nil for a record that is missing, names nobody, or is kept from the officer.
-func (v *view) record(ref duplicates.Ref) *record { return v.read(ref, v.caller.Records.Get) }
-
-// recordEvenDeleted is like record, so that a merge can be taken back after one of its records was deleted. An officer
-// who may not see deleted records gets none of them.
-func (v *view) recordEvenDeleted(ref duplicates.Ref) *record {
-	if r := v.record(ref); r != nil || v.caller.Need(v.ctx, schema.SeeDeleted) != nil {
-		return r
-	}
-	return v.read(ref, func(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
-		deleted, err := v.caller.Records.DeletedRecord(ctx, collection, id)
-		if err != nil {
-			return nil, err
-		}
-		return &deleted.View, nil
-	})
-}
-
-func (v *view) read(ref duplicates.Ref, get func(context.Context, string, crdt.RecordID) (*engine.View, error)) *record {
-	c, known := v.pack.Collection(ref.Collection)
-	if !known || !duplicates.Covers(c) || c.Confidential && !v.seesResidents {
-		return nil
-	}
-	stored, err := get(v.ctx, c.ID, ref.ID)
-	if err != nil {
-		if !isGone(err) {
-			v.err = v.errOr(err)
-		}
-		return nil
-	}
-	p, ok := duplicates.PersonIn(c, ref.ID, stored.Values)
-	if !ok {
-		return nil
-	}
-	return &record{p, c, stored}
-}
-
-// firstOf returns the first of some records that the officer may see, or nil.
-func (v *view) firstOf(refs []duplicates.Ref) *record {
-	for _, ref := range refs {
-		if r := v.record(ref); r != nil {
-			return r
-		}
-	}
-	return nil
-}
-
-func (v *view) brief(r *record) DuplicatePerson {
-	p := DuplicatePerson{Ref: r.Ref.String(), Name: r.Name, Born: r.Born, Place: r.Address}
-	if code := r.text(r.c.Working().Hamlet); code != "" {
-		p.Hamlet = v.pack.Successors.Hamlets.Successor(code)
-		p.Place = v.label(r.c, r.c.Working().Hamlet, p.Hamlet).VI
-	}
-	return p
-}
-
-// label returns what a code of a field stands for.
-func (v *view) label(c *schema.Collection, field, code string) node.Text {
-	if f, ok := c.Field(field); ok && v.pack.CodeLists[f.List] != nil {
-		if item, ok := v.pack.CodeLists[f.List].Item(code); ok {
-			return item.Label
-		}
-	}
-	return plain(code)
-}
-
-func plain(text string) node.Text { return node.Text{VI: text, EN: text} }
-
-// headOf returns the name of the head of a resident's household, or "".
-func (v *view) headOf(r households.Resident) string {
-	stored, err := v.caller.Records.Get(v.ctx, households.Households, r.Household)
-	if err != nil {
-		if !isGone(err) {
-			v.err = v.errOr(err)
-		}
-		return ""
-	}
-	return households.HouseholdOf(stored.ID, stored.Values).Head
 }

@@ -175,7 +175,8 @@ func TestMergingByHandWarnsOrRefuses(t *testing.T) {
 
 	c := enginetest.Must(o.Compare(t.Context(), o.officer(), &CompareRequest{living, dead}))
 	differing := slices.DeleteFunc(c.Facts, func(f DuplicateFact) bool { return !f.Differs })
-	equal(t, "warnings and differences", []any{len(c.Warnings), len(differing), differing[0].B.EN}, []any{2, 1, "Has died"})
+	equal(t, "warnings", len(c.Warnings), 2)
+	equal(t, "differences", []any{len(differing), differing[0].B.EN}, []any{1, "Has died"})
 	verdict := DuplicateVerdict{Same: true, Kept: living, Other: dead}
 	equal(t, "unchecked", o.decide(verdict), errUnchecked)
 	verdict.Checked = true
@@ -190,6 +191,8 @@ func TestHiddenRecordsDontShowThroughPairs(t *testing.T) {
 	resident := o.resident("Giàng A Sử", "NgaySinh", "1964-03-07", "SoDinhDanh", number1)
 	applicant := o.dossier("Giàng A Sứ", "NgaySinh", "1964-03-07", "SoDienThoai", phone)
 	equal(t, "pairs", []int{len(o.pairs()), len(o.pairs(residents)), len(o.pairs(applicant))}, []int{1, 0, 0})
+	ofResidents := enginetest.Must(o.Pairs(t.Context(), o.officer(), &PairsRequest{Residents: true}))
+	equal(t, "pairs of two residents", ofResidents.Total, 0)
 	verdict := DuplicateVerdict{Same: true, Kept: applicant, Other: resident}
 	enginetest.Refused(t, "a merge without the right", o.decide(verdict, residents), node.NotFound)
 
@@ -201,7 +204,7 @@ func TestHiddenRecordsDontShowThroughPairs(t *testing.T) {
 	_, err := o.MergedResidents(t.Context(), o.officer(residents), nil)
 	enginetest.Refused(t, "merged residents without", err, node.Forbidden)
 
-	other := o.dossier("Giàng A Sứ", "MaDoiTuong", number2)
+	other := o.dossier("Giàng A Sứ", "MaDoiTuong", "099064000002")
 	c := enginetest.Must(o.Compare(t.Context(), o.officer(residents), &CompareRequest{applicant, other}))
 	equal(t, "the refusal without", *c.Refusal, errNotAllSeen.Message)
 	if text := fmt.Sprint(c); strings.Contains(text, number1) || strings.Contains(text, residents) {
@@ -214,20 +217,21 @@ func TestRestrictedRecordsAreInNoPair(t *testing.T) {
 	resident := o.resident("Giàng A Sử", "SoDienThoai", phone)
 	petitions, _ := enginetest.Pack(t).Collection("petitions")
 	petition := o.add("petitions", map[string]any{
-		"NguoiGui": "Giàng A Sử", "SoDienThoai": phone, petitions.Title: "Đường hỏng",
+		"NguoiGui": "Giàng A Sử", "SoDienThoai": phone, "NoiDung": "Đường hỏng",
 		petitions.KPI.Received: o.world.Now().UnixMilli(),
 	})
 	equal(t, "pairs while it is open", len(o.pairs()), 1)
 	ref, _ := duplicates.ParseRef(petition)
 	o.box.Edit(ref.Collection, ref.ID, map[string]any{petitions.Secret.Flag: true})
 	equal(t, "pairs once it is restricted", len(o.pairs()), 0)
-	enginetest.Refused(t, "a merge", o.decide(DuplicateVerdict{Same: true, Kept: resident, Other: petition}), node.NotFound)
+	verdict := DuplicateVerdict{Same: true, Kept: resident, Other: petition}
+	enginetest.Refused(t, "a merge", o.decide(verdict), node.NotFound)
 }
 
 func TestDisputesComeFirstAndCanBeAnswered(t *testing.T) {
 	o := newOffice(t)
 	laptop := officeOn(t, o.world, o.world.Laptop(commune))
-	a, b := o.dossier("Vàng Thị Mỷ", "MaDoiTuong", number1), o.dossier("Vàng Thị Mỷy", "MaDoiTuong", number1)
+	a, b := o.dossier("Vàng Thị Mỷ", "MaDoiTuong", number1), o.dossier("Vàng Thị Mỷỷ", "MaDoiTuong", number1)
 	c, d := o.resident("Giàng A Sử", "SoDinhDanh", number2), o.resident("Giàng A Sử", "SoDinhDanh", number2)
 	o.dossier("Giàng A Sử", "MaDoiTuong", number2) // matches both, which doesn't make them one
 	equal(t, "pairs", len(o.pairs()), 2)
@@ -242,14 +246,27 @@ func TestDisputesComeFirstAndCanBeAnswered(t *testing.T) {
 
 	check(t, o.decide(DuplicateVerdict{Same: true, Kept: b, Other: a}))
 	check(t, o.decide(DuplicateVerdict{Same: true, Kept: d, Other: c}))
-	equal(t, "answered", []any{len(o.pairs()), o.page(a)}, []any{0, "Vàng Thị Mỷy, " + number1 + ", 2"})
+	equal(t, "answered", []any{len(o.pairs()), o.page(a)}, []any{0, "Vàng Thị Mỷỷ, " + number1 + ", 2"})
+}
+
+func TestMemoryIsReleasedWhileNobodyAsks(t *testing.T) {
+	o := newOffice(t)
+	o.resident("Giàng A Sử", "SoDinhDanh", number1)
+	o.pairs()
+	release := o.Part().Loops[0].Run
+	check(t, release(t.Context()))
+	equal(t, "held after a pause", o.everybody.registers != nil, true)
+	check(t, release(t.Context()))
+	equal(t, "held after a second one", o.everybody.registers != nil, false)
+	o.resident("Giàng A Sử", "SoDinhDanh", number1)
+	equal(t, "pairs afterwards", len(o.pairs()), 1)
 }
 
 // BenchmarkPairs reports what the pairs of 14,000 residents cost at first, after one edit, and in memory at rest.
 func BenchmarkPairs(b *testing.B) {
 	box, pack := enginetest.New(b).Box(commune), enginetest.Pack(b)
 	generated := samplecommune.Generate(samplecommune.Options{Seed: 1001, Today: enginetest.Start})
-	enginetest.Must(households.Save(b.Context(), box, "nhung", generated.Changes("c/"+commune)...))
+	enginetest.Must(households.Save(b.Context(), box, pack, "nhung", generated.Changes("c/"+commune)...))
 	edited, groups := generated.People[0].ID("c/"+commune), &duplicates.Groups{}
 	heapBytes := func() int64 {
 		var stats runtime.MemStats
