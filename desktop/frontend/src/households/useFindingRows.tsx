@@ -1,6 +1,6 @@
 // Turns findings into the rows of a card, each with the buttons that its kind offers.
 import { Button } from '@mantine/core'
-import { useState, type MouseEvent, type ReactNode } from 'react'
+import { useEffect, useRef, useState, type MouseEvent, type ReactNode } from 'react'
 import type { Finding, Findings, PaymentDecision } from '../api/benefits'
 import { useRights } from '../api/queries'
 import type { Schema } from '../api/types'
@@ -25,6 +25,19 @@ export function useFindingRows(schema: Schema, found: Findings) {
   const [asked, setAsked] = useState<Asked | null>(null)
   const close = () => setAsked(null)
 
+  // A decided row leaves its card and takes the focus with it, so the keyboard goes on from the row's neighbour.
+  const neighbour = useRef<HTMLElement>(null)
+  useEffect(() => {
+    if (asked === null && document.activeElement === document.body) neighbour.current?.focus({ preventScroll: true })
+  }, [found, asked])
+  const press = (act: () => void) => (event: MouseEvent) => {
+    // The second half of a double click could land on the row that has moved up.
+    if (event.detail > 1 || decide.isPending) return
+    const row = event.currentTarget.closest('tr')
+    neighbour.current = (row?.nextElementSibling ?? row?.previousElementSibling)?.querySelector('a') ?? null
+    act()
+  }
+
   const send = (decision: Decision) =>
     decide.mutate(decision, {
       onSuccess: ({ dossier, existed }) => {
@@ -40,8 +53,7 @@ export function useFindingRows(schema: Schema, found: Findings) {
         key={text}
         variant={variant}
         aria-label={`${text}: ${finding.name}`}
-        // The second half of a double click could land on the row that has moved up.
-        onClick={({ detail }: MouseEvent) => detail < 2 && !decide.isPending && act()}
+        onClick={press(act)}
       >
         {text}
       </Button>
