@@ -19,6 +19,7 @@ export const fields = {
   handedOver: 'NgayTra',
   handedOverBy: 'NguoiTra',
   collector: 'NguoiNhan',
+  preparedFor: 'SoanCho',
   feePaid: 'NgayThuPhi',
   told: 'DaBao',
   toldAt: 'DaBaoLuc',
@@ -27,6 +28,7 @@ export const fields = {
 export const moves = {
   askForPapers: 'papers-missing',
   papersCame: 'papers-came',
+  receiveSigned: 'receive-signed',
   sign: 'sign',
   finish: 'finish',
   handOver: 'hand-over',
@@ -55,7 +57,7 @@ export const movesOf = (record: Rec) => (record.moves ?? []) as Move[]
 export const awaitsPapers = (record: Rec) => textOf(record, fields.status) === statuses.awaitsPapers
 
 /** The office has prepared it for a citizen, who hasn't signed it yet. */
-export const isUnsigned = (record: Rec) => textOf(record, 'SoanCho') !== '' && textOf(record, fields.received) === ''
+export const isUnsigned = (record: Rec) => movesOf(record).some(({ id }) => id === moves.receiveSigned)
 
 /** Refused, withdrawn or stopped. */
 export const isDropped = (record: Rec) => ['3', '7', '8'].includes(textOf(record, fields.status))

@@ -40,6 +40,7 @@ function mainSentence(context: Context, { step, wrote }: Saved, status: string |
   const did = (what: Wrote['what']) => wrote.find((one) => one.what === what)
   const to = (name: string) => wrote.find(({ field }) => field === name)
   if (step !== undefined) return stepSentence(step, t, language)
+  if (did('created') && to(fields.preparedFor)) return t('dossier.story.prepared')
   for (const what of ['created', 'deleted', 'restored'] as const) if (did(what)) return t(`dossier.story.${what}`)
   if (to(fields.code)) return t('dossier.story.procedure', { what: (to(fields.what) ?? to(fields.code))?.value })
   if (status !== null) return t('dossier.story.status', { what: status })

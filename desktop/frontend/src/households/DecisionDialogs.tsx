@@ -1,5 +1,5 @@
 // The two decisions that need more than a click: one with a reason, and stopping a payment.
-import { NativeSelect, Radio, Stack, TextInput } from '@mantine/core'
+import { NativeSelect, Radio, TextInput } from '@mantine/core'
 import { useState } from 'react'
 import type { Finding } from '../api/benefits'
 import { showMonth } from '../format/time'
@@ -42,7 +42,7 @@ export function ReasonDialog({ finding, onClose }: Props) {
     >
       <About finding={finding} />
       {isPension && (
-        <Stack gap="xs" role="radiogroup" aria-label={t('benefits.none')}>
+        <div className={css.column} role="radiogroup" aria-label={t('benefits.none')}>
           {(['declined', 'ineligible'] as const).map((one) => (
             <Radio
               key={one}
@@ -53,7 +53,7 @@ export function ReasonDialog({ finding, onClose }: Props) {
               onChange={() => setAction(one)}
             />
           ))}
-        </Stack>
+        </div>
       )}
       <TextInput
         data-autofocus

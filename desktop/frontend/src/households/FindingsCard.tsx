@@ -36,7 +36,7 @@ export function FindingsCard({ title, aside, rows, first = 3 }: Props) {
     {
       id: 'name',
       header: t('benefits.person'),
-      width: '26%',
+      width: '22%',
       cell: ({ name, href }) => (href === undefined ? name : <Link to={href}>{name}</Link>),
       detail: ({ about }) => about,
     },

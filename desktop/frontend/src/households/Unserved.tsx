@@ -50,7 +50,7 @@ function ByHamlet({ commune: { state, total, hamlets, list_date } }: { commune: 
   const shown = whole ? hamlets : hamlets.slice(0, 5)
   const rows = [{ ...total, name: t('benefits.commune') }, ...shown]
   const columns: Column<(typeof rows)[number]>[] = [
-    { id: 'name', header: t('benefits.hamlet'), value: ({ name }) => name || t('benefits.noHamlet') },
+    { id: 'name', header: t('benefits.hamlet'), width: 'fit', value: ({ name }) => name || t('benefits.noHamlet') },
     ...countColumns<PensionCount>(t, (row) => row),
   ]
   return (

@@ -71,7 +71,7 @@ export const benefitsVi = {
   askHeadsHint: 'Mỗi thôn một tờ: tên, điều cần hỏi, chỗ ghi câu trả lời. Không in số định danh.',
   printWhich: 'Danh sách cần in',
   print: {
-    waiting: 'Trợ cấp và chi trả cần xử lý',
+    waiting: 'Các việc đang chờ',
     due: 'Người đủ tuổi',
     gone: 'Người đã mất, chuyển đi',
     twice: 'Người được chi hai lần',
@@ -172,7 +172,7 @@ export const benefitsEn: typeof benefitsVi = {
     'One sheet for each hamlet, with names, questions and room for the answers. No identity numbers are printed.',
   printWhich: 'List to print',
   print: {
-    waiting: 'Pensions and payments to do',
+    waiting: 'Those that wait',
     due: 'Old enough',
     gone: 'Died or left',
     twice: 'Paid twice',

@@ -55,6 +55,7 @@ export const dossierVi = {
     story: {
       title: 'Chuyện của hồ sơ này',
       created: 'Tiếp nhận',
+      prepared: 'Soạn sẵn đề nghị cho người dân',
       deleted: 'Xóa hồ sơ',
       restored: 'Khôi phục hồ sơ',
       printed: 'In {{what}}',
@@ -172,6 +173,7 @@ export const dossierEn: typeof dossierVi = {
     story: {
       title: 'What has happened',
       created: 'Received',
+      prepared: 'Prepared the request for the citizen',
       deleted: 'Deleted the dossier',
       restored: 'Restored the dossier',
       printed: 'Printed {{what}}',
