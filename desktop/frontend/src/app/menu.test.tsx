@@ -35,11 +35,7 @@ it.each([
     as(['lanh-dao'], 'read', 'write', 'figures'),
     'Sáng nay, Chờ duyệt, Việc đã giao, Tổng quan, Hôm nay, Sổ khác',
   ],
-  [
-    'an officer who sees residents',
-    may('read', 'write', 'figures', 'residents'),
-    'Hôm nay, A, Hộ dân, B, C, Sổ khác',
-  ],
+  ['an officer who sees residents', may('read', 'write', 'figures', 'residents'), 'Hôm nay, A, Hộ dân, B, C, Sổ khác'],
   ['an administrator who sees no records', may('manage'), 'A, B, C, D, Cài đặt, Sổ khác'],
   [
     'a province',

@@ -49,12 +49,7 @@ export function useFindingRows(schema: Schema, found: Findings) {
 
   function actionsOf(finding: Finding): ReactNode[] {
     const button = (text: string, act: () => void, variant = 'default') => (
-      <Button
-        key={text}
-        variant={variant}
-        aria-label={`${text}: ${finding.name}`}
-        onClick={press(act)}
-      >
+      <Button key={text} variant={variant} aria-label={`${text}: ${finding.name}`} onClick={press(act)}>
         {text}
       </Button>
     )
