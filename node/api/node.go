@@ -364,7 +364,7 @@ type move struct {
 	Asks   list[string] `json:"asks" doc:"Fields that have to be said with it."`
 	Offers list[string] `json:"offers" doc:"Fields that may be."`
 	Sets   list[string] `json:"sets" doc:"Moments that are now, unless they are said with it."`
-	Clock  string       `json:"clock" enum:",pause,resume,extend" doc:"What it does to the due date."`
+	Clock  string       `json:"clock" enum:",pause,resume,extend,start" doc:"What it does to the due date."`
 	Slip   string       `json:"slip" doc:"The form to print with it; empty: none."`
 }
 

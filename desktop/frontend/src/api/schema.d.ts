@@ -6883,7 +6883,7 @@ export interface components {
              * @description What it does to the due date.
              * @enum {string}
              */
-            clock: "" | "pause" | "resume" | "extend";
+            clock: "" | "pause" | "resume" | "extend" | "start";
             /** @description Statuses. */
             from: string[];
             id: string;
