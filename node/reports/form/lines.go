@@ -120,6 +120,9 @@ func undated(text string) string { return dated.ReplaceAllString(Plain(text), "$
 
 // Retyped returns the form with the types that the clerk chose for some of its lines, by their keys. A row's type
 // leaves a column of remarks as it is.
+//
+// The targets in a half-filled column of a plan are no inputs, unless the clerk gives their column or cell a type. Read
+// takes them for examples, and must go on doing so, because every machine reads a request's template for itself.
 func (f *Form) Retyped(chosen map[string]Type) *Form {
 	figures := map[string]bool{} // the columns that have more than texts
 	for _, in := range f.inputs {
@@ -131,6 +134,9 @@ func (f *Form) Retyped(chosen map[string]Type) *Form {
 		if !figures[in.Key(Column)] && row != NoInput &&
 			remarkHead.MatchString(Plain(strings.Join(last(in.Heads), ""))) {
 			row = ""
+		}
+		if in.goal && column == "" {
+			column = NoInput
 		}
 		if slices.Index(types, column) > slices.Index(types, row) {
 			row = column

@@ -52,6 +52,7 @@ type column struct {
 	role   role
 	summed bool
 	gaps   bool // it has no figures of its own, beyond an example
+	goals  bool // it is headed as a plan, and the template gives several of its figures
 	units  bool // it counts as a label, but holds units: see units.go
 }
 
@@ -158,6 +159,7 @@ func (b *block) assignRoles() {
 			}
 		}
 		k.gaps = zeros || 3*filled < 2*len(rows)
+		k.goals = !zeros && filled > 1 && planHead.MatchString(k.leaf)
 		switch {
 		case serialHead.MatchString(k.leaf):
 			k.role = serial
@@ -302,8 +304,9 @@ func (f *Form) addTable(b *block, overwrite bool) {
 				idle = append(idle, b.input(t, c, path))
 			case k.role == label && len(l.labels) == 0,
 				k.role == asked && (!c.number || c.unlocked || k.gaps || overwrite):
-				f.inputs = append(f.inputs, b.input(t, c, path))
-				cells = append(cells, f.inputs[len(f.inputs)-1])
+				in := b.input(t, c, path)
+				in.goal = k.goals && t.Shape == Fixed && c.number && !c.unlocked && !overwrite
+				f.inputs, cells = append(f.inputs, in), append(cells, in)
 			default:
 				idle = append(idle, b.input(t, c, path))
 			}

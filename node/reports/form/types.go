@@ -96,6 +96,7 @@ var (
 	yesWord    = regexp.MustCompile(`^(co|dat|da|roi|dung|x|yes|hoan thanh)\b`)
 	noWord     = regexp.MustCompile(`^(khong|chua|sai|no)\b`)
 	targetHead = regexp.MustCompile(`\b(ke hoach|kh|chi tieu|muc tieu|du toan|giao|cung ky|truoc|dau (nam|ky))\b`)
+	planHead   = regexp.MustCompile(`^(ke hoach|chi tieu|muc tieu|du toan)\b`)
 	wordsHead  = regexp.MustCompile(`^(tinh trang|hien trang|mo ta|xep loai|minh chung|tai lieu kiem chung|` +
 		`(don vi|co quan|nguoi|can bo) (chu tri|phu trach|thuc hien|phoi hop|dau moi))$`)
 	wordsLabel = regexp.MustCompile(`^(ho (va )?ten|ten|dia chi|so dien thoai|kho khan|nguyen nhan|mo ta|nhan xet|` +

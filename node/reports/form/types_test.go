@@ -166,3 +166,28 @@ func TestFindingsAndDoubts(t *testing.T) {
 		}
 	}
 }
+
+func TestPrintedTargetsInAHalfFilledColumnAreNotAsked(t *testing.T) {
+	const plan = "!Cây|Kế hoạch|Gieo\n|Lúa|120|\n|Ngô|80|\n|Sắn||\n|Chè||"
+	for _, c := range []struct {
+		name, sketch string
+		chosen       map[string]Type
+		asked        bool
+	}{
+		{"targets", plan, nil, false},
+		{"the clerk asks for the column", plan, map[string]Type{"column:B2": TypeAmount}, true},
+		{"the clerk asks for the cell", plan, map[string]Type{"cell:B2": TypeAmount}, true},
+		{"one example", strings.Replace(plan, "80", "", 1), nil, true},
+		{"another heading", strings.Replace(plan, "Kế hoạch", "Đã cấy", 1), nil, true},
+	} {
+		template := drawn(c.sketch)
+		atCommune := must(Read(template, must(Read(template, nil)).Retyped(c.chosen).Marks()))
+		asked := map[string]bool{}
+		for _, in := range atCommune.Inputs(nil) {
+			asked[in.Cell()] = true
+		}
+		if asked["B2"] != c.asked || !asked["B4"] || !asked["C2"] {
+			t.Errorf("%s: the commune is asked for %v", c.name, asked)
+		}
+	}
+}
