@@ -47,10 +47,6 @@ var (
 // minAmount is the least that an office is likely to charge, in đồng.
 const minAmount = 500
 
-func isMoney(f *schema.Field) bool {
-	return f.Type == schema.Money || f.Type == schema.Integer && strings.Contains(f.Label.VI, "đồng")
-}
-
 // scaleIn returns how many đồng the unit in a folded text is, or 0 if it names none.
 func scaleIn(text string) float64 {
 	switch {

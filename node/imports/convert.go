@@ -240,7 +240,7 @@ func (v *converter) readUnits() {
 	for _, c := range v.cells {
 		switch {
 		case len(c.from) == 0:
-		case isMoney(c.field):
+		case c.field.IsMoney():
 			c.scale = v.table.scaleOf(c.from[0])
 		case c.dates == nil || c.dates.format != "":
 		case v.Mapping == nil && v.proposed[c.from[0]].whole == dateParts && len(c.from) > 2:

@@ -212,7 +212,7 @@ func (v *converter) understand(c *cell, from sheet.Cell, row sheet.Row) (sheet.C
 		return v.deadline(c, from, row)
 	case c.dates != nil && from.Kind == sheet.Date && from.Shown != "":
 		return from, &monthOnly
-	case isMoney(f):
+	case f.IsMoney():
 		return c.amount(withPlainWidth(from))
 	case f.Type == schema.Decimal:
 		return c.measure(withPlainWidth(from))

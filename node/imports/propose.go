@@ -162,7 +162,7 @@ var remarksHeading = regexp.MustCompile(`^(?:ghichu|chuthich|luuy|notes?|tinhtra
 
 // contradicts reports whether a column that should have dates or numbers has only words.
 func (v *converter) contradicts(f *schema.Field, p Proposal) bool {
-	return (isDate(f) && !v.isDeadline(f) || f.Type.IsNumber() && !isMoney(f)) && len(p.Samples) > 0 &&
+	return (isDate(f) && !v.isDeadline(f) || f.Type.IsNumber() && !f.IsMoney()) && len(p.Samples) > 0 &&
 		!slices.ContainsFunc(p.Samples, func(c sheet.Cell) bool { return hasDigit(c.Text) })
 }
 

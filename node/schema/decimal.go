@@ -178,3 +178,8 @@ func (f *Field) parseMoney(v any) (any, *node.FieldError) {
 	}
 	return n, nil
 }
+
+// IsMoney reports whether a field holds đồng. Fields that are older than the type Money say so only in their label.
+func (f *Field) IsMoney() bool {
+	return f.Type == Money || f.Type == Integer && strings.Contains(f.Label.VI, "đồng")
+}

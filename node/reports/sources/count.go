@@ -34,10 +34,6 @@ type Found struct {
 
 	// Books are further collections that the cell counts, such as those of certification. Most cells have none.
 	Books []BookEntries
-
-	// Book and BookRecords repeat the first of Books.
-	Book        string
-	BookRecords []crdt.RecordID
 }
 
 // BookEntries are the records of one book that a cell counts.
@@ -228,9 +224,6 @@ func (c *counter) finish(t *tally) {
 	}
 	for _, b := range t.books.registers {
 		found.Books = append(found.Books, BookEntries{b.ID, t.records[b]})
-	}
-	if len(found.Books) > 0 {
-		found.Book, found.BookRecords = found.Books[0].Collection, found.Books[0].Records
 	}
 	c.found[t.ref] = found
 }

@@ -3,7 +3,6 @@ package sources
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/reports/form"
@@ -166,7 +165,7 @@ func (s *Source) addsMoney() bool {
 		return false
 	}
 	f, ok := s.register.collection.Field(s.sum)
-	return ok && (f.Type == schema.Money || f.Type == schema.Integer && strings.Contains(f.Label.VI, "đồng"))
+	return ok && f.IsMoney()
 }
 
 func (s *Source) isRate() bool {
