@@ -16,7 +16,7 @@ func (d *Daemon) consecutiveNumbersPart() part.Part {
 
 func (d *Daemon) officeMachines() (all []numbering.NumberingMachine) {
 	for _, c := range d.self.Directory.All() {
-		if c.Role != identity.RoleHub && d.lost(c) == nil {
+		if c.Role != identity.RoleHub && !d.isLost(c) {
 			all = append(all, numbering.NumberingMachine{Device: c.Device.String(), Name: d.displayName(c)})
 		}
 	}
