@@ -45,7 +45,7 @@ type Desk struct {
 	Peers    func() []Peer     // where offices call them
 	Items    Items
 	Believe  func(cert []byte) error // believes a certificate from now on, and keeps it
-	IsCut    func(crdt.Device) bool  // says who was cut off; a key is asked for as identity.ObeyCuts does; nil: nobody was
+	IsCut    func(crdt.Device) bool  // who was revoked, asked as identity.ObeyCuts does; nil: nobody
 	Now      func() time.Time
 	Rand     io.Reader
 	// Renamed, unless nil, returns today's name of a commune, given its code and its name in the national list.

@@ -8,10 +8,11 @@ import (
 	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// ErrCut refuses a machine that was cut off.
+// ErrCut refuses a machine that was revoked.
 var ErrCut = node.Errorf(node.Forbidden,
 	"Tỉnh đã cắt máy này vì được báo mất. Hãy lập văn phòng trên một máy khác (vungxa new) và xin tỉnh thư mời mới; hồ sơ tự về từ tỉnh.",
-	"the province has cut this machine off as lost; found the office on another one (vungxa new), and ask for a new invitation: the records come back from the province")
+	"the province has revoked this machine as lost; found the office on another one (vungxa new), and "+
+		"ask for a new invitation: the records come back from the province")
 
 func (d *Desk) wasCut(o office) bool {
 	return d.IsCut != nil && (d.IsCut(o.device) || d.IsCut(identity.DeviceOf(o.Key)))

@@ -23,7 +23,7 @@ type Commune struct {
 	Line       string // the cable or mast that it shares
 	HeardMS    int64
 	BackupMS   *int64
-	Machines   map[crdt.Device]fleet.Machine // that aren't cut off
+	Machines   map[crdt.Device]fleet.Machine // that aren't revoked
 }
 
 // observed is a commune with what its records say.

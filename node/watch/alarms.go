@@ -15,7 +15,7 @@ import (
 // sentences are the alarms by kind. Machines aren't named: people call them after their owners.
 // Notices and goodbyes have no sentence, since somebody knows of them already.
 var sentences = map[string]node.Text{
-	needLost:    {VI: "một máy được báo mất và chưa bị cắt", EN: "a machine was reported lost and isn't cut off"},
+	needLost:    {VI: "một máy được báo mất và chưa bị cắt", EN: "a machine was reported lost and isn't revoked"},
 	needReplace: {VI: "máy chính đã bị cắt và chưa được thay", EN: "the main machine is revoked and not yet replaced"},
 	needVersion: {VI: "mất liên lạc ngay sau khi cập nhật phiên bản {name}", EN: "silent since the update to {name}"},
 	needSilent:  {VI: "mất liên lạc quá lâu, chưa rõ lý do", EN: "silent for too long, for no known reason"},

@@ -13,7 +13,7 @@ import (
 type office struct {
 	officestatus.Office
 	all      []Machine
-	alive    []*Machine // not cut off
+	alive    []*Machine // not revoked
 	known    fleet.Known
 	contract fleet.Contract
 	proposed *officestatus.Expected

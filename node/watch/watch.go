@@ -46,7 +46,7 @@ type Machine struct {
 	Name, Role string
 	Connected  bool
 	Direct     bool   // it has had a connection of its own, and not only USB drives or colleagues
-	CutMS      int64  // 0 unless it was cut off
+	CutMS      int64  // 0 unless it was revoked
 	Entries    uint64 // its saves that the province holds
 }
 

@@ -15,6 +15,7 @@ import (
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
+	"github.com/vungxa/vungxa/node/internal/shell"
 )
 
 // This file gets a command past the guard of a protected node. Other nodes ask for nothing.
@@ -28,6 +29,17 @@ func (c *console) input() *bufio.Reader {
 		c.stdin, c.lines = os.Stdin, bufio.NewReader(io.LimitReader(os.Stdin, keyTextMax))
 	}
 	return c.lines
+}
+
+// requireRunning returns the control file of the node in a directory, or an error that says how to start it.
+func requireRunning(dir string) (*daemon.Control, error) {
+	running, err := daemon.Running(dir)
+	if err == nil && running == nil {
+		err = node.Errorf(node.Unavailable,
+			"Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s",
+			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(dir))
+	}
+	return running, err
 }
 
 // door returns the way into a running node, with a grant for a job if the node wants one.
@@ -105,8 +117,7 @@ func (c *console) admit(
 			c.admittedJob, c.admission = job, admission
 			return admission, nil
 		case admission.Needs == cmdguard.NeedsSecondFactor:
-			r.SecondFactor, err = c.askCredential("Mã trong ứng dụng xác thực, hoặc mã dự phòng: ",
-				"The authenticator app's code, or a printed code: ")
+			r.SecondFactor, err = c.askSecondFactor()
 		default:
 			r.Password, err = c.askCredential("Mật khẩu của người quản trị (hoặc mã trên tờ khôi phục): ",
 				"An administrator's password (or the recovery sheet's code): ")
@@ -116,6 +127,11 @@ func (c *console) admit(
 			return admission, err
 		}
 	}
+}
+
+func (c *console) askSecondFactor() (string, error) {
+	return c.askCredential("Mã trong ứng dụng xác thực, hoặc mã dự phòng: ",
+		"The authenticator app's code, or a printed code: ")
 }
 
 // askCredential asks at the terminal, or else reads a line of standard input.

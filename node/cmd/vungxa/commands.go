@@ -39,7 +39,7 @@ type cli struct {
 
 	Province provinceCmd `cmd:"" group:"province" help:"A province's server: found it, invite communes, certify their offices." vi:"Máy chủ tỉnh: lập, mời các xã, chứng nhận văn phòng."`
 	Centre   centreCmd   `cmd:"" group:"province" help:"The centre's server: found it, invite provinces, certify them." vi:"Máy chủ trung ương: lập, mời và chứng nhận các tỉnh."`
-	Revoke   revokeCmd   `cmd:"" group:"province" help:"Cut a lost machine off, for good." vi:"Cắt một máy bị mất, vĩnh viễn."`
+	Revoke   revokeCmd   `cmd:"" group:"province" help:"Revoke a lost machine, for good." vi:"Cắt một máy bị mất, vĩnh viễn."`
 	Update   updateCmd   `cmd:"" group:"province" help:"Signed updates: make a release, give it to a province, see what became of it." vi:"Cập nhật có chữ ký: tạo bản phát hành, đưa cho tỉnh, xem kết quả."`
 	Open     openCmd     `cmd:"" group:"province" help:"Open the page of another node, over the lines of the one that runs here." vi:"Mở trang của một nút khác, qua đường truyền của nút đang chạy ở đây."`
 

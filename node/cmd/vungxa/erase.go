@@ -33,7 +33,7 @@ func (e eraseCmd) Run(ctx context.Context, c *console) error {
 		c.erasureOverview(*answer.Overview)
 	case answer.Ordered != nil:
 		c.say("Đã xóa dữ liệu cá nhân của %d hồ sơ (lệnh %s). Chạy vungxa erase không kèm số để xem máy nào chưa xóa.",
-			"The personal data of %d records were erased (order %s). Run vungxa erase without numbers to see which "+
+			"Records whose personal data were erased: %d (order %s). Run vungxa erase without numbers to see which "+
 				"machines haven't obeyed yet.", answer.Ordered.Records, strings.Join(answer.Ordered.Orders, ", "))
 	default:
 		c.erasurePlan(answer)
@@ -53,8 +53,7 @@ func (e eraseCmd) ask(ctx context.Context, c *console) (privacy.Answer, error) {
 		case err != nil || answer.Needs == "":
 			return answer, err
 		case answer.Needs == cmdguard.NeedsSecondFactor:
-			command.SecondFactor, err = c.askCredential("Mã trong ứng dụng xác thực, hoặc mã dự phòng: ",
-				"The authenticator app's code, or a printed code: ")
+			command.SecondFactor, err = c.askSecondFactor()
 		default:
 			command.Password, err = c.askCredential("Mật khẩu của người quản trị: ", "An administrator's password: ")
 		}

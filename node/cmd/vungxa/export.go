@@ -46,7 +46,8 @@ func (r exportCmd) Run(ctx context.Context, c *console) error {
 		c.warn("Đã bỏ qua %d hồ sơ hạn chế người xem; thêm --restricted nếu cần xuất cả.", "%d restricted records were left out; add --restricted to include them.", written.Secret)
 	}
 	if written.Damaged > 0 {
-		c.warn("Thiếu %d hồ sơ không đọc được; hãy chạy vungxa verify.", "%d records can't be read and are missing; run vungxa verify.", written.Damaged)
+		c.warn("Thiếu %d hồ sơ không đọc được; hãy chạy vungxa verify.",
+			"Records that can't be read and are missing: %d. Run vungxa verify.", written.Damaged)
 		return errDamage
 	}
 	return nil

@@ -14,7 +14,6 @@ import (
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -151,11 +150,7 @@ func pause(ctx context.Context, d time.Duration) error {
 }
 
 func (i inviteCmd) door(ctx context.Context, c *console) (client.Door, error) {
-	running, err := daemon.Running(i.Dir)
-	if err == nil && running == nil {
-		err = node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s",
-			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(i.Dir))
-	}
+	running, err := requireRunning(i.Dir)
 	if err != nil {
 		return client.Door{}, err
 	}

@@ -31,13 +31,9 @@ type atMember struct {
 }
 
 func (a atMember) door(ctx context.Context, c *console, job string) (client.Door, error) {
-	running, err := daemon.Running(a.Dir)
+	running, err := requireRunning(a.Dir)
 	if err != nil {
 		return client.Door{}, err
-	}
-	if running == nil {
-		return client.Door{}, node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.",
-			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(a.Dir))
 	}
 	return c.door(ctx, running, job)
 }
@@ -246,7 +242,9 @@ func (m memberRecover) Run(ctx context.Context, c *console) error {
 		return firstOf(err, func() error { return json.NewEncoder(c.out).Encode(all) })
 	}
 	c.say("Máy này nay là máy chủ duy nhất và lại phục vụ các xã; các xã tự gửi lại những gì nó thiếu.", "This machine is now the only member, and serves offices again; they send what it lacks by themselves.")
-	c.say("Nếu nó được khôi phục từ bản sao lưu: hãy cắt lại các máy đã cắt sau đó, và mời lại các xã vào sau đó.", "If it is from a backup: cut off again the machines that were cut off since, and invite again the offices that have joined since.")
+	c.say("Nếu nó được khôi phục từ bản sao lưu: hãy cắt lại các máy đã cắt sau đó, và mời lại các xã vào sau đó.",
+		"If it is from a backup: repeat the revocations since then, and invite again the offices that have "+
+			"joined since.")
 	c.say("Rồi thêm máy chủ mới: vungxa province member add.", "Then add new members: vungxa province member add.")
 	return nil
 }

@@ -4,11 +4,9 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/api"
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/shell"
 )
 
 type openCmd struct {
@@ -19,13 +17,9 @@ type openCmd struct {
 
 // Run has the running node open the page: it holds the lines.
 func (o openCmd) Run(ctx context.Context, c *console) error {
-	running, err := daemon.Running(o.Dir)
+	running, err := requireRunning(o.Dir)
 	if err != nil {
 		return err
-	}
-	if running == nil {
-		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.",
-			"the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(o.Dir))
 	}
 	var visited api.Visited
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}

@@ -30,8 +30,8 @@ func (r rescueCmd) Run(ctx context.Context, c *console) error {
 	}
 	c.say("Đã ghi %d hồ sơ và %d tệp đính kèm vào %s. Tệp không được mã hóa. Hãy xem từng bảng, rồi Nhập từ Excel ở "+
 		"một máy khác của văn phòng.",
-		"%d records and %d attachments were written to %s. The file isn't encrypted. Look through each workbook, "+
-			"then import it on another machine of the office.", result.Records, result.Attachments, r.File)
+		"Records (%d) and attachments (%d) were written to %s. The file isn't encrypted. Look through each "+
+			"workbook, then import it on another machine of the office.", result.Records, result.Attachments, r.File)
 	if result.Restricted > 0 {
 		c.warn("Đã bỏ qua %d hồ sơ hạn chế người xem; thêm --restricted nếu cần lấy cả.",
 			"%d restricted records were left out; add --restricted to include them.", result.Restricted)

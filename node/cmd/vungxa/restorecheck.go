@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"os"
@@ -55,6 +54,6 @@ func (r restoreCmd) confirmedByPerson(c *console, province string) bool {
 		return true
 	}
 	c.warn("Tỉnh đã cắt máy này chưa?", "Has the province revoked this machine?")
-	revoked, err := c.yes(bufio.NewReader(os.Stdin))
+	revoked, err := c.yes(c.input())
 	return err != nil || !revoked
 }

@@ -43,7 +43,7 @@ func (r revokeCmd) Run(ctx context.Context, c *console) error {
 	c.say(
 		"Đã cắt %s, %s. Máy chủ này từ chối nó từ bây giờ; các máy khác của {văn phòng} nghe tin ở lần kết nối hoặc "+
 			"USB tới.",
-		"Cut off %s, %s. This server refuses it from now on; the {office}'s other machines hear of it by the next "+
+		"Revoked %s, %s. This server refuses it from now on; the {office}'s other machines hear of it by the next "+
 			"line or stick.", done.Machine, done.Office)
 	if done.OfficeKey {
 		c.warn(

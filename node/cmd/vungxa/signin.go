@@ -4,9 +4,7 @@ import (
 	"context"
 	"encoding/json"
 
-	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/daemon"
-	"github.com/vungxa/vungxa/node/internal/shell"
 )
 
 type signInCmd struct {
@@ -20,13 +18,9 @@ type signInCmd struct {
 // Run prints a new link. A protected node wants an administrator's password for it. Elsewhere it is enough to be able
 // to read the node's directory.
 func (s signInCmd) Run(ctx context.Context, c *console) error {
-	running, err := daemon.Running(s.Dir)
+	running, err := requireRunning(s.Dir)
 	if err != nil {
 		return err
-	}
-	if running == nil {
-		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó: vungxa run --dir %[1]s",
-			"the node in %[1]s is not running; start it: vungxa run --dir %[1]s", shell.Quote(s.Dir))
 	}
 	if s.Page {
 		return s.printPage(c, running.URL)

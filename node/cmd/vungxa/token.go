@@ -80,9 +80,9 @@ func (t tokenListCmd) Run(ctx context.Context, c *console) error {
 	for _, one := range list.Tokens {
 		if one.RevokedMS == 0 && one.ExpiresMS != 0 {
 			c.say("%s · cấp %s, %s · hết hạn %s", "%s · made %s, %s · expires %s",
-				one.Scope, moment(one.MadeMS), c.who(c.who(one.By)), moment(one.ExpiresMS))
+				one.Scope, moment(one.MadeMS), c.who(one.By), moment(one.ExpiresMS))
 		} else if one.RevokedMS == 0 {
-			c.say("%s · cấp %s, %s", "%s · made %s, %s", one.Scope, moment(one.MadeMS), one.By)
+			c.say("%s · cấp %s, %s", "%s · made %s, %s", one.Scope, moment(one.MadeMS), c.who(one.By))
 		} else {
 			c.say("%s · đã thu hồi %s", "%s · revoked %s", one.Scope, moment(one.RevokedMS))
 		}

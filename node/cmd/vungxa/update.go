@@ -11,7 +11,6 @@ import (
 	"github.com/vungxa/vungxa/node/api/client"
 	"github.com/vungxa/vungxa/node/daemon"
 	"github.com/vungxa/vungxa/node/internal/cmdguard"
-	"github.com/vungxa/vungxa/node/internal/shell"
 	"github.com/vungxa/vungxa/node/updates"
 )
 
@@ -34,12 +33,9 @@ type atRunning struct {
 
 // order has the node do something, and tells how things stand then.
 func (a atRunning) order(ctx context.Context, c *console, o daemon.UpdateOrder, tell func(daemon.UpdateAnswer)) error {
-	running, err := daemon.Running(a.Dir)
+	running, err := requireRunning(a.Dir)
 	if err != nil {
 		return err
-	}
-	if running == nil {
-		return node.Errorf(node.Unavailable, "Nút trong %[1]s không chạy. Hãy khởi động nó trước: vungxa run --dir %[1]s.", "the node in %[1]s is not running; start it first: vungxa run --dir %[1]s", shell.Quote(a.Dir))
 	}
 	var answer daemon.UpdateAnswer
 	door := client.Door{Page: running.URL, Secret: running.Secret, English: c.english}

@@ -146,7 +146,7 @@ func (r *Revoker) findMachine(text string) (none identity.Claims, err error) {
 		}
 		return none, ambiguous
 	case r.Checkpoints.IsRevoked(found[0].Device):
-		return none, node.Errorf(node.Conflict, "%s đã bị cắt rồi.", "%s was cut off before", found[0].Name)
+		return none, node.Errorf(node.Conflict, "%s đã bị cắt rồi.", "%s is revoked already", found[0].Name)
 	}
 	return found[0], nil
 }

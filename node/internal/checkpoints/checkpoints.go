@@ -26,7 +26,7 @@ const disconnectDelay = time.Second
 // RevokedReason explains why there is no connection to a revoked machine.
 var RevokedReason = node.Text{
 	VI: "Tỉnh đã cắt máy này, nên không máy nào nhận nó nữa.",
-	EN: "The province has cut this machine off, so nobody takes anything from it.",
+	EN: "The province has revoked this machine, so nobody takes anything from it.",
 }
 
 // Follower obeys the checkpoints of a node's scopes. It implements replica.Checkpoints.

@@ -41,7 +41,7 @@ var (
 	errRevoked = node.Errorf(node.Forbidden,
 		"Máy này đã bị cắt vì được báo mất, nên không vào lại được. "+
 			"Hãy xóa thư mục dữ liệu của nó rồi thêm nó như một máy mới.",
-		"this machine was cut off as lost, and can't come back; remove its directory, and add it as a new one")
+		"this machine was revoked as lost, and can't come back; remove its directory, and add it as a new one")
 	errWrongDriveCode = node.Errorf(node.Invalid,
 		"Mã không khớp với tệp trên USB. Hãy xem lại 12 chữ và số trên máy mới và gõ lại.",
 		"the code doesn't fit the file on the stick; look at the 12 letters and digits on the new machine "+

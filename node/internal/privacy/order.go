@@ -235,7 +235,7 @@ func (s *Service) announce(ctx context.Context, by auth.Officer, reason string, 
 	return s.cfg.Notify(ctx, notices.Notice{Leaders: true, Text: node.Text{
 		VI: fmt.Sprintf("%.100s đã ra lệnh xóa vĩnh viễn dữ liệu cá nhân của %d hồ sơ (%.120s). Lý do: %s",
 			by.Name, len(numbers), strings.Join(numbers, ", "), reason),
-		EN: fmt.Sprintf("%.100s ordered the personal data of %d records erased for good (%.120s). Reason: %s",
+		EN: fmt.Sprintf("%.100s ordered personal data erased for good. Records: %d (%.120s). Reason: %s",
 			by.Name, len(numbers), strings.Join(numbers, ", "), reason),
 	}})
 }

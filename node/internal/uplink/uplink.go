@@ -274,9 +274,9 @@ func (u *Uplink) unusable(cause error) error {
 }
 
 var (
-	errRevoked = node.Errorf(node.Forbidden, "trung ương đã cắt máy này", "the centre has cut this machine off")
+	errRevoked = node.Errorf(node.Forbidden, "trung ương đã cắt máy này", "the centre has revoked this machine")
 	errRefused = node.Errorf(node.Forbidden,
-		"trung ương từ chối máy này, có thể đã cắt nó", "the centre refuses this machine, and may have cut it off")
+		"trung ương từ chối máy này, có thể đã cắt nó", "the centre refuses this machine, and may have revoked it")
 )
 
 // rejected returns an error if the centre no longer takes anything from the node.

@@ -13,7 +13,7 @@ code_lists:
       - {code: join, label: {vi: Kết nối văn phòng với tỉnh, en: Had the office join its province}}
       - {code: invite, label: {vi: Mời xã, en: Invited communes}}
       - {code: certify, label: {vi: Chứng nhận văn phòng, en: Certified offices}}
-      - {code: cut, label: {vi: Cắt máy, en: Cut a machine off}}
+      - {code: cut, label: {vi: Cắt máy, en: Revoke a machine}}
       - {code: block, label: {vi: Chặn máy, en: Blocked a machine}}
       - {code: erase, label: {vi: Ra lệnh xóa dữ liệu cá nhân, en: Ordered personal data erased}}
       - {code: mark, label: {vi: Cho máy đọc hồ sơ hạn chế, en: Marked a machine for restricted records}}
