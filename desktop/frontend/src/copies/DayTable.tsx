@@ -2,7 +2,7 @@
 import type { Rec } from '../api/types'
 import { paths } from '../app/router'
 import { valueText } from '../fields/FieldValue'
-import { showDate, showMoment } from '../format/time'
+import { showDate, showStoredMoment } from '../format/time'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
@@ -49,7 +49,7 @@ export function DayTable({ schema, collection, fields, rows, day, today, book, l
       id: 'time',
       header: t('copies.time'),
       only: 'wide',
-      value: (row) => showMoment(Date.parse(text(fields.at)(row))).slice(11),
+      value: (row) => showStoredMoment(Date.parse(text(fields.at)(row))).slice(11),
     },
     { id: 'name', header: t('copies.name'), value: text(fields.name) },
     {

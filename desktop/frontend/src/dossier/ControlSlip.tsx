@@ -2,7 +2,7 @@
 // The columns follow one province's software of 2025. The official annex wasn't found, so it claims no form number.
 import type { Rec } from '../api/types'
 import { valueText } from '../fields/FieldValue'
-import { showMoment } from '../format/time'
+import { showStoredMoment } from '../format/time'
 import { pick, useWords, type Language, type Translate } from '../i18n'
 import { findField } from '../schema/fields'
 import { OnPaper, Sheet, usePrintOnce } from '../ui/Paper'
@@ -68,7 +68,7 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
                   <br />
                   {t('dossier.control.receiver')}: {row.to}
                 </td>
-                <td>{row.atMs !== null && showMoment(row.atMs)}</td>
+                <td>{row.atMs !== null && showStoredMoment(row.atMs)}</td>
                 <td />
                 <td />
                 <td>{result(row)}</td>

@@ -1,4 +1,4 @@
-import { showDay, showMoment, showSince } from '../format/time'
+import { showDay, showMoment, showStoredMoment, showStoredSince } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { noHour } from './dossier'
@@ -6,7 +6,7 @@ import { noHour } from './dossier'
 /** Words a moment as briefly as today allows, such as "8:40" or "8:40, 5/11". */
 export function useWhen(): (ms: number) => string {
   const now = useNow()
-  return (ms) => (now === null ? showMoment(ms) : showSince(ms, now))
+  return (ms) => (now === null ? showStoredMoment(ms) : showStoredSince(ms, now))
 }
 
 /** Words a deadline, such as "trước 8:40, 5/11". One of 00:00 or 23:59 is a day without an hour. */

@@ -11,9 +11,20 @@ import {
   showDateTime,
   showMoment,
   showMonth,
+  showStoredMoment,
+  showStoredSince,
 } from './time'
 
 describe('showing', () => {
+  it('gives no hour to a day that was stored without one', () => {
+    const [day, now] = [Date.parse('2026-11-05T00:00:00+07:00'), Date.parse('2026-11-05T09:00:00+07:00')]
+    expect(showStoredSince(day, now)).toBe('5/11')
+    expect(showStoredSince(day, Date.parse('2027-02-01T09:00:00+07:00'))).toBe('5/11/2026')
+    expect(showStoredSince(day + 1000, now)).toBe('0:00')
+    expect(showStoredMoment(day)).toBe('05/11/2026')
+    expect(showStoredMoment(now)).toBe('05/11/2026 09:00')
+  })
+
   it('shows moments in office time whatever the browser zone', () => {
     expect(showMoment(Date.UTC(2026, 10, 23, 9, 30))).toBe('23/11/2026 16:30')
     expect(showMoment(Date.UTC(2026, 11, 31, 17, 0))).toBe('01/01/2027 00:00')

@@ -37,6 +37,22 @@ export function showSince(ms: number, nowMs: number): string {
   return then.month === now.month && then.day === now.day ? clock : `${clock}, ${then.day}/${then.month}`
 }
 
+/** A stored moment at the very start of the office's day stands for a day without an hour, as imports give. */
+function lacksHour(ms: number): boolean {
+  return (ms + officeOffsetMs) % dayMs === 0
+}
+
+/** Like showSince, for a stored moment: one without an hour is shown as its day, such as "5/11". */
+export function showStoredSince(ms: number, nowMs: number): string {
+  const then = officeParts(ms)
+  return lacksHour(ms) && then.year === officeParts(nowMs).year ? `${then.day}/${then.month}` : showSince(ms, nowMs)
+}
+
+/** Like showMoment, for a stored moment: one without an hour is shown as its day. */
+export function showStoredMoment(ms: number): string {
+  return lacksHour(ms) ? showDay(ms) : showMoment(ms)
+}
+
 export function showDay(ms: number): string {
   return showMoment(ms).slice(0, 10)
 }

@@ -174,7 +174,7 @@ const raisedEn: typeof raisedVi = {
     lostNew:
       'Press the button below to print a letter with a new code, which the province types. Nothing is counted twice.',
   },
-  settings: { lost: 'The provinces’ machines', lostHint: 'Cut a province’s lost server off.' },
+  settings: { lost: 'The provinces’ machines', lostHint: 'Revoke a province’s lost server.' },
   lost: {
     find: 'Find a machine or a province',
     none: 'No province has joined, so there is no machine here.',

@@ -61,8 +61,8 @@ export const cuttingEn: typeof cuttingVi = {
     nothing: 'There is no such machine.',
     machine: 'Machine',
     heardFrom: 'Last heard from',
-    cut: 'Cut off…',
-    title: 'Cut off {{name}}',
+    cut: 'Revoke…',
+    title: 'Revoke {{name}}',
     effect:
       'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, by a line or a stick.',
     later:
@@ -71,16 +71,16 @@ export const cuttingEn: typeof cuttingVi = {
     reason: 'Reason',
     reasonHint: 'Such as: lost at the bus station on 3 December. It goes into the log of administration.',
     password: 'Your password',
-    submit: 'Cut this machine off',
-    done: '{{machine}}, {{office}}, is cut off.',
+    submit: 'Revoke this machine',
+    done: '{{machine}}, {{office}}, is revoked.',
     key: 'That machine held the office’s key. Press “Replace…” in the commune’s row under Needs a hand, and don’t restore its backup.',
-    was: 'Cut off {{at}} by {{by}}: {{reason}}',
+    was: 'Revoked {{at}} by {{by}}: {{reason}}',
     heard: 'Have heard of it: {{who}}.',
     waits: 'Not confirmed yet by: {{who}}. The notice and its confirmation travel by network or USB drive.',
     alone: 'The office has no other machine.',
-    here: 'The province has cut this machine off. Call the administrator.',
+    here: 'The province has revoked this machine. Call the administrator.',
     refused: '{{who}} doesn’t accept this machine any more. Call the administrator.',
-    first: 'First cut the lost machine off',
+    first: 'First revoke the lost machine',
   },
   block: {
     effect:

@@ -259,7 +259,7 @@ export const figuresEn = {
         late: 'Late for its contact',
         explained: 'Silent, for a known reason',
         silent: 'Silent',
-        cut: 'Cut off',
+        cut: 'Revoked',
         machine: 'Its box is silent',
         unsent: 'Saves are waiting to be sent',
       },

@@ -98,7 +98,7 @@ export const membersEn: typeof membersVi = {
     steps: 'See what to do',
     it: 'it',
     since:
-      'If the machine is from a backup, or was away for a while: repeat the cuts, invitations and revocations of tokens since then. Backups hold no tokens and no releases.',
+      'If the machine is from a backup, or was away for a while: repeat the invitations and the revocations of machines and tokens since then. Backups hold no tokens and no releases.',
     folder: 'DIRECTORY',
     name: 'NAME',
     code: 'CODE',

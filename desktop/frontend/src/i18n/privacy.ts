@@ -165,8 +165,8 @@ export const privacyEn = {
   },
   heard: 'Last report: {{at}}. Saves that the province lacked then: {{unsent}}.',
   people: 'People whose data it held: about {{people}}',
-  unnamed: 'That leaves out the people of {{records}} records that are restricted or were erased since.',
+  unnamed: 'Records whose people aren’t counted, being restricted or erased since: {{records}}.',
   reportLimit:
     'Counted from the records here that existed at the time above. It leaves out people who appear only in texts or files, and what the lost machine never sent. The machine also held the list of officers.',
-  held: '{{records}} records ({{restricted}} restricted), {{files}} files',
+  held: 'records: {{records}} ({{restricted}} restricted), files: {{files}}',
 }

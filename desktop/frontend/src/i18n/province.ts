@@ -151,7 +151,7 @@ export const provinceEn = {
     lostNew:
       'There is no backup: press the button below to print a letter with a new code. On a new machine the commune founds its office again and types that code. The province certifies the new key, and all records that had reached the province come back by themselves.',
     lostStill:
-      'A new code doesn’t shut the old machine out. If somebody has it, cut it off at this server: vungxa revoke.',
+      'A new code doesn’t shut the old machine out. If somebody has it, revoke it at this server: vungxa revoke.',
     lostMake: 'Make a new code and print',
   },
   join: {

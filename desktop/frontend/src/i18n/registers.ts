@@ -72,7 +72,7 @@ export const registersEn = {
     register: 'Register',
     more: 'Show all {{total}}',
     tooLong: 'At most {{most}} rows print at once. Filter by date and print it in parts.',
-    noStatus: '{{total}} records have another status or none, and are only in the list.',
+    noStatus: 'Only in the list, with another status or none: {{total}}.',
   },
   links: {
     origins: 'Came from',

@@ -116,7 +116,7 @@ export const replaceEn: typeof replaceVi = {
     trappedPC: 'If this isn’t the main machine, do only the last step, and then add it again as a new machine.',
     need: 'Its main machine is revoked and not yet replaced, so the office can’t send anything',
     needNone: 'The office has no working machine',
-    was: 'Cut off {{at}}, by a signed revocation that the office gave back after the server was restored',
+    was: 'Revoked {{at}}, by a signed notice that the office gave back after the server was restored',
   },
   attention: {
     whole: 'The province',

@@ -129,7 +129,7 @@ export const watchEn = {
       clockYear: 'Its clock says {{year}}; the clock’s battery may be flat',
     },
     showMore: 'Show {{n}} more',
-    cut: 'Cut off',
+    cut: 'Revoked',
     reportLost: 'Report lost',
     found: 'It was found',
     notices: 'Outages, storms, works',

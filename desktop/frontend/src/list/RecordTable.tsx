@@ -6,7 +6,7 @@ import type { Field, Move, Rec } from '../api/types'
 import { paths } from '../app/router'
 import { useMergedRecords } from '../duplicates/queries'
 import { valueText } from '../fields/FieldValue'
-import { showSince } from '../format/time'
+import { showStoredSince } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { receives } from '../reception/state'
@@ -69,7 +69,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
   const brief = (record: Rec, field: Field) => {
     const value = record.values[field.name]
     const isMoment = field.type === 'datetime' && typeof value === 'string' && now !== null
-    return isMoment ? showSince(Date.parse(value), now) : text(record, field)
+    return isMoment ? showStoredSince(Date.parse(value), now) : text(record, field)
   }
   const columnOf = (field: Field): Column<Rec> => ({
     id: field.name,
