@@ -33,6 +33,7 @@ var operationKinds = map[string]access.Kind{
 // impersonalOperations need the right to read, but show no citizen's data.
 var impersonalOperations = []string{
 	"procedures", "procedure", "due", "next", "suggest-accents", "reports", "preview", "record-encryption",
+	"resident-sources",
 }
 
 // trail is what is known about one request. Its methods may be called from several goroutines.
@@ -147,6 +148,7 @@ func (t *trail) events(status int, header http.Header) (events []access.Event) {
 // kind returns the kind of the request's own event, or "" if it makes none.
 func (t *trail) kind(status int, header http.Header) access.Kind {
 	failed := status >= http.StatusBadRequest
+	isReading := t.right == schema.Read || t.right == schema.SeeResidents
 	switch {
 	case t.signingIn && failed:
 		return access.SignInFailed
@@ -166,7 +168,7 @@ func (t *trail) kind(status int, header http.Header) access.Kind {
 		return ""
 	case t.record != "":
 		return access.Open
-	case t.listed, t.right == schema.SeeResidents, t.right == schema.Read && !slices.Contains(impersonalOperations, t.operation):
+	case t.listed || isReading && !slices.Contains(impersonalOperations, t.operation):
 		return access.Search
 	}
 	return ""

@@ -26,6 +26,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/privacy"
 	"github.com/vungxa/vungxa/node/internal/proposal"
 	"github.com/vungxa/vungxa/node/internal/protection"
+	"github.com/vungxa/vungxa/node/internal/residents"
 	"github.com/vungxa/vungxa/node/internal/restricted"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/internal/scanstore"
@@ -86,6 +87,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.numberingPart(),
 		d.consecutiveNumbersPart(),
 		d.mergersPart(),
+		d.residentsPart(),
 		d.templatesPart(),
 		(&cash.Service{Pack: d.Pack}).Part(),
 		d.benefitsPart(),
@@ -187,6 +189,7 @@ func describedRoutes() []route.Route {
 		backups.Routes(nil),
 		blocklist.Routes(nil),
 		privacy.Routes(nil),
+		residents.Routes(nil),
 		restricted.Routes(nil),
 		protection.Routes(nil),
 	)

@@ -35,7 +35,7 @@ func ResidentOf(id ID, values map[string]any) Resident {
 		ID: id, Name: v.text("HoTen"), Born: v.born(), Sex: v.text("GioiTinh"), Number: v.text("SoDinhDanh"),
 		Household: v.id(FieldHousehold), Relation: v.text("QuanHe"), Hamlet: v.text(FieldHamlet),
 		Ethnicity: v.text("DanToc"), Phone: v.text("SoDienThoai"), Status: Status(v.text(FieldStatus)),
-		Since: v.text("TuNgay"), Note: v.text("GhiChu"), Copy: v.id("BanSao"), Dossier: v.id("HoSo"),
+		Since: v.text("TuNgay"), Note: v.text("GhiChu"), Copy: v.id("BanSao"), Dossier: v.id(FieldDossier),
 	}
 	if r.Status == "" {
 		r.Status = Present
@@ -52,7 +52,8 @@ func (r Resident) describe() (string, ID, map[string]any) {
 		"HoTen": text(r.Name), "NgaySinh": day, "NamSinh": year, "GioiTinh": text(r.Sex), "SoDinhDanh": text(r.Number),
 		FieldHousehold: reference(r.Household), "QuanHe": text(r.Relation), FieldHamlet: text(r.Hamlet),
 		"DanToc": text(r.Ethnicity), "SoDienThoai": text(r.Phone), FieldStatus: string(r.Status),
-		"TuNgay": text(r.Since), "GhiChu": text(r.Note), "BanSao": reference(r.Copy), "HoSo": reference(r.Dossier),
+		"TuNgay": text(r.Since), "GhiChu": text(r.Note), "BanSao": reference(r.Copy),
+		FieldDossier: reference(r.Dossier),
 	}
 }
 

@@ -38,6 +38,7 @@ const (
 	FieldHamlet    = "Thon"      // of households, residents and payments
 	FieldHousehold = "Ho"        // of residents and reviews
 	FieldStatus    = "TinhTrang" // of residents
+	FieldDossier   = "HoSo"      // of residents
 	FieldResident  = "NhanKhau"  // of payments
 )
 

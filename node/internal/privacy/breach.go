@@ -7,6 +7,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/erasures"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -65,7 +66,7 @@ func (s *Service) Report(device string) (LostMachineReport, error) {
 		Machine: m.Name, AsOfMS: cmp.Or(m.LostMS, s.cfg.Now().UnixMilli()), HeardMS: m.HeardMS,
 		Protection: cmp.Or(m.Protection, Unknown), Unsent: m.Unsent, Registers: []HeldRegister{},
 	}}
-	for _, c := range s.cfg.Pack().Collections {
+	for _, c := range s.registers() {
 		if err := t.addRegister(s, c, m.Scopes); err != nil {
 			return LostMachineReport{}, err
 		}
@@ -126,6 +127,9 @@ func (t *tally) addRegister(s *Service, c *schema.Collection, scopes []crdt.Scop
 
 // addPeople leaves out those of restricted records, since a count that stayed the same would betray a complainant.
 func (t *tally) addPeople(r record) {
+	if r.c.ID == households.Households {
+		return // Its head is counted as a resident.
+	}
 	if len(r.c.People()) > 0 && (r.restricted() || r.erased()) {
 		t.report.Unnamed++
 		return

@@ -13,6 +13,7 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -43,24 +44,36 @@ func (s *Service) recordsAbout(ref string, sees sight) ([]hit, error) {
 	if !sees(anchor) {
 		return nil, errNoRecord
 	}
-	if anchor.restricted() || anchor.c.Person == nil || anchor.text(anchor.c.Person.Name) == "" {
+	var her schema.PersonFields
+	if anchor.c.Person != nil || anchor.c.ID == households.Residents || anchor.c.ID == households.Payments {
+		her = anchor.c.People()[0]
+	}
+	if anchor.restricted() || anchor.text(her.Name) == "" {
 		return nil, node.Errorf(node.NotFound,
 			"Hãy mở trang của người dân từ một hồ sơ có ghi tên và không hạn chế người xem.",
 			"open the person's page from a record that names her and isn't restricted")
 	}
-	hits, err := s.recordsOf(anchor.person(*anchor.c.Person))
+	hits, err := s.recordsOf(anchor.person(her))
 	for i := range hits {
 		if hits[i].ref() == anchor.ref() {
-			hits[i].match, hits[i].as = matchSame, *anchor.c.Person
+			hits[i].match, hits[i].as = matchSame, her
 		}
 	}
 	if err == nil {
-		hits, err = s.withDocuments(anchor.person(*anchor.c.Person), hits)
+		hits, err = s.withDocuments(anchor.person(her), hits)
 	}
 	if err == nil {
 		hits, err = s.withMerged(hits, matchSame)
 	}
-	if slices.ContainsFunc(hits, func(h hit) bool { return !sees(h.record) }) {
+	if err == nil {
+		hits, err = s.withHouseholds(anchor.person(her), hits)
+	}
+	switch i := slices.IndexFunc(hits, func(h hit) bool { return !sees(h.record) }); {
+	case i >= 0 && hits[i].c.Confidential:
+		return nil, node.Errorf(node.Forbidden,
+			"Có thể còn dữ liệu trong danh sách hộ. Hãy nhờ cán bộ có quyền xem hộ dân trả lời yêu cầu này.",
+			"there may be data in the list of households; ask an officer who may see them to answer this request")
+	case i >= 0:
 		return nil, node.Errorf(node.Forbidden,
 			"Có thể còn hồ sơ ngoài lĩnh vực của bạn. Hãy nhờ cán bộ một cửa hoặc lãnh đạo trả lời yêu cầu này.",
 			"there may be records outside your fields of work; ask a one-stop officer or a leader to answer this request")
@@ -128,7 +141,11 @@ func (s *Service) Extract(ref string, refs []string, sees sight) (all []Disclose
 				}
 			}
 		}
-		disclosed.Facts = append(s.facts(h.record, names), h.mentionsOf(h.name)...)
+		classes, err := s.povertyClasses(h.record)
+		if err != nil {
+			return nil, err
+		}
+		disclosed.Facts = append(append(s.facts(h.record, names), classes...), h.mentionsOf(h.name)...)
 		all = append(all, disclosed)
 	}
 	return all, nil

@@ -112,7 +112,13 @@ func (s *Service) Plan(refs []string) (plan ErasurePlan, err error) {
 
 // derivedRecords returns the records that were created from another, by the reference of that one.
 func (s *Service) derivedRecords() (map[string][]record, error) {
-	isLink := func(f *schema.Field) bool { return f.Link != nil }
+	isLink := func(f *schema.Field) bool {
+		if f.Link == nil {
+			return false
+		}
+		origin, known := s.cfg.Pack().Collection(f.Link.To)
+		return known && !origin.Privacy.Reusable // A household's members aren't erased with its head.
+	}
 	derived := map[string][]record{}
 	err := s.each(s.cfg.Scope, func(c *schema.Collection) bool { return slices.ContainsFunc(c.Fields, isLink) },
 		func(r record) {

@@ -151,6 +151,9 @@ func (s *Service) Find(text string) (found []Candidate, err error) {
 	if err == nil {
 		hits, err = s.withMerged(hits, hers)
 	}
+	if err == nil {
+		hits, err = s.withHouseholds(p, hits)
+	}
 	for _, h := range hits {
 		if !slices.ContainsFunc(found, func(c Candidate) bool { return c.Ref == h.ref() }) {
 			found = append(found, s.candidate(h))

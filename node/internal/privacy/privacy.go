@@ -112,7 +112,7 @@ func (s *Service) get(ref string) (record, error) {
 
 // each calls f with the records of a scope, including deleted ones, in the chosen registers that have personal data.
 func (s *Service) each(scope crdt.Scope, chosen func(*schema.Collection) bool, f func(record)) error {
-	for _, c := range s.cfg.Pack().Collections {
+	for _, c := range s.registers() {
 		if len(c.PersonalFields()) == 0 || !chosen(c) {
 			continue
 		}
@@ -121,6 +121,12 @@ func (s *Service) each(scope crdt.Scope, chosen func(*schema.Collection) bool, f
 		}
 	}
 	return nil
+}
+
+// registers includes those that a province holds only as safe copies. It does nothing here but count what a lost
+// machine held.
+func (s *Service) registers() []*schema.Collection {
+	return slices.Concat(s.cfg.Pack().Collections, s.cfg.Pack().SafeCopies)
 }
 
 func everyRegister(*schema.Collection) bool { return true }

@@ -117,7 +117,8 @@ collections:
       - {id: 12, name: TuNgay, label: {vi: Ngày mất hoặc chuyển đi, en: Day of death or leaving}, type: date}
       - {id: 13, name: GhiChu, label: {vi: Ghi chú, en: Note}, type: text, max: 500}
       - {id: 20, name: BanSao, label: {vi: Theo danh sách, en: From the list}, type: text, max: 64, kept_by: households}
-      - {id: 21, name: HoSo, label: {vi: Theo hồ sơ, en: From the dossier}, type: text, max: 64, kept_by: households}
+      - {id: 21, name: HoSo, label: {vi: Theo hồ sơ, en: From the dossier}, type: text, max: 64, filter: true,
+         kept_by: households}
       # What an officer has decided about her social pension.
       - {id: 30, name: QuyetDinh, label: {vi: Cán bộ đã ghi, en: Decision}, type: code, list: QuyetDinhTroCap,
          kept_by: benefits}
@@ -144,13 +145,14 @@ collections:
           vi: "Ngày mất hoặc chuyển đi trước ngày sinh; hãy xem lại hai ngày"
           en: "Died or left before being born; look at both dates"
 
-  # One record for each household and year. It names nobody, and the program does no scoring.
+  # One record for each household and year. The program does no scoring.
   - id: poverty_reviews
     label: {vi: Rà soát hộ nghèo, en: Poverty reviews}
     confidential: true
     title: PhanLoai
     columns: [Nam, PhanLoai, CanCu]
     sort: {field: Nam, desc: true}
+    privacy: {personal: [CanCu]}
     fields:
       - {id: 1, name: Ho, label: {vi: Hộ, en: Household}, type: text, max: 64, filter: true,
          link: {to: households, label: {vi: Thêm kết quả rà soát, en: Add a review's result},
@@ -246,3 +248,24 @@ collections:
     sections:
       - label: {vi: Danh sách, en: List}
         fields: [Loai, Nguon, NgayDanhSach, NhapLuc, NguoiNhap, SoHo, SoNguoi, SoMoi, SoThayDoi, SoKhongCon]
+
+  # Decisions on the births and deaths that dossiers propose. Package node/internal/residents writes it.
+  - id: life_event_decisions
+    label: {vi: "Quyết định về sinh, tử", en: Decisions on births and deaths}
+    confidential: true
+    kept_by: households
+    title: QuyetDinh
+    columns: [Luc, QuyetDinh, CanBo]
+    sort: {field: Luc, desc: true}
+    fields:
+      - {id: 1, name: HoSo, label: {vi: Hồ sơ, en: Dossier}, type: text, max: 64}
+      - {id: 2, name: QuyetDinh, label: {vi: Quyết định, en: Verdict}, type: text, max: 16}
+      - {id: 3, name: CanBo, label: {vi: Cán bộ, en: Officer}, type: text}
+      - {id: 4, name: Luc, label: {vi: Lúc, en: When}, type: datetime, sortable: true}
+      - {id: 5, name: NhanKhau, label: {vi: Nhân khẩu, en: Resident}, type: text, max: 64}
+      - {id: 6, name: TinhTrangCu, label: {vi: Tình trạng trước đó, en: Her status before}, type: text, max: 16}
+      - {id: 7, name: TuNgayCu, label: {vi: Ngày trước đó, en: Its day before}, type: date}
+      - {id: 8, name: HoSoCu, label: {vi: Hồ sơ trước đó, en: Her dossier before}, type: text, max: 64}
+    sections:
+      - label: {vi: Quyết định, en: Decision}
+        fields: [HoSo, QuyetDinh, CanBo, Luc, NhanKhau, TinhTrangCu, TuNgayCu, HoSoCu]

@@ -11,6 +11,7 @@ import { keyed } from './idempotency'
 import { closeSession, sendInSession, sessionHeader } from './inSession'
 import { asProblem, Problem, problemFrom } from './problem'
 import { privacyCalls } from './privacy'
+import { residentCalls } from './residents'
 import { programCalls } from './programs'
 import { mergerCalls } from './mergers'
 import { protectionCalls, unlockCalls, type RecoverySheet } from './protection'
@@ -186,6 +187,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...editorCalls(client, run),
     ...blockingCalls(client, run),
     ...privacyCalls(client, run),
+    ...residentCalls(client, run),
     ...restrictedCalls(client, run),
     ...numberingCalls(client, run),
     ...submissionCalls(client, run),

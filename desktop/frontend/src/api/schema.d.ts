@@ -444,6 +444,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/collections/{c}/records/{id}/household": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * A household, or that of the person whom a record is about.
+         * @description Needs the right residents.
+         */
+        post: operations["household"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/collections/{c}/records/{id}/links": {
         parameters: {
             query?: never;
@@ -3752,6 +3772,86 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/residents/events": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The births and deaths that finished dossiers propose, and the latest decisions on them.
+         * @description Needs the right residents.
+         */
+        get: operations["life-events"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/residents/events/{dossier}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Accept or dismiss a birth or a death, or take that back. It also needs the right residents.
+         * @description Needs the right write.
+         */
+        put: operations["decide-life-event"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/residents/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Living residents, with what reception fills in.
+         * @description Needs the right residents.
+         */
+        post: operations["resident-search"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/residents/sources": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The source and date of the newest imported lists.
+         * @description Needs the right residents.
+         */
+        get: operations["resident-sources"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/restricted": {
         parameters: {
             query?: never;
@@ -6052,6 +6152,9 @@ export interface components {
             /** @description It may well not be what was meant: don't preselect it. */
             unsure?: boolean;
         };
+        FoundResidents: {
+            residents: components["schemas"]["ResidentCard"][];
+        };
         Founded: {
             /** @description The handle by which the first officer signs in, with the password, as soon as needed is false. */
             officer: string;
@@ -6173,6 +6276,33 @@ export interface components {
             name: string;
             /** @description The version that it last reported, if it isn't this machine's. */
             program?: string;
+        };
+        HouseholdReview: {
+            basis: string;
+            /** @enum {string} */
+            class: "poor" | "near_poor" | "not_poor";
+            id: string;
+            /** @description Another result was recorded for that year afterwards. */
+            replaced: boolean;
+            /** Format: int64 */
+            year: number;
+        };
+        HouseholdSearch: {
+            /** @description Her identity number, if the record itself lacks it. */
+            number?: string;
+        };
+        HouseholdView: {
+            /** @description Its name today. */
+            hamlet: string;
+            head: string;
+            /** @description Empty if no household was found. */
+            id: string;
+            /** @description The head first, and those who are gone last. */
+            members: components["schemas"]["ResidentCard"][];
+            /** @description The resident whom the record is about. */
+            person?: components["schemas"]["ResidentCard"];
+            /** @description The newest year first. */
+            reviews: components["schemas"]["HouseholdReview"][];
         };
         ImportBody: {
             /** @description Only say what would happen. */
@@ -6570,6 +6700,40 @@ export interface components {
             /** @description None: all. */
             communes: string[];
         };
+        LifeEvent: {
+            born: string;
+            /** @description The deceased or a parent; later, who changed. */
+            candidates: components["schemas"]["ResidentCard"][];
+            /** @description The dossier's number. */
+            code: string;
+            decided_by: string;
+            /** @description The day of death; may be empty. */
+            died: string;
+            dossier: string;
+            /** @enum {string} */
+            kind: "birth" | "death";
+            /** @description Of the child or the deceased, as the dossier has it. */
+            name: string;
+            number: string;
+            /** @description The record that an acceptance has added or changed. */
+            resident: string;
+            /** @description The only candidate has the dossier's identity number and name. */
+            sure: boolean;
+            /** @enum {string} */
+            verdict: "open" | "accepted" | "dismissed";
+        };
+        LifeEventDecision: {
+            /** @description To accept: one of the proposal's candidates. */
+            resident?: string;
+            /**
+             * @description With open, the decision is taken back.
+             * @enum {string}
+             */
+            verdict: "accepted" | "dismissed" | "open";
+        };
+        LifeEvents: {
+            events: components["schemas"]["LifeEvent"][];
+        };
         LineBody: {
             cut: boolean;
         };
@@ -6648,6 +6812,15 @@ export interface components {
             row: number;
             version: string;
             who: string;
+        };
+        ListSource: {
+            date: string;
+            /** @enum {string} */
+            kind: "residents" | "poverty" | "payments";
+            source: string;
+        };
+        ListSources: {
+            lists: components["schemas"]["ListSource"][];
         };
         Load: {
             /**
@@ -9064,6 +9237,30 @@ export interface components {
             /** @description Needed only in the case that the note describes. */
             optional?: boolean;
         };
+        ResidentCard: {
+            /** @description Within the hamlet. */
+            address: string;
+            /** @description As 1952-01-09, or the year alone; empty if it isn't known. */
+            born: string;
+            /** @description Its name today. */
+            hamlet: string;
+            /** @description The name of her household's head. */
+            head: string;
+            id: string;
+            name: string;
+            number: string;
+            phone: string;
+            /** @description To the head of her household. */
+            relation: string;
+            /** @description The day of that status; may be empty. */
+            since: string;
+            /** @enum {string} */
+            status: "present" | "left" | "died" | "unlisted";
+        };
+        ResidentSearch: {
+            /** @description Words of a name or digits of a number, and perhaps a year of birth. */
+            text: string;
+        };
         RetentionTerm: {
             /**
              * Format: int64
@@ -11288,6 +11485,42 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["History"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    household: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                c: string;
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["HouseholdSearch"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["HouseholdView"];
                 };
             };
             /** @description A problem */
@@ -17618,6 +17851,135 @@ export interface operations {
                 };
                 content: {
                     "application/json": string;
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "life-events": {
+        parameters: {
+            query?: {
+                /** @description Only this dossier's, however old it is. */
+                dossier?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LifeEvents"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "decide-life-event": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                dossier: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["LifeEventDecision"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["LifeEvents"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "resident-search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ResidentSearch"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FoundResidents"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "resident-sources": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListSources"];
                 };
             };
             /** @description A problem */

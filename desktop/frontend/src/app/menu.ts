@@ -77,7 +77,8 @@ function useRows(route: Route): Row[] {
   const { may } = useRights()
   const seat = useSeat()
   const registers = (useSchema().data?.collections ?? []).filter(
-    (c) => c.place === undefined && c.kept_by === undefined,
+    // Poverty reviews name nobody, and are shown on their households' pages.
+    (c) => c.place === undefined && c.kept_by === undefined && c.id !== 'poverty_reviews',
   )
   const node = useNode().data
   const hasToday = useHasToday() === true

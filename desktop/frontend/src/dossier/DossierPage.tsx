@@ -5,6 +5,7 @@ import type { Field, Move, Rec } from '../api/types'
 import { Link, navigate, paths } from '../app/router'
 import { useShortcuts } from '../app/shortcuts'
 import { valueText } from '../fields/FieldValue'
+import { LifeEvents } from '../households/LifeEvents'
 import { useWords } from '../i18n'
 import { DossierAnswers } from '../reception/DossierAnswers'
 import { DossierFee } from '../reception/DossierFee'
@@ -66,6 +67,7 @@ export function DossierPage({ readOnly, ...dossier }: DossierProps & { readOnly:
         <div className={css.column}>
           <Progress {...dossier} take={readOnly ? null : take} />
           <Remarks record={record} />
+          <LifeEvents dossier={record.id} />
           <MissingCard record={record} take={readOnly ? null : take} />
           <DossierAnswers collection={collection} record={record} readOnly={readOnly} />
           <DossierFee collection={collection} record={record} readOnly={readOnly} />

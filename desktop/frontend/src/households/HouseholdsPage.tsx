@@ -16,6 +16,7 @@ import { countPeople, inLists, useFindings, waiting, type List } from './finding
 import { FindingsCard } from './FindingsCard'
 import { AskTheHeads, HamletChoice } from './Hamlets'
 import css from './households.module.css'
+import { LifeEvents } from './LifeEvents'
 import { useSeesResidents } from './rights'
 import { useFindingRows } from './useFindingRows'
 
@@ -129,6 +130,7 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
         {card('due', t('benefits.amount', { amount: showCount(found.amount, language) }))}
         {card('gone', deadline)}
         {card('twice', deadline)}
+        <LifeEvents />
         {card('inHand')}
         {card('maybePaid', t('benefits.maybePaidHint'), 0)}
         {card('decided', t('benefits.decidedHint'), 0)}

@@ -30,6 +30,7 @@ import { receptionEn } from './reception'
 import { membersEn } from './members'
 import { menuEn } from './menu'
 import { officeEn } from './office'
+import { residentsEn } from './residents'
 import { benefitsEn } from './benefits'
 import { centreEn } from './centre'
 import { programsEn } from './programs'
@@ -402,6 +403,7 @@ export const en: typeof vi = {
   ...addMachineEn,
   ...officeEn,
   ...provinceEn,
+  residents: residentsEn,
   benefits: benefitsEn,
   centre: centreEn,
   ...cuttingEn,

@@ -35,6 +35,7 @@ import { watchVi } from './watch'
 import { papersVi } from './papers'
 import { answersVi, cashVi, feeVi } from './counter'
 import { portalVi } from './portal'
+import { residentsVi } from './residents'
 import { benefitsVi } from './benefits'
 import { centreVi } from './centre'
 import { programsVi } from './programs'
@@ -391,6 +392,7 @@ export const vi = {
   ...addMachineVi,
   ...officeVi,
   ...provinceVi,
+  residents: residentsVi,
   benefits: benefitsVi,
   centre: centreVi,
   ...cuttingVi,

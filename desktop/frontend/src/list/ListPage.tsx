@@ -8,6 +8,7 @@ import { useShortcuts } from '../app/shortcuts'
 import { EmptyListOffer, listFilledBy } from '../fields/FillList'
 import { showCount } from '../format/number'
 import { CommunesBehind } from '../definitions/CommunesBehind'
+import { SourceLine } from '../households/SourceLine'
 import { useWords } from '../i18n'
 import { HamletsNote } from '../mergers/HamletsNote'
 import { StalledSeries } from '../numbering/Notes'
@@ -100,6 +101,7 @@ export function ListPage({ schema, collection }: CollectionProps) {
         </>
       }
     >
+      <SourceLine collection={collection.id} />
       <FilterBar {...pack} {...{ state, set, reset, counts }} toRows={() => focusRow(rows.current, 1)} />
       {collection.retired === true && <Note tone="plain">{t('definitions.retiredNote')}</Note>}
       {collection.consecutive !== undefined && <StalledSeries collection={collection} />}

@@ -9,6 +9,7 @@ import { Decisions } from '../duplicates/Decisions'
 import { MergeWith } from '../duplicates/MergeWith'
 import { useDuplicateRights } from '../duplicates/queries'
 import { showDate } from '../format/time'
+import { PersonsHousehold } from '../households/HouseholdPanel'
 import { useWords } from '../i18n'
 import { CitizenRequest } from '../privacy/CitizenRequest'
 import { receives } from '../reception/state'
@@ -81,6 +82,7 @@ export function PersonPage({ schema, collection, id }: { schema: Schema; collect
       {data.tasks.some(done) && (
         <Tasks ofOne schema={schema} title={t('person.done')} tasks={data.tasks.filter(done)} empty={null} />
       )}
+      <PersonsHousehold collection={collection} id={id} number={data.number} />
       <Decisions of={`${collection}/${id}`} />
       {merging && <MergeWith of={`${collection}/${id}`} onClose={() => setMerging(false)} />}
     </Page>

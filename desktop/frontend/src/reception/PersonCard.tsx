@@ -1,9 +1,6 @@
-// Who it is for. A person who was here before fills the form by name, number or telephone; so does an identity card's code.
+// Who it is for. An earlier visitor or a resident fills the form by name, number or telephone; so does a card's code.
 import { TextInput } from '@mantine/core'
 import type { ReactNode } from 'react'
-import { useApi } from '../api/queries'
-import type { Person } from '../api/types'
-import { showDate } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { DateField } from '../ui/DateField'
@@ -11,6 +8,7 @@ import { Finder } from '../ui/Finder'
 import { Card } from '../ui/Page'
 import { isToCome, knownPerson, nobody, readCard, type PersonDraft } from './person'
 import css from './reception.module.css'
+import { usePeopleFinder, type Found } from './usePeopleFinder'
 
 type Props = {
   person: PersonDraft
@@ -22,27 +20,9 @@ type Props = {
 
 export function PersonCard({ person, set, wrong, hamlet }: Props) {
   const { t } = useWords()
-  const api = useApi()
   const now = useNow()
   const change = (part: Partial<PersonDraft>) => set({ ...person, ...part })
-  const known = (found: Person) => set(knownPerson(found))
-  const common = {
-    find: (text: string, signal: AbortSignal) =>
-      text.length < 2 || text.includes('|') ? Promise.resolve([]) : api.people(text, signal),
-    scope: 'people',
-    keyOf: (found: Person) => `${found.name}|${found.number}|${found.phone}|${found.address}`,
-    show: (found: Person) => (
-      <>
-        {found.name}{' '}
-        <small>
-          {[found.born === '' ? '' : showDate(found.born), found.address, found.phone, found.number]
-            .filter((part) => part !== '')
-            .join(' · ')}
-        </small>
-      </>
-    ),
-    onPick: known,
-  }
+  const common = { ...usePeopleFinder(), onPick: (found: Found) => set(knownPerson(found)) }
   return (
     <Card
       title={t('reception.person')}
@@ -58,7 +38,7 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
     >
       <div className={css.grid}>
         <div className={css.wide}>
-          <Finder<Person>
+          <Finder<Found>
             {...common}
             label={t('reception.name')}
             name="person-name"
@@ -76,7 +56,7 @@ export function PersonCard({ person, set, wrong, hamlet }: Props) {
           value={person.number}
           onChange={(e) => set(readCard(e.currentTarget.value) ?? { ...person, number: e.currentTarget.value })}
         />
-        <Finder<Person>
+        <Finder<Found>
           {...common}
           label={t('reception.phone')}
           name="person-phone"

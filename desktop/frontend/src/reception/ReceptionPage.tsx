@@ -5,10 +5,11 @@ import { useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { isKeyUsed, newKey } from '../api/idempotency'
-import { useApi } from '../api/queries'
+import { useApi, useNode } from '../api/queries'
 import type { Collection, DueAnswer, Values } from '../api/types'
 import { Link, paths } from '../app/router'
 import { showMoment } from '../format/time'
+import { asApplicant } from '../households/residents'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { holdersOf, otherThan, SharedNumber } from '../people/SharedNumber'
@@ -331,9 +332,13 @@ function useAskedFor(asked: string, draft: Draft, set: Props['set'], toPerson: (
 function useAskedBy(of: string, draft: Draft, set: Props['set']) {
   const api = useApi()
   const [collection = '', id = ''] = of.split('/')
+  const commune = useNode().data?.commune?.name
   const found = useQuery({
-    queryKey: ['records', 'person', collection, id],
-    queryFn: () => api.personOf(collection, id),
+    queryKey: ['records', 'applicant', collection, id, commune],
+    queryFn: async () => {
+      const resident = collection === 'residents' ? (await api.household(collection, id)).person : undefined
+      return resident === undefined ? api.personOf(collection, id) : asApplicant(resident, commune)
+    },
     enabled: id !== '',
   }).data
   const begun = useRef(false)

@@ -7,6 +7,8 @@ import { Link, paths } from '../app/router'
 import { WordingButton } from '../copies/WordingDialog'
 import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
+import { HouseholdPanel, showsHousehold } from '../households/HouseholdPanel'
+import { SourceLine } from '../households/SourceLine'
 import { useWords } from '../i18n'
 import { NumberNote } from '../numbering/Notes'
 import { DossierAnswers } from '../reception/DossierAnswers'
@@ -34,6 +36,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
   const [whole, setWhole] = useState(false)
   const deleted = record.deleted !== undefined
   const locked = record.locked === true
+  const Related = showsHousehold(collection) ? HouseholdPanel : Links
   const all = layout(collection)
   const shown = (field: Field) =>
     (whole && field.retired !== true) ||
@@ -71,7 +74,8 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
           <NumberNote collection={collection} record={record} readOnly={readOnly || locked} />
         )}
         {record.secret === true && <RestrictedNote record={record} />}
-        {!deleted && !locked && <Links schema={schema} collection={collection} record={record} />}
+        <SourceLine collection={collection.id} />
+        {!deleted && !locked && <Related schema={schema} collection={collection} record={record} />}
         {!deleted && <FilesPanel record={record} readOnly={readOnly} />}
         {sections.map((section, i) => (
           <section

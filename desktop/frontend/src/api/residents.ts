@@ -1,0 +1,22 @@
+// The copy of the households in the daily work: finding a resident, her household, and births and deaths.
+import type { Http, Run, Schemas } from './calls'
+
+export type ResidentCard = Schemas['ResidentCard']
+export type HouseholdView = Schemas['HouseholdView']
+export type HouseholdReview = Schemas['HouseholdReview']
+export type LifeEvent = Schemas['LifeEvent']
+export type LifeEventDecision = Schemas['LifeEventDecision']
+export type ListSource = Schemas['ListSource']
+
+export const residentCalls = (client: Http, run: Run) => ({
+  residentSources: () => run(client.GET('/api/v0/residents/sources')),
+  findResidents: (text: string, signal: AbortSignal) =>
+    run(client.POST('/api/v0/residents/search', { body: { text }, signal })),
+  household: (c: string, id: string, number = '') =>
+    run(
+      client.POST('/api/v0/collections/{c}/records/{id}/household', { params: { path: { c, id } }, body: { number } }),
+    ),
+  lifeEvents: (dossier: string) => run(client.GET('/api/v0/residents/events', { params: { query: { dossier } } })),
+  decideLifeEvent: (dossier: string, body: LifeEventDecision) =>
+    run(client.PUT('/api/v0/residents/events/{dossier}', { params: { path: { dossier } }, body })),
+})
