@@ -2,6 +2,7 @@ package search
 
 import (
 	"bytes"
+	"errors"
 	"math"
 	"slices"
 
@@ -51,6 +52,9 @@ func (o *ordered) narrowToScope() (narrowed bool) {
 	return true
 }
 
+// errLongGap ends a walk along the sort index that has met no match for too long.
+var errLongGap = errors.New("the matches lie elsewhere in the order")
+
 // widePage answers from the bitmap of some packed bands, without listing the records in it: it counts the bits, and
 // looks up the slot of each row along the sort index. It gives up, with ok false, where listing them is quicker.
 func (o *ordered) widePage(
@@ -81,11 +85,23 @@ func (o *ordered) widePage(
 	if everyRow {
 		budget = math.MaxInt
 	}
+	// The budget assumes evenly spread matches. A gap of eight times the mean shows early that they aren't.
+	meanGap := 8 * len(matches) / max(1, total)
+	gap, maxGap := 0, max(8*meanGap, budget/8)
 	rows, ok, err = o.walk(budget, func(id crdt.RecordID) (bool, error) {
 		if left := holds(without, id); left || everyRow {
 			return !left, nil
 		}
-		return matching(id)
+		is, err := matching(id)
+		if gap++; is {
+			gap = 0
+		} else if gap > maxGap && err == nil {
+			err = errLongGap
+		}
+		return is, err
 	})
+	if errors.Is(err, errLongGap) {
+		return nil, 0, false, nil
+	}
 	return rows, total, ok, err
 }

@@ -70,3 +70,39 @@ func TestAProvincesListsHaveTheRightRecordsInOrder(t *testing.T) {
 		enginetest.Equal(t, fmt.Sprint("the records of ", q), got, want)
 	}
 }
+
+// boxWithOldNamesakes returns a machine with n dossiers, of which the older half are of people called Sùng.
+func boxWithOldNamesakes(t testing.TB, n int) *enginetest.Node {
+	w := enginetest.New(t)
+	box := w.Box("00001")
+	for first := 0; first < n; first += 30 {
+		save := engine.Save{Officer: "lan", Class: crdt.ClassRecords}
+		for i := first; i < first+30; i++ {
+			save.Changes = append(save.Changes, engine.Change{Collection: "dossiers", Values: map[string]any{
+				"MaTTHC": "1.001193", "ChuHoSo": []string{"Giàng", "Sùng"}[2*i/n],
+				"NgayTiepNhan": w.Now().UnixMilli() - int64(i)*60_000,
+			}})
+		}
+		enginetest.Must(box.Save(t.Context(), save))
+	}
+	return box
+}
+
+// There are enough dossiers for the walk to end at a long gap, before its budget does.
+func TestMatchesFarDownTheOrderAreFound(t *testing.T) {
+	const n = 1200
+	box := boxWithOldNamesakes(t, n)
+	page := enginetest.Must(box.Search(t.Context(), search.Query{Collection: "dossiers", Text: "Sùng", Limit: 2}))
+	enginetest.Equal(t, "the total", page.Total, n/2)
+	enginetest.Equal(t, "the length of the page", len(page.Items), 2)
+	newest := enginetest.Start.UnixMilli() - n/2*60_000
+	enginetest.Equal(t, "the first match's time", page.Items[0].Values["NgayTiepNhan"], newest)
+}
+
+func BenchmarkMatchesFarDownTheOrder(b *testing.B) {
+	box := boxWithOldNamesakes(b, 12_000)
+	b.ReportAllocs()
+	for b.Loop() {
+		enginetest.Must(box.Search(b.Context(), search.Query{Collection: "dossiers", Text: "Sùng", Limit: 2}))
+	}
+}
