@@ -34,7 +34,8 @@ func PackageTable(t *Tree) []Finding {
 		dir := string(row[1])
 		switch {
 		case packages[dir] == nil:
-			found = append(found, Finding{architecturePage, n, "there is no package " + dir, "correct or remove the row"})
+			found = append(found, Finding{architecturePage, n, "there is no package " + dir,
+				"correct or remove the row"})
 		case listed[dir]:
 			found = append(found, Finding{architecturePage, n, dir + " is listed twice", "remove one of the rows"})
 		}

@@ -221,7 +221,8 @@ const bodyTimeout = 30 * time.Second
 
 const prefix = "/api/v0"
 
-const description = "The HTTP interface of a node. Released routes and fields keep working; later versions may add more."
+const description = "The HTTP interface of a node. " +
+	"Released routes and fields keep working; later versions may add more."
 
 type server struct {
 	Config

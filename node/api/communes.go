@@ -78,7 +78,8 @@ func (s *server) chosen(codes []string) ([]places.Commune, error) {
 	}
 	for _, code := range codes {
 		if !slices.ContainsFunc(all, func(c places.Commune) bool { return c.Code == code }) {
-			return nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %q đã kết nối với tỉnh.", "no office with the code %q has joined the province", code)
+			return nil, node.Errorf(node.Invalid, "Không có xã nào mang mã %q đã kết nối với tỉnh.",
+				"no office with the code %q has joined the province", code)
 		}
 	}
 	return slices.DeleteFunc(all, func(c places.Commune) bool { return !slices.Contains(codes, c.Code) }), nil

@@ -23,7 +23,8 @@ func (s *server) registerFigures(api huma.API) {
 	add(s, api, s.signedIn(schema.Figures, http.MethodGet, "/figures/{id}", "explain-figure", "A figure with its definition and parts, split by one dimension if asked."), s.explainFigure)
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/figures/{id}/rows", "figure-rows", "The records behind a figure that the officer may see, the oldest first."), s.figureRows)
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/overdue", "longest-overdue", "What is overdue the longest over all registers, and who holds it."), s.longestOverdue)
-	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/urgent", "urgent", "What is open and marked as urgent, the earliest due first."), s.urgent)
+	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/urgent", "urgent",
+		"What is open and marked as urgent, the earliest due first."), s.urgent)
 	add(s, api, s.signedIn(schema.Read, http.MethodGet, "/overview/approvals", "approvals", "What waits for approval, over all registers."), s.approvals)
 	s.registerDirectives(api)
 }

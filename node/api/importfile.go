@@ -210,8 +210,10 @@ func (s *server) importFile(ctx context.Context, in *uploadInput) (*huma.StreamR
 		}
 		return s.checkFee(ctx, job.Collection, stored, after)
 	}
-	sink := imports.EngineSink{Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow}
-	sink.Cautious, sink.Overwrite = in.Cautious, in.Overwrite
+	sink := imports.EngineSink{
+		Engine: s.Engine, Officer: sessionOf(ctx).Officer.Name, Collection: in.C, Dry: in.Dry, Allow: allow,
+		Cautious: in.Cautious, Overwrite: in.Overwrite,
+	}
 	author, desk := s.Auth.Officer(sessionOf(ctx)).ID, s.desk()
 	sink.Complete = func(collection string, rows []engine.Row) error {
 		job.NameAuthor(author, rows)

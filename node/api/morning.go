@@ -61,11 +61,13 @@ func (s *server) markLateness(t *task, c *schema.Collection, v *engine.View) {
 }
 
 func (s *server) longestOverdue(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
-	return s.leaderWork(ctx, engine.Work{Heap: engine.HeapFirstDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit})
+	work := engine.Work{Heap: engine.HeapFirstDue, From: math.MinInt64, To: s.Now().UnixMilli(), Limit: in.Limit}
+	return s.leaderWork(ctx, work)
 }
 
 func (s *server) urgent(ctx context.Context, in *leaderInput) (*answered[leaderRows], error) {
-	return s.leaderWork(ctx, engine.Work{Heap: engine.HeapUrgent, From: math.MinInt64, To: math.MaxInt64, Limit: in.Limit})
+	work := engine.Work{Heap: engine.HeapUrgent, From: math.MinInt64, To: math.MaxInt64, Limit: in.Limit}
+	return s.leaderWork(ctx, work)
 }
 
 // leaderWork lists a part of a heap over all registers, and offers to assign what nobody holds.

@@ -242,8 +242,9 @@ func (s *server) node(ctx context.Context, _ *struct{}) (*nodeOutput, error) {
 		i.Peers = nil
 	}
 	return &nodeOutput{nodeAnswer{
-		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{Value: i.Commune}, Province: i.Province,
-		Demo: s.Lines != nil, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: s.Visit == nil, Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
+		Name: i.Name, Role: i.Role, Device: i.Device, Scope: i.Scope, Commune: optional[Commune]{Value: i.Commune},
+		Province: i.Province,
+		Demo:     s.Lines != nil, ReadOnly: i.ReadOnly, Lost: i.Lost, Visited: s.Visit == nil, Pack: packRef{p.ID, strconv.FormatUint(uint64(p.Version), 10)},
 		NowMS: s.Now().UnixMilli(), Peers: i.Peers, Unsent: waiting,
 		Protection: protectionOf(i.Protection),
 		Damage:     damage(i.Damage),
@@ -462,7 +463,8 @@ func collectionOf(p *schema.Pack, c *schema.Collection) collection {
 		Columns: c.Columns, Sort: sort(c.Sort), Source: orNull(c.Source), Confidence: confidence(c.Confidence),
 		CodePrefix: c.CodePrefix, Asks: c.Asks,
 		Place: c.Place, KeptBy: c.KeptBy, Single: c.Single, Defaults: c.Defaults, Retired: c.Retired,
-		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent, Printed: printedRegisterOf(c),
+		Assigned: c.AssignedField, FirstDue: c.Working().First, Urgent: c.Working().Urgent,
+		Printed: printedRegisterOf(c),
 	}
 	if c.KPI != nil {
 		out.Due = c.KPI.Due

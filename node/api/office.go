@@ -196,7 +196,9 @@ func (s *server) listOfficers(context.Context, *struct{}) (*officerListOutput, e
 	}
 	if c, ok := s.Pack().Collection(officers.Collection); ok {
 		name, _ := c.Field(c.TitleField)
-		order.Stable(all, func(a, b officers.Officer) int { return bytes.Compare(name.SortKey(a.Name), name.SortKey(b.Name)) })
+		order.Stable(all, func(a, b officers.Officer) int {
+			return bytes.Compare(name.SortKey(a.Name), name.SortKey(b.Name))
+		})
 	}
 	out := &officerListOutput{}
 	for _, o := range all {

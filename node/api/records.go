@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/portal"
 	"github.com/vungxa/vungxa/node/reception"
@@ -207,7 +208,7 @@ func (s *server) queryOf(c *schema.Collection, b searchBody) (engine.Query, erro
 		q.Limit = defaultLimit
 	}
 	if b.Commune != "" {
-		q.Scope = crdt.Scope("c/" + b.Commune)
+		q.Scope = downlink.ScopeOf(b.Commune)
 	}
 	if b.Sort != nil {
 		q.SortField, q.Desc = b.Sort.Field, b.Sort.Desc

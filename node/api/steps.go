@@ -105,7 +105,9 @@ func (s *server) takeBack(ctx context.Context, in *takeBackInput) (*recordOutput
 	if err != nil {
 		return nil, err
 	}
-	save := engine.Save{Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change}}
+	save := engine.Save{
+		Officer: sessionOf(ctx).Officer.Name, Class: crdt.ClassRecords, Changes: []engine.Change{change},
+	}
 	if _, err := s.Engine.Save(ctx, save); err != nil {
 		return nil, err
 	}

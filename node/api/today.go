@@ -152,7 +152,10 @@ func (s *server) mayStep(ctx context.Context) bool {
 
 func (s *server) taskWords(c *schema.Collection, v *engine.View) task {
 	said := func(field string) string { text, _ := v.Values[field].(string); return text }
-	t := task{Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: c.ShownCode(v.Values), About: beginning(s.about(v))}
+	t := task{
+		Collection: c.ID, ID: v.ID.String(), Version: v.Version, Code: c.ShownCode(v.Values),
+		About: beginning(s.about(v)),
+	}
 	t.Holder, t.Department, t.Secret = s.nameIn(c, c.AssignedField, v.Values), s.nameIn(c, c.Working().Department, v.Values), c.IsSecret(v.Values)
 	_, _, t.DueMS = c.Fact(v.Values)
 	t.Urgent = c.IsUrgent(v.Values)

@@ -52,7 +52,9 @@ func verifyFiles(ctx context.Context, set *backup.Set, number uint64) (*Finding,
 }
 
 // verifyAllFiles reports the findings of verifyFiles for the backups that have none yet, and returns their number.
-func verifyAllFiles(ctx context.Context, set *backup.Set, broken []brokenBackup, tell func(Finding) error) (int, error) {
+func verifyAllFiles(
+	ctx context.Context, set *backup.Set, broken []brokenBackup, tell func(Finding) error,
+) (int, error) {
 	numbers, err := set.Manifests()
 	if err != nil {
 		return 0, err

@@ -122,7 +122,8 @@ func (e *Engine) orderLate(tx *store.Tx, entry *crdt.Entry, raw []byte) error {
 	}
 	e.addErased(order)
 	return errors.Join(
-		erasure.NoteIn(tx, order, erasure.Obeyed), refs.NoteErasedIn(tx, raw, order.Ops), ledger.DropSalt(tx, entry.Pos()),
+		erasure.NoteIn(tx, order, erasure.Obeyed), refs.NoteErasedIn(tx, raw, order.Ops),
+		ledger.DropSalt(tx, entry.Pos()),
 	)
 }
 
@@ -206,7 +207,8 @@ func (w *writer) leaveErased(c *schema.Collection, t *touched, values map[string
 		f, _ := c.Field(name)
 		if values[name] != nil && (f.KeptBy == "" || f.Type == schema.Files) {
 			refused = append(refused, node.FieldError{Field: name, Message: node.Text{
-				VI: "Ô này đã bị xóa vĩnh viễn, không ghi lại được.", EN: "this was erased for good, and takes no value",
+				VI: "Ô này đã bị xóa vĩnh viễn, không ghi lại được.",
+				EN: "this was erased for good, and takes no value",
 			}})
 		}
 		delete(values, name)

@@ -474,6 +474,9 @@ func unknownField(name string) error {
 		Fields: []node.FieldError{{Field: name, Message: node.Text{VI: "Mẫu không có trường này.", EN: "the pack has no such field"}}}}
 }
 
+// temporaryPrefix begins a code that stands in until the record has its number.
+const temporaryPrefix = "TẠM-"
+
 // generate fills the fields that the program gives: a number of this office, or a code that
 // is marked as temporary. That is drawn: two copies of a disk give their next records the same
 // id. A record with a key of its source has that of its id, so that two offices that import it
@@ -504,7 +507,7 @@ func (w *writer) generate(c *schema.Collection, keyed, creating bool, id crdt.Re
 				return fmt.Errorf("draw a temporary code: %w", err)
 			}
 		}
-		values[f.Name] = "TẠM-" + base32.StdEncoding.EncodeToString(code)
+		values[f.Name] = temporaryPrefix + base32.StdEncoding.EncodeToString(code)
 	}
 	return nil
 }

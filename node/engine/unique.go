@@ -51,7 +51,8 @@ func (w *writer) refuseNamesake(c *schema.Collection, t *touched, changed map[st
 	}
 	if taken {
 		message := node.Text{
-			VI: "Tên này đã có trong danh sách, hoặc là tên ban đầu của một mục khác. Hãy dùng mục đó, hoặc đặt tên khác.",
+			VI: "Tên này đã có trong danh sách, hoặc là tên ban đầu của một mục khác. " +
+				"Hãy dùng mục đó, hoặc đặt tên khác.",
 			EN: "this name is already in the list, or was another item's original name; use that item, or another name",
 		}
 		return &node.Error{

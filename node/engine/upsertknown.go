@@ -86,8 +86,8 @@ func (w *writer) isFormerKey(c *schema.Collection, change Change, key string) (b
 	values, err := w.shownValues(c, w.idOfKey(c, key))
 	renumbered := slices.ContainsFunc([]string{c.KeyField, c.CodeField}, func(name string) bool {
 		number, _ := values[name].(string)
-		return change.Values[name] == any(change.Key) && number != "" && number != key && !strings.HasPrefix(number,
-			"TẠM-")
+		return change.Values[name] == any(change.Key) && number != "" && number != key &&
+			!strings.HasPrefix(number, temporaryPrefix)
 	})
 	return !renumbered, err
 }

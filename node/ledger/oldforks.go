@@ -64,7 +64,8 @@ func (led *Ledger) JoinForks() (joined bool, err error) {
 	if err != nil || len(forks) == 0 || led.Store.ReadOnly() {
 		return false, err
 	}
-	order.Sort(forks, func(a, b oldFork) int { return int(b.At) - int(a.At) }) // what left a branch before the branch itself
+	// What left a branch comes before the branch itself.
+	order.Sort(forks, func(a, b oldFork) int { return int(b.At) - int(a.At) })
 	for _, f := range forks {
 		if err := led.joinFork(f); err != nil {
 			return false, fmt.Errorf("join the histories of log %v: %w", f.log(), err)

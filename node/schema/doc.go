@@ -19,8 +19,9 @@
 //   - nil, if it is missing;
 //   - a string, for text, multiline, code and date (as "2006-01-02");
 //   - a bool;
-//   - an int64, for integer and datetime (as milliseconds since 1970-01-01T00:00:00Z);
-//   - a []string, for list.
+//   - an int64, for integer, money (in đồng) and datetime (as milliseconds since 1970-01-01T00:00:00Z);
+//   - a [Fixed], for decimal;
+//   - a []string, for list and files.
 //
 // [Field.Parse] converts from JSON and [Field.Present] converts back. [Field.Encode] and [Field.Decode] convert to and
 // from canonical CBOR. An empty text or list is always treated as missing.

@@ -13,9 +13,6 @@ type FeeFields struct {
 	Pages     string `yaml:"pages"`     // how many pages each of them has
 }
 
-// IsFee reports whether a field holds the amount of the record's fee.
-func (c *Collection) IsFee(field string) bool { return c.Fee != nil && field == c.Fee.Amount }
-
 func (v *verifier) fee(key string, fee *FeeFields, fields map[string]*Field) {
 	if fee == nil {
 		return

@@ -55,7 +55,8 @@ func (v *verifier) figures(key string, d FigureDefinition) {
 	v.want(slices.Contains(figureUnits, d.Unit), key+".unit", "want one of %s, not %q", strings.Join(figureUnits, ", "), d.Unit)
 	v.want(d.Better == "high" || d.Better == "low" || d.Better == "" && d.Target == nil && d.Bands == nil, key+".better", "want high or low, which a target and bands need")
 	v.want(d.Bands == nil || len(d.Bands) == 2 && d.Bands[0] <= d.Bands[1], key+".bands", "want the two ends of the middle band, the smaller first, as [75, 90]")
-	v.want(d.Value == "" || d.Where+d.At+d.After+d.Until+d.Sum == "" && d.Mend == nil && !d.Rare, key+".value", "a figure either counts records or has a value; make it two figures")
+	v.want(d.Value == "" || d.Where+d.At+d.After+d.Until+d.Sum == "" && d.Mend == nil && !d.Rare, key+".value",
+		"a figure either counts records or has a value; make it two figures")
 	v.want(d.At == "" || d.After+d.Until == "", key+".at", "at counts a record once; after and until count it while it lasts; keep one or the other")
 	if len(d.Of) == 0 {
 		v.want(d.Value != "", key, "name the collections to count in of, or give a value")

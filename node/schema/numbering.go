@@ -61,7 +61,8 @@ func (c *Collection) RefuseFrozen(stored, values map[string]any, conflicts []str
 		}
 		if changed && !slices.Contains(open, f.Name) {
 			return node.Errorf(node.Conflict,
-				"Văn bản đã ký nên không sửa được “%[1]s”. Hãy trả lại để sửa; nếu đã ban hành thì soạn văn bản thay thế.",
+				"Văn bản đã ký nên không sửa được “%[1]s”. Hãy trả lại để sửa; "+
+					"nếu đã ban hành thì soạn văn bản thay thế.",
 				"the document is signed, so “%[2]s” can't be changed; send it back, or replace it if it was issued",
 				f.Label.VI, f.Label.EN)
 		}

@@ -190,7 +190,8 @@ func (v *verifier) officerRoles() {
 		known := !slices.ContainsFunc(r.Rights, func(right Right) bool { return !slices.Contains(allRights, right) })
 		v.want(known && len(r.Rights) > 0, key+".rights", "want some of %v, not %v", allRights, r.Rights)
 		for _, right := range r.Withholds {
-			v.want(slices.Contains(SeparateRights, right), key+".withholds", "want some of %v, not %s", SeparateRights, right)
+			v.want(slices.Contains(SeparateRights, right), key+".withholds",
+				"want some of %v, not %s", SeparateRights, right)
 		}
 		v.want(!slices.Contains(r.Rights, Write) || slices.Contains(r.Rights, Read), key+".rights", "who writes records reads them too; add %s", Read)
 	}

@@ -30,7 +30,8 @@ func (s *Store) purgeOnline(ctx context.Context) error {
 			return err
 		}
 		// Earlier readers make a merge keep older versions, and later ones keep the merged tables' files.
-		for _, step := range []func(context.Context) error{s.awaitReaders, s.flushMemory, s.mergeLevels, s.awaitReaders} {
+		steps := []func(context.Context) error{s.awaitReaders, s.flushMemory, s.mergeLevels, s.awaitReaders}
+		for _, step := range steps {
 			if err := step(ctx); err != nil {
 				return err
 			}

@@ -36,7 +36,8 @@ func decodeRecord(id crdt.RecordID, b []byte) (*crdt.Record, error) {
 		return nil, node.Errorf(node.Damaged, "Hồ sơ %v bị hỏng: %w", "record %v is damaged: %w", id, err)
 	}
 	if r.Ref.ID() != id {
-		return nil, node.Errorf(node.Damaged, "Hồ sơ %v bị hỏng: nó mang tên khác.", "record %v is damaged: it names another record", id)
+		return nil, node.Errorf(node.Damaged, "Hồ sơ %v bị hỏng: nó mang tên khác.",
+			"record %v is damaged: it names another record", id)
 	}
 	return r, nil
 }

@@ -203,7 +203,9 @@ func (r Rule) encode() (name string, encoded []byte, err error) {
 func (r Rule) Note(s *store.Store, state byte) error {
 	name, encoded, err := r.encode()
 	if err == nil {
-		err = s.Update(func(tx *store.Tx) error { return tx.PutLocal(RuleKind, name, append([]byte{state}, encoded...)) })
+		err = s.Update(func(tx *store.Tx) error {
+			return tx.PutLocal(RuleKind, name, append([]byte{state}, encoded...))
+		})
 	}
 	if err != nil {
 		return fmt.Errorf("keep an order to erase: %w", err)

@@ -105,7 +105,8 @@ func (to Sink) take(key, value []byte) error {
 		name, at := key[1:len(key)-9], binary.BigEndian.Uint64(key[len(key)-8:])
 		return to.File(string(name), at, value)
 	}
-	return node.Errorf(node.Invalid, "Bản sao lưu chứa loại dữ liệu mà chương trình này không biết. Hãy dùng phiên bản mới hơn.",
+	return node.Errorf(node.Invalid,
+		"Bản sao lưu chứa loại dữ liệu mà chương trình này không biết. Hãy dùng phiên bản mới hơn.",
 		"the backup holds a kind of item that this program doesn't know; use a newer version of it")
 }
 

@@ -344,7 +344,8 @@ func (r *Ring) change(to func([]*block) ([]*block, error)) error {
 	if r.file.rotating() && len(r.keys) < 2 {
 		return node.Errorf(node.Conflict,
 			"Khóa dữ liệu đang được đổi dở. Hãy mở bằng một cách được giữ lại để `vungxa keys rotate` làm nốt.",
-			"a change of the data key is unfinished; open with a slot that stays, and let `vungxa keys rotate` finish it")
+			"a change of the data key is unfinished; open with a slot that stays, "+
+				"and let `vungxa keys rotate` finish it")
 	}
 	return r.rewrite(to)
 }

@@ -128,7 +128,9 @@ func (s *search) parts(w Work) (all []band) {
 }
 
 // first is a band's first rows and its urgent ones, and how many there are.
-func (s *search) first(of band, limit int, wanted func(crdt.RecordID) bool, urgent map[crdt.RecordID]int) (rows []heapRow, total int, err error) {
+func (s *search) first(
+	of band, limit int, wanted func(crdt.RecordID) bool, urgent map[crdt.RecordID]int,
+) (rows []heapRow, total int, err error) {
 	err = s.tx.ScanRows(store.Scan{Prefix: of.prefix, From: of.from}, func(row []byte) (bool, error) {
 		if bytes.Compare(row, of.to) >= 0 {
 			return false, nil
