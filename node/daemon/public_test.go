@@ -47,16 +47,19 @@ func plantMarkers(t *testing.T, office *daemon.Daemon) (dossier crdt.RecordID) {
 				}[f.Type]
 			}
 		}
-		for _, fault := range c.Validate(values, true) { // Such fields hold only numbers of a fixed form.
-			delete(values, fault.Field)
+		for _, fault := range c.Validate(values, true) {
+			if values[fault.Field] == int64(1) { // It is a year.
+				values[fault.Field] = int64(2026)
+			} else { // It holds only numbers of a fixed form.
+				delete(values, fault.Field)
+			}
 		}
 		ids, err := office.Engine().Save(t.Context(), engine.Save{
 			Officer: "lan", Class: crdt.ClassRecords, Changes: []engine.Change{{Collection: c.ID, Values: values}},
 		})
 		if err != nil {
-			t.Fatalf("%s: %v: %+v", c.ID, err, c.Validate(values, true))
-		}
-		if c.ID == "dossiers" {
+			t.Errorf("%s: %v", c.ID, err)
+		} else if c.ID == "dossiers" {
 			dossier = ids[0]
 		}
 	}

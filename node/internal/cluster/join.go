@@ -74,6 +74,7 @@ func Join(ctx context.Context, dir string, member NewMember, rand io.Reader) err
 		}
 		config := answer.Config
 		config.HTTP, config.Sync, config.Thin, config.Join = pageAddress, syncAddress, syncAddress, joinAddress
+		config.Public, config.PublicProxies = "", nil // Each machine is opened to the public by its own administrator.
 		return home.Enrol(dir, config, keys, ring.Keys(), answer.Certificate, answer.Others...)
 	})
 }
