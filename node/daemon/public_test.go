@@ -143,7 +143,8 @@ func TestACitizenLooksADossierUpAndThePublicSideShowsNothingElse(t *testing.T) {
 	for _, scanned := range []string{"https://tracuu.example.org" + link, strings.ToLower(code), secrets[2]} {
 		found := officer.ask("GET", "find?q="+url.QueryEscape(scanned), nil)
 		listed := officer.ask("POST", "collections/dossiers/search", map[string]any{"text": scanned})
-		if !strings.Contains(fmt.Sprint(found), dossier.String()) || !strings.Contains(fmt.Sprint(listed), dossier.String()) {
+		id := dossier.String()
+		if !strings.Contains(fmt.Sprint(found), id) || !strings.Contains(fmt.Sprint(listed), id) {
 			t.Errorf("the office doesn't find the dossier by %q: %v, %v", scanned, found, listed)
 		}
 	}

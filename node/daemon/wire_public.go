@@ -27,7 +27,9 @@ func (d *Daemon) publicLinks() []lookup.Link { return nil }
 
 func (d *Daemon) publicParts() []part.Part {
 	config := d.self.Config
-	server := &public.Server{Listen: config.Public, Proxies: config.PublicProxies, Mounts: d.publicMounts, Log: d.opts.Log}
+	server := &public.Server{
+		Listen: config.Public, Proxies: config.PublicProxies, Mounts: d.publicMounts, Log: d.opts.Log,
+	}
 	province := &lookup.Province{
 		Records: d.engine, Scope: config.Scopes[0], Joined: d.desk.JoinedCommunes, SaveIn: d.SaveIn,
 		Audit: d.acts().Note, Port: server.Status,
@@ -44,10 +46,13 @@ func (d *Daemon) publicParts() []part.Part {
 func (d *Daemon) lookupMount() public.Mount {
 	finder := &lookup.Finder{
 		Records: d.engine, Pack: d.Pack, Scopes: d.self.Config.Scopes[1:], Now: d.opts.Now,
-		Contacts: func() map[crdt.Scope]time.Time { return lookup.LastNews(d.self.Directory.All(), d.health.Machines()) },
+		Contacts: func() map[crdt.Scope]time.Time {
+			return lookup.LastNews(d.self.Directory.All(), d.health.Machines())
+		},
 	}
 	return lookup.Mount(lookup.Site{
-		Find: finder.Find, Province: d.self.Config.Province.Name, Links: d.publicLinks, Now: d.opts.Now, Log: d.opts.Log,
+		Find: finder.Find, Province: d.self.Config.Province.Name, Links: d.publicLinks,
+		Now: d.opts.Now, Log: d.opts.Log,
 	})
 }
 

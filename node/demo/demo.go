@@ -244,7 +244,7 @@ func Address(dir, listen string) error {
 		if c.Province != nil {
 			c.Thin, c.Join = "", net.JoinHostPort(host, ports[portsWanted-2])
 			if c.Public = net.JoinHostPort(host, ports[portsWanted-1]); first == 0 {
-				c.Public = net.JoinHostPort(host, "0") // No slip names it, since the next start would take another port.
+				c.Public = net.JoinHostPort(host, "0") // No slip names it, since each start takes another port.
 			}
 		}
 		configs[n.Name] = c

@@ -73,7 +73,7 @@ func Routes(p *Province) []route.Route {
 		}, func(context.Context, route.Caller, *struct{}) (PublicSide, error) { return p.Status() }),
 		route.New(route.Operation{
 			Method: http.MethodPut, Path: "/province/public", Right: schema.Manage,
-			ID: "set-public-address", Summary: "Set the address at which citizens look dossiers up, and tell the communes.",
+			ID: "set-public-address", Summary: "Set the address for citizens' look-ups, and tell the communes.",
 		}, func(ctx context.Context, caller route.Caller, in *struct{ Body PublicAddressRequest }) (PublicSide, error) {
 			if err := p.Set(ctx, caller.Officer.Name, in.Body.Address); err != nil {
 				return PublicSide{}, err

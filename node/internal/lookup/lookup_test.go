@@ -142,7 +142,8 @@ func TestTheAddressReachesTheCommuneAndSlipsFollowIt(t *testing.T) {
 
 	slip := s.print(s.box, id)
 	code, html := slipcode.Code(slip.LookupCode), string(Must(slips.Render(slip)))
-	for _, want := range []string{code.String(), "tracuu.example.org", string(Must(slips.Picture(code.Link(address))))} {
+	picture := Must(slips.Picture(code.Link(address)))
+	for _, want := range []string{code.String(), "tracuu.example.org", string(picture)} {
 		if !strings.Contains(html, want) {
 			t.Errorf("the slip lacks %.40s", want)
 		}
@@ -166,8 +167,8 @@ func TestAnAddressThatAnOfficesMachineWroteIsNotPrinted(t *testing.T) {
 
 func TestBadAddressesAreRefused(t *testing.T) {
 	for _, typed := range []string{
-		"http://example.org", "javascript:alert(1)", "https://a@example.org", "example.org/?m=1", "tra cứu.vn", "tracuu",
-		"https://" + strings.Repeat("a", 60) + ".org",
+		"http://example.org", "javascript:alert(1)", "https://a@example.org", "example.org/?m=1", "tra cứu.vn",
+		"tracuu", "https://" + strings.Repeat("a", 60) + ".org",
 	} {
 		_, err := parseAddress(typed)
 		Refused(t, typed, err, node.Invalid)
@@ -181,7 +182,8 @@ func TestThePageFollowsADossier(t *testing.T) {
 	code := s.print(s.box, id).LookupCode
 	notArrived := s.wantPage(code, http.StatusOK, unheardOf)
 	guessed := Must(slipcode.New(s.random))
-	other := strings.ReplaceAll(s.wantPage(string(guessed), http.StatusOK), guessed.String(), slipcode.Code(code).String())
+	other := s.wantPage(string(guessed), http.StatusOK)
+	other = strings.ReplaceAll(other, guessed.String(), slipcode.Code(code).String())
 	Equal(t, "the page of a guessed code", other, notArrived)
 	s.wantPage("A"+code[1:], http.StatusBadRequest, "gõ nhầm")
 	s.wantPage(`"><script>`+strings.Repeat("<", 9000), http.StatusBadRequest, "16 chữ và số", "&#34;&gt;&lt;script")
@@ -266,7 +268,8 @@ func TestAMergedCommunesDossierIsFoundUnderTheNewName(t *testing.T) {
 		Engine: s.hub.Engine, Pack: s.pack, Now: s.Now, Audit: &acts.Log{Engine: s.hub.Engine},
 		Province: &mergers.Province{Scope: ProvinceScope, Communes: communes, SaveIn: s.hub.SaveIn},
 	}).Add(t.Context(), "admin", mergers.MergerDraft{
-		From: Start.AddDate(0, 0, -1).Format(time.DateOnly), Merged: []string{commune}, Into: neighbour, Name: "Xã Sông Gâm",
+		From: Start.AddDate(0, 0, -1).Format(time.DateOnly), Merged: []string{commune}, Into: neighbour,
+		Name: "Xã Sông Gâm",
 	}))
 	s.wantPage(code, http.StatusOK, "UBND Xã Sông Gâm")
 }

@@ -118,7 +118,8 @@ func (s officeSettings) office(pack *schema.Pack, commune string, now time.Time)
 func daysOff(calendar *due.Calendar, hours map[time.Weekday][]due.Span, now time.Time) (days []time.Time) {
 	for ahead := range 8 {
 		day := now.AddDate(0, 0, ahead)
-		if works, listed := calendar.Days[day.Format(time.DateOnly)]; listed && !works && len(hours[day.Weekday()]) > 0 {
+		works, listed := calendar.Days[day.Format(time.DateOnly)]
+		if listed && !works && len(hours[day.Weekday()]) > 0 {
 			days = append(days, day)
 		}
 	}

@@ -94,11 +94,12 @@ func (v view) Step() int {
 
 // Due returns the promised time.
 func (v view) Due() string {
-	day := v.weekday(v.Answer.Due.Weekday()) + v.T(v.Answer.Due.Format(" 02/01/2006"), v.Answer.Due.Format(" 2 Jan 2006"))
+	due := v.Answer.Due
+	day := v.weekday(due.Weekday()) + due.Format(v.T(" 02/01/2006", " 2 Jan 2006"))
 	if v.Answer.AllDay {
 		return day
 	}
-	return v.Answer.Due.Format("15:04, ") + day
+	return due.Format("15:04, ") + day
 }
 
 // AsOf returns the time of the last news.

@@ -3338,7 +3338,7 @@ export interface paths {
          */
         get: operations["public-side"];
         /**
-         * Set the address at which citizens look dossiers up, and tell the communes.
+         * Set the address for citizens' look-ups, and tell the communes.
          * @description Needs the right manage.
          */
         put: operations["set-public-address"];
