@@ -16,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/diagnostics"
 	"github.com/vungxa/vungxa/node/internal/duplicates/review"
 	"github.com/vungxa/vungxa/node/internal/errands"
+	"github.com/vungxa/vungxa/node/internal/households/lists"
 	"github.com/vungxa/vungxa/node/internal/lookup"
 	"github.com/vungxa/vungxa/node/internal/loop"
 	"github.com/vungxa/vungxa/node/internal/loopstatus"
@@ -92,6 +93,7 @@ func (d *Daemon) officeParts() []part.Part {
 		(&cash.Service{Pack: d.Pack}).Part(),
 		d.benefitsPart(),
 		d.duplicatesPart(),
+		d.householdListsPart(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
 		d.firewallPart(),
@@ -177,6 +179,7 @@ func describedRoutes() []route.Route {
 		numbering.Routes(nil),
 		proposal.Routes(proposal.Config{}),
 		mergers.Routes(nil),
+		lists.Routes(nil),
 		templates.Routes(nil),
 		addresses.Routes(nil),
 		ways.Routes(nil),

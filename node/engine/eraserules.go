@@ -233,6 +233,8 @@ type Held struct {
 	Erased  []string // the fields that were erased for good
 	// Encrypted are the fields with an encrypted value, which Values leaves out.
 	Encrypted []*schema.Field
+	// ByHand are the fields that were last written, or emptied, by anything but a bulk save such as an import.
+	ByHand []string
 }
 
 // EachHeld calls f with every record of a collection in a scope, or in all scopes if that is empty. It includes the
@@ -281,8 +283,17 @@ func (e *Engine) readHeld(tx *store.Tx, c *schema.Collection, r *crdt.Record) (H
 	seen, err := version(r)
 	return Held{
 		ID: r.Ref.ID(), Scope: r.Scope, MadeMS: madeMS(r), Version: seen, Values: read.Values, Deleted: !read.Shown(),
-		Erased: e.closedFields(c, r), Encrypted: encryptedFields(c, r),
+		Erased: e.closedFields(c, r), Encrypted: encryptedFields(c, r), ByHand: fieldsByHand(c, r),
 	}, errors.Join(err, x.err)
+}
+
+func fieldsByHand(c *schema.Collection, r *crdt.Record) (names []string) {
+	for _, f := range c.Fields {
+		if slices.ContainsFunc(r.Cells[f.ID].Writes, func(w crdt.Write) bool { return w.Dot.Log.Class != crdt.ClassBulk }) {
+			names = append(names, f.Name)
+		}
+	}
+	return names
 }
 
 // EverWritten returns the distinct values that a record's history holds of each field, as they are encoded. For a set

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/vungxa/vungxa/node/schema"
@@ -72,13 +71,18 @@ func ReadList(ctx context.Context, file Opener, chosenSheet string, maxRows int)
 	}
 	v.stackHeadings(names)
 	list.Title, list.Sheet = v.table.title(), v.table.sheet.Name
-	for i, path := range v.table.paths {
+	list.Columns = v.table.listColumns()
+	return list, v.fill(ctx, list, maxRows)
+}
+
+func (t *table) listColumns() (columns []ListColumn) {
+	for i, path := range t.paths {
 		_, leaf := split(path)
-		list.Columns = append(list.Columns, ListColumn{
-			Letter: sheet.Letter(i), Headings: path, Serial: isSerial(leaf), Joined: v.table.isMergedWithLeft(i),
+		columns = append(columns, ListColumn{
+			Letter: sheet.Letter(i), Headings: path, Serial: isSerial(leaf), Joined: t.isMergedWithLeft(i),
 		})
 	}
-	return list, v.fill(ctx, list, maxRows)
+	return columns
 }
 
 // fullestSheet leaves a sheet that can't be read for findTable to report.
@@ -98,10 +102,8 @@ func fullestSheet(book *sheet.Book) (name string) {
 }
 
 func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
-	var above sheet.Row
-	_, err := v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {
-		struck, all := share(row, func(c sheet.Cell) bool { return c.Struck == sheet.WhollyStruck })
-		if isFrame || v.isAside(row) || 2*struck > all || !v.table.fits(row) {
+	return v.eachOfList(ctx, func(row sheet.Row, kind RowKind) error {
+		if kind != DataRow {
 			list.Skipped++
 			return nil
 		}
@@ -109,19 +111,13 @@ func (v *converter) fill(ctx context.Context, list *List, maxRows int) error {
 			return refuse("danh sách có hơn %d dòng; hãy dùng một phần của nó làm mẫu",
 				"the list has more than %d rows; use a part of it as the model", maxRows)
 		}
-		row.Cells = slices.Clone(row.Cells)
 		for i := range list.Columns {
-			if v.isDitto(nil, row.At(i).Text) {
-				row.Cells[i] = above.At(i)
-			}
 			if cell := row.At(i); len(list.Columns[i].Headings) > 0 || cell.Text != "" {
 				list.Columns[i].Cells = append(list.Columns[i].Cells, asImported(cell))
 			}
 		}
-		above = row
 		return nil
 	})
-	return err
 }
 
 // asImported returns a cell with its wide digits made plain. A number that Excel has cut short with an exponent counts

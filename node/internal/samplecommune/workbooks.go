@@ -208,7 +208,8 @@ func (c *Commune) WritePayments(to io.Writer) error {
 	}
 	w := &workbook{}
 	w.begin("Chi trả", "DANH SÁCH CHI TRẢ LƯƠNG HƯU, TRỢ CẤP THÁNG "+c.Today.Format("1/2006"))
-	w.add("STT", "Họ và tên", "Ngày sinh", "Giới tính", "Số CCCD", "Địa chỉ", "Loại trợ cấp", "Hưởng từ tháng", "Ký nhận")
+	w.add("STT", "Họ và tên", "Ngày sinh", "Giới tính", "Số CCCD", "Địa chỉ", "Loại trợ cấp",
+		"Hưởng từ tháng", "Ký nhận")
 	serial := 0
 	for _, payment := range c.Payments {
 		if p := payment.Person; payment.Until.IsZero() {

@@ -245,9 +245,13 @@ collections:
       - {id: 8, name: SoMoi, label: {vi: Mới, en: New}, type: integer}
       - {id: 9, name: SoThayDoi, label: {vi: Có thay đổi, en: Changed}, type: integer}
       - {id: 10, name: SoKhongCon, label: {vi: Không còn, en: Gone}, type: integer}
+      # What the list speaks for. An older list changes nothing there.
+      - {id: 11, name: CacThon, label: {vi: Các thôn, en: Hamlets}, type: multiline, max: 8000}
+      - {id: 12, name: CacNhom, label: {vi: Các nhóm, en: Groups}, type: list, max: 64}
     sections:
       - label: {vi: Danh sách, en: List}
-        fields: [Loai, Nguon, NgayDanhSach, NhapLuc, NguoiNhap, SoHo, SoNguoi, SoMoi, SoThayDoi, SoKhongCon]
+        fields: [Loai, Nguon, NgayDanhSach, NhapLuc, NguoiNhap, SoHo, SoNguoi, SoMoi, SoThayDoi, SoKhongCon, CacThon,
+                 CacNhom]
 
   # Decisions on the births and deaths that dossiers propose. Package node/internal/residents writes it.
   - id: life_event_decisions

@@ -7,6 +7,7 @@ import { centreCalls } from './centre'
 import { duplicateCalls } from './duplicates'
 import { editorCalls } from './editor'
 import { figureCalls } from './figures'
+import { householdListCalls } from './householdLists'
 import { keyed } from './idempotency'
 import { closeSession, sendInSession, sessionHeader } from './inSession'
 import { asProblem, Problem, problemFrom } from './problem'
@@ -335,6 +336,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     /** Reads a list that the official system exported; nothing is changed by it. */
     compareList: (file: File) => run<Comparison>(client.POST('/api/v0/portal/list', fileBody(file))),
     ...sheetCalls(client, run),
+    ...householdListCalls(client, run),
     takeFromList: (records: { collection: string; id: string; version: Rec['version']; values: Values }[]) =>
       run(client.POST('/api/v0/portal/take', { body: { records } })),
     cutLine: (device: string, cut: boolean) =>

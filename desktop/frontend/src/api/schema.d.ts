@@ -1474,6 +1474,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/households/lists/import": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Save the next part of a list.
+         * @description Needs the right write.
+         */
+        post: operations["import-household-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/households/lists/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Who is new, gone or changed.
+         * @description Needs the right residents.
+         */
+        post: operations["preview-household-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/import/{collection}": {
         parameters: {
             query?: never;
@@ -5217,6 +5257,25 @@ export interface components {
             /** Format: int64 */
             trained: number;
         };
+        ComparedLine: {
+            /** @description A date, a year or nothing. */
+            born: string;
+            changes: components["schemas"]["ListDifference"][];
+            hamlet: string;
+            head?: string;
+            name: string;
+            /** @enum {string} */
+            outcome: "new" | "changed" | "gone" | "held" | "refused" | "noted";
+            reason?: components["schemas"]["Text"];
+            /**
+             * Format: int64
+             * @description Absent for somebody whom the list lacks.
+             */
+            row?: number;
+            sheet?: string;
+            /** @description Names a held line that can be taken. */
+            take?: string;
+        };
         Comparison: {
             /**
              * Format: int64
@@ -6781,11 +6840,72 @@ export interface components {
             take: boolean;
             theirs: unknown;
         };
+        ListChoices: {
+            /**
+             * @description What becomes of those whom the list lacks.
+             * @enum {string}
+             */
+            absent?: "gone" | "stay";
+            /** @description Roles by heading. */
+            columns?: {
+                [key: string]: string;
+            };
+            /** @description Of the list. An import needs it. */
+            date?: string;
+            /** @enum {string} */
+            dates?: "dmy" | "mdy";
+            /** @enum {string} */
+            kind?: "residents" | "poverty" | "payments";
+            skip_sheets?: string[] | null;
+            /** @description The held lines for which the list counts. */
+            take?: string[] | null;
+            /** @description Answers by topic and word. */
+            words?: {
+                [key: string]: {
+                    [key: string]: string;
+                };
+            };
+            /**
+             * Format: int64
+             * @description Of a poverty review.
+             */
+            year?: number;
+        };
+        ListCounts: {
+            /** Format: int64 */
+            changed: number;
+            /** Format: int64 */
+            gone: number;
+            /** Format: int64 */
+            held: number;
+            /** Format: int64 */
+            households: number;
+            /** Format: int64 */
+            new: number;
+            /** Format: int64 */
+            noted: number;
+            /** Format: int64 */
+            people: number;
+            /** Format: int64 */
+            refused: number;
+            /** Format: int64 */
+            unchanged: number;
+        };
+        ListDifference: {
+            after: components["schemas"]["Text"];
+            before: components["schemas"]["Text"];
+            field: components["schemas"]["Text"];
+        };
         ListFault: {
             column: string;
             reason: components["schemas"]["Label"];
             /** Format: int64 */
             row: number;
+        };
+        ListFileColumn: {
+            heading: string;
+            role: string;
+            samples: string[];
         };
         ListLine: {
             about: string;
@@ -6813,6 +6933,47 @@ export interface components {
             version: string;
             who: string;
         };
+        ListPreview: {
+            columns: components["schemas"]["ListFileColumn"][];
+            counts: components["schemas"]["ListCounts"];
+            /** @description The same for its date. */
+            date: string;
+            /** @enum {string} */
+            kind: "residents" | "poverty" | "payments";
+            /** @description The first 1,000 of each outcome. */
+            lines: components["schemas"]["ComparedLine"][];
+            notes: components["schemas"]["Text"][];
+            plan: string;
+            /** @description Why the list can't be imported as it is. */
+            problem?: components["schemas"]["Text"];
+            /**
+             * Format: int64
+             * @description Records to write; 0 if the list is imported already.
+             */
+            saves: number;
+            sheets: components["schemas"]["ListSheet"][];
+            /** @description As named when this list was imported before; else empty. */
+            source: string;
+            words: components["schemas"]["ListWord"][];
+            /**
+             * Format: int64
+             * @description Of a poverty review; else 0.
+             */
+            year: number;
+        };
+        ListProgress: {
+            /**
+             * Format: int64
+             * @description Send the list again, without expect, until this is 0.
+             */
+            remaining: number;
+            /** Format: int64 */
+            saved: number;
+        };
+        ListSheet: {
+            name: string;
+            used: boolean;
+        };
         ListSource: {
             date: string;
             /** @enum {string} */
@@ -6821,6 +6982,25 @@ export interface components {
         };
         ListSources: {
             lists: components["schemas"]["ListSource"][];
+        };
+        ListUpload: {
+            choices: components["schemas"]["ListChoices"];
+            /** @description A workbook or CSV file of at most 8 MiB and 30,000 rows. */
+            content: string;
+            /** @description A preview's plan, from which the import may not differ. */
+            expect?: string;
+            /** @description Who made the list. An import needs it. */
+            source?: string;
+        };
+        ListWord: {
+            /** @description A code; + for a new hamlet; - for none; empty while it is open. */
+            answer: string;
+            /** Format: int64 */
+            rows: number;
+            /** @enum {string} */
+            topic: "hamlet" | "class" | "kind";
+            /** @description Empty for the rows that don't say. */
+            word: string;
         };
         Load: {
             /**
@@ -13428,6 +13608,72 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content?: never;
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "import-household-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListUpload"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListProgress"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-household-list": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ListUpload"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ListPreview"];
+                };
             };
             /** @description A problem */
             default: {

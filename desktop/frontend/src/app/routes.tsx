@@ -15,6 +15,7 @@ import { DirectivesPage } from '../directives/DirectivesPage'
 import { DuplicatesPage } from '../duplicates/DuplicatesPage'
 import { EditorPage } from '../editor/EditorPage'
 import { HouseholdsPage } from '../households/HouseholdsPage'
+import { ListImportPage } from '../households/lists/ListImportPage'
 import { useWords } from '../i18n'
 import { InboxPage } from '../inbox/InboxPage'
 import { ApprovalsPage } from '../kpi/Approvals'
@@ -72,6 +73,7 @@ const routes = [
     withSchema((schema) => <PersonPage key={id} schema={schema} collection={collection} id={id} />),
   ),
 
+  route('households', '/households/import', () => withSchema((schema) => <ListImportPage schema={schema} />)),
   route('households', '/households', () => <HouseholdsPage />),
 
   route('cash', '/cash', () => withSchema((schema) => <CashPage schema={schema} />)),

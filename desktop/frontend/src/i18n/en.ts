@@ -44,6 +44,7 @@ import { answersEn, cashEn, feeEn } from './counter'
 import { portalEn } from './portal'
 import { registersEn } from './registers'
 import { dossierEn } from './dossier'
+import { listsEn } from './lists'
 import { sheetsEn } from './sheets'
 import { reportsEn } from './reports'
 import { signInEn } from './signin'
@@ -386,6 +387,7 @@ export const en: typeof vi = {
   fee: feeEn,
   cash: cashEn,
   sheets: sheetsEn,
+  lists: listsEn,
   stick: stickEn,
   demo: {
     title: 'Demo: cut and restore lines',

@@ -42,6 +42,7 @@ import { programsVi } from './programs'
 import { provinceVi } from './province'
 import { registersVi } from './registers'
 import { dossierVi } from './dossier'
+import { listsVi } from './lists'
 import { sheetsVi } from './sheets'
 import { reportsVi } from './reports'
 import { signInVi } from './signin'
@@ -376,6 +377,7 @@ export const vi = {
   fee: feeVi,
   cash: cashVi,
   sheets: sheetsVi,
+  lists: listsVi,
   stick: stickVi,
   demo: {
     title: 'Trình diễn: cắt và nối đường truyền',

@@ -1,6 +1,6 @@
 // A file on its way into a register: drop it, look at its columns, try, import.
-import { Button, FileButton } from '@mantine/core'
-import { useRef, type DragEvent } from 'react'
+import { Button } from '@mantine/core'
+import type { DragEvent } from 'react'
 import { useApi } from '../api/queries'
 import type { Collection } from '../api/types'
 import { navigate, paths, useLeaveGuard } from '../app/router'
@@ -14,6 +14,7 @@ import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { saveFile } from '../ui/saveFile'
 import { Columns, OpenQuestions } from './Columns'
+import { FileChooser } from './FileChooser'
 import { fileName } from './fileName'
 import { Outcome } from './Outcome'
 import css from './sheets.module.css'
@@ -118,26 +119,7 @@ function Start({ collection, steps }: { collection: Collection; steps: Import })
 }
 
 function Chooser({ steps: { pick, preview, work } }: { steps: Import }) {
-  const { t } = useWords()
-  const reset = useRef<() => void>(null)
-  const take = (file: File | null) => {
-    pick(file)
-    reset.current?.() // or the same file couldn't be chosen again
-  }
-  return (
-    <FileButton
-      onChange={take}
-      resetRef={reset}
-      accept=".xlsx,.xlsm,.xls,.csv,.tsv,.txt"
-      inputProps={{ 'aria-label': t('sheets.choose') }}
-    >
-      {(props) => (
-        <Button {...props} size="sm" variant={preview === null ? 'filled' : 'default'} disabled={work.isPending}>
-          {t(preview === null ? 'sheets.choose' : 'sheets.another')}
-        </Button>
-      )}
-    </FileButton>
-  )
+  return <FileChooser pick={pick} first={preview === null} disabled={work.isPending} />
 }
 
 /** One button leads through all steps, and keeps the focus. A double click takes just one step. */

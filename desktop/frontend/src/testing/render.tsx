@@ -51,6 +51,8 @@ export function fakeApi(answers: Partial<Api> = {}): Api {
     reports: vi.fn(() => Promise.resolve([])),
     report: vi.fn(refuse),
     reportWorkbook: vi.fn(refuse),
+    previewList: vi.fn(refuse),
+    importList: vi.fn(refuse),
     reportRows: vi.fn(refuse),
     fillReport: vi.fn(refuse),
     sendReport: vi.fn(refuse),

@@ -1,0 +1,14 @@
+package daemon
+
+import (
+	"github.com/vungxa/vungxa/node/internal/households/lists"
+	"github.com/vungxa/vungxa/node/internal/part"
+)
+
+func (d *Daemon) householdListsPart() part.Part {
+	cfg := d.self.Config
+	return (&lists.Service{
+		Engine: d.engine, Pack: d.Pack, Scope: cfg.Scopes[0], Now: d.opts.Now, Duplicates: d.duplicates(),
+		Unprotected: !cfg.Protected && !cfg.Demo,
+	}).Part()
+}

@@ -1,0 +1,147 @@
+package imports
+
+import (
+	"context"
+	"slices"
+	"time"
+
+	"github.com/vungxa/vungxa/node/schema"
+	"github.com/vungxa/vungxa/node/sheet"
+)
+
+// SheetList is the table of one sheet, for a caller whose rows aren't one record each.
+type SheetList struct {
+	Name    string       // empty unless the file is a workbook
+	Above   []string     // the texts above the headings, such as the letterhead and the title
+	Columns []ListColumn // without Cells; none if no headings were found
+	v       *converter
+}
+
+// RowKind is what a row below the headings is.
+type RowKind int
+
+// The kinds of row.
+const (
+	DataRow    RowKind = iota
+	FrameRow           // a total, a subheading, a signature or the headings again
+	StruckRow          // most of it is struck through
+	ShiftedRow         // of delimited text, with more or fewer values than there are headings
+)
+
+// EachSheetList calls f with the table of every sheet that isn't empty. The given headings tell a header from the
+// letterhead above it.
+func EachSheetList(file Opener, headings []string, f func(*SheetList) error) error {
+	names := lexicon{}
+	for _, heading := range append(entries(commonHeadings), headings...) {
+		names.add(heading, 0, heading)
+	}
+	book, err := sheet.Open(file, sheet.Hint{IsHeading: names.knows})
+	if err != nil {
+		return err
+	}
+	defer book.Close()
+	for _, s := range book.Sheets {
+		list, err := sheetListOf(&sheet.Book{Delimiter: book.Delimiter, Sheets: []*sheet.Sheet{s}}, names)
+		if err == nil && list != nil {
+			err = f(list)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// sheetListOf returns the table in a book of one sheet, or nil if that is empty.
+func sheetListOf(book *sheet.Book, names lexicon) (*SheetList, error) {
+	head, err := book.Sheets[0].Head()
+	if err != nil || len(head) == 0 {
+		return nil, err
+	}
+	v := Job{Collection: &schema.Collection{}}.converter()
+	if v.table, err = findTable(book, names, Choices{}, false); err != nil {
+		return nil, err
+	}
+	if err := v.table.lostHeadings(); err != nil {
+		return nil, err
+	}
+	v.stackHeadings(names)
+	list := &SheetList{Name: v.table.sheet.Name, Columns: v.table.listColumns(), v: v}
+	for _, row := range head {
+		if len(v.table.headerRows) > 0 && row.Number < v.table.headerRows[0].Number {
+			list.Above = append(list.Above, row.Filled()...)
+		}
+	}
+	return list, nil
+}
+
+// Each calls f with every row below the headings. A ditto mark is replaced by the value above it.
+func (l *SheetList) Each(ctx context.Context, f func(sheet.Row, RowKind) error) error {
+	return l.v.eachOfList(ctx, f)
+}
+
+func (v *converter) eachOfList(ctx context.Context, f func(sheet.Row, RowKind) error) error {
+	var above sheet.Row
+	_, err := v.each(ctx, func(row sheet.Row, _ string, isFrame bool) error {
+		switch struck, all := share(row, func(c sheet.Cell) bool { return c.Struck == sheet.WhollyStruck }); {
+		case isFrame || v.isAside(row):
+			return f(row, FrameRow)
+		case 2*struck > all:
+			return f(row, StruckRow)
+		case !v.table.fits(row):
+			return f(row, ShiftedRow)
+		}
+		row.Cells = slices.Clone(row.Cells)
+		for i, c := range row.Cells {
+			if v.isDitto(nil, c.Text) {
+				row.Cells[i] = above.At(i)
+			}
+		}
+		above = row
+		return f(row, DataRow)
+	})
+	return err
+}
+
+// HasLostLetters reports whether a text shows that it went through the wrong encoding.
+func HasLostLetters(text string) bool {
+	return garbled.MatchString(text) || lostInWord.MatchString(text)
+}
+
+// Days reads the days of a list that lie in the past. It has to observe all of them first, to learn whether the list
+// writes the day or the month first. The zero value is ready.
+type Days struct {
+	Order  Order // a person's choice; empty leaves it to the dates
+	column dateColumn
+	typed  bool // some cells are a workbook's own dates
+}
+
+// Observe counts a cell, which need not be a date.
+func (d *Days) Observe(c sheet.Cell) {
+	d.column.observe(c)
+	d.typed = d.typed || c.Kind == sheet.Date
+}
+
+// MaybeSwapped reports whether Excel, set to the other order, seems to have swapped day and month in some cells.
+func (d *Days) MaybeSwapped() bool { return d.typed && d.column.maySwap() }
+
+// Read returns the day in a cell, at midnight UTC. A year of two digits is the latest one up to thisYear. It isn't ok
+// for anything but a day, or if the list leaves open which number is the month; then eitherWay is set.
+func (d *Days) Read(c sheet.Cell, thisYear int) (day time.Time, ok, eitherWay bool) {
+	w, ok := d.column.read(c)
+	order, sure := d.column.order(d.Order)
+	switch {
+	case !ok:
+		return day, false, false
+	case w.swappable && !sure && max(w.day, w.month) <= 12 && w.day != w.month:
+		return day, false, true
+	case w.swappable && order == MonthFirst:
+		w.day, w.month = w.month, w.day
+	}
+	if w.shortYear {
+		w.year = thisYear - (thisYear-w.year)%100
+	}
+	w.clock = 0
+	day, ok = w.wall()
+	return day, ok, false
+}

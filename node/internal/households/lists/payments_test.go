@@ -1,0 +1,107 @@
+package lists
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"testing"
+
+	"github.com/vungxa/vungxa/node/internal/enginetest"
+	"github.com/vungxa/vungxa/node/internal/households"
+)
+
+func TestGeneratedPovertyAndPaymentListsAreReadAsGenerated(t *testing.T) {
+	t.Parallel()
+	c := smallCommune()
+	o := newOffice(t, c.Hamlets...)
+	o.take(workbook(t, func(w io.Writer) error { return c.WriteHouseholds(w, 0) }))
+	var got, want []string
+	for round, year := range c.Rounds {
+		o.take(workbook(t, func(w io.Writer) error { return c.WritePoverty(w, round) }))
+		for _, h := range c.Households {
+			if h.Classes[round] != "" {
+				want = append(want, fmt.Sprint(h.Members[0].Name, year, h.Classes[round]))
+			}
+		}
+	}
+	enginetest.Check(t, households.EachReview(o.Node, func(r households.Review) {
+		if r.Class != households.NotPoor {
+			head := enginetest.Must(o.Get(t.Context(), households.Households, r.Household)).Values["ChuHo"]
+			got = append(got, fmt.Sprint(head, r.Year, r.Class))
+		}
+	}))
+	o.take(workbook(t, c.WritePayments))
+	for _, p := range c.Payments {
+		if r := p.Person.Resident(scope); p.Until.IsZero() {
+			want = append(want, fmt.Sprint(r.Name, r.Born, r.Number, r.Hamlet, p.Kind, p.From.Format("2006-01-02")))
+		}
+	}
+	for _, p := range o.payments() {
+		got = append(got, fmt.Sprint(p.Name, p.Born, p.Number, p.Hamlet, p.Kind, p.From))
+	}
+	slices.Sort(got)
+	slices.Sort(want)
+	enginetest.Equal(t, "reviews and payments", got, want)
+}
+
+func TestPovertyListKeepsEarlierYearsAndGuessesNoHousehold(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.take(list("2025-12-01", first+"Cà Văn Xôm|Chủ hộ|1951||Đông\nCà Văn Xôm|Chủ hộ|02/03/1951||Đông"))
+	const top = "STT|Họ và tên chủ hộ|Năm sinh|Thôn\nA|Hộ nghèo||\n"
+	o.expect(o.take(list("2025-12-15", "Danh sách hộ nghèo năm 2026|||\n"+top+`1|Lò Văn Inh|1950|Đông
+2|Cà Văn Xôm|1951|Đông
+3|Giàng A Sử||Nà Ca`)), "new Lò Văn Inh", "refused Cà Văn Xôm", "refused Giàng A Sử")
+	next := list("2026-12-15", "Danh sách hộ nghèo, cận nghèo|||\n"+top+`1|Cà Văn Hặc|1951|Đông
+B|Hộ cận nghèo||
+1|Giàng A Sử|1964|Nà Ca`)
+	o.expect(o.take(next), "refused Cà Văn Hặc", "new Giàng A Sử", "gone Lò Văn Inh")
+	var got []string
+	enginetest.Check(t, households.EachReview(o.Node, func(r households.Review) {
+		got = append(got, fmt.Sprint(r.Year, " ", r.Class))
+	}))
+	slices.Sort(got)
+	enginetest.Equal(t, "reviews", got, []string{"2025 poor", "2026 near_poor", "2026 not_poor"})
+	enginetest.Equal(t, "saves of the same list", o.look(next).Saves, 0)
+}
+
+const (
+	payees    = "Họ và tên|Năm sinh|Thôn|Loại trợ cấp|Số tiền\n"
+	pensioner = "Giàng A Sử|1964|Nà Ca|Lương hưu|3.200.000\n"
+	elder     = "Lò Văn Inh|1950|Đông|Hưu trí xã hội|540.000\n"
+	widow     = "Vi Thị Lả|1948|Đông|Hưu trí xã hội|540.000\n"
+)
+
+func (o *office) paidFor(month string) (names []string) {
+	for _, p := range o.payments() {
+		if p.PaidFor(month) {
+			names = append(names, p.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+func TestPaymentEndsWhenAListOfItsKindLacksIt(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.take(list("2026-10-01", payees+pensioner+elder+widow))
+	o.expect(o.take(list("2026-11-01", payees+elder)), "gone Vi Thị Lả")
+	enginetest.Equal(t, "October", len(o.paidFor("2026-10")), 3)
+	enginetest.Equal(t, "November", o.paidFor("2026-11"), []string{"Giàng A Sử", "Lò Văn Inh"})
+	o.expect(o.take(list("2026-12-01", payees+widow+elder)), "changed Vi Thị Lả")
+	enginetest.Equal(t, "December", len(o.paidFor("2026-12")), 3)
+}
+
+func TestListNeitherResumesAStoppedPaymentNorEndsANamesakes(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.take(list("2026-10-01", payees+elder+elder))
+	o.expect(o.take(list("2026-10-02", payees+elder)), "held Lò Văn Inh")
+	enginetest.Equal(t, "paid while it is unclear", len(o.paidFor("2026-10")), 2)
+
+	o.Edit(households.Payments, o.payments()[0].ID, map[string]any{"DenNgay": "2026-10-31"})
+	o.expect(o.take(list("2026-11-01", payees+elder+elder+widow)), "held Lò Văn Inh", "new Vi Thị Lả")
+	o.expect(o.take(list("2026-12-01", payees+elder+widow)))
+	enginetest.Equal(t, "December", o.paidFor("2026-12"), []string{"Lò Văn Inh", "Vi Thị Lả"})
+}
