@@ -1,5 +1,8 @@
 // A part of a hamlet's list is looked at and imported, and changes nothing the second time.
+import assert from 'node:assert/strict'
+import { execFileSync } from 'node:child_process'
 import { accessible } from '../accessible.mjs'
+import * as as from '../officer.mjs'
 
 const list = `DANH SÁCH HỘ MỚI TÁCH THÔN ĐÔNG;;;
 STT hộ;Họ và tên;Năm sinh;
@@ -9,7 +12,12 @@ STT hộ;Họ và tên;Năm sinh;
 ;Hà Văn Sai;31/02/2020;
 `
 
-async function importList({ box: { page, base } }) {
+async function importList({ box }) {
+  const command = ['signin', '--officer', 'van-hoa', '--dir', box.node.dir]
+  const [link] = /http\S+/.exec(execFileSync(process.env.VUNGXA, command, { encoding: 'utf8' }))
+  const officer = await as.openOffice(box.page.context().browser(), { ...box.node, sign_in: link })
+  await as.signInByLink(officer)
+  const { page, base } = officer
   const choose = () =>
     page.getByLabel('Chọn tệp').setInputFiles({ name: 'ho.csv', mimeType: 'text/csv', buffer: Buffer.from(list) })
   await page.goto(`${base}/households`)
@@ -27,6 +35,8 @@ async function importList({ box: { page, base } }) {
   await page.getByText('Đã nhập xong danh sách').waitFor()
   await choose()
   await page.getByText('Danh sách này đã nhập rồi').waitFor()
+  assert.deepEqual(officer.faults, [])
+  await page.context().close()
 }
 
 export const scenes = [["a part of a hamlet's list is imported once, and makes nobody gone", importList]]

@@ -109,10 +109,12 @@ STT|Họ và tên|Ngày sinh|Số CCCD|Ghi chú
 |Lò Văn Inh|1950||
 |Lò Văn Xôm|1930||đã chết 2024
 |Lò Thị Đôi|||
-|Lò Văn|Hặc|1985||`))
+|Lò Văn|Hặc|1985||
+|<b>Lò Văn Phớ</b>|1985||`))
 	want := map[int]string{
 		3: "no complete identity number", 4: "can't be read", 5: "lost letters", 6: "can't be right",
 		7: "repeats row 3", 8: "The list notes", 9: "neither a birth", 10: "too many or too few",
+		11: "look like a name",
 	}
 	for _, line := range preview.Lines {
 		if line.Reason != nil && strings.Contains(line.Reason.EN, want[line.Row]) {

@@ -49,6 +49,9 @@ func capitalised(text string) string {
 	}, text)
 }
 
+// nameLetters allows the apostrophes and hyphens of names such as H'Bia Niê and Y-Blok.
+var nameLetters = regexp.MustCompile(`^[\p{L}\p{M} '’‘\x60´.,–-]+$`)
+
 // readName returns a name without the dash before a member and the remarks in brackets.
 func readName(text string) (name string, fault *node.Text) {
 	name = capitalised(strings.Trim(tidy(brackets.ReplaceAllString(text, " ")), "-–+*.' "))
@@ -58,7 +61,7 @@ func readName(text string) (name string, fault *node.Text) {
 	case strings.Contains(name, "?") || imports.HasLostLetters(name):
 		return short(name), new(say("Họ tên bị mất chữ có dấu. Hãy lưu tệp gốc ở dạng .xlsx rồi chọn lại.",
 			"The name has lost letters. Save the original as .xlsx, and choose that."))
-	case strings.ContainsAny(name, "0123456789#=@") || utf8.RuneCountInString(name) > maxText:
+	case !nameLetters.MatchString(name) || utf8.RuneCountInString(name) > maxText:
 		return short(name), new(say("Ô họ tên không giống một họ tên.", "This doesn't look like a name."))
 	}
 	return name, nil
