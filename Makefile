@@ -251,6 +251,10 @@ postgres: build ## keep a real PostgreSQL in step: the page's figures in SQL, cr
 object-store: ## keep scans in a real SeaweedFS, with outages; WEED is the path of its program
 	@$(WORKSHOP)/object-store.sh $(WEED)
 
+.PHONY: open-data
+open-data: ## validate packages of open data with frictionless; FRICTIONLESS is the path of that program
+	@$(WORKSHOP)/open-data.sh $(FRICTIONLESS)
+
 .PHONY: stock-templates
 stock-templates: ## render the stock Word templates with LibreOffice into bin/stock-templates, and measure them
 	@go test ./node/internal/templates -count=1 -v -run TestStockLayout -render "$(CURDIR)/bin/stock-templates"

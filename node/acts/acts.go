@@ -48,6 +48,7 @@ const (
 	Merger         = "merger"   // communes or hamlets were renamed or merged, or that was taken back
 	Register       = "register" // a province has made a version of a register
 	Export         = "export"
+	OpenData       = "open-data" // a province has published figures, or withdrawn them
 	Backup         = "backup"
 	DailyBackup    = "daily-backup"
 	Restore        = "restore"

@@ -23,6 +23,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/mergers"
 	"github.com/vungxa/vungxa/node/internal/notices"
 	"github.com/vungxa/vungxa/node/internal/numbering"
+	"github.com/vungxa/vungxa/node/internal/opendata"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/privacy"
 	"github.com/vungxa/vungxa/node/internal/proposal"
@@ -94,6 +95,7 @@ func (d *Daemon) officeParts() []part.Part {
 		d.benefitsPart(),
 		d.duplicatesPart(),
 		d.householdListsPart(),
+		d.postersPart(),
 		d.heartbeats.OfficePart(),
 		d.officeErrandsPart(),
 		d.firewallPart(),
@@ -107,6 +109,7 @@ func (d *Daemon) provinceParts() []part.Part {
 		d.submissionsPart(),
 		d.definitionsPart(),
 		d.benefitCountsPart(),
+		d.openData().Part(),
 		d.mergersPart(),
 		d.templatesPart(),
 		d.uplinkPart(),
@@ -180,6 +183,8 @@ func describedRoutes() []route.Route {
 		proposal.Routes(proposal.Config{}),
 		mergers.Routes(nil),
 		lists.Routes(nil),
+		opendata.Routes(nil),
+		opendata.PosterRoutes(nil),
 		templates.Routes(nil),
 		addresses.Routes(nil),
 		ways.Routes(nil),

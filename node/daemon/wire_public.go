@@ -19,11 +19,12 @@ import (
 func (d *Daemon) publicMounts() []public.Mount {
 	return []public.Mount{
 		d.lookupMount(),
+		d.openDataMount(),
 	}
 }
 
 // publicLinks are those from the front page to the other mounts.
-func (d *Daemon) publicLinks() []lookup.Link { return nil }
+func (d *Daemon) publicLinks() []lookup.Link { return d.openDataLinks() }
 
 func (d *Daemon) publicParts() []part.Part {
 	config := d.self.Config

@@ -23,6 +23,8 @@ type Machine struct {
 	Unsent    *int   `json:"unsent" doc:"Saves that it declared and that aren't here; null: it has declared nothing."`
 	Single    bool   `json:"-"` // each of those changes at most one counted record
 	Cover     *Cover `json:"-"` // at the centre, where it stands for a province; nil: that has sent nothing
+	NewestMS  int64  `json:"-"` // when the newest of its saves that are here was made
+	Own       bool   `json:"-"` // it is this machine
 }
 
 // Reach says what figures cover.
@@ -97,6 +99,7 @@ func (d *Desk) Communes() (codes []string) {
 // Hear notes what is held of a machine, and what its health beats have declared.
 func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	last := beats.Last
+	m.NewestMS = orZero(held.NewestEntryMS)
 	if last.Number > 0 {
 		m.Unsent = new(int(min(last.Saves-min(last.Saves, held.Entries), math.MaxInt32)))
 		m.Single = last.Single == 1
@@ -106,6 +109,19 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	if heard > 0 {
 		m.HeardMS = new(min(heard, now.UnixMilli()))
 	}
+}
+
+// CompleteUntil returns the moment before which all of the machine's saves are here, as far as anyone can tell.
+func (m Machine) CompleteUntil(now time.Time) time.Time {
+	switch {
+	case m.Own:
+		return now
+	case orZero(m.Unsent) > 0:
+		return time.UnixMilli(m.NewestMS)
+	case m.Connected:
+		return now
+	}
+	return time.UnixMilli(orZero(m.HeardMS))
 }
 
 // justHeard is how long word that came through a colleague counts as being in touch.

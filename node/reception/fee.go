@@ -11,8 +11,8 @@ import (
 	"github.com/vungxa/vungxa/node/schema"
 )
 
-// certifiedCopies is the procedure that is charged by the page, like the book of certified copies.
-const certifiedCopies = "2.000815"
+// CertifiedCopies is the procedure that is charged by the page, like the book of certified copies.
+const CertifiedCopies = "2.000815"
 
 // maxCopies bounds the copies and pages for which a fee is worked out.
 const maxCopies = 9999
@@ -55,7 +55,7 @@ func (d *Desk) Fee(c *schema.Collection, values map[string]any) (Quote, error) {
 	if copies < 1 || copies > maxCopies {
 		return Quote{}, nil
 	}
-	if code == certifiedCopies {
+	if code == CertifiedCopies {
 		pages, _ := values[c.Fee.Pages].(int64)
 		return d.feeByPages(pages, copies)
 	}

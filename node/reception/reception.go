@@ -127,6 +127,9 @@ func (d *Desk) own(day string) (all []procedures.Own, err error) {
 	return all, err
 }
 
+// OwnProcedures returns what the province and the office have set about procedures, as it holds today.
+func (d *Desk) OwnProcedures() ([]procedures.Own, error) { return d.own(d.day(d.Now().UnixMilli())) }
+
 func ownOf(w rules.Word) procedures.Own {
 	amount, _ := w.Values["ThoiHan"].(int64)
 	papers, _ := w.Values["GiayTo"].([]string)

@@ -17,6 +17,8 @@ type FigureDefinition struct {
 	Note  node.Text `yaml:"note"`
 	// Heading is what the overview calls it instead of "Register: label". "{register}" stands for the register.
 	Heading node.Text `yaml:"heading"`
+	// Public defines it for citizens. Only a figure that has this may be published as open data.
+	Public node.Text `yaml:"public"`
 
 	Where string   `yaml:"where"`
 	At    string   `yaml:"at"`

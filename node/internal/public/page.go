@@ -1,6 +1,7 @@
 package public
 
 import (
+	"bytes"
 	"crypto/sha256"
 	_ "embed"
 	"encoding/base64"
@@ -21,11 +22,20 @@ const MaxPageBytes = 30_000
 //go:embed page.css
 var style string
 
-var contentPolicy = func() string {
-	digest := sha256.Sum256([]byte(style))
+var contentPolicy = policyFor([]byte(style))
+
+// AllowStyleOf is for serving a stored [Page], whose style may be that of an earlier version of the program.
+func AllowStyleOf(h http.Header, document []byte) {
+	_, rest, _ := bytes.Cut(document, []byte("<style>"))
+	stored, _, _ := bytes.Cut(rest, []byte("</style>"))
+	h.Set("Content-Security-Policy", policyFor(stored))
+}
+
+func policyFor(style []byte) string {
+	digest := sha256.Sum256(style)
 	return "default-src 'none'; style-src 'sha256-" + base64.StdEncoding.EncodeToString(digest[:]) +
 		"'; img-src data:; form-action 'self'; base-uri 'none'; frame-ancestors 'none'"
-}()
+}
 
 // Language is that of a page.
 type Language string

@@ -3,9 +3,13 @@
 
 figures:
   - {id: received, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: tiếp nhận, en: received}, at: received,
-     heading: {vi: "{register} đã tiếp nhận", en: "{register} received"}}
+     heading: {vi: "{register} đã tiếp nhận", en: "{register} received"},
+     public: {vi: "Số việc mà xã tiếp nhận trong tháng.",
+       en: "How many the commune received in the month."}}
   - {id: resolved, of: [dossiers, petitions, tasks, letters, documents, all], label: {vi: đã giải quyết, en: resolved}, at: resolved,
-     where: "!dropped", heading: {vi: "{register} đã giải quyết", en: "{register} resolved"}}
+     where: "!dropped", heading: {vi: "{register} đã giải quyết", en: "{register} resolved"},
+     public: {vi: "Số việc giải quyết xong trong tháng, không kể việc rút, dừng, không tiếp nhận.",
+       en: "How many were resolved in the month, without those that were withdrawn, stopped or refused."}}
   - {id: withdrawn, of: [dossiers], rare: true, label: {vi: công dân rút, en: withdrawn}, at: resolved, where: status == "7",
      heading: {vi: Hồ sơ công dân rút, en: Dossiers withdrawn}}
   - {id: refused, of: [dossiers], rare: true, label: {vi: không tiếp nhận, en: refused}, at: resolved, where: status == "3",
@@ -20,6 +24,8 @@ figures:
     heading: {vi: "{register} xong trong hạn", en: "{register} resolved in time"}
     at: resolved
     where: resolved <= first_due
+    public: {vi: "Số việc kết thúc trong tháng và trong hạn ban đầu, kể cả việc rút, dừng, không tiếp nhận.",
+      en: "How many ended in the month by their first deadline, including the withdrawn, stopped and refused."}
   - id: late
     of: [dossiers, petitions, tasks, letters, documents, all]
     rare: true
@@ -27,6 +33,8 @@ figures:
     heading: {vi: "{register} xong trễ hạn", en: "{register} resolved late"}
     at: resolved
     where: resolved > first_due
+    public: {vi: "Số việc kết thúc trong tháng nhưng sau hạn ban đầu, kể cả việc đã được gia hạn.",
+      en: "How many ended in the month after their first deadline, even if that was extended."}
     better: low
   - id: open
     of: [dossiers, petitions, tasks, letters, documents, all]
@@ -54,6 +62,8 @@ figures:
     note:
       vi: Trong số việc có hạn và đã xong trong kỳ. Tính theo hạn ban đầu; việc đã trễ thì gia hạn rồi vẫn là trễ. Thời gian chờ bổ sung không tính. Hồ sơ rút, dừng hoặc không tiếp nhận được xét theo lúc kết thúc.
       en: Of what had a deadline and was resolved in the period. The first deadline counts, so an extension doesn't make late work punctual. A wait for papers moves it. A withdrawn, stopped or refused dossier is judged by when it ended.
+    public: {vi: "Phần trăm việc xong trong hạn ban đầu, trong số việc có hạn và kết thúc trong tháng.",
+      en: "The percentage that met the first deadline, of those that had one and ended in the month."}
     value: share(in_time, in_time + late)
     rows: late
     unit: percent
@@ -92,14 +102,24 @@ figures:
     rows: resolved
     unit: days
     better: low
-  - {id: online, of: [dossiers], label: {vi: nộp trực tuyến, en: submitted online}, at: received, where: KenhThucHien == "2"}
-  - {id: online_share, of: [dossiers], label: {vi: tỷ lệ trực tuyến, en: share online}, value: "share(online, received)", rows: online, unit: percent, better: high}
-  - {id: supplemented, of: [dossiers], rare: true, label: {vi: phải bổ sung, en: asked for more papers}, at: received, where: has(NgayYeuCauBoSung)}
-  - {id: supplement_share, of: [dossiers], label: {vi: tỷ lệ phải bổ sung, en: share asked for more papers}, value: "share(supplemented, received)", rows: supplemented, unit: percent, better: low}
+  - {id: online, of: [dossiers], label: {vi: nộp trực tuyến, en: submitted online}, at: received, where: KenhThucHien == "2",
+     public: {vi: "Số hồ sơ tiếp nhận trong tháng được nộp trực tuyến.",
+       en: "How many of the month's new dossiers were submitted online."}}
+  - {id: online_share, of: [dossiers], label: {vi: tỷ lệ trực tuyến, en: share online}, value: "share(online, received)", rows: online, unit: percent, better: high,
+     public: {vi: "Phần trăm hồ sơ nộp trực tuyến, trong số hồ sơ tiếp nhận trong tháng.",
+       en: "The percentage of the month's new dossiers that were submitted online."}}
+  - {id: supplemented, of: [dossiers], rare: true, label: {vi: phải bổ sung, en: asked for more papers}, at: received, where: has(NgayYeuCauBoSung),
+     public: {vi: "Số hồ sơ tiếp nhận trong tháng mà xã đã yêu cầu bổ sung giấy tờ.",
+       en: "For how many of the month's new dossiers the commune asked for more papers."}}
+  - {id: supplement_share, of: [dossiers], label: {vi: tỷ lệ phải bổ sung, en: share asked for more papers}, value: "share(supplemented, received)", rows: supplemented, unit: percent, better: low,
+     public: {vi: "Phần trăm hồ sơ phải bổ sung giấy tờ, trong số hồ sơ tiếp nhận trong tháng.",
+       en: "The percentage of the month's new dossiers that needed more papers."}}
   - {id: rated, of: [petitions], label: {vi: có đánh giá, en: rated}, at: resolved, where: has(HaiLong)}
   - {id: satisfied, of: [petitions], label: {vi: được đánh giá hài lòng, en: rated satisfied}, at: resolved, where: HaiLong == "good"}
   - {id: satisfaction, of: [petitions], label: {vi: tỷ lệ hài lòng, en: satisfaction}, value: "share(satisfied, rated)", rows: rated, unit: percent, better: high}
-  - {id: received, of: [copies], label: {vi: số việc, en: requests}, at: received}
+  - {id: received, of: [copies], label: {vi: số việc, en: requests}, at: received,
+     public: {vi: "Số lượt chứng thực bản sao trong tháng. Một lượt có thể gồm nhiều bản.",
+       en: "How many requests for certified copies were served in the month. One may be for several copies."}}
   - {id: made, of: [copies], label: {vi: số bản sao, en: copies made}, at: received, sum: SoBan}
   - {id: fees, of: [copies], label: {vi: phí đã thu, en: fees}, at: received, sum: Phi, unit: dong}
 

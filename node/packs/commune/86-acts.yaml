@@ -24,6 +24,7 @@ code_lists:
       - {code: token-revoked, label: {vi: Thu hồi mã truy cập, en: Revoked a token}}
       - {code: merger, label: {vi: "Đổi tên, sáp nhập xã hoặc thôn", en: Renamed or merged communes or hamlets}}
       - {code: register, label: {vi: Tạo hoặc sửa sổ cho các xã, en: Made or changed a register for the communes}}
+      - {code: open-data, label: {vi: Công bố hoặc thu hồi dữ liệu mở, en: Published or withdrew open data}}
       - {code: export, label: {vi: Xuất dữ liệu, en: Exported data}}
       - {code: update, label: {vi: Cập nhật chương trình, en: Updated the program}}
       - {code: backup, label: {vi: Sao lưu, en: Made a backup}}

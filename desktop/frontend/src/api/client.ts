@@ -15,6 +15,7 @@ import { privacyCalls } from './privacy'
 import { residentCalls } from './residents'
 import { programCalls } from './programs'
 import { mergerCalls } from './mergers'
+import { openDataCalls } from './opendata'
 import { protectionCalls, unlockCalls, type RecoverySheet } from './protection'
 import { reportCalls } from './reports'
 import { roadmapCalls } from './roadmap'
@@ -178,6 +179,7 @@ export function createApi({ baseUrl = '', fetch = globalThis.fetch, language, on
     ...benefitCalls(client, run),
     ...mergerCalls(client, run),
     ...duplicateCalls(client, run),
+    ...openDataCalls(client, run),
     ...wordCalls(client, run),
     ...diagnosisCalls(client, run),
     ...firewallCalls(client, run),

@@ -2555,6 +2555,106 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/api/v0/open-data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * What a province can publish as open data, and what it has published.
+         * @description Needs the right manage.
+         */
+        get: operations["open-data"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/open-data/files/{digest}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The ZIP file of a preview or a publication, or one file from it.
+         * @description Needs the right manage.
+         */
+        get: operations["open-data-file"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/open-data/preview": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Build a publication without publishing it.
+         * @description Needs the right manage.
+         */
+        post: operations["preview-open-data"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/open-data/publications": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Publish what a preview showed. It is refused if the bytes would now be different.
+         * @description Needs the right manage.
+         */
+        post: operations["publish-open-data"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/open-data/publications/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        post?: never;
+        /**
+         * Withdraw the current publication.
+         * @description Needs the right manage.
+         */
+        delete: operations["withdraw-open-data"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/api/v0/overview/approvals": {
         parameters: {
             query?: never;
@@ -2753,6 +2853,66 @@ export interface paths {
          * @description Needs the right write.
          */
         post: operations["take-from-list"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/posters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The figures and procedures that an office is offered for its notice board.
+         * @description Needs the right figures.
+         */
+        get: operations["posters"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/posters/figures": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * An office's own figures for its notice board, without small counts.
+         * @description Needs the right figures.
+         */
+        post: operations["figures-poster"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/api/v0/posters/procedures/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A procedure's term and fee, in words for the notice board.
+         * @description Needs the right figures.
+         */
+        get: operations["posted-procedure"];
+        put?: never;
+        post?: never;
         delete?: never;
         options?: never;
         head?: never;
@@ -6062,6 +6222,31 @@ export interface components {
              */
             value: number | null;
         };
+        FigureChoice: {
+            figures: string[];
+            /** @description The first month, as 2026-01. */
+            from: string;
+            /**
+             * Format: int64
+             * @description Counts are given in ranges of this width.
+             */
+            threshold: number;
+            /** @description The last month, which must be over. */
+            to: string;
+        };
+        FigureOffer: {
+            figures: components["schemas"]["PublicFigure"][];
+            /** @description The latest first. */
+            months: string[];
+            /** @description Registers whose figures can't be published. */
+            restricted: components["schemas"]["Text"][];
+            thresholds: number[];
+        };
+        FiguresPoster: {
+            months: string[];
+            notes: string[];
+            rows: components["schemas"]["PostedFigure"][];
+        };
         FillReportInputBody: {
             /** @description As typed, by cell. */
             cells?: {
@@ -7660,6 +7845,26 @@ export interface components {
             stand_in?: string;
             withheld?: ("export" | "delete" | "deleted" | "fee")[];
         };
+        OpenData: {
+            licences: components["schemas"]["OpenLicence"][];
+            offer: components["schemas"]["FigureOffer"];
+            /** @description The latest first. */
+            publications: components["schemas"]["Publication"][];
+            /** @description This server has a public listener. */
+            served: boolean;
+            /** @description That moment has passed. */
+            stale: boolean;
+            /**
+             * Format: int64
+             * @description When the current one is three months old; 0 without one.
+             */
+            update_by_ms: number;
+        };
+        OpenLicence: {
+            name: string;
+            path: string;
+            title: string;
+        };
         OtherTerm: {
             term: components["schemas"]["Label"];
             when: string;
@@ -8230,6 +8435,29 @@ export interface components {
                 [key: string]: unknown;
             };
         };
+        PostedFigure: {
+            cells: string[];
+            definition: components["schemas"]["Text"];
+            id: string;
+            label: components["schemas"]["Text"];
+        };
+        PostedProcedure: {
+            code: string;
+            /** @description Lines of text. */
+            fee: string[];
+            name: string;
+            /** @description Lines of text. */
+            term: string[];
+            /** @description Its term or one of its fees isn't known. */
+            unknown: boolean;
+        };
+        PosterOffer: {
+            /** @description Today, as a sheet shows it. */
+            day: string;
+            offer: components["schemas"]["FigureOffer"];
+            /** @description The most used ones, and the office's own. */
+            procedures: components["schemas"]["PostedProcedure"][];
+        };
         PrepareSubmissionsInputBody: {
             /** @description The officer has looked for them at the authority, and they aren't there. An undecided one needs that. */
             absent?: boolean;
@@ -8604,6 +8832,11 @@ export interface components {
             /** @description https://host or https://host/path. Empty: slips name none. */
             address: string;
         };
+        PublicFigure: {
+            definition: components["schemas"]["Text"];
+            id: string;
+            label: components["schemas"]["Text"];
+        };
         PublicLearner: {
             code: string;
             name: string;
@@ -8619,6 +8852,59 @@ export interface components {
             /** @description Empty until an address has been set. */
             communes: components["schemas"]["PublicLearner"][];
             port: components["schemas"]["PortStatus"];
+        };
+        Publication: {
+            /** Format: int64 */
+            at_ms: number;
+            by: string;
+            choice: components["schemas"]["PublicationChoice"];
+            /** @description The name of its ZIP file's content. */
+            digest: string;
+            id: string;
+            /** @enum {string} */
+            state: "current" | "replaced" | "withdrawn";
+        };
+        PublicationChoice: {
+            figures: string[];
+            /** @description The first month, as 2026-01. */
+            from: string;
+            licence: string;
+            /**
+             * Format: int64
+             * @description Counts are given in ranges of this width.
+             */
+            threshold: number;
+            /** @description The last month, which must be over. */
+            to: string;
+        };
+        PublicationCoverage: {
+            /** Format: int64 */
+            communes: number;
+            from: string;
+            /** @description Codes of those that have no figures at all. */
+            not_reported: string[];
+            /** @description Codes of the communes that lack some months. */
+            partial: string[];
+            to: string;
+        };
+        PublicationFile: {
+            content: string;
+        };
+        PublicationPreview: {
+            /**
+             * Format: int64
+             * @description The size of the ZIP file.
+             */
+            bytes: number;
+            coverage: components["schemas"]["PublicationCoverage"];
+            /** @description Names the bytes, for reading and for publishing them. */
+            digest: string;
+            files: string[];
+        };
+        PublishRequest: {
+            choice: components["schemas"]["PublicationChoice"];
+            /** @description The preview's. */
+            digest: string;
         };
         Question: {
             label: string;
@@ -15743,6 +16029,166 @@ export interface operations {
             };
         };
     };
+    "open-data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenData"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "open-data-file": {
+        parameters: {
+            query?: {
+                /** @description Absent: the whole ZIP file. */
+                name?: string;
+            };
+            header?: never;
+            path: {
+                digest: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicationFile"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "preview-open-data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PublicationChoice"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PublicationPreview"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "publish-open-data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["PublishRequest"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenData"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "withdraw-open-data": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["OpenData"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     approvals: {
         parameters: {
             query?: {
@@ -16094,6 +16540,99 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Taken"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    posters: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PosterOffer"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "figures-poster": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["FigureChoice"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["FiguresPoster"];
+                };
+            };
+            /** @description A problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    "posted-procedure": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["PostedProcedure"];
                 };
             };
             /** @description A problem */

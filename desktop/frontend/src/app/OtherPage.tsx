@@ -20,6 +20,7 @@ const groupOfEntry: Record<string, (typeof groups)[number]> = {
   overview: 'work',
   directives: 'work',
   reports: 'work',
+  posters: 'work',
   rules: 'province',
   registers: 'province',
   roadmap: 'province',

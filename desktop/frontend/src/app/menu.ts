@@ -1,6 +1,6 @@
 // What stands in the menu, six entries by the officer's seat and rights; everything else is found under "other registers".
 import { useReadsAccessLog } from '../access/columns'
-import { useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api/queries'
+import { useApart, useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api/queries'
 import type { Collection } from '../api/types'
 import { useOfficeAsks, useWaitingAsks } from '../asks/queries'
 import { sentRecords, useAtCentre } from '../centre/level'
@@ -92,6 +92,7 @@ function useRows(route: Route): Row[] {
     ({ missing }) => missing > 0,
   ).length
   const atCentre = useAtCentre()
+  const apart = useApart()
   const inbox = useInboxCounts(may('write')).data
   const road = useOfficeAsks().data?.roadmap
   const leads = useRights().roles.includes('lanh-dao')
@@ -224,6 +225,14 @@ function useRows(route: Route): Row[] {
       label: t('duplicates.title'),
       hint: t('duplicates.hint'),
       current: at('duplicates'),
+    },
+    {
+      id: 'posters',
+      shown: hasToday && may('figures') && !apart,
+      to: paths.posters,
+      label: t('posters.title'),
+      hint: t('posters.menuHint'),
+      current: at('posters'),
     },
     { ...tool('stick'), shown: may('write'), pinned: plugged },
     {

@@ -40,6 +40,7 @@ export const paths = {
   access: '/access',
   inbox: '/inbox',
   papers: '/papers',
+  posters: '/posters',
   stick: '/stick',
   demo: '/demo',
   machine: '/machine',

@@ -28,6 +28,7 @@ import { MachinePage } from '../node/MachinePage'
 import { StickPage } from '../node/StickPage'
 import { OfficePage } from '../offices/OfficePage'
 import { OfficesPage } from '../offices/OfficesPage'
+import { PostersPage } from '../opendata/PostersPage'
 import { PapersPage } from '../papers/PapersPage'
 import { PersonPage } from '../people/PersonPage'
 import { CopyPage } from '../portal/CopyPage'
@@ -108,6 +109,7 @@ const routes = [
   route('access', '/access', () => <AccessPage />),
   route('machine', '/machine', () => <Machine />),
   route('stick', '/stick', () => <StickPage />),
+  route('posters', '/posters', () => <PostersPage />),
   route('papers', '/papers', () => <PapersPage />),
   route('demo', '/demo', () => <Demo />),
 ]

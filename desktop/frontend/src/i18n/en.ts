@@ -14,6 +14,7 @@ import { definitionsEn } from './definitions'
 import { duplicatesEn } from './duplicates'
 import { editorEn } from './editor'
 import { mergersEn } from './mergers'
+import { openDataEn, postersEn } from './opendata'
 import { protectionEn } from './protection'
 import { accessEn, dailyEn, limitsEn } from './safety'
 import { updateEn } from './update'
@@ -414,6 +415,8 @@ export const en: typeof vi = {
   editor: editorEn,
   mergers: mergersEn,
   duplicates: duplicatesEn,
+  openData: openDataEn,
+  posters: postersEn,
   definitions: definitionsEn,
   protect: protectionEn,
   access: accessEn,

@@ -14,6 +14,7 @@ import { definitionsVi } from './definitions'
 import { duplicatesVi } from './duplicates'
 import { editorVi } from './editor'
 import { mergersVi } from './mergers'
+import { openDataVi, postersVi } from './opendata'
 import { protectionVi } from './protection'
 import { accessVi, dailyVi, limitsVi } from './safety'
 import { updateVi } from './update'
@@ -403,6 +404,8 @@ export const vi = {
   editor: editorVi,
   mergers: mergersVi,
   duplicates: duplicatesVi,
+  openData: openDataVi,
+  posters: postersVi,
   definitions: definitionsVi,
   protect: protectionVi,
   access: accessVi,

@@ -8,6 +8,7 @@ import { Awaited } from '../asks/cards'
 import { useShortcuts } from '../app/shortcuts'
 import find from '../find/find.module.css'
 import { useWords } from '../i18n'
+import { OpenDataReminder } from '../opendata/Reminder'
 import { unprotectedMachines } from '../protection/offices'
 import { sortRows } from '../ui/columns'
 import { whenUncovered } from '../ui/focus'
@@ -128,6 +129,7 @@ function Province({ province }: { province: ProvinceOffices }) {
           <div className={css.left}>
             <BackupsNote offices={offices} show={(q) => change({ q })} />
             <Needs province={province} />
+            <OpenDataReminder />
             <Quiet province={province} show={(q) => change({ q })} />
             <Awaited />
           </div>

@@ -8,6 +8,7 @@ import { MergersPage, MergersState } from '../mergers/MergersPage'
 import { SeriesPage, SeriesState } from '../numbering/SeriesPage'
 import { AlarmsPage } from '../offices/AlarmsPage'
 import { SitesPage } from '../offices/Sites'
+import { OpenDataPage, OpenDataState } from '../opendata/OpenDataPage'
 import { OrderPage } from '../portal/OrderPage'
 import { ErasurePage, ErasureState } from '../privacy/ErasurePage'
 import { ApiPage } from '../programs/ApiPage'
@@ -68,6 +69,7 @@ export const parts = {
   communeMergers: { Page: MergersPage, State: MergersState, at: ['province'] },
   hamletMergers: { Page: MergersPage, State: MergersState, at: offices },
   templates: { Page: TemplatesPage, State: TemplatesState, at: belowCentre },
+  openData: { Page: OpenDataPage, State: OpenDataState, at: ['province'] },
   sites: { Page: SitesPage, State: states.SitesState, at: ['province'] },
   alarms: { Page: AlarmsPage, State: states.AlarmsState, at: ['province'] },
   tokens: { Page: TokensPage, State: states.TokensState, at: belowCentre },
@@ -109,6 +111,7 @@ export const groups = {
     'centre',
     'portal',
     'submissions',
+    'openData',
     'suggestions',
     'tokens',
     'api',
