@@ -11,21 +11,22 @@ import css from './duplicates.module.css'
 import { about, partsOf, useDuplicateRights, useDuplicates } from './queries'
 
 type Props = {
-  /** The code of the hamlet to show, or empty for the whole commune. */
-  hamlet?: string | undefined
+  /** The code of the hamlet to show, which is empty for people without one. Null shows the whole commune. */
+  hamlet?: string | null
   /** On the page of duplicates itself, which shows every pair at once, and applicants as well as residents. */
   whole?: boolean
 }
 
 /** Draws nothing without pairs. */
-export function DuplicatesCard({ hamlet = '', whole = false }: Props) {
+export function DuplicatesCard({ hamlet = null, whole = false }: Props) {
   const { t, label } = useWords()
   const { decides } = useDuplicateRights()
-  const { data, error } = useDuplicates(whole ? 'everybody' : 'residents', hamlet)
+  const { data, error } = useDuplicates(whole ? 'everybody' : 'residents', hamlet ?? '')
   const [open, setOpen] = useState<DuplicatePair | null>(null)
   const neighbour = useRef<HTMLElement>(null)
   const opener = useRef<HTMLElement>(null)
-  const pairs = data?.pairs ?? []
+  const pairs = (data?.pairs ?? []).filter(({ a }) => hamlet === null || a.hamlet === hamlet)
+  const total = (hamlet === null ? data?.total : data?.by_hamlet[hamlet]) ?? 0
   const rows = pairs.map((pair): FindingRow => {
     const action = t(!decides ? 'duplicates.look' : pair.disputed ? 'duplicates.settle' : 'duplicates.review')
     return {
@@ -62,7 +63,7 @@ export function DuplicatesCard({ hamlet = '', whole = false }: Props) {
     <>
       {error !== null && !whole && <ProblemNote error={error} />}
       <FindingsCard
-        title={t('duplicates.found', { count: data?.total ?? 0 })}
+        title={t('duplicates.found', { count: total })}
         aside={
           whole ? undefined : (
             <Link to={paths.duplicates} className={css.quiet}>
@@ -73,7 +74,7 @@ export function DuplicatesCard({ hamlet = '', whole = false }: Props) {
         rows={rows}
         first={whole ? rows.length : 3}
       />
-      {whole && (data?.total ?? 0) > rows.length && (
+      {whole && total > rows.length && (
         <p className={css.quiet}>{t('duplicates.cut', { shown: rows.length })}</p>
       )}
       {open !== null && <CompareDialog a={open.a.ref} b={open.b.ref} onClose={close} />}

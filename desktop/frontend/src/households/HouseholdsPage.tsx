@@ -5,6 +5,8 @@ import type { Findings } from '../api/benefits'
 import { useRights, useSchema } from '../api/queries'
 import type { Schema } from '../api/types'
 import { Link, paths } from '../app/router'
+import { DuplicatesCard } from '../duplicates/DuplicatesCard'
+import { useDuplicates } from '../duplicates/queries'
 import { showCount } from '../format/number'
 import { showDate, showMonth } from '../format/time'
 import { useWords } from '../i18n'
@@ -103,7 +105,11 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
   const { t, language } = useWords()
   const { rowOf, dialogs } = useFindingRows(schema, found)
   const [chosen, choose] = useState<string | null>(null)
-  const todo = inLists(found.findings, ...waiting)
+  const pairs = Object.entries(useDuplicates('residents').data?.by_hamlet ?? {})
+  const todo = [
+    ...inLists(found.findings, ...waiting),
+    ...pairs.flatMap(([code, count]) => Array.from({ length: count }, () => ({ hamlet: code }))),
+  ]
   // Once a hamlet's last row is done, the whole commune is shown again.
   const hamlet = todo.some((row) => row.hamlet === chosen) ? chosen : null
   const findings = found.findings.filter((finding) => hamlet === null || finding.hamlet === hamlet)
@@ -131,6 +137,7 @@ function Lists({ schema, found }: { schema: Schema; found: Findings }) {
         {card('gone', deadline)}
         {card('twice', deadline)}
         <LifeEvents />
+        <DuplicatesCard hamlet={hamlet} />
         {card('inHand')}
         {card('maybePaid', t('benefits.maybePaidHint'), 0)}
         {card('decided', t('benefits.decidedHint'), 0)}
