@@ -86,6 +86,19 @@ func (d *Desk) withMerged(ctx context.Context, p Person, views []*engine.View) (
 	return p, views, nil
 }
 
+// residentOf is PersonOf for a resident. Her records are those with her name and number, and those merged with her.
+func (d *Desk) residentOf(
+	ctx context.Context, v *engine.View, resident duplicates.Person,
+) (Person, []*engine.View, error) {
+	groups, err := d.Merges.Groups()
+	if err != nil {
+		return Person{}, nil, err
+	}
+	p := personOfMember(resident)
+	p.Last = v
+	return d.whole(ctx, p, nil, append(p.MergedWith(groups), resident))
+}
+
 // whole returns a merged person with all her records, newest first. The first member's details go before the others'.
 func (d *Desk) whole(
 	ctx context.Context, p Person, views []*engine.View, members []duplicates.Person,

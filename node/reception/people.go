@@ -10,6 +10,7 @@ import (
 	"github.com/vungxa/vungxa/internal/order"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -100,6 +101,11 @@ func (d *Desk) ownRecords(ctx context.Context, of Person) (views []*engine.View,
 // PersonOf is whom a record is about, with all that they have here, newest first.
 func (d *Desk) PersonOf(ctx context.Context, v *engine.View) (p Person, views []*engine.View, err error) {
 	c, ok := d.Pack().Collection(v.Collection)
+	if ok && c.ID == duplicates.Residents {
+		if resident, named := duplicates.PersonIn(c, v.ID, v.Values); named {
+			return d.residentOf(ctx, v, resident)
+		}
+	}
 	if ok && c.Person != nil {
 		p = personOf(c, v)
 	}

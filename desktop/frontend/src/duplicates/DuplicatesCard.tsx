@@ -74,9 +74,7 @@ export function DuplicatesCard({ hamlet = null, whole = false }: Props) {
         rows={rows}
         first={whole ? rows.length : 3}
       />
-      {whole && total > rows.length && (
-        <p className={css.quiet}>{t('duplicates.cut', { shown: rows.length })}</p>
-      )}
+      {whole && total > rows.length && <p className={css.quiet}>{t('duplicates.cut', { shown: rows.length })}</p>}
       {open !== null && <CompareDialog a={open.a.ref} b={open.b.ref} onClose={close} />}
     </>
   )

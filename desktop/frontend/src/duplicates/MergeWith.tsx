@@ -1,25 +1,48 @@
 // Merging a person with someone whom the program didn't propose: first find the other, then compare.
 import { useState } from 'react'
 import { useApi } from '../api/queries'
-import type { Person } from '../api/types'
+import type { Person, Rec } from '../api/types'
 import { showDate } from '../format/time'
+import { useSeesResidents } from '../households/rights'
 import { useWords } from '../i18n'
 import { Dialog } from '../ui/Dialog'
 import { Finder } from '../ui/Finder'
 import { CompareDialog } from './CompareDialog'
 
-const refOf = ({ last }: Person) => `${last.collection}/${last.id}`
+type Found = { ref: string; name: string; facts: string[] }
+
+function ofVisitor({ last, name, born, address, phone, number }: Person): Found {
+  return { ref: `${last.collection}/${last.id}`, name, facts: [showDate(born), address, phone, number] }
+}
+
+function ofResident({ collection, id, values }: Rec, listed: string): Found {
+  const text = (field: string) => {
+    const value = values[field]
+    return typeof value === 'string' || typeof value === 'number' ? String(value) : ''
+  }
+  const facts = [showDate(text('NgaySinh')) || text('NamSinh'), text('Thon'), text('SoDinhDanh'), listed]
+  return { ref: `${collection}/${id}`, name: text('HoTen'), facts }
+}
 
 /** `of` names one of the person's records, as COLLECTION/ID. */
 export function MergeWith({ of, onClose }: { of: string; onClose: () => void }) {
   const { t } = useWords()
   const api = useApi()
+  const seesResidents = useSeesResidents()
   const [text, setText] = useState('')
   const [other, setOther] = useState<string | null>(null)
+  const find = async (words: string, signal: AbortSignal) => {
+    const [visitors, residents] = await Promise.all([
+      api.people(words, signal),
+      seesResidents ? api.search('residents', { text: words, limit: 30 }, signal) : { items: [] },
+    ])
+    const all = [...visitors.map(ofVisitor), ...residents.items.map((r) => ofResident(r, t('duplicates.listed')))]
+    return all.filter(({ ref }, i) => ref !== of && all.findIndex((found) => found.ref === ref) === i)
+  }
   if (other !== null) return <CompareDialog a={of} b={other} onClose={onClose} />
   return (
     <Dialog title={t('duplicates.mergeWith')} size="lg" onClose={onClose}>
-      <Finder<Person>
+      <Finder<Found>
         data-autofocus
         label={t('duplicates.find')}
         description={t('duplicates.findHint')}
@@ -27,15 +50,15 @@ export function MergeWith({ of, onClose }: { of: string; onClose: () => void }) 
         text={text}
         onText={setText}
         scope={`duplicates/${of}`}
-        find={async (words, signal) => (await api.people(words, signal)).filter((found) => refOf(found) !== of)}
-        keyOf={refOf}
-        show={({ name, born, address, phone, number }) => (
+        find={find}
+        keyOf={({ ref }) => ref}
+        show={({ name, facts }) => (
           <>
-            {name} <small>{[born && showDate(born), address, phone, number].filter(Boolean).join(' · ')}</small>
+            {name} <small>{facts.filter(Boolean).join(' · ')}</small>
           </>
         )}
         nothing={t('duplicates.nobody')}
-        onPick={(found) => setOther(refOf(found))}
+        onPick={({ ref }) => setOther(ref)}
       />
     </Dialog>
   )

@@ -5,6 +5,7 @@ import { petitions, SavedSorting } from '../ai/Sorting'
 import type { Collection, Field, Rec, Schema, Value } from '../api/types'
 import { Link, paths } from '../app/router'
 import { WordingButton } from '../copies/WordingDialog'
+import { ResidentNote } from '../duplicates/ResidentNote'
 import { FieldValue } from '../fields/FieldValue'
 import { showMoment } from '../format/time'
 import { HouseholdPanel, showsHousehold } from '../households/HouseholdPanel'
@@ -63,6 +64,7 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
           <ConflictPanel schema={schema} collection={collection} record={record} readOnly={readOnly} />
         )}
         {!deleted && collection.id === 'office_days' && <PromisedDates day={record} />}
+        {!deleted && collection.id === 'residents' && <ResidentNote id={record.id} />}
         <DossierAnswers collection={collection} record={record} readOnly={readOnly || deleted} />
         {!deleted &&
           !readOnly &&

@@ -177,6 +177,7 @@ func TestMergingByHandWarnsOrRefuses(t *testing.T) {
 	differing := slices.DeleteFunc(c.Facts, func(f DuplicateFact) bool { return !f.Differs })
 	equal(t, "warnings", len(c.Warnings), 2)
 	equal(t, "differences", []any{len(differing), differing[0].B.EN}, []any{1, "Has died"})
+	equal(t, "a resident's page has no namesake's dossiers", o.page(dead), "Lý Văn Khìn, , 0")
 	verdict := DuplicateVerdict{Same: true, Kept: living, Other: dead}
 	equal(t, "unchecked", o.decide(verdict), errUnchecked)
 	verdict.Checked = true
@@ -198,6 +199,7 @@ func TestHiddenRecordsDontShowThroughPairs(t *testing.T) {
 
 	check(t, o.decide(verdict))
 	equal(t, "her page with the right", o.page(applicant), "Giàng A Sử, "+number1+", 1")
+	equal(t, "the resident's page", o.page(resident), o.page(applicant))
 	equal(t, "her page without", o.page(applicant, residents), "Giàng A Sứ, , 1")
 	equal(t, "decisions without", len(o.decisions("", residents))+len(o.decisions(applicant, residents)), 0)
 	enginetest.Refused(t, "undoing without", o.undo(o.decisions("")[0].ID, residents), node.NotFound)
