@@ -294,7 +294,7 @@ func (v *view) shownFacts(s side) []shownFact {
 		fact("Chủ hộ", "Head of the household", plain(head), household),
 		fact("Quan hệ với chủ hộ", "Relation to the head", v.label(s.c, "QuanHe", r.Relation), r.Relation),
 		fact("Tình trạng", "Presence", v.label(s.c, households.FieldStatus, string(r.Status)), string(r.Status)),
-		fact("Số hồ sơ", "Records", plain(count), ""),
+		fact("Số lần đến", "Visits", plain(count), ""),
 		fact("Ghi ở", "Recorded in", register, ""),
 	}
 }
