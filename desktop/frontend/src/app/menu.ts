@@ -5,7 +5,7 @@ import type { Collection } from '../api/types'
 import { useOfficeAsks, useWaitingAsks } from '../asks/queries'
 import { sentRecords, useAtCentre } from '../centre/level'
 import { usePensionCounts } from '../households/findings'
-import { useSeesResidents } from '../households/rights'
+import { useKeepsHouseholds, useSeesResidents } from '../households/rights'
 import { countText, total } from '../inbox/counts'
 import { useWords } from '../i18n'
 import { documentRegisters } from '../outgoing/proposals'
@@ -98,6 +98,7 @@ function useRows(route: Route): Row[] {
   const leads = useRights().roles.includes('lanh-dao')
   const seesOnlyFigures = useSeesOnlyFigures()
   const readsAccessLog = useReadsAccessLog()
+  const keepsHouseholds = useKeepsHouseholds()
   const findings = usePensionCounts(useSeesResidents() && may('figures')).data?.waiting ?? 0
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
   const at = (...pages: Route['page'][]) => pages.includes(route.page)
@@ -155,7 +156,7 @@ function useRows(route: Route): Row[] {
     {
       id: 'households',
       // Without the right, it is among the other registers, where its page says how to get that.
-      shown: seat !== 'province' && may('read'),
+      shown: keepsHouseholds && may('read'),
       to: paths.households,
       label: t('benefits.menu'),
       hint: t('benefits.menuHint'),

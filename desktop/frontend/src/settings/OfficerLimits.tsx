@@ -2,6 +2,7 @@
 import { Checkbox, MultiSelect } from '@mantine/core'
 import type { OfficeOfficer, OfficerFields, Schema, SeparateRight } from '../api/types'
 import { byFolded } from '../format/fold'
+import { useKeepsHouseholds } from '../households/rights'
 import { useWords } from '../i18n'
 import { useSetting } from './queries'
 import { provinceRights, separateRights, withheldAtFirst } from './rights'
@@ -43,6 +44,7 @@ type Props = {
 
 export function OfficerLimits({ schema, officer, roles, fields, setFields, limits, setLimits, atProvince }: Props) {
   const { t } = useWords()
+  const keepsHouseholds = useKeepsHouseholds()
   const known = useSetting('workFields').data ?? []
   const withheld = limits.withheld ?? (officer === null ? withheldAtFirst(schema, roles) : (officer.withheld ?? []))
   const fieldsOnly = limits.fields_only ?? officer?.fields_only ?? false
@@ -56,12 +58,14 @@ export function OfficerLimits({ schema, officer, roles, fields, setFields, limit
       />
       {!atProvince && (
         <>
-          <Checkbox
-            label={t('limits.residents')}
-            description={t('limits.residentsHint')}
-            checked={limits.sees_residents ?? officer?.sees_residents ?? false}
-            onChange={(event) => setLimits({ ...limits, sees_residents: event.currentTarget.checked })}
-          />
+          {keepsHouseholds && (
+            <Checkbox
+              label={t('limits.residents')}
+              description={t('limits.residentsHint')}
+              checked={limits.sees_residents ?? officer?.sees_residents ?? false}
+              onChange={(event) => setLimits({ ...limits, sees_residents: event.currentTarget.checked })}
+            />
+          )}
           <MultiSelect
             label={t('officers.fields')}
             data={[...known.map(({ code, name }) => ({ value: code, label: name })), ...unlisted]}
