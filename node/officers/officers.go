@@ -214,9 +214,11 @@ func (o *Office) Take(ctx context.Context) error {
 	s := engine.Save{Officer: program, Class: crdt.ClassRecords, Keeper: Collection}
 	for _, f := range all {
 		if f.record == nil {
-			s.Changes = append(s.Changes, engine.Change{Collection: Collection, Key: f.ID, Values: map[string]any{
-				fieldID: f.ID, fieldName: f.Name, fieldRoles: f.Roles,
-			}})
+			values := map[string]any{fieldID: f.ID, fieldName: f.Name, fieldRoles: f.Roles}
+			if f.SeesResidents {
+				values[fieldResidents] = true
+			}
+			s.Changes = append(s.Changes, engine.Change{Collection: Collection, Key: f.ID, Values: values})
 		}
 	}
 	if len(s.Changes) == 0 {
