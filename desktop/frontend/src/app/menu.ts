@@ -98,6 +98,7 @@ function useRows(route: Route): Row[] {
   const leads = useRights().roles.includes('lanh-dao')
   const seesOnlyFigures = useSeesOnlyFigures()
   const readsAccessLog = useReadsAccessLog()
+  const seesResidents = useSeesResidents()
   const keepsHouseholds = useKeepsHouseholds()
   const findings = usePensionCounts(useSeesResidents() && may('figures')).data?.waiting ?? 0
   const approvals = useLeaderRows('approvals', 1, hasToday).data?.total ?? 0
@@ -156,7 +157,7 @@ function useRows(route: Route): Row[] {
     {
       id: 'households',
       // Without the right, it is among the other registers, where its page says how to get that.
-      shown: keepsHouseholds && may('read'),
+      shown: seesResidents || (keepsHouseholds && may('read')),
       to: paths.households,
       label: t('benefits.menu'),
       hint: t('benefits.menuHint'),
