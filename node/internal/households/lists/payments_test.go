@@ -65,6 +65,14 @@ B|Hộ cận nghèo||
 	enginetest.Equal(t, "saves of the same list", o.look(next).Saves, 0)
 }
 
+func TestNamesakesInAdjacentRowsOfAPovertyListAreTwoHouseholds(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.take(list("2026-12-01", heading+"Cà Văn Xôm|Chủ hộ|1951||Đông\nCà Văn Xôm|Chủ hộ|1980||Đông"))
+	poor := list("2026-12-15", "Chủ hộ|Năm sinh|Phân loại\nCà Văn Xôm|1951|Nghèo\nCà Văn Xôm|1980|Nghèo")
+	o.expect(o.take(poor), "new Cà Văn Xôm", "new Cà Văn Xôm")
+}
+
 const (
 	payees    = "Họ và tên|Năm sinh|Thôn|Loại trợ cấp|Số tiền\n"
 	pensioner = "Giàng A Sử|1964|Nà Ca|Lương hưu|3.200.000\n"

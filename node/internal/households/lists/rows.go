@@ -177,7 +177,8 @@ func (rd *reader) bornCell(t *table, raw rawRow) sheet.Cell {
 func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 	name := t.text(raw, roleName)
 	r.marks = marksOf(t, raw)
-	if name == "" {
+	inHeadsColumn := name == "" && r.marks.headName != "" && !t.cell(raw, roleHead).Repeated
+	if inHeadsColumn {
 		name = r.marks.headName
 	}
 	name += " " + t.text(raw, roleGivenName)
@@ -210,7 +211,7 @@ func (rd *reader) readPerson(t *table, raw rawRow, r *row) {
 		}
 	}
 	r.relation = readRelation(t.text(raw, roleRelation), rd.pack.CodeLists["QuanHeChuHo"])
-	if r.relation == "" && (folded(note) == "chu ho" || isTick(t.text(raw, roleHead))) {
+	if r.relation == "" && (inHeadsColumn || folded(note) == "chu ho" || isTick(t.text(raw, roleHead))) {
 		r.relation = households.RelationHead
 	}
 	if text := t.text(raw, roleHamlet); !isEmpty(text) {
