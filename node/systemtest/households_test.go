@@ -40,6 +40,10 @@ func TestImportOfACommune(t *testing.T) {
 		})
 	}
 	c.run(c.box)
+	c.must(c.box.page.ask("PUT", "office/officers/mot-cua", values{
+		"name": "Cán bộ một cửa", "roles": []string{"mot-cua", "lanh-dao", "quan-tri", "chuyen-mon"},
+		"sees_residents": true,
+	}, nil))
 	t.Logf("at rest before: %d MiB", c.box.restingMemory()>>20)
 
 	people := samplecommune.Generate(samplecommune.Options{Seed: *seed, Today: time.Now(), Households: *householdCount})
@@ -50,7 +54,10 @@ func TestImportOfACommune(t *testing.T) {
 	if first.New != len(people.People) || first.Households != len(people.Households) {
 		t.Errorf("the first list gave %+v", first)
 	}
-	c.importList("poor households", func(w io.Writer) error { return people.WritePoverty(w, 1) })
+	poor := c.importList("poor households", func(w io.Writer) error { return people.WritePoverty(w, 1) })
+	if poor.Households != poor.People {
+		t.Errorf("the list of heads gave %+v", poor)
+	}
 	c.importList("payments", people.WritePayments)
 	again := c.importList("the same people, laid out otherwise", inLayout(samplecommune.SheetPerHamlet))
 	if again.Unchanged != len(people.People) {
