@@ -143,8 +143,15 @@ export function SessionGate({ api, first, code: firstCode, onSignedOut, children
       )}
       {phase.kind !== 'in' && (pending === null || code !== null) && (
         <LockGate api={api} officer={known?.officer.id ?? null} onEnter={enter}>
-          {(recovery) => (
-            <SignInPage api={api} code={code} reason={phase.reason} officer={known?.officer.id ?? null} onEnter={enter}>
+          {(recovery, refusal) => (
+            <SignInPage
+              api={api}
+              code={code}
+              reason={phase.reason}
+              refusal={refusal}
+              officer={known?.officer.id ?? null}
+              onEnter={enter}
+            >
               {recovery}
             </SignInPage>
           )}

@@ -64,6 +64,7 @@ export const protectionVi = {
   locked: {
     title: 'Máy đang khóa',
     why: 'Chương trình vừa khởi động. Máy chưa gửi, nhận hay sao lưu gì cho tới khi có người đăng nhập.',
+    kept: 'Những gì bạn đang nhập dở vẫn còn. Đừng đóng cửa sổ: hãy gõ mật khẩu để làm tiếp.',
     working: 'Đang mở khóa…',
     failed: 'Chưa mở được máy',
   },
@@ -170,6 +171,7 @@ export const protectionEn: typeof protectionVi = {
   locked: {
     title: 'This machine is locked',
     why: 'The program has just started. It doesn’t sync or make backups until someone signs in.',
+    kept: 'What you were entering is still here. Don’t close the window: type your password to go on.',
     working: 'Unlocking…',
     failed: 'The machine is still locked',
   },

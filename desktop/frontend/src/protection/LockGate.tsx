@@ -8,6 +8,7 @@ import type { SignedIn } from '../api/types'
 import { useWords } from '../i18n'
 import { Entrance, wideButton } from '../signin/Entrance'
 import entrance from '../signin/signin.module.css'
+import type { Refusal } from '../signin/SignInPage'
 import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import css from './protection.module.css'
@@ -22,8 +23,8 @@ type Entering = { api: Api; onEnter: (entry: { signedIn: SignedIn }) => void }
 type Props = Entering & {
   /** Whose session has ended. */
   officer: string | null
-  /** Draws the sign-in page, with the way to recovery at its end. */
-  children: (recovery: ReactNode) => ReactNode
+  /** Draws the sign-in page, with the way to recovery at its end, and with a sign-in that has just failed here. */
+  children: (recovery: ReactNode, refusal: Refusal | null) => ReactNode
 }
 
 export function LockGate({ api, onEnter, officer, children }: Props) {
@@ -37,6 +38,7 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
     refetchInterval: busy ? false : lookMs,
   })
   const [recovering, setRecovering] = useState(false)
+  const [refusal, setRefusal] = useState<Refusal | null>(null)
   if (!state.isFetched && officer === null) return null // The end of a session is shown without waiting.
   const locked = state.data?.locked === true
   const proxied = state.data?.proxied === true // The sheet then only unlocks: a password is reset at the machine.
@@ -49,14 +51,15 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
     return (
       <Recovery api={api} onEnter={onEnter} locked={locked} proxied={proxied} onClose={() => setRecovering(false)} />
     )
-  if (!locked) return children(state.data?.protected === true && !proxied && recovery)
+  if (!locked) return children(state.data?.protected === true && !proxied && recovery, refusal)
   return (
     <Entrance title={t('app.name')} tabTitle={t('protect.locked.title')}>
       <Whose api={api} />
       <Note tone="plain" title={t('protect.locked.title')}>
         {t('protect.locked.why')}
       </Note>
-      <UnlockForm api={api} onEnter={onEnter} officer={officer} />
+      {officer !== null && <p className={entrance.hint}>{t('protect.locked.kept')}</p>}
+      <UnlockForm api={api} onEnter={onEnter} officer={officer} onRefused={setRefusal} />
       {recovery}
     </Entrance>
   )
@@ -73,7 +76,12 @@ async function unlock(api: Api, secret: Schemas['UnlockRequest']) {
   while ((await api.lockState()).locked) await new Promise((resolve) => setTimeout(resolve, openingMs))
 }
 
-function UnlockForm({ api, onEnter, officer }: Omit<Props, 'children'>) {
+type UnlockProps = Omit<Props, 'children'> & {
+  /** The password has unlocked the machine, but hasn't signed in the officer of that name. */
+  onRefused: (refusal: Refusal) => void
+}
+
+function UnlockForm({ api, onEnter, officer, onRefused }: UnlockProps) {
   const { t } = useWords()
   const client = useQueryClient()
   const [name, setName] = useState(officer ?? '')
@@ -82,7 +90,10 @@ function UnlockForm({ api, onEnter, officer }: Omit<Props, 'children'>) {
   const enter = useMutation({
     mutationFn: async () => {
       await unlock(api, { password })
-      return api.signIn({ officer: name.trim(), password })
+      return api.signIn({ officer: name.trim(), password }).catch((error: unknown) => {
+        onRefused({ officer: name.trim(), error })
+        throw error
+      })
     },
     onSuccess: (signedIn) => onEnter({ signedIn }),
     onError: () => client.invalidateQueries({ queryKey }), // If only the name was wrong, the sign-in page follows.

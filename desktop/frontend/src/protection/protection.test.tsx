@@ -4,6 +4,7 @@ import { expect, it, vi } from 'vitest'
 import type { Api } from '../api/client'
 import { Problem } from '../api/problem'
 import type { SignedIn } from '../api/types'
+import { SignInPage } from '../signin/SignInPage'
 import { draw, fakeApi } from '../testing/render'
 import { KeysPage } from './KeysPage'
 import { LockGate } from './LockGate'
@@ -43,11 +44,35 @@ it('unlocks and signs in with one password, and lists no names', async () => {
   const { api, onEnter } = await drawLocked()
   await userEvent.keyboard('hoa{Tab}sai{Enter}')
   await screen.findByText('Chưa mở được máy')
+  expect(screen.queryByText(/đang nhập dở/)).toBeNull()
   expect(api.signIn).not.toHaveBeenCalled()
   await userEvent.keyboard(' rồi sửa{Enter}')
   await waitFor(() => expect(onEnter).toHaveBeenCalledWith({ signedIn }))
   expect(api.signIn).toHaveBeenCalledExactlyOnceWith({ officer: 'hoa', password: 'sai rồi sửa' })
   expect(api.officers).not.toHaveBeenCalled()
+})
+
+it('says that typing is kept, and why a password that has unlocked the machine hasn’t signed her in', async () => {
+  let locked = true
+  const api = fakeApi({
+    lockState: () => Promise.resolve({ locked, protected: true, proxied: false }),
+    unlock: () => Promise.resolve((locked = false)).then(() => ({})),
+    namesHidden: () => Promise.resolve(true),
+    signIn: () => Promise.reject(new Problem('unauthenticated', 401, 'Tên hoặc mật khẩu không đúng.')),
+  })
+  const props = { api, officer: 'hoa', onEnter: vi.fn() }
+  await draw(
+    <LockGate {...props}>
+      {(_, refusal) => <SignInPage {...props} code={null} reason="none" refusal={refusal} />}
+    </LockGate>,
+    { api },
+  )
+  await screen.findByText(/đang nhập dở vẫn còn/)
+  await userEvent.keyboard('đúng rồi')
+  await userEvent.type(screen.getByRole('textbox'), 'x{Enter}')
+  await screen.findByRole('button', { name: 'Dùng mã' })
+  await screen.findByText('Tên hoặc mật khẩu không đúng.')
+  await screen.findByDisplayValue('hoax')
 })
 
 it('resets nobody’s password when the sheet only unlocks', async () => {

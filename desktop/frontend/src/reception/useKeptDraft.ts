@@ -10,7 +10,7 @@ export function useKeptDraft<D extends object>(key: string, empty: D, worthKeepi
   const api = useApi()
   const [draft, setDraft] = useState<D | null>(null)
   const [kept, setKept] = useState(false)
-  const [tries, setTries] = useState(0)
+  const [failures, setFailures] = useState(0) // since the node last took the draft
   const latest = useRef<D | null>(null)
   const over = useRef(false)
   useEffect(() => {
@@ -35,24 +35,34 @@ export function useKeptDraft<D extends object>(key: string, empty: D, worthKeepi
     if (now === null || over.current) return
     const done = worthKeeping(now) ? api.keepDraft(key, now) : api.dropDraft(key)
     done.then(
-      () => setKept(worthKeeping(now) && latest.current === null),
+      () => {
+        setKept(worthKeeping(now) && latest.current === null)
+        setFailures(0)
+      },
       () => {
         latest.current ??= now // the node is away for a moment
         setKept(false)
-        setTries((n) => n + 1)
+        setFailures((n) => n + 1)
       },
     )
   }, [api, key, worthKeeping])
   useEffect(() => {
     // Not put off by each key: who types on and on has it kept too.
     if (latest.current !== null) timer.current ??= setTimeout(keep, pauseMs)
-  }, [draft, tries, keep])
+  }, [draft, failures, keep])
   useEffect(() => keep, [keep]) // leaving the page keeps the rest
   useEffect(() => {
     // Closing or reloading the window unmounts nothing.
     window.addEventListener('pagehide', keep)
     return () => window.removeEventListener('pagehide', keep)
   }, [keep])
+  useEffect(() => {
+    if (failures === 0) return
+    // The node is away or locked, so closing the window would lose the last of what was typed.
+    const warn = (event: BeforeUnloadEvent) => event.preventDefault()
+    window.addEventListener('beforeunload', warn)
+    return () => window.removeEventListener('beforeunload', warn)
+  }, [failures])
   const set = useCallback((change: Partial<D>) => {
     setKept(false)
     setDraft((last) => {

@@ -16,6 +16,9 @@ import css from './signin.module.css'
 
 export type Entry = { signedIn: SignedIn }
 
+/** A sign-in that has failed, with the name as it was typed. */
+export type Refusal = { officer: string; error: unknown }
+
 type Props = {
   api: Api
   /** The code of the link that opened the page; used once, by itself. */
@@ -23,12 +26,14 @@ type Props = {
   reason: 'none' | 'expired' | 'locked' | 'signedOut'
   /** Whose session ended; preselected. */
   officer: string | null
+  /** Why the sign-in on the page before this one failed. It is shown until the next try. */
+  refusal?: Refusal | null
   onEnter: (entry: Entry) => void
   /** Further ways in, at the end of the page. */
   children?: ReactNode
 }
 
-export function SignInPage({ api, code, reason, officer, onEnter, children }: Props) {
+export function SignInPage({ api, code, reason, officer, refusal = null, onEnter, children }: Props) {
   const { t } = useWords()
   const byCode = useMutation({
     networkMode: 'always',
@@ -55,7 +60,7 @@ export function SignInPage({ api, code, reason, officer, onEnter, children }: Pr
       {byCode.isPending && <p role="status">{t('signIn.withCode')}</p>}
       {byCode.isError && <ProblemNote error={byCode.error} title={t('signIn.codeFailed')} />}
       {arriving !== null && <Arriving {...arriving} />}
-      <PasswordForm api={api} officer={officer} onEnter={onEnter} coming={arriving !== null} />
+      <PasswordForm api={api} officer={officer} refusal={refusal} onEnter={onEnter} coming={arriving !== null} />
       <CodeForm send={byCode.mutate} />
       {children}
     </Entrance>
@@ -75,13 +80,14 @@ function useOnce(code: string | null, use: (code: string) => void) {
 function PasswordForm({
   api,
   officer,
+  refusal,
   onEnter,
   coming,
-}: Pick<Props, 'api' | 'officer' | 'onEnter'> & { coming: boolean }) {
+}: Pick<Props, 'api' | 'officer' | 'refusal' | 'onEnter'> & { coming: boolean }) {
   const { t } = useWords()
   const officers = useQuery({ queryKey: ['officers'], queryFn: api.officers, networkMode: 'always', retry: false })
   const hidden = useQuery({ queryKey: ['officers', 'hidden'], queryFn: api.namesHidden, networkMode: 'always' }).data
-  const [picked, setPicked] = useState(officer)
+  const [picked, setPicked] = useState(refusal?.officer ?? officer)
   const [password, setPassword] = useState('')
   const [tried, setTried] = useState(false)
   const chosen = picked ?? onlyOne(officers.data)
@@ -101,6 +107,7 @@ function PasswordForm({
     <Form
       onSubmit={submit}
       mutation={signIn}
+      error={signIn.isIdle ? refusal?.error : signIn.error}
       errorTitle={t('signIn.failed')}
       submitLabel={t('signIn.submit')}
       busyLabel={t('signIn.working')}
