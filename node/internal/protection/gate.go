@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/home"
 	"github.com/vungxa/vungxa/node/internal/route"
 	"github.com/vungxa/vungxa/node/store/keyring"
 )
@@ -87,11 +88,23 @@ func (g *Gate) openByPassword(password string) ([]keyring.Secret, error) {
 		return secrets, err
 	}
 	g.failures, g.failedAt = g.failures+1, g.now()
-	return nil, node.Errorf(node.Unauthenticated,
-		"Mật khẩu này không mở được máy. Nếu bạn chưa đăng nhập ở máy này từ khi nó được bảo vệ, hãy nhờ một đồng "+
-			"nghiệp mở trước, hoặc dùng tờ khôi phục. Máy chủ tỉnh chỉ mở bằng mật khẩu của người quản trị.",
-		"this password doesn't unlock the machine. If you haven't signed in here since it was protected, ask a "+
-			"colleague to unlock it first, or use the recovery sheet. At a province, only administrators can unlock")
+	return nil, g.wrongPassword()
+}
+
+// wrongPassword says what to do next, which differs between an office's machine and a server.
+func (g *Gate) wrongPassword() error {
+	if config, err := home.ReadConfig(g.dir); err == nil && config.Commune == nil {
+		return node.Errorf(node.Unauthenticated,
+			"Mật khẩu này không mở được máy. Hãy gõ lại, hoặc dùng tờ khôi phục. Máy chủ chỉ mở bằng mật khẩu "+
+				"của người quản trị đã đăng nhập ở đây từ khi nó được bảo vệ.",
+			"this password doesn't unlock the machine. Type it again, or use the recovery sheet. Only "+
+				"administrators who have signed in here since it was protected can unlock a server")
+	}
+	return node.Errorf(node.Unauthenticated,
+		"Mật khẩu này không mở được máy. Hãy gõ lại. Nếu bạn chưa đăng nhập ở máy này từ khi nó được bảo vệ, hãy "+
+			"nhờ một đồng nghiệp mở trước, hoặc dùng tờ khôi phục.",
+		"this password doesn't unlock the machine. Type it again. If you haven't signed in here since it was "+
+			"protected, ask a colleague to unlock it first, or use the recovery sheet")
 }
 
 // IsRecoveryCode reports whether a text is the sheet's code, or the province's answer, for the node in a directory.
