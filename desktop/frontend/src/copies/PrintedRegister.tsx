@@ -10,6 +10,7 @@ import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
 import css from './register.module.css'
+import { usePrintOnce } from '../ui/Paper'
 import { holdsCopies, readNumber, sum, sumByOfficer, type CopiesFields } from './count'
 import type { Span } from './day'
 import { books as knownBooks } from './wording'
@@ -21,15 +22,11 @@ type Props = CollectionProps & { fields: CopiesFields; rows: Rec[]; span: Span; 
 export function PrintedRegister({ done, ...pages }: Props) {
   useEffect(() => {
     document.body.dataset.printing = 'register'
-    window.addEventListener('afterprint', done)
-    window.print()
     return () => {
       delete document.body.dataset.printing
-      window.removeEventListener('afterprint', done)
     }
-    // Printed once, when it is drawn.
-    // eslint-disable-next-line react-hooks/exhaustive-deps
   }, [])
+  usePrintOnce(done)
   const books = booksOf(pages.collection.code ?? '', pages.rows)
   return createPortal(
     <div className={css.register} data-register lang="vi">

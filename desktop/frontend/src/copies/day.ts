@@ -2,8 +2,9 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { Api } from '../api/client'
-import type { Collection, Rec } from '../api/types'
+import type { Collection, Rec, Search } from '../api/types'
 import { dayMs } from '../format/time'
+import { gather } from '../sheets/gather'
 import type { CopiesFields } from './count'
 
 const pageLimit = 200
@@ -30,25 +31,17 @@ export async function readSpan(
   span: Span,
   signal?: AbortSignal,
 ): Promise<Rec[]> {
-  const all: Rec[] = []
-  for (let cursor: string | null = ''; cursor !== null;) {
-    const page = await api.search(
-      collection.id,
-      {
-        filters: [
-          { field: fields.at, op: 'from', value: edge(span.from, 0) },
-          { field: fields.at, op: 'to', value: edge(span.to, dayMs - 1) },
-        ],
-        sort: { field: fields.at, desc: true },
-        limit: pageLimit,
-        ...(cursor === '' ? {} : { cursor }),
-      },
-      signal,
-    )
-    all.push(...page.items)
-    cursor = page.next === '' ? null : page.next
+  const search: Search = {
+    filters: [
+      { field: fields.at, op: 'from', value: edge(span.from, 0) },
+      { field: fields.at, op: 'to', value: edge(span.to, dayMs - 1) },
+    ],
+    sort: { field: fields.at, desc: true },
+    limit: pageLimit,
   }
-  return all
+  const read = (cursor?: string) =>
+    api.search(collection.id, cursor === undefined ? search : { ...search, cursor }, signal)
+  return (await gather(read, Infinity)).items
 }
 
 export function useDay(collection: Collection, fields: CopiesFields, day: string | null) {

@@ -5,7 +5,7 @@ import { valueText } from '../fields/FieldValue'
 import { showStoredMoment } from '../format/time'
 import { pick, useWords, type Language, type Translate } from '../i18n'
 import { findField } from '../schema/fields'
-import { OnPaper, Sheet, usePrintOnce } from '../ui/Paper'
+import { PrintOnce, Sheet } from '../ui/Paper'
 import { fields, isDropped, momentOf, moves, punctuality, textOf } from './dossier'
 import css from './dossier.module.css'
 import type { DossierProps } from './DossierPage'
@@ -21,7 +21,6 @@ const rowsAtLeast = 6
 /** Prints as soon as it is drawn. */
 export function ControlSlip({ schema, collection, record, onPrinted }: DossierProps & { onPrinted: () => void }) {
   const { t, language } = useWords()
-  usePrintOnce(onPrinted)
   const shown = (name: string) => {
     const field = findField(collection, name)
     return field && valueText(schema, field, record.values[name], language, t)
@@ -43,7 +42,7 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
     return word && t(`dossier.control.${word}`)
   }
   return (
-    <OnPaper>
+    <PrintOnce onPrinted={onPrinted}>
       <Sheet title={t('dossier.control.title')} below={t('dossier.control.book')}>
         <div className={css.slipHead}>
           {head.map(([name, text]) => (
@@ -78,7 +77,7 @@ export function ControlSlip({ schema, collection, record, onPrinted }: DossierPr
           </tbody>
         </table>
       </Sheet>
-    </OnPaper>
+    </PrintOnce>
   )
 }
 

@@ -1,6 +1,5 @@
 // A register in the columns that the office prints.
 import { useMutation } from '@tanstack/react-query'
-import { useEffect } from 'react'
 import type { Api } from '../api/client'
 import { useApi } from '../api/queries'
 import type { Collection, Field, Page, Rec, Search } from '../api/types'
@@ -13,7 +12,8 @@ import type { CollectionProps } from '../record/RecordPage'
 import { findField } from '../schema/fields'
 import { unitOf } from '../schema/numbers'
 import { isNarrowed, tabOf, toSearch, type ListState } from '../schema/search'
-import { OnPaper, Sheet } from '../ui/Paper'
+import { gather } from '../sheets/gather'
+import { PrintOnce, Sheet } from '../ui/Paper'
 import { ProblemNote } from '../ui/ProblemNote'
 
 /** An old PC's browser lays out no more in reasonable time. */
@@ -95,11 +95,12 @@ export function Register({
 
 /** All pages of a search as one; null if they are too many. */
 export async function readAll(api: Api, collection: string, search: Search): Promise<Page | null> {
-  const page = await api.search(collection, search)
-  if (page.total > mostRows) return null
-  if (page.next === null) return page
-  const rest = await readAll(api, collection, { ...search, cursor: page.next })
-  return rest && { ...page, items: [...page.items, ...rest.items] }
+  const first = await api.search(collection, search)
+  if (first.total > mostRows) return null
+  const { items } = await gather(async (cursor?: string) =>
+    cursor === undefined ? first : api.search(collection, { ...search, cursor }),
+  )
+  return { ...first, items }
 }
 
 /** The book of outgoing documents has no drafts, and follows the days of issue and the numbers. */
@@ -124,12 +125,6 @@ export function usePrintRegister({ schema, collection }: CollectionProps, state:
       return page && collection.frozen !== undefined ? { ...page, items: asIssued(collection, page.items) } : page
     },
   })
-  useEffect(() => {
-    if (!data) return
-    window.addEventListener('afterprint', reset)
-    window.print()
-    return () => window.removeEventListener('afterprint', reset)
-  }, [data, reset])
   // A sheet with only a part of the register says so.
   const tab = tabOf(collection, state)
   const part = [tab !== 'all' && t(`list.tab.${tab}`), scope ?? (isNarrowed(state) && t('list.filtered'))]
@@ -144,9 +139,9 @@ export function usePrintRegister({ schema, collection }: CollectionProps, state:
       {data === null && <span role="alert">{t('views.tooLong', { most: mostRows })}</span>}
       {error !== null && <ProblemNote error={error} />}
       {data && (
-        <OnPaper>
+        <PrintOnce onPrinted={reset}>
           <Register schema={schema} collection={collection} records={data.items} below={below?.join(' · ') ?? ''} />
-        </OnPaper>
+        </PrintOnce>
       )}
     </>
   )

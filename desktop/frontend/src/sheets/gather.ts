@@ -4,15 +4,18 @@ export const maxRows = 10_000
 /** `cut` says that the list goes on beyond these items. */
 export type Gathered<Item> = { items: Item[]; cut: boolean }
 
-/** Reads page after page, until one has no `next`. */
+const isPlace = <Place>(next: Place | null): next is Place => next !== null && next !== ''
+
+/** Reads page after page, until one has no `next` or `most` items have been read. */
 export async function gather<Item, Place>(
   read: (from?: Place) => Promise<{ items: Item[]; next: Place | null }>,
+  most = maxRows,
 ): Promise<Gathered<Item>> {
   let page = await read()
   const items = [...page.items]
-  while (page.next !== null && items.length < maxRows) {
+  while (isPlace(page.next) && items.length < most) {
     page = await read(page.next)
     items.push(...page.items)
   }
-  return { items, cut: page.next !== null }
+  return { items, cut: isPlace(page.next) }
 }

@@ -44,3 +44,9 @@ export function usePrintOnce(onPrinted: () => void) {
     return () => window.removeEventListener('afterprint', done)
   }, [])
 }
+
+/** Prints its children instead of the page as soon as it is drawn. */
+export function PrintOnce({ children, onPrinted }: { children: ReactNode; onPrinted: () => void }) {
+  usePrintOnce(onPrinted)
+  return <OnPaper>{children}</OnPaper>
+}

@@ -6,7 +6,7 @@ import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
 import { cellContent, toExport, type Column } from './columns'
 import { ExportMenu, type Offer } from './ExportMenu'
-import { OnPaper, Sheet, usePrintOnce } from './Paper'
+import { PrintOnce, Sheet } from './Paper'
 
 type Props<Row> = {
   /** It goes into the audit log, so it must not name a citizen. */
@@ -32,10 +32,9 @@ export function TableExport<Row>({ title, columns, rows }: Props<Row>) {
 function PrintedTable<Row>({ title, columns, rows, onPrinted }: Props<Row> & { onPrinted: () => void }) {
   const { t } = useWords()
   const now = useNow()
-  usePrintOnce(onPrinted)
   const printed = columns.filter(({ kind, only }) => kind !== 'actions' && only !== 'export')
   return (
-    <OnPaper>
+    <PrintOnce onPrinted={onPrinted}>
       <Sheet title={title} below={now === null ? '' : t('table.printedAt', { at: showMoment(now) })}>
         <table>
           <thead>
@@ -59,6 +58,6 @@ function PrintedTable<Row>({ title, columns, rows, onPrinted }: Props<Row> & { o
           </tbody>
         </table>
       </Sheet>
-    </OnPaper>
+    </PrintOnce>
   )
 }
