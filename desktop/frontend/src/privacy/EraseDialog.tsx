@@ -1,13 +1,11 @@
 // What an order would erase, and the order itself.
-import { PasswordInput, TextInput } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
-import { useState } from 'react'
 import type { ErasurePlan } from '../api/privacy'
 import { asProblem } from '../api/problem'
 import { useApi, useWrite } from '../api/queries'
 import { pick, useWords } from '../i18n'
+import { ConfirmForm, type Confirmation } from '../signin/ConfirmForm'
 import { Dialog } from '../ui/Dialog'
-import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { Loaded } from '../ui/Page'
 import { Table, type Column } from '../ui/Table'
@@ -36,51 +34,25 @@ export function EraseDialog(props: Props) {
 function OrderForm({ records, close, done, plan, readAgain }: Props & { plan: ErasurePlan; readAgain: () => unknown }) {
   const { t } = useWords()
   const api = useApi()
-  const [reason, setReason] = useState('')
-  const [password, setPassword] = useState('')
-  const send = () =>
-    api.erase({ records, mark: plan.mark, reason: reason.trim(), password }).catch((error: unknown) => {
+  const send = (confirmation: Confirmation) =>
+    api.erase({ records, mark: plan.mark, ...confirmation }).catch((error: unknown) => {
       if (asProblem(error).code === 'conflict') readAgain()
       throw error
     })
-  const erase = useWrite(['erasures'], send, { onSuccess: (ordered) => done(ordered.records) })
-  const wrong = erase.isError
-    ? asProblem(erase.error).errors.find(({ location }) => location === 'password')?.message
-    : undefined
+  const erase = useWrite(['erasures'], send, { onSuccess: (ordered) => done(ordered.records), gcTime: 0 })
   if (plan.records.length === 0) return <Plan plan={plan} />
   return (
-    <Form
-      busy={erase.isPending}
-      error={wrong === undefined ? erase.error : null}
-      disabled={reason.trim() === '' || password === ''}
+    <ConfirmForm
+      mutation={erase}
       submitLabel={t('privacy.submit', { count: plan.records.length })}
-      submitProps={{ color: 'red' }}
+      reasonHint={t('privacy.reasonHint')}
       onCancel={close}
-      onSubmit={() => erase.mutate()}
     >
       <Plan plan={plan} />
       <Note tone="bad" title={t('privacy.forGood')}>
         {t('privacy.effect')}
       </Note>
-      <TextInput
-        label={t('lost.reason')}
-        description={t('privacy.reasonHint')}
-        name="reason"
-        maxLength={300}
-        required
-        value={reason}
-        onChange={(event) => setReason(event.currentTarget.value)}
-      />
-      <PasswordInput
-        label={t('lost.password')}
-        name="password"
-        autoComplete="current-password"
-        required
-        value={password}
-        error={wrong}
-        onChange={(event) => setPassword(event.currentTarget.value)}
-      />
-    </Form>
+    </ConfirmForm>
   )
 }
 

@@ -3,11 +3,11 @@ import { Button, Group, PasswordInput, Stack } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Schemas } from '../api/calls'
-import { asProblem } from '../api/problem'
 import { useApi, useWrite } from '../api/queries'
 import { pick, useWords } from '../i18n'
 import { OpenPage } from '../settings/OpenPage'
 import { Part } from '../settings/Part'
+import { passwordError } from '../signin/ConfirmForm'
 import { Chip } from '../ui/Chip'
 import { FormDialog } from '../ui/Form'
 import { Note } from '../ui/Note'
@@ -136,9 +136,7 @@ function MarkDialog({ office, machine, close }: { office: Office; machine: Machi
   const [password, setPassword] = useState('')
   const marked = atProvince(office) || !machine.marked
   const change = useWrite([], () => api.markMachine(machine.device, { marked, password }), { onSuccess: close })
-  const wrong = change.isError
-    ? asProblem(change.error).errors.find(({ location }) => location === 'password')?.message
-    : undefined
+  const wrong = passwordError(change.error)
   const effect = atProvince(office) ? 'markProvince' : marked ? 'markEffect' : 'unmarkEffect'
   return (
     <FormDialog
