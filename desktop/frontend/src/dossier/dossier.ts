@@ -2,6 +2,7 @@
 import type { Move, Rec } from '../api/types'
 import { officeDay } from '../format/time'
 import { fields as atReception } from '../reception/state'
+import { textIn } from '../schema/fields'
 
 export const fields = {
   ...atReception,
@@ -37,10 +38,7 @@ export const moves = {
 /** Codes of the national list of statuses. */
 export const statuses = { awaitsPapers: '5', awaitsPayment: '6', finished: '9', handedOver: '10' } as const
 
-export function textOf({ values }: Rec, field: string): string {
-  const value = values[field]
-  return typeof value === 'string' ? value : ''
-}
+export const textOf = ({ values }: Rec, field: string) => textIn(values, field)
 
 export function listIn({ values }: Rec, field: string): string[] {
   const value = values[field]

@@ -7,14 +7,14 @@ import { Link, paths } from '../app/router'
 import { useSession } from '../app/session'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
-import { findField } from '../schema/fields'
+import { findField, textIn } from '../schema/fields'
 import { Note } from '../ui/Note'
 import { Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { DraftForm } from './DraftForm'
 import { usePrecedents } from './OutgoingPage'
-import { invitation, invitationTo, letter, openingFor, signersOf, symbolFor, textOf } from './proposals'
+import { invitation, invitationTo, letter, openingFor, signersOf, symbolFor } from './proposals'
 
 export function NewDocumentPage(pack: CollectionProps) {
   const { collection } = pack
@@ -73,9 +73,9 @@ function Opened({ given, ...props }: OpenedProps) {
   const { t } = useWords()
   const me = useSession().session.officer.id
   const [initial] = useState<Values>(() => {
-    const kind = textOf(given, 'Loai') || letter
+    const kind = textIn(given, 'Loai') || letter
     const mine = props.recent.find(({ values }) => values.NguoiSoan === me)
-    const unit = textOf(given, 'BoPhan') || textOf(mine?.values, 'BoPhan')
+    const unit = textIn(given, 'BoPhan') || textIn(mine?.values, 'BoPhan')
     const [signer] = signersOf(props.recent, props.office)
     return { ...given, ...signer, Loai: kind, BoPhan: unit, KyHieu: symbolFor(kind, unit, props.recent) }
   })

@@ -17,15 +17,15 @@ import { FilesPanel } from '../record/FilesPanel'
 import { HistoryPanel } from '../record/HistoryPanel'
 import { singleClick, useTakeStep } from '../record/NextSteps'
 import type { CollectionProps } from '../record/RecordPage'
-import { Fact, isEmpty, Ticks } from '../record/RecordView'
+import { Fact, Ticks } from '../record/RecordView'
 import { RestrictedNote } from '../restricted/RestrictedNote'
-import { findField } from '../schema/fields'
+import { findField, isEmpty, textIn } from '../schema/fields'
 import { Card, Page } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Reading } from '../ui/Reading'
 import { Beside, useOpenInWord } from './Beside'
 import { DraftForm } from './DraftForm'
-import { outgoing, textOf } from './proposals'
+import { outgoing } from './proposals'
 import { Stages } from './Stages'
 
 /** The office's settings and its latest documents, from which a draft's proposals come. Null while they are read. */
@@ -42,7 +42,7 @@ export function OutgoingPage(props: Props) {
   const { collection, record, readOnly } = props
   const { t, label } = useWords()
   const precedents = usePrecedents()
-  const status = textOf(record.values, 'TrangThai')
+  const status = textIn(record.values, 'TrangThai')
   const frozen = collection.frozen?.statuses.includes(status) === true || record.values.SoDi !== null
   const erased = (record.erased?.length ?? 0) > 0
   const drafting = ['', 'draft'].includes(status) && !readOnly && !frozen && !erased
@@ -128,7 +128,7 @@ function Steps({ readOnly, ...props }: Props) {
   const word = useOpenInWord()
   const open = useMutation({ mutationFn: () => word.open(record) })
   const series = useNumbering().data?.series.filter(({ register }) => register === collection.id) ?? []
-  const own = series.find(({ kinds }) => kinds.includes(textOf(record.values, 'Loai'))) ?? series[0]
+  const own = series.find(({ kinds }) => kinds.includes(textIn(record.values, 'Loai'))) ?? series[0]
   const external = own?.state === 'external'
   const offered = ((readOnly ? [] : record.moves) ?? []).filter(({ id }) => !(external && id === 'issue')) as Move[]
   const isNext = ({ id, next }: Move) => (id === 'record' ? external : next === true && id !== 'return')

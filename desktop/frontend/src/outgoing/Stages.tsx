@@ -4,9 +4,9 @@ import type { Rec } from '../api/types'
 import stages from '../dossier/dossier.module.css'
 import { showDate } from '../format/time'
 import { useWords } from '../i18n'
+import { textIn } from '../schema/fields'
 import { Card } from '../ui/Page'
 import css from './outgoing.module.css'
-import { textOf } from './proposals'
 
 const names = ['draft', 'sign', 'issue'] as const
 const stageOf: Record<string, number> = { '': 0, draft: 0, submitted: 1 }
@@ -14,7 +14,7 @@ const stageOf: Record<string, number> = { '': 0, draft: 0, submitted: 1 }
 /** `children` are the buttons. `record` is null for a document that isn't saved yet. */
 export function Stages({ record, children }: { record: Rec | null; children: ReactNode }) {
   const { t } = useWords()
-  const value = (name: string) => textOf(record?.values, name)
+  const value = (name: string) => textIn(record?.values, name)
   const current = stageOf[value('TrangThai')] ?? 2
   const last = record?.steps?.at(-1)
   const signed = current === 2 ? record?.steps?.findLast(({ move }) => move === 'sign') : undefined

@@ -5,8 +5,9 @@ import { Link, paths } from '../app/router'
 import { useSession } from '../app/session'
 import { useWords } from '../i18n'
 import css from '../today/today.module.css'
+import { textIn } from '../schema/fields'
 import { Chip } from '../ui/Chip'
-import { outgoing, textOf } from './proposals'
+import { outgoing } from './proposals'
 
 const limit = 5
 
@@ -32,7 +33,7 @@ function Waiting() {
     <section className={css.provinceRegisters} aria-label={t('numbering.outgoing')}>
       {t('numbering.outgoing')}:
       {documents.map(({ id, title, values }) => {
-        const state = values.TrangThai === 'signed' ? 'signed' : textOf(values, 'LyDo') !== '' ? 'returned' : 'draft'
+        const state = values.TrangThai === 'signed' ? 'signed' : textIn(values, 'LyDo') !== '' ? 'returned' : 'draft'
         return (
           <span key={id}>
             <Link to={paths.record(outgoing, id)}>{title.length > 60 ? `${title.slice(0, 59)}…` : title}</Link>{' '}

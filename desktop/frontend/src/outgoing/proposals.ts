@@ -1,7 +1,7 @@
 // What a new outgoing document is given without asking, learned from the office's settings and its recent documents.
 import type { CodeList, Collection, Rec, Values } from '../api/types'
 import { folded } from '../format/fold'
-import { splitLines } from '../schema/fields'
+import { splitLines, textIn } from '../schema/fields'
 
 export const outgoing = 'outgoing'
 
@@ -10,11 +10,6 @@ export const documentRegisters = ['documents', outgoing]
 
 /** The kind of an official letter, whose symbol names the drafting unit instead of the kind. */
 export const letter = 'CV'
-
-export const textOf = (values: Values | undefined, name: string) => {
-  const value = values?.[name]
-  return typeof value === 'string' ? value : ''
-}
 
 /** "Phòng Văn hóa - Xã hội" gives VHXH, and "Văn phòng" VP. */
 function initials(unit: string): string {
@@ -25,8 +20,8 @@ function initials(unit: string): string {
 /** The symbol that the office last used for such a document, or else the one by annex I of Nghị định 30/2020. */
 export function symbolFor(kind: string, unit: string, recent: Rec[]): string {
   const symbols = (wanted: (values: Values) => boolean) =>
-    recent.filter(({ values }) => wanted(values)).flatMap(({ values }) => textOf(values, 'KyHieu') || [])
-  const [used] = symbols((values) => values.Loai === kind && (kind !== letter || textOf(values, 'BoPhan') === unit))
+    recent.filter(({ values }) => wanted(values)).flatMap(({ values }) => textIn(values, 'KyHieu') || [])
+  const [used] = symbols((values) => values.Loai === kind && (kind !== letter || textIn(values, 'BoPhan') === unit))
   const issuer = symbols((values) => values.Loai !== letter)[0]?.split('-')[1] ?? 'UBND'
   return used ?? (kind === letter ? `${issuer}-${initials(unit) || 'VP'}` : `${kind}-${issuer}`)
 }
@@ -35,7 +30,7 @@ export const signerFields = ['NguoiKy', 'ChucVu', 'QuyenHan', 'ThayCho'] as cons
 export type Signer = Record<(typeof signerFields)[number], string>
 
 export const signerIn = (values: Values | undefined) =>
-  Object.fromEntries(signerFields.map((name) => [name, textOf(values, name)])) as Signer
+  Object.fromEntries(signerFields.map((name) => [name, textIn(values, name)])) as Signer
 
 export const signerKey = (signer: Signer) => signerFields.map((name) => signer[name]).join('|')
 
@@ -52,15 +47,15 @@ export const needsSignsFor = ({ QuyenHan = '', ThayCho = '' }: Record<string, st
 /** The record that a document answers or was made from. */
 export const originIn = (collection: Collection, values: Values): { register: string; id: string } | undefined =>
   collection.fields
-    .flatMap(({ name, link }) => (link === undefined ? [] : [{ register: link.to, id: textOf(values, name) }]))
+    .flatMap(({ name, link }) => (link === undefined ? [] : [{ register: link.to, id: textIn(values, name) }]))
     .find(({ id }) => id !== '')
 
 /** Each way in which somebody has signed lately, the latest first, and then the signer of the settings. */
 export function signersOf(recent: Rec[], office: Values | undefined): Signer[] {
-  const title = textOf(office, 'ChucVuNguoiKy')
-  const ofSettings = { NguoiKy: textOf(office, 'NguoiKy'), ChucVu: title, QuyenHan: '', ThayCho: '' }
+  const title = textIn(office, 'ChucVuNguoiKy')
+  const ofSettings = { NguoiKy: textIn(office, 'NguoiKy'), ChucVu: title, QuyenHan: '', ThayCho: '' }
   const forCommittee =
-    folded(title) === 'chu tich' && /^(uy ban nhan dan|ubnd)/.test(folded(textOf(office, 'TenCoQuan')))
+    folded(title) === 'chu tich' && /^(uy ban nhan dan|ubnd)/.test(folded(textIn(office, 'TenCoQuan')))
   const all = [
     ...recent.map(({ values }) => signerIn(values)),
     ...(forCommittee ? [{ ...ofSettings, QuyenHan: 'TM.', ThayCho: 'Ủy ban nhân dân' }] : []),
@@ -71,7 +66,7 @@ export function signersOf(recent: Rec[], office: Values | undefined): Signer[] {
 
 /** The offices that were written to lately. Replies to citizens and restricted documents suggest nobody. */
 export function recipientsOf(recent: Rec[]): string[] {
-  const aboutCitizen = ({ values }: Rec) => ['TuPhanAnh', 'TuDonThu', 'TuHoSo'].some((link) => textOf(values, link))
+  const aboutCitizen = ({ values }: Rec) => ['TuPhanAnh', 'TuDonThu', 'TuHoSo'].some((link) => textIn(values, link))
   const lists = recent
     .filter((record) => record.secret !== true && !aboutCitizen(record))
     .flatMap(({ values }) => [values.KinhGui, values.NoiNhan])
@@ -95,7 +90,7 @@ export function openingFor({ collection, values, title }: Rec): Values {
     case 'letters':
       return { TrichYeu: `Trả lời đơn ${gist(title)}` }
     case 'documents':
-      return { TrichYeu: `Trả lời ${['văn bản', textOf(values, 'SoVanBan')].join(' ').trim()} về việc ${gist(title)}` }
+      return { TrichYeu: `Trả lời ${['văn bản', textIn(values, 'SoVanBan')].join(' ').trim()} về việc ${gist(title)}` }
     default:
       return {}
   }
@@ -113,11 +108,11 @@ export function invitationTo({ values, title }: Rec, officers: CodeList | undefi
 
 /** The text of the latest signed reply to a petition's or a letter's sender. `documents` were made from it. */
 export function answerIn(documents: Rec[], origin: Rec): string {
-  const sender = folded(textOf(origin.values, 'NguoiGui'))
+  const sender = folded(textIn(origin.values, 'NguoiGui'))
   const isReply = ({ values, secret }: Rec) =>
-    ['signed', 'numbering', 'issued'].includes(textOf(values, 'TrangThai')) &&
+    ['signed', 'numbering', 'issued'].includes(textIn(values, 'TrangThai')) &&
     (secret !== true || origin.secret === true) &&
     Array.isArray(values.KinhGui) &&
     values.KinhGui.some((name) => folded(name).includes(sender))
-  return sender === '' ? '' : textOf(documents.find(isReply)?.values, 'NoiDung')
+  return sender === '' ? '' : textIn(documents.find(isReply)?.values, 'NoiDung')
 }

@@ -11,8 +11,8 @@ import { useKeptDraft } from '../reception/useKeptDraft'
 import { complaintTexts, placeErrors } from '../record/complaints'
 import type { CollectionProps } from '../record/RecordPage'
 import { changedFields, openDraft, readChanges, typeIn, type Draft } from '../schema/draft'
-import { findField, toTyped } from '../schema/fields'
-import { needsSignsFor, originIn, signsFor, symbolFor, textOf } from './proposals'
+import { findField, textIn, toTyped } from '../schema/fields'
+import { needsSignsFor, originIn, signsFor, symbolFor } from './proposals'
 
 export type DraftSource = CollectionProps & {
   /** Null for a new document, which begins with `initial`. */
@@ -39,7 +39,7 @@ export function useDraft({ schema, collection, record, initial = {}, recent }: D
   const once = useSendOnce()
   const accept = useAcceptRecord()
   // An erasure finds the drafts of a record by its id in their key.
-  const names = record === null ? ['new', originIn(collection, initial)?.id, textOf(initial, 'Loai')] : [record.id]
+  const names = record === null ? ['new', originIn(collection, initial)?.id, textIn(initial, 'Loai')] : [record.id]
   const typing = useKeptDraft([collection.id, ...names].join('.'), untouched, worthKeeping)
   const { edits, version } = typing.draft ?? untouched
   const [wrong, setWrong] = useState<Record<string, string>>({})

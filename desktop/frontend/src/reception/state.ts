@@ -1,7 +1,7 @@
 // One reception as it is being typed. It is kept on this machine while it is typed, and becomes a record when it is saved.
 import type { Collection, DueAnswer, Procedure, Value, Values } from '../api/types'
 import { completeDate, readMoment } from '../format/time'
-import { findField } from '../schema/fields'
+import { findField, isEmpty } from '../schema/fields'
 import {
   answerValues,
   later,
@@ -221,6 +221,5 @@ function saidValues(collection: Collection, draft: Draft, nowMs: number): Values
 
 /** Leaves out what is empty, and what has no field. */
 export function filled(values: Values): Values {
-  const isEmpty = (value: Value) => value === null || value === '' || (Array.isArray(value) && value.length === 0)
   return Object.fromEntries(Object.entries(values).filter(([name, value]) => name !== '' && !isEmpty(value)))
 }

@@ -3,14 +3,13 @@ import { useLinks } from '../api/queries'
 import type { LinkGroup, Links as Linked, Rec, Schema } from '../api/types'
 import { Link, paths } from '../app/router'
 import { useWords } from '../i18n'
-import { textOf } from '../outgoing/proposals'
 import { linksTo } from '../schema/fields'
 import { Chip, ProgressChip } from '../ui/Chip'
 import { ProblemNote } from '../ui/ProblemNote'
-import { conclusionsIn } from './conclusions'
+import { conclusions, unrecordedConclusions } from './conclusions'
 import { DeriveButton } from './Derive'
 import css from './links.module.css'
-import { incoming, OfferToClose } from './OfferToClose'
+import { OfferToClose } from './OfferToClose'
 import type { CollectionProps } from './RecordPage'
 import page from './record.module.css'
 
@@ -23,20 +22,11 @@ export function Links({ schema, collection, record }: CollectionProps & { record
     targets.length > 0 || collection.fields.some(({ link }) => link !== undefined),
   )
   if (data === undefined) return error && <ProblemNote error={error} />
-  const recorded = data.groups.find((group) => group.collection === 'conclusions')?.children ?? []
-  const concluded = conclusionsIn(
-    textOf(record.values, 'BienBan'),
-    recorded.map((child) => child.record.about),
-  )
-  const linesFor = ({ collection: { id } }: (typeof targets)[number]) => (id === 'conclusions' ? concluded : [])
-  const documents = schema.collections.find(({ id }) => id === incoming)
-  const document =
-    collection.id === incoming ? record.id : data.origins.find((o) => o.record?.collection === incoming)?.record?.id
+  const concluded = unrecordedConclusions(record.values, data.groups)
+  const linesFor = ({ collection: { id } }: (typeof targets)[number]) => (id === conclusions ? concluded : [])
   return (
     <>
-      {documents !== undefined && document !== undefined && (
-        <OfferToClose schema={schema} collection={documents} id={document} />
-      )}
+      <OfferToClose schema={schema} collection={collection} id={record.id} origins={data.origins} />
       {data.origins.length > 0 && <Origins origins={data.origins} />}
       {targets.map((target, i) => (
         <section key={i} className={page.section} data-links={target.collection.id}>

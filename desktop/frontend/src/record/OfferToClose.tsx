@@ -1,16 +1,26 @@
 // An incoming document whose tasks are all done offers to be closed.
 import { Button, Group } from '@mantine/core'
 import { useLinks, useReadOnly, useRecord } from '../api/queries'
-import type { Move, Rec } from '../api/types'
+import type { Links, Move, Rec } from '../api/types'
 import { useWords } from '../i18n'
 import { Note } from '../ui/Note'
 import { useTakeStep } from './NextSteps'
 import type { CollectionProps } from './RecordPage'
 
-export const incoming = 'documents'
+const incoming = 'documents'
 
-/** It stands on the document's page, and on that of each of its tasks. `collection` is the document's. */
-export function OfferToClose({ id, ...pack }: CollectionProps & { id: string }) {
+type Props = CollectionProps & { id: string }
+
+/** Stands on the page of the document, and of each record that has it among its `origins`. */
+export function OfferToClose({ schema, collection, id, origins }: Props & Pick<Links, 'origins'>) {
+  const documents = schema.collections.find((known) => known.id === incoming)
+  const origin = origins.find(({ record }) => record?.collection === incoming)?.record?.id
+  const document = collection.id === incoming ? id : origin
+  if (documents === undefined || document === undefined) return null
+  return <WhenTasksAreDone schema={schema} collection={documents} id={document} />
+}
+
+function WhenTasksAreDone({ id, ...pack }: Props) {
   const record = useRecord(incoming, id).data
   const progress = useLinks(incoming, id).data?.progress
   const readOnly = useReadOnly(pack.collection)

@@ -2,7 +2,7 @@
 import { useState } from 'react'
 import { ReadersPanel } from '../access/ReadersPanel'
 import { petitions, SavedSorting } from '../ai/Sorting'
-import type { Collection, Field, Rec, Schema, Value } from '../api/types'
+import type { Collection, Field, Rec, Schema } from '../api/types'
 import { Link, paths } from '../app/router'
 import { WordingButton } from '../copies/WordingDialog'
 import { ResidentNote } from '../duplicates/ResidentNote'
@@ -14,7 +14,7 @@ import { useWords } from '../i18n'
 import { NumberNote } from '../numbering/Notes'
 import { DossierAnswers } from '../reception/DossierAnswers'
 import { RestrictedNote } from '../restricted/RestrictedNote'
-import { isConflicted, isDayKind, layout } from '../schema/fields'
+import { isConflicted, isDayKind, isEmpty, layout } from '../schema/fields'
 import { SubmissionCard } from '../submit/SubmissionCard'
 import { Icon } from '../ui/icons'
 import { ErasedNote } from '../privacy/ErasedNote'
@@ -124,9 +124,6 @@ export function RecordView({ schema, collection, record, readOnly }: Props) {
     </div>
   )
 }
-
-export const isEmpty = (value: Value | undefined) =>
-  value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
 
 /** Whether the page's heading says all that the field would. A person's name and a number keep their labels. */
 function repeatsTitle(collection: Collection, record: Rec, { name }: Field): boolean {

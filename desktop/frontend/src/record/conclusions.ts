@@ -1,6 +1,10 @@
 // Finds the conclusions in a meeting's minutes, so that they needn't be typed again.
+import type { LinkGroup, Values } from '../api/types'
 import { folded } from '../format/fold'
-import { splitLines } from '../schema/fields'
+import { splitLines, textIn } from '../schema/fields'
+
+/** The register of conclusions. */
+export const conclusions = 'conclusions'
 
 /** "1. ", "2) " or "- " before a line. */
 export const bullet = /^(\d{1,2}[.)]|[-–•+])\s+/
@@ -28,4 +32,11 @@ export function conclusionsIn(minutes: string, recorded: string[]): string[] {
   const isNew = (line: string) =>
     !known.some((text, i) => (recorded[i]?.endsWith('…') ? folded(line).startsWith(text) : folded(line) === text))
   return found.map((line) => line.replace(bullet, '')).filter(isNew)
+}
+
+/** The conclusions in a meeting's minutes that aren't among its linked records yet. */
+export function unrecordedConclusions(meeting: Values | undefined, links: LinkGroup[]): string[] {
+  const children = links.find(({ collection }) => collection === conclusions)?.children ?? []
+  const recorded = children.map(({ record }) => record.about)
+  return conclusionsIn(textIn(meeting, 'BienBan'), recorded)
 }

@@ -1,6 +1,6 @@
 // How a pack's field looks as text that a person types or reads, and back.
 // Nothing here knows a collection by name: everything follows from /schema.
-import type { CodeList, Collection, Field, Rec, Schema, Value } from '../api/types'
+import type { CodeList, Collection, Field, Rec, Schema, Value, Values } from '../api/types'
 import { isNoDay, parseDate, parseDateTime, showDate, showDateTime, toEndOfDay, type DateKind } from '../format/time'
 import { readNumber, typedNumber, type NumberComplaint } from './numbers'
 
@@ -164,3 +164,12 @@ export function nextStatuses(collection: Collection, status: Value | undefined):
   if (next === null || next === undefined) return null
   return typeof status === 'string' ? (next[status] ?? []) : []
 }
+
+/** A field's value if it is a text, and "" otherwise. */
+export function textIn(values: Values | undefined, name: string): string {
+  const value = values?.[name]
+  return typeof value === 'string' ? value : ''
+}
+
+export const isEmpty = (value: Value | undefined) =>
+  value === undefined || value === null || value === '' || (Array.isArray(value) && value.length === 0)
