@@ -1,4 +1,5 @@
 // Files in and out. Long work answers in lines: progress, pieces of a file, and at last a result.
+import { bytesOf } from './base64'
 import { at, fileBody, type Answer, type Http, type Run, type Schemas } from './calls'
 import { Problem, problemFrom } from './problem'
 import type { Search } from './types'
@@ -46,7 +47,7 @@ export async function readLines<Result>(
     for (const { line, result, problem } of lines.map((text) => JSON.parse(text) as Line<Result>)) {
       if (problem !== undefined) throw problemFrom(problem.status, problem)
       if (result !== undefined) return { result, file: new Blob(pieces, { type: 'application/octet-stream' }) }
-      if (line?.data !== undefined) pieces.push(Uint8Array.from(atob(line.data), (byte) => byte.charCodeAt(0)))
+      if (line?.data !== undefined) pieces.push(bytesOf(line.data))
       if (line?.done !== undefined) onProgress({ done: line.done, total: line.total ?? 0 })
     }
   }

@@ -7,7 +7,7 @@ import type { NextCopy, Rec } from '../api/types'
 import { useNotice } from '../app/notices'
 import { navigate, paths } from '../app/router'
 import { showCount } from '../format/number'
-import { officeDay } from '../format/time'
+import { officeDay, plusDays } from '../format/time'
 import { useWords } from '../i18n'
 import { ListPage } from '../list/ListPage'
 import { Switch } from '../list/ViewBar'
@@ -20,7 +20,7 @@ import { ProblemNote } from '../ui/ProblemNote'
 import css from './copies.module.css'
 import { holdsCopies, readNumber, type CopiesFields } from './count'
 import { CountDialog } from './CountDialog'
-import { dayBeside, monthOf, readSpan, useDay, type Span } from './day'
+import { monthOf, readSpan, useDay, type Span } from './day'
 import { DayTable } from './DayTable'
 import { NewAttestation } from './NewAttestation'
 import { NewCopy } from './NewCopy'
@@ -114,7 +114,7 @@ function DayPage({ schema, collection, fields, openWhole }: Props & { openWhole:
           today={today}
           book={readNumber(next?.number)?.book}
           last={last?.id}
-          turn={(days) => setDay(dayBeside(day, days))}
+          turn={(days) => setDay(plusDays(day, days))}
           openWhole={openWhole}
         />
       )}
@@ -189,7 +189,7 @@ function PrintMenu({ day, print }: { day: string; print: (span: Span) => void })
       <Menu.Dropdown>
         <Menu.Item onClick={() => print({ from: day, to: day })}>{t('copies.printDay')}</Menu.Item>
         <Menu.Item onClick={() => print(monthOf(day))}>{t('copies.printMonth')}</Menu.Item>
-        <Menu.Item onClick={() => print(monthOf(dayBeside(`${day.slice(0, 7)}-01`, -1)))}>
+        <Menu.Item onClick={() => print(monthOf(plusDays(`${day.slice(0, 7)}-01`, -1)))}>
           {t('copies.printLastMonth')}
         </Menu.Item>
       </Menu.Dropdown>

@@ -3,7 +3,7 @@ import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { Api } from '../api/client'
 import type { Collection, Rec, Search } from '../api/types'
-import { dayMs } from '../format/time'
+import { dayMs, plusDays } from '../format/time'
 import { gather } from '../sheets/gather'
 import type { CopiesFields } from './count'
 
@@ -12,13 +12,9 @@ const pageLimit = 200
 /** Days of the office's calendar, "2026-12-23", both with their whole day. */
 export type Span = { from: string; to: string }
 
-/** The day some days away. */
-export const dayBeside = (day: string, days: number) =>
-  new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
-
 export function monthOf(day: string): Span {
   const next = new Date(Date.parse(`${day.slice(0, 7)}-28`) + 4 * dayMs).toISOString().slice(0, 7)
-  return { from: `${day.slice(0, 7)}-01`, to: dayBeside(`${next}-01`, -1) }
+  return { from: `${day.slice(0, 7)}-01`, to: plusDays(`${next}-01`, -1) }
 }
 
 const edge = (day: string, passedMs: number) => new Date(Date.parse(`${day}T00:00:00+07:00`) + passedMs).toISOString()

@@ -1,6 +1,7 @@
 // One save of a dossier, told in a plain sentence.
 import type { Saved, Wrote } from '../api/types'
 import { showCount } from '../format/number'
+import { lowerFirst } from '../format/text'
 import { pick, type Language, type Translate } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { saidText, stepSentence } from '../record/said'
@@ -15,8 +16,6 @@ type Context = CollectionProps & { t: Translate; language: Language; earlier: Sa
 const derived: string[] = [fields.said, 'CachTinhHan', 'ThoiHan']
 
 const namedAtMost = 3
-
-const lowerFirst = (text: string) => text.charAt(0).toLowerCase() + text.slice(1)
 
 export function sentenceOf(context: Context, save: Saved): { sentence: string; consequences: string[] } {
   const { schema, collection, t, language } = context

@@ -3,11 +3,11 @@ import { useWords } from '../i18n'
 import css from './editor.module.css'
 
 /** The reasons why the node refuses one part of a definition. */
-export function Problems({ of, id }: { of: DefinitionProblem[]; id?: string }) {
+export function Problems({ of }: { of: DefinitionProblem[] }) {
   const { label } = useWords()
   if (of.length === 0) return null
   return (
-    <span id={id} className={css.problem} role="alert">
+    <span className={css.problem} role="alert">
       {[...new Set(of.map(({ message }) => label(message)))].join(' ')}
     </span>
   )

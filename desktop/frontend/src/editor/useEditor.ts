@@ -2,6 +2,7 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { keepPreviousData, useMutation, useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
+import { base64Of } from '../api/base64'
 import type { Definition, DroppedList, Proposal } from '../api/editor'
 import { Problem } from '../api/problem'
 import { useApi } from '../api/queries'
@@ -23,15 +24,6 @@ export type Dropped = { list: DroppedList; proposal: Proposal; read: number }
 const maxBytes = 4 << 20
 const pauseMs = 400
 
-function base64(file: File): Promise<string> {
-  return new Promise((resolve, reject) => {
-    const reader = new FileReader()
-    reader.onload = () => resolve(typeof reader.result === 'string' ? (reader.result.split(',')[1] ?? '') : '')
-    reader.onerror = () => reject(reader.error ?? new Error('the file could not be read'))
-    reader.readAsDataURL(file)
-  })
-}
-
 /** Reads a list or a YAML file, and hands its definition to `take`. */
 export function useFile(take: (definition: Definition, revision?: string) => void) {
   const api = useApi()
@@ -48,7 +40,7 @@ export function useFile(take: (definition: Definition, revision?: string) => voi
         setLeftOut(read.left_out)
         return take(read.definition, read.revision)
       }
-      const list = from instanceof File ? { name: from.name, content: await base64(from) } : from
+      const list = from instanceof File ? { name: from.name, content: await base64Of(from) } : from
       const proposal = await api.proposeDefinition(list)
       setDropped((last) => ({ list: { ...list, sheet: proposal.sheet }, proposal, read: (last?.read ?? 0) + 1 }))
       setLeftOut([])

@@ -62,6 +62,10 @@ export function officeDay(ms: number): string {
   return new Date(ms + officeOffsetMs).toISOString().slice(0, 10)
 }
 
+/** The day that is so many days after a day such as "2026-11-23". */
+export const plusDays = (day: string, days: number) =>
+  new Date(Date.parse(day) + days * dayMs).toISOString().slice(0, 10)
+
 /** "2026-11" as "11/2026". */
 export function showMonth(month: string): string {
   const [year, m] = month.split('-')

@@ -25,7 +25,6 @@ export const portalVi = {
   list: 'Đối chiếu với danh sách của Cổng',
   listHint: 'Xuất danh sách hồ sơ từ Cổng ra Excel hoặc CSV rồi chọn tệp đó. Bạn được xem lại trước khi cập nhật.',
   choose: 'Chọn tệp',
-  reading: 'Đang đọc danh sách…',
   rows: '{{rows}} dòng: {{same}} dòng đã khớp, {{total}} dòng có khác biệt.',
   nothing: 'Không cần cập nhật: {{same}} trên {{rows}} dòng đã khớp với hồ sơ của xã.',
   meaning: 'Trạng thái “{{word}}” ({{rows}} dòng) tương ứng với',
@@ -95,7 +94,6 @@ export const portalEn = {
   listHint:
     'Export the list of dossiers from the portal as Excel or CSV, then choose that file. Nothing is written before you have seen it and pressed the button.',
   choose: 'Choose a file',
-  reading: 'Reading the list…',
   rows: 'Rows: {{rows}}. The same here: {{same}}. With a difference, below: {{total}}.',
   nothing: 'Nothing to write. Rows that agree with a dossier here: {{same}} of {{rows}}.',
   meaning: 'Unknown word for a status: “{{word}}” (rows: {{rows}}). It means',

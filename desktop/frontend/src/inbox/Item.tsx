@@ -10,6 +10,7 @@ import { useWords } from '../i18n'
 import { leavePrefill } from '../record/prefill'
 import { saidText } from '../record/said'
 import { findField } from '../schema/fields'
+import { focusHeading } from '../ui/focus'
 import { Icon } from '../ui/icons'
 import { ProblemNote } from '../ui/ProblemNote'
 import css from './inbox.module.css'
@@ -127,11 +128,6 @@ function Content({ schema, collection, wrote }: { schema: Schema; collection: Co
       })}
     </dl>
   )
-}
-
-/** The next thing that waits takes the keyboard when the one that had it is settled. */
-function focusHeading() {
-  document.querySelector<HTMLElement>('h1')?.focus()
 }
 
 function Actions({

@@ -1,11 +1,12 @@
 // A figure beside the period before and its target, as a tile or as a row. Each opens its list.
 import type { About, Amount, Card, Period, Question } from '../api/figures'
 import { Link, paths } from '../app/router'
+import { capital } from '../format/text'
 import { Table, type Column } from '../ui/Table'
 import { Graph } from './Graph'
 import css from './kpi.module.css'
 import { withQuery } from './queries'
-import { capital, difference, useFigureWords } from './words'
+import { difference, useFigureWords } from './words'
 
 /** Without `bounds`, the caller shows them behind a mark. */
 export function Value({ of, amount, bounds: bounded = true }: { of: About; amount: Amount; bounds?: boolean }) {

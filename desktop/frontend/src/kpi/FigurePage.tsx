@@ -7,6 +7,7 @@ import { useApi, useRights } from '../api/queries'
 import { paths } from '../app/router'
 import { CommunesBehind, registerOfFigure } from '../definitions/CommunesBehind'
 import { IssueButton } from '../directives/IssueDialog'
+import { capital } from '../format/text'
 import { ExportTasks } from '../sheets/ExportTasks'
 import { Table, type Column } from '../ui/Table'
 import { Judged, Value } from './Cards'
@@ -20,7 +21,7 @@ import { ReachLine } from './Reach'
 import { Rows } from './Rows'
 import { Awaited, Panel, Sheet } from './Sheet'
 import { Source } from './Source'
-import { capital, useFigureWords } from './words'
+import { useFigureWords } from './words'
 
 type Props = { figure: Explanation; question: Question }
 

@@ -1,14 +1,12 @@
 // Periods are ranges of days, written 2026-11-05. The arithmetic is in UTC, where no day is short.
 import type { Period } from '../api/figures'
-import { dayMs, showDate } from '../format/time'
+import { dayMs, plusDays, showDate } from '../format/time'
 
 export const lengths = ['day', 'week', 'month', 'quarter', 'half', 'year'] as const
 export type Length = (typeof lengths)[number]
 
 const months = { month: 1, quarter: 3, half: 6, year: 12 }
 const dayAt = (ms: number) => new Date(ms).toISOString().slice(0, 10)
-
-export const plusDays = (day: string, days: number) => dayAt(Date.parse(day) + days * dayMs)
 
 export const periodText = ({ from, to }: Period) => `${from}..${to}`
 

@@ -23,8 +23,6 @@ export function difference(before: Amount, after: Amount, unit: Unit): number | 
 export const meets = (value: number, target: number, { better }: About) =>
   better === 'low' ? value <= target : value >= target
 
-export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
-
 export function useFigureWords() {
   const words = useWords()
   const { t, language } = words

@@ -8,6 +8,7 @@ import { paths } from '../app/router'
 import { useWords } from '../i18n'
 import type { CollectionProps } from '../record/RecordPage'
 import { shownCode } from '../schema/fields'
+import { focusHeading } from '../ui/focus'
 import { Table, type Column } from '../ui/Table'
 import css from './list.module.css'
 
@@ -19,7 +20,7 @@ export function DeletedTable({ collection, records, readOnly, onOpen, footer }: 
   const mayRestore = !useWithheld(collection.id, 'delete') && !readOnly
   const existence = useExistence((record) => {
     notice(t('deleted.restored'), record.title)
-    document.querySelector<HTMLElement>('h1')?.focus() // the button is gone with its row
+    focusHeading() // the button is gone with its row
   })
   const columns: Column<Rec>[] = [
     {

@@ -1,6 +1,7 @@
 // What a new outgoing document is given without asking, learned from the office's settings and its recent documents.
 import type { CodeList, Collection, Rec, Values } from '../api/types'
 import { folded } from '../format/fold'
+import { lowerFirst } from '../format/text'
 import { splitLines, textIn } from '../schema/fields'
 
 export const outgoing = 'outgoing'
@@ -77,7 +78,7 @@ export function recipientsOf(recent: Rec[]): string[] {
 function gist(text: string): string {
   const [sentence = ''] = (splitLines(text)[0] ?? '').split(/[.!?](?:\s|$)/)
   const short = sentence.length > 160 ? sentence.slice(0, 160).replace(/\s+\S*$/, '') : sentence
-  return /^\p{Lu}\p{Lu}/u.test(short) ? short : short.charAt(0).toLowerCase() + short.slice(1)
+  return /^\p{Lu}\p{Lu}/u.test(short) ? short : lowerFirst(short)
 }
 
 /** The kind and subject of a document that is made from a record. */

@@ -6,7 +6,7 @@ import type { Api } from '../api/client'
 import type { Schemas } from '../api/calls'
 import type { SignedIn } from '../api/types'
 import { useWords } from '../i18n'
-import { Entrance, wideButton } from '../signin/Entrance'
+import { Entrance, useWhose, wideButton } from '../signin/Entrance'
 import entrance from '../signin/signin.module.css'
 import type { Refusal } from '../signin/SignInPage'
 import { Form } from '../ui/Form'
@@ -66,7 +66,7 @@ export function LockGate({ api, onEnter, officer, children }: Props) {
 }
 
 function Whose({ api }: { api: Api }) {
-  const whose = useQuery({ queryKey: ['whose'], queryFn: api.whose, retry: false, staleTime: Infinity }).data
+  const whose = useWhose(api)
   return <p>{whose}</p>
 }
 

@@ -27,19 +27,7 @@ export function PapersCard({ procedure, draft, set }: Props) {
       title={t('reception.papers')}
       aside={names.length === 0 ? undefined : t('reception.papersCount', { here: here.length, all: names.length })}
     >
-      {procedure.cases.length > 1 && (
-        <Select
-          size="xs"
-          aria-label={t('reception.case')}
-          data={procedure.cases.map((one, i) => ({
-            value: String(i),
-            label: one.name === '' ? t('reception.usualCase') : one.name,
-          }))}
-          value={String(draft.variant)}
-          allowDeselect={false}
-          onChange={(value) => set({ variant: Number(value ?? 0), waived: false })}
-        />
-      )}
+      <CaseSelect procedure={procedure} value={draft.variant} onChange={(variant) => set({ variant, waived: false })} />
       {papers.filter(isTicked).map((paper) => (
         <Checkbox
           key={paper.name}
@@ -74,5 +62,23 @@ export function TickAll({ onClick }: { onClick: () => void }) {
     <Button variant="default" rightSection={<kbd>{tickAllKey}</kbd>} aria-keyshortcuts={tickAllKey} onClick={onClick}>
       {t('reception.tickAll')}
     </Button>
+  )
+}
+
+type CaseProps = { procedure: Procedure; value: number; onChange: (variant: number) => void }
+
+/** Chooses among a procedure's cases, if it has several. */
+export function CaseSelect({ procedure: { cases }, value, onChange }: CaseProps) {
+  const { t } = useWords()
+  if (cases.length < 2) return null
+  return (
+    <Select
+      size="xs"
+      aria-label={t('reception.case')}
+      data={cases.map(({ name }, i) => ({ value: String(i), label: name || t('reception.usualCase') }))}
+      value={String(value)}
+      allowDeselect={false}
+      onChange={(chosen) => onChange(Number(chosen ?? 0))}
+    />
   )
 }

@@ -8,6 +8,7 @@ import { isKeyUsed, newKey } from '../api/idempotency'
 import { useApi, useNode } from '../api/queries'
 import type { Collection, DueAnswer, Values } from '../api/types'
 import { Link, paths } from '../app/router'
+import { useKey, useSaveKeys } from '../app/useSaveKeys'
 import { showMoment } from '../format/time'
 import { asApplicant } from '../households/residents'
 import { useWords } from '../i18n'
@@ -48,7 +49,6 @@ import {
 } from './state'
 import { useKeptDraft } from './useKeptDraft'
 import { usePreview } from './usePreview'
-import { useKey, useSaveKeys } from './useSaveKeys'
 import { askOf, useSaveReception } from './useSaveReception'
 
 type PageProps = { collection: Collection; openWhole: (values: Values) => void }

@@ -6,6 +6,7 @@ import { useNotice } from '../app/notices'
 import { valueText } from '../fields/FieldValue'
 import { useWords } from '../i18n'
 import { isConflicted } from '../schema/fields'
+import { focusHeading } from '../ui/focus'
 import { Note } from '../ui/Note'
 import { Card } from '../ui/Page'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -22,7 +23,7 @@ export function ConflictPanel({ schema, collection, record, readOnly }: Props) {
   // Settling is a save like any other, on the newest version that was seen, with the chosen value.
   const settle = useSaveValues(record, () => {
     notice(t('conflict.settled'))
-    document.querySelector<HTMLElement>('h1')?.focus()
+    focusHeading()
   })
   const fields = collection.fields.filter((field) => isConflicted(record, field.name))
   if (fields.length === 0) return null

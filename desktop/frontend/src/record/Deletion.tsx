@@ -9,6 +9,7 @@ import { useShortcuts } from '../app/shortcuts'
 import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { Dialog } from '../ui/Dialog'
+import { focusHeading } from '../ui/focus'
 import { Icon } from '../ui/icons'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -70,7 +71,7 @@ export function DeletedNote({ record, readOnly }: { record: Rec; readOnly: boole
   const notice = useNotice()
   const existence = useExistence((saved) => {
     notice(saved.deleted === undefined ? t('deleted.restored') : t('deleted.kept'))
-    document.querySelector<HTMLElement>('h1')?.focus()
+    focusHeading()
   })
   const mayRestore = !useWithheld(record.collection, 'delete', 'deleted')
   if (record.deleted === undefined) return null

@@ -1,11 +1,12 @@
 // Which papers a citizen still has to bring: ticked in the procedure's list, with a line for any others.
-import { Checkbox, Select, Textarea } from '@mantine/core'
+import { Checkbox, Textarea } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../api/queries'
 import type { Field, Procedure } from '../api/types'
 import { inputId } from '../fields/FieldInput'
 import { useWords } from '../i18n'
+import { CaseSelect } from '../reception/PapersCard'
 import { papersOf, unlisted } from '../reception/state'
 import { splitLines } from '../schema/fields'
 import css from './record.module.css'
@@ -64,18 +65,8 @@ export function MissingPapers({ field, code, held, typed, onType, error }: Props
   return (
     <div className={css.papers} role="group" aria-label={label(field.label)} data-papers={names.length}>
       {names.length > 0 && <b>{label(field.label)}</b>}
-      {procedure !== null && procedure.cases.length > 1 && (
-        <Select
-          size="xs"
-          aria-label={t('reception.case')}
-          data={procedure.cases.map((one, i) => ({
-            value: String(i),
-            label: one.name === '' ? t('reception.usualCase') : one.name,
-          }))}
-          value={String(variant)}
-          allowDeselect={false}
-          onChange={(value) => setChosen({ code, variant: Number(value ?? 0) })}
-        />
+      {procedure !== null && (
+        <CaseSelect procedure={procedure} value={variant} onChange={(next) => setChosen({ code, variant: next })} />
       )}
       {names.map((name, i) => (
         <Checkbox

@@ -3,7 +3,8 @@ import { useEffect, useRef, useState } from 'react'
 import { PaperReader, type FromPaper } from '../ai/PaperReader'
 import { petitions, SortingSuggestion } from '../ai/Sorting'
 import type { Collection, Field, Rec, Schema, Values } from '../api/types'
-import { isEscapeTaken, isKeyTaken } from '../app/shortcuts'
+import { isEscapeTaken } from '../app/shortcuts'
+import { useKey, useSaveKeys } from '../app/useSaveKeys'
 import { FieldInput } from '../fields/FieldInput'
 import { useWords } from '../i18n'
 import { SharedNumber } from '../people/SharedNumber'
@@ -39,7 +40,8 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
   const { t } = useWords()
   const [openedOn] = useState(record)
   const form = useRecordForm(schema, collection, openedOn, onSaved, initial, again)
-  useFormKeys(form.submit, onCancel)
+  useSaveKeys(form.submit)
+  useKey((event) => event.key === 'Escape' && !event.defaultPrevented && !isEscapeTaken(), onCancel)
   const ref = useFocusOnOpen()
   return (
     <Form
@@ -84,26 +86,6 @@ export function RecordForm({ schema, collection, record, initial, again, onSaved
       />
     </Form>
   )
-}
-
-/** Ctrl+Enter and Ctrl+S save wherever the focus is, a text area too. Escape cancels (and asks when something was typed). */
-function useFormKeys(submit: () => void, cancel: () => void) {
-  const latest = useRef({ submit, cancel })
-  useEffect(() => {
-    latest.current = { submit, cancel }
-  })
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      if (isKeyTaken()) return
-      const save = (event.ctrlKey || event.metaKey) && (event.key === 'Enter' || event.key.toLowerCase() === 's')
-      if (save) {
-        event.preventDefault()
-        latest.current.submit()
-      } else if (event.key === 'Escape' && !event.defaultPrevented && !isEscapeTaken()) latest.current.cancel()
-    }
-    window.addEventListener('keydown', onKey)
-    return () => window.removeEventListener('keydown', onKey)
-  }, [])
 }
 
 /** The first input that waits for a person takes the focus, so that typing can start at once. */

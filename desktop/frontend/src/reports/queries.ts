@@ -1,4 +1,5 @@
 import { keepPreviousData, useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { base64Of } from '../api/base64'
 import { Problem } from '../api/problem'
 import { useApi } from '../api/queries'
 import type { ReportPage, Which } from '../api/reports'
@@ -49,5 +50,5 @@ const maxBytes = 512 << 10
 /** A workbook as JSON carries it. */
 export async function encoded(file: File, t: Translate): Promise<string> {
   if (file.size > maxBytes) throw new Problem('too_large', 413, t('reports.tooLarge'))
-  return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(''))
+  return base64Of(file)
 }

@@ -6,11 +6,12 @@ import { paths } from '../app/router'
 import { folded } from '../format/fold'
 import { showDate } from '../format/time'
 import { useWords } from '../i18n'
+import { regionText } from '../offices/words'
 import { FormDialog } from '../ui/Form'
 import { Card } from '../ui/Page'
 import { Table, type Column } from '../ui/Table'
 import { useOrder } from './queries'
-import { lackText, roman } from './words'
+import { lackText } from './words'
 
 const few = 6
 
@@ -24,7 +25,7 @@ export function Communes({ page, all, showAll }: { page: Roadmap; all: boolean; 
     .map((c) => ({
       c,
       where: [
-        c.region > 0 ? t('roadmap.region', { region: roman(c.region) }) : '',
+        c.region > 0 ? t('roadmap.region', { region: regionText(c.region) }) : '',
         t('roadmap.phase', { n: c.phase }),
       ].filter(Boolean),
       lacks: c.lacks.map((lack) => ({ ...lack, text: lackText(page.phases, lack, t, language) })),

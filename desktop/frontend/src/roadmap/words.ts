@@ -1,8 +1,7 @@
 // The roadmap's checks and events, as sentences.
 import type { Lack, Phase, PhaseCheck, Roadmap, Rollout, RolloutEvent } from '../api/roadmap'
 import { pick, type Language, type Translate } from '../i18n'
-
-export const roman = (region: number) => 'I'.repeat(region)
+import { regionText } from '../offices/words'
 
 export const checkOf = (phases: Phase[], { check }: Lack) =>
   phases.flatMap(({ needs, proof }) => [...needs, ...proof]).find(({ id }) => id === check)
@@ -35,7 +34,7 @@ function traitText(trait: string, t: Translate): string {
   const known = (['memory', 'system', 'region', 'line'] as const).find((one) => one === name)
   return known === undefined
     ? trait
-    : t(`roadmap.trait.${known}`, { value: known === 'region' ? roman(Number(rest[0])) : rest.join(':') })
+    : t(`roadmap.trait.${known}`, { value: known === 'region' ? regionText(Number(rest[0])) : rest.join(':') })
 }
 
 export const nameOf = (page: Roadmap, code: string) => page.communes.find((c) => c.code === code)?.name ?? code

@@ -1,5 +1,6 @@
 // The working week: in words, as a form holds it, and as the records that save it.
 import type { OfficeHours, Values } from '../api/types'
+import { capital } from '../format/text'
 import type { Translate } from '../i18n'
 
 /** Monday to Sunday, as the node numbers them. */
@@ -19,7 +20,7 @@ export function describeHours({ weekdays: days, spans }: OfficeHours, t: Transla
   const inARow = days.length > 2 && Math.max(...days) - Math.min(...days) === days.length - 1
   const when = inARow ? t('hours.range', { first: names[0], last: names.at(-1) }) : names.join(', ')
   const times = spans.map(({ from, to }) => `${from}–${to}`).join(` ${t('hours.and')} `)
-  return `${when.charAt(0).toUpperCase()}${when.slice(1)}, ${times}`
+  return `${capital(when)}, ${times}`
 }
 
 /** Reads "7:30", "7h30", "7g" or "0730" as "07:30". Null if it is no time of day. */

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react'
 import type { ImportReport, Made } from '../api/sheets'
 import type { Label } from '../api/types'
 import { showCount } from '../format/number'
+import { capital } from '../format/text'
 import { useWords } from '../i18n'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
@@ -15,8 +16,6 @@ import type { Import } from './useImport'
 
 const counts = ['created', 'changed', 'unchanged', 'repeated', 'held', 'rejected'] as const
 const levels = ['held', 'left-out', 'doubtful', 'flagged', 'noted'] as const
-
-const sentence = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
 
 type Props = Pick<Import, 'work' | 'overwrite'> & { notes: Label[]; questions: ReactNode }
 
@@ -45,7 +44,7 @@ export function Outcome({ work, overwrite, notes, questions }: Props) {
       {dry && questions}
       {(made?.result.notes ?? notes).map((note) => (
         <Note key={note.vi} tone="plain">
-          {sentence(label(note))}
+          {capital(label(note))}
         </Note>
       ))}
       {made !== null && <Report {...made} dry={dry} overwrite={overwrite} />}
@@ -98,7 +97,7 @@ function Findings({ level, column, count, first }: ImportReport['groups'][number
       </summary>
       {first.map(({ row, record, value, stored, reason }, i) => (
         <div key={i}>
-          {reason.vi !== first[i - 1]?.reason.vi && <p>{sentence(label(reason))}</p>}
+          {reason.vi !== first[i - 1]?.reason.vi && <p>{capital(label(reason))}</p>}
           <small>{[t('sheets.row', { row }), record].filter(Boolean).join(' · ')}</small>{' '}
           {stored === undefined ? <Converted {...value} /> : <BothValues given={value.text} stored={stored} />}
         </div>

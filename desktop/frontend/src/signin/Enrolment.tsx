@@ -1,11 +1,12 @@
 // Setting up the second factor: a key for the phone's app, a code that shows it works, and codes to print.
 import { Button, Checkbox, PasswordInput, TextInput } from '@mantine/core'
-import { useMutation, useQuery } from '@tanstack/react-query'
+import { useMutation } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi } from '../api/queries'
 import { useWords } from '../i18n'
 import { Form } from '../ui/Form'
 import { OnPaper } from '../ui/Paper'
+import { useWhose } from './Entrance'
 import css from './signin.module.css'
 
 type Props = {
@@ -74,7 +75,7 @@ export function Enrolment({ secret, replacing, onDone, onCancel }: Props) {
 function PrintedCodes({ codes, onDone }: { codes: string[]; onDone: () => void }) {
   const { t } = useWords()
   const api = useApi()
-  const whose = useQuery({ queryKey: ['whose'], queryFn: api.whose, staleTime: Infinity }).data
+  const whose = useWhose(api)
   const [kept, setKept] = useState(false)
   const sheet = (
     <>

@@ -1,5 +1,7 @@
 // The frame of the pages that come before a session: signing in, and the first start.
+import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
+import type { Api } from '../api/client'
 import { shortcutsOff } from '../app/shortcuts'
 import { Heading } from '../ui/Heading'
 import { LanguageSwitch } from '../ui/LanguageSwitch'
@@ -25,4 +27,9 @@ export function Entrance({ title, tabTitle = title, wide = false, children }: Pr
       </main>
     </div>
   )
+}
+
+/** The names of this office and machine, which can be read without a session. */
+export function useWhose(api: Api): string | undefined {
+  return useQuery({ queryKey: ['whose'], queryFn: api.whose, staleTime: Infinity }).data
 }

@@ -10,7 +10,7 @@ import { Form } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { Arriving, useArriving } from './Arriving'
-import { Entrance, wideButton } from './Entrance'
+import { Entrance, useWhose, wideButton } from './Entrance'
 import { RevokedPage, useRevoked } from './Revoked'
 import css from './signin.module.css'
 
@@ -41,13 +41,7 @@ export function SignInPage({ api, code, reason, officer, refusal = null, onEnter
     onSuccess: (signedIn) => onEnter({ signedIn }),
   })
   useOnce(code, byCode.mutate)
-  const whose = useQuery({
-    queryKey: ['whose'],
-    queryFn: api.whose,
-    networkMode: 'always',
-    retry: false,
-    staleTime: Infinity,
-  }).data
+  const whose = useWhose(api)
   const arriving = useArriving(api)
   const revoked = useRevoked(api)
   if (revoked !== null) return <RevokedPage why={revoked} />

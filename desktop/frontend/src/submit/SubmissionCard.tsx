@@ -8,11 +8,10 @@ import { showMoment } from '../format/time'
 import { useWords } from '../i18n'
 import { CodeBox } from '../portal/CodeBox'
 import record from '../record/record.module.css'
+import { focusHeading } from '../ui/focus'
 import { ProblemNote } from '../ui/ProblemNote'
 import { StateChip, usePrepare } from './state'
 import css from './submit.module.css'
-
-const toHeading = () => document.querySelector<HTMLElement>('h1')?.focus()
 
 export function SubmissionCard({
   dossier,
@@ -28,7 +27,7 @@ export function SubmissionCard({
   const [absent, setAbsent] = useState(false)
   const prepare = usePrepare(() => {
     setAbsent(false)
-    toHeading()
+    focusHeading()
   })
   const { state, at_ms: at } = submission
   const decides = state === 'undecided' && !readOnly && may('write')
@@ -55,7 +54,9 @@ export function SubmissionCard({
           <span className={css.code}>{submission.code}</span>
         </p>
       )}
-      {decides && <CodeBox record={dossier} system={t('submit.there')} hint={t('submit.thereHint')} done={toHeading} />}
+      {decides && (
+        <CodeBox record={dossier} system={t('submit.there')} hint={t('submit.thereHint')} done={focusHeading} />
+      )}
       {decides && submission.sendable && (
         <Checkbox label={t('submit.absent')} checked={absent} onChange={(e) => setAbsent(e.currentTarget.checked)} />
       )}

@@ -1,8 +1,9 @@
 // One field that finds something by any words: what is found stands below, Enter takes the first if that is sure.
 // What was typed stays what it is until something is chosen.
 import { Combobox, InputBase, useCombobox } from '@mantine/core'
+import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react'
+import { useRef, type KeyboardEvent, type ReactNode } from 'react'
 import css from './finder.module.css'
 
 const pauseMs = 120
@@ -52,7 +53,7 @@ export function Finder<T>({
   const client = useQueryClient()
   const latest = useRef('')
   const combobox = useCombobox({ onDropdownClose: () => combobox.resetSelectedOption() })
-  const settled = useSettled(text.trim())
+  const [settled] = useDebouncedValue(text.trim(), pauseMs)
   const asked = eager ? text.trim() : settled
   const found = useQuery({
     queryKey: ['find', scope, asked],
@@ -138,14 +139,4 @@ export function Finder<T>({
       </Combobox.Dropdown>
     </Combobox>
   )
-}
-
-/** The text as it is when typing pauses. */
-export function useSettled(text: string): string {
-  const [settled, setSettled] = useState(text)
-  useEffect(() => {
-    const timer = setTimeout(() => setSettled(text), pauseMs)
-    return () => clearTimeout(timer)
-  }, [text])
-  return settled
 }

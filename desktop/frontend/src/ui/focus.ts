@@ -18,3 +18,8 @@ export function whenUncovered(run: () => void): () => void {
   observer.observe(document.body, { childList: true, subtree: true })
   return () => observer.disconnect()
 }
+
+/** For when the control that had the focus is gone. */
+export function focusHeading(): void {
+  document.querySelector<HTMLElement>('h1')?.focus()
+}

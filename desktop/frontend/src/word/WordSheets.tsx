@@ -1,9 +1,9 @@
 // The pages of a Word file, approximately as Word shows them, scaled to the width that is there.
 import { useElementSize } from '@mantine/hooks'
 import { useEffect, useState } from 'react'
+import { bytesOf } from '../api/base64'
 import { useWords } from '../i18n'
 import { Note } from '../ui/Note'
-import { bytesOf } from './files'
 import css from './word.module.css'
 
 /** An A4 page in CSS pixels, until the file's own size is known. */

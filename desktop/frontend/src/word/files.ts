@@ -1,5 +1,6 @@
-// Word files travel as base64 in JSON.
+// Saving Word files.
 import { useMutation } from '@tanstack/react-query'
+import { bytesOf } from '../api/base64'
 import { useApi } from '../api/queries'
 import type { WordFile, WordSource } from '../api/word'
 import { useNotice } from '../app/notices'
@@ -7,13 +8,6 @@ import { useWords } from '../i18n'
 import { saveFile } from '../ui/saveFile'
 
 const mediaType = 'application/vnd.openxmlformats-officedocument.wordprocessingml.document'
-
-export const bytesOf = (base64: string) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0))
-
-export async function base64Of(file: Blob): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer())
-  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''))
-}
 
 export const saveWordFile = ({ content, name }: WordFile) =>
   saveFile(new Blob([bytesOf(content)], { type: mediaType }), name)

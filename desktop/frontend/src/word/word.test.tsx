@@ -1,10 +1,10 @@
 import { screen, waitFor } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, test, vi } from 'vitest'
+import { base64Of, bytesOf } from '../api/base64'
 import { Problem } from '../api/problem'
 import type { WordFile, WordTemplate } from '../api/word'
 import { draw, fakeApi } from '../testing/render'
-import { base64Of, bytesOf } from './files'
 import { WordDialog } from './WordDialog'
 
 const template = (id: string, vi: string, owner: WordTemplate['owner']): WordTemplate => ({

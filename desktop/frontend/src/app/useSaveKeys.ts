@@ -1,6 +1,6 @@
 // Ctrl+Enter and Ctrl+S save wherever the focus is.
 import { useEffect, useLayoutEffect, useRef } from 'react'
-import { isKeyTaken } from '../app/shortcuts'
+import { isKeyTaken } from './shortcuts'
 
 export function useSaveKeys(save: () => void): void {
   useKey((event) => (event.ctrlKey || event.metaKey) && ['enter', 's'].includes(event.key.toLowerCase()), save)

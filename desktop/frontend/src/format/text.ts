@@ -1,0 +1,5 @@
+// Small changes to text for display.
+
+export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1)
+
+export const lowerFirst = (text: string) => text.charAt(0).toLowerCase() + text.slice(1)
