@@ -178,7 +178,7 @@ export const asksEn: typeof asksVi = {
     'backed-up': 'Backed up.',
     'same-disk': "Backed up, but to the machine's own disk: if that fails, both are lost.",
     'no-place': 'The machine has no place for backups; a person has to choose one and keep the recovery key.',
-    unplugged: "The last backup isn't there; perhaps its stick isn't plugged in.",
+    unplugged: "The last backup isn't there; perhaps its USB drive isn't plugged in.",
     failed: "The backup failed; the machine's log has the kind of error.",
   },
   help: {

@@ -165,7 +165,7 @@ const raisedEn: typeof raisedVi = {
     waiting: 'Provinces that wait to be certified: {{n}}',
     waitingHow:
       'Type the passphrase of the centre’s key once to certify all of them. If you doubt that it is the province, call it first. For an hour after that, whoever joins is certified at once.',
-    away: 'The centre’s key isn’t on this machine: plug in the stick that holds it first.',
+    away: 'The centre’s key isn’t on this machine: plug in the USB drive that holds it first.',
     passphrase: 'Passphrase of the centre’s key',
     certified: 'Provinces certified: {{n}}.',
     open: 'The centre’s key is open until {{until}}: whoever joins is certified at once.',

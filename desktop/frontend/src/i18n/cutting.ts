@@ -64,7 +64,7 @@ export const cuttingEn: typeof cuttingVi = {
     cut: 'Revoke…',
     title: 'Revoke {{name}}',
     effect:
-      'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, by a line or a stick.',
+      'From this moment the province takes nothing from this machine and sends it nothing. The office’s other machines refuse it too once they hear of it, by a line or a USB drive.',
     later:
       'What this machine saves from now on is kept apart at the office, under “Needs a decision”: somebody there looks at it, and saves again what is right.',
     forGood: 'This can’t be undone. If it is found, rescue its unsent work, remove its data, and add it as a new one.',

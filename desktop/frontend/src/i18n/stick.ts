@@ -1,4 +1,4 @@
-// Words of the page of sticks, in both languages.
+// The texts of the page about USB drives, in both languages.
 export const stickVi = {
   title: 'Mang bằng USB',
   explain:
