@@ -8,7 +8,7 @@ import css from './ai.module.css'
 import { SuggestionMark } from './Suggested'
 import { useSuggests } from './switches'
 
-/** Asked apart from the list, which never waits for the model to learn. Undefined until known, and when switched off. */
+/** A request of its own, so that the list never waits for the model. Undefined until known, and when switched off. */
 export function useDelays(of: { collection: string; id: string }[]): Delays | undefined {
   const api = useApi()
   const records = of.map(({ collection, id }) => ({ collection, id }))

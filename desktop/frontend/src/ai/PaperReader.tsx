@@ -102,7 +102,10 @@ function Reader({ wanted, has, onAccept }: Props) {
   )
 }
 
-/** Takes a file dropped or pasted anywhere, and text pasted into the reader's own field, or of several lines into a field of one. */
+/**
+ * Takes a file that is dropped or pasted anywhere. It also takes text that is pasted into the reader's own field, or
+ * that has several lines and is pasted into a one-line field.
+ */
 function usePapers(take: (paper: string | File) => void) {
   const onEvent = useEffectEvent((event: ClipboardEvent | DragEvent) => {
     const data = 'clipboardData' in event ? event.clipboardData : event.dataTransfer

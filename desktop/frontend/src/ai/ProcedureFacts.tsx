@@ -1,4 +1,4 @@
-// Term, fee and papers of a procedure in a list of finds, so that a citizen's question is answered before anything is chosen.
+// A found procedure's term, fee and papers, which answer a citizen's question before anything is chosen.
 import { useQuery } from '@tanstack/react-query'
 import { useApi } from '../api/queries'
 import type { Sureness } from '../api/types'

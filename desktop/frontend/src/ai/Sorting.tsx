@@ -16,7 +16,7 @@ import css from './ai.module.css'
 import { Suggested, SuggestionMark } from './Suggested'
 import { useSuggests } from './switches'
 
-/** The register that is sorted, the fields that it is sorted by, and the step that is possible while sorting makes sense. */
+/** The register that is sorted, the fields that it is sorted by, and the step before which sorting makes sense. */
 export const petitions = {
   register: 'petitions',
   text: 'NoiDung',

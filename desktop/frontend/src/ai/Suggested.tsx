@@ -23,7 +23,10 @@ type Props = {
   children: ReactNode
 }
 
-/** Alt+Enter accepts and Esc refuses, wherever the cursor is. Of several, the last on the page gets the key. `unmarked`: each of its rows has a mark of its own. */
+/**
+ * Alt+Enter accepts and Esc refuses, wherever the cursor is. Of several suggestions, the last on the page gets the key.
+ * With `unmarked`, each row has a mark of its own.
+ */
 export function Suggested({
   score,
   why,

@@ -40,7 +40,7 @@ export function writePending(pending: SignedIn | null): void {
   else sessionStorage.setItem(pendingKey, JSON.stringify(pending))
 }
 
-/** The secret of the link by which an office is founded. It stays in the address: the page may be loaded again before that is done. */
+/** The secret of the setup link. It stays in the address, because the page may be reloaded before setup is done. */
 export function setupSecret(location: Location): string | null {
   return new URLSearchParams(location.hash.slice(1)).get('setup')
 }

@@ -1,4 +1,4 @@
-// Above the page, only while something needs a hand: a node that doesn't answer, a damaged store, figures that can't be made.
+// Warnings above every page, such as a node that doesn't answer, a damaged store, or figures that can't be computed.
 import { useNode } from '../api/queries'
 import { readHome } from '../api/session'
 import { FromProvince } from '../asks/FromProvince'

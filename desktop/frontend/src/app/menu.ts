@@ -1,4 +1,4 @@
-// What stands in the menu, six entries by the officer's seat and rights; everything else is found under "other registers".
+// The menu's six entries, chosen by the officer's seat and rights. Everything else is under "other registers".
 import { useReadsAccessLog } from '../access/columns'
 import { useApart, useInboxCounts, useNode, useRights, useSchema, useSticks } from '../api/queries'
 import type { Collection } from '../api/types'
@@ -27,7 +27,7 @@ export type Entry = {
   collection?: string
 }
 
-/** A pinned row is in the menu whatever the seat. A later one comes with a later phase of the roadmap, unless something waits in it. */
+/** A pinned row is in every seat's menu. A later one waits for a later phase of the roadmap, unless it has work. */
 type Row = Entry & { shown: boolean; pinned?: boolean; later?: boolean }
 
 type Seat = 'officer' | 'leader' | 'province'
@@ -44,7 +44,7 @@ const menus: Record<Seat, string[]> = {
 /** The centre has these rows and no others. */
 const ofCentre = ['overview', 'provinces', 'sent', 'machine', 'settings']
 
-/** Whether the first page is what the officer has to do: not at a province, nor for who sees no records. Null: not known yet. */
+/** Whether the first page is the officer's work: not at a province, nor without the right to read. Null if unknown. */
 export function useHasToday(): boolean | null {
   const { may, known } = useRights()
   const role = useNode().data?.role
@@ -322,7 +322,8 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const isSpecialist = seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua')
   const wanted = isSpecialist ? withDocuments(usual, rows, t('outgoing.documents')) : usual
   const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))
-  const room = wanted.some(({ id }) => id === 'roadmap') ? entries : entries - 1 // a province's administrator has one more
+  // A province's administrator has one more entry.
+  const room = wanted.some(({ id }) => id === 'roadmap') ? entries : entries - 1
   const menu = [...[...wanted, ...spare].slice(0, room - pinned.length), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))
   const count = others.find(({ id }) => id === 'inbox')?.count

@@ -58,7 +58,11 @@ export function SignDialog({ close, collection, fields, waiting, usual }: Props)
               key={id}
               value={id}
               size="xs"
-              label={`${shortNumber(values[collection.code ?? ''], language)} · ${String(values[fields.name])} · ${String(values[fields.paper])}`}
+              label={[
+                shortNumber(values[collection.code ?? ''], language),
+                values[fields.name],
+                values[fields.paper],
+              ].join(' · ')}
             />
           ))}
         </div>

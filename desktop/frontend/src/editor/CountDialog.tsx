@@ -32,7 +32,8 @@ function describe(count: Count, fields: DefinedField[]): string {
   const summed = byId(fields, count.field)
   const sum = `Tổng ${summed?.label.toLowerCase() ?? ''}${summed?.unit ? ` (${summed.unit})` : ''}`
   const what = { count: 'Số mục', share: 'Tỷ lệ', sum }[count.kind]
-  return `${what}${count.kind === 'sum' && conditions.length > 0 ? ',' : ''} ${conditions.join(', ').toLowerCase()}`.trim()
+  const comma = count.kind === 'sum' && conditions.length > 0 ? ',' : ''
+  return `${what}${comma} ${conditions.join(', ').toLowerCase()}`.trim()
 }
 
 type Props = { definition: Definition; count: Count; keep: (count: Count) => void; close: () => void }

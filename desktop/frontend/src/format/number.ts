@@ -18,5 +18,6 @@ export function showBytes(n: number, language: Language): string {
   const units = ['B', 'KB', 'MB', 'GB', 'TB']
   let at = 0
   for (; n >= 1024 && at < units.length - 1; at++) n /= 1024
-  return `${new Intl.NumberFormat(locales[language], { maximumFractionDigits: n < 10 && at > 0 ? 1 : 0 }).format(n)} ${units[at]}`
+  const maximumFractionDigits = n < 10 && at > 0 ? 1 : 0
+  return `${new Intl.NumberFormat(locales[language], { maximumFractionDigits }).format(n)} ${units[at]}`
 }

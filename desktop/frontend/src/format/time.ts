@@ -153,7 +153,7 @@ function nearDay(text: string, nowMs: number): string | null {
   return nearest === undefined ? null : showDate(new Date(nearest).toISOString().slice(0, 10))
 }
 
-/** What a person means by a short date or moment, in full: "23/12", "mai", "8h", "mai 8h30". Anything else stays as it is typed. */
+/** Writes a short date or moment in full: "23/12", "mai", "8h", "mai 8h30". Anything else stays as it is typed. */
 export function inFull(typed: string, moment: boolean, nowMs: number): string {
   const clock = moment ? /^(.*?)\s*\b(\d{1,2})\s*(?:[hg:]|giờ)\s*(\d{2})?$/i.exec(typed.trim()) : null
   const [, before = typed, hour, minute = '00'] = clock ?? []

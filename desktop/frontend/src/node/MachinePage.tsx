@@ -84,14 +84,19 @@ function Keeping({ node: { protection, checking, views } }: { node: NodeState })
       <p data-protection={protection.class}>{pick(protection.says, language)}</p>
       {protection.damaged && <p>{t('protection.damaged')}</p>}
       {protection.rotating && <p>{t('protection.rotating')}</p>}
-      {checking.left > 0 && (
-        <p>{`${t('checking.title', { done: Math.floor((100 * (checking.total - checking.left)) / checking.total) })}, ${t('checking.left', { left: showCount(megabytes(checking.left), language), total: showCount(megabytes(checking.total), language) })}.`}</p>
-      )}
+      {checking.left > 0 && <Checking {...checking} />}
       {views.map((view) => (
         <ViewState key={view.name} view={view} />
       ))}
     </Card>
   )
+}
+
+function Checking({ left, total }: NodeState['checking']) {
+  const { t, language } = useWords()
+  const done = Math.floor((100 * (total - left)) / total)
+  const sizes = { left: showCount(megabytes(left), language), total: showCount(megabytes(total), language) }
+  return <p>{`${t('checking.title', { done })}, ${t('checking.left', sizes)}.`}</p>
 }
 
 function ViewState({ view }: { view: NodeState['views'][number] }) {

@@ -1,4 +1,4 @@
-// Carrying by USB: which stick, what lies on it, for whom, and one button for both ways.
+// Carrying by USB: which USB drive, what lies on it, for whom, and one button for both ways.
 import { Checkbox, Radio, TextInput } from '@mantine/core'
 import { useEffect, useRef, useState } from 'react'
 import { useStick, useSticks, useSwapStick } from '../api/queries'
@@ -23,7 +23,7 @@ export function StickPage() {
   const [goOn, setGoOn] = useState(false)
   const swap = useSwapStick()
   const sticks = places.data?.sticks ?? []
-  // A stick that is plugged in alone needs no choosing; one that was pulled is chosen no more.
+  // A USB drive that is plugged in alone needs no choosing; one that was pulled is chosen no more.
   const plugged = sticks.some((stick) => stick.path === chosen) ? chosen : null
   const path =
     typed.trim() !== '' ? typed.trim() : (plugged ?? (sticks.length === 1 ? (sticks[0]?.path ?? null) : null))
@@ -32,7 +32,7 @@ export function StickPage() {
   const submit = () => path !== null && swap.mutate({ path, to, ...(goOn ? { go_on: true } : {}) })
   const done = swap.data
   const asks = (useStick(path ?? '', path !== null).data?.asks ?? []).length > 0
-  // What came of a stick stays when that is pulled, not over another one.
+  // What came of a USB drive stays when that is pulled, not over another one.
   const told = path === null || path === swap.variables?.path
   return (
     <Page title={t('stick.title')} lead={t('stick.explain')} width="narrow" query={places}>
@@ -204,7 +204,7 @@ function Readers({
   )
 }
 
-/** What a stick may hold that isn't for this machine. */
+/** What a USB drive may hold that isn't for this machine. */
 const notForHere = new Set<StickFile['state']>(['ours', 'foreign', 'irregular', 'unknown', 'stuck'])
 
 /** What is to be brought again. */

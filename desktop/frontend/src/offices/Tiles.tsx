@@ -41,7 +41,8 @@ export function Tiles({ offices, now, by }: Props) {
         {offices.map((office) => {
           const part = share?.(office, most, now)
           const shown = column && cellContent(column, office, 0)
-          const says = `${office.name}: ${typeof shown === 'string' || typeof shown === 'number' ? shown : reasonText(office, now, t)}`
+          const isPlain = typeof shown === 'string' || typeof shown === 'number'
+          const says = `${office.name}: ${isPlain ? shown : reasonText(office, now, t)}`
           return (
             <li key={office.code}>
               <Link

@@ -1,4 +1,4 @@
-// As much Markdown as the papers use: headings, paragraphs, lists, tables, **words of the program** and `what is typed`.
+// The Markdown that the papers use: headings, paragraphs, lists, tables, **labels of the page** and `typed text`.
 import { Fragment } from 'react'
 
 export function Marked({ text }: { text: string }) {

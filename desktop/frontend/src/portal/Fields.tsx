@@ -1,4 +1,4 @@
-// The fields of a dossier as the official form asks for them: one big button copies the next, and each can be copied again.
+// A dossier's fields in the official form's order. One big button copies the next, and each can be copied again.
 import { useEffect, useRef, useState } from 'react'
 import type { Collection, Rec, Schema } from '../api/types'
 import { useWords } from '../i18n'

@@ -1,4 +1,4 @@
-// Compares a list that the portal exported with the dossiers here. A difference is taken over only if an officer says so.
+// Compares the portal's exported list with the dossiers here. A difference is taken over only if an officer says so.
 import { Button, FileButton } from '@mantine/core'
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'

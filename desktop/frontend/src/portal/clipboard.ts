@@ -1,6 +1,8 @@
 // Puts a text where the next Ctrl+V takes it from.
 
-/** Browsers give the clipboard's own interface to safe addresses alone (https, or this machine). Elsewhere a selected text is copied, as by Ctrl+C. */
+/**
+ * Browsers offer the clipboard API only over HTTPS or on this machine. Elsewhere a selection is copied, as by Ctrl+C.
+ */
 export async function copyText(text: string): Promise<boolean> {
   try {
     if (window.isSecureContext) {
@@ -22,7 +24,7 @@ function copySelected(text: string): boolean {
   document.body.append(area)
   area.select()
   try {
-    // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else copies on a page that came by plain http
+    // eslint-disable-next-line @typescript-eslint/no-deprecated -- nothing else copies over plain HTTP
     return document.execCommand('copy')
   } catch {
     return false

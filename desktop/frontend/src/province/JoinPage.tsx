@@ -1,4 +1,4 @@
-// How an office joins its province: by the code on its letter, over the line or by a stick.
+// How an office joins its province: by the code on its letter, over the line or by a USB drive.
 import { Button, TextInput } from '@mantine/core'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState, type ReactNode } from 'react'

@@ -1,4 +1,5 @@
-// The procedure that a citizen asks for, found by any words. Free text never becomes a code unasked: what isn't in the list is written down as it is.
+// Finds the procedure that a citizen asks for. Free text never becomes a code unless the officer chooses one, and what
+// isn't in the list is recorded as typed.
 import type { ReactNode } from 'react'
 import { ProcedureFacts } from '../ai/ProcedureFacts'
 import { useApi } from '../api/queries'

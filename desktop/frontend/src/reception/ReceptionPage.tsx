@@ -55,7 +55,8 @@ type PageProps = { collection: Collection; openWhole: (values: Values) => void }
 
 export function ReceptionPage({ collection, openWhole }: PageProps) {
   const { t } = useWords()
-  // A reception begun from the search has its procedure, one begun from a person's page that person, and each a draft of its own: nobody's words get into another's.
+  // A reception that begins from the search has its procedure, and one from a person's page has that person. Each has
+  // its own draft, so that one citizen's data never gets into another's form.
   const [asked] = useState(() => {
     const search = new URLSearchParams(location.search)
     return { procedure: search.get('procedure') ?? '', of: search.get('of') ?? '' }
@@ -379,9 +380,9 @@ function Similar({ collection, draft }: { collection: Collection; draft: Draft }
       <ul className={css.odd}>
         {found.map((record) => (
           <li key={record.id}>
-            <Link
-              to={paths.record(collection.id, record.id)}
-            >{`${String(record.values[collection.code ?? ''] ?? record.title)}, ${showMoment(record.created_ms)}`}</Link>
+            <Link to={paths.record(collection.id, record.id)}>
+              {String(record.values[collection.code ?? ''] ?? record.title)}, {showMoment(record.created_ms)}
+            </Link>
           </li>
         ))}
       </ul>

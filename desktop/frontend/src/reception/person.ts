@@ -13,7 +13,7 @@ function cardDay(digits: string): string {
   return m === null ? '' : showDate(`${m[3] ?? ''}-${m[2] ?? ''}-${m[1] ?? ''}`)
 }
 
-/** What a scanner types of an identity card: number|older number|name|born|sex|address|issued. Null for anything else. */
+/** Reads a scanned identity card: number|older number|name|born|sex|address|issued. Null for anything else. */
 export function readCard(text: string): PersonDraft | null {
   const [number, , name, born, , address] = text.split('|').map((part) => part.trim())
   if (number === undefined || !/^\d{12}$/.test(number) || name === undefined || name === '') return null

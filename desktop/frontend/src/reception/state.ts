@@ -1,4 +1,4 @@
-// One reception as it is being typed. It is kept on this machine while it is typed, and becomes a record when it is saved.
+// The draft of a reception. It is kept on this machine while it is typed, and becomes a record when it is saved.
 import type { Collection, DueAnswer, Procedure, Value, Values } from '../api/types'
 import { completeDate, readMoment } from '../format/time'
 import { findField, isEmpty } from '../schema/fields'

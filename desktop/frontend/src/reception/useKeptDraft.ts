@@ -1,4 +1,4 @@
-// What is being typed, kept on this machine while it is typed: it is there again after a crash, or when a session has ended.
+// Keeps a form's draft on this machine, so that it is there again after a crash or the end of a session.
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { useApi } from '../api/queries'
 

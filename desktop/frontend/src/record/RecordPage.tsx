@@ -75,7 +75,10 @@ export function NewPage({ schema, collection }: CollectionProps) {
   )
 }
 
-/** What a new record of settings that have a day changes: the newest ones without their day, or what holds while there are none. Null: not known yet. */
+/**
+ * The values that a new record of dated settings starts with: the newest record's without its day, or else the
+ * defaults. Null until they are known.
+ */
 function useWhatHolds(collection: Collection): Values | null {
   // Several rows of defaults are about different things, and a new record changes only what it names.
   const [defaults] = (collection.defaults?.length === 1 ? collection.defaults : []) as Values[]

@@ -18,7 +18,7 @@ export function typeIn(collection: Collection, values: Values): Draft {
   return Object.fromEntries(known.map((field) => [field.name, toTyped(field, values[field.name])]))
 }
 
-/** The draft with one field typed anew. A text that holds a code's label follows the code, unless a person wrote something else there. */
+/** The draft with one field changed. A text that holds a code's label follows the code, unless it was edited. */
 export function typeField(schema: Schema, collection: Collection, draft: Draft, name: string, typed: string): Draft {
   const field = findField(collection, name)
   const items = (field && listOf(schema, field)?.items) ?? []
@@ -58,7 +58,7 @@ export function readNew(schema: Schema, collection: Collection, draft: Draft): D
   return { values: Object.fromEntries(filled), complaints }
 }
 
-/** Reads an edit: only what was changed travels, and what is to be sent again, so that nothing unseen is overwritten. */
+/** Reads an edit. Only changed fields and those in `again` are sent, so that nothing unseen is overwritten. */
 export function readChanges(
   schema: Schema,
   collection: Collection,

@@ -135,7 +135,7 @@ function Code({ invitation }: { invitation: Invitation }) {
   )
 }
 
-/** A machine on no common network: its request is on a stick, and goes back with the answer and the records. */
+/** A machine on no common network: its request is on a USB drive, and goes back with the answer and the records. */
 function ByStick({ onJoined }: { onJoined: (now: Invitation) => void }) {
   const { t } = useWords()
   const api = useApi()

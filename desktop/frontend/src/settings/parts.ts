@@ -81,8 +81,8 @@ export type PartId = keyof typeof parts
 export const isPart = (id: string | undefined): id is PartId => id !== undefined && Object.hasOwn(parts, id)
 
 /**
- * The rows of the index, in order. A name is a part, or else a register of the settings. "rules" leads to the province's
- * rules, and "*" stands for every register that isn't named here, such as those that a province's pack adds.
+ * The rows of the index, in order. A name is a part, or else a register of the settings. "rules" leads to the
+ * province's rules, and "*" stands for every register that isn't named here, such as those that a province adds.
  */
 export const groups = {
   office: ['office', 'officers', 'departments', 'hamlets', 'hamletMergers', 'hours', 'calendar', 'code_items'],

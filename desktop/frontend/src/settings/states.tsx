@@ -125,7 +125,8 @@ export function CentreState() {
   if (joining === undefined) return null
   if (joining.province !== '') return t('settings.state.joined')
   if (joining.since_ms !== null) return t('settings.state.joining')
-  return joining.why === null && t('settings.state.notJoined') // with a reason, another member may be the one that knows
+  // If a reason is given, another member may be the one that knows.
+  return joining.why === null && t('settings.state.notJoined')
 }
 
 export function PortalState({ schema }: { schema: Schema }) {

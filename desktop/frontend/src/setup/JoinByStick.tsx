@@ -1,4 +1,4 @@
-// This machine joins an office by a stick, there and back.
+// This machine joins an office by a USB drive, there and back.
 import { Button } from '@mantine/core'
 import { useMutation, useQuery } from '@tanstack/react-query'
 import type { Api } from '../api/client'
@@ -21,7 +21,7 @@ function usePlugged({ api, secret }: Pick<Props, 'api' | 'secret'>): StickPlace[
 
 const nameOf = (stick: StickPlace) => stick.label || stick.path
 
-/** The request goes on a stick that is plugged in. */
+/** The request goes on a USB drive that is plugged in. */
 export function StickFirst({ api, secret, machine, onEntered }: Props & { machine: string }) {
   const { t } = useWords()
   const plugged = usePlugged({ api, secret })
@@ -50,7 +50,7 @@ export function StickFirst({ api, secret, machine, onEntered }: Props & { machin
 
 type OutProps = Props & { code: string; onChosen: (path: string) => void }
 
-/** The stick is under way, or back. */
+/** The USB drive is under way, or back. */
 export function StickOut({ api, secret, code, onChosen, onEntered }: OutProps) {
   const { t } = useWords()
   const plugged = usePlugged({ api, secret })

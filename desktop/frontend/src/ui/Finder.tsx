@@ -68,7 +68,10 @@ export function Finder<T>({
     onPick(item)
     combobox.closeDropdown()
   }
-  /** Enter, but not Ctrl+Enter, which saves, takes the first where none is marked: of what this text finds, also where the list still shows an earlier one's. */
+  /**
+   * Enter takes the first result if none is marked. It uses the results for the present text, even while the list still
+   * shows earlier ones. Ctrl+Enter is left alone, because it saves.
+   */
   const enter = (event: KeyboardEvent) => {
     const wanted = text.trim()
     if (

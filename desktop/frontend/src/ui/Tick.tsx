@@ -75,7 +75,7 @@ export function TickMark({ tick, carried = [] }: { tick: Tick; carried?: readonl
   )
 }
 
-/** The stages one under the other: which are done, which are not yet. That of a checkpoint is shown once it is reached: not every province makes them. */
+/** Lists the stages and which are done. The checkpoint is shown only once reached: not every province makes them. */
 export function TickSteps({ tick, carried }: { tick: Tick; carried: readonly Load[] }) {
   const { t } = useWords()
   const hint = useTickHint()
