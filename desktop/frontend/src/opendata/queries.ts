@@ -1,7 +1,7 @@
 import { useMutation, useQuery } from '@tanstack/react-query'
+import { bytesOf } from '../api/base64'
 import { useApi } from '../api/queries'
 import { saveFile } from '../ui/saveFile'
-import { bytesOf } from '../word/files'
 
 export const openDataKey = ['office', 'open data']
 

@@ -1,13 +1,13 @@
 // The steps of importing a list. The file stays with the browser and goes to the node for each of them.
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useState } from 'react'
+import { base64Of } from '../../api/base64'
 import type { ListChoices, ListPreview, ListUpload } from '../../api/householdLists'
 import { Problem } from '../../api/problem'
 import { useApi } from '../../api/queries'
 import type { Watch } from '../../api/sheets'
 import { useWords } from '../../i18n'
 import { useWork } from '../../sheets/useWork'
-import { base64Of } from '../../word/files'
 
 const maxMegabytes = 8
 
