@@ -53,6 +53,6 @@ test('a list that is too long says so, and offers no download', async () => {
 
 test('every byte survives base64', async () => {
   const bytes = Uint8Array.from({ length: 256 }, (_, i) => i)
-  const blob = { arrayBuffer: () => Promise.resolve(bytes.buffer) } as Blob // jsdom's own can't be read
+  const blob = new Blob([bytes])
   expect([...bytesOf(await base64Of(blob))]).toEqual([...bytes])
 })
