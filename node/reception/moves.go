@@ -54,19 +54,12 @@ func (d *Desk) offered(c *schema.Collection, m *schema.Move, values map[string]a
 		status = d.Pack().CodeLists[f.List].Items[0].Code
 	}
 	extendable := m.Clock != schema.ClockExtend || values[c.KPI.Due] != nil && (c.Clock == nil || values[c.Clock.First] == nil)
-	if c.KPI != nil && m.Clock != schema.ClockStart && awaitsReceipt(c, values) {
+	if c.KPI != nil && m.Clock != schema.ClockStart && c.IsPrepared(values) && !c.Closed(values) {
 		if _, drops := c.KPI.Dropped[m.To]; !drops {
 			return false
 		}
 	}
 	return slices.Contains(m.From, status) && extendable && m.Applies(values)
-}
-
-// awaitsReceipt reports whether a record was prepared for a citizen who hasn't handed it in yet.
-func awaitsReceipt(c *schema.Collection, values map[string]any) bool {
-	return slices.ContainsFunc(c.Moves, func(m *schema.Move) bool {
-		return m.Clock == schema.ClockStart && slices.Contains(m.From, text(values, c.StatusField)) && m.Applies(values)
-	})
 }
 
 // may are the fields that can be said with a move.

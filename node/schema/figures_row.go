@@ -83,6 +83,9 @@ func (c *Counted) reader(name string) (formula.Name, func(Standing) formula.Valu
 	if _, taken := of.Field("dropped"); !taken { // a pack may be older than this name
 		conditions["dropped"] = func(s Standing) bool { _, dropped := of.Dropped(s.Values); return dropped }
 	}
+	if _, taken := of.Field("prepared"); !taken { // The same goes for this name.
+		conditions["prepared"] = func(s Standing) bool { return of.IsPrepared(s.Values) }
+	}
 	if holds := conditions[name]; holds != nil {
 		return formula.Name{Type: formula.Condition}, func(s Standing) formula.Value { return formula.Whether(holds(s)) }
 	}

@@ -30,6 +30,19 @@ func (m *Move) Applies(values map[string]any) bool {
 	return !slices.ContainsFunc(m.If, func(condition Condition) bool { return !condition.met(values) })
 }
 
+// IsPrepared reports whether the office has prepared a record for a citizen who hasn't handed it in. That includes one
+// that was dropped before she did.
+func (c *Collection) IsPrepared(values map[string]any) bool {
+	return slices.ContainsFunc(c.Moves, func(m *Move) bool {
+		if m.Clock != ClockStart || !m.Applies(values) {
+			return false
+		}
+		status, _ := values[c.StatusField].(string)
+		_, dropped := c.Dropped(values)
+		return dropped || slices.Contains(m.From, status)
+	})
+}
+
 // Move finds a move by its id.
 func (c *Collection) Move(id string) (*Move, bool) {
 	if i := slices.IndexFunc(c.Moves, func(m *Move) bool { return m.ID == id }); i >= 0 {

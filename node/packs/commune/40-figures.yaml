@@ -10,12 +10,12 @@ figures:
      where: "!dropped", heading: {vi: "{register} đã giải quyết", en: "{register} resolved"},
      public: {vi: "Số việc giải quyết xong trong tháng, không kể việc rút, dừng, không tiếp nhận.",
        en: "How many were resolved in the month, without those that were withdrawn, stopped or refused."}}
-  - {id: withdrawn, of: [dossiers], rare: true, label: {vi: công dân rút, en: withdrawn}, at: resolved, where: status == "7",
-     heading: {vi: Hồ sơ công dân rút, en: Dossiers withdrawn}}
-  - {id: refused, of: [dossiers], rare: true, label: {vi: không tiếp nhận, en: refused}, at: resolved, where: status == "3",
-     heading: {vi: Hồ sơ không tiếp nhận, en: Dossiers refused}}
-  - {id: stopped, of: [dossiers], rare: true, label: {vi: dừng xử lý, en: stopped}, at: resolved, where: status == "8",
-     heading: {vi: Hồ sơ dừng xử lý, en: Dossiers stopped}}
+  - {id: withdrawn, of: [dossiers], rare: true, label: {vi: công dân rút, en: withdrawn}, at: resolved,
+     where: status == "7" && !prepared, heading: {vi: Hồ sơ công dân rút, en: Dossiers withdrawn}}
+  - {id: refused, of: [dossiers], rare: true, label: {vi: không tiếp nhận, en: refused}, at: resolved,
+     where: status == "3" && !prepared, heading: {vi: Hồ sơ không tiếp nhận, en: Dossiers refused}}
+  - {id: stopped, of: [dossiers], rare: true, label: {vi: dừng xử lý, en: stopped}, at: resolved,
+     where: status == "8" && !prepared, heading: {vi: Hồ sơ dừng xử lý, en: Dossiers stopped}}
   # A dossier that ends without a result isn't resolved, but it is on time or late like any other, as the national
   # portal counts it. Otherwise stopping a late dossier would improve the figures.
   - id: in_time

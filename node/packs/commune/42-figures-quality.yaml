@@ -13,7 +13,7 @@ figures:
     of: [dossiers, petitions, tasks, letters, all]
     rare: true
     label: {vi: "thiếu ngày nhận, hạn hoặc trạng thái", en: "no date, deadline or status"}
-    where: "!has(received) || !has(status) || !(has(due) || waiting || closed)"
+    where: "!prepared && (!has(received) || !has(status) || !(has(due) || waiting || closed))"
     mend: [received, due, status]
   - {id: incomplete, of: [documents], rare: true, label: {vi: "thiếu ngày đến, số hoặc cơ quan gửi", en: "no date, number or sender"}, where: "!has(received) || !has(SoVanBan) || !has(CoQuan)", mend: [received, SoVanBan, CoQuan]}
   - {id: conflicting, of: [dossiers, petitions, tasks, letters, documents, all], rare: true, label: {vi: có xung đột chưa xử lý, en: two values to choose from}, where: conflicted}

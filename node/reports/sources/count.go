@@ -152,6 +152,9 @@ func (c *counter) isHamlet(t *tally) bool {
 
 func (c *counter) each(r *register, f func(*record)) error {
 	return c.records.EachRecord(r.ID, func(id crdt.RecordID, madeMS int64, values map[string]any) error {
+		if r.collection.IsPrepared(values) {
+			return nil // It was never received, so it can't have been withdrawn or refused either.
+		}
 		x := &record{id: id, madeMS: madeMS, values: values}
 		x.received, x.resolved, _ = r.collection.Fact(values)
 		x.due = r.collection.FirstDeadline(values) // as in the figures: an extension doesn't make it punctual

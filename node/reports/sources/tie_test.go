@@ -181,3 +181,17 @@ func TestMoneyIsFilledInTheFormsUnit(t *testing.T) {
 		}
 	}
 }
+
+func TestADossierThatWasPreparedAndNeverReceivedIsNotCounted(t *testing.T) {
+	_, period := november()
+	records := office{"dossiers": {
+		{"MaTTHC": "1.014027", "TrangThaiHoSo": "7", "SoanCho": "a", "NgayKetThucXuLy": period.From.UnixMilli()},
+		{"MaTTHC": "1.014027", "TrangThaiHoSo": "7", "NgayKetThucXuLy": period.From.UnixMilli()},
+	}}
+	c, _ := must(packs.Commune()).Collection("dossiers")
+	n := 0
+	must(0, (&counter{records: records}).each(&register{ID: c.ID, collection: c}, func(*record) { n++ }))
+	if n != 1 {
+		t.Errorf("%d dossiers are counted, want only the one that wasn't prepared", n)
+	}
+}

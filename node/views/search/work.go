@@ -156,7 +156,7 @@ func addWork(r *views.Record, open bool, add func(kind byte, parts ...[]byte)) {
 	c := r.Collection
 	last := int64(1<<63 - 2) // what has no moment lies behind all that have one
 	moment := func(field string) []byte { return momentBytes(*cmp.Or(c.Moment(field, r.Values), &last)) }
-	if c.OfficialField != "" && !r.Ref.ByKey() && r.Values[c.OfficialField] == nil {
+	if c.OfficialField != "" && !r.Ref.ByKey() && r.Values[c.OfficialField] == nil && !c.IsPrepared(r.Values) {
 		add(byte(HeapOfficial), moment(c.KPI.Received))
 	}
 	if !open {
