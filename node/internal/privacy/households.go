@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
@@ -12,8 +13,8 @@ import (
 // This file follows the references within the copy of the households. A household has only its head's name, and many
 // payment rows have no identity number, so by their own fields they could be any namesake's.
 
-// withHouseholds makes a head's household, and a payment row that an officer has confirmed, as surely hers as her
-// record among the residents. It drops those that are known to be a namesake's.
+// withHouseholds makes a head's household, a payment row that an officer has confirmed, and a dossier that was prepared
+// for her, as surely hers as her record among the residents. It drops those that are known to be a namesake's.
 func (s *Service) withHouseholds(p person, hits []hit) ([]hit, error) {
 	matches := map[households.ID]string{} // of residents and of the households that they head
 	for _, h := range hits {
@@ -46,19 +47,26 @@ func (s *Service) withHouseholds(p person, hits []hit) ([]hit, error) {
 			h.match = matches[h.ID]
 		case h.c.ID == households.Households && namesakesHomes[h.ID]:
 			continue
-		case h.c.ID == households.Payments && h.match == matchNamesake && h.Values[households.FieldResident] != nil:
+		case h.match == matchNamesake && h.isSubject() && h.text(residentFields[h.c.ID]) != "":
 			continue // It comes back below if it is hers.
 		}
 		followed = append(followed, h)
 	}
-	err = s.each(s.cfg.Scope, only(households.Payments), func(r record) {
-		match := matches[households.PaymentOf(r.ID, r.Values).Resident]
-		if match != "" && !slices.ContainsFunc(followed, func(h hit) bool { return h.ID == r.ID }) {
-			followed = append(followed, hit{record: r, match: match, as: r.c.People()[0]})
+	refersToResident := func(c *schema.Collection) bool { return residentFields[c.ID] != "" }
+	err = s.each(s.cfg.Scope, refersToResident, func(r record) {
+		resident, notAnID := crdt.ParseRecordID(r.text(residentFields[r.c.ID]))
+		if notAnID != nil || matches[resident] == "" || r.restricted() {
+			return
+		}
+		if !slices.ContainsFunc(followed, func(h hit) bool { return h.ID == r.ID }) {
+			followed = append(followed, hit{record: r, match: matches[resident], as: r.c.People()[0]})
 		}
 	})
 	return followed, err
 }
+
+// residentFields name, for each collection, the field that says which resident a record is about.
+var residentFields = map[string]string{households.Payments: households.FieldResident, "dossiers": "SoanCho"}
 
 // povertyClasses returns the class of a resident's household in each year, which is said of her too.
 func (s *Service) povertyClasses(r record) (facts []DisclosedFact, err error) {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/vungxa/vungxa/node"
+	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/erasures"
 	"github.com/vungxa/vungxa/node/internal/households"
@@ -117,4 +118,25 @@ func TestAProvinceErasesInItsSafeCopyAndGivesTheRestToANewBox(t *testing.T) {
 	var names []string
 	check(t, households.EachResident(replacement, func(r households.Resident) { names = append(names, r.Name) }))
 	equal(t, "the new box's residents", names, []string{"Lò Văn Con"})
+}
+
+func TestAPreparedDossierIsAsSurelyHersAsItsResident(t *testing.T) {
+	o := newOffice(t)
+	_, resident, _, her := o.head("")
+	_, _, _, namesake := o.head("004190000002")
+	prepared := func(resident households.ID) string {
+		values := map[string]any{
+			"ChuHoSo": name, "MaTTHC": "1.014027", "TrangThaiHoSo": "1", "SoanCho": resident.String(),
+		}
+		save := engine.Save{
+			Officer: "nhung", Keeper: "benefits", Changes: []engine.Change{{Collection: "dossiers", Values: values}},
+		}
+		return "dossiers/" + enginetest.Must(o.box.Save(t.Context(), save))[0].String()
+	}
+	hers, other := prepared(her), prepared(namesake)
+	matches := map[string]string{}
+	for _, c := range enginetest.Must(o.Holdings(resident, seesAll)) {
+		matches[c.Ref] = c.Match
+	}
+	equal(t, "hers and her namesake's", []string{matches[hers], matches[other]}, []string{matchSame, matchNamesake})
 }
