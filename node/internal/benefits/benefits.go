@@ -62,9 +62,13 @@ type Service struct {
 // New returns a Service, which reads nothing until it is asked.
 func New(cfg Config) *Service { return &Service{cfg: cfg, decided: loop.NewSignal()} }
 
-// Part returns what the feature adds to an office's node.
+// Part returns what the feature adds to an office's node. That is nothing if its pack has no households.
 func (s *Service) Part() part.Part {
-	p := part.Part{Name: "benefits", Routes: Routes(s)}
+	p := part.Part{Name: "benefits"}
+	if !households.InPack(s.cfg.Pack()) {
+		return p
+	}
+	p.Routes = Routes(s)
 	if s.cfg.Publishes {
 		// It runs by the clock, and doesn't watch the registers: an import would have it read them after every batch.
 		p.Loops = []loop.Loop{{

@@ -59,9 +59,6 @@ type person struct {
 
 func (p *person) isGone() bool { return p.Status != households.Present }
 
-// statusOrder says which status counts if merged records disagree. She has left only if no record has her here.
-var statusOrder = []households.Status{households.Died, households.Present, households.Left, households.Unlisted}
-
 // add takes in one of the person's records.
 func (p *person) add(r households.Resident, d decision, kept bool) {
 	first := len(p.records) == 0
@@ -87,9 +84,6 @@ func (p *person) add(r households.Resident, d decision, kept bool) {
 	if p.Born == "" || other.Born.IsDay() && string(p.Born) == other.Born.Year() {
 		p.Born = other.Born
 	}
-	if slices.Index(statusOrder, other.Status) < slices.Index(statusOrder, p.Status) {
-		p.Status, p.Since, p.Household, p.Hamlet = other.Status, other.Since, other.Household, other.Hamlet
-	}
 }
 
 // row is a row of the payment list, with the people whom it may be about.
@@ -109,13 +103,13 @@ type commune struct {
 	outlook pension.Outlook
 	people  []*person
 	rows    []*row
-	classes map[households.ID]pension.Class // by household, in the round that counts
+	reviews map[households.ID]households.Review // by household, the one that counts
 }
 
 func readCommune(
 	from households.Reader, pack *schema.Pack, merges *duplicates.Groups, now time.Time,
 ) (c *commune, err error) {
-	c = &commune{classes: map[households.ID]pension.Class{}}
+	c = &commune{reviews: map[households.ID]households.Review{}}
 	if c.outlook, err = pension.Read(from, pack, now); err != nil {
 		return nil, err
 	}
@@ -127,7 +121,7 @@ func readCommune(
 	if err := c.readPeople(from, pack, merges); err != nil || len(c.people) == 0 {
 		return c, err
 	}
-	if err := c.readClasses(from, rule.LatestRound(now)); err != nil {
+	if err := c.readReviews(from, rule.LatestRound(now)); err != nil {
 		return nil, err
 	}
 	if err := c.readRows(from, pack); err != nil {
@@ -139,7 +133,8 @@ func readCommune(
 
 func (c *commune) readPeople(from households.Reader, pack *schema.Pack, merges *duplicates.Groups) error {
 	byID := map[households.ID]*person{}
-	return from.EachRecord(households.Residents, func(id households.ID, _ int64, values map[string]any) error {
+	elsewhere := map[*person]households.Resident{} // the whereabouts of those whose kept record doesn't give them
+	err := from.EachRecord(households.Residents, func(id households.ID, _ int64, values map[string]any) error {
 		r := households.ResidentOf(id, values)
 		if r.Name == "" { // She was erased.
 			return nil
@@ -151,25 +146,31 @@ func (c *commune) readPeople(from households.Reader, pack *schema.Pack, merges *
 			c.people = append(c.people, byID[kept])
 		}
 		byID[kept].add(r, residentDecisions.read(values), kept == id)
+		if kept != id && merges.Whereabouts(id) == id {
+			elsewhere[byID[kept]] = r
+		}
 		return nil
 	})
+	for p, r := range elsewhere {
+		p.Resident = p.WithWhereabouts(r)
+	}
+	return err
 }
 
-// readClasses takes the commune's newest round up to a year. Lists often have only the poor, so a household that is
-// missing from that round isn't poor, whatever an earlier round said.
-func (c *commune) readClasses(from households.Reader, latest int) error {
-	return households.EachReview(from, func(r households.Review) {
-		if r.Year > latest || r.Year < c.summary.Round {
-			return
-		}
-		if r.Year > c.summary.Round {
-			c.summary.Round = r.Year
-			clear(c.classes)
-		}
-		if c.classes[r.Household] = pension.Class(r.Class); r.Class == households.NotPoor {
-			delete(c.classes, r.Household)
+// readReviews takes each household's newest review up to a year. A round's results come in a few hamlets or households
+// at a time, so one from the year before still counts. Older ones don't.
+func (c *commune) readReviews(from households.Reader, latest int) error {
+	err := households.EachReview(from, func(r households.Review) {
+		if r.Year <= latest && r.Year >= c.reviews[r.Household].Year && r.Household != (households.ID{}) {
+			c.reviews[r.Household], c.summary.Round = r, max(c.summary.Round, r.Year)
 		}
 	})
+	for home, r := range c.reviews {
+		if r.Class == households.NotPoor || r.Year < c.summary.Round-1 {
+			delete(c.reviews, home)
+		}
+	}
+	return err
 }
 
 func (c *commune) readRows(from households.Reader, pack *schema.Pack) error {

@@ -8,6 +8,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/places"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 func TestTheProvinceGetsCountsOnlyWhenTheyChange(t *testing.T) {
@@ -47,8 +48,9 @@ func TestTheProvinceGetsCountsOnlyWhenTheyChange(t *testing.T) {
 }
 
 func TestOnlyOneMachinePublishes(t *testing.T) {
-	enginetest.Equal(t, "a laptop's loops", len(New(Config{}).Part().Loops), 0)
-	enginetest.Equal(t, "the main machine's", len(New(Config{Publishes: true}).Part().Loops), 1)
+	pack := func() *schema.Pack { return enginetest.Pack(t) }
+	enginetest.Equal(t, "a laptop's loops", len(New(Config{Pack: pack}).Part().Loops), 0)
+	enginetest.Equal(t, "the main machine's", len(New(Config{Pack: pack, Publishes: true}).Part().Loops), 1)
 }
 
 func TestHamletsThatDoNotFitAreSummed(t *testing.T) {

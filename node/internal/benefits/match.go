@@ -21,7 +21,8 @@ func (c *commune) matchRows() {
 		}
 	}
 	for _, r := range c.rows {
-		if p := byID[r.Resident]; p != nil && !r.isDeniedFor(p) {
+		// A confirmation lapses if a newer list gives the row an identity number that isn't hers.
+		if p := byID[r.Resident]; p != nil && !r.isDeniedFor(p) && !r.hasOtherNumberThan(p) {
 			r.owners = []*person{p}
 		} else {
 			r.match(byText[schema.Number(r.Number)], byText[schema.Fold(r.Name)])
@@ -59,7 +60,11 @@ func (r *row) isDeniedFor(p *person) bool {
 func (r *row) couldBe(p *person) bool {
 	differ := func(a, b string) bool { return a != "" && b != "" && a != b }
 	return !differ(r.Born.Year(), p.Born.Year()) && !differ(r.Sex, p.Sex) && !differ(r.Hamlet, p.Hamlet) &&
-		!duplicates.NumbersDiffer(r.Number, p.Number)
+		!r.hasOtherNumberThan(p)
+}
+
+func (r *row) hasOtherNumberThan(p *person) bool {
+	return slices.ContainsFunc(p.numbers, func(number string) bool { return duplicates.NumbersDiffer(r.Number, number) })
 }
 
 // runsIn reports whether the row is paid for a month, or for a later one.

@@ -106,3 +106,14 @@ func TestOneOfTwoRowsCanBeStoppedAndNeverBothUnnoticed(t *testing.T) {
 	box.sync(laptop)
 	box.expect("unfounded An", "unfounded An")
 }
+
+func TestAConfirmationLapsesWhenTheRowGetsANamesakesNumber(t *testing.T) {
+	m := newOffice(t)
+	dead := m.add(resident{Name: "Nhì", Born: "1938", Number: number, Status: households.Died})
+	m.add(resident{Name: "Nhì", Born: "1938", Number: "099138000002"})
+	row := m.add(payment{Name: "Nhì", Born: "1938", Kind: households.SocialPension})
+	enginetest.Check(t, m.payment(row, answer("same", dead)))
+	m.expect("answered Nhì", "gone Nhì", "due Nhì")
+	m.Edit(households.Payments, row, map[string]any{"SoDinhDanh": "099138000002"})
+	m.expect("answered Nhì")
+}

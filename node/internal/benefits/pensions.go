@@ -34,7 +34,8 @@ func (c *commune) entitled() (all []entitled) {
 		}
 	}
 	for _, p := range c.people {
-		e := entitled{person: p, today: c.summary.Today, class: c.classes[p.Household], round: c.summary.Round}
+		review := c.reviews[p.Household]
+		e := entitled{person: p, today: c.summary.Today, class: pension.Class(review.Class), round: review.Year}
 		var ok bool
 		if e.Entitlement, ok = c.outlook.Entitlement(birthOf(p.Born), e.class); !ok || p.isGone() {
 			continue

@@ -2,10 +2,13 @@ package benefits
 
 import (
 	"context"
+	"math"
+	"slices"
 	"testing"
 	"time"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/kpi/formula"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/benefits/pension"
@@ -13,6 +16,7 @@ import (
 	"github.com/vungxa/vungxa/node/internal/enginetest"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/rules"
 	"github.com/vungxa/vungxa/node/schema"
@@ -73,14 +77,32 @@ func TestWhoIsDue(t *testing.T) {
 	enginetest.Equal(t, "without a birth", enginetest.Must(m.Findings(t.Context())).Undated, 1)
 }
 
-func TestTheNewestFinishedRoundCounts(t *testing.T) {
+func TestAHouseholdsNewestFinishedRoundCounts(t *testing.T) {
 	m := newOffice(t)
-	m.add(resident{Name: "Was Poor", Born: "1955-03-04", Household: m.home(2025, households.Poor)})
+	escaped := m.home(2025, households.Poor)
+	m.add(households.Review{Household: escaped, Year: 2026, Class: households.NotPoor})
+	m.add(resident{Name: "Was Poor", Born: "1955-03-04", Household: escaped})
 	m.add(resident{Name: "Is Poor", Born: "1955-03-04", Household: m.home(2026, households.NearPoor)})
 	m.expect("due Was Poor")
 	m.world.Advance(8 * day)
 	m.expect("due Is Poor")
 	m.expectWords(Due, "Đã đủ 70 tuổi từ ngày 4/3/2025, thuộc hộ cận nghèo theo đợt rà soát 2026")
+}
+
+func TestARoundsFirstResultLeavesOtherHouseholdsTheirLastClass(t *testing.T) {
+	m := newOffice(t)
+	m.world.Advance(8 * day)
+	m.add(resident{Name: "Last Year", Born: "1955", Household: m.home(2025, households.Poor)})
+	m.add(resident{Name: "Long Ago", Born: "1955", Household: m.home(2024, households.Poor)})
+	m.home(2026, households.Poor)
+	m.expect("due Last Year")
+	m.expectWords(Due, "theo đợt rà soát 2025")
+}
+
+func TestAnOrganisationWithoutHouseholdsGetsNoRoutesAndNoLoop(t *testing.T) {
+	front := enginetest.Must(packs.Of(communeCode + "/front"))
+	p := New(Config{Pack: func() *schema.Pack { return front }, Publishes: true}).Part()
+	enginetest.Equal(t, "routes and loops", len(p.Routes)+len(p.Loops), 0)
 }
 
 func TestAProvincesRuleIsForeseenFromItsFirstDay(t *testing.T) {
@@ -196,6 +218,28 @@ func TestSheComesBackWhenHerDossierIsWithdrawnOrDeleted(t *testing.T) {
 	m.expect("in_hand Pảo")
 	m.Write(engine.Change{Collection: dossierCollection, Record: &second, Delete: true})
 	m.expect("due Pảo")
+}
+
+func TestADossierThatWasNeverSignedIsInNoFigure(t *testing.T) {
+	m := newOffice(t)
+	dossier := m.prepare(m.add(resident{Name: "Pảo", Born: "1940"}))
+	counted := m.cfg.Pack().Counted[dossierCollection]
+	isPrepared := func() formula.Value {
+		row := counted.Row("", schema.Standing{Values: m.values(dossierCollection, dossier)})
+		return row.Values[slices.Index(counted.Names, "prepared")]
+	}
+	forThePortal := func() int {
+		work := engine.Work{
+			Heap: engine.HeapOfficial, Collections: []string{dossierCollection}, From: math.MinInt64, To: math.MaxInt64,
+		}
+		return enginetest.Must(m.Work(t.Context(), work)).Total
+	}
+	enginetest.Equal(t, "unsigned", []any{isPrepared(), forThePortal()}, []any{formula.Whether(true), 0})
+	m.move(dossier, "withdraw", map[string]any{"LyDo": "chưa muốn"})
+	enginetest.Equal(t, "withdrawn unsigned", []any{isPrepared(), forThePortal()}, []any{formula.Whether(true), 0})
+	dossier = m.prepare(m.add(resident{Name: "Khé", Born: "1940"}))
+	m.move(dossier, "receive-signed", nil)
+	enginetest.Equal(t, "received", []any{isPrepared(), forThePortal()}, []any{formula.Whether(false), 1})
 }
 
 func TestTwoMachinesDossiersAreNoticed(t *testing.T) {

@@ -3,6 +3,7 @@ package benefits
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -190,7 +191,7 @@ func goneReason(p *person, month string) Reason {
 // ownerReason says why a row is taken to be a person's.
 func (r *row) ownerReason(p *person) Reason {
 	how := Reason{"trùng số định danh", "the identity numbers match"}
-	if r.Resident != (households.ID{}) {
+	if slices.Contains(p.records, r.Resident) {
 		how = Reason{"cán bộ đã xác nhận đúng người", "an officer has confirmed the person"}
 	}
 	reason := paid(r.Payment).and(how)

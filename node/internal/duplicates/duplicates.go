@@ -9,8 +9,8 @@
 // or two people whom someone has kept apart, are then suspended: the people stay apart, and a [Question] waits for an
 // officer.
 //
-// To count people once, skip the records for which [Groups.IsDuplicate] is true. To add up what belongs to a person,
-// key it by [Groups.Kept]:
+// To count residents once, and where they live, take only the records that are their own [Groups.Whereabouts]. To add
+// up what belongs to a person, key it by [Groups.Kept]:
 //
 //	groups, err := index.Groups()
 //	…
@@ -28,6 +28,7 @@ import (
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -36,7 +37,7 @@ const (
 	Collection = "person_decisions"
 	// Residents is the register in which each record stands for one person. In all others, such as dossiers, a person
 	// has many records.
-	Residents = "residents"
+	Residents = households.Residents
 
 	keeper = "duplicates"
 
@@ -97,6 +98,8 @@ type Person struct {
 	Name, Number, Phone, Address string
 	Born                         string // "1996-12-23", the year alone, or empty
 	Deleted                      bool
+
+	status households.Status // of a resident
 }
 
 // Covers reports whether the people of a register can be merged: residents, and those who come to the office.
@@ -115,6 +118,9 @@ func PersonIn(c *schema.Collection, id crdt.RecordID, values map[string]any) (Pe
 	p := Person{
 		Ref: Ref{c.ID, id}, Name: text(fields.Name), Number: text(fields.Number), Phone: text(fields.Phone),
 		Address: text(fields.Address), Born: text(fields.Born),
+	}
+	if p.IsResident() {
+		p.status = households.Status(cmp.Or(text(households.FieldStatus), string(households.Present)))
 	}
 	if born, ok := c.Field(fields.Born); ok && p.Born == "" {
 		if year, known := values[born.Year].(int64); known {

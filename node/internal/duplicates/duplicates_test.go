@@ -93,7 +93,7 @@ func TestUndoRestoresWhatWas(t *testing.T) {
 	w.Advance(time.Minute)
 	m.merge(a, b)
 	equal(t, "after two merges", m.state(a, b, c), "AAA")
-	equal(t, "duplicates", []bool{m.now().IsDuplicate(a), m.now().IsDuplicate(c)}, []bool{false, true})
+	equal(t, "the record that counts", m.now().Whereabouts(c.ID), a.ID)
 	m.undoNewest()
 	equal(t, "after undoing the second", m.state(a, b, c), "ABB")
 	m.undoNewest()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/internal/order"
+	"github.com/vungxa/vungxa/node/internal/households"
 )
 
 // Groups says which records are one person. It never changes, and its zero value knows of no merges.
@@ -54,8 +55,20 @@ func (g *Groups) Kept(ref Ref) Ref {
 	return ref
 }
 
-// IsDuplicate reports whether a record was merged into another one, and so must not be counted.
-func (g *Groups) IsDuplicate(ref Ref) bool { return g.Kept(ref) != ref }
+// statusOrder says which status counts if merged records disagree. She has left only if no record has her here.
+var statusOrder = []households.Status{households.Died, households.Present, households.Left, households.Unlisted}
+
+// Whereabouts returns the record that says whether and where a resident lives. It is the kept one, unless the status
+// of another counts for more, as it does after she has moved from one household to the next.
+func (g *Groups) Whereabouts(resident crdt.RecordID) crdt.RecordID {
+	best := len(statusOrder)
+	for _, m := range g.Members(Resident(resident)) {
+		if rank := slices.Index(statusOrder, m.status); rank >= 0 && rank < best && !m.Deleted {
+			resident, best = m.ID, rank
+		}
+	}
+	return resident
+}
 
 // Members returns the records that were merged with a record, itself included and the kept one first, or nil. Of an
 // applicant they are only those that decisions name. The caller must not change the slice.

@@ -107,6 +107,13 @@ type Resident struct {
 	Dossier   ID // the birth or death dossier that an officer accepted for her; an older list must not undo that
 }
 
+// WithWhereabouts returns the resident with the status and the home that another record of hers gives.
+func (r Resident) WithWhereabouts(other Resident) Resident {
+	r.Status, r.Since = other.Status, other.Since
+	r.Household, r.Relation, r.Hamlet = other.Household, other.Relation, other.Hamlet
+	return r
+}
+
 // Class is a household's poverty class.
 type Class string
 

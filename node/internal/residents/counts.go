@@ -8,7 +8,6 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/engine"
-	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/internal/loop"
 )
@@ -97,21 +96,23 @@ func (s *Service) Count(ctx context.Context) error {
 		return err
 	}
 	successors := s.cfg.Pack().Successors.Hamlets
-	covered, seen := map[string]bool{}, map[households.ID]bool{{}: true}
+	covered, hamletOf := map[string]bool{}, map[households.ID]string{}
 	homes, people := map[string]int64{}, map[string]int64{}
 	for id, p := range s.census.people {
 		hamlet := p.hamlet.Value()
 		if p.listed {
 			covered[successors.Successor(hamlet)] = true
 		}
-		if !p.present || merges.IsDuplicate(duplicates.Resident(id)) {
+		if !p.present || merges.Whereabouts(id) != id {
 			continue
 		}
 		people[hamlet]++
-		if !seen[p.household] {
-			seen[p.household] = true
-			homes[hamlet]++
-		}
+		// A household whose members disagree counts in the same hamlet every time.
+		hamletOf[p.household] = max(hamletOf[p.household], hamlet)
+	}
+	delete(hamletOf, households.ID{})
+	for _, hamlet := range hamletOf {
+		homes[hamlet]++
 	}
 	var changes []engine.Change
 	err = s.cfg.Engine.EachRecord(hamlets, func(id households.ID, _ int64, values map[string]any) error {

@@ -11,8 +11,10 @@ import (
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/auth"
 	"github.com/vungxa/vungxa/node/engine"
+	"github.com/vungxa/vungxa/node/internal/duplicates"
 	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/internal/route"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Verdict is what an officer has said of a proposal.
@@ -115,7 +117,7 @@ func (s *Service) Decide(
 		return err
 	}
 	changes = append(changes, engine.Change{Collection: decisionCollection, Key: event.Dossier, Values: values})
-	_, err = households.Save(ctx, records, r.pack, by.ID, changes...)
+	_, err = households.Save(ctx, records, r.pack, by.Name, changes...)
 	return err
 }
 
@@ -127,18 +129,31 @@ func (s *Service) accept(
 	if err != nil || !slices.ContainsFunc(event.Candidates, func(c ResidentCard) bool { return c.ID == candidate }) {
 		return nil, node.Errorf(node.Invalid, "Hãy chọn một người trong số được gợi ý.", "choose one of the candidates")
 	}
-	chosen, err := r.resident(id)
 	if event.Kind == birth {
+		parent, err := r.person(id)
 		values["NhanKhau"] = households.IDOf(s.cfg.Scope, households.Residents, event.Dossier).String()
-		return []engine.Change{households.Create(event.Dossier, child(event, dossier, chosen))}, err
+		return []engine.Change{households.Create(event.Dossier, child(event, dossier, parent))}, err
 	}
-	values["NhanKhau"], values["TinhTrangCu"], values["TuNgayCu"] = candidate, string(chosen.Status), chosen.Since
+	chosen, err := r.resident(r.recordWithNumber(id, event.Number))
+	values["NhanKhau"] = chosen.ID.String()
+	values["TinhTrangCu"], values["TuNgayCu"] = string(chosen.Status), chosen.Since
 	if chosen.Dossier != (households.ID{}) {
 		values["HoSoCu"] = chosen.Dossier.String()
 	}
 	dead := chosen
 	dead.Status, dead.Since, dead.Dossier = households.Died, event.Died, dossier.ID
 	return []engine.Change{households.Update(chosen, dead)}, err
+}
+
+// recordWithNumber returns the record of a merged resident that has an identity number, or else the given one. A death
+// is recorded there, so that it stays with the right person if the merge turns out to be wrong.
+func (r reader) recordWithNumber(id households.ID, number string) households.ID {
+	for _, m := range r.merges.Members(duplicates.Resident(id)) {
+		if m.IsResident() && !m.Deleted && number != "" && schema.Number(m.Number) == number {
+			return m.ID
+		}
+	}
+	return id
 }
 
 // takeBack returns the changes that undo an acceptance. It leaves alone what officers have corrected since. Machines

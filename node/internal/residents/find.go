@@ -81,8 +81,8 @@ func (r reader) search(words string, limit int, fits func(households.Resident) b
 		if !fits(p) {
 			continue
 		}
-		if kept := r.merges.Kept(duplicates.Resident(p.ID)).ID; kept != p.ID {
-			if p, err = r.resident(kept); err != nil {
+		if len(r.merges.Members(duplicates.Resident(p.ID))) > 0 {
+			if p, err = r.person(p.ID); err != nil {
 				return nil, err
 			}
 		}
@@ -97,6 +97,16 @@ func (r reader) search(words string, limit int, fits func(households.Resident) b
 func (r reader) resident(id households.ID) (households.Resident, error) {
 	values, err := r.values(households.Residents, id)
 	return households.ResidentOf(id, values), err
+}
+
+// person returns a resident by the record that was kept of her, with the status and the home that count.
+func (r reader) person(id households.ID) (households.Resident, error) {
+	kept, err := r.resident(r.merges.Kept(duplicates.Resident(id)).ID)
+	if where := r.merges.Whereabouts(id); err == nil && where != kept.ID {
+		other, err := r.resident(where)
+		return kept.WithWhereabouts(other), err
+	}
+	return kept, err
 }
 
 // withNumber returns the residents with an identity number.

@@ -80,7 +80,7 @@ func (r reader) residentOf(record *engine.View, number string) (households.Resid
 	case households.Payments:
 		row := households.PaymentOf(record.ID, record.Values)
 		if row.Resident != (households.ID{}) {
-			return r.resident(row.Resident)
+			return r.person(row.Resident)
 		}
 		applicant, names = duplicates.Person{Name: row.Name, Number: row.Number}, true
 	}
@@ -90,7 +90,7 @@ func (r reader) residentOf(record *engine.View, number string) (households.Resid
 	applicant.Number = cmp.Or(applicant.Number, number)
 	for _, member := range r.merges.MembersOf(applicant) {
 		if member.IsResident() && !member.Deleted {
-			return r.resident(r.merges.Kept(member.Ref).ID)
+			return r.person(member.ID)
 		}
 	}
 	holders, err := r.withNumber(applicant.Number)
@@ -105,7 +105,7 @@ func (r reader) members(home households.Household) ([]ResidentCard, error) {
 	found, err := r.where(households.Residents, households.FieldHousehold, home.ID)
 	cards := []ResidentCard{}
 	for _, v := range found {
-		if p := households.ResidentOf(v.ID, v.Values); p.Name != "" && !r.merges.IsDuplicate(duplicates.Resident(p.ID)) {
+		if p := households.ResidentOf(v.ID, v.Values); p.Name != "" && r.merges.Whereabouts(p.ID) == p.ID {
 			cards = append(cards, r.card(p, home))
 		}
 	}

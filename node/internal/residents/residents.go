@@ -50,7 +50,7 @@ func New(cfg Config) *Service { return &Service{cfg: cfg} }
 // Part returns the routes and the loop. An organisation whose pack has no households gets neither.
 func (s *Service) Part() part.Part {
 	p := part.Part{Name: "residents"}
-	if _, ok := s.cfg.Pack().Collection(households.Residents); !ok {
+	if !households.InPack(s.cfg.Pack()) {
 		return p
 	}
 	p.Routes = Routes(s)

@@ -285,3 +285,29 @@ func TestHamletsCountsFollowTheCopy(t *testing.T) {
 	o.Write(engine.Change{Collection: households.Residents, Record: &o.pao, Delete: true})
 	want("after a merge, a death and a deletion", "map[Nà Ca:[0 0] Nà Mẫu:[1 1] Đông:[50 200]]")
 }
+
+func TestAMergedResidentLivesWhereHerPresentRecordSays(t *testing.T) {
+	o := newOffice(t)
+	hamlet := o.Create(hamlets, values{"Ten": "Nà Ca"})
+	o.Edit(households.Residents, o.my, values{"TinhTrang": "unlisted"})
+	moved := o.add(households.Resident{Name: my, Born: "1998", Household: o.otherHome, Hamlet: "Nà Ca"})
+	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(o.my), duplicates.Resident(moved)))
+
+	found := enginetest.Must(o.Find(t.Context(), o.Node, my)).Residents
+	equal(t, "at reception", []any{len(found), found[0].Number, found[0].Status, found[0].Hamlet},
+		[]any{1, mysNumber, "present", "Nà Ca"})
+	view := enginetest.Must(o.Household(t.Context(), o.Node, households.Households, o.otherHome.String(), ""))
+	equal(t, "her new household", born(view.Members), []string{"1960", "1998"})
+	check(t, o.Count(t.Context()))
+	equal(t, "its hamlet's people", enginetest.Must(o.Get(t.Context(), hamlets, hamlet)).Values[fieldPeople], 2)
+}
+
+func TestADeathStaysWithItsIdentityNumberWhenAWrongMergeIsUndone(t *testing.T) {
+	o := newOffice(t)
+	living := o.add(households.Resident{Name: pao, Born: "1952"})
+	check(t, o.cfg.Merges.Merge(t.Context(), nhung, duplicates.Resident(living), duplicates.Resident(o.pao)))
+	dossier := o.finished(deathProcedure, values{"TenNguoiMat": pao, "SoDinhDanhNguoiMat": paosNumber})
+	check(t, o.decide(dossier, Accepted, living))
+	equal(t, "found while they are one", len(enginetest.Must(o.Find(t.Context(), o.Node, "pao 1952")).Residents), 0)
+	equal(t, "the records", []any{o.resident(living).Status, o.resident(o.pao).Status}, []any{"present", "died"})
+}

@@ -64,11 +64,16 @@ func (c *Commune) Changes(scope crdt.Scope) (all []engine.Change) {
 			add(p.Key, p.Resident(scope))
 		}
 		for i, year := range c.Rounds {
-			if class := h.Classes[i]; class != "" {
-				review := households.Review{Household: h.ID(scope), Year: year, Class: class}
-				add(households.ReviewKey(review.Household, year), review)
+			review := households.Review{Household: h.ID(scope), Year: year, Class: h.Classes[i]}
+			switch {
+			case review.Class != "":
 				poor += i
+			case i > 0 && h.Classes[i-1] != "": // as the import records a household that the newer list lacks
+				review.Class = households.NotPoor
+			default:
+				continue
 			}
+			add(households.ReviewKey(review.Household, year), review)
 		}
 	}
 	for _, payment := range c.Payments {

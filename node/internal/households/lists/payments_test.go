@@ -113,3 +113,14 @@ func TestListNeitherResumesAStoppedPaymentNorEndsANamesakes(t *testing.T) {
 	o.expect(o.take(list("2026-12-01", payees+elder+widow)))
 	enginetest.Equal(t, "December", o.paidFor("2026-12"), []string{"Lò Văn Inh", "Vi Thị Lả"})
 }
+
+func TestPaymentListWithoutHamletsBringsBackNobodyWhoWasErased(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	o.take(list("2026-11-01", payees+pensioner))
+	order, err := o.ErasureOf(t.Context(), "1", households.Payments, o.payments()[0].ID, "HoTen", "NamSinh")
+	enginetest.Check(t, err)
+	enginetest.Check(t, o.Erase(order))
+	newer := list("2026-12-01", "Họ và tên|Năm sinh|Loại trợ cấp|Số tiền\nGiàng A Sử|1964|Lương hưu|3.200.000")
+	o.expect(o.take(newer), "held Giàng A Sử")
+}

@@ -225,8 +225,8 @@ func (p *planner) admits(in *register, r *row) bool {
 	} else if own != nil || len(in.deleted.like(&r.person)) > 0 {
 		return p.hold(id, line, say("Người này đã bị xóa khỏi sổ.", "This person was deleted from the register."))
 	}
-	for _, s := range slices.Concat(in.erasedIn[r.hamletToday], in.erasedIn[""]) {
-		if !s.matched && string(r.born) <= p.dayOf(s.madeMS) {
+	for _, s := range in.erased {
+		if !s.matched && !differ(r.hamletToday, s.hamletToday) && string(r.born) <= p.dayOf(s.madeMS) {
 			return p.hold(id, line, say(
 				"Thôn này có người đã được xóa dữ liệu vĩnh viễn. Chỉ nhập nếu đây là người khác.",
 				"The data of somebody in this hamlet were erased for good. Take this row only if it is somebody else."))

@@ -119,12 +119,11 @@ func (p *planner) planUnlisted() {
 	}
 	var expected []listed
 	for _, s := range p.residents.live {
-		ref := duplicates.Resident(s.id)
 		addedSince := string(s.born) > p.date || s.isByHand("HoTen") && p.dayOf(s.madeMS) >= p.date &&
 			s.value.(households.Resident).Copy == households.ID{}
 		if s.value.(households.Resident).Status == households.Present && p.includes(p.covers, s.hamlet, "") &&
-			!addedSince && !p.merged.IsDuplicate(ref) {
-			expected = append(expected, listed{s, found[ref]})
+			!addedSince {
+			expected = append(expected, listed{s, found[p.merged.Kept(duplicates.Resident(s.id))]})
 		}
 	}
 	for _, s := range p.absent(expected) {
@@ -137,6 +136,8 @@ func (p *planner) planUnlisted() {
 		after := s.value.(households.Resident)
 		after.Status, after.Since = households.Unlisted, p.date
 		p.write(s, households.Update(s.value, after))
-		p.report(outcomeGone, line, nil)
+		if p.merged.Whereabouts(s.id) == s.id { // A merged person has one line.
+			p.report(outcomeGone, line, nil)
+		}
 	}
 }

@@ -181,7 +181,10 @@ func TestMergedPersonIsListedIfEitherRecordIs(t *testing.T) {
 	enginetest.Check(t, o.Duplicates.Merge(t.Context(), auth.Officer{ID: "an", Name: "An"}, kept, other))
 	o.expect(o.look(later("1966||Nà Ca\n", "1966||Nà Ca\nSùng Thị Chởi|Vợ|1966||Nà Ca\n")))
 	o.expect(o.look(later()))
-	o.expect(o.look(later("Sùng Thị Chở|Vợ|1966||Nà Ca\n", "")), "gone Sùng Thị Chởi")
+	o.expect(o.take(later("Sùng Thị Chở|Vợ|1966||Nà Ca\n", "")), "gone Sùng Thị Chởi")
+	for _, name := range []string{"Sùng Thị Chở", "Sùng Thị Chởi"} {
+		enginetest.Equal(t, name, o.resident(name).Status, households.Unlisted)
+	}
 }
 
 func TestImportIsRefusedIfThePreviewIsOutOfDate(t *testing.T) {

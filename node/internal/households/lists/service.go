@@ -35,8 +35,14 @@ type Service struct {
 	busy sync.Mutex // lets one list at a time be in memory, and be compared with the registers
 }
 
-// Part returns the feature.
-func (s *Service) Part() part.Part { return part.Part{Name: "household lists", Routes: Routes(s)} }
+// Part returns the feature, which has no routes if the pack has no households.
+func (s *Service) Part() part.Part {
+	p := part.Part{Name: "household lists"}
+	if households.InPack(s.Pack()) {
+		p.Routes = Routes(s)
+	}
+	return p
+}
 
 // Routes returns the routes. s may be nil if they are only described.
 func Routes(s *Service) []route.Route {

@@ -38,11 +38,11 @@ type register struct {
 	byID       map[households.ID]*record
 	live       []*record // neither deleted nor erased, in the order of their IDs
 	deleted    candidates
-	erasedIn   map[string][]*record // by hamlet
+	erased     []*record
 }
 
 func (p *planner) load(collection string) (*register, error) {
-	in := &register{collection: collection, byID: map[households.ID]*record{}, erasedIn: map[string][]*record{}}
+	in := &register{collection: collection, byID: map[households.ID]*record{}}
 	c, _ := p.pack.Collection(collection)
 	var deleted []*record
 	err := p.engine.EachHeld(c, p.scope, func(held engine.Held) {
@@ -50,7 +50,7 @@ func (p *planner) load(collection string) (*register, error) {
 		s.key, s.hamletToday = folded(s.name), p.successor(s.hamlet)
 		switch in.byID[s.id] = s; {
 		case s.isErased():
-			in.erasedIn[s.hamletToday] = append(in.erasedIn[s.hamletToday], s)
+			in.erased = append(in.erased, s)
 		case s.deleted:
 			deleted = append(deleted, s)
 		default:
