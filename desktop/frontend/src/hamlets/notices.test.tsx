@@ -32,6 +32,9 @@ it('forgets that she was told when the dossier moves on', () => {
   expect(toldAt(dossier('a', asking))).toBe(Date.parse(told.DaBaoLuc))
   expect(toldAt(dossier('a', { ...asking, NgayYeuCauBoSung: '2026-11-12T02:00:00Z' }))).toBeNull()
   expect(toldAt(dossier('a', { ...told, NgayKetThucXuLy: '2026-11-09T09:00:00Z' }))).toBeNull()
+  const paying = { ...told, TrangThaiHoSo: '6' }
+  expect(toldAt(dossier('a', { ...paying, NgayDuGiayTo: '2026-11-12T02:00:00Z' }))).toBeNull()
+  expect(toldAt(dossier('a', { ...paying, NgayDuGiayTo: '2026-11-09T09:00:00Z' }))).not.toBeNull()
 })
 
 it('lists a person once, but never joins namesakes without a number, or a dossier that she declined for', () => {

@@ -32,8 +32,8 @@ export function toldAt(dossier: Rec): number | null {
   const status = textOf(dossier, fields.status)
   const told = momentOf(dossier, fields.toldAt)
   if (told === null || textOf(dossier, fields.told) !== messageByStatus[status]) return null
-  const since = momentOf(dossier, status === statuses.finished ? fields.finished : fields.papersAsked)
-  return since === null || told >= since ? told : null
+  const steps = status === statuses.finished ? [fields.finished] : [fields.papersAsked, fields.papersComplete]
+  return steps.every((step) => told >= (momentOf(dossier, step) ?? 0)) ? told : null
 }
 
 export function yearOfBirth(record: Rec): string {
