@@ -41,7 +41,7 @@ func Register(ctx context.Context, records downlink.Getter, code Code, dossier *
 }
 
 // Find returns the dossier that has a code, in one of some communes. It returns nil if there is none, or if the dossier
-// isn't [Answerable].
+// isn't [Answerable]. It also does if two communes claim the code, since one of them has then copied it from a slip.
 func Find(
 	ctx context.Context, records downlink.Getter, pack *schema.Pack, scopes []crdt.Scope, code Code,
 ) (*engine.View, error) {
@@ -49,6 +49,7 @@ func Find(
 	if !hasDossiers {
 		return nil, nil
 	}
+	var claimed *engine.View
 	for _, scope := range scopes {
 		id, found, err := dossierID(ctx, records, scope, code)
 		if err != nil {
@@ -58,12 +59,19 @@ func Find(
 			continue
 		}
 		dossier, err := get(ctx, records, Dossiers, id)
-		// Without the test of the scope, one commune's machine could publish another's dossiers.
-		if err != nil || dossier != nil && dossier.Scope == scope && Answerable(c, dossier) {
-			return dossier, err
+		if err != nil {
+			return nil, err
 		}
+		// Without the test of the scope, one commune's machine could publish another's dossiers.
+		if dossier == nil || dossier.Scope != scope || !Answerable(c, dossier) {
+			continue
+		}
+		if claimed != nil {
+			return nil, nil
+		}
+		claimed = dossier
 	}
-	return nil, nil
+	return claimed, nil
 }
 
 // Answerable reports whether a record may be looked up: it is a dossier, it is neither deleted nor restricted, and its
