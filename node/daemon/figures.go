@@ -59,7 +59,7 @@ func (d *Daemon) Writers() (all []overview.Machine, err error) {
 			}
 			m := overview.Machine{
 				Name: c.Name, Commune: code, Office: overview.OfficeName(pack, code), Connected: connected[c.Device],
-				Own: c.Device == d.self.Claims.Device,
+				Laptop: c.Role == identity.RoleLaptop,
 			}
 			m.Hear(held[c.Device], beats[c.Device], d.opts.Now())
 			// Only a province can bound its figures, since an office may lack other saves than the province does.

@@ -5,7 +5,6 @@ import (
 	"github.com/vungxa/vungxa/node/internal/lookup"
 	"github.com/vungxa/vungxa/node/internal/opendata"
 	"github.com/vungxa/vungxa/node/internal/part"
-	"github.com/vungxa/vungxa/node/internal/public"
 	"github.com/vungxa/vungxa/node/packs"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
@@ -27,14 +26,9 @@ func (d *Daemon) openDataArchive() opendata.Archive {
 	return opendata.Archive{Records: d.engine, Scope: d.self.Config.Scopes[0]}
 }
 
-func (d *Daemon) openDataMount() public.Mount {
-	return (&opendata.Site{Archive: d.openDataArchive(), Log: d.opts.Log}).Mount()
-}
-
 // openDataLinks leads citizens to the open data while there is some.
-func (d *Daemon) openDataLinks() []lookup.Link {
-	published, err := d.openDataArchive().HasCurrent()
-	if err == nil && !published { // After an error the link stays, and its page reports the error.
+func openDataLinks(site *opendata.Site) []lookup.Link {
+	if !site.IsPublished() {
 		return nil
 	}
 	title := node.Text{VI: "Số liệu của các xã", EN: "The communes' figures (in Vietnamese)"}

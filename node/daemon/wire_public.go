@@ -2,12 +2,11 @@ package daemon
 
 import (
 	"context"
-	"time"
 
-	"github.com/vungxa/vungxa/crdt"
 	"github.com/vungxa/vungxa/node/internal/lookup"
 	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/loop"
+	"github.com/vungxa/vungxa/node/internal/opendata"
 	"github.com/vungxa/vungxa/node/internal/part"
 	"github.com/vungxa/vungxa/node/internal/ports"
 	"github.com/vungxa/vungxa/node/internal/public"
@@ -17,14 +16,16 @@ import (
 
 // publicMounts lists everything that answers on the public port.
 func (d *Daemon) publicMounts() []public.Mount {
-	return []public.Mount{
-		d.lookupMount(),
-		d.openDataMount(),
+	openData := &opendata.Site{Archive: d.openDataArchive(), Now: d.opts.Now, Log: d.opts.Log}
+	finder := &lookup.Finder{
+		Records: d.engine, Pack: d.Pack, Scopes: d.self.Config.Scopes[1:], Machines: d.Writers, Now: d.opts.Now,
 	}
+	frontPage := lookup.Site{
+		Find: finder.Find, Province: d.self.Config.Province.Name, Now: d.opts.Now, Log: d.opts.Log,
+		Links: func() []lookup.Link { return openDataLinks(openData) },
+	}
+	return []public.Mount{lookup.Mount(frontPage), openData.Mount()}
 }
-
-// publicLinks are those from the front page to the other mounts.
-func (d *Daemon) publicLinks() []lookup.Link { return d.openDataLinks() }
 
 func (d *Daemon) publicParts() []part.Part {
 	config := d.self.Config
@@ -42,19 +43,6 @@ func (d *Daemon) publicParts() []part.Part {
 		}})
 	}
 	return []part.Part{server.Part(), address}
-}
-
-func (d *Daemon) lookupMount() public.Mount {
-	finder := &lookup.Finder{
-		Records: d.engine, Pack: d.Pack, Scopes: d.self.Config.Scopes[1:], Now: d.opts.Now,
-		Contacts: func() map[crdt.Scope]time.Time {
-			return lookup.LastNews(d.self.Directory.All(), d.health.Machines())
-		},
-	}
-	return lookup.Mount(lookup.Site{
-		Find: finder.Find, Province: d.self.Config.Province.Name, Links: d.publicLinks,
-		Now: d.opts.Now, Log: d.opts.Log,
-	})
 }
 
 func (d *Daemon) officeLookupPart() part.Part {

@@ -23,8 +23,9 @@ type Machine struct {
 	Unsent    *int   `json:"unsent" doc:"Saves that it declared and that aren't here; null: it has declared nothing."`
 	Single    bool   `json:"-"` // each of those changes at most one counted record
 	Cover     *Cover `json:"-"` // at the centre, where it stands for a province; nil: that has sent nothing
-	NewestMS  int64  `json:"-"` // when the newest of its saves that are here was made
-	Own       bool   `json:"-"` // it is this machine
+	Laptop    bool   `json:"-"`
+	// CompleteMS is the moment before which all of its saves are here, as far as anyone can tell; 0 if there is none.
+	CompleteMS int64 `json:"-"`
 }
 
 // Reach says what figures cover.
@@ -99,7 +100,6 @@ func (d *Desk) Communes() (codes []string) {
 // Hear notes what is held of a machine, and what its health beats have declared.
 func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	last := beats.Last
-	m.NewestMS = orZero(held.NewestEntryMS)
 	if last.Number > 0 {
 		m.Unsent = new(int(min(last.Saves-min(last.Saves, held.Entries), math.MaxInt32)))
 		m.Single = last.Single == 1
@@ -109,19 +109,26 @@ func (m *Machine) Hear(held engine.Device, beats fleet.Machine, now time.Time) {
 	if heard > 0 {
 		m.HeardMS = new(min(heard, now.UnixMilli()))
 	}
+	m.CompleteMS = m.completeMS(orZero(held.NewestEntryMS), last, now)
 }
 
-// CompleteUntil returns the moment before which all of the machine's saves are here, as far as anyone can tell.
-func (m Machine) CompleteUntil(now time.Time) time.Time {
-	switch {
-	case m.Own:
-		return now
-	case orZero(m.Unsent) > 0:
-		return time.UnixMilli(m.NewestMS)
-	case m.Connected:
-		return now
+// completeMS doesn't go by the last contact, because a USB drive or a laptop counts as one when it arrives, and what it
+// brings may have been on its way for days.
+func (m *Machine) completeMS(newestSaveMS int64, last fleet.Heard, now time.Time) int64 {
+	if newestSaveMS > now.UnixMilli() { // Its clock is wrong.
+		newestSaveMS = 0
 	}
-	return time.UnixMilli(orZero(m.HeardMS))
+	beatMin := min(last.AtMin, last.GotMin)
+	if last.Direct { // It came without delay, so the machine's clock doesn't matter.
+		beatMin = last.GotMin
+	}
+	switch {
+	case orZero(m.Unsent) > 0:
+		return newestSaveMS
+	case m.Connected:
+		return now.UnixMilli()
+	}
+	return max(newestSaveMS, int64(beatMin)*time.Minute.Milliseconds())
 }
 
 // justHeard is how long word that came through a colleague counts as being in touch.

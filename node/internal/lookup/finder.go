@@ -10,13 +10,12 @@ import (
 	"github.com/vungxa/vungxa/node/engine"
 	"github.com/vungxa/vungxa/node/internal/downlink"
 	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/schema"
-	"github.com/vungxa/vungxa/sync/fleet"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
-// contactsFor is how long the times of last contact are reused. An answer is thus never dated too late.
-const contactsFor = 20 * time.Second
+// newsFor is how long the times of the last news are reused. An answer is thus dated too early, and never too late.
+const newsFor = 20 * time.Second
 
 // Records is the part of a province's engine that a [Finder] reads.
 type Records interface {
@@ -27,18 +26,17 @@ type Records interface {
 
 // Finder answers from a province's records.
 type Finder struct {
-	Records Records
-	Pack    func() *schema.Pack
-	Scopes  []crdt.Scope
-	// Contacts returns up to when the province has news of each commune. See [LastNews].
-	Contacts func() map[crdt.Scope]time.Time
+	Records  Records
+	Pack     func() *schema.Pack
+	Scopes   []crdt.Scope
+	Machines func() ([]overview.Machine, error)
 	Now      func() time.Time
 
-	mu         sync.Mutex // guards the caches below
-	offices    map[crdt.Scope]Office
-	officesOf  settingsVersion
-	contacts   map[crdt.Scope]time.Time
-	contactsAt time.Time
+	mu        sync.Mutex // guards the caches below
+	offices   map[crdt.Scope]Office
+	officesOf settingsVersion
+	news      map[crdt.Scope]time.Time
+	newsAt    time.Time
 }
 
 // states translates the national list of statuses. Any other status is [InProgress].
@@ -61,10 +59,14 @@ func (f *Finder) Find(ctx context.Context, code slipcode.Code) (*Answer, error) 
 	if answer.Office, err = f.office(pack, dossier.Scope, now); err != nil {
 		return nil, err
 	}
-	if now.Sub(f.contactsAt).Abs() > contactsFor {
-		f.contacts, f.contactsAt = f.Contacts(), now
+	if now.Sub(f.newsAt).Abs() > newsFor {
+		machines, err := f.Machines()
+		if err != nil {
+			return nil, err
+		}
+		f.news, f.newsAt = lastNews(machines), now
 	}
-	answer.AsOf = f.contacts[dossier.Scope].In(pack.Zone())
+	answer.AsOf = f.news[dossier.Scope].In(pack.Zone())
 	answer.Stale = now.Sub(answer.AsOf) > 24*time.Hour
 	return &answer, nil
 }
@@ -84,26 +86,21 @@ func progressOf(c *schema.Collection, dossier *engine.View, now time.Time) (answ
 	return answer
 }
 
-// LastNews returns, for each commune, the latest time of which one of its machines has brought news.
-func LastNews(certified []identity.Claims, machines map[crdt.Device]fleet.Machine) map[crdt.Scope]time.Time {
+// lastNews returns, for each commune, up to when the province has all that its box knew. A laptop counts only in an
+// office without a box, because one that connects from town knows nothing of what was done at the office since it left.
+func lastNews(machines []overview.Machine) map[crdt.Scope]time.Time {
+	hasBox := map[string]bool{}
+	for _, m := range machines {
+		hasBox[m.Commune] = hasBox[m.Commune] || !m.Laptop
+	}
 	news := map[crdt.Scope]time.Time{}
-	for _, claims := range certified {
-		machine := machines[claims.Device]
-		if claims.Role == identity.RoleHub || machine.TouchMS == 0 {
+	for _, m := range machines {
+		if m.CompleteMS == 0 || m.Laptop && hasBox[m.Commune] {
 			continue
 		}
-		at, beat := time.UnixMilli(machine.TouchMS), machine.Last
-		// A USB drive counts as a contact when it is read, but it may have been on its way for days.
-		if beat.Number > 0 && !beat.Direct && at.Before(minute(beat.GotMin+2)) && minute(beat.AtMin).Before(at) {
-			at = minute(beat.AtMin)
-		}
-		for _, scope := range claims.Scopes {
-			if at.After(news[scope]) {
-				news[scope] = at
-			}
+		if scope, at := downlink.ScopeOf(m.Commune), time.UnixMilli(m.CompleteMS); at.After(news[scope]) {
+			news[scope] = at
 		}
 	}
 	return news
 }
-
-func minute(since1970 uint64) time.Time { return time.Unix(int64(since1970)*60, 0) }

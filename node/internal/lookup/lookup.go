@@ -40,7 +40,7 @@ type Answer struct {
 	AllDay  bool      // only a day was promised
 	Overdue bool
 	Office  Office
-	AsOf    time.Time // the province has no later news of the office; zero if it doesn't know when it had any
+	AsOf    time.Time // the province has the office's news up to then; zero if it can't tell
 	Stale   bool      // that was more than a day ago
 }
 

@@ -23,12 +23,11 @@ import (
 	"github.com/vungxa/vungxa/node/internal/lookup/slipcode"
 	"github.com/vungxa/vungxa/node/internal/mergers"
 	"github.com/vungxa/vungxa/node/internal/public"
+	"github.com/vungxa/vungxa/node/overview"
 	"github.com/vungxa/vungxa/node/places"
 	"github.com/vungxa/vungxa/node/reception"
 	"github.com/vungxa/vungxa/node/schema"
 	"github.com/vungxa/vungxa/node/slips"
-	"github.com/vungxa/vungxa/sync/fleet"
-	"github.com/vungxa/vungxa/sync/identity"
 )
 
 const (
@@ -59,7 +58,9 @@ func newScene(t *testing.T) *scene {
 	}
 	s.finder = &Finder{
 		Records: s.hub, Pack: s.pack, Now: s.Now, Scopes: []crdt.Scope{"c/" + neighbour, "c/" + commune},
-		Contacts: func() map[crdt.Scope]time.Time { return map[crdt.Scope]time.Time{"c/" + commune: Start} },
+		Machines: func() ([]overview.Machine, error) {
+			return []overview.Machine{{Commune: commune, CompleteMS: Start.UnixMilli()}}, nil
+		},
 	}
 	s.site = public.NewHandler([]public.Mount{Mount(Site{Find: s.finder.Find, Now: s.Now, Log: slog.Default()})}, nil)
 	return s
@@ -257,6 +258,20 @@ func TestDeletedErasedAndForeignDossiersAreUnknown(t *testing.T) {
 	s.wantPage(code, http.StatusOK, unheardOf)
 }
 
+func TestACommuneCannotAnswerForACodeOfAnother(t *testing.T) {
+	s := newScene(t).announce(address)
+	code := s.print(s.box, s.receive()).LookupCode
+	s.Sync(s.hub, s.box)
+	other := s.Box(neighbour)
+	ready := other.Create(slipcode.Dossiers, map[string]any{
+		"MaTTHC": "1.001193", "ChuHoSo": "Lò Văn Bình", "TrangThaiHoSo": "9", "NgayTiepNhan": Start.UnixMilli(),
+		"NgayKetThucXuLy": Start.UnixMilli(),
+	})
+	s.register(other, code, s.view(other, ready))
+	s.Sync(s.hub, other)
+	s.wantPage(code, http.StatusOK, unheardOf)
+}
+
 func TestAMergedCommunesDossierIsFoundUnderTheNewName(t *testing.T) {
 	s := newScene(t).announce(address)
 	s.box.Create("office", map[string]any{"TenCoQuan": "UBND xã Bảo Lâm"})
@@ -289,24 +304,19 @@ func TestAFailureIsLoggedOnceAndWithoutTheCode(t *testing.T) {
 	}
 }
 
-func TestNewsOnAUSBDriveIsDatedByWhenItWasWritten(t *testing.T) {
-	read := uint64(Start.Unix() / 60)
-	carried := fleet.Heard{Beat: fleet.Beat{AtMin: read - 3*24*60}, Number: 9, GotMin: read}
-	for touched, want := range map[time.Time]time.Time{
-		Start:                Start.Add(-72 * time.Hour),
-		Start.Add(time.Hour): Start.Add(time.Hour), // It has connected since.
-	} {
-		box := identity.Claims{Device: crdt.Device{1}, Role: identity.RoleBox, Scopes: []crdt.Scope{"c/1"}}
-		member := identity.Claims{Device: crdt.Device{2}, Role: identity.RoleHub, Scopes: box.Scopes}
-		news := LastNews([]identity.Claims{box, member}, map[crdt.Device]fleet.Machine{
-			box.Device:    {TouchMS: touched.UnixMilli(), Last: carried},
-			member.Device: {TouchMS: Start.Add(9 * time.Hour).UnixMilli()},
-		})
-		Equal(t, "the last news", news["c/1"].UTC(), want.UTC())
-	}
+func TestALaptopInTownDoesNotDateTheNewsOfAnOfficeThatIsOffline(t *testing.T) {
+	now, lastWeek := Start.UnixMilli(), Start.AddDate(0, 0, -7).UnixMilli()
+	news := lastNews([]overview.Machine{
+		{Commune: "1", Laptop: true, CompleteMS: now}, {Commune: "1", CompleteMS: lastWeek},
+		{Commune: "2", Laptop: true, CompleteMS: now}, {Commune: "2", Laptop: true, CompleteMS: lastWeek},
+		{Commune: "3"},
+	})
+	Equal(t, "the news of an office with a box", news["c/1"].UnixMilli(), lastWeek)
+	Equal(t, "the news of an office without one", news["c/2"].UnixMilli(), now)
+	Equal(t, "an office that has sent nothing has no time", news["c/3"].IsZero(), true)
 }
 
-// BenchmarkUnknownCode measures the dearest look-up: a miss in the largest province.
+// BenchmarkUnknownCode measures a look-up in the largest province.
 func BenchmarkUnknownCode(b *testing.B) {
 	hub, pack := New(b).Province(), Pack(b)
 	var scopes []crdt.Scope

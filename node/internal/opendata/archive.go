@@ -15,7 +15,10 @@ import (
 	"github.com/vungxa/vungxa/node/internal/downlink"
 )
 
-const keeper = "opendata"
+const (
+	keeper                = "opendata"
+	publicationCollection = "publications"
+)
 
 // maxZipBytes is several times what 168 communes need for the most months and figures.
 const maxZipBytes = 16 << 20
@@ -32,7 +35,7 @@ var publications = downlink.Declare[struct {
 	Threshold downlink.Number `field:"Nguong"`
 	Licence   downlink.Text   `field:"GiayPhep"`
 	Withdrawn downlink.Flag   `field:"DaRut"`
-}]("publications", keeper)
+}](publicationCollection, keeper)
 
 var zipFiles = downlink.DeclareFiles("publication_files", keeper)
 
@@ -61,6 +64,7 @@ type Archive struct {
 	Records interface {
 		downlink.Records
 		downlink.Getter
+		Revision(collection string) uint64
 	}
 	Scope crdt.Scope // the province's own
 }
@@ -96,13 +100,6 @@ func current(all []Publication) (Publication, bool) {
 		return Publication{}, false
 	}
 	return all[0], true
-}
-
-// HasCurrent reports whether a publication is out.
-func (a Archive) HasCurrent() (bool, error) {
-	all, err := a.list()
-	_, ok := current(all)
-	return ok, err
 }
 
 var errNoFile = node.Errorf(node.NotFound, "Máy chủ không còn giữ tệp này. Hãy bấm Xem trước lần nữa.",

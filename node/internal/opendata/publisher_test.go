@@ -61,7 +61,7 @@ func (f *fixture) source(n *Node) Source {
 	return Source{
 		Engine: n, Pack: func() *schema.Pack { return Pack(f.t) }, Communes: twoCommunes, Now: f.Now,
 		Machines: func() ([]overview.Machine, error) {
-			return []overview.Machine{{Commune: "01279", Name: marker, Connected: true}}, nil
+			return []overview.Machine{{Commune: "01279", Name: marker, CompleteMS: f.Now().UnixMilli()}}, nil
 		},
 	}
 }
@@ -84,7 +84,10 @@ func (f *fixture) publish() (OpenData, error) {
 
 // visitor returns a function that asks a server's public side for a file.
 func visitor(server *Node) func(name string) *httptest.ResponseRecorder {
-	site := &Site{Archive: Archive{server, ProvinceScope}, Log: slog.Default()}
+	return visitorOf(&Site{Archive: Archive{server, ProvinceScope}, Now: time.Now, Log: slog.Default()})
+}
+
+func visitorOf(site *Site) func(name string) *httptest.ResponseRecorder {
 	handler := public.NewHandler([]public.Mount{site.Mount()}, nil)
 	return func(name string) *httptest.ResponseRecorder {
 		answer := httptest.NewRecorder()
@@ -110,6 +113,7 @@ func TestPreviewedBytesAreServedUntilTheyAreWithdrawn(t *testing.T) {
 	Equal(t, "publications", len(status.Publications), 1)
 	f.receive(10) // Later records change nothing by themselves.
 	f.server.Restart()
+	get = visitor(f.server)
 	member := f.Province("01279", "01288")
 	f.Push(f.server, member)
 	for _, get := range []func(string) *httptest.ResponseRecorder{get, visitor(member)} {
@@ -134,6 +138,47 @@ func TestPreviewedBytesAreServedUntilTheyAreWithdrawn(t *testing.T) {
 	Equal(t, "after the withdrawal", get(figuresFile).Code, http.StatusNotFound)
 	Equal(t, "audit events", len(f.audited), 3)
 	contains(t, "the audit log", fmt.Sprint(f.audited), "Lan: Công bố "+preview.Digest, "Lan: Thu hồi "+all[0].Digest)
+}
+
+// watchedRecords counts the reads of a node's records, and can make those of single records fail.
+type watchedRecords struct {
+	*Node
+	reads int
+	err   error
+}
+
+func (w *watchedRecords) EachPlaced(collection string, f func(engine.Placed) error) error {
+	w.reads++
+	return w.Node.EachPlaced(collection, f)
+}
+
+func (w *watchedRecords) Get(ctx context.Context, collection string, id crdt.RecordID) (*engine.View, error) {
+	if w.reads++; w.err != nil {
+		return nil, w.err
+	}
+	return w.Node.Get(ctx, collection, id)
+}
+
+func TestVisitorsCauseNoReadsCopiesOrLogLinesOfTheirOwn(t *testing.T) {
+	t.Parallel()
+	f := newFixture(t)
+	Must(f.publish())
+	var log strings.Builder
+	records := &watchedRecords{Node: f.server, err: errors.New("damaged")}
+	site := &Site{Archive: Archive{records, ProvinceScope}, Now: f.Now, Log: slog.New(slog.NewTextHandler(&log, nil))}
+	get := visitorOf(site)
+	for _, want := range []int{http.StatusServiceUnavailable, http.StatusOK} {
+		Equal(t, "the first answer", get(figuresFile).Code, want)
+		records.reads = 0
+		Equal(t, "the next answer", get(indexFile).Code, want)
+		Equal(t, "it is linked", site.IsPublished(), true)
+		Equal(t, "further reads", records.reads, 0)
+		records.err = nil
+		f.Advance(retryAfter)
+	}
+	Equal(t, "logged failures", strings.Count(log.String(), "damaged"), 1)
+	first, second := Must(site.current().files[figuresFile]()), Must(site.current().files[figuresFile]())
+	Equal(t, "two downloads share their bytes", &first[0] == &second[0], true)
 }
 
 func TestNothingGoesOutUnseenOrUnrecorded(t *testing.T) {
@@ -237,18 +282,14 @@ func TestMergedCommunesGoUnderTheirSuccessorAndWaitForEveryMachine(t *testing.T)
 	}, func(code string) string { return map[string]string{"01279": "Xã Một", "01288": "Xã Hai"}[code] })
 	september := time.Date(2026, 9, 1, 0, 0, 0, 0, pack.Zone())
 	october, midOctober := september.AddDate(0, 1, 0), september.AddDate(0, 1, 15).UnixMilli()
-	for what, laptop := range map[string]overview.Machine{
-		"silent":  {Commune: "01279", HeardMS: &midOctober},
-		"sending": {Commune: "01279", Connected: true, Unsent: new(3), NewestMS: midOctober},
-	} {
-		machines := []overview.Machine{{Commune: "01279", Connected: true}, laptop}
-		communes := communesOf(&pack, twoCommunes, machines, Start)
-		c := communes[0]
-		Equal(t, "communes", fmt.Sprint(len(communes), " ", c.name, c.former), "1 Xã Chung[Xã Một Xã Hai]")
-		Equal(t, what, []bool{c.offices[0].hasSent(september), c.offices[0].hasSent(october)}, "[true false]")
-		Equal(t, "the closed office", []bool{c.offices[1].hasSent(september), c.offices[1].hasSent(october)},
-			"[false true]")
-	}
+	communes := communesOf(&pack, twoCommunes, []overview.Machine{
+		{Commune: "01279", CompleteMS: Start.UnixMilli()}, {Commune: "01279", CompleteMS: midOctober},
+	})
+	c := communes[0]
+	Equal(t, "communes", fmt.Sprint(len(communes), " ", c.name, c.former), "1 Xã Chung[Xã Một Xã Hai]")
+	Equal(t, "the office", []bool{c.offices[0].hasSent(september), c.offices[0].hasSent(october)}, "[true false]")
+	Equal(t, "the closed office", []bool{c.offices[1].hasSent(september), c.offices[1].hasSent(october)},
+		"[false true]")
 }
 
 func (f *fixture) posters() *Posters {

@@ -1,7 +1,6 @@
 package opendata
 
 import (
-	"archive/zip"
 	"bytes"
 	"cmp"
 	"context"
@@ -25,41 +24,67 @@ var contentTypes = map[string]string{
 	".json": "application/json",
 }
 
-// Site serves the files of the current publication on the public listener. It reads nothing else.
+// retryAfter is how long a failure to read the publication is remembered.
+const retryAfter = 30 * time.Second
+
+// Site serves the files of the current publication on the public listener. It reads nothing else, and it reads only
+// when the publications have changed, so visitors can't keep the store busy.
 type Site struct {
 	Archive Archive
+	Now     func() time.Time
 	Log     *slog.Logger
 
-	mu     sync.Mutex // guards the publication that was read last
-	digest string
-	files  *zip.Reader
+	mu     sync.Mutex // guards loaded
+	loaded *served
+}
+
+// served is what a [Site] answers with.
+type served struct {
+	revision uint64 // of the publications
+	at       time.Time
+	failed   bool
+	digest   string // empty if nothing is published
+	// files are unpacked when they are first asked for, and then shared. A copy of the figures for each of a thousand
+	// slow downloads would take gigabytes.
+	files map[string]func() ([]byte, error)
 }
 
 // Mount returns the site's place on the public listener.
 func (s *Site) Mount() public.Mount { return public.Mount{Path: SitePath, Handler: s} }
 
+// IsPublished reports whether the site is worth a link. It also is after a failure, which its page then reports.
+func (s *Site) IsPublished() bool {
+	out := s.current()
+	return out.failed || out.digest != ""
+}
+
 func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
-	files, digest, err := s.open(r.Context())
-	if err != nil {
-		s.Log.Error("the open data can't be read", "error", err)
-		page := public.Page{Title: "Tạm thời chưa xem được số liệu", Subtitle: "Xin thử lại sau.", NoIndex: true}
-		page.Serve(w, http.StatusServiceUnavailable)
-		return
-	}
-	if files == nil {
-		public.Page{Title: "Tỉnh chưa công bố số liệu ở đây", NoIndex: true}.Serve(w, http.StatusNotFound)
-		return
-	}
+	out := s.current()
 	name := cmp.Or(strings.TrimPrefix(r.URL.Path, "/"), indexFile)
-	content, err := fs.ReadFile(files, name)
-	if err != nil {
+	switch {
+	case out.failed:
+		unavailable.Serve(w, http.StatusServiceUnavailable)
+	case out.digest == "":
+		public.Page{Title: "Tỉnh chưa công bố số liệu ở đây", NoIndex: true}.Serve(w, http.StatusNotFound)
+	case out.files[name] == nil:
 		public.NotFound(w, r)
+	default:
+		out.serveFile(w, r, name)
+	}
+}
+
+var unavailable = public.Page{Title: "Tạm thời chưa xem được số liệu", Subtitle: "Xin thử lại sau.", NoIndex: true}
+
+func (out *served) serveFile(w http.ResponseWriter, r *http.Request, name string) {
+	content, err := out.files[name]()
+	if err != nil { // It was logged when it happened.
+		unavailable.Serve(w, http.StatusServiceUnavailable)
 		return
 	}
 	header := w.Header()
 	header.Set("Content-Type", contentTypes[path.Ext(name)])
 	header.Set("Cache-Control", "no-cache") // A browser asks each time, so a withdrawal holds at once.
-	header.Set("ETag", `"`+digest+`"`)
+	header.Set("ETag", `"`+out.digest+`"`)
 	if path.Ext(name) == ".html" {
 		public.AllowStyleOf(header, content)
 	} else {
@@ -68,24 +93,45 @@ func (s *Site) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(content))
 }
 
-// open returns the current publication's files, or nil if there is none.
-func (s *Site) open(ctx context.Context) (files *zip.Reader, digest string, err error) {
-	all, err := s.Archive.list()
-	out, ok := current(all)
-	if err != nil || !ok {
-		return nil, "", err
-	}
+// current returns what is published now.
+func (s *Site) current() *served {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.digest != out.Digest {
-		content, err := s.Archive.read(ctx, out.Digest)
-		if err == nil {
-			files, err = unzip(content)
+	revision, now := s.Archive.Records.Revision(publicationCollection), s.Now()
+	if l := s.loaded; l == nil || l.revision != revision || l.failed && now.Sub(l.at).Abs() >= retryAfter {
+		s.loaded = &served{revision: revision, at: now}
+		if err := s.load(s.loaded); err != nil {
+			s.Log.Error("the open data can't be read", "error", err)
+			s.loaded.failed = true
 		}
-		if err != nil {
-			return nil, "", err
-		}
-		s.files, s.digest = files, out.Digest
 	}
-	return s.files, s.digest, nil
+	return s.loaded
+}
+
+func (s *Site) load(into *served) error {
+	all, err := s.Archive.list()
+	publication, ok := current(all)
+	if err != nil || !ok {
+		return err
+	}
+	// This is done for all visitors, so it doesn't end when the first one leaves.
+	content, err := s.Archive.read(context.Background(), publication.Digest)
+	if err != nil {
+		return err
+	}
+	archive, err := unzip(content)
+	if err != nil {
+		return err
+	}
+	into.digest, into.files = publication.Digest, map[string]func() ([]byte, error){}
+	for _, f := range archive.File {
+		into.files[f.Name] = sync.OnceValues(func() ([]byte, error) {
+			unpacked, err := fs.ReadFile(archive, f.Name)
+			if err != nil {
+				s.Log.Error("a file of the open data can't be unpacked", "file", f.Name, "error", err)
+			}
+			return unpacked, err
+		})
+	}
+	return nil
 }

@@ -29,8 +29,8 @@ func (s Source) today() time.Time {
 }
 
 func (s Source) table(ctx context.Context, choice FigureChoice) (*table, error) {
-	pack, now := s.Pack(), s.Now()
-	chosen, err := choice.check(pack, now)
+	pack := s.Pack()
+	chosen, err := choice.check(pack, s.Now())
 	if err != nil {
 		return nil, err
 	}
@@ -51,15 +51,16 @@ func (s Source) table(ctx context.Context, choice FigureChoice) (*table, error) 
 		}
 		return exact, err
 	}
-	return tabulate(pack, chosen, communesOf(pack, s.Communes, machines, now), count)
+	return tabulate(pack, chosen, communesOf(pack, s.Communes, machines), count)
 }
 
 // communesOf returns today's communes, in the order of the list.
-func communesOf(pack *schema.Pack, listed []places.Commune, machines []overview.Machine, now time.Time) []commune {
+func communesOf(pack *schema.Pack, listed []places.Commune, machines []overview.Machine) []commune {
 	completeUntil := map[string]time.Time{}
 	for _, m := range machines {
-		if earliest, seen := completeUntil[m.Commune]; !seen || m.CompleteUntil(now).Before(earliest) {
-			completeUntil[m.Commune] = m.CompleteUntil(now)
+		until := time.UnixMilli(m.CompleteMS)
+		if earliest, seen := completeUntil[m.Commune]; !seen || until.Before(earliest) {
+			completeUntil[m.Commune] = until
 		}
 	}
 	successors := pack.Successors.Communes
