@@ -1,6 +1,6 @@
 // A stored value as people read it. A missing value is shown as missing, never filled in.
 import { Tooltip } from '@mantine/core'
-import type { CodeList, Field, Schema, Value } from '../api/types'
+import type { CodeList, Field, Rec, Schema, Value } from '../api/types'
 import { showDate } from '../format/time'
 import { showDecimal } from '../format/number'
 import { pick, useWords, type Language, type Translate } from '../i18n'
@@ -31,6 +31,12 @@ export function valueText(
   if (field.type === 'date') return showDate(value)
   if (field.type === 'datetime') return showMomentOf(field, value)
   return codeText(list, value, language)
+}
+
+/** A record's value for a column. Where only the year of a date is known, that stands for the date. */
+export function valueOrYear({ values }: Rec, { name, year }: Field): Value | undefined {
+  const alone = values[year ?? '']
+  return values[name] ?? (typeof alone === 'number' ? String(alone) : undefined)
 }
 
 function isYear(schema: Schema, { name, type, label }: Field): boolean {

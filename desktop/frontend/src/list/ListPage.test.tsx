@@ -51,6 +51,14 @@ describe('a list', () => {
     expect(screen.getAllByText('TH 7-1/2026')).toHaveLength(2)
   })
 
+  it('shows the year in the column of a date when only that is known', async () => {
+    const fields = boats.fields.map((field) => (field.name === 'NgayDen' ? { ...field, year: 'NamDen' } : field))
+    const items = [boat({ NgayDen: null, NamDen: 1941 })]
+    const search = () => Promise.resolve({ items, total: 1, next: null, as_of_ms: nodeState.now_ms })
+    await draw(<ListPage schema={schema} collection={{ ...boats, fields }} />, { api: fakeApi({ search }) })
+    expect(await screen.findByText('1941')).toBeDefined()
+  })
+
   it('says why an encrypted or an erased record shows no content', async () => {
     const items = [boat({ Ten: null }, { id: 'a', locked: true }), boat({ Ten: null }, { id: 'b', erased: ['Ten'] })]
     const search = () => Promise.resolve({ items, total: 2, next: null, as_of_ms: nodeState.now_ms })

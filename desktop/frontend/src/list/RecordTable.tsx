@@ -5,7 +5,7 @@ import { Fragment, useRef, type ReactNode } from 'react'
 import type { Field, Move, Rec } from '../api/types'
 import { paths } from '../app/router'
 import { useMergedRecords } from '../duplicates/queries'
-import { valueText } from '../fields/FieldValue'
+import { valueOrYear, valueText } from '../fields/FieldValue'
 import { showStoredSince } from '../format/time'
 import { useWords } from '../i18n'
 import { useNow } from '../node/useNow'
@@ -65,7 +65,7 @@ function useColumns({ schema, collection }: CollectionProps, records: Rec[]): Co
   const text = (record: Rec, field: Field) =>
     field.name === collection.code
       ? shownCode(collection, record)
-      : valueText(schema, field, record.values[field.name], language, t)
+      : valueText(schema, field, valueOrYear(record, field), language, t)
   const brief = (record: Rec, field: Field) => {
     const value = record.values[field.name]
     const isMoment = field.type === 'datetime' && typeof value === 'string' && now !== null

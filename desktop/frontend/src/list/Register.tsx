@@ -4,7 +4,7 @@ import type { Api } from '../api/client'
 import { useApi } from '../api/queries'
 import type { Collection, Field, Page, Rec, Search } from '../api/types'
 import { Link, paths } from '../app/router'
-import { valueText } from '../fields/FieldValue'
+import { valueOrYear, valueText } from '../fields/FieldValue'
 import { showDecimal } from '../format/number'
 import { showDay, showMoment } from '../format/time'
 import { useWords } from '../i18n'
@@ -38,7 +38,7 @@ export function Register({
     const dated = field.type === 'datetime' || (field.type === 'date' && collection.consecutive !== undefined)
     const harmless = [collection.code, collection.consecutive, collection.status].includes(field.name) || dated
     if (record.secret === true && !harmless) return field.name === collection.title ? t('links.secret') : '•••'
-    const value = record.values[field.name]
+    const value = valueOrYear(record, field)
     return field.type === 'datetime' && typeof value === 'string'
       ? showDay(Date.parse(value))
       : typeof value === 'number' && unitOf(field) !== '' // the heading has the unit
