@@ -20,7 +20,7 @@ export const listsVi = {
   size: {
     residents: '{{households}} hộ, {{people}} người. Chưa có gì được ghi.',
     poverty: '{{households}} hộ. Chưa có gì được ghi.',
-    payments: '{{people}} người hưởng. Chưa có gì được ghi.',
+    payments: '{{people}} dòng chi trả. Chưa có gì được ghi.',
   },
   import: 'Nhập danh sách',
   importing: 'Đang nhập…',
@@ -125,7 +125,7 @@ export const listsEn = {
   size: {
     residents: '{{households}} households, {{people}} people. Nothing is saved yet.',
     poverty: '{{households}} households. Nothing is saved yet.',
-    payments: '{{people}} payees. Nothing is saved yet.',
+    payments: '{{people}} payments. Nothing is saved yet.',
   },
   import: 'Import the list',
   importing: 'Importing…',

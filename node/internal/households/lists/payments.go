@@ -29,11 +29,24 @@ func (p *planner) planPayments() error {
 				Name: r.name, Born: r.born, Sex: r.sex, Number: r.number, Hamlet: r.hamlet, PayeeNumber: r.payeeNumber,
 				Kind: households.PaymentKind(r.group), Amount: r.amount, From: r.from, Until: r.until, Copy: p.copyID(),
 			})
-			p.report(outcomeNew, p.lineOf(r), nil)
+			p.report(outcomeNew, p.newPaymentLine(r), nil)
 		}
 	}
 	p.planEndedPayments(payments)
 	return nil
+}
+
+// newPaymentLine names a new row's kind and amount, so that an officer can see whether they were read correctly.
+func (p *planner) newPaymentLine(r *row) ComparedLine {
+	line := p.lineOf(r)
+	c, _ := p.pack.Collection(households.Payments)
+	kind, _ := c.Field("Loai")
+	line.Changes = []ListDifference{p.difference(kind, nil, r.group)}
+	if r.amount > 0 {
+		amount, _ := c.Field("MucHuong")
+		line.Changes = append(line.Changes, p.difference(amount, nil, r.amount))
+	}
+	return line
 }
 
 // matchPayments matches rows with payments of their kind. Of two namesakes, a row is the one who is still paid.

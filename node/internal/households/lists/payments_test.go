@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"testing"
 
 	"github.com/vungxa/vungxa/node/internal/enginetest"
@@ -88,6 +89,24 @@ func (o *office) paidFor(month string) (names []string) {
 	}
 	slices.Sort(names)
 	return names
+}
+
+func TestPreviewNamesANewPaymentsKindAndAYearThatBecomesADate(t *testing.T) {
+	t.Parallel()
+	o := newOffice(t)
+	details := func(preview ListPreview) (all []string) {
+		for _, line := range preview.Lines {
+			for _, d := range line.Changes {
+				all = append(all, d.Field.VI+": "+d.Before.VI+" > "+d.After.VI)
+			}
+		}
+		return all
+	}
+	enginetest.Equal(t, "a new row", details(o.take(list("2026-10-01", payees+widow))),
+		[]string{"Loại chi trả:  > Trợ cấp hưu trí xã hội", "Mức hằng tháng:  > 540000"})
+	dated := strings.Replace(widow, "1948", "25/03/1948", 1)
+	enginetest.Equal(t, "a whole date", details(o.look(list("2026-11-01", payees+dated))),
+		[]string{"Ngày sinh: 1948 > 25/03/1948"})
 }
 
 func TestPaymentEndsWhenAListOfItsKindLacksIt(t *testing.T) {

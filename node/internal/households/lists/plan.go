@@ -164,7 +164,14 @@ func (p *planner) differences(s *record, collection string, values map[string]an
 	c, _ := p.pack.Collection(collection)
 	before := households.Create("", s.value).Values
 	for _, f := range c.Fields {
-		if after, differs := values[f.Name]; differs {
+		after, differs := values[f.Name]
+		// A year that gives way to a whole date is shown as the date's old value, and not as a loss.
+		refined := values["NgaySinh"] != nil && before["NamSinh"] != nil
+		switch {
+		case !differs, refined && f.Name == "NamSinh":
+		case refined && f.Name == "NgaySinh":
+			all = append(all, p.difference(f, before["NamSinh"], after))
+		default:
 			all = append(all, p.difference(f, before[f.Name], after))
 		}
 	}

@@ -26,11 +26,12 @@ export function ListLines({ preview, steps }: { preview: ListPreview; steps?: Li
   const taken = steps?.choices.take ?? []
   const take = (ids: string[], checked: boolean) =>
     steps?.choose({ take: [...taken.filter((id) => !ids.includes(id)), ...(checked ? ids : [])] })
-  const explain = ({ reason, changes }: ListLine) => [
+  const explain = ({ outcome, reason, changes }: ListLine) => [
     ...(reason === undefined ? [] : [label(reason)]),
-    ...changes.map(
-      ({ field, before, after }) =>
-        `${label(field)}: ${label(before) || t('sheets.empty')} → ${label(after) || t('sheets.empty')}`,
+    ...changes.map(({ field, before, after }) =>
+      outcome === 'new' && label(before) === ''
+        ? `${label(field)}: ${label(after)}`
+        : `${label(field)}: ${label(before) || t('sheets.empty')} → ${label(after) || t('sheets.empty')}`,
     ),
   ]
   const columns: Column<ListLine>[] = [
