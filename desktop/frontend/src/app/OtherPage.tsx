@@ -14,6 +14,7 @@ const groupOfEntry: Record<string, (typeof groups)[number]> = {
   today: 'work',
   inbox: 'work',
   reminders: 'work',
+  households: 'work',
   duplicates: 'work',
   morning: 'work',
   approvals: 'work',

@@ -22,7 +22,7 @@ import { SourceLine } from './SourceLine'
 /** The registers whose pages show a household instead of their links. */
 export const showsHousehold = ({ id }: Collection) => ['households', 'residents', 'payments'].includes(id)
 
-function useHousehold(collection: string, id: string, number = '') {
+export function useHousehold(collection: string, id: string, number = '') {
   const api = useApi()
   return useQuery({
     queryKey: ['records', 'household', collection, id, number],

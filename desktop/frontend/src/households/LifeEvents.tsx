@@ -3,7 +3,7 @@ import { Button, Radio, Stack } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights, useWrite } from '../api/queries'
-import type { LifeEvent, LifeEventDecision } from '../api/residents'
+import type { LifeEvent, LifeEventDecision, ResidentCard } from '../api/residents'
 import { useNotice } from '../app/notices'
 import { Link, paths } from '../app/router'
 import { showDate } from '../format/time'
@@ -12,6 +12,7 @@ import { FormDialog } from '../ui/Form'
 import { Note } from '../ui/Note'
 import { ProblemNote } from '../ui/ProblemNote'
 import { FindingsCard, type FindingRow } from './FindingsCard'
+import { useHousehold } from './HouseholdPanel'
 import { describe, joined } from './residents'
 import { useSeesResidents } from './rights'
 import { SourceLine } from './SourceLine'
@@ -57,7 +58,7 @@ export function LifeEvents({ dossier = '' }: { dossier?: string }) {
     enabled: useSeesResidents(),
   })
   const button = (label: string, onClick: () => void) => (
-    <Button variant="default" size="compact-sm" disabled={decide.isPending} onClick={onClick}>
+    <Button variant="default" disabled={decide.isPending} onClick={onClick}>
       {label}
     </Button>
   )
@@ -125,6 +126,23 @@ export function LifeEvents({ dossier = '' }: { dossier?: string }) {
   )
 }
 
+/** Namesakes who each head a household may differ in nothing but their families, so these are named too. */
+function Candidate({ resident }: { resident: ResidentCard }) {
+  const { t } = useWords()
+  const { data, isError } = useHousehold('residents', resident.id)
+  const family = (data?.members ?? [])
+    .filter(({ id }) => id !== resident.id)
+    .map(({ name, relation }) => (relation === '' ? name : `${name} (${relation})`))
+  return (
+    <>
+      {describe(resident, t)}
+      <br />
+      {family.length > 0 && t('residents.events.family', { names: family.join(', ') })}
+      {isError && t('residents.events.familyUnread')}
+    </>
+  )
+}
+
 /** Nobody is chosen beforehand unless an identity number says who it is, however few the candidates are. */
 function AcceptDialog({ event, close }: { event: LifeEvent; close: () => void }) {
   const { t } = useWords()
@@ -148,13 +166,13 @@ function AcceptDialog({ event, close }: { event: LifeEvent; close: () => void })
         onChange={setResident}
         error={tried && resident === '' && t('residents.events.choose')}
       >
-        <Stack gap="xs" my="xs">
+        <Stack gap="md" my="xs">
           {candidates.map((candidate) => (
             <Radio
               key={candidate.id}
               value={candidate.id}
               label={candidate.name}
-              description={describe(candidate, t)}
+              description={<Candidate resident={candidate} />}
             />
           ))}
         </Stack>

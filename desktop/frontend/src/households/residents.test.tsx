@@ -77,10 +77,16 @@ it('records a death that matches only by name after the officer has chosen the p
     resident: '',
   }
   const decideLifeEvent = vi.fn(() => Promise.resolve({ events: [] }))
-  const api = await withTheRight({ lifeEvents: () => Promise.resolve({ events: [death] }), decideLifeEvent })
+  const members = [pao, { ...pao, id: 'r2', name: 'Lý Thị Mai', relation: 'Vợ' }]
+  const api = await withTheRight({
+    lifeEvents: () => Promise.resolve({ events: [death] }),
+    household: () => Promise.resolve({ id: 'h1', head: pao.name, hamlet: pao.hamlet, members, reviews: [] }),
+    decideLifeEvent,
+  })
   await draw(<LifeEvents />, { api })
   await userEvent.click(await screen.findByRole('button', { name: 'Ghi đã mất' }))
   const dialog = within(await screen.findByRole('dialog'))
+  expect(await dialog.findByText(/Cùng hộ: Lý Thị Mai \(Vợ\)$/)).toBeDefined()
   await userEvent.click(dialog.getByRole('button', { name: 'Ghi đã mất' }))
   expect(await dialog.findByText('Hãy chọn một người.')).toBeDefined()
   expect(decideLifeEvent).not.toHaveBeenCalled()
