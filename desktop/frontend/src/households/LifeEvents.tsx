@@ -1,5 +1,5 @@
 // The births and deaths that finished dossiers propose for the copy of the households. An officer decides on each.
-import { Button, Radio, Stack } from '@mantine/core'
+import { Button, Flex, Radio } from '@mantine/core'
 import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import { useApi, useRights, useWrite } from '../api/queries'
@@ -166,7 +166,7 @@ function AcceptDialog({ event, close }: { event: LifeEvent; close: () => void })
         onChange={setResident}
         error={tried && resident === '' && t('residents.events.choose')}
       >
-        <Stack gap="md" my="xs">
+        <Flex direction="column" gap="sm" my="xs">
           {candidates.map((candidate) => (
             <Radio
               key={candidate.id}
@@ -175,7 +175,7 @@ function AcceptDialog({ event, close }: { event: LifeEvent; close: () => void })
               description={<Candidate resident={candidate} />}
             />
           ))}
-        </Stack>
+        </Flex>
       </Radio.Group>
       <SourceLine collection="residents" />
     </FormDialog>
