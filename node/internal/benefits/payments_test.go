@@ -61,6 +61,15 @@ func TestANamesakeKeepsHerPension(t *testing.T) {
 	m.expect("unfounded Nhì", "due Nhì")
 }
 
+func TestAFillerIsNoIdentityNumber(t *testing.T) {
+	const filler = "999999999999"
+	m := newOffice(t)
+	m.add(resident{Name: "Nhì", Born: "1938", Number: filler, Status: households.Died})
+	row := m.add(payment{Name: "Nhì", Born: "1938", Number: filler, Kind: households.SocialPension})
+	m.expect("maybe_gone Nhì")
+	enginetest.Refused(t, "a stop without proof", m.payment(row, stopFrom("2026-12")), node.Conflict)
+}
+
 func TestANumberIsNoProofUnderAnotherNameOrForTwoPeople(t *testing.T) {
 	m := newOffice(t)
 	m.add(resident{Name: "An", Number: number, Status: households.Died})

@@ -2,8 +2,10 @@ package households
 
 import (
 	"strconv"
+	"strings"
 
 	"github.com/vungxa/vungxa/crdt"
+	"github.com/vungxa/vungxa/node/schema"
 )
 
 // Record is a [Household], a [Resident], a [Review], a [Payment] or a [Copy].
@@ -32,7 +34,7 @@ func (h Household) describe() (string, ID, map[string]any) {
 func ResidentOf(id ID, values map[string]any) Resident {
 	v := stored(values)
 	r := Resident{
-		ID: id, Name: v.text("HoTen"), Born: v.born(), Sex: v.text("GioiTinh"), Number: v.text("SoDinhDanh"),
+		ID: id, Name: v.text("HoTen"), Born: v.born(), Sex: v.text("GioiTinh"), Number: v.identity(),
 		Household: v.id(FieldHousehold), Relation: v.text("QuanHe"), Hamlet: v.text(FieldHamlet),
 		Ethnicity: v.text("DanToc"), Phone: v.text("SoDienThoai"), Status: Status(v.text(FieldStatus)),
 		Since: v.text("TuNgay"), Note: v.text("GhiChu"), Copy: v.id("BanSao"), Dossier: v.id(FieldDossier),
@@ -77,7 +79,7 @@ func (r Review) describe() (string, ID, map[string]any) {
 func PaymentOf(id ID, values map[string]any) Payment {
 	v := stored(values)
 	p := Payment{
-		ID: id, Name: v.text("HoTen"), Born: v.born(), Sex: v.text("GioiTinh"), Number: v.text("SoDinhDanh"),
+		ID: id, Name: v.text("HoTen"), Born: v.born(), Sex: v.text("GioiTinh"), Number: v.identity(),
 		Hamlet: v.text(FieldHamlet), PayeeNumber: v.text("MaSo"), Kind: PaymentKind(v.text("Loai")),
 		Amount: v.number("MucHuong"), From: v.text("TuNgay"), Until: v.text("DenNgay"), Note: v.text("GhiChu"),
 		Copy: v.id("BanSao"), Resident: v.id(FieldResident),
@@ -136,6 +138,21 @@ func (v stored) text(field string) string {
 func (v stored) number(field string) int64 {
 	n, _ := v[field].(int64)
 	return n
+}
+
+// identity returns the identity number, unless it is a filler.
+func (v stored) identity() string {
+	if number := v.text("SoDinhDanh"); !IsFiller(number) {
+		return number
+	}
+	return ""
+}
+
+// IsFiller reports whether an identity number is one digit repeated, such as 000000000. Lists have those for people
+// without a number, so it must not make one person of two namesakes.
+func IsFiller(number string) bool {
+	digits := schema.Number(number)
+	return digits != "" && strings.Trim(digits, digits[:1]) == ""
 }
 
 func (v stored) id(field string) ID { return parseID(v.text(field)) }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/vungxa/vungxa/node"
 	"github.com/vungxa/vungxa/node/internal/duplicates"
+	"github.com/vungxa/vungxa/node/internal/households"
 	"github.com/vungxa/vungxa/node/schema"
 )
 
@@ -42,11 +43,10 @@ func (f facts) day() string {
 
 // identity returns the digits of the identity number, or "" if there is none or it is a filler such as 000000000.
 func (f facts) identity() string {
-	digits := schema.Number(f.number)
-	if digits == "" || strings.Trim(digits, digits[:1]) == "" {
+	if households.IsFiller(f.number) {
 		return ""
 	}
-	return digits
+	return schema.Number(f.number)
 }
 
 // likeness says how two names compare.
