@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 	"unicode"
 	"unicode/utf8"
 
@@ -189,7 +190,11 @@ func termLines(term *procedures.Term) []string {
 		lines = append(lines, term.Note)
 	}
 	for _, other := range term.If {
-		lines = append(lines, other.When+": "+due.Term{Amount: other.Amount, Unit: other.Unit}.Text().VI)
+		separator := ": "
+		if strings.Contains(other.When, separator) { // It already leads up to the term, as in "Phải xác minh: tối đa".
+			separator = " "
+		}
+		lines = append(lines, other.When+separator+due.Term{Amount: other.Amount, Unit: other.Unit}.Text().VI)
 	}
 	return lines
 }

@@ -316,6 +316,7 @@ func TestPostedProceduresSayWhatIsUnknown(t *testing.T) {
 	f := newFixture(t)
 	posted := func(code string) string { return fmt.Sprint(Must(f.posters().Procedure(code))) }
 	contains(t, "a birth", posted(birth), "Trong ngày, nhận trước 15:00", "ngày sinh: miễn phí", unknownAmount, "true}")
+	contains(t, "a marriage", posted(marriage), "điều kiện kết hôn: tối đa 5 ngày làm việc")
 	contains(t, "assistance", posted(assistance), "[Chưa rõ mức thu")
 	contains(t, "copies", posted(reception.CertifiedCopies), "mỗi trang: 2.000 đồng")
 

@@ -1,6 +1,6 @@
 // What is said about open data and the notice board, in both languages.
 export const openDataVi = {
-  none: 'Chưa công bố gì',
+  none: 'Hiện không công bố gì',
   since: 'Công bố ngày {{day}}',
   stale: 'Đã quá ba tháng',
   staleTitle: 'Dữ liệu mở đã quá ba tháng chưa cập nhật',
