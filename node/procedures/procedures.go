@@ -212,11 +212,11 @@ func load() (*List, error) {
 	}
 	for _, file := range [][]byte{otherLines, more, economyLines} {
 		for line := range bytes.Lines(file) {
-			var head struct{ Code, Name, Field string }
+			var head struct{ Code, Name, Short, Field string }
 			if err := json.Unmarshal(line, &head); err != nil {
 				return nil, fmt.Errorf("read procedure %d: %w", len(l.entries), err)
 			}
-			l.add(entry{code: head.Code, name: head.Name, field: head.Field, line: line})
+			l.add(entry{code: head.Code, name: head.Name, short: head.Short, field: head.Field, line: line})
 		}
 	}
 	return l, nil
@@ -340,9 +340,16 @@ func (e *entry) read() (*Procedure, error) {
 		if i < 0 {
 			i, p.Cases = len(p.Cases), append(p.Cases, Case{Name: paper.Case})
 		}
-		p.Cases[i].Papers = append(p.Cases[i].Papers, Paper{Name: paper.Name})
+		p.Cases[i].Papers = append(p.Cases[i].Papers, Paper{Name: paper.Name, Optional: isOptional(paper.Name)})
 	}
 	return p, nil
+}
+
+// isOptional reports whether the portal's name for a paper ends in "if there is one". At the end of a list, those words
+// may be about its last item alone, so such a paper stays required.
+func isOptional(name string) bool {
+	name, ifAny := strings.CutSuffix(name, "(nếu có)")
+	return ifAny && !strings.ContainsAny(name, ",;") && !strings.Contains(name, " và ")
 }
 
 // Found is a procedure as a search shows it.

@@ -178,3 +178,16 @@ func TestNoScrapedFragmentIsShipped(t *testing.T) {
 		}
 	}
 }
+
+func TestPaperIsOptionalIfItsNameSaysSo(t *testing.T) {
+	for name, want := range map[string]bool{
+		"Giấy phép xây dựng (nếu có)":                  true,
+		"Giấy phép xây dựng":                           false,
+		"Hợp đồng bán hàng, phụ lục hợp đồng (nếu có)": false,
+		"Biên bản họp và các tài liệu khác (nếu có)":   false,
+	} {
+		if got := isOptional(name); got != want {
+			t.Errorf("isOptional(%q) = %v; want %v", name, got, want)
+		}
+	}
+}

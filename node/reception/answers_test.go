@@ -256,3 +256,28 @@ func TestHouseholdsAreAskedTheSameAsOrganizationsForAFirstLandTitle(t *testing.T
 	enginetest.Equal(t, "the questions", household.Asks, enginetest.Must(desk.Procedure("1.012753")).Asks)
 	enginetest.Equal(t, "the short name", household.Short, "Cấp sổ đỏ lần đầu")
 }
+
+func TestFirstLandTitleIsFoundByItsShortNameAndNeedsNoSurvey(t *testing.T) {
+	desk, _ := deskOf(t)
+	first := enginetest.Must(desk.Procedures("cap so do lan dau", 5))[0]
+	enginetest.Equal(t, "the first procedure", first.Code, "1.013978")
+	enginetest.Equal(t, "unsure", first.Unsure, false)
+	survey := procedures.Paper{Name: "Mảnh trích đo bản đồ địa chính thửa đất (nếu có)", Optional: true}
+	optional := slices.ContainsFunc(enginetest.Must(desk.Procedure(first.Code)).Cases, func(c procedures.Case) bool {
+		return slices.Contains(c.Papers, survey)
+	})
+	enginetest.Equal(t, "the survey is optional", optional, true)
+}
+
+func TestSlipNamesNoHourForADeadlineWithoutOne(t *testing.T) {
+	desk, _ := deskOf(t)
+	dossiers, _ := desk.Pack().Collection("dossiers")
+	day := time.Date(2026, 12, 30, 0, 0, 0, 0, desk.Pack().Zone())
+	for after, want := range map[time.Duration]string{
+		24*time.Hour - time.Millisecond: "trong ngày 30/12/2026",
+		17 * time.Hour:                  "17:00 ngày 30/12/2026",
+	} {
+		slip := enginetest.Must(desk.Slip(dossiers, values{"NgayHenTra": day.Add(after).UnixMilli()}, "apology", ""))
+		enginetest.Equal(t, "the promised time", slip.Values["due"], want)
+	}
+}

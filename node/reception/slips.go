@@ -97,10 +97,14 @@ func (d *Desk) Slip(c *schema.Collection, values map[string]any, form, officer s
 
 // figure writes a moment, or an amount of money: a slip has no other numbers.
 func (d *Desk) figure(f *schema.Field, v int64) string {
-	if f.Type == schema.Datetime {
-		return time.UnixMilli(v).In(d.Pack().Zone()).Format("15:04 ngày 02/01/2006")
+	if f.Type != schema.Datetime {
+		return Money(v)
 	}
-	return Money(v)
+	at := time.UnixMilli(v).In(d.Pack().Zone())
+	if at.Format("15:04") == "23:59" { // a deadline without an hour: nobody is asked to come at midnight
+		return at.Format("trong ngày 02/01/2006")
+	}
+	return at.Format("15:04 ngày 02/01/2006")
 }
 
 // Money writes an amount of đồng as a slip does.
