@@ -6,7 +6,8 @@ export const protectionVi = {
   what: 'Sau khi bật bảo vệ, mỗi lần bật máy phải có mật khẩu của một cán bộ mới mở được dữ liệu. Bạn cần máy in hoặc giấy bút để ghi tờ khôi phục. Đã bật thì không tắt được.',
   atServer:
     'Để máy chủ tự khởi động không cần người, hãy dừng nó và chạy lệnh vungxa protect: lệnh đó tạo cả khóa cho systemd.',
-  withoutScreen: 'Máy không có màn hình sẽ không tự mở được: ở máy đó, hãy dùng lệnh vungxa protect --server.',
+  withoutScreen:
+    'Hộp không có màn hình sẽ không tự mở được: ở đó, hãy dùng lệnh vungxa protect với --tpm hoặc --key-drive.',
   protect: 'Bật bảo vệ',
   yourPassword: 'Mật khẩu của bạn',
   pause:
@@ -113,7 +114,7 @@ export const protectionEn: typeof protectionVi = {
   what: 'Once it is protected, the machine needs an officer’s password after each start. You need a printer or a pen for the recovery sheet. Protection can’t be switched off again.',
   atServer:
     'For a server that starts without a person, stop it and run vungxa protect, which also makes a key for systemd.',
-  withoutScreen: 'A machine without a screen can’t unlock itself. There, use the command vungxa protect --server.',
+  withoutScreen: 'A box without a screen can’t unlock itself. There, run vungxa protect with --tpm or --key-drive.',
   protect: 'Protect this machine',
   yourPassword: 'Your password',
   pause:

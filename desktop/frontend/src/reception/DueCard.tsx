@@ -15,9 +15,11 @@ type Props = {
   draft: Draft
   set: (change: Partial<Draft>) => void
   due: DueAnswer | undefined
+  /** The node has been asked for the date, and hasn't answered yet. */
+  loading: boolean
 }
 
-export function DueCard({ procedure, draft, set, due }: Props) {
+export function DueCard({ procedure, draft, set, due, loading }: Props) {
   const { t, language } = useWords()
   const now = useNow()
   const [why, setWhy] = useState(false)
@@ -35,7 +37,7 @@ export function DueCard({ procedure, draft, set, due }: Props) {
       {draft.due === '' && (
         <p className={css.big} data-due={at ?? ''}>
           {at === null
-            ? t('reception.noTerm')
+            ? t(loading ? 'app.reading' : 'reception.noTerm')
             : t('reception.before', { at: now === null ? showMoment(at) : whenText(at, now, t) })}
         </p>
       )}
@@ -61,7 +63,7 @@ export function DueCard({ procedure, draft, set, due }: Props) {
           onChange={(value) => set({ term: value === null || value === '' ? null : Number(value) })}
         />
       )}
-      {own || (at === null && draft.what !== '') ? (
+      {own || (at === null && !loading && draft.what !== '') ? (
         <div className={css.grid}>
           <DateField
             label={t('reception.received')}

@@ -31,6 +31,8 @@ export function ProcedureFinder(props: Props) {
     <Finder<Choice>
       {...props}
       name="procedure"
+      // Typing replaces the chosen procedure's long name, since words added to it would find nothing.
+      onFocus={(event) => event.currentTarget.select()}
       placeholder={t('reception.whatHint')}
       find={find}
       eager

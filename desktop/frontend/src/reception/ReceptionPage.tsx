@@ -108,7 +108,7 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
     enabled: draft.code !== '',
     staleTime: Infinity,
   }).data
-  const due = useDue(draft, now)
+  const { data: due, isLoading: dueLoading } = useDue(draft, now)
   const saving = useSaveReception(collection, drop)
   const form = useRef<HTMLFormElement>(null)
   const [doubts, setDoubts] = useState({ ...noDoubts, print: true })
@@ -258,7 +258,9 @@ function Reception({ collection, begunWith, draft, set: keep, kept, drop, openWh
         </div>
         <div className={css.column}>
           {procedure !== undefined && <PapersCard procedure={procedure} draft={draft} set={set} />}
-          {draft.what !== '' && <DueCard procedure={procedure} draft={draft} set={set} due={due} />}
+          {draft.what !== '' && (
+            <DueCard procedure={procedure} draft={draft} set={set} due={due} loading={dueLoading} />
+          )}
           {draft.what !== '' && collection.fee !== undefined && (
             <FeeCard
               collection={collection}
@@ -350,17 +352,17 @@ function useAskedBy(of: string, draft: Draft, set: Props['set']) {
   }, [found, draft.person.name, set])
 }
 
-function useDue(draft: Draft, now: number | null): DueAnswer | undefined {
+function useDue(draft: Draft, now: number | null) {
   const api = useApi()
   const received =
     now === null ? null : draft.received === '' ? Math.floor(now / 60_000) * 60_000 : momentOf(draft.received, now)
-  return useQuery({
+  return useQuery<DueAnswer>({
     queryKey: ['due', draft.code, draft.term, received],
     queryFn: () => api.due(askOf(draft, received ?? 0)),
     enabled: draft.code !== '' && received !== null,
     placeholderData: (last, query) =>
       query?.queryKey[1] === draft.code && query.queryKey[2] === draft.term ? last : undefined, // of the minute before
-  }).data
+  })
 }
 
 /** The same person with the same request that is still open. */

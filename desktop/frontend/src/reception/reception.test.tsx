@@ -1,4 +1,4 @@
-import { screen } from '@testing-library/react'
+import { act, screen } from '@testing-library/react'
 import userEvent from '@testing-library/user-event'
 import { expect, it, vi } from 'vitest'
 import type { Collection, DueAnswer, Procedure, ProcedureFound, Values } from '../api/types'
@@ -100,6 +100,21 @@ it('promises no date of a procedure that was chosen by mistake', async () => {
   await vi.waitFor(() => expect(create).toHaveBeenCalled(), 5000)
   expect(create.mock.calls[0]?.[1]).toMatchObject({ MaTTHC: 'KHAC', TenTTHC: 'việc riêng' })
   expect(create.mock.calls[0]?.[1]).not.toHaveProperty('NgayHenTra')
+})
+
+it('does not call the term unknown while the date is being worked out', async () => {
+  await open(() => new Promise(() => undefined))
+  expect(await screen.findByText('Đang tải…')).toBeDefined()
+  expect(screen.queryByText(/chưa có thời hạn/)).toBeNull()
+})
+
+it('selects the chosen procedure on returning to it, so that typing replaces it', async () => {
+  await open(() => Promise.resolve(due))
+  await screen.findByText(/17:00/)
+  await userEvent.click(screen.getByLabelText('Họ tên', { selector: 'input' }))
+  const asked = screen.getByLabelText<HTMLInputElement>('Người dân cần gì?', { selector: 'input' })
+  act(() => asked.focus())
+  expect([asked.selectionStart, asked.selectionEnd]).toEqual([0, births.name.length])
 })
 
 it('waits for the due date, however fast one saves', async () => {

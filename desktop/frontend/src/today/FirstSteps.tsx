@@ -39,9 +39,11 @@ export function FirstSteps({ schema }: { schema: Schema }) {
       action: <FillButton list={id} open={() => setFilling(id)} />,
     })),
   ]
+  // Only the hamlets can be entered without managing the office. The other steps would just push her work down.
+  const hasWork = steps.some(({ id, done }) => !done && (manages || id === 'Thon'))
   return (
     <>
-      {dossiers < atWork && offices !== undefined && steps.some(({ done }) => !done) && (
+      {dossiers < atWork && offices !== undefined && hasWork && (
         <Card title={t('firstSteps.title')} aside={t('firstSteps.lead')}>
           <ul className={css.firstSteps}>
             {steps.map(({ id, done, action }) => (

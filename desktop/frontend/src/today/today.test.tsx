@@ -4,7 +4,8 @@ import { expect, it, vi } from 'vitest'
 import type { Heap, Task } from '../api/types'
 import { paths } from '../app/router'
 import { draw, fakeApi } from '../testing/render'
-import { boats, nodeState, schema } from '../testing/pack'
+import { boats, field, nodeState, schema } from '../testing/pack'
+import { FirstSteps } from './FirstSteps'
 import { TodayPage } from './TodayPage'
 
 const task = (id: string, more: Partial<Task> = {}): Task => ({
@@ -116,4 +117,19 @@ it('names the subject in a step’s dialog, and no temporary code', async () => 
   const dialog = await screen.findByRole('dialog')
   expect(dialog.textContent).toContain('Neo đậu')
   expect(dialog.textContent).not.toContain('TẠM')
+})
+
+it.each([
+  { manages: true, shown: true },
+  { manages: false, shown: false },
+])('shows the first steps only to an officer who can take one: %o', async ({ manages, shown }) => {
+  const base = fakeApi()
+  const session = async () => ({ ...(await base.session()), rights: manages ? ['manage' as const] : [] })
+  const search = vi.fn(() => Promise.resolve({ items: [], total: 0, next: null, as_of_ms: nodeState.now_ms }))
+  const fields = ['MaTTHC', 'TenTTHC', 'NgayTiepNhan', 'NgayHenTra', 'GiayToDaNhan', 'GiayToConThieu', 'NoiDungKhai']
+  const person = { name: 'Ai', number: '', phone: '', address: '', email: '', born: '' }
+  const dossiers = { ...boats, id: 'dossiers', person, fields: fields.map((name) => field(name, 'text')) }
+  await draw(<FirstSteps schema={{ ...schema, collections: [dossiers] }} />, { api: fakeApi({ session, search }) })
+  await waitFor(() => expect(search).toHaveBeenCalledTimes(2))
+  await waitFor(() => expect(screen.queryByText('Những việc đầu tiên') !== null).toBe(shown))
 })

@@ -3,7 +3,7 @@
 import { Combobox, InputBase, useCombobox } from '@mantine/core'
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery, useQueryClient } from '@tanstack/react-query'
-import { useRef, type KeyboardEvent, type ReactNode } from 'react'
+import { useRef, type FocusEventHandler, type KeyboardEvent, type ReactNode } from 'react'
 import css from './finder.module.css'
 
 const pauseMs = 120
@@ -30,6 +30,7 @@ type Props<T> = {
   /** Said when nothing is found. */
   nothing?: string
   autoFocus?: boolean
+  onFocus?: FocusEventHandler<HTMLInputElement>
   /** Asks at each key, without waiting for a pause. */
   eager?: boolean
 }
