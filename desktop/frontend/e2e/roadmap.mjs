@@ -12,7 +12,7 @@ const scenes = [
   [
     'the page names the phases, and how each rollout went',
     async (page) => {
-      await page.getByRole('link', { name: 'Lộ trình' }).click()
+      await as.toSection({ page }, 'Lộ trình')
       await card(page, 'Bản 1.4.0').getByText('đã xong', { exact: true }).waitFor()
       await accessible(page, 'roadmap')
     },

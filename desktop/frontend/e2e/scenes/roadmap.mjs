@@ -1,12 +1,13 @@
 // The roadmap of the demo's one commune. ../roadmap.mjs has a province with waves.
 import { accessible } from '../accessible.mjs'
+import { toSection } from '../officer.mjs'
 
 export const scenes = [
   [
     'the province notes trained officers on the roadmap, and the office sees its phase',
     async ({ province, box }) => {
       const { page } = province
-      await page.getByRole('link', { name: 'Lộ trình' }).click()
+      await toSection(province, 'Lộ trình')
       const row = page.locator('[data-commune="01290"]')
       await row.getByText(/^Cán bộ đã tập huấn: 0/).waitFor()
       await accessible(page, 'roadmap')

@@ -42,6 +42,14 @@ it.each([
     { ...may('read', 'figures'), node: () => Promise.resolve({ ...nodeState, role: 'province' as const }) },
     'Báo cáo, Chỉ đạo, Quy định, Tổng quan, A, Sổ khác',
   ],
+  [
+    "a province's administrator",
+    {
+      ...may('read', 'write', 'figures', 'manage'),
+      node: () => Promise.resolve({ ...nodeState, role: 'province' as const, province: '04' }),
+    },
+    'Các xã, Báo cáo, Chỉ đạo, Quy định, Tổng quan, Sổ khác',
+  ],
 ])('has at most six entries for %s', async (_, answers, want) => {
   await draw(<Menu />, { api: fakeApi({ schema: () => Promise.resolve({ ...schema, collections }), ...answers }) })
   const reachable = (await screen.findByText(want)).title.split(' ')

@@ -38,7 +38,7 @@ const entries = 6
 const menus: Record<Seat, string[]> = {
   officer: ['today', 'c/dossiers', 'households', 'c/copies', 'c/petitions', 'reports', 'overview'],
   leader: ['morning', 'approvals', 'c/tasks', 'overview', 'today', 'households'],
-  province: ['offices', 'reports', 'directives', 'rules', 'overview', 'roadmap', 'provinces', 'sent'],
+  province: ['offices', 'reports', 'directives', 'rules', 'overview', 'provinces', 'sent'],
 }
 
 /** The centre has these rows and no others. */
@@ -130,7 +130,7 @@ function useRows(route: Route): Row[] {
       to: seat === 'leader' ? paths.today : paths.home,
       label: t('today.title'),
       hint: t('other.todayHint'),
-      current: at('home', 'person'),
+      current: at('home', 'person', 'cash', 'hamletNotices', 'portal', 'portalList'),
     },
     {
       id: 'offices',
@@ -322,8 +322,7 @@ export function useMenu(route: Route): { menu: Entry[]; others: Entry[]; later: 
   const isSpecialist = seat === 'officer' && roles.includes('chuyen-mon') && !roles.includes('mot-cua')
   const wanted = isSpecialist ? withDocuments(usual, rows, t('outgoing.documents')) : usual
   const spare = rows.filter((row) => row.id.startsWith('c/') && !wanted.includes(row))
-  // A province's administrator has one more entry.
-  const room = wanted.some(({ id }) => id === 'roadmap') ? entries : entries - 1
+  const room = entries - 1 // The last entry is "other registers".
   const menu = [...[...wanted, ...spare].slice(0, room - pinned.length), ...pinned]
   const others = rows.filter((row) => !menu.includes(row))
   const count = others.find(({ id }) => id === 'inbox')?.count
