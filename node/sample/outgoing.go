@@ -50,7 +50,7 @@ func (o *office) outgoing() {
 		"NoiDung": "Mưa lớn làm hỏng 120 m mương dẫn nước. Chi phí sửa chữa vượt quá khả năng của ngân sách xã.",
 	})
 	add(0, "draft", society, map[string]any{
-		"Loai": "GM", "KyHieu": "GM-UBND", "TrichYeu": "Dự họp bình xét hộ nghèo, hộ cận nghèo (văn bản mẫu)",
+		"Loai": "GM", "KyHieu": "GM-UBND", "TrichYeu": "Họp bình xét hộ nghèo, hộ cận nghèo (văn bản mẫu)",
 		"KinhGui": []string{"Trưởng các thôn"},
 	})
 }
