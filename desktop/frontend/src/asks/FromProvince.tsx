@@ -44,7 +44,8 @@ export function FromProvince() {
           <p className={css.head}>
             {asked && (
               <span className={css.said}>
-                <Link to={paths.asks}>{t(`asks.from.${ask.kind}`)}</Link> {brief(ask.text)} <Due ask={ask} />{' '}
+                <Link to={paths.asks}>{t(`asks.from.${ask.kind}`)}</Link>
+                {ask.text !== '' && `: ${brief(ask.text)}`} <Due ask={ask} />{' '}
                 {more.length > 0 && t('asks.more', { n: more.length })}
               </span>
             )}

@@ -94,7 +94,12 @@ export function NoticesPage({ schema }: { schema: Schema }) {
               onType={setTyped}
               error={valid || now === null ? undefined : t('hamlets.notices.badDay')}
             />
-            <Checkbox label={t('hamlets.notices.again')} checked={again} onChange={() => setAgain(!again)} />
+            <Checkbox
+              className={css.again}
+              label={t('hamlets.notices.again')}
+              checked={again}
+              onChange={() => setAgain(!again)}
+            />
           </div>
           {hamlets.length === 0 && <Note tone="plain" title={t('hamlets.notices.nobody')} />}
           {hamlets.map((hamlet) => (
@@ -177,7 +182,11 @@ function People({ hamlet }: { hamlet: Hamlet<Notice> }) {
       id: 'name',
       header: t('today.table.who'),
       width: '26%',
-      cell: ({ name, dossiers: [first] }) => <Link to={paths.record(first.collection, first.id)}>{name}</Link>,
+      cell: ({ name, dossiers: [first] }) => (
+        <Link className={css.name} to={paths.record(first.collection, first.id)}>
+          {name}
+        </Link>
+      ),
       detail: ({ born, dossiers: [first] }) => [born, textOf(first, fields.phone)].filter(Boolean).join(' · '),
     },
     {
